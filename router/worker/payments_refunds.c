@@ -197,8 +197,9 @@ static bool has_withdrawn_funds (const json_t *dispute)
     return withdrawals > 0;
 }
 
+/* `lost`: the refund names a step that the payment does not have, as after a restore. */
 static enum task_end report_reversal (
-    struct payment_visit *visit, const json_t *object, enum maitred_reversal_kind kind, bool returned)
+    struct payment_visit *visit, const json_t *object, enum maitred_reversal_kind kind, bool returned, bool lost)
 {
     struct run *run = visit->stripe.run;
     struct maitred_pay_reconcile_request request = {.payment = visit->payment->payment,
@@ -207,8 +208,14 @@ static enum task_end report_reversal (
         .reference = stripe_text (object, "id"),
         .amount_minor = amount_minor_of (visit, object),
         .has_returned = returned,
-        .returned = returned};
+        .returned = returned,
+        .has_lost = lost,
+        .lost = lost};
     enum maitre_status status = maitred_pay_reconcile (run->client, &request, NULL, NULL);
+    if (lost && (status == MAITRE_UNIMPLEMENTED || status == MAITRE_INVALID_ARGUMENT)) { /* before cluster version 4 */
+        request.has_lost = request.lost = false;
+        status = maitred_pay_reconcile (run->client, &request, NULL, NULL);
+    }
     if (status == MAITRE_OK || status == MAITRE_ABORTED) /* whatever changed the payment causes another visit */
         return TASK_DONE;
     (void) payment_retry (run);
@@ -233,7 +240,7 @@ static bool report_difference (
     struct maitred_pay_report_request failed = {
         .step = number, .result = MAITRED_PAY_RESULT_REFUSED, .problem = "the card's bank has sent the money back"};
     enum maitred_reversal_kind kind = is_refund ? MAITRED_REVERSAL_KIND_REFUND : MAITRED_REVERSAL_KIND_DISPUTE;
-    *end = as_step ? payment_report (visit, &failed) : report_reversal (visit, object, kind, returned);
+    *end = as_step ? payment_report (visit, &failed) : report_reversal (visit, object, kind, returned, number > 0);
     return true;
 }
 

@@ -108,9 +108,11 @@ struct invoice_covered {
     struct bytes currency;
     uint64_t *prints; /* 0..200; a fingerprint of each other line */
     size_t prints_count;
+    bool has_asked_until_minor;
+    uint64_t asked_until_minor; /* it is paid once the booking's payments and goodwill have reached this sum */
 };
 #define INVOICE_COVERED_PRINTS_COUNT_MAX 200
-#define INVOICE_COVERED_ENCODED_MAX 1857
+#define INVOICE_COVERED_ENCODED_MAX 1869
 #define INVOICE_COVERED_ARENA_MAX (UINT64_C (0) \
     + 200 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type invoice_covered_type;
@@ -121,7 +123,7 @@ struct invoice_coverage {
     size_t invoices_count;
 };
 #define INVOICE_COVERAGE_INVOICES_COUNT_MAX 32
-#define INVOICE_COVERAGE_ENCODED_MAX 59428
+#define INVOICE_COVERAGE_ENCODED_MAX 59812
 #define INVOICE_COVERAGE_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct invoice_covered) + ARENA_ALIGNMENT \
     + 32 * INVOICE_COVERED_ARENA_MAX)
@@ -140,7 +142,7 @@ struct invoice_create_request {
     bool has_note;
     struct bytes note; /* printed on the invoice: payment terms, or the buyer's order number */
     bool has_fee_tax_rate;
-    uint64_t fee_tax_rate; /* the VAT rate included in cancellation and no-show fees, also on the booking's receipts and later invoices; default: that of the first item */
+    uint64_t fee_tax_rate; /* the VAT rate included in cancellation and no-show fees, also on the booking's receipts and later invoices; default: that of what each fee replaces */
 };
 #define INVOICE_CREATE_REQUEST_ENCODED_MAX 1015
 #define INVOICE_CREATE_REQUEST_ARENA_MAX (UINT64_C (0))

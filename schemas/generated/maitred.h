@@ -684,6 +684,8 @@ struct maitred_reserve_line {
     uint64_t posted_ms; /* of a charge */
     bool has_voided_ms;
     uint64_t voided_ms; /* of a charge that was voided; its amount is 0 */
+    bool has_city_tax;
+    bool city_tax; /* of an extra: it is not owed for nights that are not slept */
 };
 
 /* The part of a reservation that is in another shard, as it was when it was booked. In that shard it is a separate
@@ -723,12 +725,32 @@ struct maitred_reservation_part {
     uint64_t no_show_minor; /* as in a reservation; absent: the total */
 };
 
-/* The share of a reservation's fee that goes to one recipient. */
+/* charge: a posted charge of a provider that has no item left */
+enum maitred_fee_cause {
+    MAITRED_FEE_CAUSE_CHANGE = 1,
+    MAITRED_FEE_CAUSE_CANCELLATION = 2,
+    MAITRED_FEE_CAUSE_CHARGE = 3
+};
+static inline const char *maitred_fee_cause_name (enum maitred_fee_cause value)
+{
+    switch (value + 0LL) {
+    case 1: return "change";
+    case 2: return "cancellation";
+    case 3: return "charge";
+    default: return "unknown";
+    }
+}
+
+/* A reservation's fees to one recipient with one cause and VAT rate. */
 struct maitred_reservation_fee {
     struct maitre_id to; /* a provider, or a part in another shard */
     uint64_t fee_minor;
     bool has_waived_minor;
-    uint64_t waived_minor; /* what was charged beyond that, and waived later */
+    uint64_t waived_minor; /* what was charged beyond that, and dropped later */
+    enum maitred_fee_cause cause; /* optional */
+    bool has_tax_rate;
+    uint32_t tax_rate; /* of what it replaces; absent for a part, and in older fees */
+    const char *name; /* optional; of a posted charge */
 };
 
 /* The cancellation terms of one offer in a reservation, as they were when the offer was held or booked. Absent means 0, or none. */
@@ -787,6 +809,12 @@ struct maitred_discount {
     uint32_t last_day; /* and only up to this day, inclusive */
 };
 
+/* The nights before `end_day` have this share of their price as discount, in billionths. */
+struct maitred_discount_period {
+    uint64_t end_day;
+    uint32_t rate;
+};
+
 /* A promotion as it was when a reservation took it. */
 struct maitred_promotion_use {
     struct maitre_id provider;
@@ -794,6 +822,8 @@ struct maitred_promotion_use {
     struct maitre_id serial;
     const char *name;
     struct maitred_discount discount;
+    const struct maitred_discount_period *periods; /* optional; of an amount that was shared out again after some nights were past */
+    size_t periods_count;
 };
 
 /* amount: so many minor units for each unit, such as a room. percent: of the price. nights: the price of the first nights,
@@ -843,7 +873,7 @@ struct maitred_fee_level {
     uint64_t fee_minor;
 };
 
-/* The terms with which the items of one offer and rate plan were sold. */
+/* Stored by cluster version 3: the terms of the items of one offer and rate plan. */
 struct maitred_sold_terms {
     struct maitre_id offer;
     const char *rate_plan;
@@ -863,7 +893,7 @@ struct maitred_reserve_cancel_period {
     uint64_t ends_ms; /* the first moment after the period; absent: it does not end */
 };
 
-/* What the fee for one move was charged for. It is dropped if the guest checks in for these nights after all. */
+/* Stored by cluster version 3: what the fee for one move was charged for. It is dropped if the guest checks in for these nights. */
 struct maitred_change_fee {
     struct maitre_id offer; /* an offer of the provider, which gives the kind of bucket */
     uint32_t first;
@@ -887,6 +917,42 @@ struct maitred_unit_move {
 struct maitred_early_seating {
     struct maitre_id provider;
     uint64_t early_s; /* by this much */
+};
+
+/* A stay: the items of one offer and rate plan that adjoin or overlap, or once did. node/services/stay/stay.h */
+struct maitred_sold_stay {
+    struct maitre_id offer;
+    const char *rate_plan;
+    uint32_t first; /* its items are those from here to the next stay of this offer and plan */
+    struct maitred_sale_terms terms;
+    const struct maitred_reserve_terms *policy; /* optional; in place of cancellation steps */
+    const struct maitred_fee_level *levels; /* what cancelling it costs; times and fees ascend */
+    size_t levels_count;
+    bool has_final_ms;
+    uint64_t final_ms; /* from then on, only the desk cancels or reduces it */
+    bool has_eased;
+    bool eased; /* a change by the desk has made it easier to cancel than its terms say */
+    bool has_joined;
+    bool joined; /* nights were given up in its middle */
+    bool has_no_show_fee_minor;
+    uint64_t no_show_fee_minor; /* owed in place of its price, while it is at the stage no_show */
+};
+
+/* Rooms that the guest is committed to, whether or not the booking still has them. node/services/stay/commitment.h */
+struct maitred_commitment {
+    struct maitre_id offer;
+    const char *rate_plan;
+    uint64_t first;
+    uint64_t end; /* the bucket after the last one */
+    uint64_t quantity;
+    uint64_t night_minor; /* the most that all rooms of such a night have cost, before a discount */
+    uint64_t price_minor; /* of one room for one night, before a discount */
+    uint64_t base_minor; /* the same before the rate plan and the guests are counted */
+    uint64_t charge_micro; /* for giving it up, in millionths of a minor unit */
+    uint64_t discount_micro; /* by which a discount has lowered that charge */
+    bool flat; /* the charge is an amount, which does not depend on the price */
+    uint32_t tax_rate;
+    bool detached; /* it is what a room has lost of its price, and no room is set against it */
 };
 
 struct maitred_reservation {
@@ -934,7 +1000,7 @@ struct maitred_reservation {
     size_t fees_count;
     const struct maitred_reserve_item *wanted; /* optional; stored only: while it waits, the items of other shards */
     size_t wanted_count;
-    const struct maitred_reserve_terms *terms; /* optional; stored only: the terms of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them */
+    const struct maitred_reserve_terms *terms; /* optional; stored only: empty from cluster version 4 on, which has `stays`. Absent before version 3: the offers' present terms apply */
     size_t terms_count;
     const struct maitred_contact *contact; /* optional; who is coming, and how to reach them */
     const struct maitred_metadata_entry *metadata; /* optional; in replies only: the caller's own keys and values: each provider and the customer have theirs */
@@ -951,14 +1017,14 @@ struct maitred_reservation {
     size_t freed_count;
     bool has_changed_ms;
     uint64_t changed_ms; /* when it last changed. It is stored only if that was after the last event of its history */
-    const struct maitred_reservation_fee *move_fees; /* optional; stored only: while it is cancelled, the fees from before the cancellation */
+    const struct maitred_reservation_fee *move_fees; /* optional; stored only: cluster version 3: while it is cancelled, the fees from before the cancellation */
     size_t move_fees_count;
     const struct maitred_unit_assignment *assignments; /* optional; in replies only: its rooms or tables, for the provider's desk */
     size_t assignments_count;
     const struct maitred_reserve_line *lines; /* optional; the priced lines as they were sold, which add up to the total. Lists leave them out */
     size_t lines_count;
     const struct maitred_promotion_use *promotion; /* optional; stored only: its promotion code */
-    const struct maitred_sold_terms *sold_terms; /* optional; stored only: the terms of each offer and rate plan that had a deposit, cancellation steps or a no-show fee */
+    const struct maitred_sold_terms *sold_terms; /* optional; stored only: cluster version 3: in place of `stays` */
     size_t sold_terms_count;
     bool has_deposit_minor;
     uint64_t deposit_minor; /* in replies only: the part of the total that a customer pays before it is confirmed. Lists leave it out */
@@ -966,7 +1032,7 @@ struct maitred_reservation {
     uint64_t no_show_minor; /* in replies only: what is owed in place of the total after a no-show. Lists leave it out */
     const struct maitred_reserve_cancel_period *cancellation; /* optional; in replies only: what cancelling costs the customer from now on. After the last period, only the provider can cancel. Lists leave it out */
     size_t cancellation_count;
-    const struct maitred_change_fee *change_fees; /* optional; stored only: the last moves that cost a fee */
+    const struct maitred_change_fee *change_fees; /* optional; stored only: cluster version 3: the last moves that cost a fee */
     size_t change_fees_count;
     bool has_imported;
     bool imported; /* it was brought in from another system. No mail is sent about it */
@@ -974,6 +1040,12 @@ struct maitred_reservation {
     const struct maitred_unit_move *unit_moves; /* optional; in replies only: for the provider's desk, the last changes of room or table, the oldest first. Lists leave them out */
     size_t unit_moves_count;
     const struct maitred_early_seating *seated_early; /* optional; stored only: kept until the check-in is undone or the reservation is moved */
+    const struct maitred_sold_stay *stays; /* optional; stored only: absent if none of them has terms or a gap */
+    size_t stays_count;
+    const struct maitred_commitment *commitments; /* optional; stored only: only those that do not follow from its stays */
+    size_t commitments_count;
+    bool has_alone;
+    bool alone; /* stored only: of a part: the customer has given up everything else in the booking */
 };
 
 #define MAITRED_ORDER_STATE_PLACED MAITRE_ENUM (maitre_order_state, 1)
@@ -1314,6 +1386,8 @@ struct maitred_pay_reversal {
     uint64_t receipt; /* the number of its credit note */
     bool has_returned_ms;
     uint64_t returned_ms; /* when the money came back, because the refund failed or the dispute was won */
+    bool has_lost;
+    bool lost; /* the cluster itself made this refund, and a restore lost it */
 };
 
 /* How a payment at the desk was made. terminal: at the provider's own card terminal; transfer: into its bank account;
@@ -1366,6 +1440,12 @@ struct maitred_payment {
     bool has_confirm;
     bool confirm; /* the hold is confirmed as soon as this payment is authorised */
     enum maitred_pay_tender tender; /* optional; with the method desk: how it was paid; absent: in cash */
+    bool has_reversed_ms;
+    uint64_t reversed_ms; /* when the desk took it back as a mistake */
+    bool has_given_minor;
+    uint64_t given_minor; /* stored only: its voluntary refunds */
+    bool has_from_till_minor;
+    uint64_t from_till_minor; /* stored only: card refunds that the desk paid out of its till */
 };
 
 /* held: authorised out of a wallet; card: with the processor; shards: on its way between shards; outside: paid in and out by operators
@@ -1408,6 +1488,18 @@ struct maitred_ledger_entry {
     const char *note; /* optional */
 };
 
+/* Stored apart from the entries, so that erasure removes one row. */
+struct maitred_contact_change {
+    uint64_t version;
+    struct maitred_contact before;
+    struct maitred_contact after;
+};
+
+struct maitred_contact_changes {
+    const struct maitred_contact_change *changes;
+    size_t changes_count;
+};
+
 struct maitred_export_row {
     enum maitred_export_what what; /* says which of the other fields is present */
     const struct maitred_export_account *account; /* optional */
@@ -1419,6 +1511,7 @@ struct maitred_export_row {
     const struct maitred_message *message; /* optional */
     const struct maitred_payment *payment; /* optional */
     const struct maitred_ledger_entry *money; /* optional; an entry in the person's wallet */
+    const struct maitred_contact_changes *contact_changes; /* optional; with a reservation or an order: the contacts that it had */
 };
 
 enum maitred_invoice_kind {
@@ -2174,6 +2267,8 @@ struct maitred_extra {
     bool has_mandatory;
     bool mandatory; /* every booking has it, and promotion codes do not reduce it */
     uint32_t min_age; /* optional; younger children are not counted as persons */
+    bool has_city_tax;
+    bool city_tax; /* it is not owed for nights that the guest does not sleep; absent in an update: as before */
 };
 
 /* What a dish has besides the fields of every offer. A quota that dishes share can have daily stock and be sold out, too.
@@ -2899,6 +2994,8 @@ struct maitred_reserve_cancel_request {
     bool waive_fee; /* only members of the provider may waive the fee */
     bool has_expected_fee_minor;
     uint64_t expected_fee_minor; /* the fee that was shown; refuse (PRICE_CHANGED) if it is different now */
+    bool has_guests_wish;
+    bool guests_wish; /* for the desk of one of several providers: the guest has asked for this, so the fee applies */
 };
 
 struct maitred_reserve_move_request {
@@ -2914,6 +3011,8 @@ struct maitred_reserve_move_request {
     bool has_expected_fee_minor;
     uint64_t expected_fee_minor; /* the fee that was shown; refuse (PRICE_CHANGED) if it is different now */
     const char *promotion_code; /* optional; adds a code of the first item's provider to a hold. A code that the reservation has stays */
+    bool has_guests_wish;
+    bool guests_wish; /* for the desk of one of several providers: the guest has asked for this, so the fee applies */
 };
 
 struct maitred_reserve_get_request {
@@ -3539,7 +3638,7 @@ struct maitred_txn_news {
     uint64_t taken; /* the attempt by which the whole has the part */
     struct maitre_id customer; /* optional; after a restore: the part is made anew, if it is not there */
     bool has_fee_minor;
-    uint64_t fee_minor; /* for a part: what is charged for what was given back of it late */
+    uint64_t fee_minor; /* all fees that were ever charged for the part, including waived ones */
     bool has_paid;
     bool paid; /* from a part that has ended: it has payments */
     const struct maitred_contact *contact; /* optional; for a part: the contact of the whole */
@@ -3547,6 +3646,8 @@ struct maitred_txn_news {
     uint64_t contact_ms; /* when it was set; a part takes only a newer one */
     bool has_waived_minor;
     uint64_t waived_minor; /* from a part: how much of its fees has been waived in all */
+    bool has_alone;
+    bool alone; /* for a part: as in a reservation */
 };
 
 struct maitred_txn_prepare_request {
@@ -4630,6 +4731,8 @@ struct maitred_pay_reconcile_request {
     uint64_t amount_minor;
     bool has_returned;
     bool returned; /* the refund has failed, or the dispute was won */
+    bool has_lost;
+    bool lost; /* the cluster itself made this refund, and a restore has lost it: it is not voluntary */
 };
 
 struct maitred_pay_reply {
@@ -4859,7 +4962,7 @@ struct maitred_invoice_create_request {
     const char *buyer_tax_number; /* optional */
     const char *note; /* optional; printed on the invoice: payment terms, or the buyer's order number */
     bool has_fee_tax_rate;
-    uint32_t fee_tax_rate; /* the VAT rate included in cancellation and no-show fees, also on the booking's receipts and later invoices; default: that of the first item */
+    uint32_t fee_tax_rate; /* the VAT rate included in cancellation and no-show fees, also on the booking's receipts and later invoices; default: that of what each fee replaces */
 };
 
 struct maitred_invoice_reply {
@@ -5606,6 +5709,10 @@ struct maitred_bill {
     uint64_t deposit_due_minor; /* in replies only: what is left to pay of the deposit of a hold or request; absent: nothing */
     bool has_refunding_minor;
     uint64_t refunding_minor; /* in replies only: the part of paid_minor whose refund is pending; absent: nothing */
+    bool has_fees_minor;
+    uint64_t fees_minor; /* stored only: the part of owed_minor that is fees; computed on request */
+    bool has_fees_given_minor;
+    uint64_t fees_given_minor; /* stored only: the part of given_minor that was for fees */
 };
 
 struct maitred_pay_bill_reply {
@@ -5689,6 +5796,8 @@ struct maitred_receipt {
     enum maitred_pay_tender tender; /* optional; with the method desk: how it was paid; absent: in cash */
     bool has_departure;
     uint32_t departure; /* of a stay: the day after its last night */
+    bool has_mistake;
+    bool mistake; /* a credit note for a payment that was entered by mistake: no money moved */
 };
 
 struct maitred_pay_receipts_reply {
@@ -6216,6 +6325,96 @@ struct maitred_check_link_reply {
     const struct maitred_link_maker *maker; /* optional; absent: unknown, so the link works until it is replaced or removed */
 };
 
+struct maitred_pay_folio_request {
+    struct maitre_id about; /* a reservation or an order */
+    bool has_page_size;
+    uint32_t page_size;
+    struct maitre_bytes page_token; /* optional */
+};
+
+/* What a change has replaced, or has put in its place. Fields that stayed the same are absent. */
+struct maitred_folio_values {
+    const enum maitred_reserve_stage *stages; /* optional; of a reservation: those of the provider's items, each once */
+    size_t stages_count;
+    enum maitre_order_state order_state; /* optional */
+    const struct maitred_reserve_item *items; /* optional; the provider's items */
+    size_t items_count;
+    bool has_price_minor;
+    uint64_t price_minor; /* as in the provider's bill */
+    const struct maitred_contact *contact; /* optional; in replies only: absent once it has been erased, and for all but the last 32 changes of it */
+};
+
+enum maitred_folio_line_kind {
+    MAITRED_FOLIO_LINE_KIND_ITEM = 1,
+    MAITRED_FOLIO_LINE_KIND_EXTRA = 2,
+    MAITRED_FOLIO_LINE_KIND_CHARGE = 3,
+    MAITRED_FOLIO_LINE_KIND_DISCOUNT = 4,
+    MAITRED_FOLIO_LINE_KIND_DELIVERY = 5,
+    MAITRED_FOLIO_LINE_KIND_FEE = 6,
+    MAITRED_FOLIO_LINE_KIND_GOODWILL = 7,
+    MAITRED_FOLIO_LINE_KIND_PAYMENT = 8,
+    MAITRED_FOLIO_LINE_KIND_REFUND = 9
+};
+static inline const char *maitred_folio_line_kind_name (enum maitred_folio_line_kind value)
+{
+    switch (value + 0LL) {
+    case 1: return "item";
+    case 2: return "extra";
+    case 3: return "charge";
+    case 4: return "discount";
+    case 5: return "delivery";
+    case 6: return "fee";
+    case 7: return "goodwill";
+    case 8: return "payment";
+    case 9: return "refund";
+    default: return "unknown";
+    }
+}
+
+struct maitred_folio_line {
+    enum maitred_folio_line_kind kind;
+    const char *name;
+    uint32_t first_day; /* the first night, or the day of the service */
+    uint32_t last_day; /* the last night, or the last day of the service */
+    uint64_t quantity; /* two rooms for three nights are 6 */
+    int64_t amount_minor; /* including VAT; negative if it lowers what is due */
+    const char *currency;
+    bool has_tax_rate;
+    uint32_t tax_rate; /* absent for goodwill, payments and refunds: their receipts have the rates */
+    bool has_reversal;
+    bool reversal; /* it takes back an earlier line of this kind */
+    struct maitre_id payment; /* optional; of a payment or refund */
+};
+
+/* One change to what a customer has at one provider. It is never changed. */
+struct maitred_folio_entry {
+    uint32_t number; /* within the booking */
+    struct maitre_id provider;
+    uint64_t version; /* of the booking after the change */
+    uint64_t at_ms;
+    uint32_t day; /* the day of posting, in the provider's time zone */
+    struct maitre_id actor; /* optional; absent if the cluster made the change by itself */
+    const char *call; /* optional; such as reserve.Move */
+    bool has_opening;
+    bool opening; /* the booking as it was made, or as an earlier release left it */
+    bool has_contact_changed;
+    bool contact_changed;
+    const char *currency;
+    struct maitred_folio_values before;
+    struct maitred_folio_values after;
+    const struct maitred_folio_line *lines;
+    size_t lines_count;
+    bool has_by_customer;
+    bool by_customer; /* in replies only: the actor is the booking's customer */
+    const char *actor_login; /* optional; in replies only: for the desk, while the actor is a member of the provider */
+};
+
+struct maitred_pay_folio_reply {
+    const struct maitred_folio_entry *entries; /* the oldest first */
+    size_t entries_count;
+    struct maitre_bytes page_token; /* optional */
+};
+
 /* Body of every reply whose status is not OK. */
 struct maitred_refusal {
     const char *field; /* optional; the request field that caused the refusal */
@@ -6371,8 +6570,9 @@ MAITRE_FIELDS maitred_reserve_line_fields[] = {
     {20, sizeof (uint32_t), offsetof (struct maitred_reserve_line, number), MAITRE_ALONE, NULL},
     {21, sizeof (uint64_t), offsetof (struct maitred_reserve_line, posted_ms), offsetof (struct maitred_reserve_line, has_posted_ms), NULL},
     {22, sizeof (uint64_t), offsetof (struct maitred_reserve_line, voided_ms), offsetof (struct maitred_reserve_line, has_voided_ms), NULL},
+    {400, sizeof (bool), offsetof (struct maitred_reserve_line, city_tax), offsetof (struct maitred_reserve_line, has_city_tax), NULL},
 };
-MAITRE_LAYOUT maitred_reserve_line_layout = {sizeof (struct maitred_reserve_line), 22, maitred_reserve_line_fields};
+MAITRE_LAYOUT maitred_reserve_line_layout = {sizeof (struct maitred_reserve_line), 23, maitred_reserve_line_fields};
 MAITRE_FIELDS maitred_reservation_part_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation_part, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_reservation_part, attempt), MAITRE_ALONE, NULL},
@@ -6399,8 +6599,11 @@ MAITRE_FIELDS maitred_reservation_fee_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation_fee, to), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_reservation_fee, fee_minor), MAITRE_ALONE, NULL},
     {220, sizeof (uint64_t), offsetof (struct maitred_reservation_fee, waived_minor), offsetof (struct maitred_reservation_fee, has_waived_minor), NULL},
+    {400, sizeof (enum maitred_fee_cause), offsetof (struct maitred_reservation_fee, cause), MAITRE_ALONE, NULL},
+    {401, sizeof (uint32_t), offsetof (struct maitred_reservation_fee, tax_rate), offsetof (struct maitred_reservation_fee, has_tax_rate), NULL},
+    {402, sizeof (const char *), offsetof (struct maitred_reservation_fee, name), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_reservation_fee_layout = {sizeof (struct maitred_reservation_fee), 3, maitred_reservation_fee_fields};
+MAITRE_LAYOUT maitred_reservation_fee_layout = {sizeof (struct maitred_reservation_fee), 6, maitred_reservation_fee_fields};
 MAITRE_FIELDS maitred_reserve_terms_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_terms, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_reserve_terms, window_buckets), offsetof (struct maitred_reserve_terms, has_window_buckets), NULL},
@@ -6442,14 +6645,20 @@ MAITRE_FIELDS maitred_discount_fields[] = {
     {5, sizeof (uint32_t), offsetof (struct maitred_discount, last_day), offsetof (struct maitred_discount, has_last_day), NULL},
 };
 MAITRE_LAYOUT maitred_discount_layout = {sizeof (struct maitred_discount), 5, maitred_discount_fields};
+MAITRE_FIELDS maitred_discount_period_fields[] = {
+    {1, sizeof (uint64_t), offsetof (struct maitred_discount_period, end_day), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_discount_period, rate), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_discount_period_layout = {sizeof (struct maitred_discount_period), 2, maitred_discount_period_fields};
 MAITRE_FIELDS maitred_promotion_use_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_promotion_use, provider), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_promotion_use, code), MAITRE_ALONE, NULL},
     {3, sizeof (struct maitre_id), offsetof (struct maitred_promotion_use, serial), MAITRE_ALONE, NULL},
     {4, sizeof (const char *), offsetof (struct maitred_promotion_use, name), MAITRE_ALONE, NULL},
     {5, sizeof (struct maitred_discount), offsetof (struct maitred_promotion_use, discount), MAITRE_ALONE, &maitred_discount_layout},
+    {400, sizeof (struct maitred_discount_period), offsetof (struct maitred_promotion_use, periods), offsetof (struct maitred_promotion_use, periods_count), &maitred_discount_period_layout},
 };
-MAITRE_LAYOUT maitred_promotion_use_layout = {sizeof (struct maitred_promotion_use), 5, maitred_promotion_use_fields};
+MAITRE_LAYOUT maitred_promotion_use_layout = {sizeof (struct maitred_promotion_use), 6, maitred_promotion_use_fields};
 MAITRE_FIELDS maitred_terms_charge_fields[] = {
     {1, sizeof (enum maitred_terms_charge_kind), offsetof (struct maitred_terms_charge, kind), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_terms_charge, value), MAITRE_ALONE, NULL},
@@ -6508,6 +6717,35 @@ MAITRE_FIELDS maitred_early_seating_fields[] = {
     {2, sizeof (uint64_t), offsetof (struct maitred_early_seating, early_s), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_early_seating_layout = {sizeof (struct maitred_early_seating), 2, maitred_early_seating_fields};
+MAITRE_FIELDS maitred_sold_stay_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_sold_stay, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_sold_stay, rate_plan), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_sold_stay, first), MAITRE_ALONE, NULL},
+    {4, sizeof (struct maitred_sale_terms), offsetof (struct maitred_sold_stay, terms), MAITRE_ALONE, &maitred_sale_terms_layout},
+    {5, sizeof (struct maitred_reserve_terms), offsetof (struct maitred_sold_stay, policy), MAITRE_POINTER, &maitred_reserve_terms_layout},
+    {6, sizeof (struct maitred_fee_level), offsetof (struct maitred_sold_stay, levels), offsetof (struct maitred_sold_stay, levels_count), &maitred_fee_level_layout},
+    {7, sizeof (uint64_t), offsetof (struct maitred_sold_stay, final_ms), offsetof (struct maitred_sold_stay, has_final_ms), NULL},
+    {8, sizeof (bool), offsetof (struct maitred_sold_stay, eased), offsetof (struct maitred_sold_stay, has_eased), NULL},
+    {9, sizeof (bool), offsetof (struct maitred_sold_stay, joined), offsetof (struct maitred_sold_stay, has_joined), NULL},
+    {10, sizeof (uint64_t), offsetof (struct maitred_sold_stay, no_show_fee_minor), offsetof (struct maitred_sold_stay, has_no_show_fee_minor), NULL},
+};
+MAITRE_LAYOUT maitred_sold_stay_layout = {sizeof (struct maitred_sold_stay), 10, maitred_sold_stay_fields};
+MAITRE_FIELDS maitred_commitment_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_commitment, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_commitment, rate_plan), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_commitment, first), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_commitment, end), MAITRE_ALONE, NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_commitment, quantity), MAITRE_ALONE, NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_commitment, night_minor), MAITRE_ALONE, NULL},
+    {7, sizeof (uint64_t), offsetof (struct maitred_commitment, price_minor), MAITRE_ALONE, NULL},
+    {8, sizeof (uint64_t), offsetof (struct maitred_commitment, base_minor), MAITRE_ALONE, NULL},
+    {9, sizeof (uint64_t), offsetof (struct maitred_commitment, charge_micro), MAITRE_ALONE, NULL},
+    {10, sizeof (uint64_t), offsetof (struct maitred_commitment, discount_micro), MAITRE_ALONE, NULL},
+    {11, sizeof (bool), offsetof (struct maitred_commitment, flat), MAITRE_ALONE, NULL},
+    {12, sizeof (uint32_t), offsetof (struct maitred_commitment, tax_rate), MAITRE_ALONE, NULL},
+    {13, sizeof (bool), offsetof (struct maitred_commitment, detached), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_commitment_layout = {sizeof (struct maitred_commitment), 13, maitred_commitment_fields};
 MAITRE_FIELDS maitred_reservation_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_reserve_state), offsetof (struct maitred_reservation, state), MAITRE_ALONE, NULL},
@@ -6560,8 +6798,11 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {285, sizeof (struct maitre_id), offsetof (struct maitred_reservation, calendar), MAITRE_ALONE, NULL},
     {350, sizeof (struct maitred_unit_move), offsetof (struct maitred_reservation, unit_moves), offsetof (struct maitred_reservation, unit_moves_count), &maitred_unit_move_layout},
     {360, sizeof (struct maitred_early_seating), offsetof (struct maitred_reservation, seated_early), MAITRE_POINTER, &maitred_early_seating_layout},
+    {400, sizeof (struct maitred_sold_stay), offsetof (struct maitred_reservation, stays), offsetof (struct maitred_reservation, stays_count), &maitred_sold_stay_layout},
+    {401, sizeof (struct maitred_commitment), offsetof (struct maitred_reservation, commitments), offsetof (struct maitred_reservation, commitments_count), &maitred_commitment_layout},
+    {402, sizeof (bool), offsetof (struct maitred_reservation, alone), offsetof (struct maitred_reservation, has_alone), NULL},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 51, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 54, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},
@@ -6667,8 +6908,9 @@ MAITRE_FIELDS maitred_pay_reversal_fields[] = {
     {5, sizeof (uint64_t), offsetof (struct maitred_pay_reversal, at_ms), MAITRE_ALONE, NULL},
     {6, sizeof (uint64_t), offsetof (struct maitred_pay_reversal, receipt), offsetof (struct maitred_pay_reversal, has_receipt), NULL},
     {7, sizeof (uint64_t), offsetof (struct maitred_pay_reversal, returned_ms), offsetof (struct maitred_pay_reversal, has_returned_ms), NULL},
+    {400, sizeof (bool), offsetof (struct maitred_pay_reversal, lost), offsetof (struct maitred_pay_reversal, has_lost), NULL},
 };
-MAITRE_LAYOUT maitred_pay_reversal_layout = {sizeof (struct maitred_pay_reversal), 7, maitred_pay_reversal_fields};
+MAITRE_LAYOUT maitred_pay_reversal_layout = {sizeof (struct maitred_pay_reversal), 8, maitred_pay_reversal_fields};
 MAITRE_FIELDS maitred_payment_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_payment, payment), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_payment, about), MAITRE_ALONE, NULL},
@@ -6695,8 +6937,11 @@ MAITRE_FIELDS maitred_payment_fields[] = {
     {247, sizeof (struct maitred_pay_reversal), offsetof (struct maitred_payment, reversals), offsetof (struct maitred_payment, reversals_count), &maitred_pay_reversal_layout},
     {300, sizeof (bool), offsetof (struct maitred_payment, confirm), offsetof (struct maitred_payment, has_confirm), NULL},
     {310, sizeof (enum maitred_pay_tender), offsetof (struct maitred_payment, tender), MAITRE_ALONE, NULL},
+    {400, sizeof (uint64_t), offsetof (struct maitred_payment, reversed_ms), offsetof (struct maitred_payment, has_reversed_ms), NULL},
+    {401, sizeof (uint64_t), offsetof (struct maitred_payment, given_minor), offsetof (struct maitred_payment, has_given_minor), NULL},
+    {402, sizeof (uint64_t), offsetof (struct maitred_payment, from_till_minor), offsetof (struct maitred_payment, has_from_till_minor), NULL},
 };
-MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 25, maitred_payment_fields};
+MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 28, maitred_payment_fields};
 MAITRE_FIELDS maitred_ledger_entry_fields[] = {
     {1, sizeof (enum maitred_account_kind), offsetof (struct maitred_ledger_entry, kind), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_ledger_entry, currency), MAITRE_ALONE, NULL},
@@ -6709,6 +6954,16 @@ MAITRE_FIELDS maitred_ledger_entry_fields[] = {
     {9, sizeof (const char *), offsetof (struct maitred_ledger_entry, note), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_ledger_entry_layout = {sizeof (struct maitred_ledger_entry), 9, maitred_ledger_entry_fields};
+MAITRE_FIELDS maitred_contact_change_fields[] = {
+    {1, sizeof (uint64_t), offsetof (struct maitred_contact_change, version), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitred_contact), offsetof (struct maitred_contact_change, before), MAITRE_ALONE, &maitred_contact_layout},
+    {3, sizeof (struct maitred_contact), offsetof (struct maitred_contact_change, after), MAITRE_ALONE, &maitred_contact_layout},
+};
+MAITRE_LAYOUT maitred_contact_change_layout = {sizeof (struct maitred_contact_change), 3, maitred_contact_change_fields};
+MAITRE_FIELDS maitred_contact_changes_fields[] = {
+    {1, sizeof (struct maitred_contact_change), offsetof (struct maitred_contact_changes, changes), offsetof (struct maitred_contact_changes, changes_count), &maitred_contact_change_layout},
+};
+MAITRE_LAYOUT maitred_contact_changes_layout = {sizeof (struct maitred_contact_changes), 1, maitred_contact_changes_fields};
 MAITRE_FIELDS maitred_export_row_fields[] = {
     {1, sizeof (enum maitred_export_what), offsetof (struct maitred_export_row, what), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_export_account), offsetof (struct maitred_export_row, account), MAITRE_POINTER, &maitred_export_account_layout},
@@ -6720,8 +6975,9 @@ MAITRE_FIELDS maitred_export_row_fields[] = {
     {8, sizeof (struct maitred_message), offsetof (struct maitred_export_row, message), MAITRE_POINTER, &maitred_message_layout},
     {9, sizeof (struct maitred_payment), offsetof (struct maitred_export_row, payment), MAITRE_POINTER, &maitred_payment_layout},
     {10, sizeof (struct maitred_ledger_entry), offsetof (struct maitred_export_row, money), MAITRE_POINTER, &maitred_ledger_entry_layout},
+    {400, sizeof (struct maitred_contact_changes), offsetof (struct maitred_export_row, contact_changes), MAITRE_POINTER, &maitred_contact_changes_layout},
 };
-MAITRE_LAYOUT maitred_export_row_layout = {sizeof (struct maitred_export_row), 10, maitred_export_row_fields};
+MAITRE_LAYOUT maitred_export_row_layout = {sizeof (struct maitred_export_row), 11, maitred_export_row_fields};
 MAITRE_FIELDS maitred_invoice_tax_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_invoice_tax, tax_rate), MAITRE_ALONE, NULL},
     {2, sizeof (int64_t), offsetof (struct maitred_invoice_tax, net_minor), MAITRE_ALONE, NULL},
@@ -7168,8 +7424,9 @@ MAITRE_FIELDS maitred_extra_fields[] = {
     {5, sizeof (uint32_t), offsetof (struct maitred_extra, tax_rate), offsetof (struct maitred_extra, has_tax_rate), NULL},
     {6, sizeof (bool), offsetof (struct maitred_extra, mandatory), offsetof (struct maitred_extra, has_mandatory), NULL},
     {7, sizeof (uint32_t), offsetof (struct maitred_extra, min_age), MAITRE_ALONE, NULL},
+    {400, sizeof (bool), offsetof (struct maitred_extra, city_tax), offsetof (struct maitred_extra, has_city_tax), NULL},
 };
-MAITRE_LAYOUT maitred_extra_layout = {sizeof (struct maitred_extra), 7, maitred_extra_fields};
+MAITRE_LAYOUT maitred_extra_layout = {sizeof (struct maitred_extra), 8, maitred_extra_fields};
 MAITRE_FIELDS maitred_dish_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_dish, section), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_dish, position), offsetof (struct maitred_dish, has_position), NULL},
@@ -7697,8 +7954,9 @@ MAITRE_FIELDS maitred_reserve_cancel_request_fields[] = {
     {2, sizeof (uint64_t), offsetof (struct maitred_reserve_cancel_request, version), offsetof (struct maitred_reserve_cancel_request, has_version), NULL},
     {10, sizeof (bool), offsetof (struct maitred_reserve_cancel_request, waive_fee), offsetof (struct maitred_reserve_cancel_request, has_waive_fee), NULL},
     {66, sizeof (uint64_t), offsetof (struct maitred_reserve_cancel_request, expected_fee_minor), offsetof (struct maitred_reserve_cancel_request, has_expected_fee_minor), NULL},
+    {400, sizeof (bool), offsetof (struct maitred_reserve_cancel_request, guests_wish), offsetof (struct maitred_reserve_cancel_request, has_guests_wish), NULL},
 };
-MAITRE_LAYOUT maitred_reserve_cancel_request_layout = {sizeof (struct maitred_reserve_cancel_request), 4, maitred_reserve_cancel_request_fields};
+MAITRE_LAYOUT maitred_reserve_cancel_request_layout = {sizeof (struct maitred_reserve_cancel_request), 5, maitred_reserve_cancel_request_fields};
 MAITRE_FIELDS maitred_reserve_move_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_move_request, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_reserve_item), offsetof (struct maitred_reserve_move_request, items), offsetof (struct maitred_reserve_move_request, items_count), &maitred_reserve_item_layout},
@@ -7707,8 +7965,9 @@ MAITRE_FIELDS maitred_reserve_move_request_fields[] = {
     {65, sizeof (uint64_t), offsetof (struct maitred_reserve_move_request, expected_total_minor), offsetof (struct maitred_reserve_move_request, has_expected_total_minor), NULL},
     {66, sizeof (uint64_t), offsetof (struct maitred_reserve_move_request, expected_fee_minor), offsetof (struct maitred_reserve_move_request, has_expected_fee_minor), NULL},
     {120, sizeof (const char *), offsetof (struct maitred_reserve_move_request, promotion_code), MAITRE_ALONE, NULL},
+    {400, sizeof (bool), offsetof (struct maitred_reserve_move_request, guests_wish), offsetof (struct maitred_reserve_move_request, has_guests_wish), NULL},
 };
-MAITRE_LAYOUT maitred_reserve_move_request_layout = {sizeof (struct maitred_reserve_move_request), 7, maitred_reserve_move_request_fields};
+MAITRE_LAYOUT maitred_reserve_move_request_layout = {sizeof (struct maitred_reserve_move_request), 8, maitred_reserve_move_request_fields};
 MAITRE_FIELDS maitred_reserve_get_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_get_request, reservation), MAITRE_ALONE, NULL},
 };
@@ -8101,8 +8360,9 @@ MAITRE_FIELDS maitred_txn_news_fields[] = {
     {60, sizeof (struct maitred_contact), offsetof (struct maitred_txn_news, contact), MAITRE_POINTER, &maitred_contact_layout},
     {61, sizeof (uint64_t), offsetof (struct maitred_txn_news, contact_ms), offsetof (struct maitred_txn_news, has_contact_ms), NULL},
     {220, sizeof (uint64_t), offsetof (struct maitred_txn_news, waived_minor), offsetof (struct maitred_txn_news, has_waived_minor), NULL},
+    {400, sizeof (bool), offsetof (struct maitred_txn_news, alone), offsetof (struct maitred_txn_news, has_alone), NULL},
 };
-MAITRE_LAYOUT maitred_txn_news_layout = {sizeof (struct maitred_txn_news), 14, maitred_txn_news_fields};
+MAITRE_LAYOUT maitred_txn_news_layout = {sizeof (struct maitred_txn_news), 15, maitred_txn_news_fields};
 MAITRE_FIELDS maitred_txn_prepare_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_txn_prepare_request, part), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_txn_prepare_request, whole), MAITRE_ALONE, NULL},
@@ -8867,8 +9127,9 @@ MAITRE_FIELDS maitred_pay_reconcile_request_fields[] = {
     {4, sizeof (const char *), offsetof (struct maitred_pay_reconcile_request, reference), MAITRE_ALONE, NULL},
     {5, sizeof (uint64_t), offsetof (struct maitred_pay_reconcile_request, amount_minor), MAITRE_ALONE, NULL},
     {6, sizeof (bool), offsetof (struct maitred_pay_reconcile_request, returned), offsetof (struct maitred_pay_reconcile_request, has_returned), NULL},
+    {400, sizeof (bool), offsetof (struct maitred_pay_reconcile_request, lost), offsetof (struct maitred_pay_reconcile_request, has_lost), NULL},
 };
-MAITRE_LAYOUT maitred_pay_reconcile_request_layout = {sizeof (struct maitred_pay_reconcile_request), 6, maitred_pay_reconcile_request_fields};
+MAITRE_LAYOUT maitred_pay_reconcile_request_layout = {sizeof (struct maitred_pay_reconcile_request), 7, maitred_pay_reconcile_request_fields};
 MAITRE_FIELDS maitred_pay_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_reply, payment), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_pay_state), offsetof (struct maitred_pay_reply, state), MAITRE_ALONE, NULL},
@@ -9631,8 +9892,10 @@ MAITRE_FIELDS maitred_bill_fields[] = {
     {66, sizeof (uint32_t), offsetof (struct maitred_bill, decimals), offsetof (struct maitred_bill, has_decimals), NULL},
     {140, sizeof (uint64_t), offsetof (struct maitred_bill, deposit_due_minor), offsetof (struct maitred_bill, has_deposit_due_minor), NULL},
     {350, sizeof (uint64_t), offsetof (struct maitred_bill, refunding_minor), offsetof (struct maitred_bill, has_refunding_minor), NULL},
+    {400, sizeof (uint64_t), offsetof (struct maitred_bill, fees_minor), offsetof (struct maitred_bill, has_fees_minor), NULL},
+    {401, sizeof (uint64_t), offsetof (struct maitred_bill, fees_given_minor), offsetof (struct maitred_bill, has_fees_given_minor), NULL},
 };
-MAITRE_LAYOUT maitred_bill_layout = {sizeof (struct maitred_bill), 16, maitred_bill_fields};
+MAITRE_LAYOUT maitred_bill_layout = {sizeof (struct maitred_bill), 18, maitred_bill_fields};
 MAITRE_FIELDS maitred_pay_bill_reply_fields[] = {
     {1, sizeof (struct maitred_bill), offsetof (struct maitred_pay_bill_reply, bill), MAITRE_ALONE, &maitred_bill_layout},
     {2, sizeof (struct maitred_payment), offsetof (struct maitred_pay_bill_reply, payments), offsetof (struct maitred_pay_bill_reply, payments_count), &maitred_payment_layout},
@@ -9697,8 +9960,9 @@ MAITRE_FIELDS maitred_receipt_fields[] = {
     {193, sizeof (uint32_t), offsetof (struct maitred_receipt, last_day), offsetof (struct maitred_receipt, has_last_day), NULL},
     {310, sizeof (enum maitred_pay_tender), offsetof (struct maitred_receipt, tender), MAITRE_ALONE, NULL},
     {375, sizeof (uint32_t), offsetof (struct maitred_receipt, departure), offsetof (struct maitred_receipt, has_departure), NULL},
+    {400, sizeof (bool), offsetof (struct maitred_receipt, mistake), offsetof (struct maitred_receipt, has_mistake), NULL},
 };
-MAITRE_LAYOUT maitred_receipt_layout = {sizeof (struct maitred_receipt), 22, maitred_receipt_fields};
+MAITRE_LAYOUT maitred_receipt_layout = {sizeof (struct maitred_receipt), 23, maitred_receipt_fields};
 MAITRE_FIELDS maitred_pay_receipts_reply_fields[] = {
     {1, sizeof (struct maitred_receipt), offsetof (struct maitred_pay_receipts_reply, receipts), offsetof (struct maitred_pay_receipts_reply, receipts_count), &maitred_receipt_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_pay_receipts_reply, page_token), MAITRE_ALONE, NULL},
@@ -10114,6 +10378,56 @@ MAITRE_FIELDS maitred_check_link_reply_fields[] = {
     {1, sizeof (struct maitred_link_maker), offsetof (struct maitred_check_link_reply, maker), MAITRE_POINTER, &maitred_link_maker_layout},
 };
 MAITRE_LAYOUT maitred_check_link_reply_layout = {sizeof (struct maitred_check_link_reply), 1, maitred_check_link_reply_fields};
+MAITRE_FIELDS maitred_pay_folio_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_folio_request, about), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_pay_folio_request, page_size), offsetof (struct maitred_pay_folio_request, has_page_size), NULL},
+    {3, sizeof (struct maitre_bytes), offsetof (struct maitred_pay_folio_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_pay_folio_request_layout = {sizeof (struct maitred_pay_folio_request), 3, maitred_pay_folio_request_fields};
+MAITRE_FIELDS maitred_folio_values_fields[] = {
+    {1, sizeof (enum maitred_reserve_stage), offsetof (struct maitred_folio_values, stages), offsetof (struct maitred_folio_values, stages_count), NULL},
+    {2, sizeof (enum maitre_order_state), offsetof (struct maitred_folio_values, order_state), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitred_reserve_item), offsetof (struct maitred_folio_values, items), offsetof (struct maitred_folio_values, items_count), &maitred_reserve_item_layout},
+    {4, sizeof (uint64_t), offsetof (struct maitred_folio_values, price_minor), offsetof (struct maitred_folio_values, has_price_minor), NULL},
+    {5, sizeof (struct maitred_contact), offsetof (struct maitred_folio_values, contact), MAITRE_POINTER, &maitred_contact_layout},
+};
+MAITRE_LAYOUT maitred_folio_values_layout = {sizeof (struct maitred_folio_values), 5, maitred_folio_values_fields};
+MAITRE_FIELDS maitred_folio_line_fields[] = {
+    {1, sizeof (enum maitred_folio_line_kind), offsetof (struct maitred_folio_line, kind), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_folio_line, name), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_folio_line, first_day), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_folio_line, last_day), MAITRE_ALONE, NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_folio_line, quantity), MAITRE_ALONE, NULL},
+    {6, sizeof (int64_t), offsetof (struct maitred_folio_line, amount_minor), MAITRE_ALONE, NULL},
+    {7, sizeof (const char *), offsetof (struct maitred_folio_line, currency), MAITRE_ALONE, NULL},
+    {8, sizeof (uint32_t), offsetof (struct maitred_folio_line, tax_rate), offsetof (struct maitred_folio_line, has_tax_rate), NULL},
+    {9, sizeof (bool), offsetof (struct maitred_folio_line, reversal), offsetof (struct maitred_folio_line, has_reversal), NULL},
+    {10, sizeof (struct maitre_id), offsetof (struct maitred_folio_line, payment), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_folio_line_layout = {sizeof (struct maitred_folio_line), 10, maitred_folio_line_fields};
+MAITRE_FIELDS maitred_folio_entry_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_folio_entry, number), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_folio_entry, provider), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_folio_entry, version), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_folio_entry, at_ms), MAITRE_ALONE, NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_folio_entry, day), MAITRE_ALONE, NULL},
+    {6, sizeof (struct maitre_id), offsetof (struct maitred_folio_entry, actor), MAITRE_ALONE, NULL},
+    {7, sizeof (const char *), offsetof (struct maitred_folio_entry, call), MAITRE_ALONE, NULL},
+    {8, sizeof (bool), offsetof (struct maitred_folio_entry, opening), offsetof (struct maitred_folio_entry, has_opening), NULL},
+    {9, sizeof (bool), offsetof (struct maitred_folio_entry, contact_changed), offsetof (struct maitred_folio_entry, has_contact_changed), NULL},
+    {10, sizeof (const char *), offsetof (struct maitred_folio_entry, currency), MAITRE_ALONE, NULL},
+    {11, sizeof (struct maitred_folio_values), offsetof (struct maitred_folio_entry, before), MAITRE_ALONE, &maitred_folio_values_layout},
+    {12, sizeof (struct maitred_folio_values), offsetof (struct maitred_folio_entry, after), MAITRE_ALONE, &maitred_folio_values_layout},
+    {13, sizeof (struct maitred_folio_line), offsetof (struct maitred_folio_entry, lines), offsetof (struct maitred_folio_entry, lines_count), &maitred_folio_line_layout},
+    {14, sizeof (bool), offsetof (struct maitred_folio_entry, by_customer), offsetof (struct maitred_folio_entry, has_by_customer), NULL},
+    {15, sizeof (const char *), offsetof (struct maitred_folio_entry, actor_login), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_folio_entry_layout = {sizeof (struct maitred_folio_entry), 15, maitred_folio_entry_fields};
+MAITRE_FIELDS maitred_pay_folio_reply_fields[] = {
+    {1, sizeof (struct maitred_folio_entry), offsetof (struct maitred_pay_folio_reply, entries), offsetof (struct maitred_pay_folio_reply, entries_count), &maitred_folio_entry_layout},
+    {2, sizeof (struct maitre_bytes), offsetof (struct maitred_pay_folio_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_pay_folio_reply_layout = {sizeof (struct maitred_pay_folio_reply), 2, maitred_pay_folio_reply_fields};
 MAITRE_FIELDS maitred_refusal_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_refusal, field), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_refusal, offer), MAITRE_ALONE, NULL},
@@ -11053,6 +11367,15 @@ MAITRED_CALL (maitred_cluster_replica_verdict, "cluster.ReplicaVerdict", maitred
 /* Checks that the maker of a webhook or of a calendar's export still has the right to it. If not, the answer is NO_LINK.
  * who: the provider's owner, operators; its desk for a calendar; touches: reads whether the link's maker still has the right to it */
 MAITRED_CALL (maitred_catalog_check_link, "catalog.CheckLink", maitred_check_link_request, maitred_check_link_reply)
+
+/* Takes back a payment that the desk entered by mistake, so that its amount is due again. For the provider's front desk.
+ * who: the provider's desk, operators; touches: a payment at the desk, its bill, the ledger, a credit note */
+MAITRED_CALL (maitred_pay_reverse, "pay.Reverse", maitred_pay_cancel_request, maitred_pay_reply)
+
+/* Lists the changes of a reservation or an order: who made each, the old and new values, and the lines that it posted.
+ * who: the customer, the provider's owner and staff its own entries, operators; touches: reads the booking's changes */
+MAITRED_CALL (maitred_pay_folio, "pay.Folio", maitred_pay_folio_request, maitred_pay_folio_reply)
+MAITRED_LIST (maitred_pay_folio_entries, "pay.Folio", 1, maitred_pay_folio_request, maitred_pay_folio_reply, struct maitred_folio_entry)
 
 /* Why the last call that waited was refused, as far as its node said: more than maitre_error ()->refusal has room for.
  * In a callback give its reply, else NULL. On OK free () *refusal. NOT_FOUND: nothing was said. */

@@ -680,6 +680,12 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "catalog.CheckLink", .number = 283, .class = METHOD_READ,
      .request = &check_link_request_type, .reply = &check_link_reply_type,
      .route = ROUTE_ID, .route_path = "link", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "pay.Reverse", .number = 284, .class = METHOD_WRITE,
+     .request = &pay_cancel_request_type, .reply = &pay_reply_type,
+     .route = ROUTE_ID, .route_path = "payment", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "pay.Folio", .number = 285, .class = METHOD_READ,
+     .request = &pay_folio_request_type, .reply = &pay_folio_reply_type,
+     .route = ROUTE_ID, .route_path = "about", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
 };
 
 /* Ascending names. */
@@ -837,6 +843,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     181, /* pay.Create */
     192, /* pay.Draw */
     191, /* pay.Enter */
+    227, /* pay.Folio */
     185, /* pay.Get */
     131, /* pay.GetCardAccount */
     187, /* pay.List */
@@ -846,6 +853,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     183, /* pay.Refund */
     189, /* pay.Report */
     184, /* pay.Resolve */
+    226, /* pay.Reverse */
     132, /* pay.SaveMark */
     130, /* pay.SetCardAccount */
     190, /* pay.Statement */
@@ -1140,6 +1148,8 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [281] = 224,
     [282] = 225,
     [283] = 226,
+    [284] = 227,
+    [285] = 228,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -14,6 +14,7 @@
 #include "schemas/generated/compare.h"
 #include "schemas/generated/days.h"
 #include "schemas/generated/events.h"
+#include "schemas/generated/folio.h"
 #include "schemas/generated/invoice.h"
 #include "schemas/generated/keyring.h"
 #include "schemas/generated/link.h"
@@ -262,12 +263,14 @@ enum method_number {
     METHOD_NUMBER_CLUSTER_REPLICA_HASH = 281,
     METHOD_NUMBER_CLUSTER_REPLICA_VERDICT = 282,
     METHOD_NUMBER_CATALOG_CHECK_LINK = 283,
+    METHOD_NUMBER_PAY_REVERSE = 284,
+    METHOD_NUMBER_PAY_FOLIO = 285,
 };
 
-#define METHOD_NUMBER_MAX 283
+#define METHOD_NUMBER_MAX 285
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 226
+#define METHOD_COUNT 228
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

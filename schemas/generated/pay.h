@@ -120,8 +120,10 @@ struct pay_reversal {
     uint64_t receipt; /* the number of its credit note */
     bool has_returned_ms;
     uint64_t returned_ms; /* when the money came back, because the refund failed or the dispute was won */
+    bool has_lost;
+    bool lost; /* the cluster itself made this refund, and a restore lost it */
 };
-#define PAY_REVERSAL_ENCODED_MAX 156
+#define PAY_REVERSAL_ENCODED_MAX 160
 #define PAY_REVERSAL_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type pay_reversal_type;
 
@@ -164,10 +166,16 @@ struct payment {
     bool confirm; /* the hold is confirmed as soon as this payment is authorised */
     bool has_tender;
     uint64_t tender; /* enum pay_tender; with the method desk: how it was paid; absent: in cash */
+    bool has_reversed_ms;
+    uint64_t reversed_ms; /* when the desk took it back as a mistake */
+    bool has_given_minor;
+    uint64_t given_minor; /* stored only: its voluntary refunds */
+    bool has_from_till_minor;
+    uint64_t from_till_minor; /* stored only: card refunds that the desk paid out of its till */
 };
 #define PAYMENT_STEPS_COUNT_MAX 64
 #define PAYMENT_REVERSALS_COUNT_MAX 32
-#define PAYMENT_ENCODED_MAX 25109
+#define PAYMENT_ENCODED_MAX 25273
 #define PAYMENT_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct pay_step) + ARENA_ALIGNMENT \
     + 32 * sizeof (struct pay_reversal) + ARENA_ALIGNMENT)
@@ -196,8 +204,12 @@ struct bill {
     uint64_t deposit_due_minor; /* in replies only: what is left to pay of the deposit of a hold or request; absent: nothing */
     bool has_refunding_minor;
     uint64_t refunding_minor; /* in replies only: the part of paid_minor whose refund is pending; absent: nothing */
+    bool has_fees_minor;
+    uint64_t fees_minor; /* stored only: the part of owed_minor that is fees; computed on request */
+    bool has_fees_given_minor;
+    uint64_t fees_given_minor; /* stored only: the part of given_minor that was for fees */
 };
-#define BILL_ENCODED_MAX 161
+#define BILL_ENCODED_MAX 185
 #define BILL_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type bill_type;
 
@@ -207,7 +219,7 @@ struct bills {
     size_t bills_count;
 };
 #define BILLS_BILLS_COUNT_MAX 32
-#define BILLS_ENCODED_MAX 5156
+#define BILLS_ENCODED_MAX 5924
 #define BILLS_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct bill) + ARENA_ALIGNMENT)
 extern const struct codec_type bills_type;
@@ -269,10 +281,12 @@ struct receipt {
     uint64_t tender; /* enum pay_tender; with the method desk: how it was paid; absent: in cash */
     bool has_departure;
     uint64_t departure; /* of a stay: the day after its last night */
+    bool has_mistake;
+    bool mistake; /* a credit note for a payment that was entered by mistake: no money moved */
 };
 #define RECEIPT_LINES_COUNT_MAX 192
 #define RECEIPT_TAXES_COUNT_MAX 16
-#define RECEIPT_ENCODED_MAX 30125
+#define RECEIPT_ENCODED_MAX 30129
 #define RECEIPT_ARENA_MAX (UINT64_C (0) \
     + 192 * sizeof (struct receipt_line) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct receipt_tax) + ARENA_ALIGNMENT)
@@ -384,7 +398,7 @@ extern const struct codec_type pay_get_request_type;
 struct pay_get_reply {
     struct payment payment;
 };
-#define PAY_GET_REPLY_ENCODED_MAX 25111
+#define PAY_GET_REPLY_ENCODED_MAX 25275
 #define PAY_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PAYMENT_ARENA_MAX)
 extern const struct codec_type pay_get_reply_type;
@@ -410,7 +424,7 @@ struct pay_bill_reply {
 #define PAY_BILL_REPLY_PAYMENTS_COUNT_MAX 32
 #define PAY_BILL_REPLY_BILLS_COUNT_MAX 64
 #define PAY_BILL_REPLY_PARTS_COUNT_MAX 32
-#define PAY_BILL_REPLY_ENCODED_MAX 814508
+#define PAY_BILL_REPLY_ENCODED_MAX 821316
 #define PAY_BILL_REPLY_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 32 * PAYMENT_ARENA_MAX \
@@ -443,7 +457,7 @@ struct pay_list_reply {
     struct bytes page_token;
 };
 #define PAY_LIST_REPLY_PAYMENTS_COUNT_MAX 1000
-#define PAY_LIST_REPLY_ENCODED_MAX 25109609
+#define PAY_LIST_REPLY_ENCODED_MAX 25273609
 #define PAY_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 1000 * PAYMENT_ARENA_MAX)
@@ -467,7 +481,7 @@ struct pay_receipts_reply {
     struct bytes page_token;
 };
 #define PAY_RECEIPTS_REPLY_RECEIPTS_COUNT_MAX 1000
-#define PAY_RECEIPTS_REPLY_ENCODED_MAX 30125609
+#define PAY_RECEIPTS_REPLY_ENCODED_MAX 30129609
 #define PAY_RECEIPTS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct receipt) + ARENA_ALIGNMENT \
     + 1000 * RECEIPT_ARENA_MAX)
@@ -500,8 +514,10 @@ struct pay_reconcile_request {
     uint64_t amount_minor;
     bool has_returned;
     bool returned; /* the refund has failed, or the dispute was won */
+    bool has_lost;
+    bool lost; /* the cluster itself made this refund, and a restore has lost it: it is not voluntary */
 };
-#define PAY_RECONCILE_REQUEST_ENCODED_MAX 146
+#define PAY_RECONCILE_REQUEST_ENCODED_MAX 150
 #define PAY_RECONCILE_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type pay_reconcile_request_type;
 

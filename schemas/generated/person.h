@@ -5,6 +5,7 @@
 #include "schemas/runtime/codec.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/common.h"
+#include "schemas/generated/folio.h"
 #include "schemas/generated/invoice.h"
 #include "schemas/generated/members.h"
 #include "schemas/generated/message.h"
@@ -63,13 +64,16 @@ struct export_row {
     struct payment payment;
     bool has_money;
     struct ledger_entry money; /* an entry in the person's wallet */
+    bool has_contact_changes;
+    struct contact_changes contact_changes; /* with a reservation or an order: the contacts that it had */
 };
-#define EXPORT_ROW_ENCODED_MAX 525532
+#define EXPORT_ROW_ENCODED_MAX 629417
 #define EXPORT_ROW_ARENA_MAX (UINT64_C (0) \
     + 1 * EXPORT_ACCOUNT_ARENA_MAX \
     + 1 * RESERVATION_ARENA_MAX \
     + 1 * ORDER_ARENA_MAX \
-    + 1 * PAYMENT_ARENA_MAX)
+    + 1 * PAYMENT_ARENA_MAX \
+    + 1 * CONTACT_CHANGES_ARENA_MAX)
 extern const struct codec_type export_row_type;
 
 struct export_request {
@@ -99,7 +103,7 @@ struct export_reply {
 #define EXPORT_REPLY_ROWS_COUNT_MAX 200
 #define EXPORT_REPLY_INVOICES_COUNT_MAX 200
 #define EXPORT_REPLY_APPLICATIONS_COUNT_MAX 1
-#define EXPORT_REPLY_ENCODED_MAX 118119590
+#define EXPORT_REPLY_ENCODED_MAX 138896590
 #define EXPORT_REPLY_ARENA_MAX (UINT64_C (0) \
     + 200 * sizeof (struct export_row) + ARENA_ALIGNMENT \
     + 200 * EXPORT_ROW_ARENA_MAX \

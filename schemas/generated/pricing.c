@@ -151,13 +151,20 @@ static const struct codec_field extra_fields[] = {
      .offset = offsetof (struct extra, min_age), .element_size = sizeof (uint64_t),
      .optional = true, .has_offset = offsetof (struct extra, has_min_age),
      .min = UINT64_C (1), .max = UINT64_C (18)},
+    {.name = "city_tax", .key = 400, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct extra, city_tax), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct extra, has_city_tax),
+     .rules = 4,
+     .min = UINT64_C (0), .max = UINT64_C (1)},
 };
 const struct codec_type extra_type = {
     .name = "extra",
     .fields = extra_fields,
-    .field_count = 7,
+    .field_count = 8,
     .size = sizeof (struct extra),
     .depth = 1,
+    .rules = 4,
     .required = UINT64_C (0xf),
     .encoded_max = EXTRA_ENCODED_MAX,
     .arena_max = EXTRA_ARENA_MAX,
@@ -307,6 +314,27 @@ const struct codec_type promotion_type = {
     .arena_max = PROMOTION_ARENA_MAX,
 };
 
+static const struct codec_field discount_period_fields[] = {
+    {.name = "end_day", .key = 1, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct discount_period, end_day), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "rate", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be 0..1000000000",
+     .offset = offsetof (struct discount_period, rate), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (1000000000)},
+};
+const struct codec_type discount_period_type = {
+    .name = "discount_period",
+    .fields = discount_period_fields,
+    .field_count = 2,
+    .size = sizeof (struct discount_period),
+    .depth = 1,
+    .required = UINT64_C (0x3),
+    .encoded_max = DISCOUNT_PERIOD_ENCODED_MAX,
+    .arena_max = DISCOUNT_PERIOD_ARENA_MAX,
+};
+
 static const struct codec_field promotion_use_fields[] = {
     {.name = "provider", .key = 1, .kind = CODEC_ID,
      .expected = "must be an id of 16 bytes",
@@ -328,13 +356,23 @@ static const struct codec_field promotion_use_fields[] = {
      .expected = "must be a map",
      .offset = offsetof (struct promotion_use, discount), .element_size = sizeof (struct discount),
      .type = &discount_type},
+    {.name = "periods", .key = 400, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct promotion_use, periods), .element_size = sizeof (struct discount_period),
+     .optional = true, .has_offset = offsetof (struct promotion_use, has_periods),
+     .array = true, .count_offset = offsetof (struct promotion_use, periods_count),
+     .count_min = 1, .count_max = 16,
+     .count_expected = "must have 1..16 elements",
+     .rules = 4,
+     .type = &discount_period_type},
 };
 const struct codec_type promotion_use_type = {
     .name = "promotion_use",
     .fields = promotion_use_fields,
-    .field_count = 5,
+    .field_count = 6,
     .size = sizeof (struct promotion_use),
     .depth = 2,
+    .rules = 4,
     .required = UINT64_C (0x1f),
     .encoded_max = PROMOTION_USE_ENCODED_MAX,
     .arena_max = PROMOTION_USE_ARENA_MAX,

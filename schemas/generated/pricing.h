@@ -83,8 +83,10 @@ struct extra {
     bool mandatory; /* every booking has it, and promotion codes do not reduce it */
     bool has_min_age;
     uint64_t min_age; /* younger children are not counted as persons */
+    bool has_city_tax;
+    bool city_tax; /* it is not owed for nights that the guest does not sleep; absent in an update: as before */
 };
-#define EXTRA_ENCODED_MAX 162
+#define EXTRA_ENCODED_MAX 166
 #define EXTRA_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type extra_type;
 
@@ -145,6 +147,15 @@ struct promotion {
 #define PROMOTION_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type promotion_type;
 
+/* The nights before `end_day` have this share of their price as discount, in billionths. */
+struct discount_period {
+    uint64_t end_day;
+    uint64_t rate;
+};
+#define DISCOUNT_PERIOD_ENCODED_MAX 17
+#define DISCOUNT_PERIOD_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type discount_period_type;
+
 /* A promotion as it was when a reservation took it. */
 struct promotion_use {
     struct id provider;
@@ -152,9 +163,14 @@ struct promotion_use {
     struct id serial;
     struct bytes name;
     struct discount discount;
+    bool has_periods;
+    struct discount_period *periods; /* 1..16; of an amount that was shared out again after some nights were past */
+    size_t periods_count;
 };
-#define PROMOTION_USE_ENCODED_MAX 219
-#define PROMOTION_USE_ARENA_MAX (UINT64_C (0))
+#define PROMOTION_USE_PERIODS_COUNT_MAX 16
+#define PROMOTION_USE_ENCODED_MAX 495
+#define PROMOTION_USE_ARENA_MAX (UINT64_C (0) \
+    + 16 * sizeof (struct discount_period) + ARENA_ALIGNMENT)
 extern const struct codec_type promotion_use_type;
 
 struct put_promotion_request {

@@ -46,6 +46,14 @@ enum reserve_stage {
 };
 extern const struct codec_enum reserve_stage_enum;
 
+/* charge: a posted charge of a provider that has no item left */
+enum fee_cause {
+    FEE_CAUSE_CHANGE = 1,
+    FEE_CAUSE_CANCELLATION = 2,
+    FEE_CAUSE_CHARGE = 3,
+};
+extern const struct codec_enum fee_cause_enum;
+
 /* Quotes take the request of the call that they quote, and change nothing. */
 enum reserve_line_kind {
     RESERVE_LINE_KIND_ITEM = 1,
@@ -225,7 +233,7 @@ struct fee_level {
 #define FEE_LEVEL_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type fee_level_type;
 
-/* The terms with which the items of one offer and rate plan were sold. */
+/* Stored by cluster version 3: the terms of the items of one offer and rate plan. */
 struct sold_terms {
     struct id offer;
     struct bytes rate_plan;
@@ -244,18 +252,70 @@ struct sold_terms {
     + 65 * sizeof (struct fee_level) + ARENA_ALIGNMENT)
 extern const struct codec_type sold_terms_type;
 
-/* The share of a reservation's fee that goes to one recipient. */
+/* A stay: the items of one offer and rate plan that adjoin or overlap, or once did. node/services/stay/stay.h */
+struct sold_stay {
+    struct id offer;
+    struct bytes rate_plan;
+    uint64_t first; /* its items are those from here to the next stay of this offer and plan */
+    struct sale_terms terms;
+    bool has_policy;
+    struct reserve_terms policy; /* in place of cancellation steps */
+    struct fee_level *levels; /* 0..65; what cancelling it costs; times and fees ascend */
+    size_t levels_count;
+    bool has_final_ms;
+    uint64_t final_ms; /* from then on, only the desk cancels or reduces it */
+    bool has_eased;
+    bool eased; /* a change by the desk has made it easier to cancel than its terms say */
+    bool has_joined;
+    bool joined; /* nights were given up in its middle */
+    bool has_no_show_fee_minor;
+    uint64_t no_show_fee_minor; /* owed in place of its price, while it is at the stage no_show */
+};
+#define SOLD_STAY_LEVELS_COUNT_MAX 65
+#define SOLD_STAY_ENCODED_MAX 1596
+#define SOLD_STAY_ARENA_MAX (UINT64_C (0) \
+    + 1 * SALE_TERMS_ARENA_MAX \
+    + 65 * sizeof (struct fee_level) + ARENA_ALIGNMENT)
+extern const struct codec_type sold_stay_type;
+
+/* Rooms that the guest is committed to, whether or not the booking still has them. node/services/stay/commitment.h */
+struct commitment {
+    struct id offer;
+    struct bytes rate_plan;
+    uint64_t first;
+    uint64_t end; /* the bucket after the last one */
+    uint64_t quantity;
+    uint64_t night_minor; /* the most that all rooms of such a night have cost, before a discount */
+    uint64_t price_minor; /* of one room for one night, before a discount */
+    uint64_t base_minor; /* the same before the rate plan and the guests are counted */
+    uint64_t charge_micro; /* for giving it up, in millionths of a minor unit */
+    uint64_t discount_micro; /* by which a discount has lowered that charge */
+    bool flat; /* the charge is an amount, which does not depend on the price */
+    uint64_t tax_rate;
+    bool detached; /* it is what a room has lost of its price, and no room is set against it */
+};
+#define COMMITMENT_ENCODED_MAX 125
+#define COMMITMENT_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type commitment_type;
+
+/* A reservation's fees to one recipient with one cause and VAT rate. */
 struct reservation_fee {
     struct id to; /* a provider, or a part in another shard */
     uint64_t fee_minor;
     bool has_waived_minor;
-    uint64_t waived_minor; /* what was charged beyond that, and waived later */
+    uint64_t waived_minor; /* what was charged beyond that, and dropped later */
+    bool has_cause;
+    uint64_t cause; /* enum fee_cause */
+    bool has_tax_rate;
+    uint64_t tax_rate; /* of what it replaces; absent for a part, and in older fees */
+    bool has_name;
+    struct bytes name; /* of a posted charge */
 };
-#define RESERVATION_FEE_ENCODED_MAX 40
+#define RESERVATION_FEE_ENCODED_MAX 175
 #define RESERVATION_FEE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type reservation_fee_type;
 
-/* What the fee for one move was charged for. It is dropped if the guest checks in for these nights after all. */
+/* Stored by cluster version 3: what the fee for one move was charged for. It is dropped if the guest checks in for these nights. */
 struct change_fee {
     struct id offer; /* an offer of the provider, which gives the kind of bucket */
     uint64_t first;
@@ -308,9 +368,11 @@ struct reserve_line {
     uint64_t posted_ms; /* of a charge */
     bool has_voided_ms;
     uint64_t voided_ms; /* of a charge that was voided; its amount is 0 */
+    bool has_city_tax;
+    bool city_tax; /* of an extra: it is not owed for nights that are not slept */
 };
 #define RESERVE_LINE_CHILDREN_COUNT_MAX 16
-#define RESERVE_LINE_ENCODED_MAX 289
+#define RESERVE_LINE_ENCODED_MAX 293
 #define RESERVE_LINE_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_line_type;
@@ -363,7 +425,7 @@ struct reservation_part {
 #define RESERVATION_PART_STAGES_COUNT_MAX 16
 #define RESERVATION_PART_FREED_COUNT_MAX 16
 #define RESERVATION_PART_LINES_COUNT_MAX 32
-#define RESERVATION_PART_ENCODED_MAX 22047
+#define RESERVATION_PART_ENCODED_MAX 22175
 #define RESERVATION_PART_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -440,13 +502,13 @@ struct reservation {
     bool has_followed;
     uint64_t followed; /* the version of the whole reservation that this part reflects */
     bool has_fees;
-    struct reservation_fee *fees; /* 1..32; stored only: the recipients of the fee. The remainder goes to the first item's provider */
+    struct reservation_fee *fees; /* 1..64; stored only: the recipients of the fee. The remainder goes to the first item's provider */
     size_t fees_count;
     bool has_wanted;
     struct reserve_item *wanted; /* 1..16; stored only: while it waits, the items of other shards */
     size_t wanted_count;
     bool has_terms;
-    struct reserve_terms *terms; /* 0..16; stored only: the terms of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them */
+    struct reserve_terms *terms; /* 0..16; stored only: empty from cluster version 4 on, which has `stays`. Absent before version 3: the offers' present terms apply */
     size_t terms_count;
     bool has_contact;
     struct contact contact; /* who is coming, and how to reach them */
@@ -467,7 +529,7 @@ struct reservation {
     bool has_changed_ms;
     uint64_t changed_ms; /* when it last changed. It is stored only if that was after the last event of its history */
     bool has_move_fees;
-    struct reservation_fee *move_fees; /* 1..32; stored only: while it is cancelled, the fees from before the cancellation */
+    struct reservation_fee *move_fees; /* 1..32; stored only: cluster version 3: while it is cancelled, the fees from before the cancellation */
     size_t move_fees_count;
     bool has_assignments;
     struct unit_assignment *assignments; /* 1..100; in replies only: its rooms or tables, for the provider's desk */
@@ -478,7 +540,7 @@ struct reservation {
     bool has_promotion;
     struct promotion_use promotion; /* stored only: its promotion code */
     bool has_sold_terms;
-    struct sold_terms *sold_terms; /* 1..16; stored only: the terms of each offer and rate plan that had a deposit, cancellation steps or a no-show fee */
+    struct sold_terms *sold_terms; /* 1..16; stored only: cluster version 3: in place of `stays` */
     size_t sold_terms_count;
     bool has_deposit_minor;
     uint64_t deposit_minor; /* in replies only: the part of the total that a customer pays before it is confirmed. Lists leave it out */
@@ -488,7 +550,7 @@ struct reservation {
     struct reserve_cancel_period *cancellation; /* 0..265; in replies only: what cancelling costs the customer from now on. After the last period, only the provider can cancel. Lists leave it out */
     size_t cancellation_count;
     bool has_change_fees;
-    struct change_fee *change_fees; /* 1..16; stored only: the last moves that cost a fee */
+    struct change_fee *change_fees; /* 1..16; stored only: cluster version 3: the last moves that cost a fee */
     size_t change_fees_count;
     bool has_imported;
     bool imported; /* it was brought in from another system. No mail is sent about it */
@@ -499,6 +561,14 @@ struct reservation {
     size_t unit_moves_count;
     bool has_seated_early;
     struct early_seating seated_early; /* stored only: kept until the check-in is undone or the reservation is moved */
+    bool has_stays;
+    struct sold_stay *stays; /* 1..16; stored only: absent if none of them has terms or a gap */
+    size_t stays_count;
+    bool has_commitments;
+    struct commitment *commitments; /* 1..256; stored only: only those that do not follow from its stays */
+    size_t commitments_count;
+    bool has_alone;
+    bool alone; /* stored only: of a part: the customer has given up everything else in the booking */
 };
 #define RESERVATION_ITEMS_COUNT_MAX 16
 #define RESERVATION_HISTORY_COUNT_MAX 16
@@ -507,7 +577,7 @@ struct reservation {
 #define RESERVATION_WITHDRAWN_COUNT_MAX 16
 #define RESERVATION_STAGES_COUNT_MAX 16
 #define RESERVATION_PARTS_COUNT_MAX 7
-#define RESERVATION_FEES_COUNT_MAX 32
+#define RESERVATION_FEES_COUNT_MAX 64
 #define RESERVATION_WANTED_COUNT_MAX 16
 #define RESERVATION_TERMS_COUNT_MAX 16
 #define RESERVATION_METADATA_COUNT_MAX 20
@@ -519,7 +589,9 @@ struct reservation {
 #define RESERVATION_CANCELLATION_COUNT_MAX 265
 #define RESERVATION_CHANGE_FEES_COUNT_MAX 16
 #define RESERVATION_UNIT_MOVES_COUNT_MAX 16
-#define RESERVATION_ENCODED_MAX 336706
+#define RESERVATION_STAYS_COUNT_MAX 16
+#define RESERVATION_COMMITMENTS_COUNT_MAX 256
+#define RESERVATION_ENCODED_MAX 410436
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -531,7 +603,7 @@ struct reservation {
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT \
     + 7 * sizeof (struct reservation_part) + ARENA_ALIGNMENT \
     + 7 * RESERVATION_PART_ARENA_MAX \
-    + 32 * sizeof (struct reservation_fee) + ARENA_ALIGNMENT \
+    + 64 * sizeof (struct reservation_fee) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
     + 16 * sizeof (struct reserve_terms) + ARENA_ALIGNMENT \
@@ -543,12 +615,16 @@ struct reservation {
     + 100 * UNIT_ASSIGNMENT_ARENA_MAX \
     + 192 * sizeof (struct reserve_line) + ARENA_ALIGNMENT \
     + 192 * RESERVE_LINE_ARENA_MAX \
+    + 1 * PROMOTION_USE_ARENA_MAX \
     + 16 * sizeof (struct sold_terms) + ARENA_ALIGNMENT \
     + 16 * SOLD_TERMS_ARENA_MAX \
     + 265 * sizeof (struct reserve_cancel_period) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct change_fee) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct unit_move) + ARENA_ALIGNMENT \
-    + 16 * UNIT_MOVE_ARENA_MAX)
+    + 16 * UNIT_MOVE_ARENA_MAX \
+    + 16 * sizeof (struct sold_stay) + ARENA_ALIGNMENT \
+    + 16 * SOLD_STAY_ARENA_MAX \
+    + 256 * sizeof (struct commitment) + ARENA_ALIGNMENT)
 extern const struct codec_type reservation_type;
 
 struct reserve_create_request {
@@ -663,8 +739,10 @@ struct reserve_cancel_request {
     bool waive_fee; /* only members of the provider may waive the fee */
     bool has_expected_fee_minor;
     uint64_t expected_fee_minor; /* the fee that was shown; refuse (PRICE_CHANGED) if it is different now */
+    bool has_guests_wish;
+    bool guests_wish; /* for the desk of one of several providers: the guest has asked for this, so the fee applies */
 };
-#define RESERVE_CANCEL_REQUEST_ENCODED_MAX 42
+#define RESERVE_CANCEL_REQUEST_ENCODED_MAX 46
 #define RESERVE_CANCEL_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type reserve_cancel_request_type;
 
@@ -682,9 +760,11 @@ struct reserve_move_request {
     uint64_t expected_fee_minor; /* the fee that was shown; refuse (PRICE_CHANGED) if it is different now */
     bool has_promotion_code;
     struct bytes promotion_code; /* adds a code of the first item's provider to a hold. A code that the reservation has stays */
+    bool has_guests_wish;
+    bool guests_wish; /* for the desk of one of several providers: the guest has asked for this, so the fee applies */
 };
 #define RESERVE_MOVE_REQUEST_ITEMS_COUNT_MAX 16
-#define RESERVE_MOVE_REQUEST_ENCODED_MAX 4627
+#define RESERVE_MOVE_REQUEST_ENCODED_MAX 4631
 #define RESERVE_MOVE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX)
@@ -787,7 +867,7 @@ struct reserve_quote_reply {
 #define RESERVE_QUOTE_REPLY_LINES_COUNT_MAX 192
 #define RESERVE_QUOTE_REPLY_TAXES_COUNT_MAX 192
 #define RESERVE_QUOTE_REPLY_CANCELLATION_COUNT_MAX 265
-#define RESERVE_QUOTE_REPLY_ENCODED_MAX 65945
+#define RESERVE_QUOTE_REPLY_ENCODED_MAX 66713
 #define RESERVE_QUOTE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 192 * sizeof (struct reserve_line) + ARENA_ALIGNMENT \
     + 192 * RESERVE_LINE_ARENA_MAX \
@@ -826,7 +906,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 336708
+#define RESERVE_GET_REPLY_ENCODED_MAX 410438
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -902,7 +982,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 336723693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 410453693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \
@@ -940,7 +1020,7 @@ struct reserve_list_day_reply {
     uint64_t overdue_days; /* the number of earlier days that were searched for overdue guests */
 };
 #define RESERVE_LIST_DAY_REPLY_RESERVATIONS_COUNT_MAX 1000
-#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 336706667
+#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 410436667
 #define RESERVE_LIST_DAY_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX)

@@ -12,6 +12,7 @@
 #include "schemas/generated/compare.h"
 #include "schemas/generated/days.h"
 #include "schemas/generated/events.h"
+#include "schemas/generated/folio.h"
 #include "schemas/generated/gossip.h"
 #include "schemas/generated/invoice.h"
 #include "schemas/generated/keyring.h"
@@ -1692,6 +1693,63 @@ const char schema_text[] =
     "}\n"
     "method-events-tell = [ \"events.Tell\", 97, events-tell-request, events-tell-reply, \"write\", \"id:to\" ] .feature \"rules-2\"\n"
     "method-events-places = [ \"events.Places\", 98, events-places-request, events-places-reply, \"read\", \"id:principal\" ] .feature \"rules-2\"\n"
+    "; ---- folio.cddl\n"
+    "folio-line-kind = &(item: 1, extra: 2, charge: 3, discount: 4, delivery: 5, fee: 6, goodwill: 7, payment: 8, refund: 9)\n"
+    "folio-line = {\n"
+    "  &(kind: 1) => folio-line-kind,\n"
+    "  &(name: 2) => invoice-line-name,\n"
+    "  &(first_day: 3) => day-number,\n"
+    "  &(last_day: 4) => day-number,\n"
+    "  &(quantity: 5) => uint,\n"
+    "  &(amount_minor: 6) => int,\n"
+    "  &(currency: 7) => currency-text,\n"
+    "  ? &(tax_rate: 8) => tax-rate,\n"
+    "  ? &(reversal: 9) => bool,\n"
+    "  ? &(payment: 10) => entity-id,\n"
+    "}\n"
+    "folio-values = {\n"
+    "  ? &(stages: 1) => [0*16 reserve-stage],\n"
+    "  ? &(order_state: 2) => order-state,\n"
+    "  ? &(items: 3) => [0*16 reserve-item],\n"
+    "  ? &(price_minor: 4) => minor-units,\n"
+    "  ? &(contact: 5) => contact .feature \"reply-only\",\n"
+    "}\n"
+    "folio-entry = {\n"
+    "  &(number: 1) => 1..4294967295,\n"
+    "  &(provider: 2) => entity-id,\n"
+    "  &(version: 3) => uint,\n"
+    "  &(at_ms: 4) => time-ms,\n"
+    "  &(day: 5) => day-number,\n"
+    "  ? &(actor: 6) => principal-id,\n"
+    "  ? &(call: 7) => tstr .size (1..48),\n"
+    "  ? &(opening: 8) => bool,\n"
+    "  ? &(contact_changed: 9) => bool,\n"
+    "  &(currency: 10) => currency-text,\n"
+    "  &(before: 11) => folio-values,\n"
+    "  &(after: 12) => folio-values,\n"
+    "  &(lines: 13) => [0*400 folio-line],\n"
+    "  ? &(by_customer: 14) => bool .feature \"reply-only\",\n"
+    "  ? &(actor_login: 15) => login-text .feature \"reply-only\",\n"
+    "}\n"
+    "contact-change = {\n"
+    "  &(version: 1) => uint,\n"
+    "  &(before: 2) => contact,\n"
+    "  &(after: 3) => contact,\n"
+    "}\n"
+    "contact-changes = {\n"
+    "  &(changes: 1) => [1*32 contact-change],\n"
+    "}\n"
+    "pay-folio-request = {\n"
+    "  &(about: 1) => entity-id,\n"
+    "  ? &(page_size: 2) => page-size,\n"
+    "  ? &(page_token: 3) => page-token,\n"
+    "}\n"
+    "pay-folio-reply = {\n"
+    "  &(entries: 1) => [0*1000 folio-entry],\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "}\n"
+    "method-pay-folio = [ \"pay.Folio\", 285, pay-folio-request, pay-folio-reply, \"read\", \"id:about\" ] .feature \"rules-4\"\n"
+    "web-list-folio = [ \"GET /v1/folios/{about}\", \"pay.Folio\", \"\", \"entries\" ]\n"
     "; ---- gossip.cddl\n"
     "member-uuid = bstr .size 16\n"
     "member-state = &(alive: 1, suspect: 2, dead: 3, left: 4)\n"
@@ -1797,6 +1855,7 @@ const char schema_text[] =
     "  &(fee_minor: 4) => minor-units,\n"
     "  &(currency: 5) => currency-text,\n"
     "  &(prints: 6) => [0*200 uint],\n"
+    "  ? &(asked_until_minor: 400) => uint .feature \"rules-4\",\n"
     "}\n"
     "invoice-create-request = {\n"
     "  &(about: 1) => entity-id,\n"
@@ -2465,6 +2524,7 @@ const char schema_text[] =
     "  &(at_ms: 5) => time-ms,\n"
     "  ? &(receipt: 6) => uint,\n"
     "  ? &(returned_ms: 7) => time-ms,\n"
+    "  ? &(lost: 400) => bool .feature \"rules-4\",\n"
     "}\n"
     "card-account-text = tstr .size (1..80)\n"
     "payment = {\n"
@@ -2493,6 +2553,9 @@ const char schema_text[] =
     "  ? &(reversals: 247) => [1*32 pay-reversal] .feature \"rules-3\",\n"
     "  ? &(confirm: 300) => bool .feature \"rules-3\",\n"
     "  ? &(tender: 310) => pay-tender .feature \"rules-3\",\n"
+    "  ? &(reversed_ms: 400) => time-ms .feature \"rules-4\",\n"
+    "  ? &(given_minor: 401) => minor-units .feature [\"rules-4\", \"stored-only\"],\n"
+    "  ? &(from_till_minor: 402) => minor-units .feature [\"rules-4\", \"stored-only\"],\n"
     "}\n"
     "bill = {\n"
     "  &(about: 1) => entity-id,\n"
@@ -2511,6 +2574,8 @@ const char schema_text[] =
     "  ? &(decimals: 66) => 0..3 .feature [\"rules-3\", \"reply-only\"],\n"
     "  ? &(deposit_due_minor: 140) => uint .feature [\"rules-3\", \"reply-only\"],\n"
     "  ? &(refunding_minor: 350) => minor-units .feature [\"rules-3\", \"reply-only\"],\n"
+    "  ? &(fees_minor: 400) => minor-units .feature [\"rules-4\", \"stored-only\"],\n"
+    "  ? &(fees_given_minor: 401) => minor-units .feature [\"rules-4\", \"stored-only\"],\n"
     "}\n"
     "bills = {\n"
     "  &(bills: 1) => [1*32 bill],\n"
@@ -2550,6 +2615,7 @@ const char schema_text[] =
     "  ? &(last_day: 193) => day-number .feature \"rules-3\",\n"
     "  ? &(tender: 310) => pay-tender .feature \"rules-3\",\n"
     "  ? &(departure: 375) => day-number .feature \"rules-3\",\n"
+    "  ? &(mistake: 400) => bool .feature \"rules-4\",\n"
     "}\n"
     "receipt-balance-line = {\n"
     "  &(name: 1) => name-text,\n"
@@ -2654,6 +2720,7 @@ const char schema_text[] =
     "  &(reference: 4) => reversal-reference,\n"
     "  &(amount_minor: 5) => 1..1000000000000,\n"
     "  ? &(returned: 6) => bool,\n"
+    "  ? &(lost: 400) => bool .feature \"rules-4\",\n"
     "}\n"
     "card-mark = {\n"
     "  &(account: 1) => card-account-text,\n"
@@ -2742,6 +2809,7 @@ const char schema_text[] =
     "method-pay-create = [ \"pay.Create\", 208, pay-create-request, pay-reply, \"write\", \"id:about\" ] .feature \"rules-2\"\n"
     "method-pay-cancel = [ \"pay.Cancel\", 209, pay-cancel-request, pay-reply, \"write\", \"id:payment\" ] .feature \"rules-2\"\n"
     "method-pay-refund = [ \"pay.Refund\", 210, pay-refund-request, pay-reply, \"write\", \"id:payment\" ] .feature \"rules-2\"\n"
+    "method-pay-reverse = [ \"pay.Reverse\", 284, pay-cancel-request, pay-reply, \"write\", \"id:payment\" ] .feature \"rules-4\"\n"
     "method-pay-resolve = [ \"pay.Resolve\", 211, pay-resolve-request, pay-reply, \"write\", \"id:payment\" ] .feature \"rules-2\"\n"
     "method-pay-get = [ \"pay.Get\", 212, pay-get-request, pay-get-reply, \"read\", \"id:payment\" ] .feature \"rules-2\"\n"
     "method-pay-bill = [ \"pay.Bill\", 213, pay-bill-request, pay-bill-reply, \"read\", \"id:about\" ] .feature \"rules-2\"\n"
@@ -2761,6 +2829,7 @@ const char schema_text[] =
     "web-get-payment = [ \"GET /v1/payments/{id}\", \"pay.Get\", \"\", \"payment\" ]\n"
     "web-cancel-payment = [ \"POST /v1/payments/{id}/cancel\", \"pay.Cancel\", \"\", \"\" ]\n"
     "web-refund-payment = [ \"POST /v1/payments/{id}/refund\", \"pay.Refund\", \"\", \"\" ]\n"
+    "web-reverse-payment = [ \"POST /v1/payments/{id}/reverse\", \"pay.Reverse\", \"\", \"\" ]\n"
     "web-resolve-payment = [ \"POST /v1/payments/{id}/resolve\", \"pay.Resolve\", \"\", \"\" ]\n"
     "web-set-card-account = [ \"POST /v1/providers/{id}/card-account\", \"pay.SetCardAccount\", \"\", \"\" ]\n"
     "web-get-card-account = [ \"GET /v1/providers/{id}/card-account\", \"pay.GetCardAccount\", \"\", \"\" ]\n"
@@ -2829,6 +2898,7 @@ const char schema_text[] =
     "  ? &(message: 8) => message,\n"
     "  ? &(payment: 9) => payment,\n"
     "  ? &(money: 10) => ledger-entry,\n"
+    "  ? &(contact_changes: 400) => contact-changes .feature \"rules-4\",\n"
     "}\n"
     "export-request = {\n"
     "  ? &(person: 1) => principal-id,\n"
@@ -3151,6 +3221,7 @@ const char schema_text[] =
     "  ? &(tax_rate: 5) => tax-rate,\n"
     "  ? &(mandatory: 6) => bool,\n"
     "  ? &(min_age: 7) => 1..18,\n"
+    "  ? &(city_tax: 400) => bool .feature \"rules-4\",\n"
     "}\n"
     "extra-choice = {\n"
     "  &(code: 1) => price-code,\n"
@@ -3181,12 +3252,17 @@ const char schema_text[] =
     "  &(serial: 10) => entity-id,\n"
     "  ? &(decimals: 11) => 0..3 .feature \"reply-only\",\n"
     "}\n"
+    "discount-period = {\n"
+    "  &(end_day: 1) => uint,\n"
+    "  &(rate: 2) => 0..1000000000,\n"
+    "}\n"
     "promotion-use = {\n"
     "  &(provider: 1) => entity-id,\n"
     "  &(code: 2) => promotion-code,\n"
     "  &(serial: 3) => entity-id,\n"
     "  &(name: 4) => name-text,\n"
     "  &(discount: 5) => discount,\n"
+    "  ? &(periods: 400) => [1*16 discount-period] .feature \"rules-4\",\n"
     "}\n"
     "put-promotion-request = {\n"
     "  &(provider: 1) => entity-id,\n"
@@ -3439,10 +3515,41 @@ const char schema_text[] =
     "  ? &(eased: 5) => bool,\n"
     "  ? &(no_show_fee_minor: 6) => minor-units,\n"
     "}\n"
+    "sold-stay = {\n"
+    "  &(offer: 1) => entity-id,\n"
+    "  &(rate_plan: 2) => rate-plan-choice,\n"
+    "  &(first: 3) => bucket-number,\n"
+    "  &(terms: 4) => sale-terms,\n"
+    "  ? &(policy: 5) => reserve-terms,\n"
+    "  &(levels: 6) => [0*65 fee-level],\n"
+    "  ? &(final_ms: 7) => time-ms,\n"
+    "  ? &(eased: 8) => bool,\n"
+    "  ? &(joined: 9) => bool,\n"
+    "  ? &(no_show_fee_minor: 10) => minor-units,\n"
+    "}\n"
+    "commitment = {\n"
+    "  &(offer: 1) => entity-id,\n"
+    "  &(rate_plan: 2) => rate-plan-choice,\n"
+    "  &(first: 3) => uint,\n"
+    "  &(end: 4) => uint,\n"
+    "  &(quantity: 5) => uint,\n"
+    "  &(night_minor: 6) => minor-units,\n"
+    "  &(price_minor: 7) => minor-units,\n"
+    "  &(base_minor: 8) => minor-units,\n"
+    "  &(charge_micro: 9) => uint,\n"
+    "  &(discount_micro: 10) => uint,\n"
+    "  &(flat: 11) => bool,\n"
+    "  &(tax_rate: 12) => tax-rate,\n"
+    "  &(detached: 13) => bool,\n"
+    "}\n"
+    "fee-cause = &(change: 1, cancellation: 2, charge: 3)\n"
     "reservation-fee = {\n"
     "  &(to: 1) => entity-id,\n"
     "  &(fee_minor: 2) => minor-units,\n"
     "  ? &(waived_minor: 220) => minor-units .feature \"rules-3\",\n"
+    "  ? &(cause: 400) => fee-cause .feature \"rules-4\",\n"
+    "  ? &(tax_rate: 401) => tax-rate .feature \"rules-4\",\n"
+    "  ? &(name: 402) => name-text .feature \"rules-4\",\n"
     "}\n"
     "change-fee = {\n"
     "  &(offer: 1) => entity-id,\n"
@@ -3501,7 +3608,7 @@ const char schema_text[] =
     "  ? &(parts: 50) => [1*7 reservation-part] .feature [\"rules-2\", \"stored-only\"],\n"
     "  ? &(whole: 51) => entity-id .feature \"rules-2\",\n"
     "  ? &(followed: 52) => uint .feature \"rules-2\",\n"
-    "  ? &(fees: 53) => [1*32 reservation-fee] .feature [\"rules-2\", \"stored-only\"],\n"
+    "  ? &(fees: 53) => [1*64 reservation-fee] .feature [\"rules-2\", \"stored-only\"],\n"
     "  ? &(wanted: 54) => [1*16 reserve-item] .feature [\"rules-2\", \"stored-only\"],\n"
     "  ? &(terms: 55) => [0*16 reserve-terms] .feature [\"rules-3\", \"stored-only\"],\n"
     "  ? &(contact: 60) => contact .feature \"rules-3\",\n"
@@ -3525,6 +3632,9 @@ const char schema_text[] =
     "  ? &(calendar: 285) => entity-id .feature \"rules-3\",\n"
     "  ? &(unit_moves: 350) => [1*16 unit-move] .feature [\"rules-3\", \"reply-only\"],\n"
     "  ? &(seated_early: 360) => early-seating .feature [\"rules-3\", \"stored-only\"],\n"
+    "  ? &(stays: 400) => [1*16 sold-stay] .feature [\"rules-4\", \"stored-only\"],\n"
+    "  ? &(commitments: 401) => [1*256 commitment] .feature [\"rules-4\", \"stored-only\"],\n"
+    "  ? &(alone: 402) => bool .feature [\"rules-4\", \"stored-only\"],\n"
     "}\n"
     "reserve-create-request = {\n"
     "  &(reservation: 1) => own-id,\n"
@@ -3578,6 +3688,7 @@ const char schema_text[] =
     "  ? &(version: 2) => uint .feature \"rules-2\",\n"
     "  ? &(waive_fee: 10) => bool .feature \"rules-2\",\n"
     "  ? &(expected_fee_minor: 66) => uint .feature \"rules-3\",\n"
+    "  ? &(guests_wish: 400) => bool .feature \"rules-4\",\n"
     "}\n"
     "reserve-move-request = {\n"
     "  &(reservation: 1) => own-id,\n"
@@ -3587,6 +3698,7 @@ const char schema_text[] =
     "  ? &(expected_total_minor: 65) => uint .feature \"rules-3\",\n"
     "  ? &(expected_fee_minor: 66) => uint .feature \"rules-3\",\n"
     "  ? &(promotion_code: 120) => promotion-code .feature \"rules-3\",\n"
+    "  ? &(guests_wish: 400) => bool .feature \"rules-4\",\n"
     "}\n"
     "reserve-update-request = {\n"
     "  &(reservation: 1) => own-id,\n"
@@ -3641,6 +3753,7 @@ const char schema_text[] =
     "  ? &(number: 20) => 1..65535,\n"
     "  ? &(posted_ms: 21) => time-ms,\n"
     "  ? &(voided_ms: 22) => time-ms,\n"
+    "  ? &(city_tax: 400) => bool .feature \"rules-4\",\n"
     "}\n"
     "reserve-tax = {\n"
     "  &(tax_rate: 1) => tax-rate,\n"
@@ -4093,6 +4206,7 @@ const char schema_text[] =
     "  ? &(contact: 60) => contact .feature \"rules-3\",\n"
     "  ? &(contact_ms: 61) => time-ms .feature \"rules-3\",\n"
     "  ? &(waived_minor: 220) => minor-units .feature \"rules-3\",\n"
+    "  ? &(alone: 400) => bool .feature \"rules-4\",\n"
     "}\n"
     "txn-follow-request = {\n"
     "  &(news: 1) => [1*64 txn-news],\n"
@@ -4588,10 +4702,13 @@ const struct codec_type *const codec_types[] = {
     &cluster_problem_type,
     &cluster_replica_type,
     &cluster_shard_type,
+    &commitment_type,
     &compare_reply_type,
     &compare_request_type,
     &compared_voter_type,
     &contact_type,
+    &contact_change_type,
+    &contact_changes_type,
     &contact_provider_request_type,
     &conversation_type,
     &conversation_reply_type,
@@ -4609,6 +4726,7 @@ const struct codec_type *const codec_types[] = {
     &diagnostics_reply_type,
     &disable_hook_request_type,
     &discount_type,
+    &discount_period_type,
     &dish_type,
     &early_seating_type,
     &empty_type,
@@ -4640,6 +4758,9 @@ const struct codec_type *const codec_types[] = {
     &find_user_request_type,
     &first_placement_type,
     &folder_notice_type,
+    &folio_entry_type,
+    &folio_line_type,
+    &folio_values_type,
     &forgot_password_reply_type,
     &forgot_password_request_type,
     &forward_call_type,
@@ -4799,6 +4920,8 @@ const struct codec_type *const codec_types[] = {
     &pay_draw_request_type,
     &pay_enter_reply_type,
     &pay_enter_request_type,
+    &pay_folio_reply_type,
+    &pay_folio_request_type,
     &pay_get_card_account_request_type,
     &pay_get_reply_type,
     &pay_get_request_type,
@@ -4978,6 +5101,7 @@ const struct codec_type *const codec_types[] = {
     &snapshot_read_request_type,
     &snapshot_recount_reply_type,
     &snapshot_recount_request_type,
+    &sold_stay_type,
     &sold_terms_type,
     &stalled_shard_type,
     &start_conversation_request_type,
@@ -5067,7 +5191,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 562;
+const size_t codec_types_count = 572;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -26,7 +26,7 @@ struct txn_news {
     bool has_customer;
     struct id customer; /* after a restore: the part is made anew, if it is not there */
     bool has_fee_minor;
-    uint64_t fee_minor; /* for a part: what is charged for what was given back of it late */
+    uint64_t fee_minor; /* all fees that were ever charged for the part, including waived ones */
     bool has_paid;
     bool paid; /* from a part that has ended: it has payments */
     bool has_contact;
@@ -35,8 +35,10 @@ struct txn_news {
     uint64_t contact_ms; /* when it was set; a part takes only a newer one */
     bool has_waived_minor;
     uint64_t waived_minor; /* from a part: how much of its fees has been waived in all */
+    bool has_alone;
+    bool alone; /* for a part: as in a reservation */
 };
-#define TXN_NEWS_ENCODED_MAX 613
+#define TXN_NEWS_ENCODED_MAX 617
 #define TXN_NEWS_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type txn_news_type;
 
@@ -64,7 +66,7 @@ struct txn_prepare_request {
     bool confirms; /* the hold is being confirmed, so its deposit must have been paid */
 };
 #define TXN_PREPARE_REQUEST_ITEMS_COUNT_MAX 16
-#define TXN_PREPARE_REQUEST_ENCODED_MAX 5292
+#define TXN_PREPARE_REQUEST_ENCODED_MAX 5296
 #define TXN_PREPARE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX)
@@ -73,7 +75,7 @@ extern const struct codec_type txn_prepare_request_type;
 struct txn_prepare_reply {
     struct reservation_part part;
 };
-#define TXN_PREPARE_REPLY_ENCODED_MAX 22049
+#define TXN_PREPARE_REPLY_ENCODED_MAX 22177
 #define TXN_PREPARE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_PART_ARENA_MAX)
 extern const struct codec_type txn_prepare_reply_type;
@@ -89,7 +91,7 @@ struct txn_prepared {
     size_t taken_count;
 };
 #define TXN_PREPARED_TAKEN_COUNT_MAX 64
-#define TXN_PREPARED_ENCODED_MAX 354925
+#define TXN_PREPARED_ENCODED_MAX 428655
 #define TXN_PREPARED_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX \
     + 64 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
@@ -116,7 +118,7 @@ struct txn_votes {
     uint64_t version; /* of the whole that is changed, when they were asked */
 };
 #define TXN_VOTES_PARTS_COUNT_MAX 7
-#define TXN_VOTES_ENCODED_MAX 158993
+#define TXN_VOTES_ENCODED_MAX 159889
 #define TXN_VOTES_ARENA_MAX (UINT64_C (0) \
     + 7 * sizeof (struct reservation_part) + ARENA_ALIGNMENT \
     + 7 * RESERVATION_PART_ARENA_MAX)
@@ -129,7 +131,7 @@ struct txn_follow_request {
     struct reservation_part part; /* what the only news is about, as who tells it has it */
 };
 #define TXN_FOLLOW_REQUEST_NEWS_COUNT_MAX 64
-#define TXN_FOLLOW_REQUEST_ENCODED_MAX 61284
+#define TXN_FOLLOW_REQUEST_ENCODED_MAX 61668
 #define TXN_FOLLOW_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct txn_news) + ARENA_ALIGNMENT \
     + 1 * RESERVATION_PART_ARENA_MAX)
@@ -141,7 +143,7 @@ struct txn_follow_reply {
     size_t news_count;
 };
 #define TXN_FOLLOW_REPLY_NEWS_COUNT_MAX 64
-#define TXN_FOLLOW_REPLY_ENCODED_MAX 39236
+#define TXN_FOLLOW_REPLY_ENCODED_MAX 39492
 #define TXN_FOLLOW_REPLY_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct txn_news) + ARENA_ALIGNMENT)
 extern const struct codec_type txn_follow_reply_type;

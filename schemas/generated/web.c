@@ -841,6 +841,7 @@ static const struct web_field extra_fields[] = {
     {.name = "tax_rate", .doc = "the VAT rate included in its price; default: none", .form = WEB_PLAIN},
     {.name = "mandatory", .doc = "every booking has it, and promotion codes do not reduce it", .form = WEB_PLAIN},
     {.name = "min_age", .doc = "younger children are not counted as persons", .form = WEB_PLAIN},
+    {.name = "city_tax", .doc = "it is not owed for nights that the guest does not sleep; absent in an update: as before", .form = WEB_PLAIN},
 };
 static const struct web_type extra_web = {&extra_type, extra_fields, "Something that is sold with an offer, such as breakfast, parking or a city tax."};
 
@@ -1455,6 +1456,69 @@ static const struct web_field events_read_reply_fields[] = {
 };
 static const struct web_type events_read_reply_web = {&events_read_reply_type, events_read_reply_fields, ""};
 
+static const struct web_field pay_folio_request_fields[] = {
+    {.name = "about", .doc = "a reservation or an order", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type pay_folio_request_web = {&pay_folio_request_type, pay_folio_request_fields, ""};
+
+static const struct web_field contact_fields[] = {
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "telephone", .doc = "", .form = WEB_PLAIN},
+    {.name = "email", .doc = "the address for mails about the booking or order", .form = WEB_PLAIN},
+    {.name = "language", .doc = "the language of those mails, as a tag such as \"en-GB\"", .form = WEB_PLAIN},
+};
+static const struct web_type contact_web = {&contact_type, contact_fields, "Who is coming, and how to reach them. In a request, an empty text means that there is none."};
+
+static const struct web_field folio_values_fields[] = {
+    {.name = "stages", .doc = "of a reservation: those of the provider's items, each once", .form = WEB_PLAIN},
+    {.name = "order_state", .doc = "", .form = WEB_PLAIN},
+    {.name = "items", .doc = "the provider's items", .form = WEB_PLAIN, .type = &reserve_item_web},
+    {.name = "price_minor", .doc = "as in the provider's bill", .form = WEB_PLAIN},
+    {.name = "contact", .doc = "in replies only: absent once it has been erased, and for all but the last 32 changes of it", .form = WEB_PLAIN, .type = &contact_web},
+};
+static const struct web_type folio_values_web = {&folio_values_type, folio_values_fields, "What a change has replaced, or has put in its place. Fields that stayed the same are absent."};
+
+static const struct web_field folio_line_fields[] = {
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "first_day", .doc = "the first night, or the day of the service", .form = WEB_DAY},
+    {.name = "last_day", .doc = "the last night, or the last day of the service", .form = WEB_DAY},
+    {.name = "quantity", .doc = "two rooms for three nights are 6", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "including VAT; negative if it lowers what is due", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "tax_rate", .doc = "absent for goodwill, payments and refunds: their receipts have the rates", .form = WEB_PLAIN},
+    {.name = "reversal", .doc = "it takes back an earlier line of this kind", .form = WEB_PLAIN},
+    {.name = "payment", .doc = "of a payment or refund", .form = WEB_PLAIN},
+};
+static const struct web_type folio_line_web = {&folio_line_type, folio_line_fields, ""};
+
+static const struct web_field folio_entry_fields[] = {
+    {.name = "number", .doc = "within the booking", .form = WEB_PLAIN},
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "version", .doc = "of the booking after the change", .form = WEB_PLAIN},
+    {.name = "at", .doc = "", .form = WEB_TIME},
+    {.name = "day", .doc = "the day of posting, in the provider's time zone", .form = WEB_DAY},
+    {.name = "actor", .doc = "absent if the cluster made the change by itself", .form = WEB_PLAIN},
+    {.name = "call", .doc = "such as reserve.Move", .form = WEB_PLAIN},
+    {.name = "opening", .doc = "the booking as it was made, or as an earlier release left it", .form = WEB_PLAIN},
+    {.name = "contact_changed", .doc = "", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "before", .doc = "", .form = WEB_PLAIN, .type = &folio_values_web},
+    {.name = "after", .doc = "", .form = WEB_PLAIN, .type = &folio_values_web},
+    {.name = "lines", .doc = "", .form = WEB_PLAIN, .type = &folio_line_web},
+    {.name = "by_customer", .doc = "in replies only: the actor is the booking's customer", .form = WEB_PLAIN},
+    {.name = "actor_login", .doc = "in replies only: for the desk, while the actor is a member of the provider", .form = WEB_PLAIN},
+};
+static const struct web_type folio_entry_web = {&folio_entry_type, folio_entry_fields, "One change to what a customer has at one provider. It is never changed."};
+
+static const struct web_field pay_folio_reply_fields[] = {
+    {.name = "entries", .doc = "the oldest first", .form = WEB_PLAIN, .type = &folio_entry_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type pay_folio_reply_web = {&pay_folio_reply_type, pay_folio_reply_fields, ""};
+
 static const struct web_field invoice_create_request_fields[] = {
     {.name = "about", .doc = "a reservation or an order", .form = WEB_PLAIN},
     {.name = "provider", .doc = "the seller, if the caller works for several providers of the reservation", .form = WEB_PLAIN},
@@ -1462,7 +1526,7 @@ static const struct web_field invoice_create_request_fields[] = {
     {.name = "buyer_address", .doc = "", .form = WEB_PLAIN},
     {.name = "buyer_tax_number", .doc = "", .form = WEB_PLAIN},
     {.name = "note", .doc = "printed on the invoice: payment terms, or the buyer's order number", .form = WEB_PLAIN},
-    {.name = "fee_tax_rate", .doc = "the VAT rate included in cancellation and no-show fees, also on the booking's receipts and later invoices; default: that of the first item", .form = WEB_PLAIN},
+    {.name = "fee_tax_rate", .doc = "the VAT rate included in cancellation and no-show fees, also on the booking's receipts and later invoices; default: that of what each fee replaces", .form = WEB_PLAIN},
 };
 static const struct web_type invoice_create_request_web = {&invoice_create_request_type, invoice_create_request_fields, ""};
 
@@ -1924,14 +1988,6 @@ static const struct web_field order_quote_reply_fields[] = {
 };
 static const struct web_type order_quote_reply_web = {&order_quote_reply_type, order_quote_reply_fields, ""};
 
-static const struct web_field contact_fields[] = {
-    {.name = "name", .doc = "", .form = WEB_PLAIN},
-    {.name = "telephone", .doc = "", .form = WEB_PLAIN},
-    {.name = "email", .doc = "the address for mails about the booking or order", .form = WEB_PLAIN},
-    {.name = "language", .doc = "the language of those mails, as a tag such as \"en-GB\"", .form = WEB_PLAIN},
-};
-static const struct web_type contact_web = {&contact_type, contact_fields, "Who is coming, and how to reach them. In a request, an empty text means that there is none."};
-
 static const struct web_field order_place_request_fields[] = {
     {.name = "id", .doc = "generated by the client, with the provider's placement hash", .form = WEB_PLAIN},
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -2143,6 +2199,7 @@ static const struct web_field pay_reversal_fields[] = {
     {.name = "at", .doc = "", .form = WEB_TIME},
     {.name = "receipt", .doc = "the number of its credit note", .form = WEB_PLAIN},
     {.name = "returned_at", .doc = "when the money came back, because the refund failed or the dispute was won", .form = WEB_TIME},
+    {.name = "lost", .doc = "the cluster itself made this refund, and a restore lost it", .form = WEB_PLAIN},
 };
 static const struct web_type pay_reversal_web = {&pay_reversal_type, pay_reversal_fields, ""};
 
@@ -2172,6 +2229,9 @@ static const struct web_field payment_fields[] = {
     {.name = "reversals", .doc = "refunds that were made at the processor, and disputes", .form = WEB_PLAIN, .type = &pay_reversal_web},
     {.name = "confirm", .doc = "the hold is confirmed as soon as this payment is authorised", .form = WEB_PLAIN},
     {.name = "tender", .doc = "with the method desk: how it was paid; absent: in cash", .form = WEB_PLAIN},
+    {.name = "reversed_at", .doc = "when the desk took it back as a mistake", .form = WEB_TIME},
+    {.name = "given_minor", .doc = "stored only: its voluntary refunds", .form = WEB_PLAIN},
+    {.name = "from_till_minor", .doc = "stored only: card refunds that the desk paid out of its till", .form = WEB_PLAIN},
 };
 static const struct web_type payment_web = {&payment_type, payment_fields, ""};
 
@@ -2249,6 +2309,8 @@ static const struct web_field bill_fields[] = {
     {.name = "decimals", .doc = "in replies only: the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
     {.name = "deposit_due_minor", .doc = "in replies only: what is left to pay of the deposit of a hold or request; absent: nothing", .form = WEB_PLAIN},
     {.name = "refunding_minor", .doc = "in replies only: the part of paid_minor whose refund is pending; absent: nothing", .form = WEB_PLAIN},
+    {.name = "fees_minor", .doc = "stored only: the part of owed_minor that is fees; computed on request", .form = WEB_PLAIN},
+    {.name = "fees_given_minor", .doc = "stored only: the part of given_minor that was for fees", .form = WEB_PLAIN},
 };
 static const struct web_type bill_web = {&bill_type, bill_fields, "The amount due to a provider for a booking."};
 
@@ -2306,6 +2368,7 @@ static const struct web_field receipt_fields[] = {
     {.name = "last_day", .doc = "its last night, or the last day of the service", .form = WEB_DAY},
     {.name = "tender", .doc = "with the method desk: how it was paid; absent: in cash", .form = WEB_PLAIN},
     {.name = "departure", .doc = "of a stay: the day after its last night", .form = WEB_DAY},
+    {.name = "mistake", .doc = "a credit note for a payment that was entered by mistake: no money moved", .form = WEB_PLAIN},
 };
 static const struct web_type receipt_web = {&receipt_type, receipt_fields, "The receipt for one capture, refund or correction, with the details as they were then. Each provider's receipts are numbered from 1, without gaps."};
 
@@ -2426,6 +2489,7 @@ static const struct web_field reserve_line_fields[] = {
     {.name = "number", .doc = "of a charge: names it in reserve.VoidCharge", .form = WEB_PLAIN},
     {.name = "posted_at", .doc = "of a charge", .form = WEB_TIME},
     {.name = "voided_at", .doc = "of a charge that was voided; its amount is 0", .form = WEB_TIME},
+    {.name = "city_tax", .doc = "of an extra: it is not owed for nights that are not slept", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_line_web = {&reserve_line_type, reserve_line_fields, "One priced line. An item has several lines if its nights, hours, slots or units have different prices. Except for a discount and a voided charge, the amount is count x quantity x unit_price_minor. A line that is not charged by the night has the count 1 and the date of the arrival, or of the charge."};
 
@@ -2455,9 +2519,12 @@ static const struct web_type reservation_part_web = {&reservation_part_type, res
 static const struct web_field reservation_fee_fields[] = {
     {.name = "to", .doc = "a provider, or a part in another shard", .form = WEB_PLAIN},
     {.name = "fee_minor", .doc = "", .form = WEB_PLAIN},
-    {.name = "waived_minor", .doc = "what was charged beyond that, and waived later", .form = WEB_PLAIN},
+    {.name = "waived_minor", .doc = "what was charged beyond that, and dropped later", .form = WEB_PLAIN},
+    {.name = "cause", .doc = "", .form = WEB_PLAIN},
+    {.name = "tax_rate", .doc = "of what it replaces; absent for a part, and in older fees", .form = WEB_PLAIN},
+    {.name = "name", .doc = "of a posted charge", .form = WEB_PLAIN},
 };
-static const struct web_type reservation_fee_web = {&reservation_fee_type, reservation_fee_fields, "The share of a reservation's fee that goes to one recipient."};
+static const struct web_type reservation_fee_web = {&reservation_fee_type, reservation_fee_fields, "A reservation's fees to one recipient with one cause and VAT rate."};
 
 static const struct web_field reserve_terms_fields[] = {
     {.name = "offer", .doc = "", .form = WEB_PLAIN},
@@ -2491,12 +2558,19 @@ static const struct web_field discount_fields[] = {
 };
 static const struct web_type discount_web = {&discount_type, discount_fields, "What a promotion code takes off: a percentage or an amount."};
 
+static const struct web_field discount_period_fields[] = {
+    {.name = "end_day", .doc = "", .form = WEB_PLAIN},
+    {.name = "rate", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type discount_period_web = {&discount_period_type, discount_period_fields, "The nights before `end_day` have this share of their price as discount, in billionths."};
+
 static const struct web_field promotion_use_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
     {.name = "code", .doc = "", .form = WEB_PLAIN},
     {.name = "serial", .doc = "", .form = WEB_PLAIN},
     {.name = "name", .doc = "", .form = WEB_PLAIN},
     {.name = "discount", .doc = "", .form = WEB_PLAIN, .type = &discount_web},
+    {.name = "periods", .doc = "of an amount that was shared out again after some nights were past", .form = WEB_PLAIN, .type = &discount_period_web},
 };
 static const struct web_type promotion_use_web = {&promotion_use_type, promotion_use_fields, "A promotion as it was when a reservation took it."};
 
@@ -2514,7 +2588,7 @@ static const struct web_field sold_terms_fields[] = {
     {.name = "eased", .doc = "a change by the desk has kept the levels below what the steps say", .form = WEB_PLAIN},
     {.name = "no_show_fee_minor", .doc = "owed in place of the price, while the items are at the stage no_show", .form = WEB_PLAIN},
 };
-static const struct web_type sold_terms_web = {&sold_terms_type, sold_terms_fields, "The terms with which the items of one offer and rate plan were sold."};
+static const struct web_type sold_terms_web = {&sold_terms_type, sold_terms_fields, "Stored by cluster version 3: the terms of the items of one offer and rate plan."};
 
 static const struct web_field change_fee_fields[] = {
     {.name = "offer", .doc = "an offer of the provider, which gives the kind of bucket", .form = WEB_PLAIN},
@@ -2524,7 +2598,7 @@ static const struct web_field change_fee_fields[] = {
     {.name = "price_minor", .doc = "what it had there cost this much", .form = WEB_PLAIN},
     {.name = "fee_minor", .doc = "what is left of the fee", .form = WEB_PLAIN},
 };
-static const struct web_type change_fee_web = {&change_fee_type, change_fee_fields, "What the fee for one move was charged for. It is dropped if the guest checks in for these nights after all."};
+static const struct web_type change_fee_web = {&change_fee_type, change_fee_fields, "Stored by cluster version 3: what the fee for one move was charged for. It is dropped if the guest checks in for these nights."};
 
 static const struct web_field unit_move_fields[] = {
     {.name = "at", .doc = "", .form = WEB_TIME},
@@ -2539,6 +2613,37 @@ static const struct web_field early_seating_fields[] = {
     {.name = "early_s", .doc = "by this much", .form = WEB_PLAIN},
 };
 static const struct web_type early_seating_web = {&early_seating_type, early_seating_fields, "A check-in has moved a party's tables to the present time."};
+
+static const struct web_field sold_stay_fields[] = {
+    {.name = "offer", .doc = "", .form = WEB_PLAIN},
+    {.name = "rate_plan", .doc = "", .form = WEB_PLAIN},
+    {.name = "from", .doc = "its items are those from here to the next stay of this offer and plan", .form = WEB_FROM},
+    {.name = "terms", .doc = "", .form = WEB_PLAIN, .type = &sale_terms_web},
+    {.name = "policy", .doc = "in place of cancellation steps", .form = WEB_PLAIN, .type = &reserve_terms_web},
+    {.name = "levels", .doc = "what cancelling it costs; times and fees ascend", .form = WEB_PLAIN, .type = &fee_level_web},
+    {.name = "final_at", .doc = "from then on, only the desk cancels or reduces it", .form = WEB_TIME},
+    {.name = "eased", .doc = "a change by the desk has made it easier to cancel than its terms say", .form = WEB_PLAIN},
+    {.name = "joined", .doc = "nights were given up in its middle", .form = WEB_PLAIN},
+    {.name = "no_show_fee_minor", .doc = "owed in place of its price, while it is at the stage no_show", .form = WEB_PLAIN},
+};
+static const struct web_type sold_stay_web = {&sold_stay_type, sold_stay_fields, "A stay: the items of one offer and rate plan that adjoin or overlap, or once did. node/services/stay/stay.h"};
+
+static const struct web_field commitment_fields[] = {
+    {.name = "offer", .doc = "", .form = WEB_PLAIN},
+    {.name = "rate_plan", .doc = "", .form = WEB_PLAIN},
+    {.name = "first", .doc = "", .form = WEB_PLAIN},
+    {.name = "end", .doc = "the bucket after the last one", .form = WEB_PLAIN},
+    {.name = "quantity", .doc = "", .form = WEB_PLAIN},
+    {.name = "night_minor", .doc = "the most that all rooms of such a night have cost, before a discount", .form = WEB_PLAIN},
+    {.name = "price_minor", .doc = "of one room for one night, before a discount", .form = WEB_PLAIN},
+    {.name = "base_minor", .doc = "the same before the rate plan and the guests are counted", .form = WEB_PLAIN},
+    {.name = "charge_micro", .doc = "for giving it up, in millionths of a minor unit", .form = WEB_PLAIN},
+    {.name = "discount_micro", .doc = "by which a discount has lowered that charge", .form = WEB_PLAIN},
+    {.name = "flat", .doc = "the charge is an amount, which does not depend on the price", .form = WEB_PLAIN},
+    {.name = "tax_rate", .doc = "", .form = WEB_PLAIN},
+    {.name = "detached", .doc = "it is what a room has lost of its price, and no room is set against it", .form = WEB_PLAIN},
+};
+static const struct web_type commitment_web = {&commitment_type, commitment_fields, "Rooms that the guest is committed to, whether or not the booking still has them. node/services/stay/commitment.h"};
 
 static const struct web_field reservation_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -2570,7 +2675,7 @@ static const struct web_field reservation_fields[] = {
     {.name = "followed", .doc = "the version of the whole reservation that this part reflects", .form = WEB_PLAIN},
     {.name = "fees", .doc = "stored only: the recipients of the fee. The remainder goes to the first item's provider", .form = WEB_PLAIN, .type = &reservation_fee_web},
     {.name = "wanted", .doc = "stored only: while it waits, the items of other shards", .form = WEB_PLAIN, .type = &reserve_item_web},
-    {.name = "terms", .doc = "stored only: the terms of each offer that had any. Absent in older records: the offers' present terms apply, and the next move stores them", .form = WEB_PLAIN, .type = &reserve_terms_web},
+    {.name = "terms", .doc = "stored only: empty from cluster version 4 on, which has `stays`. Absent before version 3: the offers' present terms apply", .form = WEB_PLAIN, .type = &reserve_terms_web},
     {.name = "contact", .doc = "who is coming, and how to reach them", .form = WEB_PLAIN, .type = &contact_web},
     {.name = "metadata", .doc = "in replies only: the caller's own keys and values: each provider and the customer have theirs", .form = WEB_METADATA, .type = &metadata_entry_web},
     {.name = "updates", .doc = "stored only: how many versions changed nothing but the contact, metadata or charges", .form = WEB_PLAIN},
@@ -2579,21 +2684,36 @@ static const struct web_field reservation_fields[] = {
     {.name = "decimals", .doc = "in replies only: the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
     {.name = "freed", .doc = "the nights, hours or slots of its items that an early check-out put on sale again. They are still part of the price", .form = WEB_PLAIN, .type = &reserve_item_web},
     {.name = "changed_at", .doc = "when it last changed. It is stored only if that was after the last event of its history", .form = WEB_TIME},
-    {.name = "move_fees", .doc = "stored only: while it is cancelled, the fees from before the cancellation", .form = WEB_PLAIN, .type = &reservation_fee_web},
+    {.name = "move_fees", .doc = "stored only: cluster version 3: while it is cancelled, the fees from before the cancellation", .form = WEB_PLAIN, .type = &reservation_fee_web},
     {.name = "assignments", .doc = "in replies only: its rooms or tables, for the provider's desk", .form = WEB_PLAIN, .type = &unit_assignment_web},
     {.name = "lines", .doc = "the priced lines as they were sold, which add up to the total. Lists leave them out", .form = WEB_PLAIN, .type = &reserve_line_web},
     {.name = "promotion", .doc = "stored only: its promotion code", .form = WEB_PLAIN, .type = &promotion_use_web},
-    {.name = "sold_terms", .doc = "stored only: the terms of each offer and rate plan that had a deposit, cancellation steps or a no-show fee", .form = WEB_PLAIN, .type = &sold_terms_web},
+    {.name = "sold_terms", .doc = "stored only: cluster version 3: in place of `stays`", .form = WEB_PLAIN, .type = &sold_terms_web},
     {.name = "deposit_minor", .doc = "in replies only: the part of the total that a customer pays before it is confirmed. Lists leave it out", .form = WEB_PLAIN},
     {.name = "no_show_minor", .doc = "in replies only: what is owed in place of the total after a no-show. Lists leave it out", .form = WEB_PLAIN},
     {.name = "cancellation", .doc = "in replies only: what cancelling costs the customer from now on. After the last period, only the provider can cancel. Lists leave it out", .form = WEB_PLAIN, .type = &reserve_cancel_period_web},
-    {.name = "change_fees", .doc = "stored only: the last moves that cost a fee", .form = WEB_PLAIN, .type = &change_fee_web},
+    {.name = "change_fees", .doc = "stored only: cluster version 3: the last moves that cost a fee", .form = WEB_PLAIN, .type = &change_fee_web},
     {.name = "imported", .doc = "it was brought in from another system. No mail is sent about it", .form = WEB_PLAIN},
     {.name = "calendar", .doc = "the portal's calendar that it was imported from", .form = WEB_PLAIN},
     {.name = "unit_moves", .doc = "in replies only: for the provider's desk, the last changes of room or table, the oldest first. Lists leave them out", .form = WEB_PLAIN, .type = &unit_move_web},
     {.name = "seated_early", .doc = "stored only: kept until the check-in is undone or the reservation is moved", .form = WEB_PLAIN, .type = &early_seating_web},
+    {.name = "stays", .doc = "stored only: absent if none of them has terms or a gap", .form = WEB_PLAIN, .type = &sold_stay_web},
+    {.name = "commitments", .doc = "stored only: only those that do not follow from its stays", .form = WEB_PLAIN, .type = &commitment_web},
+    {.name = "alone", .doc = "stored only: of a part: the customer has given up everything else in the booking", .form = WEB_PLAIN},
 };
 static const struct web_type reservation_web = {&reservation_type, reservation_fields, ""};
+
+static const struct web_field contact_change_fields[] = {
+    {.name = "version", .doc = "", .form = WEB_PLAIN},
+    {.name = "before", .doc = "", .form = WEB_PLAIN, .type = &contact_web},
+    {.name = "after", .doc = "", .form = WEB_PLAIN, .type = &contact_web},
+};
+static const struct web_type contact_change_web = {&contact_change_type, contact_change_fields, "Stored apart from the entries, so that erasure removes one row."};
+
+static const struct web_field contact_changes_fields[] = {
+    {.name = "changes", .doc = "", .form = WEB_PLAIN, .type = &contact_change_web},
+};
+static const struct web_type contact_changes_web = {&contact_changes_type, contact_changes_fields, ""};
 
 static const struct web_field export_row_fields[] = {
     {.name = "what", .doc = "says which of the other fields is present", .form = WEB_PLAIN},
@@ -2606,6 +2726,7 @@ static const struct web_field export_row_fields[] = {
     {.name = "message", .doc = "", .form = WEB_PLAIN, .type = &message_web},
     {.name = "payment", .doc = "", .form = WEB_PLAIN, .type = &payment_web},
     {.name = "money", .doc = "an entry in the person's wallet", .form = WEB_PLAIN, .type = &ledger_entry_web},
+    {.name = "contact_changes", .doc = "with a reservation or an order: the contacts that it had", .form = WEB_PLAIN, .type = &contact_changes_web},
 };
 static const struct web_type export_row_web = {&export_row_type, export_row_fields, ""};
 
@@ -2997,6 +3118,7 @@ static const struct web_field reserve_cancel_request_fields[] = {
     {.name = "version", .doc = "refuse (ABORTED) unless this is the current version", .form = WEB_PLAIN},
     {.name = "waive_fee", .doc = "only members of the provider may waive the fee", .form = WEB_PLAIN},
     {.name = "expected_fee_minor", .doc = "the fee that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
+    {.name = "guests_wish", .doc = "for the desk of one of several providers: the guest has asked for this, so the fee applies", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_cancel_request_web = {&reserve_cancel_request_type, reserve_cancel_request_fields, ""};
 
@@ -3008,6 +3130,7 @@ static const struct web_field reserve_move_request_fields[] = {
     {.name = "expected_total_minor", .doc = "the new total that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
     {.name = "expected_fee_minor", .doc = "the fee that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
     {.name = "promotion_code", .doc = "adds a code of the first item's provider to a hold. A code that the reservation has stays", .form = WEB_PLAIN},
+    {.name = "guests_wish", .doc = "for the desk of one of several providers: the guest has asked for this, so the fee applies", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_move_request_web = {&reserve_move_request_type, reserve_move_request_fields, ""};
 
@@ -3755,6 +3878,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Returns changes to bookings, orders, offers and availability. With Accept: text/event-stream it streams them as they happen.",
      .method = METHOD_NUMBER_EVENTS_READ, .request = &events_read_request_web, .reply = &events_read_reply_web,
      .result = "events"},
+    {.name = "list_folio", .verb = "GET", .path = "/v1/folios/{about}",
+     .doc = "Lists the changes of a reservation or an order: who made each, the old and new values, and the lines that it posted.",
+     .method = METHOD_NUMBER_PAY_FOLIO, .request = &pay_folio_request_web, .reply = &pay_folio_reply_web,
+     .result = "entries"},
     {.name = "create_invoice", .verb = "POST", .path = "/v1/invoices",
      .doc = "Issues an invoice for everything in a booking or order that is not invoiced yet. For the provider's front desk.",
      .method = METHOD_NUMBER_INVOICE_CREATE, .request = &invoice_create_request_web, .reply = &invoice_reply_web,
@@ -3913,6 +4040,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "refund_payment", .verb = "POST", .path = "/v1/payments/{id}/refund",
      .doc = "Refunds a payment. For the provider's front desk.",
      .method = METHOD_NUMBER_PAY_REFUND, .request = &pay_refund_request_web, .reply = &pay_reply_web,
+     .result = ""},
+    {.name = "reverse_payment", .verb = "POST", .path = "/v1/payments/{id}/reverse",
+     .doc = "Takes back a payment that the desk entered by mistake, so that its amount is due again. For the provider's front desk.",
+     .method = METHOD_NUMBER_PAY_REVERSE, .request = &pay_cancel_request_web, .reply = &pay_reply_web,
      .result = ""},
     {.name = "resolve_payment", .verb = "POST", .path = "/v1/payments/{id}/resolve",
      .doc = "Retries a stuck payment step, or records that it was settled manually. For the provider's front desk.",

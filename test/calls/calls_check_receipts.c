@@ -1,6 +1,7 @@
 /* A booking's receipts less its credit notes have the amounts and the VAT of what is sold, for each rate. */
 #include "node/services/base/ids.h"
 #include "node/services/invoice/invoice.h"
+#include "node/services/receipt/receipt.h"
 #include "test/calls/calls.h"
 
 #define SUMS_MAX 1024
@@ -59,7 +60,7 @@ static void add_receipts (struct calls_shard *shard, const struct bill *bill, st
 {
     for (uint64_t number = 1;; number++) {
         const struct receipt *receipt =
-            calls_decode (shard->world, &receipt_type, calls_row (shard, pay_receipt_key (&bill->provider, number)));
+            calls_decode (shard->world, &receipt_type, calls_row (shard, receipt_key (&bill->provider, number)));
         if (receipt == NULL)
             return;
         if (id_equal (&receipt->about, &bill->about) && bytes_equal (receipt->currency, bill->currency))
@@ -68,19 +69,15 @@ static void add_receipts (struct calls_shard *shard, const struct bill *bill, st
 }
 
 /* The lines of an invoice for everything, with its discounts as lines of their own. */
-static void add_sale (struct service_call *call, const struct bill *bill, struct calls_world *world, struct sums *sums)
+static void add_sale (struct service_call *call, const struct bill *bill, struct sums *sums)
 {
-    static struct pay_about about;
-    struct invoice_sale sale;
-    about = (struct pay_about){.id = bill->about, .kind = (enum bill_kind) bill->kind};
-    if (bill->kind == BILL_KIND_ORDER)
-        about.order = *(struct order *) calls_load (world, TABLE_ORDER, &bill->about);
-    else
-        about.reservation = *(struct reservation *) calls_load (world, TABLE_RESERVATION, &bill->about);
-    invoice_sale_open (call, &about, &bill->provider, &sale);
-    for (size_t i = 0; i < sale.count; i++)
-        rate_of (sums, sale.lines[i].tax_rate)->sold += sale.lines[i].amount_minor;
-    rate_of (sums, sale.fee.tax_rate)->sold += sale.fee.amount_minor;
+    struct folio_booking booking;
+    struct folio folio;
+    if (!folio_load (call, &bill->about, bill->kind, &booking))
+        calls_fail ("a bill has no booking", &bill->about);
+    folio_open (call, booking, &bill->provider, &folio);
+    for (size_t i = 0; i < folio.count; i++)
+        rate_of (sums, folio.postings[i].line.tax_rate)->sold += folio.postings[i].line.amount_minor;
 }
 
 static bool is_refunding (struct service_call *call, const struct bill *bill)
@@ -105,7 +102,7 @@ static void check_bill (struct calls_shard *shard, struct service_call *call, st
     add_receipts (shard, bill, &sums);
     if (!sums.has_new_receipt && !sale_changed)
         return; /* older receipts are not corrected until something happens */
-    add_sale (call, bill, shard->world, &sums);
+    add_sale (call, bill, &sums);
     bill_count (call, bill);
     bool nothing_to_refund = !is_refunding (call, bill) && bill->paid_minor <= bill->owed_minor;
     for (size_t i = 0; i < sums.count; i++) {

@@ -1,5 +1,6 @@
 /* A report equals a plain recomputation from all records of the shard, without indexes, windows or pages. */
 #include "node/services/reserve/reserve_price.h"
+#include "node/services/pricing/pricing_discount.h"
 #include "schemas/zone/zone.h"
 #include "test/calls/calls.h"
 
@@ -98,13 +99,15 @@ static void note_nights (struct checking *checking, const void *record)
         size_t item = line->item;
         while (!line->has_item && !id_equal (&booking->items[item].offer, &line->offer))
             item++;
-        int64_t left = line->amount_minor - (int64_t) line->discount_minor, rooms = (int64_t) line->quantity;
+        int64_t left = 0, rooms = (int64_t) line->quantity;
         checking->too_large = checking->too_large || booking->total_minor > MINOR_UNITS_MAX;
         for (int64_t nights = (int64_t) line->count; nights > 0 && !checking->too_large; nights--) {
-            int64_t gross = (left + nights - 1) / nights;
-            struct fact fact = {.day = line->first + line->count - (uint64_t) nights,
-                .offer = line->offer,
-                .currency = booking->currency};
+            uint64_t day = line->first + line->count - (uint64_t) nights;
+            struct pricing_run_price run = pricing_discount_run (
+                &booking->promotion, &(struct offer_head){.bucket_kind = BUCKET_KIND_NIGHT}, line, day);
+            left = day == run.first ? (int64_t) run.net_minor : left;
+            int64_t gross = (left + (int64_t) (run.end - day) - 1) / (int64_t) (run.end - day);
+            struct fact fact = {.day = day, .offer = line->offer, .currency = booking->currency};
             left -= gross;
             if (absent || is_no_show (booking, item)) {
                 fact.amounts[1] = rooms;
@@ -182,15 +185,16 @@ static void note_order (struct checking *checking, const void *record)
 static void note_receipt (struct checking *checking, const void *record)
 {
     const struct receipt *receipt = record;
-    bool paid_earlier = receipt->tender == PAY_TENDER_IMPORTED && !receipt->refund && !receipt->correction;
+    bool paid_earlier =
+        receipt->tender == PAY_TENDER_IMPORTED && (!receipt->refund || receipt->mistake) && !receipt->correction;
     if (paid_earlier || !id_equal (&receipt->provider, &checking->provider->provider))
         return;
     struct fact rest = {.day = local_day (checking, receipt->at_ms / 1000),
         .way = receipt->way,
         .tender = receipt->tender != PAY_TENDER_CASH ? receipt->tender : 0,
         .currency = receipt->currency};
-    size_t measure = receipt->refund && !receipt->correction;
-    int64_t sign = receipt->refund && receipt->correction ? -1 : 1;
+    size_t measure = receipt->refund && !receipt->correction && !receipt->mistake;
+    int64_t sign = receipt->refund && measure == 0 ? -1 : 1;
     rest.amounts[measure] = sign * (int64_t) receipt->amount_minor;
     for (size_t i = 0; i < receipt->taxes_count; i++) {
         struct fact fact = rest;

@@ -1,5 +1,6 @@
 /* Invariant 7 of calls.h: cancelling costs what the quote said for that time, and no fee exceeds the price. */
 #include "schemas/generated/days.h"
+#include "node/services/stay/stay.h"
 #include "test/calls/calls.h"
 
 /* ---- offers that have all of it, which random requests seldom make */
@@ -129,23 +130,21 @@ void calls_check_periods (struct calls_world *world, const struct calls_call *do
 static uint64_t no_show_fees (const struct reservation *booking)
 {
     uint64_t sum = 0;
-    for (size_t i = 0; i < booking->sold_terms_count; i++)
-        sum += booking->sold_terms[i].no_show_fee_minor;
+    for (size_t i = 0; i < booking->stays_count; i++)
+        sum += booking->stays[i].no_show_fee_minor;
     return sum;
 }
 
-/* A share of the fee falls only by the hand of its provider's desk. Parts in other shards report theirs. */
+/* A provider's fees fall only by the hand of its desk, or when nights come back. Parts in other shards report theirs. */
 static void check_waivers (struct calls_world *world, const struct reservation *before, const struct reservation *after)
 {
     for (size_t i = 0; i < before->fees_count; i++) {
-        const struct reservation_fee *was = &before->fees[i];
-        const struct provider *provider = calls_load (world, TABLE_PROVIDER, &was->to);
-        uint64_t now_minor = 0;
-        for (size_t k = 0; k < after->fees_count; k++)
-            now_minor += id_equal (&after->fees[k].to, &was->to) ? after->fees[k].fee_minor : 0;
-        if (now_minor >= was->fee_minor || provider == NULL || !provider->has_members)
+        const struct id *to = &before->fees[i].to;
+        const struct provider *provider = calls_load (world, TABLE_PROVIDER, to);
+        if (fee_of (after, to) >= fee_of (before, to) || provider == NULL || !provider->has_members ||
+            (before->has_commitments && after->updates == before->updates))
             continue;
-        uint64_t role = world->cause != NULL ? calls_role_at (world, &was->to, world->cause->caller) : 0;
+        uint64_t role = world->cause != NULL ? calls_role_at (world, to, world->cause->caller) : 0;
         if (world->cause == NULL ||
             (role != MEMBER_ROLE_OWNER && role != MEMBER_ROLE_STAFF && !calls_is_operator (world->cause->caller)))
             calls_fail ("somebody who is not its provider's desk lowers a fee", &after->reservation);
@@ -159,7 +158,7 @@ void calls_check_terms (struct calls_shard *shard, const struct calls_change *ch
     const struct reservation *before = calls_decode (shard->world, &reservation_type, change->before),
                              *after = calls_decode (shard->world, &reservation_type, change->after);
     check_waivers (shard->world, before, after);
-    if (!before->has_sold_terms && !after->has_sold_terms)
+    if (!before->has_stays && !after->has_stays)
         return;
     /* A part may hear of a move and of the cancellation after it in one entry. */
     if (!after->has_whole && after->fee_minor > before->fee_minor + before->total_minor)
@@ -167,9 +166,8 @@ void calls_check_terms (struct calls_shard *shard, const struct calls_change *ch
     if (no_show_fees (after) > after->total_minor && no_show_fees (after) != no_show_fees (before))
         calls_fail ("a no-show fee is higher than the price", &after->reservation);
     for (size_t i = 0; after->state == RESERVE_STATE_CONFIRMED && i < after->items_count; i++)
-        for (size_t k = 0; k < after->sold_terms_count; k++)
-            if (after->sold_terms[k].has_no_show_fee_minor &&
-                id_equal (&after->sold_terms[k].offer, &after->items[i].offer) &&
+        for (size_t k = 0; k < after->stays_count; k++)
+            if (after->stays[k].has_no_show_fee_minor && stay_of_item (after, i) == &after->stays[k] &&
                 (after->has_stages ? after->stages[i] : after->stage) != RESERVE_STAGE_NO_SHOW)
                 calls_fail ("a guest who is no no-show owes a no-show fee", &after->reservation);
 }

@@ -112,7 +112,7 @@ static void test_services_calendar__a_stay_under_way_may_be_moved (void **state)
     struct reserve_item item = world_item (&rooms.offer, TODAY, 4, 1);
     assert_int_equal (world_reserve (w, &alice, RESERVE_MODE_BOOK, &item, 1, &id), STATUS_OK);
     w->now_ms += 2 * DAY_MS;
-    item.count = 3;
+    item.count = 5;
     assert_int_equal (world_move (w, &alice, &id, &item, 1), STATUS_OK);
     item.quantity = 2; /* another room since the day before yesterday */
     assert_refused (world_move (w, &alice, &id, &item, 1), STATUS_FAILED_PRECONDITION, "PAST");
@@ -180,7 +180,9 @@ static void test_services_calendar__nights_count_in_the_providers_zone (void **s
     set_zone ("Pacific/Auckland", 12 * 3600, 0, 0);
     assert_refused (book (&alice, &rooms.offer, TODAY, 1), STATUS_FAILED_PRECONDITION, "PAST");
     assert_int_equal (book (&alice, &rooms.offer, TODAY + 1, 1), STATUS_OK);
-    assert_int_equal (world_reservation (w, &id).items[0].first, TODAY + 1); /* no booking moved */
+    assert_int_equal (world_reservation (w, &id).items[0].first, TODAY + 1);                    /* no booking moved */
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &id), STATUS_OK); /* nor its deadline */
+    assert_int_equal (world_reserve (w, &alice, RESERVE_MODE_BOOK, &item, 1, &id), STATUS_OK);
     assert_refused (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &id), STATUS_FAILED_PRECONDITION, "WINDOW");
 }
 

@@ -211,9 +211,9 @@ static void assert_complete (const struct codec_type *type, void *value)
         if (field->kind == CODEC_MAP && !field->array)
             assert_complete (field->type, (uint8_t *) value + field->offset);
         /* An array is replaced as a whole, so older clients would drop a field that is added to its elements. Those of
-         * choices are kept, which test_services_menu.c checks. */
+         * choices and extras are kept, which test_services_menu.c and test_services_folio.c check. */
         if (field->kind == CODEC_MAP && field->array && field->type != &offer_option_type &&
-            field->type->rules > field->rules)
+            field->type != &extra_type && field->type->rules > field->rules)
             fail_msg (
                 "the elements of %s.%s have a newer field, which catalog_update.c must keep", type->name, field->name);
     }

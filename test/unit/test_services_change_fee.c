@@ -164,13 +164,13 @@ static void test_used__a_no_show_who_comes_owes_just_the_price (void **state)
     }
 }
 
-static void test_used__only_a_check_in_drops_the_fee_and_a_lower_price_saves_nothing (void **state)
+static void test_used__a_lower_price_saves_nothing (void **state)
 {
     (void) state;
     struct id cheap = open_priced (w, (struct sale_terms){0}, 6000);
     OK (book (&alice, at_rate (stay (open_room (w, (struct sale_terms){0}), 0, 3), "saver")));
     OK (move (&alice, at_rate (stay (cheap, 0, 3), "")));
-    assert_int_equal (fees (), 3 * SAVER_NIGHT);
+    assert_int_equal (fees (), 3 * (SAVER_NIGHT - 6000));
     OK (attend (CHECK_IN));
     assert_int_equal (owed (), 3 * SAVER_NIGHT);
     OK (book (&alice, at_rate (stay (room, 1, 3), "saver")));
@@ -195,9 +195,9 @@ static void test_upgrade__costs_no_fee_and_stays_non_refundable (void **state)
         {&clerk, stay (suite, 20, 2), 0, 2 * SAVER_NIGHT},
         {&alice, stay (suite, 20, 2), 0, 4 * SAVER_NIGHT},
         {&clerk, flexible, 0, 2 * SAVER_NIGHT},
-        {&alice, flexible, 2 * SAVER_NIGHT, 0},
-        {&alice, stay (suite, 21, 2), 2 * SAVER_NIGHT, 4 * SAVER_NIGHT},
-        {&alice, stay (suite, 20, 1), 2 * SAVER_NIGHT, 2 * SAVER_NIGHT},
+        {&alice, flexible, 0, 2 * SAVER_NIGHT},
+        {&alice, stay (suite, 21, 2), SAVER_NIGHT, 4 * SAVER_NIGHT},
+        {&alice, stay (suite, 20, 1), SAVER_NIGHT, 2 * SAVER_NIGHT},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         OK (book (&alice, sold));
@@ -226,7 +226,7 @@ static void test_upgrade__of_one_room_keeps_what_earlier_moves_left_due (void **
     assert_int_equal (fees (), 32000);
 }
 
-static void test_upgrade__under_the_policys_terms_costs_no_fee_unless_it_escapes_them (void **state)
+static void test_upgrade__under_the_policys_terms_costs_no_fee_and_does_not_escape_them (void **state)
 {
     (void) state;
     struct id rooms[3];
@@ -241,11 +241,10 @@ static void test_upgrade__under_the_policys_terms_costs_no_fee_unless_it_escapes
         rooms[i] = world_put_offer (w, &request);
     }
     for (size_t i = 0; i < 4; i++) {
-        bool escapes = i == 3;
         OK (book (&alice, stay (rooms[0], 2, 2)));
         OK (move (i < 2 ? &clerk : &alice, stay (rooms[1 + i % 2], 2, 2)));
-        assert_int_equal (fees (), escapes ? 2500 : 0);
-        assert_int_equal (cancel_fee (), escapes ? 0 : 2500);
+        assert_int_equal (fees (), 0);
+        assert_int_equal (cancel_fee (), 2500);
     }
 }
 
@@ -341,10 +340,10 @@ int main (void)
         TEST (test_waive__reaches_only_the_own_fee_even_after_the_guest_has_left),
         TEST (test_waive__of_a_part_in_another_shard_is_not_charged_again),
         TEST (test_used__a_no_show_who_comes_owes_just_the_price),
-        TEST (test_used__only_a_check_in_drops_the_fee_and_a_lower_price_saves_nothing),
+        TEST (test_used__a_lower_price_saves_nothing),
         TEST (test_upgrade__costs_no_fee_and_stays_non_refundable),
         TEST (test_upgrade__of_one_room_keeps_what_earlier_moves_left_due),
-        TEST (test_upgrade__under_the_policys_terms_costs_no_fee_unless_it_escapes_them),
+        TEST (test_upgrade__under_the_policys_terms_costs_no_fee_and_does_not_escape_them),
         TEST (test_plan__that_the_desk_sells_has_its_own_terms),
         TEST (test_plan__changed_in_another_shard_at_the_same_price_has_its_terms_in_the_whole),
         TEST (test_no_show__without_terms_owes_the_price_when_shortened_or_cancelled),

@@ -118,9 +118,15 @@ static void test_desk__a_stay_with_a_change_of_rooms_is_one_stay (void **state)
     assert_int_equal (attend (CHECK_OUT, &desk, &id), STATUS_OK);
     assert_int_equal (sold (&room, today + 1) + sold (&suite, today + 2), 0);
     items[0].first = today + 1;
-    items[1].first = today + 30; /* a separate stay must not be freed by the check-out of the first */
+    items[1] = world_item (&room, today + 30, 2, 1); /* a separate stay has its own check-in */
     id = book_items (&alice, items, 2);
+    assert_int_equal (attend (CHECK_IN, &desk, &id), STATUS_OK);
+    assert_int_equal (attend (CHECK_OUT, &desk, &id), STATUS_OK);
+    assert_int_equal (sold (&room, today + 30), 1);
     assert_refused (attend (CHECK_IN, &desk, &id), STATUS_FAILED_PRECONDITION, "TOO_EARLY");
+    items[1].first++;
+    assert_int_equal (world_move (w, &desk, &id, items, 2), STATUS_OK);
+    assert_int_equal (world_reservation (w, &id).stages[1], RESERVE_STAGE_CONFIRMED);
 }
 
 static void test_desk__other_providers_do_not_take_the_freed_nights_again (void **state)
@@ -211,7 +217,7 @@ static void test_desk__reinstating_keeps_the_price_and_drops_only_the_cancellati
         .cancel_fee_minor = 200};
     struct id strict = world_put_offer (w, &offer), id = book (&alice, &strict, today + 1, 3);
     assert_refused (attend (REINSTATE, &desk, &id), STATUS_FAILED_PRECONDITION, "NOT_CANCELLED");
-    assert_int_equal (move (&alice, &id, &strict, today + 1, 2), STATUS_OK);
+    assert_int_equal (move (&alice, &id, &strict, today + 2, 2), STATUS_OK);
     assert_int_equal (world_reservation (w, &id).fee_minor, 200);
     assert_int_equal (world_resolve (w, CANCEL, &alice, &id), STATUS_OK);
     assert_int_equal (world_reservation (w, &id).fee_minor, 400);

@@ -310,22 +310,22 @@ static void test_invoice__shares_a_delivery_fee_in_proportion_to_the_basket (voi
     (void) state;
     struct order_line lines[] = {{.offer = soup, .quantity = 1, .unit_price_minor = 700},
         {.offer = wine, .quantity = 1, .unit_price_minor = 2100}};
-    struct pay_about about = {.kind = BILL_KIND_ORDER,
-        .order = {.provider = hotel,
-            .state = ORDER_STATE_DELIVERED,
-            .lines = lines,
-            .lines_count = 2,
-            .has_delivery_minor = true,
-            .delivery_minor = 301,
-            .total_minor = 3101}};
-    struct invoice_sale sale;
+    struct order order = {.provider = hotel,
+        .state = ORDER_STATE_DELIVERED,
+        .lines = lines,
+        .lines_count = 2,
+        .has_delivery_minor = true,
+        .delivery_minor = 301,
+        .total_minor = 3101};
+    struct folio sale;
     arena_reset (&w->arena);
-    invoice_sale_open (&(struct service_call){.state = &w->state, .arena = &w->arena}, &about, &hotel, &sale);
+    folio_open (&(struct service_call){.state = &w->state, .arena = &w->arena}, (struct folio_booking){.order = &order},
+        &hotel, &sale);
     assert_int_equal (sale.count, 4);
-    assert_int_equal (sale.lines[2].kind, INVOICE_LINE_KIND_DELIVERY);
-    assert_int_equal (sale.lines[2].tax_rate, 700);
-    assert_int_equal (sale.lines[2].amount_minor, 75);
-    assert_int_equal (sale.lines[3].amount_minor, 226);
+    assert_int_equal (sale.postings[2].line.kind, INVOICE_LINE_KIND_DELIVERY);
+    assert_int_equal (sale.postings[2].line.tax_rate, 700);
+    assert_int_equal (sale.postings[2].line.amount_minor, 75);
+    assert_int_equal (sale.postings[3].line.amount_minor, 226);
 }
 
 static void test_invoice__is_each_providers_own_in_a_joint_booking (void **state)

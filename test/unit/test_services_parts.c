@@ -197,14 +197,14 @@ static void test_services_parts__what_a_move_gives_back_late_costs_the_fee (void
     assert_int_equal (world_reserve (w, &alice, RESERVE_MODE_BOOK, &stay, 1, &id), STATUS_OK);
     assert_int_equal (world_move (w, &alice, &id, &longer, 1), STATUS_OK); /* it keeps all that it had */
     assert_false (reply ().has_fee_minor);
-    assert_int_equal (world_move (w, &alice, &id, &stay, 1), STATUS_OK); /* a room less, tonight as well */
-    assert_int_equal (reply ().fee_minor, 120);
-    assert_int_equal (world_move (w, &alice, &id, &shorter, 1), STATUS_OK); /* the fourth night is far enough away */
-    assert_int_equal (reply ().fee_minor, 120);
+    assert_int_equal (
+        world_move (w, &alice, &id, &stay, 1), STATUS_OK); /* the fee is for the item, which still arrives */
+    assert_int_equal (world_move (w, &alice, &id, &shorter, 1), STATUS_OK); /* and it lies on the first night */
+    assert_false (reply ().has_fee_minor);
     assert_int_equal (world_move (w, &alice, &id, &later, 1), STATUS_OK);
-    assert_int_equal (reply ().fee_minor, 240);
+    assert_int_equal (reply ().fee_minor, 120);
     assert_int_equal (world_resolve (w, CANCEL, &alice, &id), STATUS_OK);
-    assert_int_equal (reply ().fee_minor, 240); /* cancelled in time, but what was due stays due */
+    assert_int_equal (reply ().fee_minor, 120); /* cancelled in time, but what was due stays due */
 }
 
 static void test_services_parts__where_cancelling_is_too_late_so_is_moving (void **state)

@@ -177,13 +177,13 @@ static void test_pay__what_is_refused_waits_for_a_person (void **state)
     assert_int_equal (world_call (w, METHOD_NUMBER_PAY_RESOLVE, &boss, &by_hand), STATUS_OK);
     assert_refused (world_call (w, METHOD_NUMBER_PAY_RESOLVE, &boss, &by_hand), STATUS_ABORTED, "STALE_VERSION");
     assert_int_equal (stuck (), 0);
-    assert_int_equal (balance (&hotel), PRICE - 1000);
+    assert_int_equal (balance (&hotel), PRICE); /* it came out of the till, and the processor still has it */
     /* What takes too long is listed, too, and goes on by itself. */
     assert_int_equal (resolve (METHOD_NUMBER_RESERVE_CANCEL, &ann, &booking), STATUS_OK);
     w->now_ms += PAY_STUCK_MS + 1;
     assert_int_equal (stuck (), 1);
     does (&payment, PAY_STEP_KIND_REFUND, PAY_RESULT_DONE);
-    assert_int_equal (balance (&hotel), 0);
+    assert_int_equal (balance (&hotel), 1000);
 }
 
 static void test_pay__capture_that_is_refused_is_paid_again (void **state)

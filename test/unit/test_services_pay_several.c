@@ -106,8 +106,9 @@ static void test_pay__nobody_else_approves_what_is_paid_first (void **state)
     request.policy = (struct policy){.has_approval = true, .approval = true};
     struct id party = world_put_offer (w, &request);
     struct reserve_item items[] = {world_item (&party, 5, 1, 1), world_item (&room, 5, 1, 1)};
-    assert_refused (
-        world_reserve (w, &ann, RESERVE_MODE_REQUEST, items, 2, NULL), STATUS_INVALID_ARGUMENT, "SEVERAL_PROVIDERS");
+    struct id asked;
+    assert_int_equal (world_reserve (w, &ann, RESERVE_MODE_REQUEST, items, 2, &asked), STATUS_OK);
+    assert_false (world_reservation (w, &asked).has_stages); /* both must answer */
     items[1] = world_item (&stage, 5, 1, 1);
     assert_int_equal (world_reserve (w, &ann, RESERVE_MODE_REQUEST, items, 2, NULL), STATUS_OK);
 }

@@ -329,9 +329,9 @@ static void test_services_pricing__an_imported_booking_has_its_agreed_total_to_t
     assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &staff, &request), STATUS_OK);
     assert_int_equal (sum_of (&request.reservation, RESERVE_LINE_KIND_ITEM), 50003);
 
-    item.count = 4; /* the nights that it keeps keep their prices */
+    item.count = 4; /* the new night has the agreed price too */
     assert_int_equal (move (&staff, &request.reservation, item), STATUS_OK);
-    assert_int_equal (sum_of (&request.reservation, RESERVE_LINE_KIND_ITEM), 50003 + 10000 + 8500);
+    assert_int_equal (sum_of (&request.reservation, RESERVE_LINE_KIND_ITEM), 50003 + 2 * (50003 / 6));
     assert_true (get (&staff, &request.reservation).imported);
 }
 

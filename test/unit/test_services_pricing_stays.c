@@ -79,8 +79,8 @@ static void test_pricing_stays__each_room_and_stay_pays_once (void **state)
     assert_int_equal (create (&alice, RESERVE_MODE_BOOK, items, 4, NULL), STATUS_OK);
     assert_int_equal (extra_minor (&created, "flowers"), 3 * FLOWERS_MINOR);
     struct id id = book (&alice, stay (20, 5));
-    move_both (&id, stay (20, 2), stay (23, 2)); /* the gap makes two stays of it */
-    assert_int_equal (extra_minor (&id, "flowers"), 2 * FLOWERS_MINOR);
+    move_both (&id, stay (20, 2), stay (23, 2)); /* it is still one stay */
+    assert_int_equal (extra_minor (&id, "flowers"), FLOWERS_MINOR);
 }
 
 static void test_pricing_stays__another_room_type_charges_again_only_if_it_asks_more (void **state)
@@ -256,7 +256,7 @@ static void test_pricing_stays__fewer_guests_cost_their_share_of_a_step (void **
     assert_int_equal (get (&alice, &late).fee_minor, (15000 + 2 * 2500) * 80 / 100);
 }
 
-static void test_pricing_stays__only_the_desk_makes_a_late_stay_cheaper (void **state)
+static void test_pricing_stays__only_the_desk_makes_a_final_stay_cheaper (void **state)
 {
     (void) state;
     struct extra_choice chosen[] = {{.code = BYTES_LITERAL ("breakfast")}, {.code = BYTES_LITERAL ("flowers")}};
@@ -271,6 +271,11 @@ static void test_pricing_stays__only_the_desk_makes_a_late_stay_cheaper (void **
         with_extras (&item, chosen, 2);
         struct id late = book (&alice, item), early = book (&alice, party (20, 3, 3));
         assert_int_equal (move (&alice, &early, party (20, 3, 1)), STATUS_OK);
+        if (fee_minor > 0) { /* the fee is an amount, and the room still arrives */
+            assert_int_equal (move (&alice, &late, party (3, 3, 2)), STATUS_OK);
+            assert_int_equal (get (&alice, &late).cancellation[0].fee_minor, fee_minor);
+            continue;
+        }
         assert_refused (move (&alice, &late, party (3, 3, 2)), STATUS_FAILED_PRECONDITION, "WINDOW");
         assert_refused (move (&alice, &late, party (3, 9, 2)), STATUS_FAILED_PRECONDITION, "WINDOW");
         for (size_t i = 0; i < 2; i++) {
@@ -339,7 +344,7 @@ int main (void)
         PRICING_TEST (test_pricing_stays__a_change_of_the_offer_does_not_block_a_longer_stay),
         PRICING_TEST (test_pricing_stays__kept_nights_count_children_as_they_were_sold),
         PRICING_TEST (test_pricing_stays__fewer_guests_cost_their_share_of_a_step),
-        PRICING_TEST (test_pricing_stays__only_the_desk_makes_a_late_stay_cheaper),
+        PRICING_TEST (test_pricing_stays__only_the_desk_makes_a_final_stay_cheaper),
         PRICING_TEST (test_pricing_stays__the_past_is_kept_in_another_shard),
         PRICING_TEST (test_pricing_stays__no_coming_day_has_a_negative_price),
     };

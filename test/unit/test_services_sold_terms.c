@@ -300,7 +300,6 @@ static void test_deposit__of_a_part_in_another_shard_is_checked_there (void **st
     struct reserve_item items[] = {stay (open_room (w, (struct sale_terms){0}), 20, 1), stay (room, 20, 2)};
     items[1].offer = open_room (o, (struct sale_terms){DEPOSIT (NIGHTS, 1)});
     NOT_NOW (create (&alice, RESERVE_MODE_BOOK, items, 2), "NOT_PAID");
-    INVALID (create (&alice, RESERVE_MODE_REQUEST, items, 2), "SEVERAL_PROVIDERS");
     OK (create (&alice, RESERVE_MODE_HOLD, items, 2));
     assert_int_equal (world_reservation (w, &booking).deposit_minor, NIGHT);
     struct reserve_confirm_request confirm = {.reservation = booking};
@@ -358,7 +357,7 @@ static void test_no_show__owes_the_same_when_shortened_or_cancelled (void **stat
     OK (world_resolve (w, CANCEL, &clerk, &booking));
     assert_int_equal (owed (), 25000);
     OK (attend (METHOD_NUMBER_RESERVE_REINSTATE));
-    assert_int_equal (owed (), NIGHT + 15000); /* and the fee for the nights that were given back */
+    assert_int_equal (owed (), NIGHT + 20000); /* and the fee for the nights that were given back */
 }
 
 static void test_no_show__is_waived_with_or_without_terms (void **state)

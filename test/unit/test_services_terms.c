@@ -6,6 +6,7 @@
 #include <cmocka.h>
 
 #include "node/services/base/keys.h"
+#include "node/services/stay/fee.h"
 #include "test/support/two_shards.h"
 
 #define CANCEL METHOD_NUMBER_RESERVE_CANCEL
@@ -182,8 +183,8 @@ static void test_terms__past_nights_are_the_desks_to_give_back (void **state)
     assert_refused (world_resolve (w, CANCEL, &alice, &id), STATUS_FAILED_PRECONDITION, "WINDOW");
     items[1] = stay (&room, 0, 4);
     assert_refused (move (&id, items, 2), STATUS_FAILED_PRECONDITION, "WINDOW");
-    items[1] = shorter;
-    assert_int_equal (move (&id, items, 2), STATUS_OK);
+    items[1] = shorter; /* that would be cheaper than the no-show that it is */
+    assert_refused (move (&id, items, 2), STATUS_FAILED_PRECONDITION, "WINDOW");
     struct principal admin = world_admin ();
     assert_int_equal (cancel (&admin, &id), 0);
 }
@@ -356,7 +357,7 @@ static void test_terms__an_operators_move_is_deducted_once_in_the_shard_that_cha
     struct put_offer_request near = new_room (w, late_fee (7, 3000)), far = new_room (o, late_fee (7, 2000));
     struct reserve_item items[] = {stay (&near, 1, 3), stay (&far, 1, 3)};
     struct id booking = book (items, 2, NULL);
-    items[1] = stay (&far, 1, 2);
+    items[1] = stay (&far, 2, 2);
     move_as_operator (&booking, items);
     assert_int_equal (fee (&booking), 2000);
     assert_int_equal (cancel (&alice, &booking), 3000 + 2000);
@@ -424,8 +425,7 @@ static void test_terms__a_part_gives_the_fee_to_the_provider_for_whom_it_was_lat
     assert_int_equal (cancel (&alice, &id), 600);
     struct reservation row = stored (o, &part);
     assert_int_equal (row.fee_minor, 600);
-    assert_int_equal (row.fees_count, 1);
-    assert_true (id_equal (&row.fees[0].to, &strict.provider));
+    assert_int_equal (fee_of (&row, &strict.provider), 600);
 }
 
 static void test_terms__an_older_booking_follows_its_offer_until_it_is_moved (void **state)

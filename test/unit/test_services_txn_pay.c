@@ -78,16 +78,16 @@ static void test_services_txn__a_part_is_paid_in_its_shard__and_keeps_its_late_f
     assert_int_equal (bill.bill.owed_minor, 0); /* the hall charges nothing */
 }
 
-static void test_services_txn__what_is_paid_first_is_no_part (void **state)
+static void test_services_txn__a_prepaid_part_is_not_booked_unpaid (void **state)
 {
     (void) state;
     sell_by ((struct policy){.has_prepaid = true, .prepaid = true});
     struct reserve_item items[2];
-    struct reserve_create_request request = both (items, RESERVE_MODE_HOLD);
+    struct reserve_create_request request = both (items, RESERVE_MODE_BOOK);
     struct id id = world_id (w);
     struct txn_ask ask = prepare (&request, &id, 1);
-    assert_int_equal (deliver (o, &ask), STATUS_INVALID_ARGUMENT);
-    assert_string_equal (o->reply.reason, "SEVERAL_PROVIDERS");
+    assert_int_equal (deliver (o, &ask), STATUS_FAILED_PRECONDITION);
+    assert_string_equal (o->reply.reason, "NOT_PAID");
 }
 
 static struct pay_bill_reply bill_in (struct world *world, const struct id *about)
@@ -198,8 +198,7 @@ static void test_services_txn__nobody_waits_for_what_cannot_be_a_part (void **st
     (void) state;
     struct principal admin = world_admin ();
     struct put_offer_request offer = sell_by ((struct policy){.has_prepaid = true, .prepaid = true});
-    world_take (o, &admin, RESERVE_MODE_BOOK, &music, 1, offer.capacity);
-    assert_string_equal (refusal_to_wait (), "SEVERAL_PROVIDERS");
+
     offer = world_offer_request (o, &offer.provider);
     offer.currency = BYTES_LITERAL ("HUF");
     music = world_put_offer (o, &offer);
@@ -213,7 +212,7 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         TEST (a_part_is_paid_in_its_shard__and_keeps_its_late_fee),
-        TEST (what_is_paid_first_is_no_part),
+        TEST (a_prepaid_part_is_not_booked_unpaid),
         TEST (a_goodwill_refund_counts_once_when_its_provider_returns),
         TEST (a_part_that_has_left_stays_on_the_bill_if_it_was_paid),
         TEST (nobody_waits_for_what_cannot_be_a_part),

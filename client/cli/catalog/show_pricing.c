@@ -60,6 +60,8 @@ static void print_extra (const struct extra *extra, bool nights, const char *cur
         : extra->per == EXTRA_BASIS_NIGHT  ? ""
                                            : "person and ",
         extra->per == EXTRA_BASIS_NIGHT || extra->per == EXTRA_BASIS_PERSON_NIGHT ? period : "");
+    if (extra->city_tax)
+        fputs (", city tax", out);
     if (extra->has_min_age)
         fprintf (out, ", from age %llu", (unsigned long long) extra->min_age);
     if (extra->tax_rate > 0)

@@ -255,6 +255,7 @@ int cli_extra (struct cli *cli)
         "  --tax-rate N%       its own VAT rate (default: none)\n"
         "  --mandatory         every booking has it; --mandatory=false undoes that\n"
         "  --min-age N         younger children are not charged\n"
+        "  --city-tax          it is not owed for nights that are not slept\n"
         "  --remove            stop selling the extra; bookings keep it\n\n"
         "Example: maitre catalog extra Double dog --name Dog --price 9.00 --per night\n"};
     return change_offer (cli, &part);

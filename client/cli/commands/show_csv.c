@@ -413,6 +413,44 @@ static const char *absent_list (const struct codec_type *reply)
     return found;
 }
 
+/* Replaces the times within a value by texts in that zone. */
+static json_t *with_local_times (const struct time_zone *zone, const json_t *value)
+{
+    json_t *copy = json_is_array (value)    ? json_array ()
+                   : json_is_object (value) ? json_object ()
+                                            : json_deep_copy (value),
+           *inner;
+    char title[64], text[DATE_TEXT_SIZE];
+    const char *name;
+    for (size_t i = 0; i < json_array_size (value); i++)
+        json_array_append_new (copy, with_local_times (zone, json_array_get (value, i)));
+    json_object_foreach ((json_t *) value, name, inner)
+    {
+        const char *spelled = strcmp (name, "uptime_ms") != 0 ? cli_spell_name (name, inner, title) : name;
+        bool is_time = strcmp (spelled, name) != 0;
+        json_object_set_new (copy, spelled,
+            is_time ? json_string (date_show_ms (zone, (uint64_t) json_integer_value (inner), text))
+                    : with_local_times (zone, inner));
+    }
+    return copy;
+}
+
+/* A row that names a provider has its times in that provider's zone. */
+static void add_rows (struct grid *grid, struct directory *directory, const json_t *rows)
+{
+    json_t *local = json_array ();
+    for (size_t i = 0; i < json_array_size (rows); i++) {
+        const json_t *row = json_array_get (rows, i);
+        const char *provider = json_string_value (json_object_get (row, "provider"));
+        struct id id = directory->home_id;
+        bool known = provider != NULL ? id_parse (bytes_text (provider), &id) == STATUS_OK : directory->has_home_id;
+        json_array_append_new (
+            local, with_local_times (known ? directory_zone (directory, directory_get (directory, &id)) : NULL, row));
+    }
+    cli_fill_grid (grid, local, false);
+    json_decref (local);
+}
+
 int show_csv (struct directory *directory, const struct method *method, const json_t *request, const json_t *reply)
 {
     struct grid grid = {0};
@@ -437,7 +475,7 @@ int show_csv (struct directory *directory, const struct method *method, const js
     } else if (strcmp (field, "buckets") == 0) {
         add_free (&grid, directory, show_asked_offer (directory, request), rows);
     } else if (list == NULL) {
-        cli_fill_grid (&grid, rows, false);
+        add_rows (&grid, directory, rows);
     } else {
         show_titles (&grid, list->titles, list->columns);
         json_array_foreach (rows, index, row)

@@ -39,6 +39,9 @@ bool show_reply (struct directory *directory, const struct method *method, const
 {
     if (method->number == METHOD_NUMBER_CALL_OUTCOME)
         return show_outcome (reply);
+    const char *owner = json_string_value (json_object_get (request, "owner"));
+    if (method->number == METHOD_NUMBER_PAY_STATEMENT && owner != NULL) /* its times are in the provider's zone */
+        directory->has_home_id = id_parse (bytes_text (owner), &directory->home_id) == STATUS_OK;
     if (show_units (directory, method, reply) || show_restaurant (directory, method, request, reply))
         return true;
     if (show_calendars (directory, method, reply) || show_tasks (directory, method, reply))

@@ -48,8 +48,7 @@ static bool write_meaning (FILE *out, const char *name, const json_t *value)
     return true;
 }
 
-/* "created at" for created_ms, whose value is a time by now. */
-static const char *spell_name (const char *name, const json_t *value, char out[64])
+const char *cli_spell_name (const char *name, const json_t *value, char out[64])
 {
     size_t len = strlen (name);
     bool time = len > 3 && strcmp (name + len - 3, "_ms") == 0 && json_integer_value (value) > TIME_MS_MIN;
@@ -140,7 +139,7 @@ void cli_fill_grid (struct grid *grid, const json_t *rows, bool narrow)
         }
     }
     for (size_t i = 0; i < grid->columns; i++)
-        grid_add (grid, spell_name (columns[i], json_object_get (json_array_get (rows, 0), columns[i]), spelled));
+        grid_add (grid, cli_spell_name (columns[i], json_object_get (json_array_get (rows, 0), columns[i]), spelled));
     json_array_foreach (rows, index, row)
     {
         for (size_t i = 0; i < grid->columns; i++) {
@@ -173,8 +172,8 @@ static void print_fields (const json_t *object, int depth)
     json_object_foreach ((json_t *) object, name, value)
     {
         bool table = json_array_size (value) > 0 && json_is_object (json_array_get (value, 0));
-        printf (
-            "%*s%s:%s", depth * 2, "", spell_name (name, value, spelled), table || json_is_object (value) ? "\n" : " ");
+        printf ("%*s%s:%s", depth * 2, "", cli_spell_name (name, value, spelled),
+            table || json_is_object (value) ? "\n" : " ");
         if (table) {
             print_table (value);
         } else if (json_is_object (value)) {

@@ -19,6 +19,9 @@ int cli_failed_reply (const struct cli *cli, const struct maitre_reply *reply);
 void cli_print_json (json_t *object);
 /* Prints an object for people: scalars as lines, arrays of objects as tables. */
 void cli_print_people (const json_t *object);
+
+/* A field's name for people: "created at" for created_ms, if its value is a time. */
+const char *cli_spell_name (const char *name, const json_t *value, char out[64]);
 /* The rows of an array of objects with their names as titles; `narrow` leaves out what only programs ask for. */
 struct grid;
 void cli_fill_grid (struct grid *grid, const json_t *rows, bool narrow);

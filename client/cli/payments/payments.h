@@ -25,6 +25,9 @@ bool payment_each (struct directory *directory, const json_t *request, int *exit
  * a usage error, *request is left as it was. */
 int payment_stuck_request (struct cli *cli, json_t **request);
 
+/* Prints the reply of pay.Folio. */
+void show_folio (struct directory *directory, const json_t *reply);
+
 /* Prints an answer for people. Returns false if it is not about payments. */
 bool show_payments (struct directory *directory, const struct method *method, const json_t *reply);
 

@@ -360,7 +360,8 @@ static void show_statement (struct directory *directory, const json_t *reply)
         struct ledger_entry *entry = show_struct (&ledger_entry_type, row);
         if (entry == NULL)
             continue;
-        grid_add (&grid, show_time (directory, NULL, entry->at_ms, when));
+        grid_add (
+            &grid, show_time (directory, directory->has_home_id ? &directory->home_id : NULL, entry->at_ms, when));
         add_signed (&grid, entry->amount_minor, entry->currency);
         add_signed (&grid, entry->balance_minor, entry->currency);
         grid_add (&grid, codec_enum_name (&account_kind_enum, entry->kind));
@@ -386,6 +387,7 @@ bool show_payments (struct directory *directory, const struct method *method, co
     case METHOD_NUMBER_PAY_CREATE:
     case METHOD_NUMBER_PAY_CANCEL:
     case METHOD_NUMBER_PAY_REFUND:
+    case METHOD_NUMBER_PAY_REVERSE:
     case METHOD_NUMBER_PAY_RESOLVE:
         return show_written (directory, reply);
     case METHOD_NUMBER_PAY_GET:
@@ -399,6 +401,9 @@ bool show_payments (struct directory *directory, const struct method *method, co
         return true;
     case METHOD_NUMBER_PAY_BILL:
         return show_bill (directory, reply);
+    case METHOD_NUMBER_PAY_FOLIO:
+        show_folio (directory, reply);
+        return true;
     case METHOD_NUMBER_PAY_RECEIPTS:
         show_receipts (directory, reply);
         return true;

@@ -163,7 +163,8 @@ static const void *step_request (void *user, size_t index)
             .way = PAY_WAY_DESK,
             .has_tender = true,
             .tender = PAY_TENDER_IMPORTED,
-            .has_amount_minor = true,
+            /* A balance of 0 also covers the mandatory extras, which are added to the total. */
+            .has_amount_minor = !booking->has_balance || booking->paid_minor != booking->total_minor,
             .amount_minor = booking->paid_minor};
         return booking->pays ? &writing->request : NULL;
     case STEP_ASSIGN:

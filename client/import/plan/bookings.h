@@ -25,6 +25,7 @@ struct booking {
     struct bytes note;
     bool has_total;
     uint64_t total_minor, paid_minor;
+    bool has_balance;         /* paid_minor follows from a balance */
     enum reserve_stage stage; /* confirmed, checked in, completed or cancelled */
 
     bool is_there, is_unfit;

@@ -266,6 +266,7 @@ static bool read_paid (struct job *job, struct booking *booking)
         return false;
     if (booking->has_total && minor > booking->total_minor)
         return cell_refuse (job, booking->row, meaning, "is more than the price of the stay");
+    booking->has_balance = in_full || meaning == MEANING_BALANCE;
     booking->paid_minor = in_full || meaning == MEANING_BALANCE ? booking->total_minor - minor : minor;
     return true;
 }

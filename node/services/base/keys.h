@@ -130,7 +130,11 @@ enum table {
     TABLE_ORDER_BACKFILL,        /* (nothing)                    the first order that may not be indexed yet */
     TABLE_RECEIPT_BALANCE = 230, /* booking, kind u8, provider, currency   receipt-balance */
     TABLE_RECEIPT_OF,            /* booking or payment, kind u8, provider, number u64   empty: pay.h */
-    TABLE_FEE_TAX_RATE,          /* reservation, provider        u64: reserve_fee_tax.h */
+    TABLE_FEE_TAX_RATE,          /* reservation, provider        u64: folio.h */
+    TABLE_FOLIO,                 /* booking, number u32          folio-entry */
+    TABLE_CONTACT_CHANGES,       /* booking                      contact-changes */
+    TABLE_OFFER_SUPPLY,          /* offer, day u32               what it had before that day: supply.c */
+    TABLE_PAST_BLOCKS,           /* offer, day u32               rooms u32: supply.h */
 };
 
 _Static_assert(TABLE_PAID_PART < UINT8_MAX, "a tag is a byte that key_after_prefix can count up");

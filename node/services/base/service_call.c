@@ -194,3 +194,9 @@ bool service_is_local (const struct service_call *call, const struct id *id)
     maitre_assert (call->config->shard <= call->config->shard_count);
     return placement_shard (id_hash (id), call->config->shard_count) == call->config->shard;
 }
+
+void *service_clone (struct service_call *call, const void *array, size_t count, size_t more, size_t size)
+{
+    void *copy = service_alloc (call, (count + more) * size);
+    return count > 0 ? memcpy (copy, array, count * size) : copy;
+}

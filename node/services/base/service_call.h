@@ -31,11 +31,6 @@
 
 struct service_meta; /* outcomes.h */
 struct offer_head;   /* stock/offer.h */
-struct payment;      /* schemas/generated/pay.h */
-struct pay_step;
-struct bill;
-struct receipt_balance;
-struct reservation;  /* schemas/generated/reserve.h */
 struct units_wish;   /* units/units_join.h */
 struct portal_freed; /* portal/portal.h */
 
@@ -64,17 +59,8 @@ struct service_call {
      * portal_stock_changed, which is in a folder above. */
     void (*stock_changed) (
         struct service_call *call, const struct offer_head *head, bool sold, uint32_t first, uint32_t last);
-    /* Stores a reservation that has lost personal data, so that lists of changes include it; NULL in a read. It is
-     * reserve_lookup_store, for the folders below that one. */
-    void (*redacted) (struct service_call *call, const struct reservation *reservation);
-    /* A reservation or order has been stored again, so its invoices and receipts may be outdated; NULL in a read or a
-     * quote. It is receipt_follow, which is in a folder above. */
-    void (*sale_changed) (struct service_call *call, const struct id *about);
-    /* Issues the receipt for a step of a payment; NULL in a read. It is receipt_for_step, which is in a folder above. */
-    uint64_t (*money_moved) (struct service_call *call, const struct payment *payment, const struct pay_step *step);
-    /* What a bill's receipts will list once its pending refunds are done. It is receipt_balance_after_refunds. */
-    bool (*balance_after_refunds) (struct service_call *call, const struct bill *bill, struct receipt_balance *balance);
     uint64_t waiting_work; /* spent on waiting lists so far: reserve/waiting.h */
+    bool is_trial;         /* its writes are discarded */
     bool for_portal;       /* it books what a portal has sold already, so it does not wait for a waiting list */
     bool has_room;         /* something that people wait for: counter_freed */
     bool damaged;          /* see service_damage */
@@ -133,6 +119,9 @@ void service_damage (struct service_call *call);
 void *service_alloc (struct service_call *call, size_t size);
 void *service_zero (struct service_call *call, size_t size);
 struct bytes service_copy (struct service_call *call, struct bytes bytes);
+
+/* A copy of an array with room for `more` further elements. Copies of a record share their arrays, so change only this. */
+void *service_clone (struct service_call *call, const void *array, size_t count, size_t more, size_t size);
 
 /* Deterministic encoding of all fields, in the arena. A value outside the bounds of its type is a bug. */
 struct bytes service_encode (struct service_call *call, const struct codec_type *type, const void *value);

@@ -146,6 +146,10 @@ struct key ledger_key (struct ledger_side side, struct bytes currency, uint64_t 
 /* Enters what a step that is done has moved: captures and refunds. */
 void ledger_enter_step (struct service_call *call, const struct payment *payment, const struct pay_step *step);
 
+/* A card refund that is entered was paid out of the provider's till, so the processor still has the money. A negative amount
+ * takes that back. The caller stores the payment. */
+void ledger_enter_till_refund (struct service_call *call, struct payment *payment, int64_t amount_minor);
+
 /* ---- wallet.c: in the shard of who pays */
 
 service_apply pay_draw_apply;

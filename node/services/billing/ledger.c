@@ -86,3 +86,18 @@ void ledger_enter_step (struct service_call *call, const struct payment *payment
     else if (step->kind == PAY_STEP_KIND_REFUND)
         ledger_move (call, paid, source, step->amount_minor, payment->currency, &payment->payment);
 }
+
+void ledger_enter_till_refund (struct service_call *call, struct payment *payment, int64_t amount_minor)
+{
+    const struct pay_step in = {
+        .kind = PAY_STEP_KIND_CAPTURE, .amount_minor = (uint64_t) (amount_minor < 0 ? -amount_minor : amount_minor)};
+    const struct pay_step out = {.kind = PAY_STEP_KIND_REFUND, .amount_minor = in.amount_minor};
+    struct payment cash = *payment;
+    cash.way = PAY_WAY_DESK;
+    cash.in_till = true;
+    cash.has_card_account = false;
+    ledger_enter_step (call, payment, amount_minor < 0 ? &out : &in);
+    ledger_enter_step (call, &cash, amount_minor < 0 ? &in : &out);
+    payment->from_till_minor += (uint64_t) amount_minor;
+    payment->has_from_till_minor = payment->from_till_minor > 0;
+}

@@ -119,7 +119,7 @@ static bool payment_visit (void *argument, struct bytes key, struct bytes value)
      * of the kind direct. */
     if (payment.way != PAY_WAY_WALLET && !payment.in_till && !payment.has_card_account)
         total_of (books, payment.way == PAY_WAY_CARD ? ACCOUNT_KIND_CARD : ACCOUNT_KIND_DESK, payment.currency)
-            ->expected -= kept;
+            ->expected -= kept + (int64_t) payment.from_till_minor;
     books->call->arena->used = mark;
     return true;
 }

@@ -13,6 +13,7 @@
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/dish.h"
 #include "node/services/stock/hours.h"
+#include "node/services/stock/supply.h"
 #include "schemas/generated/short_name.h"
 #include "schemas/runtime/placement_hash.h"
 #include "schemas/runtime/assert.h"
@@ -57,6 +58,7 @@ void catalog_offer_store (struct service_call *call, const struct offer *offer)
     struct key key = key_entity (TABLE_OFFER, &offer->offer);
     offer_head_make (offer, &head);
     maitre_assert (id_equal (&head.offer, &offer->offer));
+    supply_keep (call, &head);
     service_store (call, &key, &offer_type, offer);
     offer_head_store (call, &head);
     dish_position_store (call, offer);

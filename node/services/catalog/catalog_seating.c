@@ -1,6 +1,6 @@
 #include "node/services/catalog/catalog_seating.h"
 
-#include "node/services/reserve/reserve_lookup.h"
+#include "node/services/lookup/reserve_lookup.h"
 #include "node/services/seating/seating.h"
 
 static bool collect (void *argument, struct bytes key, struct bytes value)

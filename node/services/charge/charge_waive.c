@@ -3,9 +3,7 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/events/events.h"
-#include "node/services/reserve/change_fee.h"
 #include "node/services/reserve/reserve_parts.h"
-#include "node/services/reserve/sold_terms.h"
 
 struct waiver {
     struct reservation booked;
@@ -51,10 +49,8 @@ static bool waive (struct service_call *call, struct waiver *waiver)
             "the booking is in another currency; give the amount in that one", "currency");
         return false;
     }
-    for (size_t i = 0; i < waiver->count; i++) {
-        waived += sold_terms_waive_no_show (call, &waiver->booked, &waiver->providers[i], most - waived);
-        waived += change_fee_waive (call, &waiver->booked, &waiver->providers[i], most - waived);
-    }
+    for (size_t i = 0; i < waiver->count; i++)
+        waived += stay_waive (call, &waiver->booked, &waiver->providers[i], most - waived);
     if (waived == 0)
         service_refuse_field (call, STATUS_FAILED_PRECONDITION, "NO_FEE",
             "the booking has no fee of yours; to lower its price, move it to an agreed price or void a charge",
@@ -79,7 +75,7 @@ static void answer_left (struct service_call *call, const struct waiver *waiver)
         .currency = waiver->booked.currency,
         .has_fee_minor = true};
     for (size_t i = 0; i < waiver->count; i++)
-        reply.fee_minor += reserve_fee_of (&waiver->booked, &waiver->providers[i]);
+        reply.fee_minor += fee_of (&waiver->booked, &waiver->providers[i]);
     reply.has_cursor = true;
     reply.cursor = events_behind (call);
     service_reply_ok (call, &reserve_reply_type, &reply);

@@ -186,11 +186,19 @@ bool contact_take_news (const struct txn_news *news, struct reservation *part)
 /* ---- forgetting */
 
 /* contact_ms stays, so that repeated news do not bring the contact back to a part. */
+static void forget_changes (struct service_call *call, const struct id *id)
+{
+    struct key key = key_entity (TABLE_CONTACT_CHANGES, id);
+    if (service_exists (call, &key))
+        service_remove (call, &key);
+}
+
 bool contact_forget_reservation (struct service_call *call, struct reservation *reservation)
 {
     bool had = reservation->has_contact || reservation->has_note || reservation->has_email;
     reservation->has_contact = reservation->has_email = false;
     reservation->has_note = reservation->has_note && PLANTED (ERASE_KEEPS_NOTES);
+    forget_changes (call, &reservation->reservation);
     return contact_metadata_remove (call, &reservation->reservation, &reservation->customer) || had;
 }
 
@@ -199,6 +207,7 @@ bool contact_forget_order (struct service_call *call, struct order *order)
     bool had = order->has_contact || order->has_note || order->has_address || order->has_postcode;
     order->has_contact = order->has_note = order->has_address = false;
     order->has_postcode = false;
+    forget_changes (call, &order->order);
     for (size_t i = 0; i < order->history_count; i++)
         order->history[i].has_note = false;
     return contact_metadata_remove (call, &order->order, &order->customer) || had;

@@ -1,6 +1,7 @@
 #include "node/services/contact/contact_retention.h"
 
 #include "node/services/contact/contact.h"
+#include "node/services/lookup/reserve_lookup.h"
 #include "node/services/stock/calendar.h"
 
 #define HOUR_MS UINT64_C (3600000)
@@ -183,7 +184,7 @@ static void look_at_reservation (struct service_call *call, const struct id *id)
     if (due_ms > call->time_ms)
         queue (call, due_ms, id, JOB_RESERVATION);
     else if (contact_forget_reservation (call, &reservation))
-        call->redacted (call, &reservation);
+        reserve_lookup_store (call, &reservation);
 }
 
 static void look_at_order (struct service_call *call, const struct id *id)

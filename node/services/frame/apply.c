@@ -8,9 +8,8 @@
 #include "node/services/photo/photo.h"
 #include "node/services/portal/portal.h"
 #include "node/services/signup/signup.h"
-#include "node/services/receipt/receipt.h"
 #include "node/services/reserve/hold.h"
-#include "node/services/reserve/reserve_lookup.h"
+#include "node/services/lookup/reserve_lookup.h"
 #include "node/services/reserve/waiting.h"
 #include "node/services/order/order.h"
 #include "node/services/order/order_lookup.h"
@@ -161,10 +160,6 @@ enum status services_apply (const struct services_config *config, struct state *
         .recent_head = &recent_head,
         .freed = &freed,
         .stock_changed = portal_stock_changed,
-        .redacted = reserve_lookup_store,
-        .sale_changed = receipt_follow,
-        .money_moved = receipt_for_step,
-        .balance_after_refunds = receipt_balance_after_refunds,
     };
     enum status status = entry.kind == LOG_KIND_COMMAND ? apply_command (&call, &entry)
                          : entry.kind == LOG_KIND_RAISE ? apply_raise (&call, &entry)

@@ -198,6 +198,8 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_PAY_CREATE] = {.apply = pay_create_apply},
     [METHOD_NUMBER_PAY_CANCEL] = {.apply = pay_cancel_apply},
     [METHOD_NUMBER_PAY_REFUND] = {.apply = pay_refund_apply},
+    [METHOD_NUMBER_PAY_REVERSE] = {.apply = pay_reverse_apply},
+    [METHOD_NUMBER_PAY_FOLIO] = {.read = pay_folio_read},
     [METHOD_NUMBER_PAY_RESOLVE] = {.apply = pay_resolve_apply},
     [METHOD_NUMBER_PAY_REPORT] = {.apply = pay_report_apply, .between_shards = true},
     [METHOD_NUMBER_PAY_RECONCILE] = {.apply = pay_reconcile_apply},

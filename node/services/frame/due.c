@@ -9,7 +9,7 @@
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/photo/photo.h"
 #include "node/services/reserve/hold.h"
-#include "node/services/reserve/reserve_lookup.h"
+#include "node/services/lookup/reserve_lookup.h"
 #include "node/services/signup/signup.h"
 #include "node/services/unit_calls/unit_calls.h"
 

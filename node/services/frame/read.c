@@ -4,7 +4,6 @@
 #include "node/services/avail/avail_search.h"
 #include "node/services/frame/admit.h"
 #include "node/services/outcomes/outcomes.h"
-#include "node/services/receipt/receipt.h"
 #include "schemas/runtime/assert.h"
 
 /* Decodes the body; false after refusing what is not one. */
@@ -56,7 +55,6 @@ static void run_read (const struct read_input *input, struct state *state, struc
         .body = input->body,
         .watch = input->watch,
         .votes = input->votes,
-        .balance_after_refunds = receipt_balance_after_refunds,
         .rules = services_rules (state),
     };
     const struct service_method *handlers = dispatch_find (method->number);

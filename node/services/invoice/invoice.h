@@ -18,14 +18,10 @@
 #ifndef MAITRED_NODE_SERVICES_INVOICE_INVOICE_H
 #define MAITRED_NODE_SERVICES_INVOICE_INVOICE_H
 
-#include "node/services/pay_calls/pay.h"
+#include "node/services/billing/billing.h"
+#include "node/services/folio/folio.h"
 #include "schemas/generated/invoice.h"
 
-service_apply invoice_create_apply;
-service_apply invoice_preview_read;
-service_apply invoice_credit_apply;
-service_apply invoice_get_read;
-service_apply invoice_list_read;
 service_recount invoice_recount;
 
 /* ---- stored documents: invoice_store.c */
@@ -62,32 +58,6 @@ struct invoice invoice_reverse (struct service_call *call, const struct invoice 
 /* Sets the subtotals and totals from the lines. */
 void invoice_add_up (struct service_call *call, struct invoice *invoice);
 
-/* ---- what is sold: invoice_sale.c */
-
-/* What a booking owes one provider, and how much of it is on open invoices. */
-struct invoice_sale {
-    struct invoice_line *lines; /* everything but fees; there is room for one more */
-    uint64_t *prints;           /* of each line: the same as long as the same thing is sold at the same price */
-    uint64_t *discounts_minor;  /* of each line: its share of the discount lines */
-    bool *covered;              /* of each line */
-    size_t count;
-    struct invoice_line fee; /* its amount is the part of the fees that is not covered */
-    struct bill bill;
-    uint64_t covered_minor;
-};
-
-/* Nothing is covered at first. Only the booking's id, kind and record are read of `about`. */
-void invoice_sale_open (
-    struct service_call *call, const struct pay_about *about, const struct id *provider, struct invoice_sale *sale);
-
-/* The key of a row of TABLE_RECEIPT_BALANCE, which says at which VAT rates goodwill was refunded. */
-struct key invoice_balance_key (const struct bill *bill);
-
-/* Returns the number of *lines: one for each VAT rate with goodwill refunds for what is not covered. Refunds, also
- * pending ones, count for the covered lines first. The fee is taxed at `fee_tax_rate` from now on. */
-size_t invoice_sale_goodwill (
-    struct service_call *call, const struct invoice_sale *sale, uint64_t fee_tax_rate, struct invoice_line **lines);
-
 /* ---- what is invoiced: invoice_coverage.c */
 
 /* The booking's open invoices, with room for one more. */
@@ -95,8 +65,9 @@ void invoice_coverage_load (struct service_call *call, const struct id *about, s
 void invoice_coverage_store (
     struct service_call *call, const struct id *about, const struct invoice_coverage *coverage);
 
-/* Marks what the invoice lists as covered. False, and nothing is marked, if some of it is not sold or is covered already. */
-bool invoice_coverage_match (struct invoice_sale *sale, const struct invoice_covered *invoice);
+/* Takes what the invoice lists out of the folio, and its total off `owed_minor`. False, and the folio is unchanged, if some
+ * of it is not there. */
+bool invoice_coverage_match (struct service_call *call, struct folio *folio, const struct invoice_covered *covered);
 
 /* A bit for each of the open invoices that no longer matches the stored booking. */
 uint32_t invoice_coverage_outdated (

@@ -1,7 +1,6 @@
 /* Which of a booking's lines are on open invoices, and the credit notes that follow from a change of the booking. */
 #include "node/services/invoice/invoice.h"
 
-#include "node/services/order/order.h"
 #include "schemas/runtime/assert.h"
 
 #define BIT(i) (UINT32_C (1) << (i))
@@ -29,57 +28,88 @@ void invoice_coverage_store (struct service_call *call, const struct id *about, 
         service_remove (call, &key);
 }
 
-bool invoice_coverage_match (struct invoice_sale *sale, const struct invoice_covered *invoice)
+static void remove_posting (struct folio *folio, size_t at)
 {
-    bool covered[INVOICE_LINES_COUNT_MAX];
-    if (!bytes_equal (invoice->currency, sale->bill.currency) ||
-        (int64_t) invoice->fee_minor > sale->fee.amount_minor ||
-        sale->covered_minor + invoice->total_minor > sale->bill.owed_minor)
-        return false;
-    memcpy (covered, sale->covered, sale->count * sizeof *covered);
-    for (size_t i = 0; i < invoice->prints_count; i++) {
-        size_t at = 0;
-        while (at < sale->count && (covered[at] || sale->prints[at] != invoice->prints[i]))
-            at++;
-        if (at == sale->count)
-            return false;
-        covered[at] = true;
+    memmove (&folio->postings[at], &folio->postings[at + 1], (--folio->count - at) * sizeof *folio->postings);
+}
+
+/* A fee or a discount may have grown since it was invoiced. */
+static bool take_sum (struct folio *folio, const struct invoice_line *invoiced)
+{
+    bool any_rate = invoiced->kind == INVOICE_LINE_KIND_FEE && folio->has_fee_tax_rate;
+    int64_t left = invoiced->amount_minor;
+    for (size_t i = folio->count; i-- > 0 && left != 0;) {
+        struct invoice_line *line = &folio->postings[i].line;
+        if (line->kind != invoiced->kind || (line->tax_rate != invoiced->tax_rate && !any_rate))
+            continue;
+        int64_t taken = (left < line->amount_minor) == (left > 0) ? left : line->amount_minor;
+        left -= taken;
+        line->amount_minor -= taken;
+        if (line->amount_minor == 0)
+            remove_posting (folio, i);
     }
-    memcpy (sale->covered, covered, sale->count * sizeof *covered);
-    sale->fee.amount_minor -= (int64_t) invoice->fee_minor;
-    sale->covered_minor += invoice->total_minor;
+    return left == 0;
+}
+
+/* The same thing, or else one that the invoice describes equally well, such as the table at another time of that day. */
+static bool take_line (struct folio *folio, const struct invoice_line *invoiced, uint64_t print)
+{
+    size_t found = folio->count;
+    meter_charge (folio->count);
+    for (size_t i = 0; i < folio->count && (found == folio->count || folio->postings[found].print != print); i++)
+        if (folio->postings[i].print == print ||
+            (invoiced->kind != INVOICE_LINE_KIND_CHARGE && folio_same_line (&folio->postings[i].line, invoiced)))
+            found = i;
+    if (found == folio->count)
+        return false;
+    remove_posting (folio, found);
     return true;
 }
 
-static bool load_booking (struct service_call *call, const struct id *id, struct pay_about *about)
+bool invoice_coverage_match (struct service_call *call, struct folio *folio, const struct invoice_covered *covered)
 {
-    about->id = *id;
-    about->kind = reserve_load (call, id, &about->reservation) ? BILL_KIND_RESERVATION : BILL_KIND_ORDER;
-    if (about->kind == BILL_KIND_ORDER && !order_load (call, id, &about->order))
-        service_damage (call); /* bookings are never deleted */
-    return !call->damaged;
+    size_t mark = call->arena->used;
+    struct folio rest = *folio;
+    struct invoice invoice;
+    if (!bytes_equal (covered->currency, folio->bill.currency) || covered->total_minor > folio->bill.owed_minor ||
+        !invoice_load (call, &(struct invoice_ref){covered->provider, covered->number}, &invoice))
+        return false;
+    rest.postings = service_clone (call, folio->postings, folio->count, 0, sizeof *rest.postings);
+    bool matches = true;
+    for (size_t i = 0; i < invoice.lines_count && matches; i++) {
+        const struct invoice_line *line = &invoice.lines[i];
+        if (i < covered->prints_count || line->kind == INVOICE_LINE_KIND_FEE) /* the others are goodwill */
+            matches = folio_is_sum (line) ? take_sum (&rest, line) : take_line (&rest, line, covered->prints[i]);
+    }
+    if (matches) {
+        memcpy (folio->postings, rest.postings, rest.count * sizeof *rest.postings);
+        folio->count = rest.count;
+        folio->bill.owed_minor -= covered->total_minor;
+    }
+    call->arena->used = mark;
+    return matches;
 }
 
 uint32_t invoice_coverage_outdated (
     struct service_call *call, const struct id *about, const struct invoice_coverage *coverage)
 {
     size_t start = call->arena->used;
-    struct pay_about *booking = service_zero (call, sizeof *booking);
+    struct folio_booking booking;
     uint32_t outdated = 0, seen = 0;
-    if (!load_booking (call, about, booking))
+    if (!folio_load (call, about, 0, &booking))
         return 0;
     for (size_t i = 0; i < coverage->invoices_count; i++) {
         const struct id *provider = &coverage->invoices[i].provider;
         size_t mark = call->arena->used;
-        struct invoice_sale sale;
+        struct folio folio;
         if ((seen & BIT (i)) != 0)
             continue;
-        invoice_sale_open (call, booking, provider, &sale);
+        folio_open (call, booking, provider, &folio);
         for (size_t k = i; k < coverage->invoices_count; k++) {
             if (!id_equal (&coverage->invoices[k].provider, provider))
                 continue;
             seen |= BIT (k);
-            outdated |= invoice_coverage_match (&sale, &coverage->invoices[k]) ? 0 : BIT (k);
+            outdated |= invoice_coverage_match (call, &folio, &coverage->invoices[k]) ? 0 : BIT (k);
         }
         call->arena->used = mark;
     }

@@ -39,6 +39,7 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/billing/billing.h"
+#include "node/services/folio/folio.h"
 #include "node/services/stock/counter.h"
 #include "node/services/stock/dish.h"
 #include "node/services/recount/recount.h"
@@ -91,9 +92,6 @@ bool order_open (struct service_call *call, const struct id *id, struct order *o
 /* Appends to the history and sets state and version; the caller stores. note may be empty. */
 void order_change (
     struct service_call *call, struct order *order, uint64_t state, const struct id *actor, struct bytes note);
-
-/* What it costs and what is owed by now. */
-void order_owes (const struct order *order, struct bill *bill);
 
 /* For a reply, never for the stored record: sets due_minor and decimals. */
 void order_show_due (struct service_call *call, struct order *order);

@@ -5,6 +5,7 @@
 #include "node/services/contact/contact_metadata.h"
 #include "node/services/contact/contact_retention.h"
 #include "node/services/events/events.h"
+#include "node/services/invoice/settlement.h"
 #include "node/services/reserve/hold.h"
 #include "schemas/runtime/assert.h"
 
@@ -41,49 +42,19 @@ static void publish (struct service_call *call, const struct order *order)
     events_add (call, &event);
 }
 
-/* Money follows. */
-static void follow_bill (struct service_call *call, const struct order *order)
-{
-    size_t mark = call->arena->used;
-    struct bills bills;
-    struct bill now;
-    if (!bills_load (call, &order->order, &bills))
-        return;
-    order_owes (order, &now);
-    bill_follow (call, &bills.bills[0], &now);
-    bills_settle (call, &bills);
-    call->arena->used = mark;
-}
-
 void order_store (struct service_call *call, const struct order *order)
 {
+    size_t mark = call->arena->used;
+    struct order before;
+    bool changes = order->version > 1 && order_load (call, &order->order, &before);
     publish (call, order);
     struct key key = key_entity (TABLE_ORDER, &order->order);
     service_store (call, &key, &order_type, order);
     contact_retention_queue_order (call, order);
     order_guest_index (call, order);
-    if (order->version > 1 && bills_exist (call, &order->order))
-        follow_bill (call, order);
-    if (order->version > 1 && call->sale_changed != NULL)
-        call->sale_changed (call, &order->order);
-}
-
-void order_owes (const struct order *order, struct bill *bill)
-{
-    bool ended = order->state == ORDER_STATE_DECLINED || order->state == ORDER_STATE_CANCELLED ||
-                 order->state == ORDER_STATE_EXPIRED;
-    bool cooks = order->state == ORDER_STATE_ACCEPTED || order->state == ORDER_STATE_PREPARING ||
-                 order->state == ORDER_STATE_READY || order->state == ORDER_STATE_IN_TRANSIT;
-    uint64_t price = order->total_minor < MINOR_UNITS_MAX ? order->total_minor : MINOR_UNITS_MAX;
-    *bill = (struct bill){.about = order->order,
-        .kind = BILL_KIND_ORDER,
-        .has_provider = true,
-        .provider = order->provider,
-        .customer = order->customer,
-        .currency = order->currency,
-        .price_minor = ended ? 0 : price,
-        .owed_minor = ended || order->state == ORDER_STATE_PLACED ? 0 : price,
-        .open = cooks || order->state == ORDER_STATE_PLACED};
+    if (changes)
+        settlement_follow (call, (struct folio_booking){.order = &before}, (struct folio_booking){.order = order});
+    call->arena->used = mark;
 }
 
 void order_show_due (struct service_call *call, struct order *order)

@@ -85,23 +85,3 @@ void order_lookup_recount (struct service_call *call, const struct order *order,
 }
 
 /* ---- what was sold */
-
-bool order_is_sold (const struct order *order)
-{
-    return order->state != ORDER_STATE_PLACED && order->state != ORDER_STATE_DECLINED &&
-           order->state != ORDER_STATE_CANCELLED && order->state != ORDER_STATE_EXPIRED;
-}
-
-/* A line from before cluster version 3 has the rate that its offer had at the upgrade. */
-uint64_t order_line_tax_rate (struct service_call *call, const struct order_line *line)
-{
-    if (line->has_tax_rate)
-        return line->tax_rate;
-    size_t mark = call->arena->used;
-    struct key key = key_entity (TABLE_OFFER, &line->offer);
-    struct offer offer = {0};
-    if (!service_load (call, &key, &offer_type, &offer))
-        service_damage (call); /* offers are never deleted */
-    call->arena->used = mark;
-    return offer.has_original ? offer.original.tax_rate : offer.tax_rate;
-}

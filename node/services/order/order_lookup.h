@@ -12,6 +12,7 @@
 #define MAITRED_NODE_SERVICES_ORDER_ORDER_LOOKUP_H
 
 #include "node/services/order/order.h"
+#include "node/services/folio/folio.h"
 
 #define ORDER_LOOKUP_BACKFILL_ROWS 500 /* orders that one entry indexes */
 
@@ -24,11 +25,5 @@ void order_lookup_backfill (struct service_call *call);
 bool order_lookup_is_complete (struct state *state);
 
 void order_lookup_recount (struct service_call *call, const struct order *order, struct recount *recount);
-
-/* True when its price is owed: it was accepted, and has not been cancelled. */
-bool order_is_sold (const struct order *order);
-
-/* The VAT rate at which a stored line was sold. */
-uint64_t order_line_tax_rate (struct service_call *call, const struct order_line *line);
 
 #endif

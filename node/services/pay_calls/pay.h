@@ -6,6 +6,8 @@
 #define MAITRED_NODE_SERVICES_PAY_CALLS_PAY_H
 
 #include "node/services/billing/billing.h"
+#include "node/services/invoice/settlement.h"
+#include "node/services/receipt/receipt.h"
 #include "node/services/reserve/reserve.h"
 #include "schemas/generated/order.h"
 #include "schemas/generated/reserve.h"
@@ -16,6 +18,7 @@
 service_apply pay_create_apply;
 service_apply pay_cancel_apply;
 service_apply pay_refund_apply;
+service_apply pay_reverse_apply;
 service_apply pay_resolve_apply;
 service_apply pay_report_apply;
 service_apply pay_reconcile_apply;
@@ -26,9 +29,15 @@ service_apply pay_list_marks_read;
 service_apply pay_enter_apply;
 service_apply pay_get_read;
 service_apply pay_bill_read;
+service_apply pay_folio_read;
 service_apply pay_list_read;
 service_apply pay_receipts_read;
 service_apply pay_statement_read;
+service_apply invoice_create_apply;
+service_apply invoice_preview_read;
+service_apply invoice_credit_apply;
+service_apply invoice_get_read;
+service_apply invoice_list_read;
 service_recount pay_recount;
 
 /* ---- for leaders: pay_leader.c. A shard's own leader sees to what needs nobody outside (node/shard/shard_pay.c) */
@@ -63,6 +72,12 @@ struct pay_about {
     struct id payees[PAY_PAYEES_MAX]; /* the providers of this shard that are or were to be paid; of a wallet none */
     size_t payees_count;
 };
+
+static inline struct folio_booking pay_about_booking (const struct pay_about *about)
+{
+    return about->kind == BILL_KIND_ORDER ? (struct folio_booking){.order = &about->order}
+                                          : (struct folio_booking){.reservation = &about->reservation};
+}
 
 /* Finds it, and what the caller is to it. False after refusing (NO_BOOKING) when there is none, or none that he may see. */
 bool pay_about_open (struct service_call *call, const struct id *id, struct pay_about *about);
@@ -116,11 +131,6 @@ void pay_owe_refund (struct service_call *call, struct payment *payment, uint64_
 /* After money has come back: books what the reversals could not take before. The caller stores. */
 void pay_book_reversals (struct service_call *call, struct payment *payment);
 
-/* ---- pay_manage.c */
-
-/* Counts a voluntary refund in the payment's bill, so that the amount is not due again. False: the data is corrupt. */
-bool pay_give (struct service_call *call, const struct payment *payment, uint64_t amount_minor);
-
 /* ---- pay_card_account.c */
 
 /* Gives a new card payment the account that its provider has now. It keeps that account for life. */
@@ -128,21 +138,5 @@ void pay_card_account_assign (struct service_call *call, struct payment *payment
 
 /* Whether the text has the form of a Stripe account's id, and is therefore safe in an HTTP header. */
 bool pay_card_account_is_valid (struct bytes account);
-
-/* ---- pay_receipt.c */
-
-/* Writes the next receipt of the provider, and returns its number; 0 for what has no provider. `step` is a capture or
- * refund that is done, or a refund that has come back: that one has its credit note already. The stored payment does not
- * show the change yet. */
-uint64_t pay_receipt_write (struct service_call *call, const struct payment *payment, const struct pay_step *step);
-
-struct key pay_receipt_key (const struct id *provider, uint64_t number);
-
-/* The provider's highest number; 0 if it has issued nothing. */
-uint64_t pay_receipt_last_number (struct service_call *call, const struct id *provider);
-
-/* Writes the keys of the receipt's rows in TABLE_RECEIPT_OF, and returns their number. A receipt from before cluster version 3 has
- * none: the steps of its payment name it. A correction is listed for its booking alone. */
-size_t pay_receipt_index_keys (const struct receipt *receipt, struct key keys[2]);
 
 #endif

@@ -88,10 +88,7 @@ void pay_about_bill (
     struct service_call *call, const struct pay_about *about, const struct id *provider, struct bill *bill)
 {
     struct bills bills;
-    if (about->kind == BILL_KIND_RESERVATION)
-        reserve_owes (call, &about->reservation, provider, bill);
-    else
-        order_owes (&about->order, bill);
+    folio_bill (call, pay_about_booking (about), provider, bill);
     if (!bills_load (call, &about->id, &bills) || bill_of (&bills, provider) == NULL) {
         if (about->kind == BILL_KIND_RESERVATION)
             bill->given_minor = pay_goodwill_left (call, &about->reservation, bill);
@@ -104,7 +101,7 @@ void pay_about_bill (
 uint64_t pay_deposit_due (struct service_call *call, const struct pay_about *about, const struct id *provider)
 {
     const struct reservation *held = &about->reservation;
-    if (about->kind != BILL_KIND_RESERVATION || held->state != RESERVE_STATE_HELD || !held->has_sold_terms ||
+    if (about->kind != BILL_KIND_RESERVATION || held->state != RESERVE_STATE_HELD || !held->has_stays ||
         reserve_has_prepaid_offer (call, held, provider))
         return 0;
     return reserve_deposit_unpaid (call, held, provider);

@@ -228,7 +228,10 @@ static void keep_bill (struct service_call *call, const struct pay_about *about,
         if (bill->given_minor > 0)
             pay_goodwill_take (call, &about->reservation, bill);
     }
+    uint64_t fees_given_minor = stored->fees_given_minor;
     *stored = *bill;
+    stored->has_fees_given_minor = fees_given_minor > 0;
+    stored->fees_given_minor = fees_given_minor;
     bills_store (call, &bills);
 }
 

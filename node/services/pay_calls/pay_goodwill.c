@@ -67,7 +67,7 @@ uint64_t pay_goodwill_left (struct service_call *call, const struct reservation 
         if (stored != NULL)
             left += unused (stored);
         else
-            fees += reserve_fee_of (&former, &bill->provider);
+            fees += fee_of (&former, &bill->provider);
     }
     left = left > fees ? left - fees : 0;
     uint64_t most = part->state >= RESERVE_STATE_RELEASED ? bill->owed_minor : MINOR_UNITS_MAX;

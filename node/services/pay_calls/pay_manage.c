@@ -1,6 +1,7 @@
-/* What people do to a payment: Cancel, Refund, Resolve. */
+/* What people do to a payment: Cancel, Refund, Reverse, Resolve. */
 #include "node/services/pay_calls/pay.h"
 
+#include "node/services/reserve/reserve_deposit.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "schemas/runtime/assert.h"
 
@@ -30,15 +31,15 @@ void pay_cancel_apply (struct service_call *call)
     if (!pay_open (call, &request->payment, &payment, &about) ||
         !pay_check_party (call, &about, &payment.provider, "payment"))
         return;
-    if (about.kind == BILL_KIND_RESERVATION && about.reservation.has_whole && about.reservation.has_sold_terms &&
-        !reserve_parts_decided (call, &payment.about))
-        return; /* it may be the deposit on which the confirmation relies */
+    if (about.kind == BILL_KIND_RESERVATION && !reserve_deposit_may_cancel (call, &about.reservation, &payment))
+        return;
     const struct pay_step was = payment.step;
     bool had = payment.has_step;
     bool waits = payment.state == PAY_STATE_ACTION_REQUIRED || payment_is_stuck (&payment);
     if (payment.state > PAY_STATE_AUTHORIZED) {
         refuse_state (call, &payment, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
-            "this payment has ended, or was captured: what was captured is refunded by the provider");
+            "this payment has ended, or was captured; the provider can refund it, or reverse it if the desk entered it "
+            "by mistake");
         return;
     }
     if (had && payment.step.kind == PAY_STEP_KIND_VOID) {
@@ -52,22 +53,6 @@ void pay_cancel_apply (struct service_call *call)
     payment_begin (call, &payment, PAY_STEP_KIND_VOID, payment.amount_minor);
     payment_store (call, &payment, had ? &was : NULL);
     pay_answer (call, &payment);
-}
-
-bool pay_give (struct service_call *call, const struct payment *payment, uint64_t amount_minor)
-{
-    struct bills bills;
-    if (payment->kind == BILL_KIND_WALLET)
-        return true;
-    struct bill *bill = bills_load (call, &payment->about, &bills) ? bill_of (&bills, &payment->provider) : NULL;
-    if (bill == NULL) {
-        service_damage (call);
-        return false;
-    }
-    if (bytes_equal (bill->currency, payment->currency))
-        bill->given_minor += amount_minor;
-    bills_store (call, &bills);
-    return true;
 }
 
 void pay_refund_apply (struct service_call *call)
@@ -93,10 +78,46 @@ void pay_refund_apply (struct service_call *call)
             "no more can be given back than is left of the payment; refund less", &refusal);
         return;
     }
-    if (!pay_give (call, &payment, amount_minor))
+    if (!settlement_give (call, &payment, (int64_t) amount_minor))
         return;
     payment_begin (call, &payment, PAY_STEP_KIND_REFUND, amount_minor);
     payment_store (call, &payment, NULL);
+    pay_answer (call, &payment);
+}
+
+/* No money has moved, so nothing waits to be handed back, and the customer gets no mail. */
+void pay_reverse_apply (struct service_call *call)
+{
+    const struct pay_cancel_request *request = call->request;
+    struct payment payment;
+    struct pay_about about;
+    if (!pay_open_desk (call, &request->payment, &payment, &about))
+        return;
+    const struct pay_step was = payment.step;
+    bool had = payment.has_step, captured = payment.state == PAY_STATE_CAPTURED;
+    uint64_t left = captured ? payment.captured_minor - payment.refunded_minor : payment.amount_minor;
+    if (payment.way != PAY_WAY_DESK)
+        refuse_state (call, &payment, STATUS_FAILED_PRECONDITION, "BAD_WAY",
+            "this money was really paid, by card or from a wallet; cancel or refund the payment");
+    else if (payment.state > PAY_STATE_CAPTURED || payment.has_reversed_ms || (left == 0 && payment.given_minor == 0))
+        refuse_state (call, &payment, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
+            "nothing is left of this payment; check which one is meant");
+    if (call->answered || (!payment_is_stuck (&payment) && !is_idle (call, &payment)) ||
+        !settlement_give (call, &payment, -(int64_t) payment.given_minor))
+        return;
+    payment.has_reversed_ms = true;
+    payment.reversed_ms = call->time_ms;
+    if (had)
+        payment_end (call, &payment, PAY_RESULT_REFUSED, 0, BYTES_LITERAL ("the payment was entered by mistake"));
+    if (left > 0) {
+        payment_begin (call, &payment, captured ? PAY_STEP_KIND_REFUND : PAY_STEP_KIND_VOID, left);
+        pay_done (call, &payment);
+    }
+    payment_store_reversal (call, &payment, had ? &was : NULL, 0, false);
+    pay_settle (call, &payment);
+    if (call->damaged)
+        return;
+    receipt_follow (call, &payment.about);
     pay_answer (call, &payment);
 }
 

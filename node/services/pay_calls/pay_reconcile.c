@@ -27,12 +27,13 @@ static void withdraw (struct service_call *call, struct payment *payment, struct
         least (reversal->amount_minor - reversal->booked_minor, payment->captured_minor - payment->refunded_minor);
     uint64_t covered = payment->has_step ? least (booked, payment->step.amount_minor) : 0;
     reversal->booked_minor += booked;
-    if (booked == 0 || (reversal->kind == REVERSAL_KIND_REFUND && !pay_give (call, payment, booked - covered)))
+    if (booked == 0 || (reversal->kind == REVERSAL_KIND_REFUND && !reversal->lost &&
+                           !settlement_give (call, payment, (int64_t) (booked - covered))))
         return;
     struct pay_step step = {.kind = PAY_STEP_KIND_REFUND, .amount_minor = booked};
     payment->refunded_minor += booked;
     ledger_enter_step (call, payment, &step);
-    reversal->receipt = pay_receipt_write (call, payment, &step);
+    reversal->receipt = settlement_money_moved (call, payment, &step);
     reversal->has_receipt = reversal->receipt > 0;
     if (payment->has_step && covered == payment->step.amount_minor)
         payment_end (call, payment, PAY_RESULT_REFUSED, 0, payment->step.problem);
@@ -41,14 +42,14 @@ static void withdraw (struct service_call *call, struct payment *payment, struct
 }
 
 /* The reversal takes the place of such a step, with its ledger entry and its credit note. False: there is none. */
-static bool replace_step_by_hand (
-    const struct service_call *call, struct payment *payment, struct pay_reversal *reversal)
+static bool replace_step_by_hand (struct service_call *call, struct payment *payment, struct pay_reversal *reversal)
 {
     for (size_t i = payment->steps_count; i-- > 0 && reversal->kind == REVERSAL_KIND_REFUND;) {
         struct pay_step *step = &payment->steps[i];
         if (!step->by_hand || step->result != PAY_RESULT_DONE || step->amount_minor != reversal->amount_minor ||
             call->time_ms > step->due_ms + BY_HAND_MS)
             continue;
+        ledger_enter_till_refund (call, payment, -(int64_t) least (step->amount_minor, payment->from_till_minor));
         reversal->booked_minor = step->amount_minor;
         reversal->has_receipt = step->has_receipt;
         reversal->receipt = step->receipt;
@@ -80,7 +81,7 @@ static void reinstate (struct service_call *call, struct payment *payment, struc
         return;
     payment->refunded_minor -= step.amount_minor;
     ledger_enter_step (call, payment, &step);
-    (void) pay_receipt_write (call, payment, &step);
+    (void) settlement_money_moved (call, payment, &step);
     if (reversal->kind == REVERSAL_KIND_REFUND)
         pay_owe_refund (call, payment, step.amount_minor, BYTES_LITERAL ("the card's bank has sent the money back"));
 }
@@ -148,7 +149,9 @@ void pay_reconcile_apply (struct service_call *call)
         *reversal = (struct pay_reversal){.kind = request->kind,
             .reference = request->reference,
             .amount_minor = request->amount_minor,
-            .at_ms = call->time_ms};
+            .at_ms = call->time_ms,
+            .has_lost = request->lost,
+            .lost = request->lost};
         payment.reversals_count += !listed;
         payment.has_reversals = true;
         /* A stuck refund of that amount is the likelier cause. */
@@ -162,7 +165,7 @@ void pay_reconcile_apply (struct service_call *call)
     pay_settle (call, &payment);
     /* The document above was written before it was known which refunds would follow. */
     if (payment.has_provider && !call->damaged)
-        call->sale_changed (call, &payment.about);
+        receipt_follow (call, &payment.about);
     if (!call->damaged)
         pay_answer (call, &payment);
 }

@@ -2,6 +2,7 @@
 #include "node/services/pay_calls/pay.h"
 
 #include "node/services/base/ids.h"
+#include "node/services/billing/journal.h"
 #include "node/services/order/order.h"
 #include "node/services/reserve/reserve.h"
 
@@ -36,4 +37,5 @@ static void recount_bill (struct service_call *call, struct recount *recount, co
 void pay_recount (struct service_call *call, struct recount *recount)
 {
     recount_each (call, recount, TABLE_BILL, recount_bill);
+    journal_recount (call, recount);
 }

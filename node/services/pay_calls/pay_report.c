@@ -29,7 +29,9 @@ void pay_done (struct service_call *call, struct payment *payment)
     }
     if (refund || step.kind == PAY_STEP_KIND_CAPTURE) {
         ledger_enter_step (call, payment, &step);
-        receipt = pay_receipt_write (call, payment, &step);
+        if (step.by_hand && payment->has_provider)
+            ledger_enter_till_refund (call, payment, (int64_t) step.amount_minor);
+        receipt = settlement_money_moved (call, payment, &step);
     }
     payment_end (call, payment, PAY_RESULT_DONE, receipt, (struct bytes){0});
 }
@@ -106,15 +108,16 @@ static bool take_failed_refund (
     while (at < payment->steps_count && payment->steps[at].number != report->step)
         at++;
     bool busy = payment->has_step && !payment_is_stuck (payment);
-    if (report->result != PAY_RESULT_REFUSED || at == payment->steps_count || busy ||
-        payment->steps[at].kind != PAY_STEP_KIND_REFUND || payment->steps[at].result != PAY_RESULT_DONE)
+    if (report->result != PAY_RESULT_REFUSED || at == payment->steps_count || busy || payment->steps[at].by_hand ||
+        payment->has_reversed_ms || payment->steps[at].kind != PAY_STEP_KIND_REFUND ||
+        payment->steps[at].result != PAY_RESULT_DONE)
         return false;
     struct pay_step *failed = &payment->steps[at], back = *failed;
     failed->result = PAY_RESULT_REFUSED;
     back.kind = PAY_STEP_KIND_CAPTURE;
     payment->refunded_minor -= failed->amount_minor;
     ledger_enter_step (call, payment, &back);
-    (void) pay_receipt_write (call, payment, failed);
+    (void) settlement_money_moved (call, payment, failed);
     pay_owe_refund (call, payment, failed->amount_minor, report->has_problem ? report->problem : (struct bytes){0});
     pay_book_reversals (call, payment);
     return true;
@@ -156,7 +159,7 @@ void pay_report_apply (struct service_call *call)
         payment_store (call, &payment, had ? &was : NULL);
         pay_settle (call, &payment);
         if (!waits && payment.reversals_count > 0 && payment.has_provider && !call->damaged)
-            call->sale_changed (call, &payment.about); /* as after pay.Reconcile */
+            receipt_follow (call, &payment.about); /* as after pay.Reconcile */
         pay_confirm_hold (call, &payment);
     }
     if (!call->damaged)

@@ -5,6 +5,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/contact/contact.h"
 #include "node/services/events/events.h"
+#include "node/services/lookup/reserve_lookup.h"
 #include "node/services/message/message.h"
 #include "schemas/generated/person.h"
 #include "schemas/runtime/assert.h"
@@ -30,7 +31,7 @@ static void empty_reservation (struct service_call *call, struct erasing *erasin
     if (!contact_forget_reservation (call, &row))
         return;
     erasing->emptied++;
-    call->redacted (call, &row);
+    reserve_lookup_store (call, &row);
 }
 
 static void empty_order (struct service_call *call, struct erasing *erasing, const struct id *id)

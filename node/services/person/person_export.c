@@ -74,6 +74,12 @@ static enum service_row moved (struct export *export, const struct id *id, bool 
     return SERVICE_ROW_TAKEN;
 }
 
+static void add_contact_changes (struct service_call *call, const struct id *id, struct export_row *row)
+{
+    struct key key = key_entity (TABLE_CONTACT_CHANGES, id);
+    row->has_contact_changes = service_load (call, &key, &contact_changes_type, &row->contact_changes);
+}
+
 static enum service_row reservation_row (struct service_call *call, void *argument, const struct id *id)
 {
     struct export *export = argument;
@@ -85,6 +91,7 @@ static enum service_row reservation_row (struct service_call *call, void *argume
         struct reservation *reservation = &row->reservation;
         reservation->has_updates = reservation->has_contact_ms = false;
         contact_show_reservation (reservation);
+        add_contact_changes (call, id, row);
         reservation->has_metadata =
             contact_metadata_load (call, id, &export->person, &reservation->metadata, &reservation->metadata_count);
     }
@@ -102,6 +109,7 @@ static enum service_row order_row (struct service_call *call, void *argument, co
     if (row->has_order && what == EXPORT_WHAT_ORDER) {
         row->order.has_updates = false;
         contact_show_order (&row->order);
+        add_contact_changes (call, id, row);
         row->order.has_metadata =
             contact_metadata_load (call, id, &export->person, &row->order.metadata, &row->order.metadata_count);
     }

@@ -5,7 +5,9 @@
 
 #include <stdlib.h>
 
+#include "node/services/base/amount.h"
 #include "node/services/stock/counter_page.h"
+#include "node/services/stock/supply.h"
 #include "node/services/unit_calls/unit_calls.h"
 
 #define NIGHTS_MAX COUNTER_SET_BUCKETS_MAX /* of all blocks of one calendar */
@@ -187,8 +189,11 @@ bool portal_blocks_follow (struct portal *portal, const struct calendar_nights *
     if (!portal->calendar.has_unit || portal_unit_name (call, &portal->calendar, &unit)) {
         whole = choose (&survey, spared, target);
         for (size_t i = 0; i < held_count; i++)
-            if (!is_among (target->runs, target->count, &held[i]))
+            if (!is_among (target->runs, target->count, &held[i])) {
                 release (portal, unit, &held[i]);
+                supply_keep_block (
+                    call, &portal->calendar.offer, held[i].begin, amount_min (held[i].end, portal->today));
+            }
         for (size_t i = 0; i < target->count; i++)
             if (!is_among (held, held_count, &target->runs[i]))
                 block (portal, unit, &target->runs[i]);

@@ -3,7 +3,8 @@
 #include "node/services/portal/portal.h"
 
 #include "node/services/billing/billing.h"
-#include "node/services/reserve/reserve_lookup.h"
+#include "node/services/lookup/reserve_lookup.h"
+#include "node/services/reserve/reserve.h"
 #include "node/services/unit_calls/unit_calls.h"
 #include "schemas/runtime/checksum.h"
 

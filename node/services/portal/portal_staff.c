@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "node/services/reserve/reserve_lookup.h"
+#include "node/services/lookup/reserve_lookup.h"
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/days.h"
 #include "schemas/runtime/reference.h"

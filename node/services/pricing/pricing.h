@@ -11,7 +11,7 @@
  *      directly by the extras that it includes, with the same dates.
  *   4. A unit that is kept with the same rate plan and guests keeps its lines. A unit that is kept with another plan or
  *      other guests keeps its base price and tax rate. An extra that is kept keeps its price, name and tax rate.
- *   5. An extra per stay or person is charged once for items that adjoin. The order of the items does not decide how
+ *   5. An extra per stay or person is charged once for the items of a stay. The order of the items does not decide how
  *      many of an extra are charged.
  */
 #ifndef MAITRED_NODE_SERVICES_PRICING_PRICING_H
@@ -34,6 +34,11 @@ enum pricing_verdict {
     PRICING_CHARGE_CURRENCY, /* posted charges would end up in another currency */
 };
 
+/* Nights that the caller cannot make cheaper. */
+struct pricing_fixed {
+    uint64_t first, end;
+};
+
 struct pricing_input {
     const struct reserve_item *items;
     const struct offer_head *heads; /* of each item */
@@ -45,6 +50,9 @@ struct pricing_input {
     struct bytes old_currency;
     const struct promotion_use *promotion; /* or NULL */
     uint64_t remainder_minor;              /* added to the agreed price of the first unit on its first night */
+    /* Items with the same number, unless that is 0, are one stay despite a gap between them. */
+    uint8_t joined[RESERVATION_ITEMS_COUNT_MAX], old_joined[RESERVATION_ITEMS_COUNT_MAX];
+    struct pricing_fixed fixed[RESERVATION_ITEMS_COUNT_MAX]; /* of each old item */
 };
 
 struct pricing_result {
@@ -53,6 +61,7 @@ struct pricing_result {
     bool adds[RESERVATION_ITEMS_COUNT_MAX];        /* something of the item was priced anew */
     uint32_t covered[RESERVATION_ITEMS_COUNT_MAX]; /* a bit for each chosen extra that the item has without a line */
     size_t item;                                   /* at which a verdict other than PRICING_FINE was reached */
+    struct promotion_use promotion;                /* that of the input, as it is to be stored */
 };
 
 /* ---- pricing_lines.c */
@@ -71,7 +80,7 @@ uint64_t pricing_package_minor (const struct reserve_line *lines, size_t count, 
 
 /* ---- pricing_past.c */
 
-/* False after refusing (WINDOW) a caller other than the provider's desk for whom `result` makes past nights cheaper. */
+/* False after refusing (WINDOW) a result that makes fixed nights cheaper. */
 bool pricing_past_check (
     struct service_call *call, const struct pricing_input *input, const struct pricing_result *result);
 
@@ -85,6 +94,14 @@ bool pricing_item_has_choices (const struct reserve_item *item);
  * RATE_PLAN_FIXED. */
 bool pricing_items_complete (
     struct service_call *call, const struct reservation *old, const struct reserve_item **items, size_t count);
+
+/* The price that was agreed for all nights of an item. One unit of one night may also have the remainder of a total. */
+struct pricing_agreed {
+    bool is_agreed;
+    uint64_t price_minor, remainder_minor, remainder_night;
+};
+
+struct pricing_agreed pricing_item_agreed (const struct reserve_line *lines, size_t count, size_t index);
 
 /* Sets the item's extras and agreed price to what its lines turned out to have. */
 void pricing_item_settle (

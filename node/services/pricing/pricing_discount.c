@@ -1,8 +1,9 @@
-/* A promotion's discount, shared out over the lines that it reduces in proportion to their amounts. */
-#include "node/services/pricing/pricing_work.h"
+#include "node/services/pricing/pricing_discount.h"
 
-#include "node/services/base/wide.h"
+#include "node/services/base/amount.h"
 #include "node/services/stock/calendar.h"
+
+#define FULL_RATE UINT64_C (1000000000)
 
 static uint64_t day_of (struct service_call *call, const struct offer_head *head, uint64_t bucket)
 {
@@ -12,84 +13,208 @@ static uint64_t day_of (struct service_call *call, const struct offer_head *head
     return calendar_bucket (call, &nightly, calendar_start_s (head, bucket) * 1000);
 }
 
-/* How many of the line's buckets lie within the discount's days. Hours and slots count on the day of their item's start. */
-static uint64_t buckets_within (struct pricing_work *work, const struct reserve_line *line)
+/* The weight of a day among the others. Sets *end to the next day that may have another. */
+static uint64_t rate_on (const struct promotion_use *promotion, uint64_t day, uint64_t *end)
 {
-    const struct discount *discount = &work->input->promotion->discount;
-    const struct offer_head *head = &work->input->heads[line->item];
-    uint64_t first = discount->first_day, end = discount->has_last_day ? discount->last_day + 1 : UINT64_MAX;
-    if (!discount->has_first_day && !discount->has_last_day)
-        return line->count;
-    if (calendar_bucket_s (head) == 0)
+    const struct discount *discount = &promotion->discount;
+    uint64_t last = discount->has_last_day ? discount->last_day + 1 : UINT64_MAX;
+    *end = day < discount->first_day ? discount->first_day : day < last ? last : UINT64_MAX;
+    if (day < discount->first_day || day >= last)
         return 0;
-    if (zone_on_clock (calendar_bucket_s (head))) {
-        uint64_t day = day_of (work->call, head, work->input->items[line->item].first);
-        return day >= first && day < end ? line->count : 0;
-    }
-    first = line->first > first ? line->first : first;
-    end = line->first + line->count < end ? line->first + line->count : end;
-    return end > first ? end - first : 0;
+    for (size_t i = 0; i < promotion->periods_count; i++)
+        if (day < promotion->periods[i].end_day) {
+            *end = amount_min (*end, promotion->periods[i].end_day);
+            return promotion->periods[i].rate;
+        }
+    return FULL_RATE;
 }
 
-/* The part of the line's amount that the promotion reduces. */
-static uint64_t weight_of (struct pricing_work *work, const struct reserve_line *line)
+static uint64_t weight_of_days (const struct promotion_use *promotion, uint64_t first, uint64_t end)
 {
-    const struct promotion_use *promotion = work->input->promotion;
-    if (!line->has_item || line->agreed || line->mandatory)
+    uint64_t weight = 0;
+    for (uint64_t day = first, next; day < end; day = next) {
+        uint64_t rate = rate_on (promotion, day, &next);
+        weight += rate * (amount_min (next, end) - day);
+    }
+    return weight;
+}
+
+/* amount * part / whole, rounded to the nearest. */
+static uint64_t nearest_share (uint64_t amount, wide part, wide whole)
+{
+    return whole > 0 ? (uint64_t) ((amount * part + whole / 2) / whole) : 0;
+}
+
+struct pricing_run_price pricing_discount_run (const struct promotion_use *promotion, const struct offer_head *head,
+    const struct reserve_line *line, uint64_t night)
+{
+    uint64_t first = line->first, end = first + line->count, next = end, discount = line->discount_minor;
+    uint64_t whole =
+        discount > 0 && head->bucket_kind == BUCKET_KIND_NIGHT ? weight_of_days (promotion, first, end) : 0;
+    if (whole > 0) {
+        for ((void) rate_on (promotion, first, &next); next <= night; (void) rate_on (promotion, first, &next))
+            first = next;
+        end = amount_min (end, next);
+        discount = nearest_share (discount, weight_of_days (promotion, line->first, end), whole) -
+                   nearest_share (discount, weight_of_days (promotion, line->first, first), whole);
+    }
+    uint64_t net_minor = amount_less (line->unit_price_minor * line->quantity * (end - first), discount);
+    return (struct pricing_run_price){first, end, amount_min (net_minor, MINOR_UNITS_MAX)};
+}
+
+/* ---- sharing out */
+
+struct priced {
+    struct service_call *call;
+    const struct reserve_item *items;
+    const struct reserve_line *lines;
+    size_t count;
+};
+
+/* The part of line i before `end_day` that the promotion reduces, times the weights of its days. Hours and slots count on
+ * the day of their item's start. */
+static wide weight_of (const struct priced *priced, size_t i, const struct promotion_use *promotion, uint64_t end_day)
+{
+    const struct reserve_line *line = &priced->lines[i];
+    const struct discount *discount = &promotion->discount;
+    if (!line->has_item || line->agreed || line->mandatory || line->city_tax)
         return 0;
-    const struct offer_head *head = &work->input->heads[line->item];
-    if (!id_equal (&head->provider, &promotion->provider) ||
-        (promotion->discount.has_amount_minor &&
-            !bytes_equal (promotion->discount.currency, bytes_of (head->currency, sizeof head->currency))))
+    struct offer_head head = offer_head_of (priced->call, &line->offer);
+    wide each = (wide) line->unit_price_minor * line->quantity;
+    bool dated = discount->has_first_day || discount->has_last_day;
+    if (!id_equal (&head.provider, &promotion->provider) || (dated && calendar_bucket_s (&head) == 0) ||
+        (discount->has_amount_minor &&
+            !bytes_equal (discount->currency, bytes_of (head.currency, sizeof head.currency))))
         return 0;
-    return line->unit_price_minor * line->quantity * buckets_within (work, line);
+    if (head.bucket_kind == BUCKET_KIND_NIGHT)
+        return each * weight_of_days (promotion, line->first, amount_min (line->first + line->count, end_day));
+    uint64_t day =
+        calendar_bucket_s (&head) > 0 ? day_of (priced->call, &head, priced->items[line->item].first) : DAY_NUMBER_MAX;
+    return each * line->count * weight_of_days (promotion, day, amount_min (day + 1, end_day));
+}
+
+static wide weight_of_all (const struct priced *priced, const struct promotion_use *promotion, uint64_t end_day)
+{
+    wide sum = 0;
+    for (size_t i = 0; i < priced->count; i++)
+        sum += weight_of (priced, i, promotion, end_day);
+    return sum;
+}
+
+/* The old booking's promotion, with periods that end today. `even` is the same without periods. */
+static struct promotion_use past_periods (
+    struct service_call *call, const struct pricing_input *input, const struct promotion_use *even, uint64_t today)
+{
+    const struct priced old = {call, input->old_items, input->old_lines, input->old_count};
+    struct promotion_use past = *input->promotion;
+    past.periods = service_clone (call, past.periods, past.periods_count, 2, sizeof *past.periods);
+    if (past.periods_count == 0) {
+        uint64_t given = 0;
+        for (size_t i = 0; i < old.count; i++)
+            given += old.lines[i].discount_minor;
+        past.periods[past.periods_count++].rate = amount_min (
+            nearest_share (given, (wide) FULL_RATE * FULL_RATE, weight_of_all (&old, even, UINT64_MAX)), FULL_RATE);
+    }
+    while (past.periods_count > 1 && past.periods[past.periods_count - 2].end_day >= today)
+        past.periods_count--;
+    past.periods[past.periods_count - 1].end_day = today;
+    return past;
+}
+
+/* Invariant 2. */
+static void keep_past (const struct priced *priced, const struct pricing_input *input, uint64_t total_minor,
+    struct promotion_use *promotion)
+{
+    const struct offer_head nightly = {.provider = promotion->provider, .bucket_kind = BUCKET_KIND_NIGHT};
+    uint64_t today = calendar_bucket (priced->call, &nightly, priced->call->time_ms);
+    struct promotion_use past = past_periods (priced->call, input, promotion, today);
+    wide total = (wide) total_minor * FULL_RATE, kept = weight_of_all (priced, &past, today),
+         before = weight_of_all (priced, promotion, today);
+    wide coming = weight_of_all (priced, promotion, UINT64_MAX) - before, slack = FULL_RATE / 2;
+    if (before == 0 || kept > total + slack || kept + coming + slack < total ||
+        past.periods_count == PROMOTION_USE_PERIODS_COUNT_MAX)
+        return;
+    uint64_t rate = amount_min (nearest_share (FULL_RATE, total > kept ? total - kept : 0, coming), FULL_RATE);
+    past.periods[past.periods_count++] = (struct discount_period){.end_day = UINT64_MAX, .rate = rate};
+    past.has_periods = true;
+    *promotion = past;
 }
 
 /* There is one discount line for each offer and tax rate. They begin at `first`. */
-static void add_share (struct pricing_work *work, size_t first, struct reserve_line *line, uint64_t share_minor)
+static bool add_share (struct pricing_result *result, size_t first, struct reserve_line *line, uint64_t share_minor)
 {
-    struct pricing_result *result = work->result;
     size_t at = first;
     while (at < result->count &&
            (result->lines[at].tax_rate != line->tax_rate || !id_equal (&result->lines[at].offer, &line->offer)))
         at++;
-    if (at == PRICING_LINES_MAX) {
-        work->verdict = PRICING_TOO_MANY;
-        return;
-    }
+    if (at == PRICING_LINES_MAX)
+        return false;
     if (at == result->count)
         result->lines[result->count++] = (struct reserve_line){.kind = RESERVE_LINE_KIND_DISCOUNT,
-            .name = work->input->promotion->name,
+            .name = result->promotion.name,
             .offer = line->offer,
             .first = line->first,
             .count = 1,
             .quantity = 1,
             .tax_rate = line->tax_rate,
             .has_code = true,
-            .code = work->input->promotion->code};
+            .code = result->promotion.code};
     result->lines[at].unit_price_minor += share_minor;
     result->lines[at].amount_minor -= (int64_t) share_minor;
     line->has_discount_minor = true;
     line->discount_minor = share_minor;
+    return true;
 }
 
-void pricing_discount_add (struct pricing_work *work)
+static bool share_out (
+    struct service_call *call, const struct pricing_input *input, uint64_t less_minor, struct pricing_result *result)
 {
-    const struct discount *discount = &work->input->promotion->discount;
-    size_t count = work->result->count;
-    uint64_t *weights = service_alloc (work->call, count * sizeof *weights), sum = 0, seen = 0, given = 0;
-    for (size_t i = 0; i < count; i++) {
-        weights[i] = weight_of (work, &work->result->lines[i]);
-        sum += weights[i];
-    }
-    uint64_t total = discount->has_percent ? (sum * discount->percent + 50) / 100 : discount->amount_minor;
-    total = total < sum ? total : sum;
-    /* Rounding the running sum makes the shares add up exactly, and keeps each within its weight. */
-    for (size_t i = 0; i < count && total > 0; i++) {
-        seen += weights[i];
-        uint64_t share = (uint64_t) ((wide) total * seen / sum) - given;
+    const struct priced priced = {call, input->items, result->lines, result->count};
+    const struct discount *discount = &input->promotion->discount;
+    result->promotion = *input->promotion;
+    result->promotion.has_periods = false;
+    result->promotion.periods_count = 0;
+    uint64_t price = (uint64_t) (weight_of_all (&priced, &result->promotion, UINT64_MAX) / FULL_RATE), given = 0;
+    uint64_t total = amount_min (price, discount->has_percent ? (price * discount->percent + 50) / 100
+                                                              : amount_less (discount->amount_minor, less_minor));
+    if (discount->has_amount_minor && input->old_count > 0)
+        keep_past (&priced, input, total, &result->promotion);
+    /* Rounding the running sum makes the shares add up exactly. Rates of periods are themselves rounded. */
+    wide sum = weight_of_all (&priced, &result->promotion, UINT64_MAX), seen = 0;
+    for (size_t i = 0; i < priced.count && sum > 0; i++) {
+        seen += weight_of (&priced, i, &result->promotion, UINT64_MAX);
+        uint64_t share =
+            (result->promotion.has_periods ? nearest_share (total, seen, sum) : (uint64_t) (total * seen / sum)) -
+            given;
         given += share;
-        if (share > 0)
-            add_share (work, count, &work->result->lines[i], share);
+        share = amount_min (share, (uint64_t) result->lines[i].amount_minor);
+        if (share > 0 && !add_share (result, priced.count, &result->lines[i], share))
+            return false;
     }
+    return true;
+}
+
+bool pricing_discount_add (struct service_call *call, const struct pricing_input *input, struct pricing_result *result)
+{
+    return share_out (call, input, 0, result);
+}
+
+void pricing_discount_lower (
+    struct service_call *call, const struct pricing_input *input, uint64_t by_minor, struct reservation *priced)
+{
+    struct pricing_result result = {.lines = service_alloc (call, PRICING_LINES_MAX * sizeof *result.lines)};
+    for (; result.count < priced->lines_count && priced->lines[result.count].kind != RESERVE_LINE_KIND_DISCOUNT;
+         result.count++) {
+        result.lines[result.count] = priced->lines[result.count];
+        result.lines[result.count].has_discount_minor = false;
+        result.lines[result.count].discount_minor = 0;
+    }
+    if (!share_out (call, input, by_minor, &result))
+        return;
+    priced->lines = result.lines;
+    priced->lines_count = result.count;
+    priced->promotion = result.promotion;
+    priced->total_minor = 0;
+    for (size_t i = 0; i < result.count; i++)
+        priced->total_minor += (uint64_t) result.lines[i].amount_minor;
 }

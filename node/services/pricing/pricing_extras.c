@@ -25,7 +25,9 @@ struct reserve_line pricing_extra_line (const struct extra *extra)
         .has_per = true,
         .per = extra->per,
         .has_mandatory = extra->mandatory,
-        .mandatory = extra->mandatory};
+        .mandatory = extra->mandatory,
+        .has_city_tax = extra->city_tax,
+        .city_tax = extra->city_tax};
 }
 
 static const struct reserve_line *old_extra (const struct pricing_work *work, const struct pricing_stay *stay, size_t i)
@@ -94,10 +96,10 @@ static void plan_extra (
         pricing_once_add (once, stay, &demand.extra, demand.quantity);
 }
 
-static void plan_items (
-    const struct pricing_work *work, const struct reserve_item *items, size_t count, struct pricing_once *once)
+static void plan_items (const struct pricing_work *work, const struct reserve_item *items, size_t count,
+    const uint8_t *joined, struct pricing_once *once)
 {
-    pricing_once_init (work->call, once, count);
+    pricing_once_init (work->call, once, count, joined);
     size_t mark = work->call->arena->used;
     for (size_t i = 0; i < count; i++) {
         const struct pricing_stay *stay = pricing_stay_open (work->call, items, i);
@@ -117,9 +119,9 @@ void pricing_extras_plan (struct pricing_work *work)
 {
     const struct pricing_input *input = work->input;
     if (input->count > 1)
-        plan_items (work, input->items, input->count, &work->once);
+        plan_items (work, input->items, input->count, input->joined, &work->once);
     if (input->old_items_count > 0)
-        plan_items (work, input->old_items, input->old_items_count, &work->waived);
+        plan_items (work, input->old_items, input->old_items_count, input->old_joined, &work->waived);
     for (size_t i = 0; i < input->old_count; i++) {
         const struct reserve_line *line = &input->old_lines[i];
         if (line->kind == RESERVE_LINE_KIND_EXTRA)

@@ -4,10 +4,12 @@
 
 #include <stdio.h>
 
+#include "node/services/base/amount.h"
 #include "node/services/base/rights.h"
 #include "node/services/stock/calendar.h"
 
 #define ITEMS_MAX RESERVATION_ITEMS_COUNT_MAX
+#define REMAINDER_MINOR_MAX 100
 
 static uint64_t count_of (const struct reserve_item *item)
 {
@@ -186,24 +188,18 @@ static bool has_agreed (const struct reservation *old, const struct reserve_item
 static bool check_authority (struct service_call *call, const struct reservation *old,
     const struct reserve_item *before, struct reserve_item *item, size_t i)
 {
-    bool changes_plan =
-        before != NULL && old->state == RESERVE_STATE_CONFIRMED && !bytes_equal (before->rate_plan, item->rate_plan);
-    bool was_agreed = before != NULL && before->has_agreed_price_minor;
-    if (!changes_plan && !was_agreed && !item->has_agreed_price_minor)
+    struct pricing_agreed agreed =
+        before != NULL ? pricing_item_agreed (old->lines, old->lines_count, (size_t) (before - old->items))
+                       : (struct pricing_agreed){0};
+    bool was_agreed = agreed.is_agreed;
+    if (!was_agreed && !item->has_agreed_price_minor)
         return true;
     if (is_desk (call, &item->offer)) {
         if (was_agreed && !item->has_agreed_price_minor && !item->has_rate_plan) {
             item->has_agreed_price_minor = true;
-            item->agreed_price_minor = before->agreed_price_minor;
+            item->agreed_price_minor = agreed.price_minor;
         }
         return true;
-    }
-    if (changes_plan) {
-        refuse (call, STATUS_FAILED_PRECONDITION, "RATE_PLAN_FIXED",
-            "only the provider changes the rate plan of a confirmed booking; ask the provider, or cancel and book "
-            "again",
-            i, "rate_plan");
-        return false;
     }
     if (item->has_agreed_price_minor && !has_agreed (old, item)) {
         refuse (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
@@ -213,6 +209,40 @@ static bool check_authority (struct service_call *call, const struct reservation
     /* The customer keeps the agreed price on the nights that they keep, and gets it on no others. */
     item->has_agreed_price_minor = false;
     item->agreed_price_minor = 0;
+    return true;
+}
+
+/* The rooms of the item's offer at other rate plans, and whether any has its own. */
+static uint64_t count_other_plans (
+    const struct reserve_item *items, size_t count, const struct reserve_item *item, bool *has_plan)
+{
+    uint64_t rooms = 0;
+    *has_plan = false;
+    for (const struct reserve_item *other = items; other < items + count; other++) {
+        if (id_equal (&other->offer, &item->offer) && bytes_equal (other->rate_plan, item->rate_plan))
+            *has_plan = true;
+        else if (id_equal (&other->offer, &item->offer))
+            rooms += quantity_of (other);
+    }
+    return rooms;
+}
+
+/* False after refusing a customer who replaces rooms of a confirmed booking by the same offer at a new rate plan. */
+static bool check_plans (
+    struct service_call *call, const struct reservation *old, const struct reserve_item *items, size_t count)
+{
+    for (size_t i = 0; i < count && old != NULL && old->state == RESERVE_STATE_CONFIRMED; i++) {
+        bool had_plan, has_plan;
+        if (count_other_plans (old->items, old->items_count, &items[i], &had_plan) <=
+                count_other_plans (items, count, &items[i], &has_plan) ||
+            had_plan || is_desk (call, &items[i].offer))
+            continue;
+        refuse (call, STATUS_FAILED_PRECONDITION, "RATE_PLAN_FIXED",
+            "only the provider changes the rate plan of a confirmed booking; ask the provider, or cancel and book "
+            "again",
+            i, "rate_plan");
+        return false;
+    }
     return true;
 }
 
@@ -261,7 +291,7 @@ bool pricing_items_complete (
             return false;
     }
     *items = completed;
-    return !call->damaged;
+    return check_plans (call, old, completed, count) && !call->damaged;
 }
 
 /* ---- after pricing */
@@ -281,22 +311,38 @@ void pricing_item_settle (
     struct service_call *call, const struct pricing_result *result, size_t index, struct reserve_item *item)
 {
     struct extra_choice *extras = service_alloc (call, item->extras_count * sizeof *extras);
-    size_t count = 0, seen = 0;
+    size_t count = 0;
     for (size_t i = 0; i < item->extras_count; i++)
         if ((result->covered[index] >> i & 1) != 0 || is_charged (result, index, item->extras[i].code))
             extras[count++] = item->extras[i];
     item->has_extras = count > 0;
     item->extras = extras;
     item->extras_count = count;
-    bool agreed = true;
-    uint64_t price_minor = 0;
-    for (size_t i = 0; i < result->count; i++) {
-        if (result->lines[i].kind != RESERVE_LINE_KIND_ITEM || result->lines[i].item != index)
+    struct pricing_agreed agreed = pricing_item_agreed (result->lines, result->count, index);
+    item->has_agreed_price_minor = agreed.is_agreed && agreed.remainder_minor == 0;
+    item->agreed_price_minor = item->has_agreed_price_minor ? agreed.price_minor : 0;
+}
+
+struct pricing_agreed pricing_item_agreed (const struct reserve_line *lines, size_t count, size_t index)
+{
+    struct pricing_agreed agreed = {.price_minor = UINT64_MAX};
+    uint64_t sum = 0, units = 0, highest = 0;
+    meter_charge (count);
+    for (size_t i = 0; i < count; i++) {
+        if (lines[i].kind != RESERVE_LINE_KIND_ITEM || lines[i].item != index)
             continue;
-        uint64_t package_minor = pricing_package_minor (result->lines, result->count, i);
-        agreed = agreed && result->lines[i].agreed && (seen++ == 0 || package_minor == price_minor);
-        price_minor = package_minor;
+        if (!lines[i].agreed)
+            return (struct pricing_agreed){0};
+        uint64_t price = pricing_package_minor (lines, count, i);
+        agreed.price_minor = amount_min (agreed.price_minor, price);
+        agreed.remainder_night = price > highest ? lines[i].first : agreed.remainder_night;
+        highest = amount_max (highest, price);
+        units += lines[i].count * lines[i].quantity;
+        sum += price * lines[i].count * lines[i].quantity;
     }
-    item->has_agreed_price_minor = agreed;
-    item->agreed_price_minor = agreed ? price_minor : 0;
+    agreed.remainder_minor = sum - agreed.price_minor * units;
+    /* A stay may have been shortened since its total was divided. */
+    agreed.is_agreed = units > 0 && agreed.remainder_minor == highest - agreed.price_minor &&
+                       agreed.remainder_minor < amount_max (units, REMAINDER_MINOR_MAX);
+    return agreed;
 }

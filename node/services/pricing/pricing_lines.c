@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "node/services/pricing/pricing_discount.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/generated/pay.h"
 #include "schemas/runtime/assert.h"
@@ -19,8 +20,9 @@ static bool same_price (const struct reserve_line *a, const struct reserve_line 
 {
     return a->kind == b->kind && a->unit_price_minor == b->unit_price_minor && a->tax_rate == b->tax_rate &&
            a->has_base_price_minor == b->has_base_price_minor && a->base_price_minor == b->base_price_minor &&
-           a->agreed == b->agreed && a->included == b->included && a->mandatory == b->mandatory && a->per == b->per &&
-           a->has_adults == b->has_adults && a->adults == b->adults && a->children_count == b->children_count &&
+           a->agreed == b->agreed && a->included == b->included && a->mandatory == b->mandatory &&
+           a->city_tax == b->city_tax && a->per == b->per && a->has_adults == b->has_adults && a->adults == b->adults &&
+           a->children_count == b->children_count &&
            (a->children_count == 0 ||
                memcmp (a->children, b->children, a->children_count * sizeof *a->children) == 0) &&
            bytes_equal (a->code, b->code) && bytes_equal (a->name, b->name);
@@ -263,9 +265,9 @@ enum pricing_verdict pricing_run (
             carry_charge (&work, &input->old_lines[i]);
     if (goes_on (&work))
         work.verdict = pricing_check_limits (result->lines, result->count);
-    if (goes_on (&work) && input->promotion != NULL)
-        pricing_discount_add (&work);
     call->arena->used = mark;
+    if (goes_on (&work) && input->promotion != NULL && !pricing_discount_add (call, input, result))
+        return PRICING_TOO_MANY;
     return work.verdict;
 }
 

@@ -159,6 +159,17 @@ static void keep_label (const struct offer *present, struct offer *offer)
     }
 }
 
+/* A program from before that mark sends the list without it. */
+static void keep_city_taxes (struct service_call *call, const struct offer *present, struct offer *offer)
+{
+    offer->extras = service_clone (call, offer->extras, offer->extras_count, 0, sizeof *offer->extras);
+    for (size_t i = 0; present != NULL && i < offer->extras_count; i++) {
+        const struct extra *old = pricing_find_extra (present, offer->extras[i].code);
+        if (!offer->extras[i].has_city_tax && old != NULL && old->city_tax)
+            offer->extras[i].has_city_tax = offer->extras[i].city_tax = true;
+    }
+}
+
 bool pricing_offer_put (struct service_call *call, const struct put_offer_request *request, const struct offer *present,
     struct offer *offer)
 {
@@ -171,6 +182,7 @@ bool pricing_offer_put (struct service_call *call, const struct put_offer_reques
     offer->extras = request->extras;
     offer->extras_count = request->extras_count;
     keep_label (present, offer);
+    keep_city_taxes (call, present, offer);
     if (offer->kind == OFFER_KIND_DISH && (offer->has_rate_plans || offer->has_occupancy || offer->has_extras))
         return refuse (call, "BAD_REQUEST",
             "a dish has no rate plans, occupancy or extras, because orders do not use them; give it options instead",

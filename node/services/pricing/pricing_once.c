@@ -14,6 +14,7 @@ struct pricing_once_entry {
     uint8_t code[PRICE_CODE_LEN_MAX];
     size_t code_len;
     uint64_t per, price_minor;
+    uint8_t joined;   /* see pricing_input */
     uint32_t due;     /* the quantity that does not come from an earlier item */
     uint32_t leaving; /* the quantity that no later item continues */
 };
@@ -28,9 +29,9 @@ static bool is_extra (const struct pricing_once_entry *entry, const struct id *o
     return entry->per == per && id_equal (&entry->item->offer, offer) && bytes_equal (code_of (entry), code);
 }
 
-void pricing_once_init (struct service_call *call, struct pricing_once *once, size_t items_count)
+void pricing_once_init (struct service_call *call, struct pricing_once *once, size_t items_count, const uint8_t *joined)
 {
-    *once = (struct pricing_once){.capacity = items_count * ITEM_ENTRIES_MAX};
+    *once = (struct pricing_once){.capacity = items_count * ITEM_ENTRIES_MAX, .joined = joined};
     once->entries = service_alloc (call, once->capacity * sizeof *once->entries);
 }
 
@@ -45,6 +46,7 @@ void pricing_once_add (
         .bucket_s = zone_bucket_s (stay->offer.bucket_kind, stay->offer.slot_minutes),
         .code_len = extra->code.len,
         .per = extra->per,
+        .joined = once->joined[stay->index],
         .price_minor = extra->price_minor,
         .due = (uint32_t) quantity,
         .leaving = (uint32_t) quantity};
@@ -54,7 +56,9 @@ void pricing_once_add (
 /* A night in a cheap room must not buy the dearer extra of a suite, so another offer may not ask more for it. */
 static bool continues (const struct pricing_once_entry *earlier, const struct pricing_once_entry *later, bool any_offer)
 {
-    if (earlier->item->first + pricing_nights (earlier->item) != later->item->first)
+    uint64_t end = earlier->item->first + pricing_nights (earlier->item);
+    bool after_gap = any_offer && later->joined != 0 && later->joined == earlier->joined && end < later->item->first;
+    if (end != later->item->first && !after_gap)
         return false;
     if (!any_offer)
         return is_extra (earlier, &later->item->offer, code_of (later), later->per);
@@ -63,13 +67,17 @@ static bool continues (const struct pricing_once_entry *earlier, const struct pr
            earlier->price_minor >= later->price_minor && bytes_equal (code_of (earlier), code_of (later));
 }
 
+/* The earliest arrival chooses first, so that the order of the items does not matter. */
 static void carry (struct pricing_once *once, bool any_offer)
 {
-    for (size_t i = 0; i < once->count; i++) {
-        struct pricing_once_entry *later = &once->entries[i];
-        for (size_t k = 0; k < once->count && later->due > 0; k++)
-            if (continues (&once->entries[k], later, any_offer))
-                later->due -= (uint32_t) pricing_take (&once->entries[k].leaving, later->due);
+    for (uint64_t first = 0, next; first != UINT64_MAX; first = next) {
+        next = UINT64_MAX;
+        for (struct pricing_once_entry *later = once->entries; later < once->entries + once->count; later++) {
+            next = later->item->first > first && later->item->first < next ? later->item->first : next;
+            for (size_t k = 0; later->item->first == first && k < once->count && later->due > 0; k++)
+                if (continues (&once->entries[k], later, any_offer))
+                    later->due -= (uint32_t) pricing_take (&once->entries[k].leaving, later->due);
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 /* The item lines of a stay: each unit of each night is kept as it was, kept with changes, or new. */
 #include "node/services/pricing/pricing_work.h"
 
+#include "node/services/base/amount.h"
 #include "node/services/stock/price.h"
 
 #define KEPT_LINE_WORK 10
@@ -36,6 +37,16 @@ static bool has_same_guests (const struct pricing_work *work, const struct reser
     return group->known && item->people == old->people && item->quantity == old->quantity && item->children_count == 0;
 }
 
+/* Whether the units have the item's agreed price plus the remainder of an agreed total. */
+static bool has_remainder (
+    const struct pricing_work *work, const struct pricing_kept *kept, const struct reserve_item *item)
+{
+    const struct pricing_input *input = work->input;
+    struct pricing_agreed agreed =
+        pricing_item_agreed (input->old_lines, input->old_count, input->old_lines[kept->at].item);
+    return agreed.is_agreed && agreed.price_minor == item->agreed_price_minor;
+}
+
 /* Returns how many of the group's units remain. Without a stay, the units are only counted off. */
 static uint64_t take_unchanged (struct pricing_work *work, const struct pricing_stay *stay,
     const struct reserve_item *item, const struct pricing_group *group, uint64_t bucket)
@@ -46,7 +57,8 @@ static uint64_t take_unchanged (struct pricing_work *work, const struct pricing_
         const struct pricing_kept *kept = &work->kept[i];
         const struct reserve_line *line = old_units (work, kept, item, bucket);
         if (line == NULL || !bytes_equal (line->code, item->rate_plan) || !has_same_guests (work, item, group, line) ||
-            (item->has_agreed_price_minor && !(line->agreed && kept->price_minor == item->agreed_price_minor)))
+            (item->has_agreed_price_minor &&
+                !(line->agreed && (kept->price_minor == item->agreed_price_minor || has_remainder (work, kept, item)))))
             continue;
         uint64_t units = pricing_take (&kept->left[bucket - line->first], wanted);
         wanted -= units;
@@ -138,6 +150,25 @@ static bool only_reduces (const struct reserve_line *old, const struct reserve_l
            line->unit_price_minor <= old->unit_price_minor;
 }
 
+/* The base price of kept units. An agreed price above the list price is not shed by changing the guests. */
+static uint64_t kept_base (const struct pricing_work *work, const struct pricing_stay *stay,
+    const struct tariff *tariff, const struct reserve_line *old)
+{
+    const struct pricing_input *input = work->input;
+    uint64_t base = old->has_base_price_minor ? old->base_price_minor : old->unit_price_minor;
+    if (!old->agreed || stay->item->has_agreed_price_minor || !bytes_equal (old->code, stay->item->rate_plan))
+        return base;
+    struct pricing_group guests = {
+        .known = old->has_adults, .adults = old->adults, .children_count = old->children_count};
+    for (size_t i = 0; i < old->children_count; i++)
+        guests.children[i] = old->children[i];
+    uint64_t above =
+        amount_less (pricing_package_minor (input->old_lines, input->old_count, (size_t) (old - input->old_lines)),
+            pricing_guests_price (&stay->offer, tariff->plan, &guests, base));
+    uint64_t percent = (uint64_t) (100 + (tariff->plan != NULL ? tariff->plan->percent : 0));
+    return amount_min (base + amount_share (above, 100, percent), MINOR_UNITS_MAX);
+}
+
 /* `old` is the line that the units had before their plan, guests or agreed price changed; NULL for new units. */
 static void draft_priced (struct pricing_work *work, struct pricing_stay *stay, const struct tariff *tariff,
     struct pricing_group *group, const struct reserve_line *old, uint64_t bucket, uint64_t units)
@@ -154,9 +185,7 @@ static void draft_priced (struct pricing_work *work, struct pricing_stay *stay, 
         .tax_rate = old != NULL ? old->tax_rate : stay->offer.tax_rate,
         .has_code = item->rate_plan.len > 0,
         .code = item->rate_plan,
-        .base_price_minor = old == NULL                 ? price_list_at (&tariff->prices, bucket)
-                            : old->has_base_price_minor ? old->base_price_minor
-                                                        : old->unit_price_minor,
+        .base_price_minor = old == NULL ? price_list_at (&tariff->prices, bucket) : kept_base (work, stay, tariff, old),
         .has_agreed = item->has_agreed_price_minor,
         .agreed = item->has_agreed_price_minor,
         .has_adults = group->known,
@@ -176,23 +205,38 @@ static void draft_priced (struct pricing_work *work, struct pricing_stay *stay, 
 static void add_group (struct pricing_work *work, struct pricing_stay *stay, const struct tariff *tariff,
     struct pricing_group *group, uint64_t bucket)
 {
-    uint64_t wanted = take_unchanged (work, stay, stay->item, group, bucket);
+    const struct reserve_item *item = stay->item;
+    struct reserve_item dearer = *item;
+    uint64_t wanted = take_unchanged (work, stay, item, group, bucket);
     for (size_t i = 0; i < work->kept_count && wanted > 0; i++) {
-        const struct reserve_line *old = old_units (work, &work->kept[i], stay->item, bucket);
+        const struct reserve_line *old = old_units (work, &work->kept[i], item, bucket);
         uint64_t units = old != NULL ? pricing_take (&work->kept[i].spare[bucket - old->first], wanted) : 0;
+        dearer.agreed_price_minor = work->kept[i].price_minor;
+        stay->item =
+            units > 0 && item->has_agreed_price_minor && has_remainder (work, &work->kept[i], item) ? &dearer : item;
         draft_priced (work, stay, tariff, group, old, bucket, units);
         wanted -= units;
     }
-    if (work->input->remainder_minor > 0 && wanted > 0 && bucket == stay->item->first && group == stay->groups) {
-        const struct reserve_item *item = stay->item;
-        struct reserve_item dearer = *item;
-        dearer.agreed_price_minor += work->input->remainder_minor;
+    if (work->remainder_minor > 0 && wanted > 0) {
+        dearer.agreed_price_minor = item->agreed_price_minor + work->remainder_minor;
+        work->remainder_minor = 0;
         stay->item = &dearer;
         draft_priced (work, stay, tariff, group, NULL, bucket, 1);
-        stay->item = item;
         wanted--;
     }
+    stay->item = item;
     draft_priced (work, stay, tariff, group, NULL, bucket, wanted);
+}
+
+/* The remainder of an agreed total follows a stay that moves away from the night that had it. */
+static uint64_t moved_remainder (const struct pricing_input *input)
+{
+    const struct reserve_item *item = input->items;
+    if (input->count != 1 || input->old_items_count != 1 || !item->has_agreed_price_minor)
+        return 0;
+    struct pricing_agreed agreed = pricing_item_agreed (input->old_lines, input->old_count, 0);
+    bool kept = agreed.remainder_night >= item->first && agreed.remainder_night - item->first < pricing_nights (item);
+    return agreed.is_agreed && agreed.price_minor == item->agreed_price_minor && !kept ? agreed.remainder_minor : 0;
 }
 
 void pricing_units_add (struct pricing_work *work, struct pricing_stay *stay)
@@ -200,6 +244,7 @@ void pricing_units_add (struct pricing_work *work, struct pricing_stay *stay)
     struct tariff tariff = {.plan = pricing_find_plan (&stay->offer, stay->item->rate_plan), .name = stay->offer.name};
     if (tariff.plan != NULL)
         tariff.name = name_with_plan (work->call, stay->offer.name, tariff.plan->name);
+    work->remainder_minor = work->input->remainder_minor + moved_remainder (work->input);
     price_list_open (work->call, &work->input->heads[stay->index], &tariff.prices);
     for (uint64_t night = 0; night < stay->nights && work->verdict == PRICING_FINE; night++) {
         stay->unchanged[night] = true;

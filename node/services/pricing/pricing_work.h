@@ -23,6 +23,7 @@ struct pricing_kept {
 struct pricing_once {
     struct pricing_once_entry *entries;
     size_t count, capacity;
+    const uint8_t *joined; /* of each item: see pricing_input */
 };
 
 struct pricing_work {
@@ -30,6 +31,7 @@ struct pricing_work {
     const struct pricing_input *input;
     struct pricing_result *result;
     enum pricing_verdict verdict;
+    uint64_t remainder_minor;  /* of an agreed total: the next new unit takes it */
     struct pricing_kept *kept; /* the cheapest first */
     size_t kept_count;
     struct pricing_once once;   /* of the items */
@@ -107,7 +109,8 @@ void pricing_extras_add (struct pricing_work *work, const struct pricing_stay *s
 
 /* ---- pricing_once.c */
 
-void pricing_once_init (struct service_call *call, struct pricing_once *once, size_t items_count);
+void pricing_once_init (
+    struct service_call *call, struct pricing_once *once, size_t items_count, const uint8_t *joined);
 void pricing_once_add (
     struct pricing_once *once, const struct pricing_stay *stay, const struct extra *extra, uint64_t quantity);
 
@@ -125,10 +128,5 @@ uint64_t pricing_once_claimed (
 /* Takes up to `wanted` from what the offer's items owe of the extra, and returns how many it got. */
 uint64_t pricing_once_take (
     struct pricing_once *once, const struct id *offer, struct bytes code, uint64_t per, uint64_t wanted);
-
-/* ---- pricing_discount.c */
-
-/* Adds the promotion's discount lines, and each other line's share of them. */
-void pricing_discount_add (struct pricing_work *work);
 
 #endif

@@ -2,7 +2,6 @@
 #include "node/services/receipt/receipt.h"
 
 #include "node/services/base/ids.h"
-#include "node/services/invoice/invoice.h"
 
 static void correct_and_store (struct receipt_book *book)
 {
@@ -62,7 +61,6 @@ bool receipt_balance_after_refunds (struct service_call *call, const struct bill
 
 void receipt_follow (struct service_call *call, const struct id *about)
 {
-    invoice_follow (call, about);
     if (!bills_exist (call, about) || ids_is_shared (call, about))
         return;
     size_t start = call->arena->used;

@@ -17,19 +17,36 @@
 #ifndef MAITRED_NODE_SERVICES_RECEIPT_RECEIPT_H
 #define MAITRED_NODE_SERVICES_RECEIPT_RECEIPT_H
 
-#include "node/services/pay_calls/pay.h"
+#include "node/services/billing/billing.h"
+#include "node/services/folio/folio.h"
 
-/* For service_call.money_moved: see pay_receipt_write. */
+/* See settlement_money_moved. */
 uint64_t receipt_for_step (struct service_call *call, const struct payment *payment, const struct pay_step *step);
 
-/* For service_call.sale_changed: corrects the invoices and the receipts that the stored booking has outdated. */
+/* Corrects the receipts that the stored booking has outdated. */
 void receipt_follow (struct service_call *call, const struct id *about);
 
-/* For service_call.balance_after_refunds. It writes nothing, and only sets the lines. False if no refund is pending. */
+/* The balance once the pending refunds are done. It writes nothing, and only sets the lines. False if no refund is pending. */
 bool receipt_balance_after_refunds (
     struct service_call *call, const struct bill *bill, struct receipt_balance *balance);
 
 service_recount receipt_recount;
+
+/* ---- receipt_keys.c */
+
+struct key receipt_key (const struct id *provider, uint64_t number);
+
+/* The provider's highest number; 0 if it has issued nothing. */
+uint64_t receipt_last_number (struct service_call *call, const struct id *provider);
+
+/* Writes the keys of the receipt's rows in TABLE_RECEIPT_OF, and returns their number. A receipt from before cluster version 3 has
+ * none: the steps of its payment name it. A correction is listed for its booking alone. */
+size_t receipt_index_keys (const struct receipt *receipt, struct key keys[2]);
+
+#define RECEIPT_OF_PAYMENT 0 /* in place of a booking's kind */
+struct key receipt_index_prefix (const struct id *subject, uint64_t kind, const struct id *provider);
+
+struct key receipt_balance_key (const struct bill *bill);
 
 /* ---- a balance beside what is sold: receipt_book.c */
 
@@ -50,6 +67,7 @@ struct receipt_book {
     struct receipt_book_line *lines; /* those that are sold come first */
     size_t count;
     uint64_t refunding_minor; /* the refunds that have begun and are not done */
+    bool is_mistake;          /* the payment that moves was entered by mistake */
 };
 
 /* `moving` is the payment whose step has just ended, or NULL. Without one, false means that nothing was ever captured. */

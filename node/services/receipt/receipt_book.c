@@ -1,8 +1,6 @@
 /* Loads a booking's balance beside what is sold now. The first time, the balance is made from its older receipts. */
 #include "node/services/receipt/receipt.h"
 
-#include "node/services/invoice/invoice.h"
-#include "node/services/order/order.h"
 #include "node/services/stock/offer.h"
 #include "node/services/stock/price.h"
 #include "schemas/runtime/assert.h"
@@ -85,31 +83,23 @@ static void add_departure (struct receipt_book *book, const struct reservation *
 
 static void add_sale (struct receipt_book *book)
 {
-    struct service_call *call = book->call;
-    struct pay_about *about = service_zero (call, sizeof *about);
-    struct invoice_sale sale;
+    struct folio_booking booking;
+    struct folio folio;
     bool dated = false;
-    about->id = book->bill.about;
-    about->kind = (enum bill_kind) book->bill.kind;
-    if (about->kind == BILL_KIND_ORDER ? !order_load (call, &about->id, &about->order)
-                                       : !reserve_load (call, &about->id, &about->reservation)) {
-        service_damage (call); /* bookings are never deleted */
+    if (!folio_load (book->call, &book->bill.about, book->bill.kind, &booking))
         return;
-    }
-    invoice_sale_open (call, about, &book->bill.provider, &sale);
-    if (call->damaged || !bytes_equal (sale.bill.currency, book->bill.currency))
+    folio_open (book->call, booking, &book->bill.provider, &folio);
+    if (book->call->damaged || !bytes_equal (folio.bill.currency, book->bill.currency))
         return;
-    for (size_t i = 0; i < sale.count; i++) {
-        if (sale.lines[i].kind != INVOICE_LINE_KIND_DISCOUNT)
-            add_sold (book, &sale.lines[i], sale.lines[i].amount_minor - (int64_t) sale.discounts_minor[i]);
-        if (sale.lines[i].kind == INVOICE_LINE_KIND_ITEM) {
-            add_days (&book->balance, &sale.lines[i], !dated);
+    for (const struct folio_posting *sold = folio.postings; sold < folio.postings + folio.count; sold++) {
+        add_sold (book, &sold->line, sold->line.amount_minor - (int64_t) sold->discount_minor);
+        if (sold->line.kind == INVOICE_LINE_KIND_ITEM) {
+            add_days (&book->balance, &sold->line, !dated);
             dated = true;
         }
     }
-    if (dated)
-        add_departure (book, &about->reservation);
-    add_sold (book, &sale.fee, sale.fee.amount_minor);
+    if (dated && booking.reservation != NULL)
+        add_departure (book, booking.reservation);
 }
 
 /* ---- stored documents */
@@ -165,7 +155,7 @@ static struct receipt_book_line *replay_rate (
 static int64_t replay (struct receipt_book *book, uint64_t number, int sign, bool with_tax)
 {
     size_t mark = book->call->arena->used, count = book->count;
-    struct key key = pay_receipt_key (&book->bill.provider, number);
+    struct key key = receipt_key (&book->bill.provider, number);
     struct receipt receipt;
     int64_t sum = 0;
     if (!service_load (book->call, &key, &receipt_type, &receipt)) {
@@ -286,7 +276,7 @@ static bool read_money (struct receipt_book *book, const struct payment *moving)
 bool receipt_book_open (
     struct service_call *call, const struct bill *bill, const struct payment *moving, struct receipt_book *book)
 {
-    struct key key = invoice_balance_key (bill);
+    struct key key = receipt_balance_key (bill);
     *book = (struct receipt_book){.call = call, .bill = *bill};
     if (!read_money (book, moving) && moving == NULL)
         return false;
@@ -306,6 +296,7 @@ bool receipt_book_open (
     if (moving != NULL) {
         book->balance.payment = moving->payment;
         book->balance.way = moving->way;
+        book->is_mistake = moving->has_reversed_ms;
         book->balance.has_tender = moving->has_tender;
         book->balance.tender = moving->tender;
     }
@@ -314,7 +305,7 @@ bool receipt_book_open (
 
 void receipt_book_store (struct receipt_book *book)
 {
-    struct key key = invoice_balance_key (&book->bill);
+    struct key key = receipt_balance_key (&book->bill);
     struct receipt_balance balance = book->balance;
     balance.lines = service_alloc (book->call, book->count * sizeof *balance.lines);
     balance.lines_count = 0;

@@ -26,7 +26,8 @@ static struct receipt_line describe (const struct receipt_book_line *line, uint6
         (line->quantity > was->quantity) == grown)
         quantity = distance (line->quantity, was->quantity);
     uint64_t all = earlier ? was->quantity : line->quantity;
-    if (quantity == 0)
+    /* A part payment is for a share of every unit, even if it happens to be the price of some. */
+    if (quantity == 0 && (!grown || earlier || amount_minor == price_minor))
         quantity = units_for (amount_minor, all, earlier ? was->price_minor : price_minor);
     bool partial = quantity == 0 && all > 0;
     return (struct receipt_line){.name = was->name,
@@ -87,11 +88,11 @@ static void set_tax (struct receipt_book *book, bool refund, struct receipt_tax 
 
 static void store (struct receipt_book *book, struct receipt *receipt)
 {
-    struct key key = pay_receipt_key (&receipt->provider, receipt->number), rows[2];
+    struct key key = receipt_key (&receipt->provider, receipt->number), rows[2];
     for (size_t i = 0; i < receipt->taxes_count; i++)
         set_tax (book, receipt->refund, &receipt->taxes[i]);
     service_store (book->call, &key, &receipt_type, receipt);
-    for (size_t i = pay_receipt_index_keys (receipt, rows); i-- > 0;)
+    for (size_t i = receipt_index_keys (receipt, rows); i-- > 0;)
         service_mark (book->call, &rows[i]);
     receipt->number++;
     receipt->lines_count = receipt->taxes_count = 0;
@@ -108,7 +109,7 @@ uint64_t receipt_issue (struct receipt_book *book, bool refund, bool correction)
         service_damage (call); /* providers are never deleted */
         return 0;
     }
-    const uint64_t first = pay_receipt_last_number (call, &book->bill.provider) + 1;
+    const uint64_t first = receipt_last_number (call, &book->bill.provider) + 1;
     struct receipt receipt = {.provider = book->bill.provider,
         .number = first,
         .at_ms = call->time_ms,
@@ -129,6 +130,8 @@ uint64_t receipt_issue (struct receipt_book *book, bool refund, bool correction)
         .taxes = service_alloc (call, RECEIPT_TAXES_COUNT_MAX * sizeof *receipt.taxes),
         .has_correction = correction,
         .correction = correction,
+        .has_mistake = book->is_mistake && !correction,
+        .mistake = book->is_mistake && !correction,
         .has_reference = true,
         .reference = reserve_reference (call, &book->bill.about),
         .has_departure = book->balance.has_departure,

@@ -1,8 +1,6 @@
 /* Invariants 1 and 2 of receipt.h, and the index of receipts, for services_check. */
 #include "node/services/receipt/receipt.h"
 
-#include "node/services/invoice/invoice.h"
-
 static bool adds_up (const struct receipt *receipt)
 {
     uint64_t lines = 0, subtotals = 0;
@@ -16,8 +14,8 @@ static bool adds_up (const struct receipt *receipt)
 static void recount_provider (struct service_call *call, struct recount *recount, const struct id *provider)
 {
     size_t mark = call->arena->used;
-    for (uint64_t number = pay_receipt_last_number (call, provider); number > 0; number--, call->arena->used = mark) {
-        struct key key = pay_receipt_key (provider, number), rows[2];
+    for (uint64_t number = receipt_last_number (call, provider); number > 0; number--, call->arena->used = mark) {
+        struct key key = receipt_key (provider, number), rows[2];
         struct receipt receipt;
         if (!service_load (call, &key, &receipt_type, &receipt)) {
             recount_drift (recount, "a provider's receipts have a gap", provider);
@@ -25,7 +23,7 @@ static void recount_provider (struct service_call *call, struct recount *recount
         }
         if (receipt.has_reference && !adds_up (&receipt))
             recount_drift (recount, "a receipt does not add up", &receipt.about);
-        for (size_t i = pay_receipt_index_keys (&receipt, rows); i-- > 0;)
+        for (size_t i = receipt_index_keys (&receipt, rows); i-- > 0;)
             recount_index (recount, &rows[i]);
     }
 }
@@ -35,7 +33,7 @@ static void recount_bills (struct service_call *call, struct recount *recount, c
     struct bills bills;
     (void) bills_load (call, about, &bills);
     for (size_t i = 0, mark = call->arena->used; i < bills.bills_count; i++, call->arena->used = mark) {
-        struct key key = invoice_balance_key (&bills.bills[i]);
+        struct key key = receipt_balance_key (&bills.bills[i]);
         struct receipt_balance balance;
         int64_t paid_minor = 0;
         if (!service_load (call, &key, &receipt_balance_type, &balance))

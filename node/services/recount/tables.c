@@ -8,6 +8,7 @@
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/days.h"
 #include "schemas/generated/events.h"
+#include "schemas/generated/folio.h"
 #include "schemas/generated/invoice.h"
 #include "schemas/generated/keyring.h"
 #include "schemas/generated/log.h"
@@ -121,6 +122,10 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_RECEIPT_BALANCE] = {1 + ID_SIZE + 1 + ID_SIZE + CURRENCY_LEN, &receipt_balance_type},
     [TABLE_RECEIPT_OF] = {1 + ID_SIZE + 1 + ID_SIZE + 8},
     [TABLE_FEE_TAX_RATE] = {1 + 2 * ID_SIZE},
+    [TABLE_FOLIO] = {1 + ID_SIZE + 4, &folio_entry_type},
+    [TABLE_CONTACT_CHANGES] = {1 + ID_SIZE, &contact_changes_type},
+    [TABLE_OFFER_SUPPLY] = {1 + ID_SIZE + 4},
+    [TABLE_PAST_BLOCKS] = {1 + ID_SIZE + 4},
     [TABLE_INVOICE] = {1 + ID_SIZE + 8, &invoice_type},
     [TABLE_INVOICE_OF] = {1 + 2 * ID_SIZE + 8},
     [TABLE_INVOICE_CREDITED] = {1 + ID_SIZE + 8},

@@ -1,7 +1,7 @@
 /* The reservations of a window, from the index of reserve_lookup.h. */
 #include "node/services/report/report.h"
 
-#include "node/services/reserve/reserve_lookup.h"
+#include "node/services/lookup/reserve_lookup.h"
 
 struct walking {
     struct report *report;

@@ -1,7 +1,7 @@
 /* report.Covers: parties and their guests, on the day on which their tables begin. */
 #include "node/services/report/report.h"
 
-#include "node/services/reserve/reserve_lookup.h"
+#include "node/services/lookup/reserve_lookup.h"
 #include "node/services/stock/calendar.h"
 
 enum { PARTIES, COVERS, WITHOUT_SIZE, NO_SHOWS, NO_SHOW_COVERS };

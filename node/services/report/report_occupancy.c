@@ -1,9 +1,11 @@
 /* report.Occupancy: nights available from the counters, nights sold and their revenue from the reservations. */
 #include "node/services/report/report.h"
 
-#include "node/services/reserve/reserve_lookup.h"
+#include "node/services/lookup/reserve_lookup.h"
+#include "node/services/pricing/pricing_discount.h"
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/stock/price.h"
+#include "node/services/stock/supply.h"
 
 #define WHOLE 10000 /* hundredths of a percent */
 
@@ -12,7 +14,7 @@ enum { AVAILABLE, SOLD, NO_SHOWS, REVENUE };
 /* An offer that the report is about. */
 struct room_type {
     struct offer_head head;
-    uint64_t closed_day; /* from this day on it is not for sale; UINT64_MAX if it is */
+    uint32_t closed_day; /* supply.h */
 };
 
 struct hotel {
@@ -25,19 +27,6 @@ struct hotel {
 
 /* ---- the room types */
 
-/* An offer does not record when it was closed. Its last change is the nearest that is known. */
-static uint64_t closed_day_of (const struct report *report, const struct offer_head *head)
-{
-    struct key key = key_entity (TABLE_OFFER, &head->offer);
-    struct offer offer;
-    if (head->state != OFFER_STATE_CLOSED && (head->features & OFFER_IS_ARCHIVED) == 0)
-        return UINT64_MAX;
-    if (service_load (report->call, &key, &offer_type, &offer))
-        return zone_day (report->zone, (int64_t) (offer.updated_ms / 1000));
-    service_damage (report->call); /* a head stands for an offer */
-    return 0;
-}
-
 static enum service_row gather_type (struct service_call *call, void *argument, const struct id *id)
 {
     struct hotel *hotel = argument;
@@ -47,7 +36,7 @@ static enum service_row gather_type (struct service_call *call, void *argument, 
         return SERVICE_ROW_SKIPPED;
     if (hotel->count == REPORT_CELLS_MAX)
         return SERVICE_ROW_FULL;
-    hotel->types[hotel->count++] = (struct room_type){head, closed_day_of (hotel->report, &head)};
+    hotel->types[hotel->count++] = (struct room_type){head, supply_closed_day (call, &head)};
     return SERVICE_ROW_SKIPPED; /* the list takes its memory back */
 }
 
@@ -82,20 +71,22 @@ struct rooms {
     int64_t of[REPORT_WINDOW_DAYS_MAX];
 };
 
-static struct rooms read_rooms (const struct report *report, const struct offer_head *head, uint64_t closed_day)
+static struct rooms read_rooms (const struct report *report, const struct offer_head *head, uint32_t closed_day)
 {
     uint64_t first = report->first_day > head->first ? report->first_day : head->first;
     uint64_t last = report->last_day < head->last ? report->last_day : head->last;
-    struct counter_bucket buckets[REPORT_WINDOW_DAYS_MAX];
     struct rooms rooms;
     for (size_t i = 0; i < REPORT_WINDOW_DAYS_MAX; i++)
         rooms.of[i] = -1;
-    if (first <= last)
-        counter_read (report->call, head, (uint32_t) first, (uint32_t) (last - first + 1), buckets);
     for (uint64_t day = first; day <= last; day++) {
-        const struct counter_bucket *bucket = &buckets[day - first];
-        uint32_t count = bucket->total > head->overbooking ? bucket->total - head->overbooking : 0;
-        rooms.of[day - report->first_day] = day >= closed_day && bucket->confirmed < count ? bucket->confirmed : count;
+        struct supply supply = supply_on (report->call, head, closed_day, day);
+        struct offer_head then = *head;
+        struct counter_bucket bucket;
+        then.capacity = supply.capacity;
+        counter_read (report->call, &then, (uint32_t) day, 1, &bucket);
+        uint64_t count = amount_less (bucket.total, head->overbooking), unsold = amount_less (count, bucket.confirmed);
+        rooms.of[day - report->first_day] =
+            (int64_t) (count - (supply.closed ? unsold : amount_min (supply.blocked, unsold)));
     }
     return rooms;
 }
@@ -108,7 +99,7 @@ static void limit_to_quota (const struct report *report, const struct id *quota,
         service_damage (report->call); /* offers are never deleted */
         return;
     }
-    struct rooms most = read_rooms (report, &head, UINT64_MAX);
+    struct rooms most = read_rooms (report, &head, UINT32_MAX);
     for (size_t i = 0; i < REPORT_WINDOW_DAYS_MAX; i++)
         rooms->of[i] = most.of[i] < rooms->of[i] ? most.of[i] : rooms->of[i];
 }
@@ -194,17 +185,19 @@ static size_t item_of (const struct reservation *booking, const struct reserve_l
     return i;
 }
 
-/* All nights of a line have the same price. Where its discount does not divide evenly, the first nights earn more. */
+/* Where a discount does not divide evenly, the first nights earn more. */
 static void add_revenue (const struct hotel *hotel, const struct reservation *booking, const struct reserve_line *line)
 {
     const struct report *report = hotel->report;
     size_t i = item_of (booking, line);
     uint64_t end = i < booking->items_count ? slept_until (booking, i) : 0;
-    int64_t earned = line->amount_minor - (int64_t) line->discount_minor, nights = (int64_t) line->count;
+    const struct offer_head *head = &find_type (hotel, &line->offer)->head;
     for (uint64_t day = report->first_day; day <= report->last_day; day++) {
         if (day < line->first || day - line->first >= line->count || day >= end)
             continue;
-        int64_t gross = earned / nights + ((int64_t) (day - line->first) < earned % nights ? 1 : 0);
+        struct pricing_run_price run = pricing_discount_run (&booking->promotion, head, line, day);
+        uint64_t nights = run.end - run.first;
+        int64_t gross = (int64_t) (run.net_minor / nights + (day - run.first < run.net_minor % nights));
         int64_t sums[REPORT_SUMS] = {[REVENUE] = gross - price_tax_signed (gross, line->tax_rate)};
         add (hotel, day, &line->offer, booking->currency, sums);
     }

@@ -61,7 +61,7 @@ static void add_part (struct report *report, const struct receipt *receipt, cons
     const struct report_takings_request *request = report->call->request;
     struct report_group group = report_group_of (NULL, receipt->currency);
     int64_t sums[REPORT_SUMS] = {[TAX] = receipt->refund ? -(int64_t) part->tax_minor : (int64_t) part->tax_minor};
-    if (receipt->refund && receipt->correction) /* nothing was paid back: the amount goes to another line */
+    if (receipt->refund && (receipt->correction || receipt->mistake)) /* nothing was paid back */
         sums[CAPTURED] = -(int64_t) part->amount_minor;
     else
         sums[receipt->refund ? REFUNDED : CAPTURED] = (int64_t) part->amount_minor;
@@ -76,7 +76,7 @@ static void add_part (struct report *report, const struct receipt *receipt, cons
 static void add_receipt (struct report *report, const struct receipt *receipt)
 {
     /* The other system has counted that money on its own day. A refund of it does leave the till now. */
-    if (receipt->tender == PAY_TENDER_IMPORTED && !receipt->refund && !receipt->correction)
+    if (receipt->tender == PAY_TENDER_IMPORTED && (!receipt->refund || receipt->mistake) && !receipt->correction)
         return;
     for (size_t i = 0; i < receipt->taxes_count; i++)
         add_part (report, receipt, &receipt->taxes[i]);

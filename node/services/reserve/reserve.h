@@ -44,14 +44,17 @@
  *   1. A hold resolves once: every second resolution is refused with how it ended.
  *   2. Everything is checked when units are first taken, so confirming cannot fail for want of stock.
  *   3. A reservation is in the index of its customer, and of the providers of its present items, and in no other.
- *   4. `freed` lists the ends of COMPLETED items. All items of one offer are freed from the same bucket on.
+ *   4. `freed` lists the ends of COMPLETED items. Overlapping items of one offer are freed from the same bucket on.
  */
 #ifndef MAITRED_NODE_SERVICES_RESERVE_RESERVE_H
 #define MAITRED_NODE_SERVICES_RESERVE_RESERVE_H
 
 #include "node/services/stock/counter.h"
+#include "node/services/folio/folio.h"
 #include "node/services/recount/recount.h"
 #include "node/services/base/service_call.h"
+#include "node/services/stay/stay_change.h"
+#include "node/services/stay/stay_upgrade.h"
 #include "schemas/generated/reserve.h"
 
 service_prepare reserve_create_prepare;
@@ -79,16 +82,6 @@ void reserve_show_row (struct service_call *call, struct reservation *reservatio
 
 service_recount reserve_recount;
 
-static inline uint32_t reserve_item_count (const struct reserve_item *item)
-{
-    return item->has_count ? (uint32_t) item->count : 1;
-}
-
-static inline uint32_t reserve_item_quantity (const struct reserve_item *item)
-{
-    return item->has_quantity ? (uint32_t) item->quantity : 1;
-}
-
 /* Whether as many people as come fit into the item. */
 static inline bool reserve_has_room (const struct reserve_item *item, const struct offer_head *head)
 {
@@ -98,7 +91,6 @@ static inline bool reserve_has_room (const struct reserve_item *item, const stru
 
 /* ---- stored reservations */
 
-bool reserve_load (struct service_call *call, const struct id *id, struct reservation *reservation);
 void reserve_store (struct service_call *call, const struct reservation *reservation);
 
 /* Stores a new version in which only the contact, metadata or charges changed. It gets no entry in the history. */
@@ -116,6 +108,9 @@ bool reserve_has_right (struct service_call *call, const struct reserve_item *it
 
 /* What of it is the caller's; `rights` are those that make a provider's items his. */
 struct reserve_part reserve_part (struct service_call *call, const struct reservation *reservation, unsigned rights);
+
+/* Whether the caller acts for only some of the booking's providers, in whatever shards the others are. */
+bool reserve_part_is_one_of_several (const struct reservation *reservation, const struct reserve_part *part);
 
 /* For a command: loads it, expires it when its time is up, and refuses (false) when there is none or nothing of it is the
  * caller's. */
@@ -146,52 +141,12 @@ void reserve_show_part (struct service_call *call, struct reservation *reservati
 bool reserve_may_hold (struct service_call *call, const struct id *customer, const struct id *besides,
     const struct reserve_item *items, size_t count);
 
-/* ---- reserve_fee.c */
-
-/* Units of the offer in that bucket, over all items. */
-uint64_t reserve_units_in (const struct reserve_item *items, size_t count, const struct id *offer, uint64_t bucket);
-
-/* What something costs that is given back late, and who gets it: providers, and parts in other shards. Begins zeroed. */
-struct reserve_charge {
-    uint64_t sum;
-    size_t count;
-    struct reservation_fee fees[RESERVATION_FEES_COUNT_MAX];
-};
-void reserve_charge_add (struct reserve_charge *charge, const struct id *to, uint64_t fee_minor);
-
-/* What it costs now to give back what of the booking is not among `kept`, never more than its price. False after refusing: WINDOW, or
- * NOT_YOURS when somebody else than the provider's desk waives the fee. The desk is never too late.
- * The fees of cancellation steps are not included: sold_terms.h. */
-bool reserve_fee (struct service_call *call, const struct reservation *booked, const struct reserve_item *kept,
-    size_t kept_count, bool waive, struct reserve_charge *charge);
-
-/* False after refusing (CURRENCY_MIXED) a move to another currency that leaves a fee behind. */
-bool reserve_fee_keeps_currency (
-    struct service_call *call, const struct reservation *old, const struct reservation *moved);
-
-/* Adds it to what the reservation was charged before. */
-void reserve_charge_put (
-    struct service_call *call, const struct reserve_charge *charge, struct reservation *reservation);
-
-/* What a part is charged in all, as its whole says. The providers of what it had share what is new, by their offers' fees. */
-void reserve_charge_part (struct service_call *call, struct reservation *part, const struct reserve_item *had,
-    size_t count, uint64_t fee_minor);
-
-/* The fee that was charged between two versions of a reservation; 0 if more was dropped than charged. */
-uint64_t reserve_fee_since (const struct reservation *before, const struct reservation *after);
-
-/* How much of the fee somebody gets. */
-uint64_t reserve_fee_of (const struct reservation *reservation, const struct id *to);
-
 /* Refuses with how the reservation ended, or what it is instead: a reason per state, and the state. */
 void reserve_refuse_state (struct service_call *call, const struct reservation *reservation);
 
 /* Enters a state at the call's time: version and history. A finer stage of that state stays, or is set before. The caller stores. */
 void reserve_enter (
     struct service_call *call, struct reservation *reservation, enum reserve_state state, const struct id *actor);
-
-/* Its reference, in the arena. */
-struct bytes reserve_reference (struct service_call *call, const struct id *id);
 
 /* Answers with the reservation's present state. */
 void reserve_answer (struct service_call *call, const struct reservation *reservation);
@@ -210,21 +165,8 @@ void reserve_index (struct service_call *call, const struct id *reservation, con
 
 /* ---- what is paid for it: reserve_pay.c */
 
-struct bill; /* schemas/generated/pay.h */
-
-/* What it costs at this provider, and what he is owed by now. */
-void reserve_owes (
-    struct service_call *call, const struct reservation *reservation, const struct id *provider, struct bill *bill);
-
-/* Whom of this shard it is owed to, each once, in the order of the items; with those who have a fee alone behind them. */
-#define RESERVE_PAYEES_MAX (RESERVATION_ITEMS_COUNT_MAX + RESERVATION_FEES_COUNT_MAX)
-size_t reserve_payees (struct service_call *call, const struct reservation *reservation, struct id *payees);
-
-/* False after refusing (SEVERAL_PROVIDERS) what has to be paid first where others could book it before: a part, and what several are asked for. */
+/* False after refusing (TOTAL_TOO_LARGE) a total that no bill can hold. */
 bool reserve_can_be_paid (struct service_call *call, const struct reservation *reservation);
-
-/* Refuses (SEVERAL_PROVIDERS) a deposit in a request to several providers. */
-void reserve_refuse_joint_request (struct service_call *call);
 
 /* Whether one of the provider's items is of a prepaid offer. */
 bool reserve_has_prepaid_offer (
@@ -232,9 +174,6 @@ bool reserve_has_prepaid_offer (
 
 /* Whether the caller must pay the provider a deposit or the whole price before the reservation is confirmed. */
 bool reserve_pays_first (struct service_call *call, const struct reservation *reservation, const struct id *provider);
-
-/* Whether the provider must be paid in full before the caller's reservation is confirmed. */
-bool reserve_is_prepaid (struct service_call *call, const struct reservation *reservation, const struct id *provider);
 
 /* False after refusing (NOT_PAID) a customer's booking, as it would be, of what has to be paid first. */
 bool reserve_is_paid (struct service_call *call, const struct reservation *reservation);
@@ -293,20 +232,11 @@ void reserve_give_back (struct service_call *call, struct reservation *reservati
 
 /* ---- how far it is: reserve_stage.c */
 
-/* The state that old programs read in the place of a stage. */
-enum reserve_state reserve_state_of (uint64_t stage);
-
-/* After the state changed: a stage of another state gives way to it. */
-void reserve_stage_follow (struct reservation *reservation);
-
-enum reserve_stage reserve_item_stage (const struct reservation *reservation, size_t i);
-
 /* Sets the stage of each item (an array in the arena), and the whole's by them. */
 void reserve_stages_put (struct reservation *reservation, uint64_t *stages);
 
-/* After a move: each provider's items are as far as they were. `providers`: of the items in `after`. */
-void reserve_stages_keep (
-    struct service_call *call, const struct reservation *before, struct reservation *after, const struct id *providers);
+/* After a move: each item is as far as the nearest one that its provider had. */
+void reserve_stages_keep (struct service_call *call, const struct reservation *before, struct reservation *after);
 
 /* False after refusing: some of what is booked has been used, or would have been. */
 bool reserve_is_ahead (struct service_call *call, const struct reservation *booked);
@@ -329,9 +259,6 @@ bool reserve_has_version (
     struct service_call *call, const struct reservation *reservation, bool has_version, uint64_t version);
 
 /* ---- what an early check-out has put on sale again: reserve_freed.c */
-
-/* The number of the item's buckets, from its first on, that the reservation still takes from the inventory. */
-uint32_t reserve_item_taken (const struct reservation *reservation, const struct reserve_item *item);
 
 /* Frees item i from that bucket on, if it lasts so long. */
 void reserve_freed_add (struct service_call *call, struct reservation *reservation, size_t i, uint64_t from);

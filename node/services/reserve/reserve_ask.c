@@ -1,4 +1,4 @@
-/* Requests: whose answer is waited for, and what comes of it. Of several providers those are asked that want to approve one of the offers;
+/* Requests: whose answer is waited for, and what comes of it. Of several providers those are asked that want to approve one of the offers, or to be paid first;
  * where nobody does, that of the first item. All of it is held until the last one has approved, and over when one declines. */
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve.h"
@@ -43,7 +43,10 @@ void reserve_ask (struct service_call *call, const struct offer_head *heads, str
     uint64_t *stages = service_alloc (call, count * sizeof *stages);
     maitre_assert (count >= 1);
     for (size_t i = 0; i < count; i++)
-        stages[i] = approves (heads, count, &heads[i].provider) ? RESERVE_STAGE_REQUESTED : RESERVE_STAGE_HELD;
+        stages[i] =
+            approves (heads, count, &heads[i].provider) || reserve_pays_first (call, request, &heads[i].provider)
+                ? RESERVE_STAGE_REQUESTED
+                : RESERVE_STAGE_HELD;
     reserve_answers_put (request, stages);
     if (request->has_whole || reserve_is_asked (request))
         return;

@@ -1,11 +1,9 @@
 /* The provider's side of a stay: CheckIn, CheckOut, NoShow, Undo. Each of several providers speaks for its own items. */
 #include "node/services/base/rights.h"
-#include "node/services/reserve/change_fee.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_early.h"
 #include "node/services/reserve/reserve_units.h"
-#include "node/services/reserve/sold_terms.h"
 #include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
@@ -69,6 +67,18 @@ static bool continues_stay (
     return false;
 }
 
+/* A later stay waits for its own day. The nights after a gap go with the rest of their stay. */
+static bool is_due (struct service_call *call, const struct reservation *booked, size_t i, enum reserve_stage stage)
+{
+    const struct sold_stay *stay = stay_of_item (booked, i);
+    struct offer_head head = offer_head_of (call, &booked->items[i].offer);
+    for (size_t k = 0; k < booked->items_count; k++)
+        if ((k == i || (stay != NULL && stay == stay_of_item (booked, k))) &&
+            (!reserve_is_early (call, &booked->items[k], &head, stage) || continues_stay (call, booked, k, stage)))
+            return true;
+    return false;
+}
+
 static void refuse_early (struct service_call *call, const struct reserve_item *item)
 {
     struct refusal refusal = {.has_offer = true, .offer = item->offer, .has_bucket = true, .bucket = item->first};
@@ -81,6 +91,7 @@ static bool bring_on (
     struct service_call *call, const struct reservation *booked, enum reserve_stage stage, uint64_t *stages)
 {
     size_t own = 0, brought = 0, last = 0;
+    const struct reserve_item *early = NULL;
     for (size_t i = 0; i < booked->items_count; i++) {
         struct offer_head head;
         stages[i] = reserve_item_stage (booked, i);
@@ -94,9 +105,9 @@ static bool bring_on (
         last = i;
         if ((stages_before (stage) & BIT (stages[i])) == 0)
             continue;
-        if (reserve_is_early (call, &booked->items[i], &head, stage) && !continues_stay (call, booked, i, stage)) {
-            refuse_early (call, &booked->items[i]);
-            return false;
+        if (!is_due (call, booked, i, stage)) {
+            early = &booked->items[i];
+            continue;
         }
         stages[i] = stage;
         brought++;
@@ -104,6 +115,8 @@ static bool bring_on (
     if (own == 0)
         service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
             "only the provider's owner and staff, and operators say who has come; ask at the desk", "reservation");
+    else if (brought == 0 && early != NULL)
+        refuse_early (call, early);
     else if (brought == 0 && stages[last] == RESERVE_STAGE_CONFIRMED)
         service_refuse_field (call, STATUS_FAILED_PRECONDITION, "NOT_CHECKED_IN",
             "the guest has not checked in; do that first, or say that he did not come", "reservation");
@@ -229,9 +242,9 @@ static bool open_booked (struct service_call *call, struct reservation *booked)
 static void record (struct service_call *call, struct reservation *booked, uint64_t *stages, enum reserve_stage stage)
 {
     maitre_assert (!call->answered);
-    sold_terms_attend (call, booked, stages, ((const struct reserve_attend_request *) call->request)->waive_fee);
+    stay_attend (call, booked, stages, ((const struct reserve_attend_request *) call->request)->waive_fee);
     reserve_stages_put (booked, stages);
-    change_fee_drop_used (call, booked);
+    stay_upgrade_drop_used (call, booked);
     reserve_enter (call, booked, RESERVE_STATE_CONFIRMED, &call->principal.id);
     booked->history[booked->history_count - 1].stage = stage; /* of the caller's part, whatever the others' is */
     reserve_store (call, booked);

@@ -1,4 +1,5 @@
 #include "node/services/pricing/promotion.h"
+#include "node/services/invoice/settlement.h"
 #include "node/services/reserve/reserve.h"
 
 #include "node/services/base/rights.h"
@@ -7,9 +8,8 @@
 #include "node/services/billing/billing.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve_event.h"
-#include "node/services/reserve/reserve_fee_tax.h"
 #include "node/services/reserve/reserve_limit.h"
-#include "node/services/reserve/reserve_lookup.h"
+#include "node/services/lookup/reserve_lookup.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_units.h"
 #include "node/services/reserve/waiting.h"
@@ -22,23 +22,14 @@ _Static_assert(RESERVATION_PRICES_MINOR_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX
 #define IMPOSSIBLE_ITEMS (2 * (RESERVATION_PARTS_COUNT_MAX - 1) * RESERVATION_ITEMS_COUNT_MAX)
 #define NEVER_STORED_BYTES                                                                                             \
     (RESERVATION_ASSIGNMENTS_COUNT_MAX * UNIT_ASSIGNMENT_ENCODED_MAX +                                                 \
-        RESERVATION_UNIT_MOVES_COUNT_MAX * UNIT_MOVE_ENCODED_MAX)
+        RESERVATION_UNIT_MOVES_COUNT_MAX * UNIT_MOVE_ENCODED_MAX +                                                     \
+        RESERVATION_METADATA_COUNT_MAX * METADATA_ENTRY_ENCODED_MAX +                                                  \
+        RESERVATION_SOLD_TERMS_COUNT_MAX * SOLD_TERMS_ENCODED_MAX +                                                    \
+        RESERVATION_MOVE_FEES_COUNT_MAX * RESERVATION_FEE_ENCODED_MAX +                                                \
+        RESERVATION_CANCELLATION_COUNT_MAX * RESERVE_CANCEL_PERIOD_ENCODED_MAX)
 _Static_assert(
     RESERVATION_ENCODED_MAX - IMPOSSIBLE_ITEMS * RESERVE_ITEM_ENCODED_MAX - NEVER_STORED_BYTES <= STATE_VALUE_BYTES_MAX,
     "a reservation is a value of the state");
-
-bool reserve_load (struct service_call *call, const struct id *id, struct reservation *reservation)
-{
-    struct key key = key_entity (TABLE_RESERVATION, id);
-    if (!service_load (call, &key, &reservation_type, reservation))
-        return false;
-    bool stages = !reservation->has_stages || reservation->stages_count == reservation->items_count;
-    reserve_stage_follow (reservation); /* who stored it may not have known stages */
-    if (stages && reservation->prices_minor_count == reservation->items_count && reservation->history_count > 0)
-        return true;
-    service_damage (call);
-    return false;
-}
 
 static void add_provider (const struct id *provider, struct feed_event *event)
 {
@@ -64,7 +55,7 @@ static void add_providers (struct service_call *call, const struct reservation *
 }
 
 /* Whoever loses an item by the change hears of it, too. */
-static void publish (struct service_call *call, const struct reservation *reservation)
+static void publish (struct service_call *call, const struct reservation *before, const struct reservation *reservation)
 {
     struct id providers[2 * RESERVATION_ITEMS_COUNT_MAX];
     struct feed_event event = {
@@ -80,38 +71,17 @@ static void publish (struct service_call *call, const struct reservation *reserv
         .customer = reservation->customer,
         .actor = reservation->history[reservation->history_count - 1].actor,
     };
-    size_t mark = call->arena->used;
-    struct reservation before = {0};
-    if (reservation->version > 1 && !reserve_load (call, &reservation->reservation, &before))
-        service_damage (call);
-    if (reservation->updates != before.updates) {
+    if (reservation->updates != before->updates) {
         event.has_details_only = event.details_only = true;
         event.reservation_stage = reservation->stage;
         event.actor = call->principal.id;
     }
     if (reservation->version > 1 && !call->damaged)
-        reserve_event_compare (&before, reservation, &event);
+        reserve_event_compare (before, reservation, &event);
     add_providers (call, reservation, &event);
-    add_providers (call, &before, &event);
-    call->arena->used = mark;
+    add_providers (call, before, &event);
     if (!call->damaged)
         events_add (call, &event);
-}
-
-/* Money follows, for each provider that somebody has paid. */
-static void follow_bills (struct service_call *call, const struct reservation *reservation)
-{
-    size_t mark = call->arena->used;
-    struct bills bills;
-    if (!bills_load (call, &reservation->reservation, &bills))
-        return;
-    for (size_t i = 0; i < bills.bills_count; i++) {
-        struct bill now;
-        reserve_owes (call, reservation, &bills.bills[i].provider, &now);
-        bill_follow (call, &bills.bills[i], &now);
-    }
-    bills_settle (call, &bills);
-    call->arena->used = mark;
 }
 
 void reserve_store (struct service_call *call, const struct reservation *reservation)
@@ -119,8 +89,12 @@ void reserve_store (struct service_call *call, const struct reservation *reserva
     maitre_assert (reservation->prices_minor_count == reservation->items_count);
     maitre_assert (reservation->items_count <= RESERVATION_ITEMS_COUNT_MAX);
     maitre_assert (reservation->history_count >= 1);
+    struct reservation before = {0};
+    size_t mark = call->arena->used;
+    if (reservation->version > 1 && !reserve_load (call, &reservation->reservation, &before))
+        service_damage (call);
     if (!(reservation->state == RESERVE_STATE_EXPIRED && PLANTED (FEED_TIME_UNHEARD)))
-        publish (call, reservation);
+        publish (call, &before, reservation);
     reserve_parts_tell (call, reservation);
     reserve_limit_index (call, reservation);
     reserve_units_follow (call, reservation);
@@ -128,13 +102,11 @@ void reserve_store (struct service_call *call, const struct reservation *reserva
         promotion_follow (call, reservation);
     seating_pacing_store (call, reservation);
     contact_retention_queue_reservation (call, reservation);
-    reserve_fee_tax_follow (call, reservation);
     reserve_lookup_store (call, reservation);
-    if (reservation->version > 1 && bills_exist (call, &reservation->reservation))
-        follow_bills (call, reservation);
-    bool was_held = call->method != NULL && call->method->number == METHOD_NUMBER_RESERVE_CONFIRM;
-    if (reservation->version > 1 && !was_held && call->sale_changed != NULL) /* a hold has no invoice */
-        call->sale_changed (call, &reservation->reservation);
+    if (reservation->version > 1 && !call->damaged)
+        settlement_follow (
+            call, (struct folio_booking){.reservation = &before}, (struct folio_booking){.reservation = reservation});
+    call->arena->used = mark;
 }
 
 void reserve_store_update (struct service_call *call, struct reservation *reservation)
@@ -271,13 +243,6 @@ void reserve_enter (
     reservation->history_count = count;
     reservation->version++;
     maitre_assert (reservation->history[reservation->history_count - 1].state == reservation->state);
-}
-
-struct bytes reserve_reference (struct service_call *call, const struct id *id)
-{
-    char *text = service_alloc (call, REFERENCE_LEN + 1);
-    reference_write (id, text);
-    return bytes_of ((const uint8_t *) text, REFERENCE_LEN);
 }
 
 void reserve_answer (struct service_call *call, const struct reservation *reservation)

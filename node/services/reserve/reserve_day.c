@@ -4,7 +4,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/contact/contact_find.h"
 #include "node/services/reserve/reserve_find.h"
-#include "node/services/reserve/reserve_lookup.h"
+#include "node/services/lookup/reserve_lookup.h"
 #include "node/services/reserve/reserve_units.h"
 #include "node/services/stock/calendar.h"
 

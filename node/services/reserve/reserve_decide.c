@@ -33,9 +33,14 @@ static void refuse_answered (struct service_call *call, const struct reservation
 /* False after refusing (NOT_PAID). The booking is the customer's, so approving it does not waive their prepayment. */
 static bool is_paid (struct service_call *call, const struct reservation *asked)
 {
+    struct reserve_part part = {0};
+    struct reservation mine, others;
+    for (size_t i = 0; i < asked->items_count; i++)
+        part.items |= reserve_has_right (call, &asked->items[i], 1, RIGHT_APPROVE) ? UINT32_C (1) << i : 0;
+    reserve_split (call, asked, &part, &mine, &others);
     const struct principal desk = call->principal;
     call->principal = (struct principal){.id = asked->customer, .kind = PRINCIPAL_KIND_USER, .roles = ROLE_CUSTOMER};
-    bool paid = reserve_is_paid (call, asked);
+    bool paid = reserve_is_paid (call, &mine);
     call->principal = desk;
     return paid;
 }

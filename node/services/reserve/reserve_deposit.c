@@ -2,22 +2,38 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/billing/billing.h"
-#include "node/services/reserve/sold_terms.h"
+#include "node/services/reserve/reserve_parts.h"
 #include "schemas/runtime/assert.h"
 
-bool reserve_deposit_applies (
+bool reserve_deposit_is_asked (
     struct service_call *call, const struct reservation *reservation, const struct id *provider)
 {
-    return sold_terms_deposit (call, reservation, provider) > 0 && !rights_may (call, provider, RIGHT_APPROVE);
+    return reserve_has_prepaid_offer (call, reservation, provider) || stay_deposits (call, reservation, provider) > 0;
+}
+
+bool reserve_deposit_may_cancel (
+    struct service_call *call, const struct reservation *reservation, const struct payment *payment)
+{
+    if (reservation->has_whole && !reserve_parts_decided (call, &reservation->reservation))
+        return false;
+    uint32_t items = reserve_items_at (call, reservation, &payment->provider);
+    if (reservation->state != RESERVE_STATE_HELD || reservation->history[0].stage != RESERVE_STAGE_REQUESTED ||
+        items == 0 || payment->state != PAY_STATE_AUTHORIZED ||
+        reserve_item_stage (reservation, (size_t) __builtin_ctz (items)) != RESERVE_STAGE_HELD ||
+        !reserve_pays_first (call, reservation, &payment->provider))
+        return true;
+    service_refuse_field (call, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
+        "the provider has approved the request because of this payment; release the request to cancel both", "payment");
+    return false;
 }
 
 uint64_t reserve_deposit_unpaid (
     struct service_call *call, const struct reservation *reservation, const struct id *provider)
 {
-    uint64_t deposit = sold_terms_deposit (call, reservation, provider);
+    uint64_t deposit = stay_deposits (call, reservation, provider);
     if (deposit == 0)
         return 0;
-    uint64_t needed = deposit + reserve_fee_of (reservation, provider);
+    uint64_t needed = deposit + fee_of (reservation, provider);
     needed = needed < MINOR_UNITS_MAX ? needed : MINOR_UNITS_MAX;
     return bill_due (call, &reservation->reservation, provider, needed, reservation->currency);
 }
@@ -26,10 +42,9 @@ bool reserve_deposit_grows (struct service_call *call, const struct reservation 
 {
     size_t mark = call->arena->used;
     struct reservation stored;
-    uint64_t before =
-        reserve_load (call, &moved->reservation, &stored) ? sold_terms_deposit (call, &stored, provider) : 0;
+    uint64_t before = reserve_load (call, &moved->reservation, &stored) ? stay_deposits (call, &stored, provider) : 0;
     call->arena->used = mark;
-    return sold_terms_deposit (call, moved, provider) > before;
+    return stay_deposits (call, moved, provider) > before;
 }
 
 uint64_t reserve_deposit_total (struct service_call *call, const struct reservation *reservation)
@@ -43,7 +58,7 @@ uint64_t reserve_deposit_total (struct service_call *call, const struct reservat
     unpaid.fees_count = 0;
     size_t count = reserve_payees (call, &unpaid, payees);
     for (size_t i = 0; i < count; i++) {
-        struct bill bill = {.price_minor = sold_terms_deposit (call, reservation, &payees[i])};
+        struct bill bill = {.price_minor = stay_deposits (call, reservation, &payees[i])};
         if (reserve_has_prepaid_offer (call, reservation, &payees[i]))
             reserve_owes (call, &unpaid, &payees[i], &bill);
         sum += bill.price_minor;
@@ -65,10 +80,8 @@ uint64_t reserve_deposit_of_parts (const struct reservation *whole)
 void reserve_deposit_describe (
     struct service_call *call, const struct reservation *part, struct reservation_part *described)
 {
-    if (!part->has_sold_terms)
-        return;
-    uint64_t not_owed = sold_terms_not_owed_if_absent (call, part);
-    described->deposit_minor = sold_terms_deposit (call, part, NULL);
+    uint64_t not_owed = folio_saved_by_no_show (call, part);
+    described->deposit_minor = amount_min (reserve_deposit_total (call, part), MINOR_UNITS_MAX);
     described->has_deposit_minor = described->deposit_minor > 0;
     described->has_no_show_minor = not_owed > 0 && part->total_minor <= MINOR_UNITS_MAX;
     described->no_show_minor = described->has_no_show_minor ? part->total_minor - not_owed : 0;
@@ -100,13 +113,6 @@ size_t reserve_deposit_all_items (
 bool reserve_deposit_check_part (struct service_call *call, const struct txn_prepare_request *request,
     const struct reservation *part, const struct reserve_basket *basket)
 {
-    if (!part->has_sold_terms)
-        return true;
-    for (size_t i = 0; basket->asks && i < basket->count; i++)
-        if (reserve_deposit_applies (call, part, &basket->heads[i].provider)) {
-            reserve_refuse_joint_request (call);
-            return false;
-        }
     if (request->hold)
         return !request->confirms || reserve_is_paid (call, part);
     return request->has_present ? reserve_move_is_paid (call, part, basket) : reserve_is_paid (call, part);

@@ -6,6 +6,7 @@
  *   1. A deposit is a part of the price, and is paid to its own provider. Fees are owed on top of it.
  *   2. The shard of a part checks that part's deposit while it prepares the confirmation or move. Until that is decided,
  *      the part's payments cannot be cancelled.
+ *   3. A provider with a deposit answers a request itself, and approves it only once that is paid.
  */
 #ifndef MAITRED_NODE_SERVICES_RESERVE_RESERVE_DEPOSIT_H
 #define MAITRED_NODE_SERVICES_RESERVE_RESERVE_DEPOSIT_H
@@ -13,9 +14,13 @@
 #include "node/services/reserve/reserve.h"
 #include "schemas/generated/txn.h"
 
-/* Whether the caller must pay this provider a deposit. Its desk need not. */
-bool reserve_deposit_applies (
+/* Whether a customer must pay this provider a deposit, or the whole price, first. */
+bool reserve_deposit_is_asked (
     struct service_call *call, const struct reservation *reservation, const struct id *provider);
+
+/* False after refusing (IN_DOUBT, WRONG_STATE) to cancel a payment on which a confirmation or an approval relies. */
+bool reserve_deposit_may_cancel (
+    struct service_call *call, const struct reservation *reservation, const struct payment *payment);
 
 /* What is left to pay of the provider's deposit and fees; 0 if it has no deposit. */
 uint64_t reserve_deposit_unpaid (
@@ -44,7 +49,7 @@ bool reserve_deposit_is_elsewhere (const struct reservation *held);
 size_t reserve_deposit_all_items (
     struct service_call *call, const struct reservation *whole, struct reserve_item **items);
 
-/* False after refusing (NOT_PAID, SEVERAL_PROVIDERS) a part that is being prepared without its deposit. */
+/* False after refusing (NOT_PAID) a part that is being prepared without its deposit. */
 bool reserve_deposit_check_part (struct service_call *call, const struct txn_prepare_request *request,
     const struct reservation *part, const struct reserve_basket *basket);
 

@@ -55,18 +55,13 @@ static void shift_bucket (
     *bucket = shift->forward ? *bucket + slots : *bucket - slots;
 }
 
-static void *copy_of (struct service_call *call, const void *array, size_t size)
-{
-    return size > 0 ? memcpy (service_alloc (call, size), array, size) : NULL;
-}
-
 static struct reservation shifted (
     struct service_call *call, const struct reservation *booked, const struct shift *shift)
 {
     struct reservation after = *booked;
-    after.items = copy_of (call, booked->items, booked->items_count * sizeof *booked->items);
-    after.rates = copy_of (call, booked->rates, booked->rates_count * sizeof *booked->rates);
-    after.lines = copy_of (call, booked->lines, booked->lines_count * sizeof *booked->lines);
+    after.items = service_clone (call, booked->items, booked->items_count, 0, sizeof *booked->items);
+    after.rates = service_clone (call, booked->rates, booked->rates_count, 0, sizeof *booked->rates);
+    after.lines = service_clone (call, booked->lines, booked->lines_count, 0, sizeof *booked->lines);
     for (size_t i = 0; i < booked->items_count; i++)
         shift_bucket (call, shift, &after.items[i].offer, &after.items[i].first);
     for (size_t i = 0; i < booked->rates_count; i++)

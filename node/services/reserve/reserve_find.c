@@ -2,7 +2,7 @@
 #include "node/services/reserve/reserve_find.h"
 
 #include "node/services/contact/contact_find.h"
-#include "node/services/reserve/reserve_lookup.h"
+#include "node/services/lookup/reserve_lookup.h"
 #include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 

@@ -6,15 +6,6 @@
 
 _Static_assert(RESERVATION_FREED_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX, "each item may end early");
 
-uint32_t reserve_item_taken (const struct reservation *reservation, const struct reserve_item *item)
-{
-    uint64_t end = item->first + reserve_item_count (item);
-    for (size_t i = 0; i < reservation->freed_count; i++)
-        if (reservation->freed[i].first < end && id_equal (&reservation->freed[i].offer, &item->offer))
-            end = reservation->freed[i].first;
-    return end > item->first ? (uint32_t) (end - item->first) : 0;
-}
-
 /* Copies the list, because other copies of the reservation share it. */
 static void append (
     struct service_call *call, struct reservation *reservation, const struct reserve_item *items, size_t count)

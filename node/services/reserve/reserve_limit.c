@@ -76,7 +76,10 @@ void reserve_limit_recount (struct service_call *call, const struct reservation 
 {
     struct key key = key_pair (TABLE_CUSTOMER_HOLD, &reservation->customer, &reservation->reservation);
     /* What has terms was stored under version 3, so it must have its row. An older hold may lack one. */
-    if (holds_or_waits (reservation) && (reservation->has_terms || service_exists (call, &key)))
+    struct key record = key_entity (TABLE_RESERVATION, &reservation->reservation);
+    struct reservation stored;
+    if (holds_or_waits (reservation) &&
+        (service_exists (call, &key) || (service_load (call, &record, &reservation_type, &stored) && stored.has_terms)))
         recount_index (recount, &key);
     reserve_guest_recount (call, reservation, recount);
 }

@@ -1,12 +1,10 @@
 /* reserve.Move: other items in one step. The old ones count as free for the new ones, and stay when those do not fit. */
 #include "node/services/base/rights.h"
-#include "node/services/reserve/change_fee.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/reserve/reserve_units.h"
-#include "node/services/reserve/sold_terms.h"
 #include "schemas/runtime/assert.h"
 
 /* All items that there will be: the request's, and behind those of the other providers, which nobody but the customer moves. The desk of
@@ -41,32 +39,27 @@ static bool gather (struct service_call *call, const struct reservation *old, co
     return true;
 }
 
-/* False when one of several providers moves its own items. */
-static bool moves_all (const struct service_call *call, const struct reservation *old, const struct reserve_part *part,
-    const struct reserve_shares *shares)
+/* What one of several providers moves for its own reasons costs the customer nothing. False after refusing. */
+static bool price (struct service_call *call, const struct reservation *old, const struct reserve_part *part,
+    const struct reserve_shares *shares, const struct reserve_basket *basket, struct reservation *moved)
 {
     const struct reserve_move_request *request = call->request;
-    return (part->whole || (request->items_count == shares->count && !old->has_parts)) && !old->has_whole;
-}
-
-/* What leaves late costs what cancelling it would; what one of several providers moves costs the customer nothing. */
-static bool add_fee (struct service_call *call, const struct reservation *old, const struct reserve_part *part,
-    const struct reserve_shares *shares, const struct reserve_bill *bill, struct reservation *moved)
-{
-    const struct reserve_move_request *request = call->request;
-    bool waive = request->has_waive_fee && request->waive_fee;
-    struct reserve_charge charge = {0};
-    struct reservation own = *old;
-    own.has_parts = false;
-    if (old->state != RESERVE_STATE_CONFIRMED || !moves_all (call, old, part, shares))
+    struct stay_fees fees = {.waived = request->waive_fee,
+        .withdrawal = !request->guests_wish && reserve_part_is_one_of_several (old, part)};
+    if (!reserve_bill_change (basket->bill, fees, moved) ||
+        (old->state == RESERVE_STATE_CONFIRMED && part->whole &&
+            !reserve_parts_move_fee (call, old, shares, fees.waived, moved)))
+        return false;
+    moved->currency = shares->count > 0 ? bytes_of (basket->heads[0].currency, sizeof basket->heads[0].currency)
+                                        : shares->parts[0].currency;
+    if (bytes_equal (moved->currency, old->currency) || (!old->has_whole && !moved->has_fee_minor))
         return true;
-    if (!reserve_fee (call, &own, shares->items, shares->count, waive, &charge))
-        return false;
-    change_fee_spare (call, &own, moved, bill, &charge);
-    if (old->has_parts && !reserve_parts_move_fee (call, old, shares, waive, &charge))
-        return false;
-    reserve_charge_put (call, &charge, moved);
-    return true;
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
+        old->has_whole ? "the rest of this booking is in another currency; choose an offer with the same one"
+                       : "a fee is due in the booking's present currency; choose an offer with the same one, or cancel "
+                         "and book again",
+        "items");
+    return false;
 }
 
 void reserve_move_prepare (struct service_call *call, struct services_prepare *prepare, struct bytes *logged_body)
@@ -120,6 +113,23 @@ static bool shortens (struct service_call *call, const struct reservation *old, 
     return kept > 0 && kept < had && reserve_parts_within (old, items, count);
 }
 
+/* True when the request leaves item i as it is, and its provider has another stay that is not over. */
+static bool changes_other_stay (struct service_call *call, const struct reservation *old, size_t i)
+{
+    const struct reserve_move_request *request = call->request;
+    const struct reserve_item *item = &old->items[i];
+    struct offer_head head = offer_head_of (call, &item->offer);
+    uint32_t items = reserve_items_at (call, old, &head.provider);
+    bool has_other = false;
+    for (size_t k = 0; k < old->items_count; k++)
+        has_other = has_other || (reserve_has_item (items, k) && !is_over (reserve_item_stage (old, k)));
+    for (uint64_t bucket = amount_less (item->first, 1); has_other && bucket <= reserve_item_end (item); bucket++)
+        if (reserve_units_in (old->items, old->items_count, &item->offer, bucket) !=
+            reserve_units_in (request->items, request->items_count, &item->offer, bucket))
+            return false;
+    return has_other;
+}
+
 /* True when the request has items of the provider of item i, and it is too early to check in for any of them. */
 static bool postpones (struct service_call *call, const struct reservation *old, size_t i)
 {
@@ -150,7 +160,8 @@ static bool may_move (struct service_call *call, const struct reservation *old, 
         enum reserve_stage stage = reserve_item_stage (&mine, i);
         if (stage == RESERVE_STAGE_HELD || stage == RESERVE_STAGE_CONFIRMED)
             continue;
-        if ((stage != RESERVE_STAGE_CHECKED_IN && !(is_over (stage) && shortens (call, &mine, i))) ||
+        if ((stage != RESERVE_STAGE_CHECKED_IN &&
+                !(is_over (stage) && (shortens (call, &mine, i) || changes_other_stay (call, &mine, i)))) ||
             !reserve_has_right (call, &mine.items[i], 1, RIGHT_BOOKINGS)) {
             reserve_refuse_stage (call, &mine, stage);
             return false;
@@ -165,24 +176,6 @@ static bool may_move (struct service_call *call, const struct reservation *old, 
         }
     }
     return reserve_parts_ahead (call, &mine);
-}
-
-static void keep_stages (struct service_call *call, const struct reservation *old, const struct reserve_basket *basket,
-    struct reservation *moved)
-{
-    struct id providers[RESERVATION_ITEMS_COUNT_MAX];
-    for (size_t i = 0; i < basket->count; i++)
-        providers[i] = basket->heads[i].provider;
-    reserve_stages_keep (call, old, moved, providers);
-}
-
-static void plan_upgrades (struct service_call *call, struct counter_plan *plan, const struct reservation *old,
-    const struct reserve_basket *basket, struct reservation moved)
-{
-    if (!reserve_units_concern (call, old))
-        return;
-    keep_stages (call, old, basket, &moved);
-    reserve_units_plan (call, plan, &moved);
 }
 
 /* A hold does not carry its time over to offers that allow less. A part ends with its whole. True if it was
@@ -242,36 +235,17 @@ void reserve_move_apply (struct service_call *call)
     moved.has_seated_early = false;
     reserve_freed_keep (call, &old, &moved);
     struct counter_plan *plan = counter_plan_new (call, &old.customer);
-    plan_upgrades (call, plan, &old, basket, moved);
+    reserve_stages_keep (call, &old, &moved);
+    if (reserve_units_concern (call, &old))
+        reserve_units_plan (call, plan, &moved);
     if (!reserve_plan_items (call, plan, &old, -1) || !reserve_freed_plan (call, plan, &moved, -1) ||
         (old.items_count + shares.count > 0 &&
             !reserve_basket_take (call, basket, plan, (enum reserve_state) old.state, &old)))
         return;
-    if (!add_fee (call, &old, &part, &shares, basket->bill, &moved) || !reserve_bill_keeps_past (basket->bill))
+    if (!price (call, &old, &part, &shares, basket, &moved) || !reserve_parts_add (call, &shares, &moved))
         return;
-
-    maitre_assert (!call->answered);
-    maitre_assert (basket->count == shares.count);
-    reserve_bill_put (basket->bill, &moved);
-    enum sold_terms_scope scope =
-        moves_all (call, &old, &part, &shares) ? SOLD_TERMS_ALL_FEES : SOLD_TERMS_NO_SHOW_FEES;
-    if (old.state == RESERVE_STATE_CONFIRMED && !sold_terms_move (call, &old, &moved, scope, request->waive_fee))
-        return;
-    moved.currency = shares.count > 0 ? bytes_of (basket->heads[0].currency, sizeof basket->heads[0].currency)
-                                      : shares.parts[0].currency;
-    if (old.has_whole && !bytes_equal (moved.currency, old.currency)) {
-        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
-            "the rest of this booking is in another currency; choose an offer with the same one", "items");
-        return;
-    }
-    if (!reserve_parts_add (call, &shares, &moved))
-        return;
-    keep_stages (call, &old, basket, &moved);
-    change_fee_move (call, &old, &moved, request->waive_fee);
     if (!reserve_can_be_paid (call, &moved) ||
         (old.state == RESERVE_STATE_CONFIRMED && !reserve_move_is_paid (call, &moved, basket)))
-        return;
-    if (!reserve_fee_keeps_currency (call, &old, &moved))
         return;
     bool cut = limit_hold (call, &old, basket, &moved);
     reserve_keep_note (call, &old, &moved);

@@ -6,7 +6,6 @@
 #include "node/services/contact/contact_metadata.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_price.h"
-#include "node/services/reserve/sold_terms.h"
 #include "schemas/runtime/assert.h"
 
 #define ALL(count) ((UINT32_C (1) << (count)) - 1)
@@ -85,21 +84,18 @@ struct reserve_part reserve_part (struct service_call *call, const struct reserv
     return part;
 }
 
+bool reserve_part_is_one_of_several (const struct reservation *reservation, const struct reserve_part *part)
+{
+    return (reservation->has_whole && !reservation->alone) ||
+           (!part->whole && (part->items != ALL (reservation->items_count) || reservation->has_parts));
+}
+
 static bool has_offer (const struct reserve_item *items, size_t count, const struct id *offer)
 {
     for (size_t i = 0; i < count; i++)
         if (id_equal (&items[i].offer, offer))
             return true;
     return false;
-}
-
-static void pick_terms (struct service_call *call, const struct reservation *whole, struct reservation *picked)
-{
-    picked->terms = service_alloc (call, whole->terms_count * sizeof *picked->terms);
-    picked->terms_count = 0;
-    for (size_t i = 0; i < whole->terms_count; i++)
-        if (has_offer (picked->items, picked->items_count, &whole->terms[i].offer))
-            picked->terms[picked->terms_count++] = whole->terms[i];
 }
 
 /* Those items of the reservation that have a bit in `bits`, with their prices and total. All items of an offer are of one provider, so an
@@ -139,8 +135,6 @@ static struct reservation pick (struct service_call *call, const struct reservat
     picked.prices_minor = prices;
     picked.prices_minor_count = picked.items_count;
     reserve_price_pick (call, whole, bits, &picked);
-    pick_terms (call, whole, &picked);
-    sold_terms_pick (call, &picked);
     reserve_freed_keep (call, whole, &picked);
     if (whole->has_stages)
         reserve_stages_put (&picked, stages);

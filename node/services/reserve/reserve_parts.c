@@ -6,7 +6,6 @@
 #include "node/services/contact/contact_retention.h"
 #include "node/services/reserve/reserve_deposit.h"
 #include "node/services/reserve/reserve_price.h"
-#include "node/services/reserve/reserve_terms.h"
 #include "schemas/generated/txn.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/placement_hash.h"
@@ -133,7 +132,7 @@ static const struct reservation_part *find_part (
 }
 
 bool reserve_parts_move_fee (struct service_call *call, const struct reservation *old,
-    const struct reserve_shares *shares, bool waive, struct reserve_charge *charge)
+    const struct reserve_shares *shares, bool waive, struct reservation *charged)
 {
     struct reservation gone = *old;
     struct reservation_part *left = service_alloc (call, old->parts_count * sizeof *left);
@@ -143,11 +142,13 @@ bool reserve_parts_move_fee (struct service_call *call, const struct reservation
         if (find_part (shares->parts, shares->parts_count, &old->parts[i].reservation) == NULL)
             left[gone.parts_count++] = old->parts[i];
     for (size_t i = 0; i < shares->parts_count; i++) {
-        reserve_charge_add (
-            charge, &shares->parts[i].reservation, shares->parts[i].has_fee_minor ? shares->parts[i].fee_minor : 0);
+        fee_add (call, charged,
+            (struct reservation_fee){.to = shares->parts[i].reservation,
+                .cause = FEE_CAUSE_CHANGE,
+                .fee_minor = shares->parts[i].fee_minor});
         shares->parts[i].has_fee_minor = false;
     }
-    return reserve_parts_fee (call, &gone, waive, charge);
+    return reserve_parts_fee (call, &gone, waive, charged);
 }
 
 void reserve_parts_limit (struct hold_limits *limits, const struct reservation_part *parts, size_t count)
@@ -213,23 +214,6 @@ bool reserve_parts_add (struct service_call *call, const struct reserve_shares *
 
 /* ---- what a part says of itself */
 
-static void describe_late (struct service_call *call, const struct reservation *part, const struct offer_head *heads,
-    struct reservation_part *described)
-{
-    struct reserve_step steps[RESERVE_STEPS_MAX];
-    bool has_steps = part->has_terms || part->has_sold_terms;
-    size_t count = has_steps ? reserve_terms_steps (call, part, steps) : 0;
-    described->late = service_alloc (call, (count + part->items_count) * sizeof *described->late);
-    for (size_t i = 0; i < count; i++)
-        described->late[described->late_count++] = steps[i].late;
-    for (size_t i = 0; !has_steps && i < part->items_count; i++) {
-        uint64_t from_ms = reserve_terms_late_from (call, part, &heads[i], part->items[i].first);
-        if (from_ms != UINT64_MAX)
-            described->late[described->late_count++] =
-                (struct reserve_late){.from_ms = from_ms, .fee_minor = heads[i].cancel_fee_minor};
-    }
-}
-
 static bool has_provider (const struct reservation_part *part, const struct id *provider)
 {
     for (size_t i = 0; i < part->providers_count; i++)
@@ -266,7 +250,8 @@ void reserve_parts_describe (struct service_call *call, const struct reservation
         if (!has_provider (described, &heads[i].provider))
             described->providers[described->providers_count++] = heads[i].provider;
     }
-    describe_late (call, part, heads, described);
+    described->late = service_alloc (call, STAY_STEPS_MAX * sizeof *described->late);
+    described->late_count = stay_steps (call, part, described->late);
     reserve_deposit_describe (call, part, described);
     reserve_price_describe (call, part, described);
     described->usual_ms = limits.usual_ms;
@@ -284,7 +269,7 @@ void reserve_parts_describe (struct service_call *call, const struct reservation
 /* ---- a reservation that has parts, or is one */
 
 bool reserve_parts_fee (
-    struct service_call *call, const struct reservation *booked, bool waive, struct reserve_charge *charge)
+    struct service_call *call, const struct reservation *booked, bool waive, struct reservation *charged)
 {
     bool desk = service_is_operator (call);
     for (size_t i = 0; booked->has_parts && i < booked->parts_count; i++) {
@@ -293,22 +278,17 @@ bool reserve_parts_fee (
         for (size_t k = 0; k < part->late_count; k++) {
             if (part->late[k].from_ms > call->time_ms)
                 continue;
-            if (waive && !desk) {
-                service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
-                    "only the provider's owner and staff waive its fee; leave waive_fee out, or ask them", "waive_fee");
+            if (waive && !fee_check_waiver (call, desk))
                 return false;
-            }
             if (part->late[k].fee_minor == 0 && !desk) {
-                struct refusal refusal = {
-                    .has_offer = true, .offer = part->items[0].offer, .has_state = true, .state = booked->state};
-                service_refuse (call, STATUS_FAILED_PRECONDITION, "WINDOW",
-                    "it is too late to cancel this offer; ask the provider", &refusal);
+                stay_refuse_closed (call, &part->items[0].offer, part->items[0].first);
                 return false;
             }
-            uint64_t fee = part->late[k].fee_minor < left ? part->late[k].fee_minor : left;
-            reserve_charge_add (charge, &part->reservation, waive ? 0 : fee);
-            left -= fee;
+            left = amount_less (left, waive ? 0 : part->late[k].fee_minor);
         }
+        fee_add (call, charged,
+            (struct reservation_fee){
+                .to = part->reservation, .cause = FEE_CAUSE_CANCELLATION, .fee_minor = part->total_minor - left});
     }
     return true;
 }

@@ -43,7 +43,7 @@ bool reserve_parts_open_move (struct service_call *call, const struct reservatio
 
 /* Adds what it costs to give back, late, what they do not keep. False after refusing. */
 bool reserve_parts_move_fee (struct service_call *call, const struct reservation *old,
-    const struct reserve_shares *shares, bool waive, struct reserve_charge *charge);
+    const struct reserve_shares *shares, bool waive, struct reservation *charged);
 
 /* For who stores a reservation that was moved: parts that it has no more are to hear of it. */
 void reserve_parts_leave (struct service_call *call, const struct reservation *old, const struct reservation *moved);
@@ -65,7 +65,7 @@ uint64_t reserve_parts_total (const struct reservation *reservation);
 
 /* Adds what it costs to cancel them now. False after refusing. */
 bool reserve_parts_fee (
-    struct service_call *call, const struct reservation *booked, bool waive, struct reserve_charge *charge);
+    struct service_call *call, const struct reservation *booked, bool waive, struct reservation *charged);
 
 /* False after refusing: somewhere the guest has come, or did not. */
 bool reserve_parts_ahead (struct service_call *call, const struct reservation *booked);

@@ -1,93 +1,12 @@
 /* What a reservation costs, for those who pay for it: billing/billing.h. Each of its providers is paid by itself. */
 #include "node/services/base/rights.h"
 #include "node/services/billing/billing.h"
-#include "node/services/reserve/change_fee.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_deposit.h"
 #include "node/services/reserve/reserve_price.h"
-#include "node/services/reserve/sold_terms.h"
 #include "schemas/formats/money.h"
 #include "schemas/runtime/assert.h"
-
-/* ---- who */
-
-static void add_payee (const struct id *provider, struct id *payees, size_t *count)
-{
-    for (size_t i = 0; i < *count; i++)
-        if (id_equal (&payees[i], provider))
-            return;
-    payees[(*count)++] = *provider;
-}
-
-size_t reserve_payees (struct service_call *call, const struct reservation *reservation, struct id *payees)
-{
-    size_t count = 0;
-    struct offer_head head;
-    for (size_t i = 0; i < reservation->items_count; i++)
-        if (offer_head_load (call, &reservation->items[i].offer, &head))
-            add_payee (&head.provider, payees, &count);
-    for (size_t i = 0; i < reservation->fees_count; i++)
-        if (service_is_local (call, &reservation->fees[i].to))
-            add_payee (&reservation->fees[i].to, payees, &count);
-    maitre_assert (count <= RESERVE_PAYEES_MAX);
-    return count;
-}
-
-/* ---- how much */
-
-/* Its items alone; without any when it has none. */
-static struct reservation share_of (
-    struct service_call *call, const struct reservation *reservation, const struct id *provider, bool *first)
-{
-    struct reserve_part part = {.items = 0};
-    struct reservation share, others;
-    struct offer_head head;
-    for (size_t i = 0; i < reservation->items_count; i++)
-        if (offer_head_load (call, &reservation->items[i].offer, &head) && id_equal (&head.provider, provider))
-            part.items |= UINT32_C (1) << i;
-    *first = (part.items & 1) != 0;
-    reserve_split (call, reservation, &part, &share, &others);
-    return share;
-}
-
-static uint64_t fee_of (const struct reservation *reservation, const struct id *provider, bool first)
-{
-    uint64_t rest = reservation->has_fee_minor ? reservation->fee_minor : 0;
-    for (size_t i = 0; i < reservation->fees_count; i++)
-        rest -= reservation->fees[i].fee_minor < rest ? reservation->fees[i].fee_minor : rest;
-    return reserve_fee_of (reservation, provider) + (first ? rest : 0);
-}
-
-/* Larger totals are refused from cluster version 3 on; bookings made before that may have them. */
-static uint64_t charged (uint64_t minor)
-{
-    return minor < MINOR_UNITS_MAX ? minor : MINOR_UNITS_MAX;
-}
-
-void reserve_owes (
-    struct service_call *call, const struct reservation *reservation, const struct id *provider, struct bill *bill)
-{
-    bool first, held = reservation->state == RESERVE_STATE_HELD,
-                confirmed = reservation->state == RESERVE_STATE_CONFIRMED;
-    size_t mark = call->arena->used; /* a share has copies of the lines, and callers ask for every provider */
-    struct reservation share = share_of (call, reservation, provider, &first);
-    uint64_t fee = charged (fee_of (reservation, provider, first)),
-             price = charged (share.total_minor - sold_terms_not_owed (call, &share) + fee);
-    if (reservation->state == RESERVE_STATE_CANCELLED)
-        fee = charged (fee + change_fee_charges (call, reservation, provider));
-    *bill = (struct bill){.about = reservation->reservation,
-        .kind = BILL_KIND_RESERVATION,
-        .has_provider = true,
-        .provider = *provider,
-        .customer = reservation->customer,
-        .currency = reservation->currency,
-        .price_minor = held || confirmed ? price : fee,
-        .owed_minor = confirmed ? price : fee,
-        .open = share.items_count > 0 && (held || (confirmed && share.stage != RESERVE_STAGE_COMPLETED &&
-                                                      share.stage != RESERVE_STAGE_NO_SHOW))};
-    call->arena->used = mark;
-}
 
 /* ---- what the caller sees */
 
@@ -162,21 +81,9 @@ bool reserve_has_prepaid_offer (
     return false;
 }
 
-/* Whether he has to be paid before the caller gets it. The provider's desk knows what it does. */
-bool reserve_is_prepaid (struct service_call *call, const struct reservation *reservation, const struct id *provider)
-{
-    return reserve_has_prepaid_offer (call, reservation, provider) && !rights_may (call, provider, RIGHT_APPROVE);
-}
-
 bool reserve_pays_first (struct service_call *call, const struct reservation *reservation, const struct id *provider)
 {
-    return reserve_is_prepaid (call, reservation, provider) || reserve_deposit_applies (call, reservation, provider);
-}
-
-void reserve_refuse_joint_request (struct service_call *call)
-{
-    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "SEVERAL_PROVIDERS",
-        "an offer with a deposit cannot be part of a request to several providers; book it by itself", "items");
+    return reserve_deposit_is_asked (call, reservation, provider) && !rights_may (call, provider, RIGHT_APPROVE);
 }
 
 static uint64_t total_with_fees (const struct reservation *reservation)
@@ -187,31 +94,9 @@ static uint64_t total_with_fees (const struct reservation *reservation)
     return total_minor;
 }
 
-static bool check_total (struct service_call *call, const struct reservation *reservation)
-{
-    return bill_check_total (call, total_with_fees (reservation), "items");
-}
-
 bool reserve_can_be_paid (struct service_call *call, const struct reservation *reservation)
 {
-    struct id payees[RESERVE_PAYEES_MAX];
-    size_t count =
-        reservation->has_sold_terms || has_prepaid (call, reservation) ? reserve_payees (call, reservation, payees) : 0;
-    bool asks = reservation->stage == RESERVE_STAGE_REQUESTED && (count > 1 || reservation->has_parts);
-    for (size_t i = 0; i < count && (reservation->has_whole || asks); i++) {
-        if (asks && reserve_deposit_applies (call, reservation, &payees[i])) {
-            reserve_refuse_joint_request (call);
-            return false;
-        }
-        if (!reserve_is_prepaid (call, reservation, &payees[i]))
-            continue;
-        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "SEVERAL_PROVIDERS",
-            "what is paid first is no part of a request, and of other groups' bookings the first item; book it by "
-            "itself",
-            "items");
-        return false;
-    }
-    return check_total (call, reservation);
+    return bill_check_total (call, total_with_fees (reservation), "items");
 }
 
 static bool adds_to (const struct reserve_basket *basket, const struct id *provider)
@@ -228,7 +113,7 @@ static uint64_t prepayment (struct service_call *call, const struct reservation 
 {
     struct id payees[RESERVE_PAYEES_MAX];
     uint64_t due_minor = 0;
-    if ((!reservation->has_sold_terms && !has_prepaid (call, reservation)) || PLANTED (MONEY_FOR_NOTHING))
+    if ((!reservation->has_stays && !has_prepaid (call, reservation)) || PLANTED (MONEY_FOR_NOTHING))
         return 0;
     struct reservation booked = *reservation;
     booked.state = RESERVE_STATE_CONFIRMED;
@@ -277,7 +162,7 @@ static const char *describe_move (struct service_call *call, const struct reserv
         return "";
     refusal->has_total_minor = refusal->has_fee_minor = true;
     refusal->total_minor = moved->total_minor;
-    refusal->fee_minor = reserve_fee_since (&old, moved);
+    refusal->fee_minor = fee_since (&old, moved);
     return service_text (call, "the new total is ", money_text (call, moved->total_minor, moved->currency),
         ", and the fee for the change is ", money_text (call, refusal->fee_minor, moved->currency), "; ", NULL);
 }
@@ -299,7 +184,7 @@ static const char *describe_unpaid (
 static bool check_paid (
     struct service_call *call, const struct reservation *reservation, const struct reserve_basket *basket)
 {
-    if (!check_total (call, reservation)) /* a place from the waiting list has the prices of that day */
+    if (!reserve_can_be_paid (call, reservation)) /* a place from the waiting list has the prices of that day */
         return false;
     struct refusal refusal = {.has_due_minor = true, .due_minor = reserve_prepayment (call, reservation, basket)};
     if (refusal.due_minor == 0)

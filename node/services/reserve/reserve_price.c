@@ -1,10 +1,7 @@
 #include "node/services/reserve/reserve_price.h"
 
 #include "node/services/pricing/promotion.h"
-#include "node/services/reserve/late_price.h"
 #include "node/services/reserve/reserve.h"
-#include "node/services/reserve/reserve_terms.h"
-#include "node/services/reserve/sold_terms.h"
 #include "node/services/stock/price.h"
 #include "schemas/formats/money.h"
 #include "schemas/runtime/assert.h"
@@ -33,10 +30,9 @@ struct reserve_bill {
     size_t rates_count, items_count;
     uint64_t total_minor, remainder_minor;
     uint64_t prices_minor[RESERVATION_ITEMS_COUNT_MAX];
-    struct reserve_terms *terms; /* of each offer that has any */
-    size_t terms_count;
-    bool has_sold_terms;        /* one of its offers has terms (sold_terms.h) */
-    struct reserve_item *items; /* those that were added */
+    const struct stay_list *before; /* the stays of `old`, once it is finished */
+    bool has_terms;                 /* one of its offers has */
+    struct reserve_item *items;     /* those that were added */
     struct offer_head *heads;
     const struct promotion_use *promotion; /* or NULL */
     bool entered;                          /* the caller has just entered its code */
@@ -127,19 +123,6 @@ static bool goes_on (
     return true;
 }
 
-static void add_terms (struct reserve_bill *bill, const struct offer_head *head)
-{
-    struct reserve_terms terms;
-    for (size_t i = 0; i < bill->terms_count; i++)
-        if (id_equal (&bill->terms[i].offer, &head->offer))
-            return;
-    if (!reserve_terms_choose (bill->call, bill->old, head, &terms))
-        return;
-    if (bill->terms == NULL)
-        bill->terms = service_alloc (bill->call, RESERVATION_TERMS_COUNT_MAX * sizeof *bill->terms);
-    bill->terms[bill->terms_count++] = terms;
-}
-
 enum reserve_bill_verdict reserve_bill_add (
     struct reserve_bill *bill, const struct offer_head *head, const struct reserve_item *item, uint64_t *added)
 {
@@ -176,8 +159,7 @@ enum reserve_bill_verdict reserve_bill_add (
                 .quantity = pieces[i].quantity,
                 .price_minor = pieces[i].price_minor};
     }
-    bill->has_sold_terms = bill->has_sold_terms || (head->features & OFFER_HAS_TERMS) != 0;
-    add_terms (bill, head);
+    bill->has_terms = bill->has_terms || stay_offer_has_terms (head);
     bill->prices_minor[bill->items_count++] = sum / (buckets * quantity);
     return __builtin_add_overflow (bill->total_minor, sum, &bill->total_minor) ? RESERVE_BILL_TOO_LARGE
                                                                                : RESERVE_BILL_FINE;
@@ -261,6 +243,7 @@ static struct pricing_input input_of (const struct reserve_bill *bill)
         return input;
     input.old_items = old->items;
     input.old_items_count = old->items_count;
+    stay_prepare_pricing (bill->before, &input);
     if (old->has_lines) {
         input.old_lines = old->lines;
         input.old_count = old->lines_count;
@@ -275,6 +258,8 @@ static struct pricing_input input_of (const struct reserve_bill *bill)
 
 enum pricing_verdict reserve_bill_finish (struct reserve_bill *bill)
 {
+    if (bill->old != NULL)
+        bill->before = stay_list_open (bill->call, bill->old);
     if (!bill->has_lines)
         return PRICING_FINE;
     bill->input = input_of (bill);
@@ -300,13 +285,6 @@ bool reserve_bill_check (struct reserve_bill *bill)
     return false;
 }
 
-bool reserve_bill_keeps_past (const struct reserve_bill *bill)
-{
-    return !bill->has_lines || bill->old == NULL || bill->old->state != RESERVE_STATE_CONFIRMED ||
-           (pricing_past_check (bill->call, &bill->input, &bill->priced) &&
-               late_price_check (bill->call, bill->old, &bill->input, &bill->priced));
-}
-
 bool reserve_bill_adds (const struct reserve_bill *bill, size_t i)
 {
     return bill->priced.adds[i];
@@ -319,7 +297,7 @@ static void put_lines (const struct reserve_bill *bill, struct reservation *rese
     reservation->lines_count = bill->priced.count;
     reservation->has_promotion = bill->promotion != NULL;
     if (bill->promotion != NULL)
-        reservation->promotion = *bill->promotion;
+        reservation->promotion = bill->priced.promotion;
     if (!bill->has_lines)
         return;
     maitre_assert (bill->priced.lines != NULL && reservation->items_count == bill->items_count);
@@ -331,7 +309,7 @@ static void put_lines (const struct reserve_bill *bill, struct reservation *rese
     reservation->items = items;
 }
 
-void reserve_bill_put (const struct reserve_bill *bill, struct reservation *reservation)
+static void put_prices (const struct reserve_bill *bill, struct reservation *reservation)
 {
     maitre_assert (bill->rates_count >= bill->items_count);
     uint64_t *prices = service_alloc (bill->call, bill->items_count * sizeof *prices);
@@ -345,22 +323,20 @@ void reserve_bill_put (const struct reserve_bill *bill, struct reservation *rese
     reservation->rates_count = reservation->has_rates ? bill->rates_count : 0;
     put_lines (bill, reservation);
     reservation->has_terms = true;
-    reservation->terms = bill->terms;
-    reservation->terms_count = bill->terms_count;
-    if (bill->has_sold_terms || reservation->has_sold_terms)
-        sold_terms_put (bill->call, bill->old, reservation);
-    if (bill->old != NULL)
-        reserve_terms_carry (bill->call, bill->old, reservation);
 }
 
-void reserve_bill_try (const struct reserve_bill *bill, struct reservation *reservation)
+void reserve_bill_put (const struct reserve_bill *bill, struct reservation *reservation)
 {
-    struct reserve_bill trial = *bill;
-    trial.terms =
-        service_alloc (bill->call, bill->terms_count * sizeof *trial.terms); /* a move adjusts them in place */
-    for (size_t i = 0; i < bill->terms_count; i++)
-        trial.terms[i] = bill->terms[i];
-    reserve_bill_put (&trial, reservation);
+    put_prices (bill, reservation);
+    if (bill->has_terms || reservation->has_stays)
+        stay_sell (bill->call, reservation);
+}
+
+bool reserve_bill_change (const struct reserve_bill *bill, struct stay_fees fees, struct reservation *changed)
+{
+    put_prices (bill, changed);
+    return stay_change (bill->before, &bill->input, fees, changed) &&
+           (!bill->has_lines || pricing_past_check (bill->call, &bill->input, &bill->priced));
 }
 
 /* ---- what the caller was shown */
@@ -383,7 +359,7 @@ bool reserve_price_is_expected (struct service_call *call, const struct reservat
         .has_total_minor = call->method->number != METHOD_NUMBER_RESERVE_CANCEL,
         .total_minor = reserve_visible_share (call, after, whole).total_minor,
         .has_fee_minor = before != NULL,
-        .fee_minor = before != NULL ? reserve_fee_since (before, after) : 0,
+        .fee_minor = before != NULL ? fee_since (before, after) : 0,
         .has_currency = true,
         .currency = after->currency};
     const char *message;

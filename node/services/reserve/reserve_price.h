@@ -11,6 +11,7 @@
 #define MAITRED_NODE_SERVICES_RESERVE_RESERVE_PRICE_H
 
 #include "node/services/pricing/pricing.h"
+#include "node/services/stay/stay_change.h"
 #include "node/services/stock/offer.h"
 #include "schemas/generated/reserve.h"
 
@@ -46,53 +47,15 @@ enum pricing_verdict reserve_bill_finish (struct reserve_bill *bill);
 /* The same, but false after refusing: as pricing_refuse does, or PROMOTION_NOT_APPLICABLE for an entered code. */
 bool reserve_bill_check (struct reserve_bill *bill);
 
-/* False after refusing a finished bill as pricing_past_check or late_price_check does. Released units are reserve_fee's
- * concern. */
-bool reserve_bill_keeps_past (const struct reserve_bill *bill);
-
 /* Whether item i has something that was priced anew, such as a further guest or an extra. */
 bool reserve_bill_adds (const struct reserve_bill *bill, size_t i);
 
-/* Total, prices, lines and cancellation terms of a finished bill. The reservation has these items already. */
+/* Gives a new reservation the total, prices, lines and stays of a finished bill. It has these items already. */
 void reserve_bill_put (const struct reserve_bill *bill, struct reservation *reservation);
 
-/* The same for a copy that is thrown away. The bill can still be put afterwards. */
-void reserve_bill_try (const struct reserve_bill *bill, struct reservation *reservation);
-
-/* ---- reserve_lines.c */
-
-#define RESERVE_PRICE_LINES_MAX RESERVATION_LINES_COUNT_MAX
-
-/* Writes the lines of the items in this shard as they were sold, and returns their number. `lines` has room for
- * RESERVE_PRICE_LINES_MAX. Their amounts add up to the price of these items. Each line names an offer of the provider
- * to which it is owed. What a line earns is amount_minor less discount_minor; summed over all lines but the discount
- * lines, that is the same total. */
-size_t reserve_price_lines (struct service_call *call, const struct reservation *priced, struct reserve_line *lines);
-
-/* The same, as the lines that a change of the reservation starts from. */
-size_t reserve_price_old_lines (
-    struct service_call *call, const struct reservation *priced, struct reserve_line *lines);
-
-/* The same as reserve_price_lines, followed by the lines of its parts in other shards. 0 when those are not all known. */
-size_t reserve_price_all_lines (
-    struct service_call *call, const struct reservation *priced, struct reserve_line *lines);
-
-/* The prices of a reservation's units: its rates, or one for each item. */
-size_t reserve_price_rates_count (const struct reservation *priced);
-struct reserve_rate reserve_price_rate (const struct reservation *priced, size_t i);
-
-/* The share of a promotion's discount that falls on the units of item i and the extras that they include. */
-uint64_t reserve_price_discount (const struct reservation *priced, size_t i);
-
-/* For a copy of `whole` with only the items that have a bit in `bits`: its lines, and the total that they make. */
-void reserve_price_pick (
-    struct service_call *call, const struct reservation *whole, uint32_t bits, struct reservation *picked);
-
-/* Gives the description of a part its lines, if it has room for them. */
-void reserve_price_describe (
-    struct service_call *call, const struct reservation *part, struct reservation_part *described);
-
-/* ---- reserve_price.c */
+/* The same for a copy of `old` with its new items and stages, which is also charged its fees. Every change of items goes
+ * through here. False after refusing, as stay_change and pricing_past_check do. */
+bool reserve_bill_change (const struct reserve_bill *bill, struct stay_fees fees, struct reservation *changed);
 
 /* False after refusing (PRICE_CHANGED) a call whose caller was shown another total or fee. Each may be NULL: not checked.
  * `before` is NULL for a new reservation. `whole`: the caller has all of the reservation, not only a provider's part. */

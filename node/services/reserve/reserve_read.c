@@ -4,7 +4,7 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/reserve/reserve_find.h"
-#include "node/services/reserve/reserve_lookup.h"
+#include "node/services/lookup/reserve_lookup.h"
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/reserve/reserve_units.h"
 #include "node/services/reserve/reserve_terms.h"
@@ -21,6 +21,7 @@ void reserve_show_row (struct service_call *call, struct reservation *reservatio
     reservation->changed_ms = reserve_lookup_changed_ms (reservation);
     reserve_units_show (call, reservation);
     reservation->has_lines = false;
+    reservation->has_stays = reservation->has_fees = false; /* in a form that a shard at cluster version 3 lacks */
     /* What is in other shards is among the items, and not among the stages. */
     reservation->has_stages = reservation->has_stages && reservation->stages_count == reservation->items_count;
 }

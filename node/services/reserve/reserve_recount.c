@@ -3,7 +3,7 @@
 
 #include "node/services/reserve/hold.h"
 #include "node/services/reserve/reserve_limit.h"
-#include "node/services/reserve/reserve_lookup.h"
+#include "node/services/lookup/reserve_lookup.h"
 #include "node/services/reserve/reserve_units.h"
 #include "node/services/reserve/waiting.h"
 #include "node/services/outcomes/outcomes.h"

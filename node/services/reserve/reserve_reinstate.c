@@ -4,7 +4,6 @@
 #include "node/services/pricing/promotion.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/reserve_units.h"
-#include "node/services/reserve/sold_terms.h"
 
 /* False after refusing. */
 static bool may_reinstate (struct service_call *call, const struct reservation *cancelled)
@@ -33,17 +32,6 @@ static bool may_reinstate (struct service_call *call, const struct reservation *
     return true;
 }
 
-/* Fees for late moves were owed before the cancellation, and still are. */
-static void drop_cancellation_fee (struct service_call *call, struct reservation *booked)
-{
-    struct reserve_charge charge = {0};
-    for (size_t i = 0; i < booked->move_fees_count; i++)
-        reserve_charge_add (&charge, &booked->move_fees[i].to, booked->move_fees[i].fee_minor);
-    booked->has_fee_minor = booked->has_fees = booked->has_move_fees = false;
-    booked->fees_count = booked->move_fees_count = 0;
-    reserve_charge_put (call, &charge, booked);
-}
-
 void reserve_reinstate_apply (struct service_call *call)
 {
     const struct reserve_attend_request *request = call->request;
@@ -69,8 +57,7 @@ void reserve_reinstate_apply (struct service_call *call)
         !reserve_units_check (call, &booked))
         return;
     counter_plan_commit (plan);
-    drop_cancellation_fee (call, &booked);
-    sold_terms_forget_no_shows (&booked);
+    stay_reinstate (call, &booked);
     reserve_enter (call, &booked, RESERVE_STATE_CONFIRMED, &call->principal.id);
     reserve_store (call, &booked);
     reserve_answer (call, &booked);

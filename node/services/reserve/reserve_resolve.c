@@ -1,6 +1,5 @@
 /* How a hold or a booking ends: Confirm, Release, Cancel. */
 #include "node/services/base/rights.h"
-#include "node/services/reserve/change_fee.h"
 #include "node/services/reserve/hold.h"
 #include "node/services/events/events.h"
 #include "node/services/reserve/reserve.h"
@@ -9,7 +8,6 @@
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/reserve/reserve_units.h"
 #include "node/services/reserve/sale.h"
-#include "node/services/reserve/sold_terms.h"
 #include "node/services/reserve/waiting.h"
 #include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
@@ -48,9 +46,7 @@ static bool take_part (
         return false;
     reservation->items = (struct reserve_item *) items;
     reservation->items_count = count;
-    reserve_bill_put (bill, reservation);
-    maitre_assert (reservation->prices_minor_count == reservation->items_count);
-    return true;
+    return reserve_bill_change (bill, (struct stay_fees){0}, reservation);
 }
 
 /* False after refusing: what is left of a hold has to obey its offers' rules by itself. */
@@ -234,6 +230,7 @@ static void withdraw (struct service_call *call, const struct reservation *whole
     rest.withdrawn_count = count - dropped;
     reserve_keep_note (call, whole, &rest);
     reserve_freed_keep (call, whole, &rest);
+    stay_withdraw (call, mine, &rest);
     counter_plan_commit (plan);
     if (whole->state == RESERVE_STATE_HELD)
         hold_remove (call, whole);
@@ -285,7 +282,6 @@ void reserve_cancel_apply (struct service_call *call)
     const struct reserve_cancel_request *request = call->request;
     struct reservation reservation, mine, others;
     struct reserve_part part;
-    struct reserve_charge charge = {0};
     if (!reserve_open_part (call, &request->reservation, &reservation, &part))
         return;
     if (reservation.state != RESERVE_STATE_CONFIRMED) {
@@ -300,27 +296,16 @@ void reserve_cancel_apply (struct service_call *call)
     const uint64_t *expected_fee = request->has_expected_fee_minor ? &request->expected_fee_minor : NULL;
     bool withdraws = others.items_count > 0 || others.has_parts;
     /* The last of several providers leaves like the others, with no fee but that of a no-show. */
-    bool leaves = withdraws || reservation.has_whole || (!part.whole && reservation.has_withdrawn);
-    if (!sold_terms_cancel (
-            call, &mine, leaves ? SOLD_TERMS_NO_SHOW_FEES : SOLD_TERMS_ALL_FEES, request->waive_fee, &charge))
+    bool leaves = reserve_part_is_one_of_several (&reservation, &part) || (!part.whole && reservation.has_withdrawn);
+    struct stay_fees fees = {.waived = request->waive_fee, .withdrawal = leaves && !request->guests_wish};
+    struct reservation *after = withdraws ? &others : &reservation;
+    if (!stay_cancel (call, &mine, fees, after) || !reserve_parts_fee (call, &mine, fees.waived, after))
         return;
-    if (withdraws) {
-        reserve_charge_put (call, &charge, &others);
-        change_fee_cancel (call, &mine, &others, request->waive_fee);
-        if (reserve_price_is_expected (call, &mine, &others, true, NULL, expected_fee))
-            withdraw (call, &reservation, &mine, &others);
+    stay_keep_charges (call, &mine, after);
+    if (!reserve_price_is_expected (call, &mine, after, true, NULL, expected_fee))
         return;
-    }
-    if (!leaves && !reserve_fee (call, &reservation, NULL, 0, request->has_waive_fee && request->waive_fee, &charge))
-        return;
-    maitre_assert (!call->answered);
-    reservation.has_move_fees = reservation.has_fees; /* for reserve.Reinstate */
-    reservation.move_fees = reservation.fees;
-    reservation.move_fees_count = reservation.has_move_fees ? reservation.fees_count : 0;
-    reserve_charge_put (call, &charge, &reservation);
-    reservation.state = RESERVE_STATE_CANCELLED; /* to see what it will owe */
-    change_fee_cancel (call, &mine, &reservation, request->waive_fee);
-    reservation.state = RESERVE_STATE_CONFIRMED;
-    if (reserve_price_is_expected (call, &mine, &reservation, true, NULL, expected_fee))
+    if (withdraws)
+        withdraw (call, &reservation, &mine, &others);
+    else
         reserve_give_back (call, &reservation, RESERVE_STAGE_CANCELLED);
 }

@@ -3,56 +3,8 @@
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/base/rights.h"
 
+#include "node/services/stock/calendar.h"
 #include "schemas/runtime/assert.h"
-
-/* What old programs read in the place of a stage. */
-static const uint8_t state_of[] = {
-    [RESERVE_STAGE_HELD] = RESERVE_STATE_HELD,
-    [RESERVE_STAGE_REQUESTED] = RESERVE_STATE_HELD,
-    [RESERVE_STAGE_CONFIRMED] = RESERVE_STATE_CONFIRMED,
-    [RESERVE_STAGE_CHECKED_IN] = RESERVE_STATE_CONFIRMED,
-    [RESERVE_STAGE_COMPLETED] = RESERVE_STATE_CONFIRMED,
-    [RESERVE_STAGE_NO_SHOW] = RESERVE_STATE_CONFIRMED,
-    [RESERVE_STAGE_RELEASED] = RESERVE_STATE_RELEASED,
-    [RESERVE_STAGE_DECLINED] = RESERVE_STATE_RELEASED,
-    [RESERVE_STAGE_WAITING] = RESERVE_STATE_RELEASED,
-    [RESERVE_STAGE_LEFT] = RESERVE_STATE_RELEASED,
-    [RESERVE_STAGE_EXPIRED] = RESERVE_STATE_EXPIRED,
-    [RESERVE_STAGE_CANCELLED] = RESERVE_STATE_CANCELLED,
-};
-
-/* A state is the stage of the same number. */
-_Static_assert((int) RESERVE_STAGE_HELD == (int) RESERVE_STATE_HELD, "held");
-_Static_assert((int) RESERVE_STAGE_CONFIRMED == (int) RESERVE_STATE_CONFIRMED, "confirmed");
-_Static_assert((int) RESERVE_STAGE_RELEASED == (int) RESERVE_STATE_RELEASED, "released");
-_Static_assert((int) RESERVE_STAGE_EXPIRED == (int) RESERVE_STATE_EXPIRED, "expired");
-_Static_assert((int) RESERVE_STAGE_CANCELLED == (int) RESERVE_STATE_CANCELLED, "cancelled");
-
-enum reserve_state reserve_state_of (uint64_t stage)
-{
-    maitre_assert (stage < sizeof state_of);
-    return (enum reserve_state) state_of[stage];
-}
-
-void reserve_stage_follow (struct reservation *reservation)
-{
-    reservation->has_stage = true;
-    if (reservation->state != RESERVE_STATE_CONFIRMED) {
-        reservation->has_freed = false;
-        reservation->freed_count = 0;
-    }
-    if (reserve_state_of (reservation->stage) == (enum reserve_state) reservation->state)
-        return;
-    reservation->stage = reservation->state;
-    reservation->has_stages = false;
-    reservation->stages_count = 0;
-}
-
-enum reserve_stage reserve_item_stage (const struct reservation *reservation, size_t i)
-{
-    maitre_assert (i < reservation->items_count);
-    return (enum reserve_stage) (reservation->has_stages ? reservation->stages[i] : reservation->stage);
-}
 
 void reserve_stages_put (struct reservation *reservation, uint64_t *stages)
 {
@@ -71,23 +23,32 @@ void reserve_stages_put (struct reservation *reservation, uint64_t *stages)
     reservation->stages_count = same ? 0 : reservation->items_count;
 }
 
-void reserve_stages_keep (
-    struct service_call *call, const struct reservation *before, struct reservation *after, const struct id *providers)
+static uint64_t seconds_between (const struct offer_head *a_head, const struct reserve_item *a,
+    const struct offer_head *b_head, const struct reserve_item *b)
+{
+    return amount_max (
+        amount_less (calendar_start_s (a_head, a->first) + 1, calendar_start_s (b_head, reserve_item_end (b))),
+        amount_less (calendar_start_s (b_head, b->first) + 1, calendar_start_s (a_head, reserve_item_end (a))));
+}
+
+void reserve_stages_keep (struct service_call *call, const struct reservation *before, struct reservation *after)
 {
     if (before->state != RESERVE_STATE_CONFIRMED || (before->stage == RESERVE_STAGE_CONFIRMED && !before->has_stages))
         return;
     uint64_t *stages = service_alloc (call, after->items_count * sizeof *stages);
-    for (size_t i = 0; i < after->items_count; i++)
+    for (size_t i = 0; i < after->items_count; i++) {
+        struct offer_head head = offer_head_of (call, &after->items[i].offer);
+        uint64_t nearest = UINT64_MAX;
         stages[i] = RESERVE_STAGE_CONFIRMED;
-    for (size_t old = 0; old < before->items_count; old++) {
-        struct offer_head head;
-        if (!offer_head_load (call, &before->items[old].offer, &head)) {
-            service_damage (call); /* offers are never deleted */
-            return;
+        for (size_t k = 0; k < before->items_count; k++) {
+            struct offer_head had = offer_head_of (call, &before->items[k].offer);
+            uint64_t distance = 2 * seconds_between (&head, &after->items[i], &had, &before->items[k]) +
+                                !id_equal (&head.offer, &had.offer);
+            if (id_equal (&head.provider, &had.provider) && distance < nearest) {
+                nearest = distance;
+                stages[i] = reserve_item_stage (before, k);
+            }
         }
-        for (size_t i = 0; i < after->items_count; i++)
-            if (id_equal (&providers[i], &head.provider))
-                stages[i] = reserve_item_stage (before, old);
     }
     reserve_stages_put (after, stages);
 }

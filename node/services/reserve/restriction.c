@@ -4,7 +4,7 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/reserve/reserve.h"
-#include "node/services/reserve/stays.h"
+#include "node/services/stay/chain.h"
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/days.h"
 #include "node/services/stock/hours.h"
@@ -114,17 +114,17 @@ void restriction_describe (struct restrictions *restrictions, struct avail_row *
 
 struct comparison {
     struct restrictions *restrictions;
-    struct stays before, after;
+    struct chains before, after;
 };
 
 /* Whether more units than before arrive in that bucket and stay from `shortest` to `longest` buckets. */
 static bool more_arrive (const struct comparison *comparison, uint64_t first, uint64_t shortest, uint64_t longest)
 {
-    const struct stays *sides[] = {&comparison->before, &comparison->after};
+    const struct chains *sides[] = {&comparison->before, &comparison->after};
     uint64_t units[2] = {0};
     for (size_t side = 0; side < 2; side++)
         for (size_t i = 0; i < sides[side]->count; i++) {
-            const struct stays_entry *stay = &sides[side]->list[i];
+            const struct item_chain *stay = &sides[side]->list[i];
             if (stay->first == first && stay->count >= shortest && stay->count <= longest)
                 units[side] += stay->quantity;
         }
@@ -133,7 +133,7 @@ static bool more_arrive (const struct comparison *comparison, uint64_t first, ui
 
 static bool adds_units (const struct comparison *comparison, uint64_t bucket)
 {
-    return stays_units_in (&comparison->after, bucket) > stays_units_in (&comparison->before, bucket);
+    return chain_units_in (&comparison->after, bucket) > chain_units_in (&comparison->before, bucket);
 }
 
 /* A guest who only arrives later needs no new notice, unless the later day had to be booked sooner. */
@@ -141,15 +141,15 @@ static bool had_notice (const struct comparison *comparison, uint64_t first)
 {
     uint64_t deadline_ms = booking_deadline_ms (comparison->restrictions, first);
     for (size_t i = 0; i < comparison->before.count && !adds_units (comparison, first); i++) {
-        const struct stays_entry *old = &comparison->before.list[i];
-        if (stays_covers (old, first) && booking_deadline_ms (comparison->restrictions, old->first) <= deadline_ms)
+        const struct item_chain *old = &comparison->before.list[i];
+        if (chain_covers (old, first) && booking_deadline_ms (comparison->restrictions, old->first) <= deadline_ms)
             return true;
     }
     return false;
 }
 
 /* By how many buckets the stay is longer than its day of arrival allows, or else shorter. */
-static uint64_t excess_of (struct restrictions *restrictions, const struct stays_entry *stay, bool too_long)
+static uint64_t excess_of (struct restrictions *restrictions, const struct item_chain *stay, bool too_long)
 {
     struct offer_day day = values_at (restrictions, stay->first);
     if (too_long)
@@ -157,26 +157,26 @@ static uint64_t excess_of (struct restrictions *restrictions, const struct stays
     return stay->count < day.min_stay ? day.min_stay - stay->count : 0;
 }
 
-static bool contains (const struct stays_entry *outer, const struct stays_entry *inner)
+static bool contains (const struct item_chain *outer, const struct item_chain *inner)
 {
-    return stays_covers (outer, inner->first) && stays_covers (outer, inner->first + inner->count - 1);
+    return chain_covers (outer, inner->first) && chain_covers (outer, inner->first + inner->count - 1);
 }
 
 /* Whether the stay comes from shortening one that was too long by at least as much, or from lengthening one that was
  * too short by at least as much. Its day of arrival may have changed. */
-static bool is_no_worse (const struct comparison *comparison, const struct stays_entry *stay, bool too_long)
+static bool is_no_worse (const struct comparison *comparison, const struct item_chain *stay, bool too_long)
 {
     struct restrictions *restrictions = comparison->restrictions;
     uint64_t excess = excess_of (restrictions, stay, too_long), before = 0, after = 0;
     for (size_t i = 0; i < comparison->before.count; i++) {
-        const struct stays_entry *old = &comparison->before.list[i];
+        const struct item_chain *old = &comparison->before.list[i];
         if ((too_long ? contains (old, stay) : contains (stay, old)) &&
             excess_of (restrictions, old, too_long) >= excess)
             before += old->quantity;
     }
     for (size_t i = 0; i < comparison->after.count; i++) {
-        const struct stays_entry *other = &comparison->after.list[i];
-        if ((stays_covers (other, stay->first) || stays_covers (stay, other->first)) &&
+        const struct item_chain *other = &comparison->after.list[i];
+        if ((chain_covers (other, stay->first) || chain_covers (stay, other->first)) &&
             excess_of (restrictions, other, too_long) > 0)
             after += other->quantity;
     }
@@ -185,7 +185,7 @@ static bool is_no_worse (const struct comparison *comparison, const struct stays
 
 /* `waited`: the stay's length and the maximum notice were checked when the customer joined the waiting list. */
 static struct restriction_verdict judge_stay (
-    const struct comparison *comparison, const struct stays_entry *stay, bool waited)
+    const struct comparison *comparison, const struct item_chain *stay, bool waited)
 {
     struct restrictions *restrictions = comparison->restrictions;
     uint64_t first = stay->first;
@@ -208,9 +208,9 @@ static struct restriction_verdict judge_stay (
     return (struct restriction_verdict){0};
 }
 
-static void find_stays (const struct reserve_item *items, size_t count, const struct id *offer, struct stays *stays)
+static void find_stays (const struct reserve_item *items, size_t count, const struct id *offer, struct chains *stays)
 {
-    stays_find (items, count, stays_items_of (items, count, offer), stays);
+    chain_find (items, count, chain_items_of (items, count, offer), stays);
 }
 
 static struct restriction_verdict judge (struct restrictions *restrictions, const struct sale *sale)

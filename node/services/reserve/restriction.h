@@ -4,7 +4,7 @@
  *
  * Invariants
  *   1. They bind customers, and not those who may approve the provider's bookings.
- *   2. They apply to stays (stays.h), so splitting a stay into items changes nothing.
+ *   2. They apply to stays (stay/chain.h), so splitting a stay into items changes nothing.
  *   3. An exception that a booking already has may stay, but it may not grow or multiply.
  */
 #ifndef MAITRED_NODE_SERVICES_RESERVE_RESTRICTION_H

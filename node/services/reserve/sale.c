@@ -5,7 +5,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/reserve/reserve.h"
 #include "node/services/reserve/restriction.h"
-#include "node/services/reserve/stays.h"
+#include "node/services/stay/chain.h"
 #include "node/services/seating/seating.h"
 #include "node/services/stock/calendar.h"
 #include "node/services/stock/dish.h"
@@ -191,7 +191,7 @@ static bool was_so_before (const struct sale *sale, item_match *match)
     return before >= quantity_like (sale->items, sale->count, item_of (sale), match);
 }
 
-static uint64_t units_as_short (const struct stays *stays, uint64_t count)
+static uint64_t units_as_short (const struct chains *stays, uint64_t count)
 {
     uint64_t units = 0;
     for (size_t i = 0; i < stays->count; i++)
@@ -204,12 +204,12 @@ static bool adds_short_stay (const struct sale *sale)
 {
     const struct id *offer = &item_of (sale)->offer;
     const struct reservation *old = sale->old;
-    struct stays before = {0}, after;
-    stays_find (sale->items, sale->count, stays_items_of (sale->items, sale->count, offer), &after);
+    struct chains before = {0}, after;
+    chain_find (sale->items, sale->count, chain_items_of (sale->items, sale->count, offer), &after);
     if (old != NULL)
-        stays_find (old->items, old->items_count, stays_items_of (old->items, old->items_count, offer), &before);
+        chain_find (old->items, old->items_count, chain_items_of (old->items, old->items_count, offer), &before);
     for (size_t i = 0; i < after.count; i++) {
-        const struct stays_entry *stay = &after.list[i];
+        const struct item_chain *stay = &after.list[i];
         if ((stay->items >> sale->index & 1) != 0 && stay->count < sale->head->least_buckets &&
             units_as_short (&after, stay->count) > units_as_short (&before, stay->count))
             return true;

@@ -1,56 +1,18 @@
 #include "node/services/stock/calendar.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/stock/days.h"
 #include "schemas/runtime/assert.h"
-
-#define HOUR_MS 3600000
-#define DAY_MS 86400000
-
-/* Of the provider's clocks: the day, and the hour of it. */
-static uint64_t local_day (struct service_call *call, const struct offer_head *head, uint64_t time_ms, uint64_t *hour)
-{
-    size_t mark = call->arena->used;
-    struct provider provider;
-    struct key key = key_entity (TABLE_PROVIDER, &head->provider);
-    *hour = time_ms % DAY_MS / HOUR_MS;
-    if (!service_load (call, &key, &provider_type, &provider)) {
-        service_damage (call); /* providers are never deleted */
-        return time_ms / DAY_MS;
-    }
-    const struct time_zone *zone = provider.has_zone ? &provider.zone : NULL;
-    int64_t time_s = (int64_t) (time_ms / 1000);
-    uint64_t day = zone_day (zone, time_s);
-    *hour = (uint64_t) (zone_local (zone, time_s) - (int64_t) day * ZONE_DAY_S) / ZONE_HOUR_S;
-    maitre_assert (mark <= call->arena->used);
-    call->arena->used = mark;
-    return day;
-}
 
 uint64_t calendar_bucket (struct service_call *call, const struct offer_head *head, uint64_t time_ms)
 {
-    uint64_t hour;
-    uint32_t bucket_s = calendar_bucket_s (head);
-    maitre_assert (bucket_s > 0);
-    if (bucket_s < ZONE_DAY_S)
+    maitre_assert (calendar_bucket_s (head) > 0);
+    if (calendar_bucket_s (head) < ZONE_DAY_S)
         return calendar_slot_at (head, time_ms / 1000);
-    return local_day (call, head, time_ms, &hour);
-}
-
-uint64_t calendar_cancel_first (struct service_call *call, const struct offer_head *head, uint64_t time_ms)
-{
-    uint64_t hour;
-    if (head->cancel_hour == 0 || head->bucket_kind != BUCKET_KIND_NIGHT)
-        return calendar_bucket (call, head, time_ms) + head->cancel_window_buckets;
-    uint64_t day = local_day (call, head, time_ms, &hour);
-    return day + head->cancel_window_buckets + (hour >= head->cancel_hour ? 1 : 0);
-}
-
-uint64_t calendar_cancel_night (const struct time_zone *zone, const struct offer_head *head, uint64_t time_ms)
-{
-    int64_t time_s = (int64_t) (time_ms / 1000);
-    uint64_t day = zone_day (zone, time_s);
-    uint64_t hour = (uint64_t) (zone_local (zone, time_s) - (int64_t) day * ZONE_DAY_S) / ZONE_HOUR_S;
-    return day + head->cancel_window_buckets + (head->cancel_hour > 0 && hour >= head->cancel_hour ? 1 : 0);
+    size_t mark = call->arena->used;
+    uint64_t day = zone_day (days_zone (call, &head->provider), (int64_t) (time_ms / 1000));
+    call->arena->used = mark;
+    return day;
 }
 
 /* Offers of the first release do not say: they have numbers of their own when all of them was past at the last change. */

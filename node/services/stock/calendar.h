@@ -38,12 +38,6 @@ static inline uint64_t calendar_slot_at (const struct offer_head *head, uint64_t
  * have a place in time. */
 uint64_t calendar_bucket (struct service_call *call, const struct offer_head *head, uint64_t time_ms);
 
-/* The first night that is outside the offer's cancellation window at that time, or the first hour or slot. */
-uint64_t calendar_cancel_first (struct service_call *call, const struct offer_head *head, uint64_t time_ms);
-
-/* The same for an offer that is sold by the night, whose provider has this time zone. */
-uint64_t calendar_cancel_night (const struct time_zone *zone, const struct offer_head *head, uint64_t time_ms);
-
 /* The first bucket from `from` on that the caller may take: nights and hours that are past are sold by the provider's side alone,
  * unless the offer's policy says sell_past. */
 uint64_t calendar_first_open (struct service_call *call, const struct offer_head *head, uint64_t from);

@@ -213,3 +213,11 @@ unsigned offer_decimals (struct bytes currency)
     memcpy (code, currency.data, CURRENCY_TEXT_LEN_MAX);
     return currency_decimals (code);
 }
+
+struct offer_head offer_head_of (struct service_call *call, const struct id *offer)
+{
+    struct offer_head head = {0};
+    if (!offer_head_load (call, offer, &head))
+        service_damage (call);
+    return head;
+}

@@ -84,6 +84,9 @@ bool offer_head_matches (const struct offer_head *head, struct bytes stored);
 /* Reads the head: false when there is no such offer (or it is damaged: call->damaged). For reads. */
 bool offer_head_load (struct service_call *call, const struct id *offer, struct offer_head *head);
 
+/* The head of an offer that a stored record names. Offers are never deleted, so a missing one is corruption. */
+struct offer_head offer_head_of (struct service_call *call, const struct id *offer);
+
 /* True when units in [first, first + count) are among the offer's buckets. */
 bool offer_has_range (const struct offer_head *head, uint64_t first, uint64_t count);
 

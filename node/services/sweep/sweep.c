@@ -2,7 +2,7 @@
 
 #include "node/services/events/events.h"
 #include "node/services/outcomes/outcomes.h"
-#include "node/services/reserve/reserve_lookup.h"
+#include "node/services/lookup/reserve_lookup.h"
 #include "node/services/stock/calendar.h"
 #include "node/services/work/work.h"
 #include "schemas/runtime/feed_cursor.h"

@@ -1,4 +1,4 @@
-/* Work for maitre-worker that no event announces. Both calls search the indexes of reserve/reserve_lookup.h, a bounded
+/* Work for maitre-worker that no event announces. Both calls search the indexes of lookup/reserve_lookup.h, a bounded
  * page at a time, and answer with made-up events, from which the worker makes tasks as from real ones.
  *
  * Module: node/services/sweep, pure; internal to the services.

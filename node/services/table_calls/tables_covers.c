@@ -2,7 +2,7 @@
 #include "node/services/table_calls/table_calls.h"
 
 #include "node/services/catalog/catalog.h"
-#include "node/services/reserve/reserve_lookup.h"
+#include "node/services/lookup/reserve_lookup.h"
 #include "node/services/seating/seating.h"
 
 #define RESERVATIONS_MAX 50000 /* around the day, including cancelled ones */

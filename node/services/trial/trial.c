@@ -21,6 +21,7 @@ struct service_call *trial_begin (struct service_call *read, uint32_t method, co
     trial->reply = service_zero (read, sizeof *trial->reply);
     trial->meta = service_zero (read, sizeof *trial->meta);
     trial->index = 1; /* any index but 0 allows writes */
+    trial->is_trial = true;
     trial->stock_changed = events_stock;
     if (!outcomes_meta_load (read->state, trial->meta))
         service_damage (trial);

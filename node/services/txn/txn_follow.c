@@ -4,7 +4,6 @@
 
 #include "node/services/billing/billing.h"
 #include "node/services/contact/contact.h"
-#include "node/services/reserve/change_fee.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "schemas/runtime/assert.h"
 
@@ -55,8 +54,11 @@ static void become (struct service_call *call, const struct txn_prepared *prepar
         part.contact = present.contact;
     }
     (void) contact_take_news (news, &part);
-    if (news->has_fee_minor && !part.has_terms) /* with terms, it was prepared with the fee of its move */
-        reserve_charge_part (call, &part, present.items, present.items_count, news->fee_minor);
+    part.has_alone = part.alone = news->alone;
+    if (news->state == (uint64_t) state) /* cluster version 2 prepared a part without the fee for its move */
+        stay_cancel_part (call, &part, news->fee_minor);
+    if (fee_waived (&part, NULL) > fee_waived (&present, NULL))
+        reserve_parts_report (call, &part);
     reserve_enter (call, &part, state, news->has_actor ? &news->actor : &part.actor);
     reserve_store (call, &part);
     key = key_pair (TABLE_CUSTOMER_RESERVATION, &part.customer, &part.reservation);
@@ -100,14 +102,13 @@ static void follow (struct service_call *call, struct reservation *part, const s
         to = RESERVE_STATE_CANCELLED;
     }
     part->followed = news->version;
-    if (news->has_fee_minor)
-        reserve_charge_part (call, part, part->items, part->items_count, news->fee_minor);
+    stay_cancel_part (call, part, news->fee_minor);
     if (part->state == RESERVE_STATE_HELD && to == RESERVE_STATE_CANCELLED)
         enter (call, part, RESERVE_STATE_CONFIRMED, actor); /* which it was in between */
     if (part->state != to) {
         enter (call, part, to, actor);
         /* The whole has dropped it, and has to keep it on its bill. */
-        if (to >= RESERVE_STATE_RELEASED && !news->has_taken && bills_exist (call, &part->reservation))
+        if (to >= RESERVE_STATE_RELEASED && !news->has_taken && txn_has_money (call, part))
             reserve_parts_report (call, part);
     } else if (to == RESERVE_STATE_HELD && news->hold_expires_ms != part->hold_expires_ms) {
         part->hold_expires_ms = news->hold_expires_ms;
@@ -124,6 +125,20 @@ static void follow_contact (struct service_call *call, struct reservation *part,
 }
 
 /* ---- a whole */
+
+/* What a part's own desk has charged or waived. */
+static void follow_fees (struct service_call *call, const struct txn_news *news)
+{
+    struct reservation whole;
+    if ((!news->has_fee_minor && !news->has_waived_minor) || !reserve_load (call, &news->to, &whole) || whole.has_whole)
+        return;
+    uint64_t more = amount_less (news->fee_minor, fee_charged (&whole, &news->from));
+    fee_add (call, &whole, (struct reservation_fee){.to = news->from, .cause = FEE_CAUSE_CHANGE, .fee_minor = more});
+    if (more + fee_waive (call, &whole, &news->from, FEE_ANY_CAUSE,
+                   amount_less (news->waived_minor, fee_waived (&whole, &news->from))) >
+        0)
+        reserve_store_update (call, &whole);
+}
 
 /* As when one of several providers of one shard takes his items out (reserve_resolve.c). The last one ends it. */
 static void lose (struct service_call *call, struct reservation *whole, const struct txn_news *news)
@@ -227,8 +242,7 @@ void txn_follow_apply (struct service_call *call)
         const struct txn_news *news = &request->news[i];
         size_t mark = call->arena->used;
         struct reservation here;
-        if (news->has_waived_minor)
-            change_fee_follow_part (call, &news->to, &news->from, news->waived_minor);
+        follow_fees (call, news);
         if (!request->has_part || news->has_customer)
             txn_hear (call, news);
         bool there = !call->damaged && reserve_load (call, &news->to, &here);

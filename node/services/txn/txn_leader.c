@@ -3,7 +3,6 @@
 
 #include "node/services/billing/billing.h"
 #include "node/services/contact/contact.h"
-#include "node/services/reserve/change_fee.h"
 #include "node/services/reserve/reserve_deposit.h"
 #include "node/services/reserve/waiting.h"
 #include "schemas/generated/log.h"
@@ -59,10 +58,10 @@ static struct txn_news news_of (const struct reservation *reservation, const str
         .actor = last->actor,
         .has_taken = part != NULL,
         .taken = part != NULL ? part->attempt : 0,
-        .fee_minor =
-            reservation->has_whole ? 0 : reserve_fee_of (reservation, other) + change_fee_waived (reservation, other),
-        .waived_minor = reservation->has_whole ? change_fee_waived (reservation, NULL) : 0};
-    news.fee_minor = news.fee_minor < MINOR_UNITS_MAX ? news.fee_minor : MINOR_UNITS_MAX;
+        .fee_minor = fee_charged (reservation, reservation->has_whole ? NULL : other),
+        .waived_minor = reservation->has_whole ? fee_waived (reservation, NULL) : 0};
+    news.has_alone = news.alone =
+        part != NULL && reservation->items_count + reservation->parts_count == 1 && !reservation->has_withdrawn;
     news.has_waived_minor = news.waived_minor > 0;
     news.has_fee_minor = news.fee_minor > 0 && !PLANTED (TXN_FEE_UNHEARD);
     if (part != NULL)
@@ -371,10 +370,12 @@ bool txn_news (const struct services_config *config, struct state *state, uint32
         }
         request.news[request.news_count++] = news_of (&reservation, &rows->row[i].other);
         struct txn_news *news = &request.news[request.news_count - 1];
-        news->has_paid = news->paid = !live && reservation.has_whole && bills_exist (&call, &reservation.reservation);
+        news->has_paid = news->paid = !live && reservation.has_whole && txn_has_money (&call, &reservation);
         if (!changed && !unsure)
             continue;
         count = i + 1;
+        if (changed)
+            stay_upgrade (&call, &reservation);
         if (changed && !describe (&call, &reservation, &request))
             return false; /* damaged: the next apply says so */
         if (unsure) {

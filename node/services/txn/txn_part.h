@@ -15,6 +15,9 @@ bool txn_from_node (struct service_call *call);
 
 bool txn_load (struct service_call *call, const struct id *part, struct txn_prepared *prepared);
 
+/* Whether a part that has ended has payments or posted charges, and so stays on the bill of its whole. */
+bool txn_has_money (struct service_call *call, const struct reservation *part);
+
 /* Fills in what the prepared part takes beyond the present one. False after refusing. */
 bool txn_growth (struct service_call *call, const struct reservation *present, struct txn_prepared *prepared);
 

@@ -3,12 +3,11 @@
 
 #include "node/services/base/ids.h"
 #include "node/services/base/rights.h"
-#include "node/services/reserve/change_fee.h"
+#include "node/services/billing/billing.h"
 #include "node/services/reserve/reserve_deposit.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_price.h"
 #include "node/services/reserve/reserve_units.h"
-#include "node/services/reserve/sold_terms.h"
 #include "node/services/seating/seating.h"
 #include "schemas/runtime/assert.h"
 
@@ -24,7 +23,18 @@ bool txn_from_node (struct service_call *call)
 bool txn_load (struct service_call *call, const struct id *part, struct txn_prepared *prepared)
 {
     struct key key = key_entity (TABLE_PREPARED, part);
-    return service_load (call, &key, &txn_prepared_type, prepared);
+    if (!service_load (call, &key, &txn_prepared_type, prepared))
+        return false;
+    stay_upgrade (call, &prepared->part);
+    return true;
+}
+
+bool txn_has_money (struct service_call *call, const struct reservation *part)
+{
+    for (size_t i = 0; i < part->lines_count; i++)
+        if (part->lines[i].kind == RESERVE_LINE_KIND_CHARGE)
+            return true;
+    return bills_exist (call, &part->reservation);
 }
 
 void txn_drop (struct service_call *call, const struct txn_prepared *prepared)
@@ -115,21 +125,13 @@ static bool can_be_served (
                 "items");
             return false;
         }
-    const struct principal caller = call->principal;
-    const struct reservation part = {.items = request->items, .items_count = request->items_count, .has_whole = true};
-    call->principal = (struct principal){.id = request->customer, .kind = PRINCIPAL_KIND_USER, .roles = ROLE_CUSTOMER};
-    bool payable = reserve_can_be_paid (call, &part);
-    call->principal = caller;
-    return payable;
+    return true;
 }
 
 /* As it will be once it is decided. False after refusing what a part has no room for. */
 static bool make (struct service_call *call, const struct txn_prepare_request *request,
-    const struct reserve_basket *basket, const struct reservation *present, struct reserve_charge *charge,
-    struct txn_prepared *prepared)
+    const struct reserve_basket *basket, const struct reservation *present, struct txn_prepared *prepared)
 {
-    if (!reserve_bill_keeps_past (basket->bill))
-        return false;
     bool guest = rights_is_guest (call);
     struct reservation part = {.reservation = request->part,
         .state = state_of (request),
@@ -147,16 +149,10 @@ static bool make (struct service_call *call, const struct txn_prepare_request *r
     prepared->part.items = (struct reserve_item *) basket->items;
     prepared->part.items_count = request->items_count;
     prepared->part.currency = bytes_of (basket->heads[0].currency, sizeof basket->heads[0].currency);
-    change_fee_spare (call, present, &prepared->part, basket->bill, charge);
-    reserve_charge_put (call, charge, &prepared->part);
-    reserve_bill_put (basket->bill, &prepared->part); /* after the fee, which the new terms take into account */
-    if (request->has_present && !request->hold) {
-        if (present->has_sold_terms &&
-            !sold_terms_move (call, present, &prepared->part, SOLD_TERMS_ALL_FEES, request->waive_fee))
-            return false;
-        change_fee_move (call, present, &prepared->part, request->waive_fee);
-        charge->sum = reserve_fee_since (present, &prepared->part);
-    }
+    if (!request->has_present)
+        reserve_bill_put (basket->bill, &prepared->part);
+    else if (!reserve_bill_change (basket->bill, (struct stay_fees){.waived = request->waive_fee}, &prepared->part))
+        return false;
     if (basket->asks) {
         reserve_ask (call, basket->heads, &prepared->part);
         prepared->part.has_stage = true;
@@ -200,8 +196,6 @@ void txn_prepare_apply (struct service_call *call)
         return;
     const struct reservation *old = request->has_present ? &present : NULL;
     const struct id *besides = old != NULL ? &old->reservation : NULL;
-    bool waive = request->has_waive_fee && request->waive_fee;
-    struct reserve_charge charge = {0};
     struct txn_prepared prepared;
     struct txn_prepare_reply reply = {0};
     struct reserve_basket *basket = service_zero (call, sizeof *basket);
@@ -214,9 +208,8 @@ void txn_prepare_apply (struct service_call *call)
             !reserve_may_hold (call, &request->customer, besides, request->items, request->items_count)) ||
         (old != NULL && !reserve_plan_items (call, plan, old, -1)) ||
         !reserve_basket_take (call, basket, plan, state_of (request), old) ||
-        (old != NULL && !request->hold &&
-            !reserve_fee (call, old, request->items, request->items_count, waive, &charge)) ||
-        !make (call, request, basket, &present, &charge, &prepared) || !reserve_can_be_paid (call, &prepared.part) ||
+
+        !make (call, request, basket, &present, &prepared) || !reserve_can_be_paid (call, &prepared.part) ||
         !reserve_units_check_prepared (call, &present, &prepared.part) ||
         !reserve_deposit_check_part (call, request, &prepared.part, basket) || !take (call, &prepared))
         return;
@@ -226,8 +219,8 @@ void txn_prepare_apply (struct service_call *call)
     uint64_t most_ms = hold_request_most_ms (basket->heads, basket->count);
     if (basket->asks && most_ms < reply.part.most_ms)
         reply.part.usual_ms = reply.part.most_ms = most_ms;
-    reply.part.has_fee_minor = charge.sum > 0;
-    reply.part.fee_minor = charge.sum;
+    reply.part.fee_minor = fee_since (&present, &prepared.part);
+    reply.part.has_fee_minor = reply.part.fee_minor > 0;
     struct key key = key_entity (TABLE_PREPARED, &request->part);
     service_store (call, &key, &txn_prepared_type, &prepared);
     reserve_units_follow_prepared (call, &prepared.part);

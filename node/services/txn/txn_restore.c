@@ -9,7 +9,6 @@
 #include "node/services/contact/contact.h"
 #include "node/services/outcomes/outcomes.h"
 #include "node/services/reserve/reserve_parts.h"
-#include "node/services/reserve/sold_terms.h"
 
 #define ROWS_A_TIME 256
 
@@ -92,9 +91,9 @@ void txn_remake (struct service_call *call, const struct txn_news *news, const s
     counter_plan_commit (plan);
     part.state = 0;
     (void) contact_take_news (news, &part);
-    sold_terms_put (call, NULL, &part);
-    if (news->has_fee_minor)
-        reserve_charge_part (call, &part, part.items, part.items_count, news->fee_minor);
+    part.has_terms = true;
+    stay_sell (call, &part);
+    stay_cancel_part (call, &part, news->fee_minor);
     if (taken->has_stages) /* who has not answered yet still has to */
         reserve_stages_put (&part, taken->stages);
     reserve_enter (call, &part, (enum reserve_state) news->state, &news->actor);

@@ -7,7 +7,7 @@
 
 #include <stdlib.h>
 
-#include "node/services/reserve/reserve_lookup.h"
+#include "node/services/lookup/reserve_lookup.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_units.h"
 #include "node/services/stock/calendar.h"

@@ -182,6 +182,8 @@ static const struct {
     {"get_bill", "{'about': " ORDER "}"},
     {"list_payments", "{'provider': " HOTEL "}"},
     {"refund_payment", "{'id': " PAYMENT ", 'amount_minor': 450}"},
+    {"reverse_payment", "{'id': " PAYMENT "}"},
+    {"list_folio", "{'about': " ORDER "}"},
     {"resolve_payment", "{'id': " PAYMENT ", 'step': 3, 'by_hand': true}"},
     {"cancel_payment", "{'id': " PAYMENT "}"},
     {"set_card_account", "{'id': " HOTEL ", 'account': 'acct_1Nv0FGQ9RKHgCVdK'}"},

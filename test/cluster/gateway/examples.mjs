@@ -181,6 +181,8 @@ test ("every example does what it says", async () => {
   assert.deepEqual ((await send ("list_invoices")).json.invoices.map ((/** @type {any} */ one) => one.total_minor), [900, -900]);
   await pay (100, "authorized");
   await send ("cancel_payment");
+  await send ("reverse_payment");
+  assert.equal ((await send ("list_folio")).json.entries[0].opening, true);
   real.set (put (parameter_of ("get_user", "id")), (await send ("who_am_i")).json.id);
   await send ("enter_money", admin);
   await send ("set_card_account", admin);

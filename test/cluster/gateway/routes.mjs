@@ -490,6 +490,10 @@ const routes = {
     wrong: { path: `/v1/payments/${await paid ()}/cancel`, code: 409 } }),
   refund_payment: async () => ({ path: `/v1/payments/${await paid ()}/refund`, token: admin, body: { amount_minor: 100 },
     wrong: { body: { amount_minor: 9e9 }, code: 409 } }),
+  reverse_payment: async () => ({ path: `/v1/payments/${await paid ()}/reverse`, token: admin,
+    wrong: { path: `/v1/payments/${nowhere}/reverse`, code: 404 } }),
+  list_folio: async () => ({ path: `/v1/folios/${await booked ()}`, token: ann.token, wrong: { path: `/v1/folios/${nowhere}`, code: 404 },
+    check: (json) => assert.equal (json.entries[0].opening, true) }),
   resolve_payment: async () => {
     const id = await paid ();
     await good ("POST", `/v1/payments/${id}/refund`, { token: admin, body: { amount_minor: 100 } });

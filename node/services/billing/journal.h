@@ -1,0 +1,33 @@
+/* The entries of a booking's folio: who changed what, and the lines that were posted for it.
+ *
+ * Module: node/services/billing, pure; internal to the services. Results live in the call's arena.
+ *
+ * Invariants
+ *   1. Entries are only added, and are numbered from 1 without gaps. What one costs does not depend on their number.
+ *   2. A provider's lines add up to what it is owed, less its payments and goodwill.
+ *   3. A booking that has never changed stores no entry: its opening entries follow from its record.
+ *   4. No entry has a contact. Those are in one row of their own, which erasure removes.
+ */
+#ifndef MAITRED_NODE_SERVICES_BILLING_JOURNAL_H
+#define MAITRED_NODE_SERVICES_BILLING_JOURNAL_H
+
+#include "node/services/folio/folio.h"
+#include "node/services/recount/recount.h"
+#include "schemas/generated/folio.h"
+
+/* Records a change of a stored booking. Its bills have not followed yet. */
+void journal_change (struct service_call *call, struct folio_booking before, struct folio_booking after);
+
+/* Records money, before the stored payment or bill shows it. `actor` is NULL if the cluster acts by itself. */
+void journal_money (struct service_call *call, const struct bill *bill, struct folio_line line, const struct id *actor);
+
+/* Sets the VAT rate of the provider's fees, and records that. */
+void journal_set_fee_tax_rate (
+    struct service_call *call, struct folio_booking booking, const struct id *provider, uint64_t tax_rate);
+
+/* False after the last entry. */
+bool journal_read (struct service_call *call, struct folio_booking booking, uint64_t number, struct folio_entry *entry);
+
+service_recount journal_recount;
+
+#endif

@@ -1,0 +1,144 @@
+/* Made by maitred_codegen from schemas/folio.cddl. Do not edit: change that file, build codegen_run. */
+#ifndef MAITRED_SCHEMAS_GENERATED_FOLIO_H
+#define MAITRED_SCHEMAS_GENERATED_FOLIO_H
+
+#include "schemas/runtime/codec.h"
+#include "schemas/generated/common.h"
+#include "schemas/generated/order.h"
+#include "schemas/generated/reserve.h"
+
+
+enum folio_line_kind {
+    FOLIO_LINE_KIND_ITEM = 1,
+    FOLIO_LINE_KIND_EXTRA = 2,
+    FOLIO_LINE_KIND_CHARGE = 3,
+    FOLIO_LINE_KIND_DISCOUNT = 4,
+    FOLIO_LINE_KIND_DELIVERY = 5,
+    FOLIO_LINE_KIND_FEE = 6,
+    FOLIO_LINE_KIND_GOODWILL = 7,
+    FOLIO_LINE_KIND_PAYMENT = 8,
+    FOLIO_LINE_KIND_REFUND = 9,
+};
+extern const struct codec_enum folio_line_kind_enum;
+
+struct folio_line {
+    uint64_t kind; /* enum folio_line_kind */
+    struct bytes name;
+    uint64_t first_day; /* the first night, or the day of the service */
+    uint64_t last_day; /* the last night, or the last day of the service */
+    uint64_t quantity; /* two rooms for three nights are 6 */
+    int64_t amount_minor; /* including VAT; negative if it lowers what is due */
+    struct bytes currency;
+    bool has_tax_rate;
+    uint64_t tax_rate; /* absent for goodwill, payments and refunds: their receipts have the rates */
+    bool has_reversal;
+    bool reversal; /* it takes back an earlier line of this kind */
+    bool has_payment;
+    struct id payment; /* of a payment or refund */
+};
+#define FOLIO_LINE_ENCODED_MAX 307
+#define FOLIO_LINE_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type folio_line_type;
+
+/* What a change has replaced, or has put in its place. Fields that stayed the same are absent. */
+struct folio_values {
+    bool has_stages;
+    uint64_t *stages; /* 0..16; enum reserve_stage; of a reservation: those of the provider's items, each once */
+    size_t stages_count;
+    bool has_order_state;
+    uint64_t order_state; /* enum order_state */
+    bool has_items;
+    struct reserve_item *items; /* 0..16; the provider's items */
+    size_t items_count;
+    bool has_price_minor;
+    uint64_t price_minor; /* as in the provider's bill */
+    bool has_contact;
+    struct contact contact; /* in replies only: absent once it has been erased, and for all but the last 32 changes of it */
+};
+#define FOLIO_VALUES_STAGES_COUNT_MAX 16
+#define FOLIO_VALUES_ITEMS_COUNT_MAX 16
+#define FOLIO_VALUES_ENCODED_MAX 5040
+#define FOLIO_VALUES_ARENA_MAX (UINT64_C (0) \
+    + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT \
+    + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
+    + 16 * RESERVE_ITEM_ARENA_MAX)
+extern const struct codec_type folio_values_type;
+
+/* One change to what a customer has at one provider. It is never changed. */
+struct folio_entry {
+    uint64_t number; /* within the booking */
+    struct id provider;
+    uint64_t version; /* of the booking after the change */
+    uint64_t at_ms;
+    uint64_t day; /* the day of posting, in the provider's time zone */
+    bool has_actor;
+    struct id actor; /* absent if the cluster made the change by itself */
+    bool has_call;
+    struct bytes call; /* such as reserve.Move */
+    bool has_opening;
+    bool opening; /* the booking as it was made, or as an earlier release left it */
+    bool has_contact_changed;
+    bool contact_changed;
+    struct bytes currency;
+    struct folio_values before;
+    struct folio_values after;
+    struct folio_line *lines; /* 0..400 */
+    size_t lines_count;
+    bool has_by_customer;
+    bool by_customer; /* in replies only: the actor is the booking's customer */
+    bool has_actor_login;
+    struct bytes actor_login; /* in replies only: for the desk, while the actor is a member of the provider */
+};
+#define FOLIO_ENTRY_LINES_COUNT_MAX 400
+#define FOLIO_ENTRY_ENCODED_MAX 133084
+#define FOLIO_ENTRY_ARENA_MAX (UINT64_C (0) \
+    + 1 * FOLIO_VALUES_ARENA_MAX \
+    + 1 * FOLIO_VALUES_ARENA_MAX \
+    + 400 * sizeof (struct folio_line) + ARENA_ALIGNMENT)
+extern const struct codec_type folio_entry_type;
+
+/* Stored apart from the entries, so that erasure removes one row. */
+struct contact_change {
+    uint64_t version;
+    struct contact before;
+    struct contact after;
+};
+#define CONTACT_CHANGE_ENCODED_MAX 937
+#define CONTACT_CHANGE_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type contact_change_type;
+
+struct contact_changes {
+    struct contact_change *changes; /* 1..32 */
+    size_t changes_count;
+};
+#define CONTACT_CHANGES_CHANGES_COUNT_MAX 32
+#define CONTACT_CHANGES_ENCODED_MAX 29988
+#define CONTACT_CHANGES_ARENA_MAX (UINT64_C (0) \
+    + 32 * sizeof (struct contact_change) + ARENA_ALIGNMENT)
+extern const struct codec_type contact_changes_type;
+
+struct pay_folio_request {
+    struct id about; /* a reservation or an order */
+    bool has_page_size;
+    uint64_t page_size;
+    bool has_page_token;
+    struct bytes page_token;
+};
+#define PAY_FOLIO_REQUEST_ENCODED_MAX 627
+#define PAY_FOLIO_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type pay_folio_request_type;
+
+struct pay_folio_reply {
+    struct folio_entry *entries; /* 0..1000; the oldest first */
+    size_t entries_count;
+    bool has_page_token;
+    struct bytes page_token;
+};
+#define PAY_FOLIO_REPLY_ENTRIES_COUNT_MAX 1000
+#define PAY_FOLIO_REPLY_ENCODED_MAX 133084609
+#define PAY_FOLIO_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 1000 * sizeof (struct folio_entry) + ARENA_ALIGNMENT \
+    + 1000 * FOLIO_ENTRY_ARENA_MAX)
+extern const struct codec_type pay_folio_reply_type;
+
+#endif
