@@ -72,7 +72,7 @@ foreach(source ${unit_io})
   maitred_label(io ${name})
 endforeach()
 maitred_label(heavy test_client_retry test_engine_cluster test_two_lives)
-maitred_label(long test_engine_replace test_services_events_million test_services_lookup_large test_store_damage test_table_warm)
+maitred_label(long test_money_laws test_engine_replace test_services_events_million test_services_lookup_large test_store_damage test_table_warm)
 
 get_property(folders GLOBAL PROPERTY MAITRED_FOLDERS) # of the command line and the gateway
 # Each room of the node links by itself, all of it: what it calls lies in the rooms that it names, below it.

@@ -17,7 +17,9 @@
 /* Release 0.4.0:
  *   - the log holds the rows that the leader's command wrote (node/machine/entry.h)
  *   - webhooks and calendars store their maker (base/link.h)
- *   - waiting lists are served, and existing stays get their first units, in steps */
+ *   - waiting lists are served, and existing stays get their first units, in steps
+ *   - reservations store stays and commitments, and bookings a folio (node/money.md)
+ *   - a part in another shard can be reinstated */
 #define RULES_4 4
 
 #define RULES_NEWEST RULES_4

@@ -936,6 +936,8 @@ struct maitred_sold_stay {
     bool joined; /* nights were given up in its middle */
     bool has_no_show_fee_minor;
     uint64_t no_show_fee_minor; /* owed in place of its price, while it is at the stage no_show */
+    bool has_bound_price_minor;
+    uint64_t bound_price_minor; /* its price before the desk lowered it. Its terms apply in full up to that price */
 };
 
 /* Rooms that the guest is committed to, whether or not the booking still has them. node/services/stay/commitment.h */
@@ -3670,6 +3672,10 @@ struct maitred_txn_prepare_request {
     const char *waitlist_currency; /* optional; the customer joins a waiting list: the currency of the first item */
     bool has_confirms;
     bool confirms; /* the hold is being confirmed, so its deposit must have been paid */
+    bool has_reinstates;
+    bool reinstates; /* the present part is cancelled, and is to be confirmed again as it was */
+    bool has_returns;
+    bool returns; /* the present part has left the booking with a fee, and is to have these items */
 };
 
 struct maitred_txn_prepare_reply {
@@ -5685,6 +5691,8 @@ struct maitred_pay_get_reply {
 
 struct maitred_pay_bill_request {
     struct maitre_id about;
+    bool has_joint;
+    bool joint; /* include the bills of the parts in other shards, in place of `parts`. Their payments are not listed */
 };
 
 /* The amount due to a provider for a booking. */
@@ -6415,6 +6423,11 @@ struct maitred_pay_folio_reply {
     struct maitre_bytes page_token; /* optional */
 };
 
+struct maitred_txn_bills_reply {
+    const struct maitred_bill *bills;
+    size_t bills_count;
+};
+
 /* Body of every reply whose status is not OK. */
 struct maitred_refusal {
     const char *field; /* optional; the request field that caused the refusal */
@@ -6728,8 +6741,9 @@ MAITRE_FIELDS maitred_sold_stay_fields[] = {
     {8, sizeof (bool), offsetof (struct maitred_sold_stay, eased), offsetof (struct maitred_sold_stay, has_eased), NULL},
     {9, sizeof (bool), offsetof (struct maitred_sold_stay, joined), offsetof (struct maitred_sold_stay, has_joined), NULL},
     {10, sizeof (uint64_t), offsetof (struct maitred_sold_stay, no_show_fee_minor), offsetof (struct maitred_sold_stay, has_no_show_fee_minor), NULL},
+    {11, sizeof (uint64_t), offsetof (struct maitred_sold_stay, bound_price_minor), offsetof (struct maitred_sold_stay, has_bound_price_minor), NULL},
 };
-MAITRE_LAYOUT maitred_sold_stay_layout = {sizeof (struct maitred_sold_stay), 10, maitred_sold_stay_fields};
+MAITRE_LAYOUT maitred_sold_stay_layout = {sizeof (struct maitred_sold_stay), 11, maitred_sold_stay_fields};
 MAITRE_FIELDS maitred_commitment_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_commitment, offer), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_commitment, rate_plan), MAITRE_ALONE, NULL},
@@ -8378,8 +8392,10 @@ MAITRE_FIELDS maitred_txn_prepare_request_fields[] = {
     {12, sizeof (uint64_t), offsetof (struct maitred_txn_prepare_request, answer_ms), offsetof (struct maitred_txn_prepare_request, has_answer_ms), NULL},
     {13, sizeof (const char *), offsetof (struct maitred_txn_prepare_request, waitlist_currency), MAITRE_ALONE, NULL},
     {140, sizeof (bool), offsetof (struct maitred_txn_prepare_request, confirms), offsetof (struct maitred_txn_prepare_request, has_confirms), NULL},
+    {400, sizeof (bool), offsetof (struct maitred_txn_prepare_request, reinstates), offsetof (struct maitred_txn_prepare_request, has_reinstates), NULL},
+    {401, sizeof (bool), offsetof (struct maitred_txn_prepare_request, returns), offsetof (struct maitred_txn_prepare_request, has_returns), NULL},
 };
-MAITRE_LAYOUT maitred_txn_prepare_request_layout = {sizeof (struct maitred_txn_prepare_request), 14, maitred_txn_prepare_request_fields};
+MAITRE_LAYOUT maitred_txn_prepare_request_layout = {sizeof (struct maitred_txn_prepare_request), 16, maitred_txn_prepare_request_fields};
 MAITRE_FIELDS maitred_txn_prepare_reply_fields[] = {
     {1, sizeof (struct maitred_reservation_part), offsetof (struct maitred_txn_prepare_reply, part), MAITRE_ALONE, &maitred_reservation_part_layout},
 };
@@ -9873,8 +9889,9 @@ MAITRE_FIELDS maitred_pay_get_reply_fields[] = {
 MAITRE_LAYOUT maitred_pay_get_reply_layout = {sizeof (struct maitred_pay_get_reply), 1, maitred_pay_get_reply_fields};
 MAITRE_FIELDS maitred_pay_bill_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_bill_request, about), MAITRE_ALONE, NULL},
+    {400, sizeof (bool), offsetof (struct maitred_pay_bill_request, joint), offsetof (struct maitred_pay_bill_request, has_joint), NULL},
 };
-MAITRE_LAYOUT maitred_pay_bill_request_layout = {sizeof (struct maitred_pay_bill_request), 1, maitred_pay_bill_request_fields};
+MAITRE_LAYOUT maitred_pay_bill_request_layout = {sizeof (struct maitred_pay_bill_request), 2, maitred_pay_bill_request_fields};
 MAITRE_FIELDS maitred_bill_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_bill, about), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_bill_kind), offsetof (struct maitred_bill, kind), MAITRE_ALONE, NULL},
@@ -10428,6 +10445,10 @@ MAITRE_FIELDS maitred_pay_folio_reply_fields[] = {
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_pay_folio_reply, page_token), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_pay_folio_reply_layout = {sizeof (struct maitred_pay_folio_reply), 2, maitred_pay_folio_reply_fields};
+MAITRE_FIELDS maitred_txn_bills_reply_fields[] = {
+    {1, sizeof (struct maitred_bill), offsetof (struct maitred_txn_bills_reply, bills), offsetof (struct maitred_txn_bills_reply, bills_count), &maitred_bill_layout},
+};
+MAITRE_LAYOUT maitred_txn_bills_reply_layout = {sizeof (struct maitred_txn_bills_reply), 1, maitred_txn_bills_reply_fields};
 MAITRE_FIELDS maitred_refusal_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_refusal, field), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_refusal, offer), MAITRE_ALONE, NULL},
@@ -11376,6 +11397,9 @@ MAITRED_CALL (maitred_pay_reverse, "pay.Reverse", maitred_pay_cancel_request, ma
  * who: the customer, the provider's owner and staff its own entries, operators; touches: reads the booking's changes */
 MAITRED_CALL (maitred_pay_folio, "pay.Folio", maitred_pay_folio_request, maitred_pay_folio_reply)
 MAITRED_LIST (maitred_pay_folio_entries, "pay.Folio", 1, maitred_pay_folio_request, maitred_pay_folio_reply, struct maitred_folio_entry)
+
+/* who: the nodes; touches: nothing, it answers with the bills that these parts have once they have heard the news */
+MAITRED_CALL (maitred_txn_bills, "txn.Bills", maitred_txn_follow_request, maitred_txn_bills_reply)
 
 /* Why the last call that waited was refused, as far as its node said: more than maitre_error ()->refusal has room for.
  * In a callback give its reply, else NULL. On OK free () *refusal. NOT_FOUND: nothing was said. */

@@ -686,6 +686,9 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "pay.Folio", .number = 285, .class = METHOD_READ,
      .request = &pay_folio_request_type, .reply = &pay_folio_reply_type,
      .route = ROUTE_ID, .route_path = "about", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "txn.Bills", .number = 286, .class = METHOD_READ,
+     .request = &txn_follow_request_type, .reply = &txn_bills_reply_type,
+     .route = ROUTE_ID, .route_path = "news.to", .route_steps_count = 2, .route_steps = {0, 0}, .rules = 4},
 };
 
 /* Ascending names. */
@@ -895,6 +898,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     48, /* tables.Covers */
     47, /* tables.Seat */
     45, /* tables.Separate */
+    228, /* txn.Bills */
     85, /* txn.Follow */
     87, /* txn.Look */
     84, /* txn.Prepare */
@@ -1150,6 +1154,7 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [283] = 226,
     [284] = 227,
     [285] = 228,
+    [286] = 229,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -265,12 +265,13 @@ enum method_number {
     METHOD_NUMBER_CATALOG_CHECK_LINK = 283,
     METHOD_NUMBER_PAY_REVERSE = 284,
     METHOD_NUMBER_PAY_FOLIO = 285,
+    METHOD_NUMBER_TXN_BILLS = 286,
 };
 
-#define METHOD_NUMBER_MAX 285
+#define METHOD_NUMBER_MAX 286
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 228
+#define METHOD_COUNT 229
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -405,8 +405,10 @@ extern const struct codec_type pay_get_reply_type;
 
 struct pay_bill_request {
     struct id about;
+    bool has_joint;
+    bool joint; /* include the bills of the parts in other shards, in place of `parts`. Their payments are not listed */
 };
-#define PAY_BILL_REQUEST_ENCODED_MAX 19
+#define PAY_BILL_REQUEST_ENCODED_MAX 23
 #define PAY_BILL_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type pay_bill_request_type;
 

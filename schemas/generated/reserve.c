@@ -515,11 +515,16 @@ static const struct codec_field sold_stay_fields[] = {
      .offset = offsetof (struct sold_stay, no_show_fee_minor), .element_size = sizeof (uint64_t),
      .optional = true, .has_offset = offsetof (struct sold_stay, has_no_show_fee_minor),
      .min = UINT64_C (0), .max = UINT64_C (1000000000000)},
+    {.name = "bound_price_minor", .key = 11, .kind = CODEC_UINT,
+     .expected = "must be 0..1000000000000",
+     .offset = offsetof (struct sold_stay, bound_price_minor), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct sold_stay, has_bound_price_minor),
+     .min = UINT64_C (0), .max = UINT64_C (1000000000000)},
 };
 const struct codec_type sold_stay_type = {
     .name = "sold_stay",
     .fields = sold_stay_fields,
-    .field_count = 10,
+    .field_count = 11,
     .size = sizeof (struct sold_stay),
     .depth = 3,
     .required = UINT64_C (0x2f),

@@ -270,9 +270,11 @@ struct sold_stay {
     bool joined; /* nights were given up in its middle */
     bool has_no_show_fee_minor;
     uint64_t no_show_fee_minor; /* owed in place of its price, while it is at the stage no_show */
+    bool has_bound_price_minor;
+    uint64_t bound_price_minor; /* its price before the desk lowered it. Its terms apply in full up to that price */
 };
 #define SOLD_STAY_LEVELS_COUNT_MAX 65
-#define SOLD_STAY_ENCODED_MAX 1596
+#define SOLD_STAY_ENCODED_MAX 1606
 #define SOLD_STAY_ARENA_MAX (UINT64_C (0) \
     + 1 * SALE_TERMS_ARENA_MAX \
     + 65 * sizeof (struct fee_level) + ARENA_ALIGNMENT)
@@ -591,7 +593,7 @@ struct reservation {
 #define RESERVATION_UNIT_MOVES_COUNT_MAX 16
 #define RESERVATION_STAYS_COUNT_MAX 16
 #define RESERVATION_COMMITMENTS_COUNT_MAX 256
-#define RESERVATION_ENCODED_MAX 410436
+#define RESERVATION_ENCODED_MAX 410596
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -906,7 +908,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 410438
+#define RESERVE_GET_REPLY_ENCODED_MAX 410598
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -982,7 +984,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 410453693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 410613693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \
@@ -1020,7 +1022,7 @@ struct reserve_list_day_reply {
     uint64_t overdue_days; /* the number of earlier days that were searched for overdue guests */
 };
 #define RESERVE_LIST_DAY_REPLY_RESERVATIONS_COUNT_MAX 1000
-#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 410436667
+#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 410596667
 #define RESERVE_LIST_DAY_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX)

@@ -2675,6 +2675,7 @@ const char schema_text[] =
     "}\n"
     "pay-bill-request = {\n"
     "  &(about: 1) => entity-id,\n"
+    "  ? &(joint: 400) => bool .feature \"rules-4\",\n"
     "}\n"
     "pay-bill-reply = {\n"
     "  &(bill: 1) => bill,\n"
@@ -3526,6 +3527,7 @@ const char schema_text[] =
     "  ? &(eased: 8) => bool,\n"
     "  ? &(joined: 9) => bool,\n"
     "  ? &(no_show_fee_minor: 10) => minor-units,\n"
+    "  ? &(bound_price_minor: 11) => minor-units,\n"
     "}\n"
     "commitment = {\n"
     "  &(offer: 1) => entity-id,\n"
@@ -4169,6 +4171,8 @@ const char schema_text[] =
     "  ? &(answer_ms: 12) => uint,\n"
     "  ? &(waitlist_currency: 13) => currency-text .feature \"rules-3\",\n"
     "  ? &(confirms: 140) => bool .feature \"rules-3\",\n"
+    "  ? &(reinstates: 400) => bool .feature \"rules-4\",\n"
+    "  ? &(returns: 401) => bool .feature \"rules-4\",\n"
     "}\n"
     "txn-prepare-reply = {\n"
     "  &(part: 1) => reservation-part,\n"
@@ -4179,6 +4183,7 @@ const char schema_text[] =
     "  &(since_ms: 3) => time-ms,\n"
     "  &(part: 4) => reservation,\n"
     "  ? &(taken: 5) => [0*64 reserve-item],\n"
+    "  ? &(reinstates: 400) => bool .feature \"rules-4\",\n"
     "}\n"
     "txn-votes = {\n"
     "  &(parts: 1) => [0*7 reservation-part],\n"
@@ -4215,6 +4220,9 @@ const char schema_text[] =
     "txn-follow-reply = {\n"
     "  ? &(news: 1) => [1*64 txn-news],\n"
     "}\n"
+    "txn-bills-reply = {\n"
+    "  &(bills: 1) => [0*64 bill],\n"
+    "}\n"
     "txn-settle-request = {\n"
     "  &(whole: 1) => entity-id,\n"
     "  &(part: 2) => entity-id,\n"
@@ -4239,6 +4247,7 @@ const char schema_text[] =
     "}\n"
     "method-txn-prepare = [ \"txn.Prepare\", 104, txn-prepare-request, txn-prepare-reply, \"write\", \"id:part\" ] .feature \"rules-2\"\n"
     "method-txn-quote = [ \"txn.Quote\", 231, txn-prepare-request, txn-prepare-reply, \"read\", \"id:part\" ] .feature \"rules-3\"\n"
+    "method-txn-bills = [ \"txn.Bills\", 286, txn-follow-request, txn-bills-reply, \"read\", \"id:news.to\" ] .feature \"rules-4\"\n"
     "method-txn-follow = [ \"txn.Follow\", 105, txn-follow-request, txn-follow-reply, \"write\", \"id:news.to\" ] .feature \"rules-2\"\n"
     "method-txn-settle = [ \"txn.Settle\", 106, txn-settle-request, txn-settle-reply, \"write\", \"id:whole\" ] .feature \"rules-2\"\n"
     "method-txn-look = [ \"txn.Look\", 107, txn-look-request, txn-look-reply, \"read\", \"id:items.offer\" ] .feature \"rules-2\"\n"
@@ -5126,6 +5135,7 @@ const struct codec_type *const codec_types[] = {
     &transfer_leader_reply_type,
     &transfer_leader_request_type,
     &turn_time_type,
+    &txn_bills_reply_type,
     &txn_follow_reply_type,
     &txn_follow_request_type,
     &txn_look_reply_type,
@@ -5191,7 +5201,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 572;
+const size_t codec_types_count = 573;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -69,11 +69,23 @@ static const struct codec_field txn_prepare_request_fields[] = {
      .optional = true, .has_offset = offsetof (struct txn_prepare_request, has_confirms),
      .rules = 3,
      .min = UINT64_C (0), .max = UINT64_C (1)},
+    {.name = "reinstates", .key = 400, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct txn_prepare_request, reinstates), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct txn_prepare_request, has_reinstates),
+     .rules = 4,
+     .min = UINT64_C (0), .max = UINT64_C (1)},
+    {.name = "returns", .key = 401, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct txn_prepare_request, returns), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct txn_prepare_request, has_returns),
+     .rules = 4,
+     .min = UINT64_C (0), .max = UINT64_C (1)},
 };
 const struct codec_type txn_prepare_request_type = {
     .name = "txn_prepare_request",
     .fields = txn_prepare_request_fields,
-    .field_count = 14,
+    .field_count = 16,
     .size = sizeof (struct txn_prepare_request),
     .depth = 3,
     .rules = 4,
@@ -125,11 +137,17 @@ static const struct codec_field txn_prepared_fields[] = {
      .count_min = 0, .count_max = 64,
      .count_expected = "must have 0..64 elements",
      .type = &reserve_item_type},
+    {.name = "reinstates", .key = 400, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct txn_prepared, reinstates), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct txn_prepared, has_reinstates),
+     .rules = 4,
+     .min = UINT64_C (0), .max = UINT64_C (1)},
 };
 const struct codec_type txn_prepared_type = {
     .name = "txn_prepared",
     .fields = txn_prepared_fields,
-    .field_count = 5,
+    .field_count = 6,
     .size = sizeof (struct txn_prepared),
     .depth = 5,
     .rules = 4,
@@ -335,6 +353,27 @@ const struct codec_type txn_follow_reply_type = {
     .required = UINT64_C (0x0),
     .encoded_max = TXN_FOLLOW_REPLY_ENCODED_MAX,
     .arena_max = TXN_FOLLOW_REPLY_ARENA_MAX,
+};
+
+static const struct codec_field txn_bills_reply_fields[] = {
+    {.name = "bills", .key = 1, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct txn_bills_reply, bills), .element_size = sizeof (struct bill),
+     .array = true, .count_offset = offsetof (struct txn_bills_reply, bills_count),
+     .count_min = 0, .count_max = 64,
+     .count_expected = "must have 0..64 elements",
+     .type = &bill_type},
+};
+const struct codec_type txn_bills_reply_type = {
+    .name = "txn_bills_reply",
+    .fields = txn_bills_reply_fields,
+    .field_count = 1,
+    .size = sizeof (struct txn_bills_reply),
+    .depth = 2,
+    .rules = 4,
+    .required = UINT64_C (0x1),
+    .encoded_max = TXN_BILLS_REPLY_ENCODED_MAX,
+    .arena_max = TXN_BILLS_REPLY_ARENA_MAX,
 };
 
 static const struct codec_field txn_settle_request_fields[] = {

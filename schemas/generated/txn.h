@@ -5,6 +5,7 @@
 #include "schemas/runtime/codec.h"
 #include "schemas/generated/common.h"
 #include "schemas/generated/log.h"
+#include "schemas/generated/pay.h"
 #include "schemas/generated/reserve.h"
 
 
@@ -64,9 +65,13 @@ struct txn_prepare_request {
     struct bytes waitlist_currency; /* the customer joins a waiting list: the currency of the first item */
     bool has_confirms;
     bool confirms; /* the hold is being confirmed, so its deposit must have been paid */
+    bool has_reinstates;
+    bool reinstates; /* the present part is cancelled, and is to be confirmed again as it was */
+    bool has_returns;
+    bool returns; /* the present part has left the booking with a fee, and is to have these items */
 };
 #define TXN_PREPARE_REQUEST_ITEMS_COUNT_MAX 16
-#define TXN_PREPARE_REQUEST_ENCODED_MAX 5296
+#define TXN_PREPARE_REQUEST_ENCODED_MAX 5304
 #define TXN_PREPARE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX)
@@ -89,9 +94,11 @@ struct txn_prepared {
     bool has_taken;
     struct reserve_item *taken; /* 0..64; what is taken for that beyond what it has; default: all of it */
     size_t taken_count;
+    bool has_reinstates;
+    bool reinstates; /* the present part is cancelled, and has no units */
 };
 #define TXN_PREPARED_TAKEN_COUNT_MAX 64
-#define TXN_PREPARED_ENCODED_MAX 428655
+#define TXN_PREPARED_ENCODED_MAX 428819
 #define TXN_PREPARED_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX \
     + 64 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
@@ -147,6 +154,16 @@ struct txn_follow_reply {
 #define TXN_FOLLOW_REPLY_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct txn_news) + ARENA_ALIGNMENT)
 extern const struct codec_type txn_follow_reply_type;
+
+struct txn_bills_reply {
+    struct bill *bills; /* 0..64 */
+    size_t bills_count;
+};
+#define TXN_BILLS_REPLY_BILLS_COUNT_MAX 64
+#define TXN_BILLS_REPLY_ENCODED_MAX 11844
+#define TXN_BILLS_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 64 * sizeof (struct bill) + ARENA_ALIGNMENT)
+extern const struct codec_type txn_bills_reply_type;
 
 struct txn_settle_request {
     struct id whole;

@@ -2289,6 +2289,7 @@ static const struct web_type pay_get_card_account_request_web = {&pay_get_card_a
 
 static const struct web_field pay_bill_request_fields[] = {
     {.name = "about", .doc = "", .form = WEB_PLAIN},
+    {.name = "joint", .doc = "include the bills of the parts in other shards, in place of `parts`. Their payments are not listed", .form = WEB_PLAIN},
 };
 static const struct web_type pay_bill_request_web = {&pay_bill_request_type, pay_bill_request_fields, ""};
 
@@ -2625,6 +2626,7 @@ static const struct web_field sold_stay_fields[] = {
     {.name = "eased", .doc = "a change by the desk has made it easier to cancel than its terms say", .form = WEB_PLAIN},
     {.name = "joined", .doc = "nights were given up in its middle", .form = WEB_PLAIN},
     {.name = "no_show_fee_minor", .doc = "owed in place of its price, while it is at the stage no_show", .form = WEB_PLAIN},
+    {.name = "bound_price_minor", .doc = "its price before the desk lowered it. Its terms apply in full up to that price", .form = WEB_PLAIN},
 };
 static const struct web_type sold_stay_web = {&sold_stay_type, sold_stay_fields, "A stay: the items of one offer and rate plan that adjoin or overlap, or once did. node/services/stay/stay.h"};
 

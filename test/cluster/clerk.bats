@@ -39,8 +39,8 @@ says() {
   run maitre reserve cancel "Ben Okri" --expected-fee "EUR 20.00"
   same 2 "$status" "a fee in another currency ($output)"
 
-  says "confirmed: $(day 7), 2 nights, 2 x Double, GBP 360.00, Ann Daly; fee GBP 20.00*" reserve move "Ann Daly" "Double:$(day 7):2:2"
-  # The desk has charged the whole fee for the night given back, so cancelling the others adds nothing to it.
+  says "confirmed: $(day 7), 2 nights, 2 x Double, GBP 360.00, Ann Daly"$'\n'"*" reserve move "Ann Daly" "Double:$(day 7):2:2"
+  # The fee falls on the first night, so giving up the last one was free.
   says "cancelled: $(day 7), 2 nights*GBP 360.00, Ann Daly; fee GBP 20.00*" reserve cancel "Ann Daly"
   says "*$(day 7) *3 of 3*" avail check "Double:$(day 7)"
 

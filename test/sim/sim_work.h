@@ -62,6 +62,7 @@ enum work_act {
     WORK_REPORT,
     WORK_SAVE,
     WORK_NAME_ROOMS,
+    WORK_REINSTATE,
     WORK_TALK_START,
     WORK_TALK_SEND,
     WORK_TALK_ACK,

@@ -48,6 +48,8 @@ static uint64_t possible_request (const struct work_thing *thing)
 /* 0, which no state is, where two things are done that exclude each other. */
 static uint64_t possible_booking (const struct work_thing *thing)
 {
+    if (tried (thing, WORK_REINSTATE))
+        return work_bit (RESERVE_STATE_CONFIRMED) | work_bit (RESERVE_STATE_CANCELLED);
     if (thing->asks_others)
         return possible_request (thing);
     enum work_act confirms = thing->asks ? WORK_APPROVE : WORK_CONFIRM;

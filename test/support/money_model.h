@@ -79,7 +79,7 @@ static inline double model_price (const struct model *m, int i, int night)
     return rate->base[night] - rate->reduction + (item->guests - 1) * rate->further_guest;
 }
 
-/* ---- rule 1: stays */
+/* ---- stays */
 
 static inline void model_link_rooms (struct model *m, bool by_type)
 {
@@ -156,7 +156,7 @@ static inline void model_take_items (const struct model *old, const struct model
     model_link_rooms (m, false);
 }
 
-/* ---- rule 2: the charge of each night */
+/* ---- the charge of each night */
 
 /* Returns what the charge comes to for one room. With `nights`, adds the room to them. */
 static inline double model_lay (
@@ -232,7 +232,7 @@ static inline double model_cancel_stay (const struct model *m, int stay, int day
     return model_max (sum, m->least[stay]);
 }
 
-/* ---- rule 3: changes */
+/* ---- changes */
 
 static inline double model_fee (const struct model_room *promise, const struct model_room *room)
 {

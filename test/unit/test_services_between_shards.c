@@ -157,19 +157,6 @@ static void test_services_between_shards__the_whole_follows_a_check_out_and_its_
     assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &request.reservation), STATUS_OK);
 }
 
-static void test_services_between_shards__a_cancellation_is_final (void **state)
-{
-    (void) state;
-    struct principal admin = world_admin ();
-    struct reserve_attend_request part = {0}, whole = {.reservation = make (RESERVE_MODE_BOOK, &part.reservation)};
-    tell (w, o);
-    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &whole.reservation), STATUS_OK);
-    tell (w, o);
-    assert_refused (
-        world_call (w, METHOD_NUMBER_RESERVE_REINSTATE, &admin, &whole), STATUS_FAILED_PRECONDITION, "SEVERAL_SHARDS");
-    assert_int_equal (world_call (o, METHOD_NUMBER_RESERVE_REINSTATE, &admin, &part), STATUS_FAILED_PRECONDITION);
-}
-
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_between_shards__##name, setup, teardown)
 
 int main (void)
@@ -180,7 +167,7 @@ int main (void)
         TEST (a_booking_is_nobodys_customer),
         TEST (a_sync_has_the_booking_once),
         TEST (the_whole_follows_a_check_out_and_its_undoing),
-        TEST (a_cancellation_is_final),
+
         TEST (a_part_refuses_its_offer_as_the_customer),
         TEST (a_part_that_ended_drops_its_prepared_move),
         TEST (a_list_by_day_passes_over_items_of_other_shards),

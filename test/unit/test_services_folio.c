@@ -350,6 +350,40 @@ static void test_request__to_several_providers_needs_each_deposit (void **state)
     assert_int_equal (world_reservation (w, &booking).stage, RESERVE_STAGE_CONFIRMED);
 }
 
+/* ---- detours */
+
+static void test_discount__neither_pays_a_charge_nor_spreads_to_an_added_stay (void **state)
+{
+    (void) state;
+    book_with_discount (stay (open_room (w, (struct sale_terms){STEPS (half)}), 20, 3),
+        (struct discount){.has_amount_minor = true, .amount_minor = 15000});
+    struct reserve_item items[] = {stay (room, 20, 3), stay (room, 30, 20)};
+    items[1].offer = open_room (w, (struct sale_terms){0});
+    struct reserve_move_request request = {.reservation = booking, .items = items, .items_count = 2};
+    OK (world_call (w, METHOD_NUMBER_RESERVE_MOVE, &alice, &request));
+    assert_int_equal (cancel_fee (), 7500);
+    OK (move (&alice, stay (items[0].offer, 20, 1)));
+    assert_int_equal (fees () + cancel_fee (), 7500);
+}
+
+static void test_desk__takes_back_a_mistake_and_the_terms_remain (void **state)
+{
+    (void) state;
+    OK (book (&alice, stay (open_room (w, (struct sale_terms){STEPS (non_refundable)}), 20, 3)));
+    struct reserve_item item = stay (room, 20, 3);
+    item.has_agreed_price_minor = true;
+    for (item.agreed_price_minor = NIGHT / 10; item.agreed_price_minor <= NIGHT; item.agreed_price_minor *= 10)
+        OK (move (&clerk, item));
+    assert_int_equal (cancel_fee (), 3 * NIGHT);
+    OK (move (&clerk, stay (room, 20, 12)));
+    OK (move (&clerk, stay (room, 20, 3)));
+    assert_int_equal (due (), 3 * NIGHT);
+    OK (move (&clerk, stay (room, 30, 3)));
+    OK (world_call (
+        w, METHOD_NUMBER_RESERVE_WAIVE_FEE, &clerk, &(struct reserve_waive_fee_request){.reservation = booking}));
+    assert_int_equal (cancel_fee (), 3 * NIGHT);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -366,6 +400,8 @@ int main (void)
         TEST (test_report__of_a_past_night_stays_as_it_is),
         TEST (test_part__is_cancelled_with_its_fee_at_the_guests_wish_or_if_it_is_alone),
         TEST (test_request__to_several_providers_needs_each_deposit),
+        TEST (test_discount__neither_pays_a_charge_nor_spreads_to_an_added_stay),
+        TEST (test_desk__takes_back_a_mistake_and_the_terms_remain),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

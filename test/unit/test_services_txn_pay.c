@@ -99,6 +99,142 @@ static struct pay_bill_reply bill_in (struct world *world, const struct id *abou
     return reply;
 }
 
+static uint64_t joint_due (const struct id *id)
+{
+    struct pay_bill_request request = {.about = *id, .has_joint = true, .joint = true};
+    struct txn_follow_request follow;
+    struct pay_bill_reply reply;
+    struct services_votes votes = {.count = 1};
+    uint8_t body[64];
+    size_t len;
+    (void) world_read (w, METHOD_NUMBER_PAY_BILL, &alice, &request);
+    assert_true (w->reply.needs_votes);
+    struct txn_ask ask = ask_for (METHOD_NUMBER_PAY_BILL, &request, id, 0, &votes.version);
+    assert_int_equal (
+        codec_decode (&txn_follow_request_type, ask.body, CODEC_STRICT, &arena, &follow, NULL), STATUS_OK);
+    assert_int_equal (world_read (o, ask.method, &alice, &follow), STATUS_PERMISSION_DENIED);
+    assert_int_equal (world_read (o, ask.method, &node, &follow), STATUS_OK);
+    votes.answers = &(struct txn_answer){.status = STATUS_OK, .body = o->reply.body};
+    assert_int_equal (codec_encode (&pay_bill_request_type, &request, body, sizeof body, &len), STATUS_OK);
+    arena_reset (&w->arena);
+    test_services_read (&w->config, &w->state, method_by_number (METHOD_NUMBER_PAY_BILL), &alice, bytes_of (body, len),
+        &votes, w->now_ms, &w->arena, &w->reply);
+    world_reply (w, &pay_bill_reply_type, &reply);
+    assert_int_equal (reply.bills_count, 2);
+    return reply.bill.due_minor;
+}
+
+static enum status reinstate (const struct id *whole, struct principal who, uint64_t attempt)
+{
+    struct reserve_attend_request request = {.reservation = *whole};
+    struct principal customer = alice;
+    struct id id = world_id (w);
+    uint64_t version;
+    alice = who;
+    struct txn_ask ask = ask_for (METHOD_NUMBER_RESERVE_REINSTATE, &request, &id, attempt, &version);
+    alice = customer;
+    (void) deliver (o, &ask);
+    return world_call_as (w, METHOD_NUMBER_RESERVE_REINSTATE, &who, &id, &request, vote_on (version));
+}
+
+static struct id book_with_fee (struct id *part)
+{
+    sell_by ((struct policy){
+        .has_cancel_window_ms = true, .cancel_window_ms = 1000, .has_cancel_fee_minor = true, .cancel_fee_minor = 300});
+    struct id id = make (RESERVE_MODE_BOOK, part);
+    w->now_ms = o->now_ms += 2000;
+    return id;
+}
+
+static struct txn_ask delayed_news (struct world *from, const struct world *to)
+{
+    struct txn_place place = {0};
+    struct txn_ask ask;
+    uint64_t heard;
+    uint32_t told;
+    assert_true (txn_news (&from->config, &from->state, to->config.shard, &place, &heard, &told, &arena, &ask));
+    return ask;
+}
+
+static void test_services_txn__one_amount_is_due__before_the_part_has_heard (void **state)
+{
+    (void) state;
+    struct id part, id = book_with_fee (&part);
+    assert_int_equal (joint_due (&id), 1000);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &id), STATUS_OK);
+    assert_int_equal (joint_due (&id), 300);
+    assert_int_equal (reinstate (&id, alice, 2), STATUS_PERMISSION_DENIED);
+    assert_int_equal (taken (o, &music), 0);
+    assert_int_equal (reinstate (&id, world_admin (), 3), STATUS_OK);
+    assert_int_equal (joint_due (&id), 1000);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &id), STATUS_OK);
+    tell (w, o);
+    tell (o, w);
+    assert_int_equal (joint_due (&id), 300);
+    assert_int_equal (world_reservation (w, &id).fee_minor, 300);
+    assert_int_equal (taken (o, &music), 0);
+}
+
+static void move_to (const struct id *whole, size_t items_count, uint64_t attempt)
+{
+    struct reserve_item items[2];
+    struct reserve_move_request move = {
+        .reservation = *whole, .items = both (items, RESERVE_MODE_BOOK).items, .items_count = items_count};
+    struct id id = world_id (w);
+    uint64_t version = world_reservation (w, whole).version;
+    if (items_count == 2) {
+        struct txn_ask ask = ask_for (METHOD_NUMBER_RESERVE_MOVE, &move, &id, attempt, &version);
+        assert_int_equal (deliver (o, &ask), STATUS_OK);
+    }
+    assert_int_equal (world_call_as (w, METHOD_NUMBER_RESERVE_MOVE, &alice, &id, &move,
+                          items_count == 2 ? vote_on (version) : txn_votes (NULL, 0, version, &arena)),
+        STATUS_OK);
+}
+
+static void test_services_txn__a_part_that_returns_drops_its_fee (void **state)
+{
+    (void) state;
+    struct id part, id = book_with_fee (&part);
+    tell (w, o);
+    for (uint64_t attempt = 2; attempt < 4; attempt++) {
+        move_to (&id, 1, 0);
+        assert_int_equal (joint_due (&id), 800);
+        move_to (&id, 2, attempt);
+        assert_int_equal (joint_due (&id), 1000);
+        tell (w, o);
+        tell (o, w);
+        assert_int_equal (world_reservation (w, &id).fee_minor, 0);
+        assert_int_equal (taken (o, &music), 1);
+    }
+}
+
+static void test_services_txn__late_news_does_not_undo_a_reinstatement (void **state)
+{
+    (void) state;
+    struct principal admin = world_admin ();
+    struct txn_follow_reply reply;
+    struct id part, id = book_with_fee (&part);
+    struct reserve_move_request move = {
+        .reservation = part, .items = &(struct reserve_item){.offer = music, .first = 1}, .items_count = 1};
+    tell (w, o);
+    assert_int_equal (world_call (o, METHOD_NUMBER_RESERVE_MOVE, &admin, &move), STATUS_OK);
+    assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &id), STATUS_OK);
+    tell (o, w);
+    world_reply (w, &txn_follow_reply_type, &reply);
+    assert_int_equal (reply.news_count, 1);
+    struct txn_ask answer = txn_pass_on (2, reply.news, 1, &arena);
+    assert_int_equal (world_resolve (o, METHOD_NUMBER_RESERVE_CANCEL, &admin, &part), STATUS_OK);
+    struct txn_ask withdrawal = delayed_news (o, w), cancellation = delayed_news (w, o);
+    assert_int_equal (reinstate (&id, admin, 2), STATUS_OK);
+    tell (w, o);
+    assert_int_equal (deliver (o, &answer), STATUS_OK);
+    assert_int_equal (deliver (o, &cancellation), STATUS_OK);
+    assert_int_equal (deliver (w, &withdrawal), STATUS_OK);
+    assert_int_equal (world_reservation (w, &id).items_count, 2);
+    assert_int_equal (taken (o, &music), 1);
+    assert_int_equal (joint_due (&id), 1000);
+}
+
 /* Pays what is due for a confirmed part, which must be that amount. */
 static struct id pay_part (const struct id *part, uint64_t due_minor)
 {
@@ -211,6 +347,10 @@ static void test_services_txn__nobody_waits_for_what_cannot_be_a_part (void **st
 int main (void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown (test_services_txn__a_part_that_returns_drops_its_fee, setup, teardown),
+        cmocka_unit_test_setup_teardown (
+            test_services_txn__one_amount_is_due__before_the_part_has_heard, setup, teardown),
+        cmocka_unit_test_setup_teardown (test_services_txn__late_news_does_not_undo_a_reinstatement, setup, teardown),
         TEST (a_part_is_paid_in_its_shard__and_keeps_its_late_fee),
         TEST (a_prepaid_part_is_not_booked_unpaid),
         TEST (a_goodwill_refund_counts_once_when_its_provider_returns),

@@ -1,5 +1,7 @@
 /* A booking's folio for people: each change with who made it, its old and new values, and its lines. */
+#include <ctype.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "client/cli/names/show.h"
 #include "client/cli/payments/payments.h"
@@ -24,6 +26,19 @@ static void end_line (struct text_pieces *pieces)
     free (line);
 }
 
+/* "reserve.CheckIn" becomes "check in". */
+static void write_action (FILE *out, const struct folio_entry *entry)
+{
+    const uint8_t *dot = entry->has_call ? memchr (entry->call.data, '.', entry->call.len) : NULL;
+    bool is_money = entry->lines_count > 0 && entry->lines[0].kind >= FOLIO_LINE_KIND_GOODWILL;
+    if (dot == NULL || is_money) {
+        fputs (entry->opening ? "opened" : "entered", out);
+        return;
+    }
+    for (const uint8_t *at = dot + 1; at < entry->call.data + entry->call.len; at++)
+        fprintf (out, "%s%c", at > dot + 1 && isupper (*at) ? " " : "", tolower (*at));
+}
+
 static void print_heading (struct directory *directory, const struct folio_entry *entry)
 {
     char when[DATE_TEXT_SIZE], digits[ID_TEXT_LEN + 1];
@@ -31,12 +46,14 @@ static void print_heading (struct directory *directory, const struct folio_entry
     FILE *out = text_begin (&pieces);
     fprintf (out, "%s, %s: ", show_time (directory, &entry->provider, entry->at_ms, when),
         directory_name (directory, &entry->provider, digits));
-    fprintf (out, "%.*s%s", TEXT (entry->call), entry->opening ? "opened" : entry->has_call ? "" : "entered");
+    write_action (out, entry);
     id_format (&entry->actor, digits);
     if (entry->has_actor_login)
         fprintf (out, " by %.*s", TEXT (entry->actor_login));
+    else if (entry->has_actor && !entry->by_customer)
+        fprintf (out, " by staff (...%s)", digits + ID_TEXT_LEN - 6);
     else
-        fprintf (out, " by %s", entry->by_customer ? "the customer" : entry->has_actor ? digits : "maitred");
+        fputs (entry->by_customer ? " by the customer" : " by maitred", out);
     end_line (&pieces);
 }
 
@@ -105,4 +122,6 @@ void show_folio (struct directory *directory, const json_t *reply)
     }
     if (json_object_get (reply, "page_token") != NULL)
         puts ("the list goes on: add --all");
+    else
+        puts ("maitre pay bill shows what is due now");
 }

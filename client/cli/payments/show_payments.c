@@ -81,6 +81,11 @@ static void print_reversal (const struct pay_reversal *reversal, struct bytes cu
             money_of (reversal->amount_minor - reversal->booked_minor, currency, money));
 }
 
+static const char *state_of (const struct payment *payment)
+{
+    return payment->has_reversed_ms ? "reversed" : codec_enum_name (&pay_state_enum, payment->state);
+}
+
 static bool waits_for_customer (const struct payment *payment)
 {
     return payment->state == PAY_STATE_ACTION_REQUIRED && payment->step.kind == PAY_STEP_KIND_AUTHORIZE;
@@ -90,11 +95,13 @@ static void print_payment (struct directory *directory, const struct payment *pa
 {
     char money[MONEY_TEXT_SIZE], when[DATE_TEXT_SIZE], digits[ID_TEXT_LEN + 1];
     const struct id *provider = payment->has_provider ? &payment->provider : NULL;
-    printf ("%s: %s %s", codec_enum_name (&pay_state_enum, payment->state),
+    printf ("%s: %s %s", state_of (payment),
         money_of (payment->state == PAY_STATE_CAPTURED ? payment->captured_minor : payment->amount_minor,
             payment->currency, money),
         method_of (payment->way, payment->tender));
-    if (payment->refunded_minor > 0)
+    if (payment->has_reversed_ms)
+        fputs (", entered by mistake", stdout);
+    else if (payment->refunded_minor > 0)
         printf (", %s of it refunded", money_of (payment->refunded_minor, payment->currency, money));
     putchar ('\n');
     if (payment->has_action_url)
@@ -179,7 +186,7 @@ static void show_list (struct directory *directory, const json_t *reply)
             &grid, show_time (directory, payment->has_provider ? &payment->provider : NULL, payment->created_ms, when));
         show_money (&grid, payment->has_step ? step->amount_minor : payment->amount_minor, payment->currency);
         grid_add (&grid, method_of (payment->way, payment->tender));
-        grid_add (&grid, codec_enum_name (&pay_state_enum, payment->state));
+        grid_add (&grid, state_of (payment));
         if (!payment->has_step)
             grid_add (&grid, "");
         else
@@ -221,6 +228,8 @@ static void print_bill (const struct bill *bill)
     char money[MONEY_TEXT_SIZE];
     printf ("price %s", money_of (bill->price_minor, bill->currency, money));
     printf (", paid %s", money_of (bill->paid_minor, bill->currency, money));
+    if (bill->given_minor > 0)
+        printf (", goodwill %s", money_of (bill->given_minor, bill->currency, money));
     if (bill->authorized_minor > 0)
         printf (", authorised %s", money_of (bill->authorized_minor, bill->currency, money));
     if (bill->has_refunding_minor)
@@ -307,6 +316,8 @@ static void print_receipt (struct directory *directory, const struct receipt *re
     }
     if (receipt->correction)
         grid_add (&grid, receipt->refund ? "correction: moved to the next receipt" : "correction: paid earlier");
+    else if (receipt->mistake)
+        grid_add (&grid, "entered by mistake; no money moved");
     else
         grid_addf (&grid, "%s %s", receipt->refund ? "refunded" : "paid", method_of (receipt->way, receipt->tender));
     show_money (&grid, receipt->amount_minor, receipt->currency);

@@ -1,6 +1,7 @@
 /* Which of a booking's lines are on open invoices, and the credit notes that follow from a change of the booking. */
 #include "node/services/invoice/invoice.h"
 
+#include "node/services/billing/billing.h"
 #include "schemas/runtime/assert.h"
 
 #define BIT(i) (UINT32_C (1) << (i))
@@ -117,6 +118,29 @@ uint32_t invoice_coverage_outdated (
     return outdated;
 }
 
+/* Adds the invoices that deduct goodwill which has been taken back. */
+static uint32_t add_lapsed (
+    struct service_call *call, const struct id *about, const struct invoice_coverage *coverage, uint32_t outdated)
+{
+    struct bills bills;
+    if (!bills_load (call, about, &bills))
+        return outdated;
+    for (size_t i = 0, mark = call->arena->used; i < coverage->invoices_count; i++, call->arena->used = mark) {
+        const struct invoice_covered *covered = &coverage->invoices[i];
+        struct bill *bill = bill_of (&bills, &covered->provider);
+        struct invoice invoice;
+        if ((outdated & BIT (i)) != 0 || bill == NULL ||
+            !invoice_load (call, &(struct invoice_ref){covered->provider, covered->number}, &invoice))
+            continue;
+        uint64_t deducted = amount_less (covered->total_minor, (uint64_t) invoice.total_minor);
+        if (deducted > bill->given_minor)
+            outdated |= BIT (i);
+        else
+            bill->given_minor -= deducted;
+    }
+    return outdated;
+}
+
 static void reverse (struct service_call *call, const struct invoice_covered *covered)
 {
     size_t mark = call->arena->used;
@@ -136,7 +160,7 @@ void invoice_follow (struct service_call *call, const struct id *about)
     size_t mark = call->arena->used, kept = 0;
     struct invoice_coverage coverage;
     invoice_coverage_load (call, about, &coverage);
-    uint32_t outdated = invoice_coverage_outdated (call, about, &coverage);
+    uint32_t outdated = add_lapsed (call, about, &coverage, invoice_coverage_outdated (call, about, &coverage));
     for (size_t i = 0; i < coverage.invoices_count && !call->damaged; i++) {
         if ((outdated & BIT (i)) != 0)
             reverse (call, &coverage.invoices[i]);

@@ -29,6 +29,7 @@ service_apply pay_list_marks_read;
 service_apply pay_enter_apply;
 service_apply pay_get_read;
 service_apply pay_bill_read;
+service_apply pay_part_bills_read;
 service_apply pay_folio_read;
 service_apply pay_list_read;
 service_apply pay_receipts_read;

@@ -1,6 +1,7 @@
 /* What people do to a payment: Cancel, Refund, Reverse, Resolve. */
 #include "node/services/pay_calls/pay.h"
 
+#include "node/services/invoice/invoice.h"
 #include "node/services/reserve/reserve_deposit.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "schemas/runtime/assert.h"
@@ -117,6 +118,7 @@ void pay_reverse_apply (struct service_call *call)
     pay_settle (call, &payment);
     if (call->damaged)
         return;
+    invoice_follow (call, &payment.about);
     receipt_follow (call, &payment.about);
     pay_answer (call, &payment);
 }

@@ -1,8 +1,7 @@
-/* pay.Get, pay.Bill, pay.List. */
+/* pay.Get, pay.List. */
 #include "node/services/pay_calls/pay.h"
 
 #include "node/services/base/rights.h"
-#include "node/services/stock/offer.h"
 #include "schemas/runtime/assert.h"
 
 #define STEP_KEY_BYTES (1 + 1 + 8 + ID_SIZE) /* way, due, payment: TABLE_PAYMENT_STEP */
@@ -14,120 +13,6 @@ void pay_get_read (struct service_call *call)
     struct pay_about about;
     if (pay_open (call, &request->payment, &reply.payment, &about))
         service_reply_ok (call, &pay_get_reply_type, &reply);
-}
-
-/* ---- pay.Bill */
-
-/* Each provider's amounts fit a bill; those of several together may not. */
-static void add_amount (uint64_t *sum, uint64_t amount_minor)
-{
-    *sum = *sum + amount_minor < MINOR_UNITS_MAX ? *sum + amount_minor : MINOR_UNITS_MAX;
-}
-
-static void add_up (const struct bill *bill, struct bill *all)
-{
-    add_amount (&all->price_minor, bill->price_minor);
-    add_amount (&all->owed_minor, bill->owed_minor);
-    add_amount (&all->given_minor, bill->given_minor);
-    add_amount (&all->paid_minor, bill->paid_minor);
-    add_amount (&all->authorized_minor, bill->authorized_minor);
-    all->payments += bill->payments;
-    all->due_minor += bill->due_minor;
-    all->deposit_due_minor += bill->deposit_due_minor;
-    all->has_deposit_due_minor = all->deposit_due_minor > 0;
-    add_amount (&all->refunding_minor, bill->refunding_minor);
-    all->has_refunding_minor = all->refunding_minor > 0;
-    all->open = all->open || bill->open;
-}
-
-static void show_due (struct service_call *call, struct bill *bill)
-{
-    bill->has_due_minor = bill->has_decimals = true;
-    bill->due_minor = bill->has_provider ? bill_left_to_pay (call, bill) : 0;
-    bill->decimals = offer_decimals (bill->currency);
-    bill->refunding_minor = bill->has_provider ? bill_refunding (call, bill) : 0;
-    bill->has_refunding_minor = bill->refunding_minor > 0;
-}
-
-/* Those of the providers that the caller may see. */
-static void add_bills (struct service_call *call, const struct pay_about *about, struct pay_bill_reply *reply)
-{
-    reply->bills = service_alloc (call, about->payees_count * sizeof *reply->bills);
-    for (size_t i = 0; i < about->payees_count; i++)
-        if (pay_may_see (call, about, &about->payees[i]))
-            pay_about_bill (call, about, &about->payees[i], &reply->bills[reply->bills_count++]);
-    for (size_t i = 0; i < reply->bills_count; i++) {
-        struct bill *bill = &reply->bills[i];
-        show_due (call, bill);
-        bill->deposit_due_minor = pay_deposit_due (call, about, &bill->provider);
-        bill->has_deposit_due_minor = bill->deposit_due_minor > 0;
-    }
-    reply->bill = reply->bills_count > 0 ? reply->bills[0]
-                                         : (struct bill){.about = about->id,
-                                               .kind = about->kind,
-                                               .customer = about->reservation.customer,
-                                               .currency = about->reservation.currency};
-    if (reply->bills_count == 0)
-        show_due (call, &reply->bill);
-    for (size_t i = 1; i < reply->bills_count; i++)
-        add_up (&reply->bills[i], &reply->bill);
-    reply->has_bills = reply->bills_count > 1;
-    reply->bill.has_provider = reply->bills_count == 1;
-}
-
-static void add_payments (struct service_call *call, const struct pay_about *about, struct pay_bill_reply *reply)
-{
-    size_t count = payments_of (call, &about->id, about->kind, &reply->payments);
-    for (size_t i = 0; i < count; i++)
-        if (pay_may_see (call, about, &reply->payments[i].provider))
-            reply->payments[reply->payments_count++] = reply->payments[i];
-}
-
-static enum service_row add_part (struct service_call *call, void *argument, const struct id *part)
-{
-    struct pay_bill_reply *reply = argument;
-    size_t at = 0;
-    (void) call;
-    while (at < reply->parts_count && !id_equal (&reply->parts[at], part))
-        at++;
-    if (at == reply->parts_count && at < PAY_BILL_REPLY_PARTS_COUNT_MAX)
-        reply->parts[reply->parts_count++] = *part;
-    return SERVICE_ROW_TAKEN;
-}
-
-/* What other shards have of it, or had and are owed a fee or were paid for. */
-static void add_parts (struct service_call *call, const struct reservation *whole, struct pay_bill_reply *reply)
-{
-    const struct service_page page = {.limit = PAGE_SIZE_MAX};
-    struct key paid = key_entity (TABLE_PAID_PART, &whole->reservation);
-    reply->parts = service_alloc (call, PAY_BILL_REPLY_PARTS_COUNT_MAX * sizeof *reply->parts);
-    for (size_t i = 0; i < whole->parts_count; i++)
-        reply->parts[reply->parts_count++] = whole->parts[i].reservation;
-    for (size_t i = 0; i < whole->fees_count; i++)
-        if (!service_is_local (call, &whole->fees[i].to))
-            (void) add_part (call, reply, &whole->fees[i].to);
-    (void) service_list (call, &page, &paid, false, add_part, reply);
-    reply->has_parts = reply->parts_count > 0;
-}
-
-void pay_bill_read (struct service_call *call)
-{
-    const struct pay_bill_request *request = call->request;
-    struct pay_about *about = service_alloc (call, sizeof *about);
-    struct pay_bill_reply reply = {0};
-    if (!pay_about_open (call, &request->about, about))
-        return;
-    if (about->kind == BILL_KIND_WALLET) {
-        service_refuse_field (call, STATUS_NOT_FOUND, "NO_BOOKING",
-            "this is a person; name a reservation or an order, or read his account", "about");
-        return;
-    }
-    add_bills (call, about, &reply);
-    add_payments (call, about, &reply);
-    if (about->customer && about->kind == BILL_KIND_RESERVATION)
-        add_parts (call, &about->reservation, &reply);
-    if (!call->damaged)
-        service_reply_ok (call, &pay_bill_reply_type, &reply);
 }
 
 /* ---- steps that are under way */

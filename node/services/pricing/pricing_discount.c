@@ -69,6 +69,7 @@ struct priced {
     const struct reserve_item *items;
     const struct reserve_line *lines;
     size_t count;
+    uint32_t skipped; /* a bit for each item that gets no share */
 };
 
 /* The part of line i before `end_day` that the promotion reduces, times the weights of its days. Hours and slots count on
@@ -77,7 +78,8 @@ static wide weight_of (const struct priced *priced, size_t i, const struct promo
 {
     const struct reserve_line *line = &priced->lines[i];
     const struct discount *discount = &promotion->discount;
-    if (!line->has_item || line->agreed || line->mandatory || line->city_tax)
+    if (!line->has_item || (priced->skipped >> line->item & 1) != 0 || line->agreed || line->mandatory ||
+        line->city_tax)
         return 0;
     struct offer_head head = offer_head_of (priced->call, &line->offer);
     wide each = (wide) line->unit_price_minor * line->quantity;
@@ -101,11 +103,40 @@ static wide weight_of_all (const struct priced *priced, const struct promotion_u
     return sum;
 }
 
+static struct priced old_shares (struct service_call *call, const struct pricing_input *input)
+{
+    struct priced old = {call, input->old_items, input->old_lines, input->old_count, UINT32_MAX};
+    for (size_t i = 0; i < old.count; i++)
+        if (old.lines[i].discount_minor > 0)
+            old.skipped &= ~(UINT32_C (1) << old.lines[i].item);
+    return old;
+}
+
+/* An item that is only added takes no share from the others, whose price and cancellation charges would rise. */
+static void skip_added (
+    struct priced *priced, const struct pricing_input *input, const struct promotion_use *even, uint64_t total_minor)
+{
+    const struct priced old = old_shares (priced->call, input);
+    priced->skipped = UINT32_MAX;
+    for (size_t i = 0; i < input->count; i++)
+        for (size_t k = 0; k < input->old_items_count; k++) {
+            const struct reserve_item *item = &input->items[i], *was = &old.items[k];
+            if ((old.skipped >> k & 1) == 0 && id_equal (&item->offer, &was->offer) &&
+                bytes_equal (item->rate_plan, was->rate_plan) &&
+                item->first < was->first + amount_max (was->count, 1) &&
+                was->first < item->first + amount_max (item->count, 1))
+                priced->skipped &= ~(UINT32_C (1) << i);
+        }
+    wide kept = weight_of_all (priced, even, UINT64_MAX);
+    if (kept < weight_of_all (&old, even, UINT64_MAX) || kept < (wide) total_minor * FULL_RATE)
+        priced->skipped = 0;
+}
+
 /* The old booking's promotion, with periods that end today. `even` is the same without periods. */
 static struct promotion_use past_periods (
     struct service_call *call, const struct pricing_input *input, const struct promotion_use *even, uint64_t today)
 {
-    const struct priced old = {call, input->old_items, input->old_lines, input->old_count};
+    const struct priced old = old_shares (call, input);
     struct promotion_use past = *input->promotion;
     past.periods = service_clone (call, past.periods, past.periods_count, 2, sizeof *past.periods);
     if (past.periods_count == 0) {
@@ -169,7 +200,7 @@ static bool add_share (struct pricing_result *result, size_t first, struct reser
 static bool share_out (
     struct service_call *call, const struct pricing_input *input, uint64_t less_minor, struct pricing_result *result)
 {
-    const struct priced priced = {call, input->items, result->lines, result->count};
+    struct priced priced = {call, input->items, result->lines, result->count, 0};
     const struct discount *discount = &input->promotion->discount;
     result->promotion = *input->promotion;
     result->promotion.has_periods = false;
@@ -177,8 +208,10 @@ static bool share_out (
     uint64_t price = (uint64_t) (weight_of_all (&priced, &result->promotion, UINT64_MAX) / FULL_RATE), given = 0;
     uint64_t total = amount_min (price, discount->has_percent ? (price * discount->percent + 50) / 100
                                                               : amount_less (discount->amount_minor, less_minor));
-    if (discount->has_amount_minor && input->old_count > 0)
+    if (discount->has_amount_minor && input->old_count > 0) {
+        skip_added (&priced, input, &result->promotion, total);
         keep_past (&priced, input, total, &result->promotion);
+    }
     /* Rounding the running sum makes the shares add up exactly. Rates of periods are themselves rounded. */
     wide sum = weight_of_all (&priced, &result->promotion, UINT64_MAX), seen = 0;
     for (size_t i = 0; i < priced.count && sum > 0; i++) {

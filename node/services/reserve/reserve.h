@@ -71,6 +71,7 @@ service_apply reserve_check_in_apply;
 service_apply reserve_check_out_apply;
 service_apply reserve_no_show_apply;
 service_apply reserve_undo_apply;
+service_prepare reserve_reinstate_prepare;
 service_apply reserve_reinstate_apply;
 service_apply reserve_get_read;
 service_apply reserve_guest_key_read;

@@ -148,7 +148,7 @@ bool reserve_parts_move_fee (struct service_call *call, const struct reservation
                 .fee_minor = shares->parts[i].fee_minor});
         shares->parts[i].has_fee_minor = false;
     }
-    return reserve_parts_fee (call, &gone, waive, charged);
+    return reserve_parts_fee (call, &gone, FEE_CAUSE_CHANGE, waive, charged);
 }
 
 void reserve_parts_limit (struct hold_limits *limits, const struct reservation_part *parts, size_t count)
@@ -268,8 +268,8 @@ void reserve_parts_describe (struct service_call *call, const struct reservation
 
 /* ---- a reservation that has parts, or is one */
 
-bool reserve_parts_fee (
-    struct service_call *call, const struct reservation *booked, bool waive, struct reservation *charged)
+bool reserve_parts_fee (struct service_call *call, const struct reservation *booked, enum fee_cause cause, bool waive,
+    struct reservation *charged)
 {
     bool desk = service_is_operator (call);
     for (size_t i = 0; booked->has_parts && i < booked->parts_count; i++) {
@@ -287,8 +287,7 @@ bool reserve_parts_fee (
             left = amount_less (left, waive ? 0 : part->late[k].fee_minor);
         }
         fee_add (call, charged,
-            (struct reservation_fee){
-                .to = part->reservation, .cause = FEE_CAUSE_CANCELLATION, .fee_minor = part->total_minor - left});
+            (struct reservation_fee){.to = part->reservation, .cause = cause, .fee_minor = part->total_minor - left});
     }
     return true;
 }

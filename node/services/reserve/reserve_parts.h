@@ -64,8 +64,8 @@ void reserve_parts_wait (const struct offer_head *heads, uint64_t answer_ms, str
 uint64_t reserve_parts_total (const struct reservation *reservation);
 
 /* Adds what it costs to cancel them now. False after refusing. */
-bool reserve_parts_fee (
-    struct service_call *call, const struct reservation *booked, bool waive, struct reservation *charged);
+bool reserve_parts_fee (struct service_call *call, const struct reservation *booked, enum fee_cause cause, bool waive,
+    struct reservation *charged);
 
 /* False after refusing: somewhere the guest has come, or did not. */
 bool reserve_parts_ahead (struct service_call *call, const struct reservation *booked);

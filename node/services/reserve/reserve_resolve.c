@@ -299,7 +299,8 @@ void reserve_cancel_apply (struct service_call *call)
     bool leaves = reserve_part_is_one_of_several (&reservation, &part) || (!part.whole && reservation.has_withdrawn);
     struct stay_fees fees = {.waived = request->waive_fee, .withdrawal = leaves && !request->guests_wish};
     struct reservation *after = withdraws ? &others : &reservation;
-    if (!stay_cancel (call, &mine, fees, after) || !reserve_parts_fee (call, &mine, fees.waived, after))
+    if (!stay_cancel (call, &mine, fees, after) ||
+        !reserve_parts_fee (call, &mine, FEE_CAUSE_CANCELLATION, fees.waived, after))
         return;
     stay_keep_charges (call, &mine, after);
     if (!reserve_price_is_expected (call, &mine, after, true, NULL, expected_fee))

@@ -73,7 +73,7 @@ static enum service_row add_prepared (struct service_call *call, void *argument,
         !service_load (call, &key, &txn_prepared_type, &prepared))
         return SERVICE_ROW_SKIPPED;
     uint64_t guests = guests_among (tally, prepared.part.items, prepared.part.items_count), had = 0;
-    if (guests > 0 && load_reservation (call, id, &present))
+    if (guests > 0 && !prepared.reinstates && load_reservation (call, id, &present))
         had = guests_among (tally, present.items, present.items_count);
     tally->others += guests > had ? guests - had : 0;
     return SERVICE_ROW_SKIPPED;

@@ -40,7 +40,7 @@ struct walk {
     wide covered[STAYS_MAX], discount;
     struct draft *drafts;
     size_t drafts_count;
-    bool exceeds_terms, too_many;
+    bool differs_from_terms, too_many;
 };
 
 static uint64_t to_minor (wide micro)
@@ -210,6 +210,23 @@ static uint64_t add_fees (struct walk *walk, const struct night_pair *pairs, siz
     return sum;
 }
 
+static uint64_t count_like (const struct night_source *source, const struct night_room *room)
+{
+    uint64_t count = 0;
+    meter_charge (source->count);
+    for (const struct night_room *other = source->rooms; other < source->rooms + source->count; other++)
+        if (other->own.price_minor == room->own.price_minor && id_equal (&other->own.offer, &room->own.offer) &&
+            bytes_equal (other->own.rate_plan, room->own.rate_plan))
+            count += other->own.quantity;
+    return count;
+}
+
+/* A cheaper room that merely remains when a dearer one is given up has not been repriced. */
+static bool is_repriced (const struct walk *walk, const struct night_room *room)
+{
+    return room != NULL && count_like (walk->after, room) > count_like (walk->before, room);
+}
+
 /* Lowers the fees of a change by the desk: a price that it lowers is no loss, and it can waive the rest. `was_micro` is the
  * night's fee before the change. True if the fee is less than the commitments alone say. */
 static bool forgive (
@@ -222,7 +239,7 @@ static bool forgive (
         full += own * pair->quantity;
         fee += pair->fee_micro * pair->quantity;
         pair->fee_micro = own;
-        if (own > 0 && (pair->room != NULL || waiver != COMMITMENT_WAIVES_NOTHING))
+        if (own > 0 && (is_repriced (walk, pair->room) || waiver != COMMITMENT_WAIVES_NOTHING))
             pair->fee_micro = amount_min (own, all->fees_micro[pair->commitment - all->list]);
         left += pair->fee_micro * pair->quantity;
         if (waiver == COMMITMENT_WAIVES_CHANGE) /* a room that is exchanged passes no charge on */
@@ -289,8 +306,11 @@ static void settle (struct walk *walk, struct commitments *all, uint64_t night_m
         add (&anew, commit (room, is_no_show ? 0 : pair->covered_micro), pair);
         restarts = restarts || is_no_show;
         walk->covered[room->stay] += pair->covered_micro * room_nights (walk, pair);
-        walk->exceeds_terms =
-            walk->exceeds_terms || (!is_no_show && pair->covered_micro > room->own.charge_micro + ROUNDING_MICRO);
+        /* What the desk adds has no charge yet, which must not spread the charges of the other rooms over it. */
+        bool is_added = walk->change->by_desk && pair->commitment == NULL && room->own.charge_micro > 0;
+        walk->differs_from_terms =
+            walk->differs_from_terms ||
+            (!is_no_show && (is_added || pair->covered_micro > room->own.charge_micro + ROUNDING_MICRO));
     }
     for (size_t i = 0; restarts && i < anew.count;
          i++) /* a remaining room must not take the place of one that is paid for */
@@ -356,7 +376,7 @@ static void finish (struct walk *walk, struct reservation *reservation)
 {
     struct commitment_change *change = walk->change;
     for (size_t i = 0; i < walk->drafts_count; i++) {
-        if (walk->drafts[i].follows_from_terms && !walk->exceeds_terms)
+        if (walk->drafts[i].follows_from_terms && !walk->differs_from_terms)
             continue;
         if (reservation->commitments_count < COMMITMENTS_MAX)
             reservation->commitments[reservation->commitments_count++] = walk->drafts[i].commitment;

@@ -169,14 +169,13 @@ static bool check_closed (const struct stay_list *before, const struct reservati
 
 /* ---- the levels after a change */
 
-/* The old stay that this one repeats, or NULL. */
+/* The old stay with the same rooms and nights, or NULL. */
 static const struct stay *find_unchanged (const struct stay_list *before, const struct stay *stay)
 {
     for (size_t i = 0; i < before->count; i++) {
         const struct stay *old = &before->stays[i];
         if (same_rate (&old->sold, &stay->sold) && old->first == stay->first && old->end == stay->end &&
-            old->price_minor == stay->price_minor && old->chains.count <= stay->chains.count &&
-            first_lacking (old, stay->all->reservation) == STAY_NEVER &&
+            old->chains.count <= stay->chains.count && first_lacking (old, stay->all->reservation) == STAY_NEVER &&
             first_lacking (stay, before->reservation) == STAY_NEVER)
             return old;
     }
@@ -218,8 +217,17 @@ static void set_levels (const struct commitment_change *change, struct stay_list
             continue;
         const struct stay *same = find_unchanged (before, stay);
         uint64_t least_minor = stay->is_no_show ? 0 : change->covered_minor[s];
-        if (same == NULL || (!same->sold.eased && !acts_for_guest (stay))) {
+        uint64_t bound_minor =
+            same != NULL && !same->sold.eased ? amount_max (same->price_minor, same->sold.bound_price_minor) : 0;
+        if (same == NULL || same->price_minor != stay->price_minor || (!same->sold.eased && !acts_for_guest (stay))) {
             stay_set_levels (stay, least_minor);
+            stay->sold.has_bound_price_minor = bound_minor > stay->price_minor && acts_for_guest (stay);
+            stay->sold.bound_price_minor = stay->sold.has_bound_price_minor ? bound_minor : 0;
+            if (bound_minor >= stay->price_minor && same != NULL &&
+                stay->price_minor > same->price_minor) { /* a reduction is taken back */
+                stay_curve_add_levels (&most, same, -1);
+                continue;
+            }
             limited |= is_limited (before, stay) ? UINT32_C (1) << s : 0;
             continue;
         }
@@ -313,14 +321,36 @@ static bool charge (
     return true;
 }
 
-/* A fixed discount is given once: what has lowered a fee does not pass to the remaining nights as well. */
+/* The largest discount with which each stay still costs what is due on cancelling it. */
+static uint64_t discount_within_charges (const struct commitment_change *change, const struct stay_list *after)
+{
+    uint64_t most = UINT64_MAX;
+    for (size_t s = 0; s < after->count; s++) {
+        uint64_t all = 0, own = 0, missing = amount_less (change->covered_minor[s], after->stays[s].price_minor);
+        for (const struct reserve_line *line = after->lines; line < after->lines + after->lines_count; line++) {
+            all += line->discount_minor;
+            if ((line->kind == RESERVE_LINE_KIND_ITEM || line->included) &&
+                reserve_has_item (after->stays[s].items, line->item))
+                own += line->discount_minor;
+        }
+        if (missing > after->stays[s].chains.count && own > 0 && !after->stays[s].is_no_show) /* more than rounding */
+            most = amount_min (most, amount_share (all, amount_less (own, missing), own));
+    }
+    return most;
+}
+
+/* A fixed discount is given once. What has lowered a fee does not pass to the remaining nights, and none of it pays their charges. */
 static struct stay_list *lower_discount (const struct commitment_change *change, const struct pricing_input *input,
     struct stay_list *after, struct reservation *changed)
 {
-    if (change->discount_minor == 0 || !changed->has_promotion || !changed->promotion.discount.has_amount_minor ||
+    if (!changed->has_promotion || !changed->promotion.discount.has_amount_minor ||
         !id_equal (&changed->promotion.provider, &change->provider))
         return after;
-    pricing_discount_lower (after->call, input, change->discount_minor, changed);
+    uint64_t by_minor = amount_max (change->discount_minor,
+        amount_less (changed->promotion.discount.amount_minor, discount_within_charges (change, after)));
+    if (by_minor == 0)
+        return after;
+    pricing_discount_lower (after->call, input, by_minor, changed);
     stay_list_store (after, changed);
     return stay_list_open (after->call, changed);
 }

@@ -72,6 +72,51 @@ void stay_cancel_part (struct service_call *call, struct reservation *part, uint
         charge (&list->stays[s], FEE_CAUSE_CANCELLATION, shares[s], part);
 }
 
+static void forget_commitments (struct service_call *call, const struct id *provider, struct reservation *reservation)
+{
+    const struct commitment *all = reservation->commitments;
+    size_t count = reservation->commitments_count;
+    reservation->commitments = service_alloc (call, count * sizeof *all);
+    reservation->commitments_count = 0;
+    for (size_t i = 0; i < count; i++) {
+        struct offer_head head = offer_head_of (call, &all[i].offer);
+        if (!id_equal (&head.provider, provider))
+            reservation->commitments[reservation->commitments_count++] = all[i];
+    }
+    reservation->has_commitments = reservation->commitments_count > 0;
+}
+
+void stay_vacate (struct service_call *call, struct reservation *part)
+{
+    struct service_call then = *call;
+    then.time_ms = part->history[part->history_count - 1].at_ms;
+    part->state = RESERVE_STATE_CONFIRMED;
+    reserve_stage_follow (part);
+    const struct reservation booked = *part;
+    const struct stay_list *before = stay_list_open (&then, &booked);
+    part->items_count = part->prices_minor_count = part->rates_count = part->stays_count = part->lines_count = 0;
+    part->has_rates = part->has_stays = false;
+    part->total_minor = 0;
+    part->lines = service_alloc (call, booked.lines_count * sizeof *part->lines);
+    for (size_t i = 0; i < booked.lines_count; i++)
+        if (booked.lines[i].kind == RESERVE_LINE_KIND_CHARGE)
+            part->lines[part->lines_count++] = booked.lines[i];
+    part->fees = service_clone (call, booked.fees, booked.fees_count, 0, sizeof *part->fees);
+    for (struct reservation_fee *fee = part->fees; fee < part->fees + part->fees_count; fee++)
+        fee->cause = fee->cause == FEE_CAUSE_CANCELLATION ? FEE_CAUSE_CHANGE : fee->cause;
+    struct commitment_change change = {.before = before, .after = stay_list_open (call, part)};
+    for (size_t s = 0; s < before->count; s++) {
+        size_t first = 0;
+        change.provider = before->stays[s].head.provider;
+        while (!id_equal (&before->stays[first].head.provider, &change.provider))
+            first++;
+        if (first == s && (fee_of (part, &change.provider) == 0 || !commitment_follow (&change, part)))
+            forget_commitments (call, &change.provider, part);
+    }
+    if (then.damaged)
+        service_damage (call);
+}
+
 void stay_reinstate (struct service_call *call, struct reservation *booked)
 {
     for (size_t i = 0; i < booked->fees_count; i++)
@@ -102,20 +147,6 @@ void stay_keep_charges (struct service_call *call, const struct reservation *bef
     }
 }
 
-static void forget_commitments (struct service_call *call, const struct id *provider, struct reservation *reservation)
-{
-    const struct commitment *all = reservation->commitments;
-    size_t count = reservation->commitments_count;
-    reservation->commitments = service_alloc (call, count * sizeof *all);
-    reservation->commitments_count = 0;
-    for (size_t i = 0; i < count; i++) {
-        struct offer_head head = offer_head_of (call, &all[i].offer);
-        if (!id_equal (&head.provider, provider))
-            reservation->commitments[reservation->commitments_count++] = all[i];
-    }
-    reservation->has_commitments = reservation->commitments_count > 0;
-}
-
 void stay_withdraw (struct service_call *call, const struct reservation *mine, struct reservation *rest)
 {
     for (size_t i = 0; i < mine->items_count; i++) {
@@ -142,6 +173,27 @@ void stay_attend (struct service_call *call, struct reservation *booked, const u
     stay_list_store (list, booked);
 }
 
+/* The fee for a change by the desk has counted towards cancelling. Once it is waived, it no longer does. */
+static void restore_levels (
+    struct service_call *call, struct reservation *booked, const struct id *provider, uint64_t waived_minor)
+{
+    const struct stay_list *list = stay_list_open (call, booked);
+    for (struct stay *stay = list->stays; stay < list->stays + list->count && waived_minor > 0; stay++) {
+        if (!stay->sold.eased || stay->is_no_show || !id_equal (&stay->head.provider, provider))
+            continue;
+        struct stay full = *stay;
+        struct stay_curve most = {0};
+        stay_curve_add_levels (&most, stay, 1);
+        stay_curve_add (&most, 0, (int64_t) waived_minor);
+        stay_set_levels (&full, stay_cancel_fee (stay));
+        (void) stay_limit_levels (&full, &most);
+        waived_minor = amount_less (waived_minor + stay_level (stay, STAY_NEVER), stay_level (&full, STAY_NEVER));
+        stay->sold.levels = full.sold.levels;
+        stay->sold.levels_count = full.sold.levels_count;
+    }
+    stay_list_store (list, booked);
+}
+
 uint64_t stay_waive (
     struct service_call *call, struct reservation *booked, const struct id *provider, uint64_t most_minor)
 {
@@ -155,9 +207,9 @@ uint64_t stay_waive (
         left -= waived;
     }
     stay_list_store (list, booked);
-    static const enum fee_cause causes[] = {FEE_CAUSE_CANCELLATION, FEE_CAUSE_CHANGE, FEE_CAUSE_CHARGE};
-    for (size_t i = 0; i < sizeof causes / sizeof *causes; i++)
-        left -= fee_waive (call, booked, provider, causes[i], left);
+    left -= fee_waive (call, booked, provider, FEE_CAUSE_CANCELLATION, left);
+    uint64_t for_changes = fee_waive (call, booked, provider, FEE_CAUSE_CHANGE, left);
+    left -= for_changes + fee_waive (call, booked, provider, FEE_CAUSE_CHARGE, left - for_changes);
     if (fee_of (booked, provider) == 0) { /* nights that come back have no fee to drop any more */
         struct commitment_change change = {
             .before = list, .after = list, .provider = *provider, .by_desk = true, .waiver = COMMITMENT_WAIVES_ALL};
@@ -165,6 +217,7 @@ uint64_t stay_waive (
             !commitment_follow (&change, booked))
             forget_commitments (call, provider, booked);
     }
+    restore_levels (call, booked, provider, for_changes);
     return most_minor - left;
 }
 

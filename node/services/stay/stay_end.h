@@ -25,6 +25,9 @@ void stay_cancel_part (struct service_call *call, struct reservation *part, uint
 /* Takes a cancellation back. */
 void stay_reinstate (struct service_call *call, struct reservation *booked);
 
+/* Makes a cancelled part what a move in one shard would have left: confirmed, with its fees and commitments and no items. */
+void stay_vacate (struct service_call *call, struct reservation *part);
+
 /* Turns the posted charges of providers that have no item in `after` into fees. */
 void stay_keep_charges (struct service_call *call, const struct reservation *before, struct reservation *after);
 

@@ -16,6 +16,9 @@
  * of any change of a part. The entry that hears the last approval books the whole; the first that declines ends it (reserve_ask.c). An answer
  * that comes when the whole has run out changes nothing.
  *
+ * A cancelled booking is reinstated like a move: each part is prepared again under its old id, so it keeps its payments. Both sides
+ * ignore news of the cancellation that arrives later, by its version.
+ *
  * Who has prepared and hears nothing asks (txn.Settle). The question is logged by the decider: a decision that is not in front of it in that log
  * never comes, because
  *   - only the leader who began an attempt can log its decision, and he does not take the question while he may;
@@ -55,6 +58,16 @@ service_recount txn_recount;
 
 /* Applies a followed entry: the shard `cut >> 48` has heard everything up to the index in the rest of it. */
 void txn_followed (struct service_call *call, uint64_t cut);
+
+/* The parts that a reservation has, or had and that are owed a fee or were paid for. */
+#define TXN_BILLED_MAX 32
+struct txn_billed {
+    struct id parts[TXN_BILLED_MAX];
+    uint32_t shards[TXN_BILLED_MAX];
+    size_t count, shards_count;
+    bool has_more;
+};
+void txn_billed_parts (struct service_call *call, const struct reservation *whole, struct txn_billed *billed);
 
 /* ---- for leaders */
 

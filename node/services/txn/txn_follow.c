@@ -31,16 +31,17 @@ static void become (struct service_call *call, const struct txn_prepared *prepar
     enum reserve_state state = (enum reserve_state) part.state;
     struct key key = key_entity (TABLE_PREPARED, &part.reservation);
     bool moved = prepared->has_taken && reserve_load (call, &part.reservation, &present);
-    if (moved && present.state >= RESERVE_STATE_RELEASED) { /* it heard first that the whole is over */
+    bool has_units = moved && !prepared->reinstates;
+    if (has_units && present.state >= RESERVE_STATE_RELEASED) { /* it heard first that the whole is over */
         txn_drop (call, prepared);
         return;
     }
     service_remove (call, &key);
-    if (moved && present.state != state) { /* nobody else could change it meanwhile */
+    if (has_units && present.state != state) { /* nobody else could change it meanwhile */
         service_damage (call);
         return;
     }
-    if (moved)
+    if (has_units)
         settle_units (call, &present, prepared);
     if (news->state == (uint64_t) state)
         part.followed = news->version; /* with this it has all of them */
@@ -150,6 +151,8 @@ static void lose (struct service_call *call, struct reservation *whole, const st
         return;
     if (news->has_taken && news->taken != whole->parts[at].attempt)
         return; /* it has been taken again since */
+    if (news->version != 0 && news->version <= whole->parts[at].version)
+        return; /* it has been reinstated since */
     if (whole->stage == RESERVE_STAGE_REQUESTED && !PLANTED (REQUEST_LOSES_A_PART)) {
         reserve_heard_no (call, whole, &news->actor);
         return;
@@ -220,13 +223,21 @@ static bool stands (struct service_call *call, const struct txn_news *news)
     return here.has_whole;
 }
 
-static void answer (const struct txn_news *news, struct txn_follow_reply *reply)
+/* A whole names its version and fee: the answer can overtake that news, or arrive after the part has returned. */
+static void answer (struct service_call *call, const struct txn_news *news, struct txn_follow_reply *reply)
 {
+    struct reservation here;
+    bool was_booked = reserve_load (call, &news->to, &here) && !here.has_whole &&
+                      (here.state == RESERVE_STATE_CONFIRMED || here.state == RESERVE_STATE_CANCELLED);
+    uint64_t fee_minor = was_booked ? fee_charged (&here, &news->from) : 0;
     reply->has_news = true;
     reply->news[reply->news_count++] = (struct txn_news){.to = news->from,
         .from = news->to,
+        .version = was_booked ? here.version : 0,
+        .has_fee_minor = fee_minor > 0,
+        .fee_minor = fee_minor,
         .has_state = true,
-        .state = news->state == RESERVE_STATE_HELD ? RESERVE_STATE_RELEASED : RESERVE_STATE_CANCELLED,
+        .state = news->state == RESERVE_STATE_HELD && fee_minor == 0 ? RESERVE_STATE_RELEASED : RESERVE_STATE_CANCELLED,
         .has_taken = news->has_taken,
         .taken = news->taken};
 }
@@ -251,7 +262,7 @@ void txn_follow_apply (struct service_call *call)
         else if (request->has_part && there && here.has_parts)
             reserve_parts_change (call, &here, news, &request->part);
         if (!call->damaged && !stands (call, news))
-            answer (news, &reply);
+            answer (call, news, &reply);
         call->arena->used = mark;
     }
     service_reply_ok (call, &txn_follow_reply_type, &reply);

@@ -140,6 +140,10 @@ static bool read_call (struct service_call *call, struct txn_prepare_request *co
         reservation = request->reservation;
         *items = request->items;
         *count = request->items_count;
+    } else if (call->method->number == METHOD_NUMBER_RESERVE_REINSTATE) {
+        reservation = ((const struct reserve_attend_request *) call->request)->reservation;
+        common->has_reinstates = common->reinstates = true;
+        *count = 0;
     } else {
         const struct reserve_move_request *request = call->request;
         maitre_assert (call->method->request == &reserve_move_request_type);
@@ -154,9 +158,7 @@ static bool read_call (struct service_call *call, struct txn_prepare_request *co
         return false;
     common->customer = whole->customer;
     common->hold = whole->state == RESERVE_STATE_HELD;
-    if (call->method->number != METHOD_NUMBER_RESERVE_CONFIRM)
-        return true;
-    common->has_confirms = common->confirms = true;
+    common->has_confirms = common->confirms = call->method->number == METHOD_NUMBER_RESERVE_CONFIRM;
     if (*count == 0)
         *count = reserve_deposit_all_items (call, whole, items);
     return true;
@@ -170,6 +172,73 @@ static const struct reservation_part *part_in (
         if (shard_of (config, &whole->parts[i].reservation) == shard)
             return &whole->parts[i];
     return NULL;
+}
+
+/* A part in that shard which has left the whole and is still owed a fee. It returns, because nights that come back drop their fee. */
+static const struct id *former_part_in (
+    const struct services_config *config, const struct reservation *whole, uint32_t shard)
+{
+    for (size_t i = whole->fees_count; i-- > 0;)
+        if (whole->fees[i].fee_minor > 0 && shard_of (config, &whole->fees[i].to) == shard)
+            return &whole->fees[i].to;
+    return NULL;
+}
+
+static enum service_row add_billed (struct service_call *call, void *argument, const struct id *part)
+{
+    struct txn_billed *billed = argument;
+    (void) call;
+    for (size_t i = 0; i < billed->count; i++)
+        if (id_equal (&billed->parts[i], part))
+            return SERVICE_ROW_TAKEN;
+    if (billed->count < TXN_BILLED_MAX)
+        billed->parts[billed->count++] = *part;
+    else
+        billed->has_more = true;
+    return SERVICE_ROW_TAKEN;
+}
+
+void txn_billed_parts (struct service_call *call, const struct reservation *whole, struct txn_billed *billed)
+{
+    struct key paid = key_entity (TABLE_PAID_PART, &whole->reservation);
+    *billed = (struct txn_billed){0};
+    for (size_t i = 0; i < whole->parts_count; i++)
+        (void) add_billed (call, billed, &whole->parts[i].reservation);
+    for (size_t i = 0; i < whole->fees_count; i++)
+        if (!service_is_local (call, &whole->fees[i].to))
+            (void) add_billed (call, billed, &whole->fees[i].to);
+    (void) service_list (call, &(struct service_page){.limit = PAGE_SIZE_MAX}, &paid, false, add_billed, billed);
+    for (size_t i = 0; i < billed->count; i++) {
+        size_t at = 0;
+        billed->shards[billed->shards_count] = shard_of (call->config, &billed->parts[i]);
+        while (billed->shards[at] != billed->shards[billed->shards_count])
+            at++;
+        billed->shards_count += at == billed->shards_count;
+    }
+}
+
+/* For pay.Bill. The questions carry the whole's news, which may not have arrived yet. */
+static size_t ask_for_bills (struct service_call *call, uint64_t *version, struct txn_ask asks[TXN_PARTS_MAX])
+{
+    const struct pay_bill_request *request = call->request;
+    struct txn_news *news = room (call->arena, TXN_BILLED_MAX * sizeof *news);
+    struct key key = key_entity (TABLE_RESERVATION, &request->about);
+    struct reservation whole;
+    struct txn_billed billed;
+    size_t count = 0;
+    if (!service_load (call, &key, &reservation_type, &whole) || whole.history_count == 0)
+        return 0;
+    *version = whole.version;
+    txn_billed_parts (call, &whole, &billed);
+    for (; count < billed.shards_count && count < TXN_PARTS_MAX; count++) {
+        size_t news_count = 0;
+        for (size_t i = 0; i < billed.count; i++)
+            if (shard_of (call->config, &billed.parts[i]) == billed.shards[count])
+                news[news_count++] = news_of (&whole, &billed.parts[i]);
+        asks[count] = txn_pass_on (billed.shards[count], news, news_count, call->arena);
+        asks[count].method = METHOD_NUMBER_TXN_BILLS;
+    }
+    return count;
 }
 
 size_t txn_asks (const struct services_config *config, struct state *state, const struct txn_call *from,
@@ -190,6 +259,8 @@ size_t txn_asks (const struct services_config *config, struct state *state, cons
     maitre_assert (status == STATUS_OK);
     call.request = request;
     *version = 0;
+    if (from->method->number == METHOD_NUMBER_PAY_BILL)
+        return ask_for_bills (&call, version, asks);
     if (!read_call (&call, &common, &whole, &items, &items_count))
         return 0;
     *version = whole.version;
@@ -200,10 +271,12 @@ size_t txn_asks (const struct services_config *config, struct state *state, cons
             continue;
         struct txn_prepare_request prepare = common;
         const struct reservation_part *part = part_in (config, &whole, shard);
-        prepare.part = part != NULL ? part->reservation : part_id (&whole, &items[i].offer);
-        prepare.has_present = part != NULL;
-        if (part != NULL)
-            prepare.present = news_of (&whole, &part->reservation);
+        const struct id *present = part != NULL ? &part->reservation : former_part_in (config, &whole, shard);
+        prepare.part = present != NULL ? *present : part_id (&whole, &items[i].offer);
+        prepare.has_present = present != NULL;
+        prepare.has_returns = prepare.returns = present != NULL && part == NULL;
+        if (present != NULL)
+            prepare.present = news_of (&whole, present);
         prepare.items = room (arena, items_count * sizeof *prepare.items);
         for (size_t k = i; k < items_count; k++) {
             if (shard_of (config, &items[k].offer) != shard)

@@ -7,6 +7,7 @@
 #include "node/services/reserve/reserve_deposit.h"
 #include "node/services/reserve/reserve_parts.h"
 #include "node/services/reserve/reserve_price.h"
+#include "node/services/reserve/reserve_reinstate.h"
 #include "node/services/reserve/reserve_units.h"
 #include "node/services/seating/seating.h"
 #include "schemas/runtime/assert.h"
@@ -71,10 +72,12 @@ static bool open_present (
     }
     if (!request->has_present && !call->damaged && !ids_claim (call, &request->part, ID_KIND_RESERVATION))
         return false;
-    if (!request->has_present || (there && present->state == state_of (request)))
+    if (request->reinstates || request->returns
+            ? present->followed <= request->present.version && (!there || present->state >= RESERVE_STATE_RELEASED)
+            : !request->has_present || (there && present->state == state_of (request)))
         return !call->damaged;
     if (!call->damaged)
-        reserve_parts_doubt (call); /* its provider has just taken it out */
+        reserve_parts_doubt (call); /* its provider has just taken it out, or the request is outdated */
     return false;
 }
 
@@ -144,6 +147,8 @@ static bool make (struct service_call *call, const struct txn_prepare_request *r
         .whole = request->whole};
     *prepared = (struct txn_prepared){.attempt = request->attempt,
         .request_id = request->request_id,
+        .has_reinstates = request->returns,
+        .reinstates = request->returns,
         .since_ms = call->time_ms,
         .part = request->has_present ? *present : part};
     prepared->part.items = (struct reserve_item *) basket->items;
@@ -181,14 +186,68 @@ static bool take (struct service_call *call, const struct txn_prepared *prepared
     return !call->damaged;
 }
 
+static void vote (struct service_call *call, const struct txn_prepared *prepared, const struct txn_prepare_reply *reply)
+{
+    struct key key = key_entity (TABLE_PREPARED, &prepared->part.reservation);
+    service_store (call, &key, &txn_prepared_type, prepared);
+    reserve_units_follow_prepared (call, &prepared->part);
+    service_reply_ok (call, &txn_prepare_reply_type, reply);
+}
+
+static void reinstate (
+    struct service_call *call, const struct txn_prepare_request *request, struct reservation cancelled)
+{
+    struct txn_prepare_reply reply = {0};
+    struct txn_prepared prepared = {.attempt = request->attempt,
+        .request_id = request->request_id,
+        .since_ms = call->time_ms,
+        .part = cancelled,
+        .has_taken = true,
+        .taken = cancelled.items,
+        .taken_count = cancelled.items_count,
+        .has_reinstates = true,
+        .reinstates = true};
+    struct counter_plan *plan = counter_plan_new (call, &request->customer);
+    const struct reserve_basket *basket = reserve_reinstate_open (call, &cancelled, plan);
+    if (basket == NULL)
+        return;
+    if (cancelled.rates_count > RESERVATION_PART_RATES_COUNT_MAX || cancelled.items_count > request->items_count) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOO_MANY_PRICES",
+            "the items have more different prices than one reservation keeps; make several reservations",
+            "reservation");
+        return;
+    }
+    /* If its provider had just taken it out, only the whole has the fee. Both must drop the same sum. */
+    stay_cancel_part (call, &prepared.part, request->present.fee_minor);
+    stay_reinstate (call, &prepared.part);
+    prepared.part.state = RESERVE_STATE_CONFIRMED;
+    reserve_stage_follow (&prepared.part);
+    cancelled.items_count = 0;
+    if (!reserve_units_check_prepared (call, &cancelled, &prepared.part))
+        return;
+    counter_plan_commit (plan);
+    reserve_parts_describe (call, &prepared.part, basket->heads, request->attempt, &reply.part);
+    vote (call, &prepared, &reply);
+}
+
 void txn_prepare_apply (struct service_call *call)
 {
-    const struct txn_prepare_request *request = call->request;
+    struct txn_prepare_request *request = service_clone (call, call->request, 1, 0, sizeof *request);
     struct reservation present;
     if (!txn_from_node (call) || !open_present (call, request, &present) || !is_newest (call, request))
         return;
     call->principal = (struct principal){request->actor.principal, request->actor.kind, request->actor.roles};
     call->order = &request->request_id;
+    if (request->reinstates) {
+        reinstate (call, request, present);
+        return;
+    }
+    if (request->returns) {
+        request->returns = request->has_present =
+            present.items_count > 0; /* it may have left before it was decided here */
+        if (request->returns)
+            stay_vacate (call, &present);
+    }
     if (!rights_may_buy (call) || !may_be_for (call, request) ||
         (!request->has_present && !ids_check_customer (call, &request->customer, &request->part)))
         return;
@@ -208,7 +267,6 @@ void txn_prepare_apply (struct service_call *call)
             !reserve_may_hold (call, &request->customer, besides, request->items, request->items_count)) ||
         (old != NULL && !reserve_plan_items (call, plan, old, -1)) ||
         !reserve_basket_take (call, basket, plan, state_of (request), old) ||
-
         !make (call, request, basket, &present, &prepared) || !reserve_can_be_paid (call, &prepared.part) ||
         !reserve_units_check_prepared (call, &present, &prepared.part) ||
         !reserve_deposit_check_part (call, request, &prepared.part, basket) || !take (call, &prepared))
@@ -221,8 +279,5 @@ void txn_prepare_apply (struct service_call *call)
         reply.part.usual_ms = reply.part.most_ms = most_ms;
     reply.part.fee_minor = fee_since (&present, &prepared.part);
     reply.part.has_fee_minor = reply.part.fee_minor > 0;
-    struct key key = key_entity (TABLE_PREPARED, &request->part);
-    service_store (call, &key, &txn_prepared_type, &prepared);
-    reserve_units_follow_prepared (call, &prepared.part);
-    service_reply_ok (call, &txn_prepare_reply_type, &reply);
+    vote (call, &prepared, &reply);
 }

@@ -316,6 +316,7 @@ const walk = [
 
   ["txn.Prepare", "", () => ({ part: beside (room), whole: random (16), attempt: 1, request_id: random (16), actor: { principal: ids.c, kind: "user", roles: 1 }, customer: ids.c, hold: true, items: [{ offer: room, first: 1 }] })],
   ["txn.Quote", "", () => ({ part: beside (room), whole: random (16), attempt: 1, request_id: random (16), actor: { principal: ids.c, kind: "user", roles: 1 }, customer: ids.c, hold: true, items: [{ offer: room, first: 1 }] })],
+  ["txn.Bills", "", () => ({ news: [{ to: beside (room), from: random (16), version: 1 }] })],
   ["txn.Follow", "", () => ({ news: [{ to: beside (room), from: random (16), version: 1 }] })],
   ["txn.Settle", "", () => ({ whole: beside (room), part: random (16), attempt: 1 })],
   ["txn.Look", "", () => ({ customer: ids.c, items: [{ offer: room, first: 1 }] })],

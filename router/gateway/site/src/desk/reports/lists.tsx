@@ -50,7 +50,7 @@ async function saveReceipts({ id, zone }: Provider, span: Span) {
   const columns: CsvColumn<(typeof rows)[number]>[] = [
     ["Number", row => row.number],
     ["Time", row => csvMoment(row.at, zone)],
-    ["Kind", row => (row.correction ? "Correction" : row.refund ? "Refund" : "Payment")],
+    ["Kind", row => (row.correction || row.mistake ? "Correction" : row.refund ? "Refund" : "Payment")],
     ["Reference", row => row.reference],
     ["Guest", row => row.customer_name],
     ["Payment method", methodName],
