@@ -1,7 +1,7 @@
 #include "node/backup/backup_rows.h"
 
 #include "node/services/base/keys.h"
-#include "node/services/recount/tables.h"
+#include "node/services/base/recount/tables.h"
 
 size_t backup_row_scratch_bytes (void)
 {

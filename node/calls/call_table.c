@@ -2,7 +2,7 @@
 #include <stdlib.h>
 
 #include "node/calls/calls.h"
-#include "node/services/share/share.h"
+#include "node/services/frame/share/share.h"
 #include "schemas/runtime/checksum.h"
 #include "node/calls/read_barrier.h"
 

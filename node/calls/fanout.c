@@ -12,7 +12,7 @@
 #include "node/calls/fanout_internal.h"
 #include "node/calls/list_where.h"
 #include "node/calls/read_barrier.h"
-#include "node/services/avail/avail_search.h"
+#include "node/services/inventory/avail/avail_search.h"
 #include "schemas/generated/events.h"
 #include "schemas/runtime/placement_hash.h"
 

@@ -8,7 +8,7 @@
 
 #include "node/calls/fanout_internal.h"
 #include "node/calls/read_barrier.h"
-#include "node/services/avail/avail_search.h"
+#include "node/services/inventory/avail/avail_search.h"
 
 #define TOKEN_SHARD 1 /* a client's token names the shard at which every page starts */
 

@@ -9,9 +9,9 @@
  *   reserve.Create, order.Place   the customer that a desk names is not a provider or an offer
  *                                 a user's own booking gets their profile as contact_defaults: the log entry then has
  *                                 it, and replicas need no other shard
- *   catalog.SetShortName,         the steps in node/services/short_name/short_name.h. The write always gets its
+ *   catalog.SetShortName,         the steps in node/services/catalog/short_name/short_name.h. The write always gets its
  *   catalog.ReleaseShortName      name_fence from here, whatever the client sent
- *   catalog.OpenProvider          the operator's policy lets this account open a business: node/services/signup/signup.h
+ *   catalog.OpenProvider          the operator's policy lets this account open a business: node/services/accounts/signup/signup.h
  *   calendar.Export,              the account or API key of the link's maker: lookups_link.c
  *   catalog.CheckLink
  */
@@ -19,7 +19,7 @@
 #include <string.h>
 
 #include "node/calls/lookups_internal.h"
-#include "node/services/auth/auth_id.h"
+#include "node/services/accounts/auth/auth_id.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/calendar.h"
 #include "schemas/generated/catalog.h"

@@ -1,6 +1,6 @@
 /* Which keys of nodes, and which of the cluster's secrets, count: one record, changed step by step while the cluster serves.
  *
- * Room: node/keyring, pure. Committed entries of shard 0 change it (node/services/cluster/cluster_keys.c); every node keeps the last one
+ * Room: node/keyring, pure. Committed entries of shard 0 change it (node/services/frame/cluster/cluster_keys.c); every node keeps the last one
  * that it heard of and goes by it (node/members/keyring_driver.c). Ownership: records and what they point to belong to the caller;
  * what a step adds lies in the arena given. Thread safety: no shared state.
  *

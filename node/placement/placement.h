@@ -1,6 +1,6 @@
 /* Who should hold what: the system shard's record of replaced nodes, and the moves that follow from it.
  *
- * Room: node/placement, pure. The record is changed by committed entries of shard 0 alone (services/cluster/cluster.c);
+ * Room: node/placement, pure. The record is changed by committed entries of shard 0 alone (services/frame/cluster/cluster.c);
  * every node keeps the last one that it heard of and acts on it. Ownership: records and what they point to belong to the
  * caller; what these functions add lies in the arena given. Thread safety: no shared state.
  * Source: node/design.md "Placement and identities", R7 to R9, R11, R12, R16.

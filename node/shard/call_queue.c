@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "node/services/txn/txn.h"
+#include "node/services/booking/txn/txn.h"
 #include "schemas/generated/auth.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/checksum.h"

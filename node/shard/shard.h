@@ -48,7 +48,7 @@ struct snapshot_chunk; /* schemas/generated/shard.h */
 struct snapshot_ack;
 struct call_queue; /* call_queue.h */
 struct queued_call;
-struct avail_source; /* node/services/avail/avail_search.h */
+struct avail_source; /* node/services/inventory/avail/avail_search.h */
 
 #define SHARD_CALLS_MAX 4096 /* calls in flight in one shard; more are refused, RESOURCE_EXHAUSTED */
 #define SHARD_WAITING_BYTES_MAX (8 * 1024 * 1024) /* bodies of calls that wait outside the log; likewise */
@@ -122,7 +122,7 @@ struct shard_config {
     uint32_t *catch_up;
     /* For the calls that exceed their budgets; borrowed, and shared by the shards of a thread. NULL: no budgets. */
     struct call_queue *read_queue, *write_queue;
-    bool shares;  /* refuse the writes of a caller who has used up their share: node/services/share/share.h */
+    bool shares;  /* refuse the writes of a caller who has used up their share: node/services/frame/share/share.h */
     bool balance; /* hand leadership to the replica of rank 0 once it has caught up */
     /* The number of rules of a cluster that is being founded: a shard that nobody has led yet begins with it. 0: the cluster
      * exists, and says when. */
@@ -206,7 +206,7 @@ struct shard_prepare_job {
     struct bytes logged_body;
 };
 
-/* A question to another shard, or a word to it (node/services/txn/txn.h). */
+/* A question to another shard, or a word to it (node/services/booking/txn/txn.h). */
 struct shard_ask {
     uint64_t token; /* returned with the answer; 0: nobody waits for one */
     uint32_t shard;

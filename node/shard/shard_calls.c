@@ -1,8 +1,8 @@
 /* From a call to its reply: which calls wait, for what, and who is told when the leadership is gone. */
 #include <stdlib.h>
 
-#include "node/services/outcomes/outcomes.h"
-#include "node/services/txn/txn.h"
+#include "node/services/base/outcomes/outcomes.h"
+#include "node/services/booking/txn/txn.h"
 #include "node/shard/shard_internal.h"
 
 /* ---- replies ---- */

@@ -2,7 +2,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "node/services/avail/avail_index.h"
+#include "node/services/inventory/avail/avail_index.h"
 #include "node/shard/shard_internal.h"
 
 #define MESSAGE_BYTES 320

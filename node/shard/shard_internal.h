@@ -5,8 +5,8 @@
 #ifndef MAITRED_NODE_SHARD_INTERNAL_H
 #define MAITRED_NODE_SHARD_INTERNAL_H
 
-#include "node/services/pay_calls/pay.h"
-#include "node/services/txn/txn.h"
+#include "node/services/billing/pay_calls/pay.h"
+#include "node/services/booking/txn/txn.h"
 #include "node/shard/call_queue.h"
 #include "node/shard/log_time.h"
 #include "node/shard/output.h"

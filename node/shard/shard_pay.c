@@ -1,7 +1,7 @@
 /* A leader sees to the payments of his shard that need nobody outside: he has wallets do their steps, and his own shard told what became of
- * it (node/services/pay_calls). Nothing of it is stored here: a step stays until it is reported, and doing it twice is doing it once.
+ * it (node/services/billing/pay_calls). Nothing of it is stored here: a step stays until it is reported, and doing it twice is doing it once.
  */
-#include "node/services/pay_calls/pay.h"
+#include "node/services/billing/pay_calls/pay.h"
 #include "node/shard/shard_tasks.h"
 
 #define PATIENCE_MS 3000

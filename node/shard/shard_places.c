@@ -1,4 +1,4 @@
-/* A leader tells other shards of whom there is something here (node/services/places), from the feed and in its own time.
+/* A leader tells other shards of whom there is something here (node/services/accounts/places), from the feed and in its own time.
  *
  * Whom an event concerns waits in `pending` until his shard has answered. Everything before the oldest of them has been told; that is
  * kept by an entry now and then, and the next leader goes on from there. Where the feed does not reach back so far (an upgrade, a

@@ -3,7 +3,7 @@
  * skipped (node/failures.md). */
 #include <stdlib.h>
 
-#include "node/services/share/share.h"
+#include "node/services/frame/share/share.h"
 #include "node/shard/shard_internal.h"
 #include "schemas/generated/log.h"
 

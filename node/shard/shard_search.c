@@ -1,6 +1,6 @@
 /* The replica's index for searches, and what lets a follower answer them (node/calls/read_barrier.h). */
-#include "node/services/avail/avail_index.h"
-#include "node/services/avail/avail_search.h"
+#include "node/services/inventory/avail/avail_index.h"
+#include "node/services/inventory/avail/avail_search.h"
 #include "node/shard/shard_internal.h"
 
 #define INDEXES_BYTES_MAX ((size_t) 64 * 1024 * 1024) /* of all shards together */

@@ -6,7 +6,7 @@
 #ifndef MAITRED_NODE_SHARD_SHARD_TASKS_H
 #define MAITRED_NODE_SHARD_SHARD_TASKS_H
 
-#include "node/services/txn/txn.h"
+#include "node/services/booking/txn/txn.h"
 #include "node/shard/shard_internal.h"
 
 /* These find nothing after a failed check. */

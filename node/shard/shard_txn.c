@@ -1,12 +1,12 @@
 /* A leader's side of what happens over several shards: transactions that wait for the votes of others, news that others have to hear, and
- * questions about parts of which nobody speaks. node/services/txn/txn.h says how it fits together.
+ * questions about parts of which nobody speaks. node/services/booking/txn/txn.h says how it fits together.
  *
  * Nothing of it is stored: whoever leads next finds undecided parts and unheard news in the shard's state.
  */
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/services/txn/txn.h"
+#include "node/services/booking/txn/txn.h"
 #include "node/shard/shard_tasks.h"
 
 #define TRIES_MAX 12 /* of a transaction that something undecided is in the way of */

@@ -1,9 +1,9 @@
-/* A leader looks whether those who wait for what several shards have can get it now, and has them tried: node/services/txn/txn_wait.c. Nothing
+/* A leader looks whether those who wait for what several shards have can get it now, and has them tried: node/services/booking/txn/txn_wait.c. Nothing
  * of it is stored; looking writes nothing.
  */
 #include <string.h>
 
-#include "node/services/txn/txn.h"
+#include "node/services/booking/txn/txn.h"
 #include "node/shard/shard_tasks.h"
 
 #define LOOK_EVERY_MS 500

@@ -1,4 +1,4 @@
-/* Of several workers one works: the one with the lease, which a row of the system shard keeps (node/services/work/lease.c). Who cannot renew
+/* Of several workers one works: the one with the lease, which a row of the system shard keeps (node/services/messaging/work/lease.c). Who cannot renew
  * it in time stops by his own clock, a little before the cluster's lets another one in. */
 #include <stdlib.h>
 #include <string.h>

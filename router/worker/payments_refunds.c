@@ -1,5 +1,5 @@
 /* Refunds and disputes. The refund of a step names the payment and the step in its metadata. Any other refund, and every
- * dispute, is a reversal (node/services/pay_calls/pay_reconcile.c). */
+ * dispute, is a reversal (node/services/billing/pay_calls/pay_reconcile.c). */
 #include <stdlib.h>
 #include <string.h>
 

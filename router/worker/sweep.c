@@ -1,5 +1,5 @@
 /* Work that the feed does not announce: reminders, and what happened in events that were dropped before any worker read
- * them. The shard answers with made-up events (node/services/sweep/sweep.h), a page at a time. */
+ * them. The shard answers with made-up events (node/services/messaging/sweep/sweep.h), a page at a time. */
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>

@@ -1,7 +1,7 @@
 /* maitre-worker: does what the cluster asks of others. Nodes never wait for an outside service; this program does.
  *
  * Room: router/worker, a client on libmaitre like others. It keeps nothing: tasks, and how far each shard's feed was read, are in the
- * cluster (node/services/work). Run two: the one that has the lease works.
+ * cluster (node/services/messaging/work). Run two: the one that has the lease works.
  *
  *   feed of a shard --hear--> tasks --saved with the cursor--> run, on threads of their kind --saved: done, again later, or given up
  *

@@ -229,7 +229,7 @@ struct issue_reset_reply {
 #define ISSUE_RESET_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type issue_reset_reply_type;
 
-/* The state of a user's password resets by mail: node/services/auth/auth_forgot.c. */
+/* The state of a user's password resets by mail: node/services/accounts/auth/auth_forgot.c. */
 struct mail_reset {
     bool has_first_ms;
     uint64_t first_ms; /* the first request that `requests` counts */

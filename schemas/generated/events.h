@@ -118,7 +118,7 @@ struct events_read_reply {
     + 1000 * FEED_EVENT_ARENA_MAX)
 extern const struct codec_type events_read_reply_type;
 
-/* Where somebody has bookings, orders, deliveries or providers: his own shard knows (node/services/places), and a list of his asks there
+/* Where somebody has bookings, orders, deliveries or providers: his own shard knows (node/services/accounts/places), and a list of his asks there
  * and not everywhere. The shards that have something tell it, again and again until it is heard. */
 struct events_tell_request {
     struct id to; /* any id of the shard that is told */

@@ -919,7 +919,7 @@ struct maitred_early_seating {
     uint64_t early_s; /* by this much */
 };
 
-/* A stay: the items of one offer and rate plan that adjoin or overlap, or once did. node/services/stay/stay.h */
+/* A stay: the items of one offer and rate plan that adjoin or overlap, or once did. node/services/booking/stay/stay.h */
 struct maitred_sold_stay {
     struct maitre_id offer;
     const char *rate_plan;
@@ -940,7 +940,7 @@ struct maitred_sold_stay {
     uint64_t bound_price_minor; /* its price before the desk lowered it. Its terms apply in full up to that price */
 };
 
-/* Rooms that the guest is committed to, whether or not the booking still has them. node/services/stay/commitment.h */
+/* Rooms that the guest is committed to, whether or not the booking still has them. node/services/booking/stay/commitment.h */
 struct maitred_commitment {
     struct maitre_id offer;
     const char *rate_plan;
@@ -3524,7 +3524,7 @@ struct maitred_events_read_reply {
     bool more; /* with `visible`, or over HTTP without `about`: further events may be ready */
 };
 
-/* Where somebody has bookings, orders, deliveries or providers: his own shard knows (node/services/places), and a list of his asks there
+/* Where somebody has bookings, orders, deliveries or providers: his own shard knows (node/services/accounts/places), and a list of his asks there
  * and not everywhere. The shards that have something tell it, again and again until it is heard. */
 struct maitred_events_tell_request {
     struct maitre_id to; /* any id of the shard that is told */
@@ -5127,7 +5127,7 @@ struct maitred_remove_hook_reply {
     struct maitre_id hook;
 };
 
-/* Work that the feed does not announce, a page at a time: node/services/sweep/sweep.h. */
+/* Work that the feed does not announce, a page at a time: node/services/messaging/sweep/sweep.h. */
 struct maitred_work_sweep_request {
     struct maitre_id about; /* any id of the shard */
     struct maitre_bytes position; /* optional; from the previous page, as is the next field */

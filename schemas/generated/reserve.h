@@ -252,7 +252,7 @@ struct sold_terms {
     + 65 * sizeof (struct fee_level) + ARENA_ALIGNMENT)
 extern const struct codec_type sold_terms_type;
 
-/* A stay: the items of one offer and rate plan that adjoin or overlap, or once did. node/services/stay/stay.h */
+/* A stay: the items of one offer and rate plan that adjoin or overlap, or once did. node/services/booking/stay/stay.h */
 struct sold_stay {
     struct id offer;
     struct bytes rate_plan;
@@ -280,7 +280,7 @@ struct sold_stay {
     + 65 * sizeof (struct fee_level) + ARENA_ALIGNMENT)
 extern const struct codec_type sold_stay_type;
 
-/* Rooms that the guest is committed to, whether or not the booking still has them. node/services/stay/commitment.h */
+/* Rooms that the guest is committed to, whether or not the booking still has them. node/services/booking/stay/commitment.h */
 struct commitment {
     struct id offer;
     struct bytes rate_plan;

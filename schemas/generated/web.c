@@ -2628,7 +2628,7 @@ static const struct web_field sold_stay_fields[] = {
     {.name = "no_show_fee_minor", .doc = "owed in place of its price, while it is at the stage no_show", .form = WEB_PLAIN},
     {.name = "bound_price_minor", .doc = "its price before the desk lowered it. Its terms apply in full up to that price", .form = WEB_PLAIN},
 };
-static const struct web_type sold_stay_web = {&sold_stay_type, sold_stay_fields, "A stay: the items of one offer and rate plan that adjoin or overlap, or once did. node/services/stay/stay.h"};
+static const struct web_type sold_stay_web = {&sold_stay_type, sold_stay_fields, "A stay: the items of one offer and rate plan that adjoin or overlap, or once did. node/services/booking/stay/stay.h"};
 
 static const struct web_field commitment_fields[] = {
     {.name = "offer", .doc = "", .form = WEB_PLAIN},
@@ -2645,7 +2645,7 @@ static const struct web_field commitment_fields[] = {
     {.name = "tax_rate", .doc = "", .form = WEB_PLAIN},
     {.name = "detached", .doc = "it is what a room has lost of its price, and no room is set against it", .form = WEB_PLAIN},
 };
-static const struct web_type commitment_web = {&commitment_type, commitment_fields, "Rooms that the guest is committed to, whether or not the booking still has them. node/services/stay/commitment.h"};
+static const struct web_type commitment_web = {&commitment_type, commitment_fields, "Rooms that the guest is committed to, whether or not the booking still has them. node/services/booking/stay/commitment.h"};
 
 static const struct web_field reservation_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},

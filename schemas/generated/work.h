@@ -140,7 +140,7 @@ struct work_save_reply {
 #define WORK_SAVE_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type work_save_reply_type;
 
-/* Work that the feed does not announce, a page at a time: node/services/sweep/sweep.h. */
+/* Work that the feed does not announce, a page at a time: node/services/messaging/sweep/sweep.h. */
 struct work_sweep_request {
     struct id about; /* any id of the shard */
     bool has_position;

@@ -118,8 +118,8 @@ END {
         }
         room = room_of(file)
         add(room, file)
-        if (file ~ /^node\/services\/outcomes\//)
-            add("node/services/outcomes", file)
+        if (file ~ /^node\/services\/base\/outcomes\//)
+            add("node/services/base/outcomes", file)
     }
     if (missing != "") {
         show_missing()

@@ -1,5 +1,5 @@
 /* Photos, short names and the sale window: likely values, the node's steps for a short name, and their invariants. */
-#include "node/services/photo/photo.h"
+#include "node/services/catalog/photo/photo.h"
 #include "schemas/zone/zone.h"
 #include "test/calls/calls.h"
 #include "test/support/picture_samples.h"

@@ -1,7 +1,7 @@
 /* A booking's receipts less its credit notes have the amounts and the VAT of what is sold, for each rate. */
 #include "node/services/base/ids.h"
-#include "node/services/invoice/invoice.h"
-#include "node/services/receipt/receipt.h"
+#include "node/services/billing/invoice/invoice.h"
+#include "node/services/billing/receipt/receipt.h"
 #include "test/calls/calls.h"
 
 #define SUMS_MAX 1024

@@ -1,5 +1,5 @@
 /* A report equals a plain recomputation from all records of the shard, without indexes, windows or pages. */
-#include "node/services/reserve/reserve_price.h"
+#include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/pricing/pricing_discount.h"
 #include "schemas/zone/zone.h"
 #include "test/calls/calls.h"

@@ -1,6 +1,6 @@
 /* Invariant 7 of calls.h: cancelling costs what the quote said for that time, and no fee exceeds the price. */
 #include "schemas/generated/days.h"
-#include "node/services/stay/stay.h"
+#include "node/services/booking/stay/stay.h"
 #include "test/calls/calls.h"
 
 /* ---- offers that have all of it, which random requests seldom make */

@@ -1,6 +1,6 @@
 /* What nodes and leaders do around the services, without a network: node/shard and node/calls in small. */
-#include "node/services/pay_calls/pay.h"
-#include "node/services/txn/txn.h"
+#include "node/services/billing/pay_calls/pay.h"
+#include "node/services/booking/txn/txn.h"
 #include "schemas/runtime/placement_hash.h"
 #include "test/calls/calls.h"
 #include "test/support/rules_in_force.h"

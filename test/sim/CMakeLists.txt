@@ -24,7 +24,7 @@ target_link_libraries(simulator_scenario PUBLIC simulator chaos_core)
 add_executable(chaos_simulate)
 # For cluster/chaos_simulate.bats: these files replace those of the libraries, so that --plant SLOT_SOLD_TWICE works.
 add_executable(chaos_simulate_planted planted.c ${PROJECT_SOURCE_DIR}/schemas/runtime/planted.c
-  ${PROJECT_SOURCE_DIR}/node/services/stock/counter_plan.c)
+  ${PROJECT_SOURCE_DIR}/node/services/inventory/stock/counter_plan.c)
 target_compile_definitions(chaos_simulate_planted PRIVATE MAITRED_PLANTED=1)
 foreach(program chaos_simulate chaos_simulate_planted)
   target_link_libraries(${program} PRIVATE simulator_scenario)

@@ -6,7 +6,7 @@
  * while the median was set back, it steps once more, to the true time at most, or to what a caller with the true time takes
  * for it. One slow clock sets the median back if only two are known, because the earlier one counts.
  */
-#include "node/services/outcomes/outcomes.h"
+#include "node/services/base/outcomes/outcomes.h"
 #include "test/sim/sim_engine.h"
 
 #define SLACK_MS 250

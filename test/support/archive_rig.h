@@ -8,7 +8,7 @@
 #include "node/backup/backup.h"
 #include "node/backup/replay.h"
 #include "node/backup/rewind.h"
-#include "node/services/pay_calls/pay.h"
+#include "node/services/billing/pay_calls/pay.h"
 #include "test/support/logged_entries.h"
 #include "test/support/store_fixture.h"
 #include "test/support/two_shards.h"

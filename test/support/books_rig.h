@@ -5,7 +5,7 @@
 #ifndef MAITRED_TEST_SUPPORT_BOOKS_RIG_H
 #define MAITRED_TEST_SUPPORT_BOOKS_RIG_H
 
-#include "node/services/pay_calls/pay.h"
+#include "node/services/billing/pay_calls/pay.h"
 #include "test/support/desk_rig.h"
 
 static struct id twin, soup, wine;

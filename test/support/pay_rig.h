@@ -2,7 +2,7 @@
 #ifndef MAITRED_TEST_SUPPORT_PAY_RIG_H
 #define MAITRED_TEST_SUPPORT_PAY_RIG_H
 
-#include "node/services/pay_calls/pay.h"
+#include "node/services/billing/pay_calls/pay.h"
 #include "schemas/generated/events.h"
 #include "test/support/services_rig.h"
 

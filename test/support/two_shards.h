@@ -5,7 +5,7 @@
 #ifndef MAITRED_TEST_SUPPORT_TWO_SHARDS_H
 #define MAITRED_TEST_SUPPORT_TWO_SHARDS_H
 
-#include "node/services/txn/txn.h"
+#include "node/services/booking/txn/txn.h"
 #include "test/support/plant.h"
 #include "test/support/services_world.h"
 

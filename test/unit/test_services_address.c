@@ -6,8 +6,8 @@
 
 #include <cmocka.h>
 
-#include "node/services/address/address.h"
-#include "node/services/work/work.h"
+#include "node/services/messaging/work/work.h"
+#include "node/services/ordering/address/address.h"
 #include "test/support/plant.h"
 #include "test/support/services_rig.h"
 

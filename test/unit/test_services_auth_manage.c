@@ -5,7 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "node/services/auth/auth.h"
+#include "node/services/accounts/auth/auth.h"
 #include "test/support/services_rig.h"
 
 #define HASH "$argon2id$v=19$m=19456,t=2,p=1$one"

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "node/services/outcomes/outcomes.h"
+#include "node/services/base/outcomes/outcomes.h"
 #include "schemas/generated/events.h"
 #include "schemas/generated/work.h"
 #include "test/support/plant.h"

@@ -6,9 +6,9 @@
 
 #include <cmocka.h>
 
-#include "node/services/auth/auth.h"
-#include "node/services/outcomes/outcomes.h"
-#include "node/services/work/work.h"
+#include "node/services/accounts/auth/auth.h"
+#include "node/services/base/outcomes/outcomes.h"
+#include "node/services/messaging/work/work.h"
 #include "test/support/services_rig.h"
 
 #define HASH "$argon2id$v=19$m=19456,t=2,p=1$one"

@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "node/services/invoice/invoice.h"
+#include "node/services/billing/invoice/invoice.h"
 #include "test/support/books_rig.h"
 
 #define CREATE METHOD_NUMBER_INVOICE_CREATE

@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "node/services/lookup/reserve_lookup.h"
+#include "node/services/booking/lookup/reserve_lookup.h"
 #include "test/support/desk_cost.h"
 #include "test/support/rules_in_force.h"
 

@@ -5,7 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "node/services/auth/auth.h"
+#include "node/services/accounts/auth/auth.h"
 #include "test/support/services_rig.h"
 
 static struct world rig, *w = &rig;

@@ -7,8 +7,8 @@
 
 #include <cmocka.h>
 
-#include "node/services/auth/auth.h"
-#include "node/services/message/message.h"
+#include "node/services/accounts/auth/auth.h"
+#include "node/services/messaging/message/message.h"
 #include "schemas/generated/events.h"
 #include "test/support/services_rig.h"
 

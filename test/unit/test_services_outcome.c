@@ -4,7 +4,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "node/services/outcomes/outcomes.h"
+#include "node/services/base/outcomes/outcomes.h"
 #include "test/support/services_world.h"
 
 static struct world world, *const w = &world;

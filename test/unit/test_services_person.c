@@ -6,8 +6,8 @@
 
 #include <cmocka.h>
 
-#include "node/services/auth/auth.h"
-#include "node/services/message/message.h"
+#include "node/services/accounts/auth/auth.h"
+#include "node/services/messaging/message/message.h"
 #include "schemas/generated/events.h"
 #include "schemas/generated/person.h"
 #include "test/support/plant.h"

@@ -5,7 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "node/services/photo/photo.h"
+#include "node/services/catalog/photo/photo.h"
 #include "schemas/formats/picture.h"
 #include "test/support/picture_samples.h"
 #include "test/support/services_world.h"

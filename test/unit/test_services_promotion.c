@@ -5,7 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "node/services/pay_calls/pay.h"
+#include "node/services/billing/pay_calls/pay.h"
 #include "node/services/pricing/promotion.h"
 #include "schemas/generated/person.h"
 #include "test/support/pricing_world.h"

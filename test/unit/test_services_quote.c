@@ -5,7 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "node/services/pay_calls/pay.h"
+#include "node/services/billing/pay_calls/pay.h"
 #include "schemas/generated/order.h"
 #include "schemas/generated/pay.h"
 #include "test/support/two_shards.h"

@@ -7,7 +7,7 @@
 #include <cmocka.h>
 #include <stdio.h>
 
-#include "node/services/receipt/receipt.h"
+#include "node/services/billing/receipt/receipt.h"
 #include "schemas/generated/invoice.h"
 #include "schemas/generated/report.h"
 #include "test/support/books_rig.h"

@@ -6,8 +6,8 @@
 
 #include <cmocka.h>
 
-#include "node/services/order/order_lookup.h"
-#include "node/services/report/report.h"
+#include "node/services/billing/report/report.h"
+#include "node/services/ordering/order/order_lookup.h"
 #include "test/support/books_rig.h"
 #include "test/support/desk_cost.h"
 

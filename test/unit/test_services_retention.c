@@ -5,7 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "node/services/contact/contact_retention.h"
+#include "node/services/accounts/contact/contact_retention.h"
 #include "schemas/generated/person.h"
 #include "test/support/contact_rig.h"
 

@@ -5,8 +5,8 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include "node/services/base/outcomes/outcomes.h"
 #include "node/services/frame/admit.h"
-#include "node/services/outcomes/outcomes.h"
 #include "test/support/codec_sample.h"
 #include "test/support/services_world.h"
 

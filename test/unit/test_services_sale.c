@@ -5,7 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "node/services/pay_calls/pay.h"
+#include "node/services/billing/pay_calls/pay.h"
 #include "test/support/two_shards.h"
 
 #define DAY_MS UINT64_C (86400000)

@@ -5,8 +5,8 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "node/services/avail/avail_index.h"
-#include "node/services/avail/avail_search.h"
+#include "node/services/inventory/avail/avail_index.h"
+#include "node/services/inventory/avail/avail_search.h"
 #include "schemas/generated/days.h"
 #include "schemas/generated/units.h"
 #include "test/support/services_world.h"

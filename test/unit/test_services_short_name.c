@@ -5,7 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "node/services/short_name/short_name.h"
+#include "node/services/catalog/short_name/short_name.h"
 #include "test/support/services_world.h"
 
 static struct world home, registry, *w; /* w: the one that answered last */

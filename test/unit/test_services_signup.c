@@ -5,7 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "node/services/signup/signup.h"
+#include "node/services/accounts/signup/signup.h"
 #include "schemas/generated/backup.h"
 #include "schemas/generated/person.h"
 #include "schemas/generated/work.h"

@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "node/services/sweep/sweep.h"
+#include "node/services/messaging/sweep/sweep.h"
 #include "test/support/services_rig.h"
 
 #define HOUR_MS UINT64_C (3600000)

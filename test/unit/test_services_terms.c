@@ -6,7 +6,7 @@
 #include <cmocka.h>
 
 #include "node/services/base/keys.h"
-#include "node/services/stay/fee.h"
+#include "node/services/booking/stay/fee.h"
 #include "test/support/two_shards.h"
 
 #define CANCEL METHOD_NUMBER_RESERVE_CANCEL

@@ -5,7 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "node/services/reserve/waiting.h"
+#include "node/services/booking/reserve/waiting.h"
 #include "test/support/plant.h"
 #include "test/support/services_world.h"
 

@@ -7,8 +7,8 @@
 
 #include <cmocka.h>
 
-#include "node/services/events/events.h"
-#include "node/services/work/work.h"
+#include "node/services/messaging/events/events.h"
+#include "node/services/messaging/work/work.h"
 #include "test/support/plant.h"
 #include "test/support/services_rig.h"
 

@@ -7,7 +7,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "node/services/stock/price.h"
+#include "node/services/inventory/stock/price.h"
 #include "node/shard/shard_internal.h"
 #include "test/support/shard_world.h"
 

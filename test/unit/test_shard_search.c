@@ -5,7 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "node/services/avail/avail_search.h"
+#include "node/services/inventory/avail/avail_search.h"
 #include "test/support/plant.h"
 #include "test/support/shard_world.h"
 

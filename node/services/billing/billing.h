@@ -32,8 +32,8 @@
 #ifndef MAITRED_NODE_SERVICES_BILLING_BILLING_H
 #define MAITRED_NODE_SERVICES_BILLING_BILLING_H
 
+#include "node/services/base/recount/recount.h"
 #include "node/services/base/service_call.h"
-#include "node/services/recount/recount.h"
 #include "schemas/generated/pay.h"
 
 #define PAYMENTS_MAX PAY_BILL_REPLY_PAYMENTS_COUNT_MAX /* of one booking */

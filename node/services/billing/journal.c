@@ -4,7 +4,7 @@
 
 #include "node/services/base/ids.h"
 #include "node/services/billing/billing.h"
-#include "node/services/stock/days.h"
+#include "node/services/inventory/stock/days.h"
 #include "schemas/zone/zone.h"
 
 #define POSTING_WORK 2

@@ -11,8 +11,8 @@
 #ifndef MAITRED_NODE_SERVICES_BILLING_JOURNAL_H
 #define MAITRED_NODE_SERVICES_BILLING_JOURNAL_H
 
-#include "node/services/folio/folio.h"
-#include "node/services/recount/recount.h"
+#include "node/services/base/recount/recount.h"
+#include "node/services/billing/folio/folio.h"
 #include "schemas/generated/folio.h"
 
 /* Records a change of a stored booking. Its bills have not followed yet. */

@@ -1,7 +1,7 @@
 /* One payment, and its one step at a time. */
 #include "node/services/billing/billing.h"
 
-#include "node/services/events/events.h"
+#include "node/services/messaging/events/events.h"
 #include "schemas/runtime/assert.h"
 
 _Static_assert(PAYMENT_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a payment is a value of the state");

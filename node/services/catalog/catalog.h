@@ -12,9 +12,9 @@
 #ifndef MAITRED_NODE_SERVICES_CATALOG_CATALOG_H
 #define MAITRED_NODE_SERVICES_CATALOG_CATALOG_H
 
-#include "node/services/stock/counter.h"
-#include "node/services/recount/recount.h"
+#include "node/services/base/recount/recount.h"
 #include "node/services/base/service_call.h"
+#include "node/services/inventory/stock/counter.h"
 #include "schemas/generated/catalog.h"
 
 service_apply catalog_put_provider_apply;

@@ -2,10 +2,10 @@
 #include "node/services/catalog/catalog.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/inventory/stock/calendar.h"
+#include "node/services/inventory/stock/days.h"
+#include "node/services/inventory/stock/price.h"
 #include "node/services/pricing/pricing.h"
-#include "node/services/stock/calendar.h"
-#include "node/services/stock/days.h"
-#include "node/services/stock/price.h"
 #include "schemas/runtime/merge.h"
 
 #define GET_DAYS_DEFAULT 31

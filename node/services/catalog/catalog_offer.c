@@ -1,15 +1,15 @@
 /* catalog.PutOffer and SetOfferState. */
 #include "node/services/catalog/catalog.h"
 
+#include "node/services/accounts/contact/contact_metadata.h"
 #include "node/services/base/ids.h"
+#include "node/services/base/outcomes/outcomes.h"
 #include "node/services/base/rights.h"
+#include "node/services/booking/reserve/hold.h"
 #include "node/services/catalog/catalog_seating.h"
-#include "node/services/contact/contact_metadata.h"
+#include "node/services/inventory/stock/calendar.h"
+#include "node/services/inventory/units/units.h"
 #include "node/services/pricing/pricing.h"
-#include "node/services/reserve/hold.h"
-#include "node/services/outcomes/outcomes.h"
-#include "node/services/stock/calendar.h"
-#include "node/services/units/units.h"
 #include "schemas/runtime/assert.h"
 
 /* What the request makes of the offer: a put replaces the whole, but a state or kind of bucket left out stays. */

@@ -1,9 +1,9 @@
 /* catalog.Get and catalog.List, and the catalogue's part of services_check. */
 #include "node/services/catalog/catalog.h"
 
+#include "node/services/accounts/contact/contact_metadata.h"
 #include "node/services/base/rights.h"
-#include "node/services/contact/contact_metadata.h"
-#include "node/services/gallery/gallery.h"
+#include "node/services/catalog/gallery/gallery.h"
 #include "schemas/runtime/assert.h"
 
 void catalog_offer_show (struct offer *offer)

@@ -1,7 +1,7 @@
 #include "node/services/catalog/catalog_seating.h"
 
-#include "node/services/lookup/reserve_lookup.h"
-#include "node/services/seating/seating.h"
+#include "node/services/booking/lookup/reserve_lookup.h"
+#include "node/services/inventory/seating/seating.h"
 
 static bool collect (void *argument, struct bytes key, struct bytes value)
 {

@@ -3,9 +3,9 @@
  * names in `clear` and the fields given, in this order, and passes it to the code that checks and stores it. */
 #include "node/services/catalog/catalog.h"
 
+#include "node/services/inventory/stock/calendar.h"
+#include "node/services/inventory/stock/dish.h"
 #include "node/services/pricing/pricing.h"
-#include "node/services/stock/calendar.h"
-#include "node/services/stock/dish.h"
 #include "schemas/runtime/merge.h"
 
 /* Optional in a put request, but a stored record always has them, or they say nothing about the record. */

@@ -1,17 +1,17 @@
 /* Which timer entry is due next, and what is set aside after one has failed. */
 #include "node/services/services.h"
 
-#include "node/services/contact/contact_retention.h"
-#include "node/services/events/events.h"
-#include "node/services/message/message.h"
-#include "node/services/order/order.h"
-#include "node/services/order/order_lookup.h"
-#include "node/services/outcomes/outcomes.h"
-#include "node/services/photo/photo.h"
-#include "node/services/reserve/hold.h"
-#include "node/services/lookup/reserve_lookup.h"
-#include "node/services/signup/signup.h"
-#include "node/services/unit_calls/unit_calls.h"
+#include "node/services/accounts/contact/contact_retention.h"
+#include "node/services/accounts/signup/signup.h"
+#include "node/services/base/outcomes/outcomes.h"
+#include "node/services/booking/lookup/reserve_lookup.h"
+#include "node/services/booking/reserve/hold.h"
+#include "node/services/catalog/photo/photo.h"
+#include "node/services/inventory/unit_calls/unit_calls.h"
+#include "node/services/messaging/events/events.h"
+#include "node/services/messaging/message/message.h"
+#include "node/services/ordering/order/order.h"
+#include "node/services/ordering/order/order_lookup.h"
 
 static const uint64_t timer_kinds[] = {LOG_KIND_EXPIRE, LOG_KIND_DROP_RECORDS, LOG_KIND_DROP_EVENTS,
     LOG_KIND_DROP_MESSAGES, LOG_KIND_INDEX_RESERVATIONS, LOG_KIND_ADOPT_STAYS}; /* by priority */

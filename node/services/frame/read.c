@@ -1,9 +1,9 @@
 /* What happens without the log: linearizable reads, and the leader's look at a write before it proposes it. */
 #include "node/services/services.h"
 
-#include "node/services/avail/avail_search.h"
+#include "node/services/base/outcomes/outcomes.h"
 #include "node/services/frame/admit.h"
-#include "node/services/outcomes/outcomes.h"
+#include "node/services/inventory/avail/avail_search.h"
 #include "schemas/runtime/assert.h"
 
 /* Decodes the body; false after refusing what is not one. */

@@ -1,8 +1,8 @@
 /* This release's business rules, as node/machine calls them. */
 #include "node/services/services.h"
 
-#include "node/services/pay_calls/pay.h"
-#include "node/services/txn/txn.h"
+#include "node/services/billing/pay_calls/pay.h"
+#include "node/services/booking/txn/txn.h"
 
 const struct rule_set services_rule_set = {.apply = services_apply,
     .prepare = services_prepare,

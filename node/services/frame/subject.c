@@ -1,7 +1,7 @@
 /* Which provider a request is about. */
 #include "node/services/services.h"
 
-#include "node/services/stock/offer.h"
+#include "node/services/inventory/stock/offer.h"
 #include "schemas/generated/order.h"
 #include "schemas/generated/reserve.h"
 

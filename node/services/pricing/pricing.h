@@ -17,7 +17,7 @@
 #ifndef MAITRED_NODE_SERVICES_PRICING_PRICING_H
 #define MAITRED_NODE_SERVICES_PRICING_PRICING_H
 
-#include "node/services/stock/offer.h"
+#include "node/services/inventory/stock/offer.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/reserve.h"
 

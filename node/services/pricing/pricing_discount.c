@@ -1,7 +1,7 @@
 #include "node/services/pricing/pricing_discount.h"
 
 #include "node/services/base/amount.h"
-#include "node/services/stock/calendar.h"
+#include "node/services/inventory/stock/calendar.h"
 
 #define FULL_RATE UINT64_C (1000000000)
 

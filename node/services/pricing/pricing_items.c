@@ -6,7 +6,7 @@
 
 #include "node/services/base/amount.h"
 #include "node/services/base/rights.h"
-#include "node/services/stock/calendar.h"
+#include "node/services/inventory/stock/calendar.h"
 
 #define ITEMS_MAX RESERVATION_ITEMS_COUNT_MAX
 #define REMAINDER_MINOR_MAX 100

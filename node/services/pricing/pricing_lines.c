@@ -3,8 +3,8 @@
 
 #include <stdio.h>
 
+#include "node/services/inventory/stock/calendar.h"
 #include "node/services/pricing/pricing_discount.h"
-#include "node/services/stock/calendar.h"
 #include "schemas/generated/pay.h"
 #include "schemas/runtime/assert.h"
 

@@ -1,7 +1,7 @@
 /* The rate plans, occupancy and extras of an offer: finding them, and checking them when the offer is stored. */
 #include "node/services/pricing/pricing_work.h"
 
-#include "node/services/stock/days.h"
+#include "node/services/inventory/stock/days.h"
 #include "schemas/formats/money.h"
 #include "schemas/zone/zone.h"
 

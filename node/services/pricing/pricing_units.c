@@ -2,7 +2,7 @@
 #include "node/services/pricing/pricing_work.h"
 
 #include "node/services/base/amount.h"
-#include "node/services/stock/price.h"
+#include "node/services/inventory/stock/price.h"
 
 #define KEPT_LINE_WORK 10
 

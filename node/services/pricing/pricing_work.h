@@ -8,8 +8,8 @@
 #ifndef MAITRED_NODE_SERVICES_PRICING_PRICING_WORK_H
 #define MAITRED_NODE_SERVICES_PRICING_PRICING_WORK_H
 
+#include "node/services/inventory/stock/counter.h"
 #include "node/services/pricing/pricing_guests.h"
-#include "node/services/stock/counter.h"
 
 /* An old line of an item or of an extra that is not included, and how much of it is not used yet. */
 struct pricing_kept {

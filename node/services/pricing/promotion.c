@@ -1,6 +1,6 @@
 #include "node/services/pricing/promotion.h"
 
-#include "node/services/stock/offer.h"
+#include "node/services/inventory/stock/offer.h"
 #include "schemas/runtime/assert.h"
 
 #define KEY_LEN (1 + ID_SIZE + PROMOTION_CODE_LEN_MAX)

@@ -11,8 +11,8 @@
 #ifndef MAITRED_NODE_SERVICES_PRICING_PROMOTION_H
 #define MAITRED_NODE_SERVICES_PRICING_PROMOTION_H
 
+#include "node/services/base/recount/recount.h"
 #include "node/services/base/service_call.h"
-#include "node/services/recount/recount.h"
 #include "schemas/generated/pricing.h"
 #include "schemas/generated/reserve.h"
 

@@ -34,8 +34,8 @@ enum mail_news {
     MAIL_REQUESTED = 'e',
     MAIL_UNANSWERED = 'u',
     MAIL_REMINDER = 'R',
-    MAIL_RESET = 'P',         /* node/services/auth/auth_forgot.c makes this task */
-    MAIL_CONFLICTS = 'K',     /* to the business; node/services/portal/portal_sync.c makes this task */
+    MAIL_RESET = 'P',         /* node/services/accounts/auth/auth_forgot.c makes this task */
+    MAIL_CONFLICTS = 'K',     /* to the business; node/services/inventory/portal/portal_sync.c makes this task */
     MAIL_FEED_FAILING = 'F',  /* the same */
     MAIL_REFUND_FAILED = 'U', /* these two go to the business, and are about a payment */
     MAIL_DISPUTED = 'D',

@@ -1,5 +1,5 @@
 /* Linked into a second maitred for other_rules.bats: a release with another price rule and other refusals. */
-#include "node/services/stock/price.h"
+#include "node/services/inventory/stock/price.h"
 
 #define SURCHARGE_MINOR 7
 

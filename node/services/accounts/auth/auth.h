@@ -1,0 +1,145 @@
+/* Users, their sessions, and API keys.
+ *
+ * Room: node/services/accounts/auth, pure; internal to the services. A user lives in the shard of the normalised login, an API key in the
+ * system shard. No secret comes here: a password arrives as a hash or as a verdict in `prepared`, tokens are added to the reply
+ * by node/identity.
+ *
+ * Invariants (auth_recount)
+ *   1. Logins are unique (one TABLE_USER row), and so are user ids (TABLE_USER_ID names the login of each).
+ *   2. A user's id is a function of the login, and of how many deleted users had it before; its placement hash is the login's.
+ *   3. A user has at most AUTH_SESSIONS_MAX sessions: the oldest makes room.
+ *   4. A session's sequence grows with every refresh. A refresh with an older one means that two parties have the token: the
+ *      session is removed (the only refusal that changes something).
+ *   5. An API key, once revoked, stays revoked; its row never leaves.
+ */
+#ifndef MAITRED_NODE_SERVICES_AUTH_AUTH_H
+#define MAITRED_NODE_SERVICES_AUTH_AUTH_H
+
+#include "node/services/accounts/auth/auth_id.h"
+#include "node/services/base/recount/recount.h"
+#include "node/services/base/service_call.h"
+#include "schemas/generated/auth.h"
+
+#define AUTH_ACCESS_TTL_MS 300000
+#define AUTH_SESSIONS_MAX 32
+#define AUTH_SESSION_TTL_MS UINT64_C (2592000000) /* a session that is not refreshed for 30 days is over */
+#define AUTH_REFRESH_AGAIN_MS 60000               /* the refresh token before the last one is still taken */
+#define AUTH_API_KEYS_MAX 10000                   /* that are not revoked */
+#define AUTH_API_KEYS_LISTED_MAX 65536            /* as many revoked ones a node keeps in mind */
+
+#define AUTH_ENDED_TOKENS_MAX 1024 /* rows; beyond it tokens end by themselves */
+
+/* The version of credentials that are verified when there is no such user. */
+#define AUTH_NOBODY_VERSION 0
+
+/* ---- auth_core.c: what the handlers share */
+
+/* The stored spelling of the request's login, in the arena. False after refusing. */
+bool auth_normalise (struct service_call *call, struct bytes login, struct bytes *normalised);
+
+/* False when there is none, he was deleted, or it is damaged. */
+bool auth_load_user (struct service_call *call, struct bytes normalised, struct user_record *user);
+/* True when the last one who had the login was deleted. */
+bool auth_load_deleted (struct service_call *call, struct bytes normalised, struct user_record *user);
+void auth_store_user (struct service_call *call, const struct user_record *user);
+
+/* The hash that a password of this user is verified against, and the version of it; of nobody's when user is NULL: an
+ * unknown login takes as long. */
+void auth_prepare_verify (struct services_prepare *prepare, const struct user_record *user, struct bytes password);
+
+/* What stands in a logged body in the place of a secret: the contract wants at least one character. */
+#define AUTH_NO_SECRET BYTES_LITERAL ("-")
+
+/* Reads the verdict that leads call->prepared and the user that it is about. False after refusing: NOT_PREPARED,
+ * CREDENTIALS_CHANGED, BAD_CREDENTIALS, LOCKED. */
+bool auth_check_verdict (struct service_call *call, struct bytes login, struct user_record *user);
+
+uint64_t auth_count_sessions (struct service_call *call, const struct id *user);
+
+/* Removes the user's sessions, or only that one; returns how many there were. */
+uint64_t auth_remove_sessions (struct service_call *call, const struct id *user, const struct id *only);
+
+/* ---- auth_users.c: `prepared` of Register is a PHC string; of ChangePassword a verdict and a PHC string */
+service_prepare auth_register_prepare;
+service_apply auth_register_apply;
+service_apply auth_set_role_apply;
+service_prepare auth_change_password_prepare;
+service_guard auth_change_password_guard;
+service_apply auth_change_password_apply;
+
+/* ---- auth_sessions.c: `prepared` of Login is a verdict: one byte (1: the password is right) and the 8-byte version of the
+ * credentials that were looked at; of Refresh one byte (1: the token is ours), 16 of session, 8 of sequence */
+service_prepare auth_login_prepare;
+service_guard auth_login_guard;
+service_apply auth_login_apply;
+service_prepare auth_refresh_prepare;
+service_guard auth_refresh_guard;
+service_apply auth_refresh_apply;
+service_apply auth_revoke_apply;
+
+/* ---- auth_manage.c: what administrators do with users. `prepared` of ResetPassword is a PHC string */
+service_apply auth_get_user_read;
+service_apply auth_find_user_read;
+service_apply auth_lock_apply;
+service_prepare auth_reset_password_prepare;
+service_apply auth_reset_password_apply;
+service_apply auth_delete_user_apply;
+
+/* False after refusing: only administrators do this. */
+bool auth_is_admin (struct service_call *call, const char *message);
+/* A PHC string out of what was prepared. False after refusing. */
+bool auth_read_hash (struct service_call *call, struct bytes hash);
+
+/* ---- auth_list.c */
+service_apply auth_list_users_read;
+
+/* ---- auth_reset.c: `prepared` of AllowReset is a PHC string; of RedeemReset as of ChangePassword */
+service_prepare auth_allow_reset_prepare;
+service_apply auth_allow_reset_apply;
+service_prepare auth_redeem_reset_prepare;
+service_guard auth_redeem_reset_guard;
+service_apply auth_redeem_reset_apply;
+
+/* False after refusing: the code is too short. */
+bool auth_check_code_length (struct service_call *call, struct bytes code);
+
+/* ---- auth_forgot.c: `prepared` of IssueReset is a PHC string */
+service_apply auth_forgot_password_apply;
+service_prepare auth_issue_reset_prepare;
+service_apply auth_issue_reset_apply;
+
+/* Whether a link that is mailed may set this user's password. */
+bool auth_may_reset_by_mail (const struct service_call *call, const struct user_record *user);
+/* To be called before the user's profile gets another e-mail address. */
+void auth_address_changes (const struct service_call *call, struct user_record *user);
+/* To be called when the user gets another password, however it came. */
+void auth_password_changes (const struct service_call *call, struct user_record *user);
+
+/* ---- auth_profile.c */
+service_apply auth_get_profile_read;
+service_apply auth_set_profile_apply;
+
+/* A new password, however it came, ends a code that would set another one. */
+static inline void auth_forget_code (struct user_record *user)
+{
+    user->has_code_hash = user->has_code_until_ms = false;
+    user->mail_reset.has_open = user->mail_reset.open = false;
+    user->mail_reset.has_mailed = user->mail_reset.mailed = false;
+}
+
+/* ---- auth_ended.c: tokens that end early. Nodes call EndTokens after a change of a user, before they answer */
+service_apply auth_end_tokens_apply;
+service_apply auth_list_ended_tokens_read;
+/* On the system shard: a row for an API key that is revoked. */
+void auth_end_key (struct service_call *call, const struct id *key);
+/* On the system shard: what the caller's roles are by now, where that is known. */
+uint64_t auth_present_roles (struct service_call *call);
+
+/* auth_keys.c */
+service_apply auth_create_api_key_apply;
+service_apply auth_revoke_api_key_apply;
+service_apply auth_list_api_keys_read;
+
+service_recount auth_recount;
+
+#endif

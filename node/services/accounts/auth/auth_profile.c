@@ -1,0 +1,61 @@
+/* What a user says of himself. */
+#include "node/services/accounts/auth/auth.h"
+
+#include "node/services/accounts/contact/contact.h"
+#include "schemas/runtime/assert.h"
+
+static void answer (struct service_call *call, const struct user_record *user)
+{
+    struct get_profile_reply reply = {.login = user->login, .profile = user->profile, .version = user->profile_version};
+    service_reply_ok (call, &get_profile_reply_type, &reply);
+}
+
+/* The user, if he is the caller or the caller has one of the roles. To others an account is none: only an administrator learns whether there is one. */
+static bool open_user (struct service_call *call, struct bytes login, uint64_t roles, struct user_record *user)
+{
+    struct bytes normalised;
+    if (!auth_normalise (call, login, &normalised))
+        return false;
+    bool known = auth_load_user (call, normalised, user), may = (call->principal.roles & roles) != 0;
+    if (known && (may || id_equal (&user->user, &call->principal.id)))
+        return true;
+    if (may)
+        service_refuse_field (
+            call, STATUS_NOT_FOUND, "NO_USER", "there is no such user; check how the login is spelled", "login");
+    else
+        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+            "a profile is for the user himself, and for who runs the cluster; log in as that user", "login");
+    return false;
+}
+
+void auth_get_profile_read (struct service_call *call)
+{
+    const struct get_profile_request *request = call->request;
+    struct user_record user;
+    if (open_user (call, request->login, ROLE_OPERATOR | ROLE_ADMIN, &user))
+        answer (call, &user);
+}
+
+void auth_set_profile_apply (struct service_call *call)
+{
+    const struct set_profile_request *request = call->request;
+    struct user_record user;
+    if (!open_user (call, request->login, ROLE_ADMIN, &user))
+        return;
+    if (request->has_version && request->version != user.profile_version) {
+        struct refusal refusal = {.has_version = true, .version = user.profile_version};
+        service_refuse (call, STATUS_ABORTED, "STALE_VERSION",
+            "the profile has changed since you read it; read it again, then change it", &refusal);
+        return;
+    }
+    struct profile profile = request->profile;
+    if (!contact_check_email (call, &profile.email, "profile.email"))
+        return;
+    if (!bytes_equal (profile.email, user.profile.email))
+        auth_address_changes (call, &user);
+    user.has_profile = user.has_profile_version = true;
+    user.profile = profile;
+    user.profile_version++;
+    auth_store_user (call, &user);
+    answer (call, &user);
+}

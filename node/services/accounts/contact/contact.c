@@ -1,0 +1,214 @@
+/* The contact in reservations and orders, from their creation until they are made anonymous. */
+#include "node/services/accounts/contact/contact.h"
+
+#include "node/services/accounts/contact/contact_metadata.h"
+#include "node/services/inventory/stock/offer.h"
+#include "schemas/generated/pay.h"
+
+/* ---- new records */
+
+/* The profile is the default only while the record is for its user: a receptionist's own number must not become a guest's. */
+static bool is_for_caller (struct service_call *call, const struct id *customer, const struct contact *given,
+    const struct contact *profile, struct bytes note)
+{
+    struct bytes name = given->name.len > 0 ? given->name : contact_name_in_note (note, NULL);
+    return id_equal (customer, &call->principal.id) && (name.len == 0 || bytes_equal (name, profile->name));
+}
+
+/* Returns whether the contact has any field. */
+static bool complete (struct service_call *call, const struct id *customer, const struct contact *given,
+    const struct contact *defaults, struct bytes note, struct contact *contact)
+{
+    struct contact profile = contact_usable (defaults);
+    *contact = is_for_caller (call, customer, given, &profile, note) ? profile : (struct contact){0};
+    return contact_merge (contact, given);
+}
+
+bool contact_begin_reservation (
+    struct service_call *call, const struct reserve_create_request *request, struct reservation *reservation)
+{
+    struct contact given = request->contact;
+    if (!contact_check_email (call, &reservation->email, "email") || !contact_check (call, &given))
+        return false;
+    if (reservation->has_email && given.has_email && !bytes_equal (given.email, reservation->email)) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_EMAIL",
+            "email and contact.email are different addresses; give only contact.email", "email");
+        return false;
+    }
+    if (reservation->has_email) {
+        given.has_email = true;
+        given.email = reservation->email;
+        reservation->has_email = reservation->email.len > 0;
+    }
+    reservation->has_contact = complete (
+        call, &reservation->customer, &given, &request->contact_defaults, reservation->note, &reservation->contact);
+    reservation->has_contact_ms = reservation->has_contact;
+    reservation->contact_ms = call->time_ms;
+    return true;
+}
+
+bool contact_begin_order (struct service_call *call, const struct order_place_request *request, struct order *order)
+{
+    struct contact given = request->contact;
+    if (!contact_check (call, &given))
+        return false;
+    order->has_contact =
+        complete (call, &order->customer, &given, &request->contact_defaults, order->note, &order->contact);
+    return true;
+}
+
+/* ---- corrections */
+
+/* A new name replaces the one in an old note. Returns whether there was one. */
+static bool drop_name (const struct contact *change, bool *has_note, struct bytes *note)
+{
+    struct bytes rest;
+    if (!change->has_name || !*has_note || contact_name_in_note (*note, &rest).len == 0)
+        return false;
+    *has_note = rest.len > 0;
+    *note = rest;
+    return true;
+}
+
+bool contact_correct_reservation (
+    struct service_call *call, const struct contact *change, struct reservation *reservation)
+{
+    const struct contact before = reservation->contact;
+    bool changed = drop_name (change, &reservation->has_note, &reservation->note);
+    if (change->has_email && reservation->has_email) { /* older clients read this copy */
+        changed = changed || !bytes_equal (reservation->email, change->email);
+        reservation->has_email = change->email.len > 0;
+        reservation->email = change->email;
+    }
+    reservation->has_contact = contact_merge (&reservation->contact, change);
+    if (contact_equal (&before, &reservation->contact))
+        return changed;
+    reservation->has_contact_ms = true;
+    reservation->contact_ms = call->time_ms > reservation->contact_ms ? call->time_ms : reservation->contact_ms + 1;
+    return true;
+}
+
+bool contact_correct_order (const struct contact *change, struct order *order)
+{
+    const struct contact before = order->contact;
+    bool changed = drop_name (change, &order->has_note, &order->note);
+    order->has_contact = contact_merge (&order->contact, change);
+    return changed || !contact_equal (&before, &order->contact);
+}
+
+/* ---- replies */
+
+/* Returns whether the contact has any field. */
+static bool add_old_fields (struct contact *contact, struct bytes note, struct bytes email)
+{
+    struct contact old = {.has_name = !contact->has_name,
+        .name = contact_name_in_note (note, NULL),
+        .has_email = !contact->has_email,
+        .email = email};
+    return contact_merge (contact, &old);
+}
+
+static struct bytes text_if (bool has, struct bytes text)
+{
+    return has ? text : (struct bytes){0};
+}
+
+void contact_show_reservation (struct reservation *reservation)
+{
+    reservation->has_contact = add_old_fields (&reservation->contact,
+        text_if (reservation->has_note, reservation->note), text_if (reservation->has_email, reservation->email));
+}
+
+void contact_show_order (struct order *order)
+{
+    order->has_contact = add_old_fields (&order->contact, text_if (order->has_note, order->note), (struct bytes){0});
+}
+
+static bool reads_note (struct service_call *call, const struct reservation *reservation, const struct id *provider)
+{
+    struct offer_head head;
+    if (reservation->has_note_for)
+        return id_equal (&reservation->note_for, provider);
+    return reservation->items_count > 0 && offer_head_load (call, &reservation->items[0].offer, &head) &&
+           id_equal (&head.provider, provider);
+}
+
+static struct bytes customer_name (struct service_call *call, const struct receipt *receipt)
+{
+    struct key key = key_entity (receipt->kind == BILL_KIND_ORDER ? TABLE_ORDER : TABLE_RESERVATION, &receipt->about);
+    struct reservation reservation;
+    struct order order;
+    if (receipt->kind == BILL_KIND_ORDER && service_load (call, &key, &order_type, &order)) {
+        contact_show_order (&order);
+        return order.contact.name;
+    }
+    if (receipt->kind != BILL_KIND_RESERVATION || !service_load (call, &key, &reservation_type, &reservation))
+        return (struct bytes){0};
+    reservation.has_note = reservation.has_note && reads_note (call, &reservation, &receipt->provider);
+    contact_show_reservation (&reservation);
+    return reservation.contact.name;
+}
+
+void contact_show_receipt (struct service_call *call, struct receipt *receipt)
+{
+    uint8_t *copy = service_alloc (call, NAME_TEXT_LEN_MAX);
+    size_t mark = call->arena->used;
+    struct bytes name = customer_name (call, receipt);
+    if (name.len > 0)
+        memcpy (copy, name.data, name.len);
+    call->arena->used = mark;
+    receipt->has_customer_name = name.len > 0;
+    receipt->customer_name = bytes_of (copy, name.len);
+}
+
+/* ---- parts in other shards */
+
+void contact_put_news (const struct reservation *whole, struct txn_news *news)
+{
+    news->has_contact_ms = whole->has_contact_ms;
+    news->contact_ms = whole->contact_ms;
+    news->has_contact = whole->has_contact;
+    news->contact = whole->contact;
+}
+
+bool contact_take_news (const struct txn_news *news, struct reservation *part)
+{
+    if (!news->has_contact_ms || news->contact_ms <= part->contact_ms)
+        return false;
+    struct contact usable = contact_usable (&news->contact);
+    part->contact = (struct contact){0};
+    part->has_contact = contact_merge (&part->contact, &usable);
+    part->has_contact_ms = true;
+    part->contact_ms = news->contact_ms;
+    return true;
+}
+
+/* ---- forgetting */
+
+/* contact_ms stays, so that repeated news do not bring the contact back to a part. */
+static void forget_changes (struct service_call *call, const struct id *id)
+{
+    struct key key = key_entity (TABLE_CONTACT_CHANGES, id);
+    if (service_exists (call, &key))
+        service_remove (call, &key);
+}
+
+bool contact_forget_reservation (struct service_call *call, struct reservation *reservation)
+{
+    bool had = reservation->has_contact || reservation->has_note || reservation->has_email;
+    reservation->has_contact = reservation->has_email = false;
+    reservation->has_note = reservation->has_note && PLANTED (ERASE_KEEPS_NOTES);
+    forget_changes (call, &reservation->reservation);
+    return contact_metadata_remove (call, &reservation->reservation, &reservation->customer) || had;
+}
+
+bool contact_forget_order (struct service_call *call, struct order *order)
+{
+    bool had = order->has_contact || order->has_note || order->has_address || order->has_postcode;
+    order->has_contact = order->has_note = order->has_address = false;
+    order->has_postcode = false;
+    forget_changes (call, &order->order);
+    for (size_t i = 0; i < order->history_count; i++)
+        order->history[i].has_note = false;
+    return contact_metadata_remove (call, &order->order, &order->customer) || had;
+}

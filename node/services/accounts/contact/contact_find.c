@@ -1,0 +1,245 @@
+#include "node/services/accounts/contact/contact_find.h"
+
+#include <stdio.h>
+#include <utf8proc.h>
+
+#include "schemas/runtime/reference.h"
+
+#define FOLDED_MAX 18       /* code points that one can become: the compatibility form of U+FDFA */
+#define QUERY_DIGITS_MIN 3  /* fewer would match most telephone numbers */
+#define NUMBER_DIGITS_MIN 7 /* a number with fewer is not taken for the national form of another */
+#define REPLACEMENT 0xfffd
+
+/* Code points, or the values of digits. */
+struct folded {
+    int32_t *at;
+    size_t count;
+};
+
+/* Takes the first code point off the text. A note may be any bytes. */
+static int32_t next_point (struct bytes *text)
+{
+    int32_t point;
+    utf8proc_ssize_t len = utf8proc_iterate (text->data, (utf8proc_ssize_t) text->len, &point);
+    size_t taken = len > 0 ? (size_t) len : 1;
+    *text = bytes_of (text->data + taken, text->len - taken);
+    return len > 0 ? point : REPLACEMENT;
+}
+
+/* Lower-case letters that Unicode does not decompose, as people type them on a keyboard that lacks them. */
+static const char *plain_spelling (int32_t point)
+{
+    static const struct {
+        int32_t point;
+        const char *plain;
+    } letters[] = {{0xe6, "ae"}, {0xf0, "d"}, {0xf8, "o"}, {0xfe, "th"}, {0x111, "d"}, {0x127, "h"}, {0x131, "i"},
+        {0x142, "l"}, {0x153, "oe"}, {0x167, "t"}};
+    for (size_t i = 0; i < sizeof letters / sizeof *letters; i++)
+        if (letters[i].point == point)
+            return letters[i].plain;
+    return NULL;
+}
+
+static void append (struct folded *folded, int32_t point)
+{
+    const char *plain = point >= 0x80 && point < 0x180 ? plain_spelling (point) : NULL;
+    if (point == ' ' || (point >= '\t' && point <= '\r')) {
+        if (folded->count > 0 && folded->at[folded->count - 1] != ' ')
+            folded->at[folded->count++] = ' ';
+    } else if (plain == NULL) {
+        folded->at[folded->count++] = point;
+    } else {
+        for (; *plain != '\0'; plain++)
+            folded->at[folded->count++] = (unsigned char) *plain;
+    }
+}
+
+#define KNOWN_POINTS 64
+#define DECOMPOSE_WORK UINT64_C (25)
+
+/* The decomposition of a code point. Texts repeat few of them, and each look-up in the Unicode tables is slow. */
+struct decomposed {
+    int32_t point, count, points[FOLDED_MAX];
+};
+
+static void decompose (int32_t point, struct decomposed *out)
+{
+    const utf8proc_option_t options =
+        UTF8PROC_DECOMPOSE | UTF8PROC_COMPAT | UTF8PROC_CASEFOLD | UTF8PROC_STRIPMARK | UTF8PROC_IGNORE | UTF8PROC_LUMP;
+    int boundary = 0;
+    utf8proc_ssize_t count = utf8proc_decompose_char (point, out->points, FOLDED_MAX, options, &boundary);
+    if (count < 0 || count > FOLDED_MAX) {
+        out->points[0] = point;
+        count = 1;
+    }
+    out->point = point;
+    out->count = (int32_t) count;
+    meter_charge (DECOMPOSE_WORK * (uint64_t) (count + 1));
+}
+
+/* Without case, accents and repeated white space; typographic apostrophes, hyphens and spaces become the plain ones. */
+static struct folded fold (struct service_call *call, struct bytes text)
+{
+    /* Only code points of two bytes or more expand, and `append` at most doubles each result. */
+    struct folded folded = {.at = service_alloc (call, (text.len * FOLDED_MAX + 1) * sizeof (int32_t))};
+    struct decomposed known[KNOWN_POINTS];
+    for (size_t i = 0; i < KNOWN_POINTS; i++)
+        known[i].point = 0;
+    meter_add (3 * text.len);
+    while (text.len > 0) {
+        int32_t point = next_point (&text);
+        if (point < 0x80) {
+            append (&folded, point >= 'A' && point <= 'Z' ? point - 'A' + 'a' : point);
+            continue;
+        }
+        struct decomposed *found = &known[point % KNOWN_POINTS];
+        if (found->point != point)
+            decompose (point, found);
+        for (int32_t i = 0; i < found->count; i++)
+            append (&folded, found->points[i]);
+    }
+    if (folded.count > 0 && folded.at[folded.count - 1] == ' ')
+        folded.count--;
+    meter_charge (2 * folded.count);
+    return folded;
+}
+
+static bool contains (struct folded text, struct folded word)
+{
+    meter_charge (text.count);
+    for (size_t at = 0; word.count > 0 && at + word.count <= text.count; at++) {
+        if (text.at[at] != word.at[0])
+            continue;
+        meter_charge (4 + word.count / 8);
+        if (memcmp (text.at + at, word.at, word.count * sizeof *word.at) == 0)
+            return true;
+    }
+    return false;
+}
+
+bool contact_find_words (struct service_call *call, struct bytes query, const struct bytes *texts, size_t count)
+{
+    maitre_assert (call->index == 0); /* not in a log entry */
+    size_t mark = call->arena->used;
+    struct folded words = fold (call, query), *folded = service_alloc (call, count * sizeof *folded);
+    for (size_t i = 0; i < count; i++)
+        folded[i] = fold (call, texts[i]);
+    bool found = true;
+    for (size_t at = 0; found && at < words.count;) {
+        struct folded word = {.at = words.at + at};
+        while (at + word.count < words.count && word.at[word.count] != ' ')
+            word.count++;
+        found = false;
+        for (size_t i = 0; !found && i < count; i++)
+            found = contains (folded[i], word);
+        at += word.count + 1;
+    }
+    call->arena->used = mark;
+    return found;
+}
+
+/* ---- telephone numbers */
+
+/* The digits of any script. *letters: the text also has letters. */
+static struct folded digits_of (struct service_call *call, struct bytes text, bool *letters)
+{
+    struct folded digits = {.at = service_alloc (call, (text.len + 1) * sizeof (int32_t))};
+    *letters = false;
+    while (text.len > 0) {
+        if (text.len >= 3 && memcmp (text.data, "(0)", 3) == 0) { /* +44 (0)20 ... */
+            text = bytes_of (text.data + 3, text.len - 3);
+            continue;
+        }
+        int32_t point = next_point (&text), zero = point;
+        utf8proc_category_t category = utf8proc_category (point);
+        *letters = *letters || (category >= UTF8PROC_CATEGORY_LU && category <= UTF8PROC_CATEGORY_LO);
+        if (category != UTF8PROC_CATEGORY_ND)
+            continue;
+        while (utf8proc_category (zero - 1) == UTF8PROC_CATEGORY_ND) /* Unicode has digits in runs from 0 to 9 */
+            zero--;
+        digits.at[digits.count++] = (point - zero) % 10;
+    }
+    return digits;
+}
+
+/* Leading zeros are a trunk or an international prefix, which the other form of the number lacks. */
+static struct folded without_prefix (struct folded digits)
+{
+    while (digits.count > 0 && digits.at[0] == 0)
+        digits = (struct folded){digits.at + 1, digits.count - 1};
+    return digits;
+}
+
+static bool has_number (struct service_call *call, struct bytes telephone, struct bytes query)
+{
+    bool letters;
+    struct folded wanted = digits_of (call, query, &letters);
+    if (letters || wanted.count < QUERY_DIGITS_MIN)
+        return false;
+    struct folded number = digits_of (call, telephone, &letters);
+    if (contains (number, wanted))
+        return true;
+    wanted = without_prefix (wanted);
+    number = without_prefix (number);
+    return wanted.count >= NUMBER_DIGITS_MIN && number.count >= NUMBER_DIGITS_MIN &&
+           (contains (number, wanted) || contains (wanted, number));
+}
+
+/* ---- records */
+
+static bool matches (struct service_call *call, const struct contact *contact, struct bytes note, struct bytes query)
+{
+    maitre_assert (call->index == 0); /* not in a log entry */
+    const struct bytes texts[] = {contact->name, contact->email, note};
+    size_t mark = call->arena->used;
+    struct folded word = fold (call, query);
+    bool found = contact->has_telephone && has_number (call, contact->telephone, query);
+    for (size_t i = 0; !found && i < sizeof texts / sizeof *texts; i++)
+        found = contains (fold (call, texts[i]), word);
+    call->arena->used = mark;
+    return found;
+}
+
+bool contact_find_matches (struct service_call *call, const struct reservation *shown, struct bytes query)
+{
+    return reference_is (&shown->reservation, query) ||
+           matches (call, &shown->contact, shown->has_note ? shown->note : (struct bytes){0}, query);
+}
+
+/* "17" or "#17" */
+static bool is_order_number (const struct order *order, struct bytes query)
+{
+    char text[24];
+    snprintf (text, sizeof text, "#%llu", (unsigned long long) order->number);
+    return order->has_number && (bytes_equal (query, bytes_text (text)) || bytes_equal (query, bytes_text (text + 1)));
+}
+
+bool contact_find_matches_order (struct service_call *call, const struct order *shown, struct bytes query)
+{
+    return is_order_number (shown, query) || reference_is (&shown->order, query) ||
+           matches (call, &shown->contact, shown->has_note ? shown->note : (struct bytes){0}, query);
+}
+
+static bool is_decimal (const struct folded *folded, size_t i)
+{
+    return i < folded->count && folded->at[i] >= '0' && folded->at[i] <= '9';
+}
+
+void contact_find_sort_key (struct service_call *call, struct bytes text, uint8_t *key, size_t size)
+{
+    size_t mark = call->arena->used, used = 0;
+    struct folded folded = fold (call, text);
+    memset (key, 0, size);
+    for (size_t i = 0; i < folded.count; i++) {
+        uint8_t bytes[5];
+        size_t digits = 0, len = 0;
+        while ((i == 0 || !is_decimal (&folded, i - 1)) && digits < 9 && is_decimal (&folded, i + digits))
+            digits++;
+        if (digits > 0) /* a number begins with its length */
+            bytes[len++] = (uint8_t) ('0' + digits);
+        len += (size_t) utf8proc_encode_char (folded.at[i], bytes + len);
+        for (size_t k = 0; k < len && used < size; k++)
+            key[used++] = bytes[k];
+    }
+    call->arena->used = mark;
+}

@@ -1,0 +1,30 @@
+/* Matches the words of a search against a reservation or an order.
+ *
+ * Module: node/services/accounts/contact, pure; internal to the services.
+ *
+ * Only reads may call it. Case and accents are folded with utf8proc, whose tables differ between its releases and so
+ * between nodes: nothing that is folded may be stored, or decide what a log entry does.
+ */
+#ifndef MAITRED_NODE_SERVICES_CONTACT_CONTACT_FIND_H
+#define MAITRED_NODE_SERVICES_CONTACT_CONTACT_FIND_H
+
+#include "node/services/base/service_call.h"
+#include "schemas/generated/order.h"
+#include "schemas/generated/reserve.h"
+
+/* Whether `query` is the reservation's reference, or a part of its note or its contact's name, e-mail address or telephone
+ * number. Pass the reservation as the caller may see it (after reserve_show_part or reserve_parts_show), so that a search
+ * reveals nothing that is hidden from them. */
+bool contact_find_matches (struct service_call *call, const struct reservation *shown, struct bytes query);
+
+/* The same for an order. */
+bool contact_find_matches_order (struct service_call *call, const struct order *shown, struct bytes query);
+
+/* Whether every word of `query` is a part of one of the texts. */
+bool contact_find_words (struct service_call *call, struct bytes query, const struct bytes *texts, size_t count);
+
+/* Writes a key by whose bytes names and room numbers sort as people expect: without case and accents, and "9" before "10".
+ * It is cut to `size` bytes, or filled up with zeros. */
+void contact_find_sort_key (struct service_call *call, struct bytes text, uint8_t *key, size_t size);
+
+#endif

@@ -1,0 +1,32 @@
+/* Members of a provider: their rows, and the calls that change them. What each may do stands in base/rights.h.
+ *
+ * Room: node/services/accounts/members, pure; internal to the services.
+ *
+ * Invariants (members_recount)
+ *   1. A provider's record counts its rows. One that was made below cluster version 2 has neither count nor rows until the first are added.
+ *   2. Whom the record names as owner is among them, as an owner.
+ */
+#ifndef MAITRED_NODE_SERVICES_MEMBERS_MEMBERS_H
+#define MAITRED_NODE_SERVICES_MEMBERS_MEMBERS_H
+
+#include "node/services/base/recount/recount.h"
+#include "node/services/base/rights.h"
+#include "node/services/base/service_call.h"
+#include "schemas/generated/members.h"
+
+#define MEMBERS_MAX 256         /* of one provider */
+#define MEMBERS_LOOKED_MAX 1000 /* of its newest orders, and as many bookings, tell who is missing */
+
+/* Before a provider is put: makes its owner's row, removes that of the owner before (NULL: it is new), and counts. */
+void members_follow_owner (struct service_call *call, struct provider *provider, const struct provider *before);
+
+service_apply members_add_apply;
+service_apply members_remove_apply;
+service_apply members_list_read;
+service_apply members_missing_read; /* members_missing.c */
+service_recount members_recount;
+
+/* The ids of a provider's members in order; returns how many there are, at most MEMBERS_MAX. */
+size_t members_gather (struct service_call *call, const struct id *provider, struct id ids[MEMBERS_MAX]);
+
+#endif

@@ -1,0 +1,172 @@
+#include "node/services/base/recount/tables.h"
+
+#include "node/services/base/keys.h"
+#include "schemas/generated/address.h"
+#include "schemas/generated/auth.h"
+#include "schemas/generated/calendar.h"
+#include "schemas/generated/backup.h"
+#include "schemas/generated/catalog.h"
+#include "schemas/generated/days.h"
+#include "schemas/generated/events.h"
+#include "schemas/generated/folio.h"
+#include "schemas/generated/invoice.h"
+#include "schemas/generated/keyring.h"
+#include "schemas/generated/log.h"
+#include "schemas/generated/members.h"
+#include "schemas/generated/message.h"
+#include "schemas/generated/order.h"
+#include "schemas/generated/pay.h"
+#include "schemas/generated/person.h"
+#include "schemas/generated/photo.h"
+#include "schemas/generated/placement.h"
+#include "schemas/generated/reserve.h"
+#include "schemas/generated/short_name.h"
+#include "schemas/generated/signup.h"
+#include "schemas/generated/tables.h"
+#include "schemas/generated/txn.h"
+#include "schemas/generated/units.h"
+#include "schemas/generated/work.h"
+
+#define ANY_LEN UINT8_MAX /* logins */
+#define CURRENCY_LEN 3
+
+static const struct table_layout layouts[UINT8_MAX] = {
+    [TABLE_META] = {1},
+    [TABLE_RECORD] = {1 + 2 * ID_SIZE, &request_record_type},
+    [TABLE_KEY] = {1 + 2 * ID_SIZE, &key_record_type},
+    [TABLE_KEY_AGE] = {1 + 3 * ID_SIZE},
+    [TABLE_KEY_COUNT] = {1 + ID_SIZE},
+    [TABLE_ENTRY_PART] = {1 + 4},
+    [TABLE_PROVIDER] = {1 + ID_SIZE, &provider_type},
+    [TABLE_OFFER] = {1 + ID_SIZE, &offer_type},
+    [TABLE_OFFER_HEAD] = {1 + ID_SIZE},
+    [TABLE_PROVIDER_OFFER] = {1 + 2 * ID_SIZE},
+    [TABLE_OFFER_DAYS] = {1 + ID_SIZE + 4, &offer_days_page_type},
+    [TABLE_MEMBER] = {1 + 2 * ID_SIZE, &member_type},
+    [TABLE_PROMOTION] = {1 + ID_SIZE + PROMOTION_CODE_LEN_MAX, &promotion_type},
+    [TABLE_PROMOTION_USE] = {1 + 2 * ID_SIZE},
+    [TABLE_PHOTO] = {1 + ID_SIZE, &photo_record_type},
+    [TABLE_PHOTO_GALLERY] = {1 + ID_SIZE, &photo_gallery_type},
+    [TABLE_PHOTO_CHUNK] = {1 + ID_SIZE + 4},
+    [TABLE_PHOTO_DUE] = {1 + 8 + ID_SIZE},
+    [TABLE_PHOTO_USAGE] = {2 + ID_SIZE},
+    [TABLE_SHORT_NAME] = {ANY_LEN, &short_name_record_type},
+    [TABLE_SHORT_NAME_OF] = {ANY_LEN},
+    [TABLE_SHORT_NAME_STATE] = {1 + ID_SIZE, &short_name_state_type},
+    [TABLE_COUNTER] = {1 + ID_SIZE + 4},
+    [TABLE_USAGE] = {1 + 2 * ID_SIZE},
+    [TABLE_RESERVATION] = {1 + ID_SIZE, &reservation_type},
+    [TABLE_CUSTOMER_RESERVATION] = {1 + 2 * ID_SIZE},
+    [TABLE_PROVIDER_RESERVATION] = {1 + 2 * ID_SIZE},
+    [TABLE_RESERVATION_DAYS] = {1 + ID_SIZE + 1 + 4 + ID_SIZE},
+    [TABLE_RESERVATION_CHANGED] = {1 + ID_SIZE + 8 + ID_SIZE},
+    [TABLE_RESERVATION_REMOVED] = {1 + ID_SIZE + 8 + ID_SIZE},
+    [TABLE_RESERVATION_BACKFILL] = {1},
+    [TABLE_HOLD_DUE] = {1 + 8 + ID_SIZE},
+    [TABLE_COUNTER_HOLD] = {1 + ID_SIZE + 8 + ID_SIZE},
+    [TABLE_CUSTOMER_HOLD] = {1 + 2 * ID_SIZE},
+    [TABLE_GUEST_ITEM] = {1 + ID_SIZE + 4 + ID_SIZE + 4},
+    [TABLE_ARRIVAL] = {1 + ID_SIZE + 8 + ID_SIZE + 4},
+    [TABLE_COMBINATIONS] = {1 + ID_SIZE, &joined_list_type},
+    [TABLE_ORDER] = {1 + ID_SIZE, &order_type},
+    [TABLE_CUSTOMER_ORDER] = {1 + 2 * ID_SIZE},
+    [TABLE_PROVIDER_ORDER] = {1 + 2 * ID_SIZE},
+    [TABLE_COURIER_ORDER] = {1 + 2 * ID_SIZE},
+    [TABLE_ORDER_DUE] = {1 + 8 + ID_SIZE},
+    [TABLE_ORDER_NUMBER] = {1 + ID_SIZE + 4 + 4},
+    [TABLE_ORDER_OPEN] = {1 + ID_SIZE + 8 + ID_SIZE},
+    [TABLE_GUEST_ORDER] = {1 + 2 * ID_SIZE},
+    [TABLE_DISH_DAY] = {1 + ID_SIZE + 4},
+    [TABLE_DISH_POSITION] = {1 + ID_SIZE},
+    [TABLE_METADATA] = {1 + 2 * ID_SIZE, &metadata_record_type},
+    [TABLE_CONTACT_DAYS] = {1 + ID_SIZE},
+    [TABLE_CONTACT_DUE] = {1 + 8 + ID_SIZE + 1},
+    [TABLE_USER] = {ANY_LEN, &user_record_type},
+    [TABLE_USER_ID] = {1 + ID_SIZE},
+    [TABLE_SESSION] = {1 + 2 * ID_SIZE, &session_record_type},
+    [TABLE_API_KEY] = {1 + ID_SIZE, &api_key_type},
+    [TABLE_ENDED_TOKENS] = {1 + ID_SIZE, &ended_tokens_type},
+    [TABLE_SIGNUP] = {1, &signup_settings_type},
+    [TABLE_SIGNUP_ACCOUNT] = {1 + ID_SIZE, &signup_account_type},
+    [TABLE_APPLICATION_DUE] = {1 + 8 + ID_SIZE},
+    [TABLE_LAST_BACKUP] = {1, &backup_note_type},
+    [TABLE_PLACEMENT] = {1, &placement_type},
+    [TABLE_KEYRING] = {1, &keyring_type},
+    [TABLE_EVENT] = {1 + 8, &feed_event_type},
+    [TABLE_PREPARED] = {1 + ID_SIZE, &txn_prepared_type},
+    [TABLE_WAITING_APART] = {1 + ID_SIZE},
+    [TABLE_NEWS] = {1 + 4 + 8 + ID_SIZE},
+    [TABLE_PLACE] = {1 + ID_SIZE + 4},
+    [TABLE_TOLD] = {1},
+    [TABLE_COUNTER_WAITING] = {1 + ID_SIZE + 8 + ID_SIZE},
+    [TABLE_COUNTER_FREED] = {1 + ID_SIZE},
+    [TABLE_CONVERSATION] = {1 + ID_SIZE, &conversation_type},
+    [TABLE_TALKER] = {1 + 2 * ID_SIZE, &talker_type},
+    [TABLE_PERSON_CONVERSATION] = {1 + 2 * ID_SIZE},
+    [TABLE_MESSAGE] = {1 + ID_SIZE + 8, &message_type},
+    [TABLE_MESSAGE_DUE] = {1 + 8 + ID_SIZE},
+    [TABLE_TASK] = {1 + ID_SIZE, &task_type},
+    [TABLE_TASK_DEAD] = {1 + ID_SIZE, &task_type},
+    [TABLE_WORK_MARK] = {1, &work_mark_type},
+    [TABLE_WORK_LEASE] = {1, &work_lease_type},
+    [TABLE_HOOK] = {1 + ID_SIZE, &hook_type},
+    [TABLE_POSTCODE] = {1 + 4, &postcode_record_type},
+    [TABLE_PAYMENT] = {1 + ID_SIZE, &payment_type},
+    [TABLE_PAYMENT_OF] = {1 + 2 * ID_SIZE},
+    [TABLE_PAYMENT_STEP] = {1 + 1 + 8 + ID_SIZE},
+    [TABLE_BILL] = {1 + ID_SIZE, &bills_type},
+    [TABLE_ACCOUNT] = {1 + ID_SIZE + 1 + CURRENCY_LEN, &account_type},
+    [TABLE_LEDGER] = {1 + ID_SIZE + 1 + CURRENCY_LEN + 8, &ledger_entry_type},
+    [TABLE_WALLET_HOLD] = {1 + ID_SIZE, &wallet_hold_type},
+    [TABLE_RECEIPT] = {1 + ID_SIZE + 8, &receipt_type},
+    [TABLE_RECEIPT_BALANCE] = {1 + ID_SIZE + 1 + ID_SIZE + CURRENCY_LEN, &receipt_balance_type},
+    [TABLE_RECEIPT_OF] = {1 + ID_SIZE + 1 + ID_SIZE + 8},
+    [TABLE_FEE_TAX_RATE] = {1 + 2 * ID_SIZE},
+    [TABLE_FOLIO] = {1 + ID_SIZE + 4, &folio_entry_type},
+    [TABLE_CONTACT_CHANGES] = {1 + ID_SIZE, &contact_changes_type},
+    [TABLE_OFFER_SUPPLY] = {1 + ID_SIZE + 4},
+    [TABLE_PAST_BLOCKS] = {1 + ID_SIZE + 4},
+    [TABLE_INVOICE] = {1 + ID_SIZE + 8, &invoice_type},
+    [TABLE_INVOICE_OF] = {1 + 2 * ID_SIZE + 8},
+    [TABLE_INVOICE_CREDITED] = {1 + ID_SIZE + 8},
+    [TABLE_INVOICE_COVERAGE] = {1 + ID_SIZE, &invoice_coverage_type},
+    [TABLE_ORDER_TIME] = {1 + ID_SIZE + 8 + ID_SIZE},
+    [TABLE_ORDER_BACKFILL] = {1},
+    [TABLE_GOODWILL] = {1 + 2 * ID_SIZE + CURRENCY_LEN},
+    [TABLE_PAID_PART] = {1 + 2 * ID_SIZE},
+    [TABLE_CARD_ACCOUNT] = {1 + ID_SIZE, &card_account_type},
+    [TABLE_CARD_MARK] = {ANY_LEN, &card_mark_type},
+    [TABLE_CALENDAR] = {1 + ID_SIZE, &calendar_type},
+    [TABLE_CALENDAR_IMPORT] = {1 + ID_SIZE, &calendar_import_type},
+    [TABLE_PROVIDER_CALENDAR] = {1 + 2 * ID_SIZE},
+    [TABLE_UNIT] = {1 + ID_SIZE + 4, &unit_type},
+    [TABLE_UNIT_NAME] = {ANY_LEN},
+    [TABLE_UNIT_LAYOUT] = {1 + ID_SIZE},
+    [TABLE_UNIT_PAGE] = {1 + ID_SIZE + 4},
+    [TABLE_UNIT_OCCUPANT] = {1 + ID_SIZE + 4 + 4},
+    [TABLE_UNIT_BOOKING] = {1 + ID_SIZE, &unit_booking_type},
+    [TABLE_UNIT_MOVES] = {1 + ID_SIZE, &unit_move_log_type},
+    [TABLE_UNIT_ADOPTION] = {1 + ID_SIZE + 4},
+    [TABLE_UNIT_UNASSIGNED] = {1 + ID_SIZE + 4 + 4 + ID_SIZE},
+    [TABLE_UNIT_BLOCK] = {1 + ID_SIZE + 4 + 4, &unit_block_type},
+};
+
+const struct table_layout *table_layout_of (struct bytes key)
+{
+    if (key.len == 0 || key.len > KEY_BYTES_MAX || key.data[0] >= UINT8_MAX)
+        return NULL;
+    const struct table_layout *layout = &layouts[key.data[0]];
+    bool fits = layout->key_len == ANY_LEN ? key.len > 1 : key.len == layout->key_len;
+    return fits ? layout : NULL;
+}
+
+size_t table_value_bytes (void)
+{
+    size_t most = 0;
+    for (size_t i = 0; i < UINT8_MAX; i++) {
+        const struct codec_type *type = layouts[i].type;
+        if (type != NULL && type->size + type->arena_max > most)
+            most = type->size + (size_t) type->arena_max;
+    }
+    return most;
+}

@@ -1,0 +1,86 @@
+/* What a reservation or an order owes one provider, line by line. Bills, receipts, invoices and the journal of changes
+ * all read it here.
+ *
+ * Module: node/services/billing/folio, pure; internal to the services. Results live in the call's arena.
+ *
+ * Invariants
+ *   1. The lines add up to what is owed. A hold, and an order that is not accepted yet, have none.
+ *   2. A fee has the VAT rate of what it replaces, unless an invoice has set one for the provider's fees.
+ */
+#ifndef MAITRED_NODE_SERVICES_FOLIO_FOLIO_H
+#define MAITRED_NODE_SERVICES_FOLIO_FOLIO_H
+
+#include "node/services/booking/stay/stay.h"
+#include "schemas/generated/invoice.h"
+#include "schemas/generated/order.h"
+#include "schemas/generated/pay.h"
+
+#define FOLIO_LINES_MAX INVOICE_LINES_COUNT_MAX
+
+/* A reservation or an order: one of the two is NULL. */
+struct folio_booking {
+    const struct reservation *reservation;
+    const struct order *order;
+};
+
+struct folio_posting {
+    struct invoice_line line;
+    uint64_t print;          /* the same as long as the same thing is sold at the same price */
+    uint64_t discount_minor; /* its share of the discount lines */
+};
+
+struct folio {
+    struct bill bill; /* without what has been paid */
+    struct folio_posting *postings;
+    size_t count;
+    bool has_fee_tax_rate; /* invariant 2 */
+};
+
+/* `kind` is a bill_kind, or 0 for either. Bookings are never deleted, so false means corruption. */
+bool folio_load (struct service_call *call, const struct id *id, uint64_t kind, struct folio_booking *booking);
+
+void folio_open (
+    struct service_call *call, struct folio_booking booking, const struct id *provider, struct folio *folio);
+
+/* Only the bill, which is quicker. */
+void folio_bill (struct service_call *call, struct folio_booking booking, const struct id *provider, struct bill *bill);
+
+/* Fees and discounts are sums, which grow and shrink. Every other line is there or not. */
+static inline bool folio_is_sum (const struct invoice_line *line)
+{
+    return line->kind == INVOICE_LINE_KIND_FEE || line->kind == INVOICE_LINE_KIND_DISCOUNT;
+}
+
+/* Whether a document would show both lines alike. */
+bool folio_same_line (const struct invoice_line *a, const struct invoice_line *b);
+
+void folio_set_fee_tax_rate (
+    struct service_call *call, const struct id *reservation, const struct id *provider, uint64_t tax_rate);
+
+/* ---- reservations */
+
+static inline void reserve_owes (
+    struct service_call *call, const struct reservation *reservation, const struct id *provider, struct bill *bill)
+{
+    folio_bill (call, (struct folio_booking){.reservation = reservation}, provider, bill);
+}
+
+/* Its providers in this shard in the order of the items, followed by those that have only a fee. */
+#define RESERVE_PAYEES_MAX (RESERVATION_ITEMS_COUNT_MAX + RESERVATION_FEES_COUNT_MAX)
+size_t reserve_payees (struct service_call *call, const struct reservation *reservation, struct id *payees);
+
+/* The part of the total in this shard that would not be owed if no guest came. */
+uint64_t folio_saved_by_no_show (struct service_call *call, const struct reservation *reservation);
+
+/* ---- orders */
+
+/* What it costs and what is owed by now. */
+void order_owes (const struct order *order, struct bill *bill);
+
+/* True when its price is owed: it was accepted, and has not been cancelled. */
+bool order_is_sold (const struct order *order);
+
+/* The VAT rate at which a stored line was sold. */
+uint64_t order_line_tax_rate (struct service_call *call, const struct order_line *line);
+
+#endif

@@ -1,0 +1,37 @@
+#include "node/services/billing/folio/folio_draft.h"
+
+#include "schemas/runtime/checksum.h"
+
+uint64_t folio_day (const struct time_zone *zone, uint64_t time_s)
+{
+    uint64_t day = zone_day (zone, (int64_t) time_s);
+    return day < DAY_NUMBER_MAX ? day : DAY_NUMBER_MAX;
+}
+
+uint64_t folio_print (uint64_t print, uint64_t number)
+{
+    uint8_t packed[8];
+    bytes_put_u64 (packed, number);
+    return checksum64 (print, bytes_of (packed, sizeof packed));
+}
+
+_Static_assert(RESERVE_PRICE_LINES_MAX < FOLIO_LINES_MAX, "the last line of a full folio is a fee");
+
+void folio_draft_add (struct folio_draft *draft, struct folio_posting posting)
+{
+    struct folio *folio = draft->folio;
+    const struct invoice_line *line = &posting.line;
+    if (line->kind == INVOICE_LINE_KIND_DISCOUNT)
+        draft->negative_minor += (uint64_t) -line->amount_minor;
+    else
+        draft->positive_minor += (uint64_t) line->amount_minor;
+    if (folio->postings == NULL)
+        return;
+    if (folio->count == FOLIO_LINES_MAX) { /* more kinds of fee than an invoice can list */
+        folio->postings[folio->count - 1].line.amount_minor += line->amount_minor;
+        return;
+    }
+    posting.print = folio_print (folio_print (folio_print (posting.print, line->kind), line->quantity), line->tax_rate);
+    posting.print = folio_print (posting.print, (uint64_t) line->amount_minor);
+    folio->postings[folio->count++] = posting;
+}

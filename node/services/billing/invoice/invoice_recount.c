@@ -1,0 +1,96 @@
+/* The invariants of invoice.h, for services_check. */
+#include "node/services/billing/invoice/invoice.h"
+
+static bool adds_up (struct service_call *call, const struct invoice *invoice)
+{
+    struct invoice again = *invoice;
+    invoice_add_up (call, &again);
+    return bytes_equal (service_encode (call, &invoice_type, invoice), service_encode (call, &invoice_type, &again)) &&
+           (invoice->kind == INVOICE_KIND_CREDIT_NOTE ||
+               (int64_t) (invoice->paid_minor - invoice->refunding_minor + invoice->due_minor) == invoice->total_minor);
+}
+
+static int64_t total_before_goodwill (const struct invoice *invoice, const struct invoice_covered *covered)
+{
+    int64_t total_minor = invoice->total_minor;
+    for (size_t i = covered->prints_count; i < invoice->lines_count; i++)
+        total_minor -= invoice->lines[i].kind == INVOICE_LINE_KIND_DISCOUNT ? invoice->lines[i].amount_minor : 0;
+    return total_minor;
+}
+
+static bool is_covered (struct service_call *call, const struct invoice *invoice)
+{
+    struct invoice_coverage coverage;
+    invoice_coverage_load (call, &invoice->about, &coverage);
+    for (size_t i = 0; i < coverage.invoices_count; i++)
+        if (coverage.invoices[i].number == invoice->number &&
+            id_equal (&coverage.invoices[i].provider, &invoice->provider))
+            return (int64_t) coverage.invoices[i].total_minor == total_before_goodwill (invoice, &coverage.invoices[i]);
+    return false;
+}
+
+static void recount_credit_note (struct service_call *call, struct recount *recount, const struct invoice *credit)
+{
+    struct invoice_ref ref = {credit->provider, credit->credits};
+    struct key key = invoice_key (TABLE_INVOICE_CREDITED, &ref);
+    struct invoice invoice;
+    uint8_t number[8];
+    bytes_put_u64 (number, credit->number);
+    recount_index_value (recount, &key, bytes_of (number, sizeof number));
+    if (!invoice_load (call, &ref, &invoice) || invoice.credited_by != credit->number ||
+        invoice.total_minor != -credit->total_minor || invoice.tax_minor != -credit->tax_minor)
+        recount_drift (recount, "a credit note does not reverse its invoice", &credit->about);
+}
+
+static void recount_document (struct service_call *call, struct recount *recount, const struct invoice *invoice)
+{
+    const struct id *subjects[] = {&invoice->customer, &invoice->about, invoice->has_whole ? &invoice->whole : NULL};
+    for (size_t i = 0; i < sizeof subjects / sizeof *subjects && subjects[i] != NULL; i++) {
+        struct key key = invoice_index_key (subjects[i], &(struct invoice_ref){invoice->provider, invoice->number});
+        recount_index (recount, &key);
+    }
+    if (!adds_up (call, invoice))
+        recount_drift (recount, "an invoice does not add up", &invoice->about);
+    if (invoice->kind == INVOICE_KIND_CREDIT_NOTE)
+        recount_credit_note (call, recount, invoice);
+    else if (is_covered (call, invoice) == invoice->has_credited_by)
+        recount_drift (recount, "a booking's list of open invoices is wrong", &invoice->about);
+}
+
+static void recount_provider (struct service_call *call, struct recount *recount, const struct id *provider)
+{
+    uint64_t last = invoice_last_number (call, provider), day = 0;
+    for (struct invoice_ref ref = {*provider, 1}; ref.number <= last; ref.number++) {
+        size_t mark = call->arena->used;
+        struct invoice invoice;
+        if (!invoice_load (call, &ref, &invoice) || invoice.number != ref.number || invoice.day < day) {
+            recount_drift (recount, "a provider's invoices have a gap or are out of order", provider);
+            return;
+        }
+        day = invoice.day;
+        recount_document (call, recount, &invoice);
+        call->arena->used = mark;
+    }
+}
+
+static void recount_coverage (struct service_call *call, struct recount *recount, const struct id *about)
+{
+    struct invoice_coverage coverage;
+    invoice_coverage_load (call, about, &coverage);
+    for (size_t i = 0; i < coverage.invoices_count; i++) {
+        const struct invoice_covered *covered = &coverage.invoices[i];
+        struct key key = invoice_key (TABLE_INVOICE, &(struct invoice_ref){covered->provider, covered->number});
+        if (!service_exists (call, &key))
+            recount_drift (recount, "a booking lists an invoice that does not exist", about);
+    }
+    if (invoice_coverage_outdated (call, about, &coverage) != 0)
+        recount_drift (recount, "an open invoice lists something that is not sold", about);
+}
+
+void invoice_recount (struct service_call *call, struct recount *recount)
+{
+    recount_index_table (recount, TABLE_INVOICE_OF);
+    recount_index_table (recount, TABLE_INVOICE_CREDITED);
+    recount_each (call, recount, TABLE_PROVIDER, recount_provider);
+    recount_each (call, recount, TABLE_INVOICE_COVERAGE, recount_coverage);
+}

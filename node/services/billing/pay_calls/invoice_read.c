@@ -1,0 +1,159 @@
+/* invoice.Get and invoice.List. */
+#include "node/services/billing/invoice/invoice.h"
+
+#include "node/services/base/rights.h"
+#include "node/services/billing/pay_calls/pay.h"
+
+#define CURSOR_BYTES (ID_SIZE + 8) /* the provider and number of the last document that was looked at */
+#define SCANNED_MAX 1000
+
+static bool may_read (struct service_call *call, const struct invoice *invoice)
+{
+    return id_equal (&invoice->customer, &call->principal.id) || rights_may (call, &invoice->provider, RIGHT_BOOKINGS);
+}
+
+void invoice_get_read (struct service_call *call)
+{
+    const struct invoice_get_request *request = call->request;
+    struct invoice_get_reply reply;
+    if (invoice_load (call, &(struct invoice_ref){request->provider, request->number}, &reply.invoice) &&
+        may_read (call, &reply.invoice))
+        service_reply_ok (call, &invoice_get_reply_type, &reply);
+    else
+        service_refuse_field (call, STATUS_NOT_FOUND, "NO_INVOICE",
+            "there is no such invoice of yours; check the provider and the number", "number");
+}
+
+/* ---- invoice.List */
+
+struct listing {
+    const struct invoice_list_request *request;
+    const struct id *customer; /* NULL: anybody's */
+    const struct id *subject;  /* whose index is read; NULL: all of the provider's documents are */
+    uint64_t last_number;      /* of the provider, if all of its documents are read */
+    struct service_page page;
+    struct invoice_list_reply reply;
+};
+
+/* The shards that are not the provider's have nothing to say. The list of a booking has what the caller may read of it. */
+static bool may_list (struct service_call *call, const struct listing *list)
+{
+    const struct invoice_list_request *request = list->request;
+    if (service_is_operator (call) || request->has_about ||
+        (list->customer != NULL && id_equal (list->customer, &call->principal.id)) ||
+        (request->has_provider &&
+            (!service_is_local (call, &request->provider) || rights_may (call, &request->provider, RIGHT_BOOKINGS))))
+        return true;
+    service_refuse (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+        "only the provider's owner and staff, and operators list others' invoices; name a provider of yours, or leave "
+        "the filters out to list your own",
+        NULL);
+    return false;
+}
+
+static bool matches (const struct listing *list, const struct invoice *invoice)
+{
+    const struct invoice_list_request *request = list->request;
+    return (list->customer == NULL || id_equal (list->customer, &invoice->customer)) &&
+           (!request->has_provider || id_equal (&request->provider, &invoice->provider)) &&
+           (!request->has_about || id_equal (&request->about, &invoice->about) ||
+               (invoice->has_whole && id_equal (&request->about, &invoice->whole))) &&
+           (!request->has_first_day || invoice->day >= request->first_day) &&
+           (!request->has_last_day || invoice->day <= request->last_day) &&
+           (!request->has_first_number || invoice->number >= request->first_number);
+}
+
+/* How many of the provider's documents were issued before that day: a binary search, by invariant 1. */
+static uint64_t count_before (struct service_call *call, const struct id *provider, uint64_t last_number, uint64_t day)
+{
+    uint64_t low = 0, high = last_number;
+    while (low < high) {
+        size_t mark = call->arena->used;
+        struct invoice_ref middle = {*provider, high - (high - low) / 2};
+        struct invoice invoice;
+        if (!invoice_load (call, &middle, &invoice)) {
+            service_damage (call);
+            return 0;
+        }
+        if (invoice.day < day)
+            low = middle.number;
+        else
+            high = middle.number - 1;
+        call->arena->used = mark;
+    }
+    return low;
+}
+
+/* The position before the page's first document. */
+static struct invoice_ref find_start (struct service_call *call, struct listing *list)
+{
+    const struct invoice_list_request *request = list->request;
+    struct invoice_ref start = {.number = 0};
+    if (list->page.cursor.len == CURSOR_BYTES && key_read_id (list->page.cursor, 0, &start.provider))
+        start.number = bytes_get_u64 (list->page.cursor.data + ID_SIZE);
+    if (list->subject != NULL)
+        return start;
+    start.provider = request->provider;
+    list->last_number = invoice_last_number (call, &request->provider);
+    if (request->has_last_day)
+        list->last_number = count_before (call, &request->provider, list->last_number, request->last_day + 1);
+    if (start.number == 0 && request->has_first_day)
+        start.number = count_before (call, &request->provider, list->last_number, request->first_day);
+    if (request->has_first_number && start.number < request->first_number)
+        start.number = request->first_number - 1;
+    return start;
+}
+
+static bool advance (struct service_call *call, const struct listing *list, struct invoice_ref *ref)
+{
+    return list->subject != NULL ? invoice_next_of (call, list->subject, ref) : ref->number++ < list->last_number;
+}
+
+/* False when the document belongs to the next page. */
+static bool list_row (struct service_call *call, struct listing *list, const struct invoice_ref *ref)
+{
+    size_t mark = call->arena->used, count = list->reply.invoices_count;
+    struct invoice *invoice = &list->reply.invoices[count];
+    if (!invoice_load (call, ref, invoice)) {
+        service_damage (call);
+        return false;
+    }
+    if (!matches (list, invoice) || !may_read (call, invoice)) {
+        call->arena->used = mark;
+        return true;
+    }
+    if (!service_page_room (&list->page, count, call->arena->used - mark))
+        return false;
+    list->reply.invoices_count++;
+    return true;
+}
+
+void invoice_list_read (struct service_call *call)
+{
+    const struct invoice_list_request *request = call->request;
+    struct listing list = {.request = request};
+    if (request->has_customer)
+        list.customer = &request->customer;
+    else if (!request->has_provider && !request->has_about)
+        list.customer = &call->principal.id;
+    list.subject = request->has_about ? &request->about : list.customer;
+    if (!may_list (call, &list) || !service_page_open (call, &list.page))
+        return;
+    if (request->has_first_day && request->has_last_day && request->first_day > request->last_day) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
+            "the last day is before the first day; exchange them", "last_day");
+        return;
+    }
+    list.reply.invoices = service_alloc (call, (list.page.limit + 1) * sizeof *list.reply.invoices);
+    struct invoice_ref done = find_start (call, &list), next = done;
+    for (size_t scanned = 0; !list.reply.has_page_token && advance (call, &list, &next); scanned++) {
+        list.reply.has_page_token = scanned == SCANNED_MAX || !list_row (call, &list, &next);
+        done = list.reply.has_page_token ? done : next;
+    }
+    uint8_t cursor[CURSOR_BYTES];
+    memcpy (cursor, done.provider.b, ID_SIZE);
+    bytes_put_u64 (cursor + ID_SIZE, done.number);
+    list.reply.page_token = service_page_token (call, &list.page, bytes_of (cursor, sizeof cursor));
+    if (!call->damaged)
+        service_reply_ok (call, &invoice_list_reply_type, &list.reply);
+}

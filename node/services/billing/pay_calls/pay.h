@@ -1,0 +1,143 @@
+/* The calls about money: who may pay for what, what became of it outside, receipts. How payments go on stands in billing/billing.h.
+ *
+ * Room: node/services/billing/pay_calls, pure; internal to the services. Ownership: as service_call.h says.
+ */
+#ifndef MAITRED_NODE_SERVICES_PAY_CALLS_PAY_H
+#define MAITRED_NODE_SERVICES_PAY_CALLS_PAY_H
+
+#include "node/services/billing/billing.h"
+#include "node/services/billing/invoice/settlement.h"
+#include "node/services/billing/receipt/receipt.h"
+#include "node/services/booking/reserve/reserve.h"
+#include "schemas/generated/order.h"
+#include "schemas/generated/reserve.h"
+
+#define PAY_HOLD_MS 1200000 /* so long a hold lasts at least once somebody pays for it */
+#define PAY_STUCK_MS 600000 /* what takes longer is listed for people */
+
+service_apply pay_create_apply;
+service_apply pay_cancel_apply;
+service_apply pay_refund_apply;
+service_apply pay_reverse_apply;
+service_apply pay_resolve_apply;
+service_apply pay_report_apply;
+service_apply pay_reconcile_apply;
+service_apply pay_set_card_account_apply;
+service_apply pay_get_card_account_read;
+service_apply pay_save_mark_apply;
+service_apply pay_list_marks_read;
+service_apply pay_enter_apply;
+service_apply pay_get_read;
+service_apply pay_bill_read;
+service_apply pay_part_bills_read;
+service_apply pay_folio_read;
+service_apply pay_list_read;
+service_apply pay_receipts_read;
+service_apply pay_statement_read;
+service_apply invoice_create_apply;
+service_apply invoice_preview_read;
+service_apply invoice_credit_apply;
+service_apply invoice_get_read;
+service_apply invoice_list_read;
+service_recount pay_recount;
+
+/* ---- for leaders: pay_leader.c. A shard's own leader sees to what needs nobody outside (node/shard/shard_pay.c) */
+
+/* Steps that are due, each as a call: to the shard of the wallet, or with what is clear already to this one. */
+size_t pay_asks (const struct services_config *config, struct state *state, uint64_t now_ms, struct pay_place *place,
+    struct arena *arena, struct pay_ask *asks, size_t max);
+
+/* The report of what a wallet answered. */
+struct pay_ask pay_reported (
+    const struct services_config *config, const struct pay_ask *asked, struct bytes answer, struct arena *arena);
+
+/* ---- pay_goodwill.c: for a part that has no stored bill of the provider yet */
+
+/* The provider's goodwill refunds on earlier parts of the same booking that count for this bill. */
+uint64_t pay_goodwill_left (struct service_call *call, const struct reservation *part, const struct bill *bill);
+
+/* The bill is about to be stored with that amount: takes it out of the earlier parts' bills. */
+void pay_goodwill_take (struct service_call *call, const struct reservation *part, const struct bill *bill);
+
+/* ---- pay_about.c: what is paid for */
+
+#define PAY_PAYEES_MAX (RESERVE_PAYEES_MAX + BILLS_BILLS_COUNT_MAX)
+
+struct pay_about {
+    struct id id;
+    enum bill_kind kind;
+    struct reservation reservation;
+    struct order order;
+    bool customer;                    /* the caller is its customer, or who made it for him */
+    bool desk;                        /* he is of one of its providers, or an operator */
+    struct id payees[PAY_PAYEES_MAX]; /* the providers of this shard that are or were to be paid; of a wallet none */
+    size_t payees_count;
+};
+
+static inline struct folio_booking pay_about_booking (const struct pay_about *about)
+{
+    return about->kind == BILL_KIND_ORDER ? (struct folio_booking){.order = &about->order}
+                                          : (struct folio_booking){.reservation = &about->reservation};
+}
+
+/* Finds it, and what the caller is to it. False after refusing (NO_BOOKING) when there is none, or none that he may see. */
+bool pay_about_open (struct service_call *call, const struct id *id, struct pay_about *about);
+
+/* What the booking costs at one of its providers, and what he was paid. */
+void pay_about_bill (
+    struct service_call *call, const struct pay_about *about, const struct id *provider, struct bill *bill);
+
+/* What is left to pay of the provider's deposit for a hold or request; 0 for anything else. */
+uint64_t pay_deposit_due (struct service_call *call, const struct pay_about *about, const struct id *provider);
+
+/* Whether the caller may see what the provider gets: its desk, and who books. */
+bool pay_may_see (struct service_call *call, const struct pay_about *about, const struct id *provider);
+
+/* Whether the caller takes and gives back the provider's money: its owner and staff, and operators. A kitchen only sees it. */
+bool pay_may_handle (struct service_call *call, const struct pay_about *about, const struct id *provider);
+
+/* False after refusing (NOT_YOURS) a caller who is neither the customer nor handles the provider's money. */
+bool pay_check_party (
+    struct service_call *call, const struct pay_about *about, const struct id *provider, const char *field);
+
+/* pay_about_open by one of its payments (NO_PAYMENT); who made the payment may see it, too. `desk`: he is of the provider that was paid. */
+bool pay_open (struct service_call *call, const struct id *id, struct payment *payment, struct pay_about *about);
+
+/* The same for what only the provider's desk does: NOT_YOURS. */
+bool pay_open_desk (struct service_call *call, const struct id *id, struct payment *payment, struct pay_about *about);
+
+void pay_answer (struct service_call *call, const struct payment *payment);
+
+/* Goes on with what the payment is for. */
+void pay_settle (struct service_call *call, struct payment *payment);
+
+/* ---- pay_confirm.c */
+
+/* After a report: confirms the payment's hold if the payment asks for that and enough is paid, and then loads it again. */
+void pay_confirm_hold (struct service_call *call, struct payment *payment);
+
+/* ---- pay_report.c */
+
+/* The step is done: state, ledger, receipt. The caller stores. */
+void pay_done (struct service_call *call, struct payment *payment);
+
+/* False after refusing (OPERATORS_ONLY) a caller who may not speak for the card processor. */
+bool pay_check_reporter (struct service_call *call);
+
+/* A refund has come back, and is left to the desk as a refused step. Precondition: the payment has no step, or a stuck refund. */
+void pay_owe_refund (struct service_call *call, struct payment *payment, uint64_t amount_minor, struct bytes problem);
+
+/* ---- pay_reconcile.c */
+
+/* After money has come back: books what the reversals could not take before. The caller stores. */
+void pay_book_reversals (struct service_call *call, struct payment *payment);
+
+/* ---- pay_card_account.c */
+
+/* Gives a new card payment the account that its provider has now. It keeps that account for life. */
+void pay_card_account_assign (struct service_call *call, struct payment *payment);
+
+/* Whether the text has the form of a Stripe account's id, and is therefore safe in an HTTP header. */
+bool pay_card_account_is_valid (struct bytes account);
+
+#endif

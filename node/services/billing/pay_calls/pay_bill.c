@@ -1,0 +1,168 @@
+/* pay.Bill, and txn.Bills, by which it reads the bills of parts in other shards. */
+#include "node/services/billing/pay_calls/pay.h"
+
+#include "node/services/base/trial/trial.h"
+#include "node/services/booking/txn/txn.h"
+#include "node/services/inventory/stock/offer.h"
+#include "schemas/runtime/assert.h"
+
+#define BILLS_MAX PAY_BILL_REPLY_BILLS_COUNT_MAX
+
+_Static_assert(TXN_BILLED_MAX == PAY_BILL_REPLY_PARTS_COUNT_MAX && TXN_BILLS_REPLY_BILLS_COUNT_MAX == BILLS_MAX,
+    "the replies hold them");
+
+/* Each provider's amounts fit a bill; those of several together may not. */
+static void add_amount (uint64_t *sum, uint64_t amount_minor)
+{
+    *sum = *sum + amount_minor < MINOR_UNITS_MAX ? *sum + amount_minor : MINOR_UNITS_MAX;
+}
+
+static void add_up (const struct bill *bill, struct bill *all)
+{
+    add_amount (&all->price_minor, bill->price_minor);
+    add_amount (&all->owed_minor, bill->owed_minor);
+    add_amount (&all->given_minor, bill->given_minor);
+    add_amount (&all->paid_minor, bill->paid_minor);
+    add_amount (&all->authorized_minor, bill->authorized_minor);
+    all->payments += bill->payments;
+    all->due_minor += bill->due_minor;
+    all->deposit_due_minor += bill->deposit_due_minor;
+    all->has_deposit_due_minor = all->deposit_due_minor > 0;
+    add_amount (&all->refunding_minor, bill->refunding_minor);
+    all->has_refunding_minor = all->refunding_minor > 0;
+    all->open = all->open || bill->open;
+}
+
+static void show_due (struct service_call *call, struct bill *bill)
+{
+    bill->has_due_minor = bill->has_decimals = true;
+    bill->due_minor = bill->has_provider ? bill_left_to_pay (call, bill) : 0;
+    bill->decimals = offer_decimals (bill->currency);
+    bill->refunding_minor = bill->has_provider ? bill_refunding (call, bill) : 0;
+    bill->has_refunding_minor = bill->refunding_minor > 0;
+}
+
+static bool refuse_many (struct service_call *call)
+{
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOO_MANY",
+        "the booking has too many bills for one answer; read those of each part", "joint");
+    return false;
+}
+
+/* Those of the providers that the caller may see. False after refusing. */
+static bool add_bills (struct service_call *call, const struct pay_about *about, struct txn_bills_reply *all)
+{
+    for (size_t i = 0; i < about->payees_count; i++) {
+        if (!pay_may_see (call, about, &about->payees[i]))
+            continue;
+        if (all->bills_count == BILLS_MAX)
+            return refuse_many (call);
+        struct bill *bill = &all->bills[all->bills_count++];
+        pay_about_bill (call, about, &about->payees[i], bill);
+        show_due (call, bill);
+        bill->deposit_due_minor = pay_deposit_due (call, about, &bill->provider);
+        bill->has_deposit_due_minor = bill->deposit_due_minor > 0;
+    }
+    return true;
+}
+
+/* A part that has left can have another currency than the booking has now. */
+static struct bill sum_of (struct service_call *call, const struct pay_about *about, const struct txn_bills_reply *all)
+{
+    if (all->bills_count == 1)
+        return all->bills[0];
+    struct bill sum = {.about = about->id,
+        .kind = about->kind,
+        .customer = about->reservation.customer,
+        .currency = about->reservation.currency};
+    show_due (call, &sum);
+    for (size_t i = 0; i < all->bills_count; i++)
+        if (bytes_equal (all->bills[i].currency, sum.currency))
+            add_up (&all->bills[i], &sum);
+    return sum;
+}
+
+static void add_payments (struct service_call *call, const struct pay_about *about, struct pay_bill_reply *reply)
+{
+    size_t count = payments_of (call, &about->id, about->kind, &reply->payments);
+    for (size_t i = 0; i < count; i++)
+        if (pay_may_see (call, about, &reply->payments[i].provider))
+            reply->payments[reply->payments_count++] = reply->payments[i];
+}
+
+/* False after refusing. */
+static bool add_votes (
+    struct service_call *call, const struct txn_billed *billed, uint64_t version, struct txn_bills_reply *all)
+{
+    if (billed->has_more || billed->shards_count > TXN_PARTS_MAX)
+        return refuse_many (call);
+    if (call->votes == NULL || call->votes->version != version) {
+        service_refuse (call, STATUS_UNAVAILABLE, "PART_FAILED", "the booking is being changed; try again", NULL);
+        call->reply->needs_votes = call->votes == NULL;
+        return false;
+    }
+    for (size_t i = 0; i < call->votes->count; i++) {
+        const struct txn_answer *answer = &call->votes->answers[i];
+        struct txn_bills_reply theirs;
+        if (answer->status != STATUS_OK ||
+            codec_decode (&txn_bills_reply_type, answer->body, CODEC_STRICT, call->arena, &theirs, NULL) != STATUS_OK ||
+            all->bills_count + theirs.bills_count > BILLS_MAX)
+            return refuse_many (call);
+        for (size_t k = 0; k < theirs.bills_count; k++)
+            all->bills[all->bills_count++] = theirs.bills[k];
+    }
+    return true;
+}
+
+void pay_bill_read (struct service_call *call)
+{
+    const struct pay_bill_request *request = call->request;
+    struct pay_about *about = service_alloc (call, sizeof *about);
+    struct txn_bills_reply all = {.bills = service_alloc (call, BILLS_MAX * sizeof *all.bills)};
+    struct txn_billed billed = {0};
+    if (!pay_about_open (call, &request->about, about))
+        return;
+    if (about->kind == BILL_KIND_WALLET) {
+        service_refuse_field (call, STATUS_NOT_FOUND, "NO_BOOKING",
+            "this is a person; name a reservation or an order, or read his account", "about");
+        return;
+    }
+    if (about->customer && about->kind == BILL_KIND_RESERVATION)
+        txn_billed_parts (call, &about->reservation, &billed);
+    if (!add_bills (call, about, &all) ||
+        (request->joint && billed.count > 0 && !add_votes (call, &billed, about->reservation.version, &all)))
+        return;
+    struct pay_bill_reply reply = {.bill = sum_of (call, about, &all),
+        .has_bills = all.bills_count > 1,
+        .bills = all.bills,
+        .bills_count = all.bills_count,
+        .has_parts = billed.count > 0 && !request->joint,
+        .parts = billed.parts,
+        .parts_count = billed.count};
+    add_payments (call, about, &reply);
+    if (!call->damaged)
+        service_reply_ok (call, &pay_bill_reply_type, &reply);
+}
+
+void pay_part_bills_read (struct service_call *call)
+{
+    const struct txn_follow_request *request = call->request;
+    struct service_call *trial = trial_begin (call, METHOD_NUMBER_TXN_FOLLOW, request);
+    struct pay_about *about = service_alloc (call, sizeof *about);
+    struct txn_bills_reply all = {.bills = service_alloc (call, BILLS_MAX * sizeof *all.bills)};
+    uint8_t (*currencies)[3] = service_alloc (call, BILLS_MAX * sizeof *currencies);
+    txn_follow_apply (trial);
+    if (!trial_passed (call, trial))
+        return;
+    for (size_t i = 0, mark = call->arena->used; i < request->news_count; i++, call->arena->used = mark) {
+        struct key key = key_entity (TABLE_RESERVATION, &request->news[i].to);
+        size_t at = all.bills_count;
+        if (service_exists (call, &key) &&
+            (!pay_about_open (call, &request->news[i].to, about) || !add_bills (call, about, &all)))
+            return;
+        for (; at < all.bills_count; at++) /* they outlive their reservation */
+            all.bills[at].currency.data = memcpy (currencies[at], all.bills[at].currency.data, sizeof *currencies);
+    }
+    if (!call->damaged)
+        service_reply_ok (call, &txn_bills_reply_type, &all);
+}

@@ -1,0 +1,296 @@
+/* pay.Create: somebody pays for a booking, or fills his wallet. */
+#include "node/services/billing/pay_calls/pay.h"
+
+#include "node/services/base/ids.h"
+#include "node/services/booking/reserve/reserve.h"
+#include "schemas/runtime/assert.h"
+
+static bool check_id (struct service_call *call, const struct pay_create_request *request)
+{
+    struct key key = key_entity (TABLE_PAYMENT, &request->payment);
+    if (id_hash (&request->payment) != id_hash (&request->about))
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "WRONG_PLACEMENT",
+            "the payment's id must carry the placement hash of what is paid for; make the id from that", "payment");
+    else if (service_exists (call, &key))
+        service_refuse_field (call, STATUS_ALREADY_EXISTS, "EXISTS",
+            "a payment with this id exists already; read it, or make a new id", "payment");
+    return !call->answered && ids_claim (call, &request->payment, ID_KIND_PAYMENT);
+}
+
+static bool begins_with (struct bytes text, struct bytes prefix)
+{
+    return text.len >= prefix.len && memcmp (text.data, prefix.data, prefix.len) == 0;
+}
+
+/* A fragment is refused because that is where links carry a guest's token. */
+static bool check_return_url (struct service_call *call, const struct pay_create_request *request)
+{
+    if (!request->has_return_url)
+        return true;
+    struct bytes url = request->return_url;
+    bool valid = begins_with (url, BYTES_LITERAL ("https://")) || begins_with (url, BYTES_LITERAL ("http://")) ||
+                 (begins_with (url, BYTES_LITERAL ("/")) && !begins_with (url, BYTES_LITERAL ("//")));
+    for (size_t i = 0; i < url.len && valid; i++)
+        valid = url.data[i] > ' ' && url.data[i] <= '~' && url.data[i] != '#' && url.data[i] != '\\';
+    if (!valid)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_URL",
+            "this is not a return address; give an http or https URL, or a path, in ASCII and without a fragment",
+            "return_url");
+    return valid;
+}
+
+/* Whom: the only provider, or the one that is named. False after refusing. */
+static bool choose_payee (struct service_call *call, const struct pay_create_request *request,
+    const struct pay_about *about, struct id *provider)
+{
+    bool several = about->payees_count > 1 || about->reservation.has_parts;
+    for (size_t i = 0; i < about->payees_count; i++)
+        if (request->has_provider ? id_equal (&about->payees[i], &request->provider) : !several) {
+            *provider = about->payees[i];
+            return true;
+        }
+    if (request->has_provider)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "WRONG_PROVIDER",
+            "this provider has nothing in the booking here; read the bill: it names all, and the parts of other shards",
+            "provider");
+    else
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "SEVERAL_PROVIDERS",
+            "each provider of this booking is paid by itself; read the bill, and name one after the other", "provider");
+    return false;
+}
+
+/* Who pays in which way. */
+static bool check_way (struct service_call *call, const struct pay_create_request *request,
+    const struct pay_about *about, const struct id *provider)
+{
+    bool fills = about->kind == BILL_KIND_WALLET;
+    bool desk = pay_may_handle (call, about, provider);
+    if (request->way == PAY_WAY_WALLET && call->principal.kind != PRINCIPAL_KIND_USER)
+        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NO_GUESTS",
+            "only people with an account have a wallet; pay by card, or log in", "way");
+    else if (request->way == PAY_WAY_DESK && (!desk || fills))
+        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+            "what is paid at the desk is entered there; pay by card or from your wallet", "way");
+    else if (request->has_tender && request->way != PAY_WAY_DESK)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_WAY",
+            "cash, terminal payments and bank transfers are recorded by the desk; choose the method desk", "tender");
+    else if (request->has_tender && request->tender == PAY_TENDER_IMPORTED &&
+             (about->kind != BILL_KIND_RESERVATION || !about->reservation.imported))
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_WAY",
+            "only an imported booking can have been paid in another system; choose cash, terminal or transfer",
+            "tender");
+    else if (fills && (request->way != PAY_WAY_CARD || !about->customer))
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_WAY",
+            "a wallet is filled by card by its owner, or by an operator with pay.Enter; choose one of these", "way");
+    return !call->answered && pay_check_party (call, about, provider, "about");
+}
+
+/* Among what somebody pays for in this shard; one card is asked for at a time. */
+static bool fills_already (struct service_call *call, const struct id *owner)
+{
+    struct payment *payments;
+    size_t count = payments_of (call, owner, BILL_KIND_WALLET, &payments);
+    for (size_t i = 0; i < count; i++)
+        if (payments[i].kind == BILL_KIND_WALLET && payments[i].state <= PAY_STATE_ACTION_REQUIRED)
+            return true;
+    return false;
+}
+
+static bool is_under_way (const struct payment *payment, const struct bill *bill)
+{
+    return payment->state <= PAY_STATE_ACTION_REQUIRED && id_equal (&payment->provider, &bill->provider) &&
+           bytes_equal (payment->currency, bill->currency);
+}
+
+/* What is being paid to a provider. */
+struct under_way {
+    size_t count; /* of all payments for the booking */
+    uint64_t sum_minor;
+    uint64_t pages_minor; /* the part of the sum that waits for a customer on a card payment page */
+};
+
+static struct under_way under_way (struct service_call *call, const struct bill *bill)
+{
+    struct payment *payments;
+    struct under_way all = {.count = payments_of (call, &bill->about, (enum bill_kind) bill->kind, &payments)};
+    for (size_t i = 0; i < all.count; i++) {
+        if (!is_under_way (&payments[i], bill))
+            continue;
+        all.sum_minor += payments[i].amount_minor;
+        if (payments[i].state == PAY_STATE_ACTION_REQUIRED)
+            all.pages_minor += payments[i].amount_minor;
+    }
+    return all;
+}
+
+/* The desk takes money that a customer had begun to pay by card. Closes the pages for more than is left to pay then. */
+static void close_pages (struct service_call *call, const struct bill *bill, uint64_t taken_minor)
+{
+    const struct pay_create_request *request = call->request;
+    size_t mark = call->arena->used;
+    struct under_way pending = under_way (call, bill);
+    uint64_t due = bill_unpaid (call, bill), covered = taken_minor + pending.sum_minor - pending.pages_minor;
+    uint64_t left = request->has_amount_minor && due > covered ? due - covered : 0;
+    struct payment *payments;
+    size_t count = payments_of (call, &bill->about, (enum bill_kind) bill->kind, &payments);
+    for (struct payment *page = payments; page < payments + count; page++) {
+        if (!is_under_way (page, bill) || page->state != PAY_STATE_ACTION_REQUIRED ||
+            page->step.kind != PAY_STEP_KIND_AUTHORIZE)
+            continue;
+        if (page->amount_minor <= left) {
+            left -= page->amount_minor;
+            continue;
+        }
+        const struct pay_step was = page->step;
+        payment_end (call, page, PAY_RESULT_REFUSED, 0, BYTES_LITERAL ("it was paid at the desk"));
+        payment_begin (call, page, PAY_STEP_KIND_VOID, page->amount_minor);
+        payment_store (call, page, &was);
+    }
+    call->arena->used = mark;
+}
+
+/* Failed attempts must not keep the desk from taking the money. Finds the oldest one that the booking can do without:
+ * each of its bills keeps a payment. */
+static bool find_failed (struct service_call *call, const struct bill *bill, struct id *failed)
+{
+    const struct pay_create_request *request = call->request;
+    if (request->way != PAY_WAY_DESK)
+        return false;
+    size_t mark = call->arena->used;
+    struct payment *payments;
+    size_t count = payments_of (call, &bill->about, (enum bill_kind) bill->kind, &payments);
+    bool found = false;
+    for (size_t i = 0; i < count && count == PAYMENTS_MAX && !found; i++) {
+        if (payments[i].state != PAY_STATE_DECLINED && payments[i].state != PAY_STATE_VOIDED)
+            continue;
+        found = id_equal (&payments[i].provider, &bill->provider);
+        for (size_t k = 0; k < count && !found; k++)
+            found = k != i && id_equal (&payments[k].provider, &payments[i].provider);
+        *failed = payments[i].payment;
+    }
+    call->arena->used = mark;
+    return found;
+}
+
+/* How much; false after refusing. `replaces`: the payment takes the place of a failed one. */
+static bool choose_amount (struct service_call *call, const struct pay_create_request *request,
+    const struct pay_about *about, const struct bill *bill, bool replaces, uint64_t *amount_minor)
+{
+    uint64_t due = bill_unpaid (call, bill);
+    struct under_way begun = under_way (call, bill);
+    uint64_t pending = begun.sum_minor - (request->way == PAY_WAY_DESK ? begun.pages_minor : 0);
+    bool page_is_open = begun.pages_minor > 0 && due > 0 && request->way != PAY_WAY_DESK;
+    uint64_t deposit = pay_deposit_due (call, about, &bill->provider), next = deposit > 0 ? deposit : due;
+    due = due > pending ? due - pending : 0;
+    *amount_minor = request->has_amount_minor ? request->amount_minor : next > pending ? next - pending : 0;
+    bool full = begun.count == PAYMENTS_MAX && !replaces;
+    struct refusal refusal = {.has_due_minor = true, .due_minor = due, .has_limit = full, .limit = PAYMENTS_MAX};
+    if (request->has_currency && !bytes_equal (request->currency, bill->currency))
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
+            "the booking is in another currency; pay in that one", "currency");
+    else if (full)
+        service_refuse (call, STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_PAYMENTS",
+            "there are too many payments for this booking; pay the rest at the desk", &refusal);
+    else if (*amount_minor == 0 || (due == 0 && !bill->open))
+        service_refuse (call, STATUS_FAILED_PRECONDITION, "NOTHING_DUE",
+            page_is_open ? "a card payment page is open for this amount; finish that payment, or cancel it first"
+                         : "nothing is to be paid here, or it is being paid just now; read the bill",
+            &refusal);
+    else if (*amount_minor > MINOR_UNITS_MAX - bill->paid_minor - bill->authorized_minor)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOTAL_TOO_LARGE",
+            "this is more than can be charged; pay less", "amount_minor");
+    return !call->answered;
+}
+
+static bool open_fill (struct service_call *call, const struct pay_create_request *request, struct bill *bill)
+{
+    if (!request->has_amount_minor || !request->has_currency)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
+            "say how much is to be put into the wallet, and in which currency", "amount_minor");
+    else if (fills_already (call, &bill->about))
+        service_refuse (call, STATUS_FAILED_PRECONDITION, "NOTHING_DUE",
+            "the wallet is being filled already; finish that payment, or cancel it", NULL);
+    bill->currency = request->currency;
+    return !call->answered;
+}
+
+_Static_assert(BILLS_BILLS_COUNT_MAX >= PAYMENTS_MAX, "each bill has a payment");
+
+/* The bill is there from the first payment on. */
+static void keep_bill (struct service_call *call, const struct pay_about *about, const struct bill *bill)
+{
+    struct bills bills;
+    (void) bills_load (call, &bill->about, &bills);
+    struct bill *stored = bill_of (&bills, &bill->provider);
+    if (stored == NULL) {
+        maitre_assert (bills.bills_count < BILLS_BILLS_COUNT_MAX);
+        stored = &bills.bills[bills.bills_count++];
+        if (bill->given_minor > 0)
+            pay_goodwill_take (call, &about->reservation, bill);
+    }
+    uint64_t fees_given_minor = stored->fees_given_minor;
+    *stored = *bill;
+    stored->has_fees_given_minor = fees_given_minor > 0;
+    stored->fees_given_minor = fees_given_minor;
+    bills_store (call, &bills);
+}
+
+void pay_create_apply (struct service_call *call)
+{
+    const struct pay_create_request *request = call->request;
+    struct pay_about *about = service_alloc (call, sizeof *about);
+    struct bill bill = {.about = request->about, .kind = BILL_KIND_WALLET, .customer = request->about, .open = true};
+    uint64_t amount_minor = request->amount_minor;
+    if (!check_return_url (call, request) || !check_id (call, request) ||
+        !pay_about_open (call, &request->about, about))
+        return;
+    bool fills = about->kind == BILL_KIND_WALLET;
+    if ((!fills && (!bill_check_id (call, &request->about, "about") ||
+                       !choose_payee (call, request, about, &bill.provider))) ||
+        !check_way (call, request, about, &bill.provider))
+        return;
+    if (!fills) {
+        struct id provider = bill.provider;
+        pay_about_bill (call, about, &provider, &bill);
+    }
+    struct id failed = {{0}};
+    bool replaces = find_failed (call, &bill, &failed);
+    if (fills ? !open_fill (call, request, &bill)
+              : !choose_amount (call, request, about, &bill, replaces, &amount_minor))
+        return;
+    if (request->way == PAY_WAY_DESK)
+        close_pages (call, &bill, amount_minor);
+    if (replaces) { /* it stays in the lists of its customer and provider */
+        struct key key = key_pair (TABLE_PAYMENT_OF, &request->about, &failed);
+        service_remove (call, &key);
+    }
+    /* The customer may have to do something at the processor: what he pays for is there until then. A part follows its whole. */
+    if (about->kind == BILL_KIND_RESERVATION && about->reservation.state == RESERVE_STATE_HELD &&
+        !about->reservation.has_whole)
+        reserve_hold_on (call, &about->reservation, PAY_HOLD_MS);
+    bool confirms = request->confirm && about->kind == BILL_KIND_RESERVATION &&
+                    about->reservation.stage == RESERVE_STAGE_HELD &&
+                    id_equal (&about->reservation.customer, &call->principal.id);
+    struct payment payment = {.payment = request->payment,
+        .about = request->about,
+        .kind = bill.kind,
+        .has_provider = bill.has_provider,
+        .provider = bill.provider,
+        .customer = bill.customer,
+        .payer = call->principal.id,
+        .way = request->way,
+        .has_confirm = confirms,
+        .confirm = confirms,
+        .has_tender = request->has_tender,
+        .tender = request->tender,
+        .amount_minor = amount_minor,
+        .currency = bill.currency,
+        .created_ms = call->time_ms,
+        .has_return_url = request->has_return_url && request->way == PAY_WAY_CARD,
+        .return_url = request->return_url};
+    pay_card_account_assign (call, &payment);
+    payment_add (call, &payment);
+    if (!fills)
+        keep_bill (call, about, &bill);
+    pay_answer (call, &payment);
+}

@@ -1,0 +1,167 @@
+/* pay.Report: what became of a step outside. Hearing it again changes nothing, whoever says it. */
+#include "node/services/billing/pay_calls/pay.h"
+
+#include "schemas/runtime/assert.h"
+
+#define AGAIN_MS 1000  /* where the report does not say */
+#define ACTION_MS 5000 /* so often a customer's doings are looked at */
+
+void pay_done (struct service_call *call, struct payment *payment)
+{
+    const struct pay_step step = payment->step;
+    bool refund = step.kind == PAY_STEP_KIND_REFUND;
+    uint64_t receipt = 0;
+    switch ((enum pay_step_kind) step.kind) {
+    case PAY_STEP_KIND_AUTHORIZE:
+        payment->state = PAY_STATE_AUTHORIZED;
+        break;
+    case PAY_STEP_KIND_VOID:
+        payment->state = PAY_STATE_VOIDED;
+        break;
+    case PAY_STEP_KIND_CAPTURE:
+        payment->state = PAY_STATE_CAPTURED;
+        payment->captured_minor = step.amount_minor;
+        payment->has_in_till = payment->in_till = payment->way == PAY_WAY_DESK;
+        break;
+    case PAY_STEP_KIND_REFUND:
+        payment->refunded_minor += step.amount_minor;
+        break;
+    }
+    if (refund || step.kind == PAY_STEP_KIND_CAPTURE) {
+        ledger_enter_step (call, payment, &step);
+        if (step.by_hand && payment->has_provider)
+            ledger_enter_till_refund (call, payment, (int64_t) step.amount_minor);
+        receipt = settlement_money_moved (call, payment, &step);
+    }
+    payment_end (call, payment, PAY_RESULT_DONE, receipt, (struct bytes){0});
+}
+
+/* A step that will not come about: an authorisation ends the payment, with the rest a person has to look at it. */
+static void refused (struct service_call *call, struct payment *payment, const struct pay_report_request *report)
+{
+    struct bytes problem = report->has_problem ? report->problem : BYTES_LITERAL ("refused");
+    if (payment->step.kind == PAY_STEP_KIND_AUTHORIZE) {
+        payment->state = PAY_STATE_DECLINED;
+        payment_end (call, payment, PAY_RESULT_REFUSED, 0, problem);
+        return;
+    }
+    payment->step.has_result = true;
+    payment->step.result = PAY_RESULT_REFUSED;
+    payment->step.has_problem = true;
+    payment->step.problem = problem;
+    payment->step.due_ms = UINT64_MAX; /* nobody tries it again by himself */
+}
+
+/* Nothing is known yet, or it is the customer's turn. */
+static void wait_on (struct service_call *call, struct payment *payment, const struct pay_report_request *report)
+{
+    bool action = report->result == PAY_RESULT_ACTION && payment->step.kind == PAY_STEP_KIND_AUTHORIZE;
+    uint64_t usual_ms = action ? ACTION_MS : AGAIN_MS;
+    if (action) {
+        payment->state = PAY_STATE_ACTION_REQUIRED;
+        payment->has_action_url = report->has_action_url;
+        payment->action_url = report->action_url;
+    }
+    payment->step.due_ms = call->time_ms + (report->has_again_ms ? report->again_ms : usual_ms);
+    if (payment->state == PAY_STATE_ACTION_REQUIRED && call->time_ms > payment->created_ms + PAYMENT_ACTION_MS_MAX) {
+        payment_end (call, payment, PAY_RESULT_REFUSED, 0, BYTES_LITERAL ("the customer did not go on"));
+        payment_begin (call, payment, PAY_STEP_KIND_VOID, payment->amount_minor);
+    }
+}
+
+static void take (struct service_call *call, struct payment *payment, const struct pay_report_request *report)
+{
+    /* Two workers may each have opened a payment page. The customer may be on the first one already. */
+    if (report->result == PAY_RESULT_ACTION && payment->has_action_url && payment->has_reference &&
+        report->has_reference && !bytes_equal (payment->reference, report->reference))
+        return;
+    if (report->has_reference) {
+        payment->has_reference = true;
+        payment->reference = report->reference;
+    }
+    if (report->has_ends_ms) {
+        payment->has_ends_ms = true;
+        payment->ends_ms = report->ends_ms;
+    }
+    if (report->result == PAY_RESULT_DONE)
+        pay_done (call, payment);
+    else if (report->result == PAY_RESULT_REFUSED)
+        refused (call, payment, report);
+    else
+        wait_on (call, payment, report);
+}
+
+void pay_owe_refund (struct service_call *call, struct payment *payment, uint64_t amount_minor, struct bytes problem)
+{
+    if (payment->has_step)
+        payment->step.amount_minor += amount_minor;
+    else
+        payment_begin (call, payment, PAY_STEP_KIND_REFUND, amount_minor);
+    refused (call, payment, &(struct pay_report_request){.has_problem = problem.len > 0, .problem = problem});
+}
+
+/* Money that was given back has come again, days later: the account is closed, say. Somebody has to find another way. */
+static bool take_failed_refund (
+    struct service_call *call, struct payment *payment, const struct pay_report_request *report)
+{
+    size_t at = 0;
+    while (at < payment->steps_count && payment->steps[at].number != report->step)
+        at++;
+    bool busy = payment->has_step && !payment_is_stuck (payment);
+    if (report->result != PAY_RESULT_REFUSED || at == payment->steps_count || busy || payment->steps[at].by_hand ||
+        payment->has_reversed_ms || payment->steps[at].kind != PAY_STEP_KIND_REFUND ||
+        payment->steps[at].result != PAY_RESULT_DONE)
+        return false;
+    struct pay_step *failed = &payment->steps[at], back = *failed;
+    failed->result = PAY_RESULT_REFUSED;
+    back.kind = PAY_STEP_KIND_CAPTURE;
+    payment->refunded_minor -= failed->amount_minor;
+    ledger_enter_step (call, payment, &back);
+    (void) settlement_money_moved (call, payment, failed);
+    pay_owe_refund (call, payment, failed->amount_minor, report->has_problem ? report->problem : (struct bytes){0});
+    pay_book_reversals (call, payment);
+    return true;
+}
+
+bool pay_check_reporter (struct service_call *call)
+{
+    if (service_is_operator (call))
+        return true;
+    service_refuse (call, STATUS_PERMISSION_DENIED, "OPERATORS_ONLY",
+        "only operators, and what pays for them, report this; use an API key with that role", NULL);
+    return false;
+}
+
+void pay_report_apply (struct service_call *call)
+{
+    const struct pay_report_request *report = call->request;
+    struct payment payment;
+    if (!pay_check_reporter (call))
+        return;
+    if (!payment_load (call, &report->payment, &payment)) {
+        if (!call->damaged)
+            service_refuse_field (
+                call, STATUS_NOT_FOUND, "NO_PAYMENT", "there is no such payment; check the id", "payment");
+        return;
+    }
+    if (payment.way != PAY_WAY_CARD && (call->principal.roles & ROLE_ADMIN) == 0) {
+        service_refuse (call, STATUS_PERMISSION_DENIED, "ADMIN_ONLY",
+            "nodes see to wallets and desks themselves; report payments by card", NULL);
+        return;
+    }
+    const struct pay_step was = payment.step;
+    bool waits = payment.has_step && (payment.step.number == report->step || PLANTED (MONEY_REPORTED_TWICE)) &&
+                 !payment_is_stuck (&payment);
+    bool had = payment.has_step;
+    if (waits)
+        take (call, &payment, report);
+    if (waits || take_failed_refund (call, &payment, report)) {
+        payment_store (call, &payment, had ? &was : NULL);
+        pay_settle (call, &payment);
+        if (!waits && payment.reversals_count > 0 && payment.has_provider && !call->damaged)
+            receipt_follow (call, &payment.about); /* as after pay.Reconcile */
+        pay_confirm_hold (call, &payment);
+    }
+    if (!call->damaged)
+        pay_answer (call, &payment);
+}

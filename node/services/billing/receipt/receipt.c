@@ -1,0 +1,75 @@
+/* When receipts, credit notes and corrections are issued. */
+#include "node/services/billing/receipt/receipt.h"
+
+#include "node/services/base/ids.h"
+
+static void correct_and_store (struct receipt_book *book)
+{
+    receipt_share_goodwill (book);
+    int64_t amount_minor = receipt_share_misplaced (book);
+    if (amount_minor > 0) {
+        receipt_share_refund (book, amount_minor);
+        (void) receipt_issue (book, true, true);
+        receipt_share_payment (book, amount_minor);
+        (void) receipt_issue (book, false, true);
+        receipt_share_goodwill (book);
+    }
+    receipt_book_store (book);
+}
+
+uint64_t receipt_for_step (struct service_call *call, const struct payment *payment, const struct pay_step *step)
+{
+    size_t mark = call->arena->used;
+    struct bill bill = {
+        .about = payment->about, .kind = payment->kind, .provider = payment->provider, .currency = payment->currency};
+    struct receipt_book book;
+    int64_t amount_minor = (int64_t) step->amount_minor;
+    bool refund = step->kind == PAY_STEP_KIND_REFUND && !step->has_receipt;
+    if (!receipt_book_open (call, &bill, payment, &book))
+        return 0;
+    if (refund) {
+        receipt_share_refund (&book, amount_minor);
+    } else if (step->has_receipt) { /* the receipt reverses the credit note, and the refund is due again */
+        receipt_share_payment (&book, amount_minor - receipt_book_replay (&book, step->receipt, 1));
+        book.refunding_minor += step->amount_minor;
+    } else {
+        receipt_share_goodwill (&book);
+        receipt_share_payment (&book, amount_minor);
+    }
+    uint64_t number = receipt_issue (&book, refund, false);
+    correct_and_store (&book);
+    call->arena->used = mark;
+    return number;
+}
+
+bool receipt_balance_after_refunds (struct service_call *call, const struct bill *bill, struct receipt_balance *balance)
+{
+    struct receipt_book book;
+    uint64_t refunding_minor = bill_refunding (call, bill);
+    if (refunding_minor == 0 || !receipt_book_open (call, bill, NULL, &book))
+        return false;
+    receipt_share_refund (&book, (int64_t) refunding_minor);
+    book.refunding_minor = 0;
+    receipt_share_goodwill (&book);
+    *balance = (struct receipt_balance){.lines = service_alloc (call, book.count * sizeof *balance->lines)};
+    for (size_t i = 0; i < book.count; i++) {
+        book.lines[i].stored.paid_minor += book.lines[i].moved_minor;
+        balance->lines[balance->lines_count++] = book.lines[i].stored;
+    }
+    return true;
+}
+
+void receipt_follow (struct service_call *call, const struct id *about)
+{
+    if (!bills_exist (call, about) || ids_is_shared (call, about))
+        return;
+    size_t start = call->arena->used;
+    struct bills bills;
+    (void) bills_load (call, about, &bills);
+    for (size_t i = 0, mark = call->arena->used; i < bills.bills_count; i++, call->arena->used = mark) {
+        struct receipt_book book;
+        if (receipt_book_open (call, &bills.bills[i], NULL, &book))
+            correct_and_store (&book);
+    }
+    call->arena->used = start;
+}

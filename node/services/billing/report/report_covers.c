@@ -1,0 +1,123 @@
+/* report.Covers: parties and their guests, on the day on which their tables begin. */
+#include "node/services/billing/report/report.h"
+
+#include "node/services/booking/lookup/reserve_lookup.h"
+#include "node/services/inventory/stock/calendar.h"
+
+enum { PARTIES, COVERS, WITHOUT_SIZE, NO_SHOWS, NO_SHOW_COVERS };
+
+/* An item of a booking that the report is about. */
+struct sitting {
+    const struct reserve_item *item;
+    uint64_t begin_s, end_s, day;
+    bool no_show;
+};
+
+static size_t find_sittings (struct report *report, const struct reservation *booking, struct sitting *sittings)
+{
+    const struct report_bookings_request *request = report->call->request;
+    size_t count = 0;
+    bool cancelled = report_is_cancelled_no_show (report, booking);
+    if (booking->state != RESERVE_STATE_CONFIRMED && !cancelled)
+        return 0;
+    for (size_t i = 0; i < booking->items_count; i++) {
+        const struct reserve_item *item = &booking->items[i];
+        struct offer_head head;
+        if (!offer_head_load (report->call, &item->offer, &head) ||
+            !id_equal (&head.provider, &report->query.provider) || calendar_bucket_s (&head) == 0 ||
+            head.kind != (request->has_kind ? request->kind : OFFER_KIND_TABLE))
+            continue;
+        uint32_t bucket_s = calendar_bucket_s (&head);
+        uint64_t begin_s = calendar_start_s (&head, item->first);
+        sittings[count++] = (struct sitting){.item = item,
+            .begin_s = begin_s,
+            .end_s = begin_s + (uint64_t) reserve_item_count (item) * bucket_s,
+            .day = zone_on_clock (bucket_s) ? zone_day (report->zone, (int64_t) begin_s) : item->first,
+            .no_show = cancelled || reserve_item_stage (booking, i) == RESERVE_STAGE_NO_SHOW};
+    }
+    return count;
+}
+
+/* 0 if the item does not say. */
+static int64_t guests_of (const struct reserve_item *item)
+{
+    return (int64_t) (item->has_people ? item->people : item->adults + item->children_count);
+}
+
+/* A party that stays on, or changes tables, has not arrived again. */
+static bool continues (const struct sitting *sittings, size_t count, size_t i)
+{
+    for (size_t k = 0; k < count; k++)
+        if (sittings[k].end_s == sittings[i].begin_s)
+            return true;
+    return false;
+}
+
+/* Items that begin together are one party, which counts for the offer of the first of them. */
+static void add_booking (struct report *report, void *argument, const struct reservation *booking)
+{
+    const struct report_bookings_request *request = report->call->request;
+    struct sitting sittings[RESERVATION_ITEMS_COUNT_MAX];
+    size_t count = find_sittings (report, booking, sittings);
+    (void) argument;
+    for (size_t i = 0; i < count; i++) {
+        const struct sitting *sitting = &sittings[i];
+        bool first = !continues (sittings, count, i);
+        int64_t guests = 0, sums[REPORT_SUMS] = {0};
+        for (size_t k = 0; k < count; k++) {
+            if (sittings[k].begin_s != sitting->begin_s)
+                continue;
+            first = first && k >= i;
+            guests += guests_of (sittings[k].item);
+        }
+        if (!first || sitting->day < report->first_day || sitting->day > report->last_day)
+            continue;
+        sums[sitting->no_show ? NO_SHOWS : PARTIES] = 1;
+        sums[sitting->no_show ? NO_SHOW_COVERS : COVERS] = guests;
+        sums[WITHOUT_SIZE] = !sitting->no_show && guests == 0;
+        struct report_group group =
+            report_group_of (request->by_offer ? &sitting->item->offer : NULL, (struct bytes){0});
+        report_add (report, sitting->day, &group, sums);
+    }
+}
+
+static bool add_window (struct report *report, void *argument)
+{
+    return report_bookings_walk (report, add_booking, argument);
+}
+
+static struct report_covers_row *make_rows (const struct report *report, const struct report_cells *cells)
+{
+    struct report_covers_row *rows = service_alloc (report->call, cells->count * sizeof *rows);
+    for (size_t i = 0; i < cells->count; i++) {
+        const struct report_cell *cell = &cells->cells[i];
+        struct bytes name = report_offer_name (report, &cell->group.offer);
+        rows[i] = (struct report_covers_row){.has_day = cells == &report->days,
+            .day = cell->day,
+            .has_offer = name.len > 0,
+            .offer = cell->group.offer,
+            .has_name = name.len > 0,
+            .name = name,
+            .parties = (uint64_t) cell->sums[PARTIES],
+            .covers = (uint64_t) cell->sums[COVERS],
+            .parties_without_size = (uint64_t) cell->sums[WITHOUT_SIZE],
+            .no_shows = (uint64_t) cell->sums[NO_SHOWS],
+            .no_show_covers = (uint64_t) cell->sums[NO_SHOW_COVERS]};
+    }
+    return rows;
+}
+
+void report_covers_read (struct service_call *call)
+{
+    struct report *report = report_open (call, report_bookings_query (call->request));
+    if (report == NULL || !report_check_index (call, reserve_lookup_is_complete (call->state)) ||
+        !report_run (report, REPORT_WINDOW_DAYS_MAX / 2, add_window, NULL))
+        return;
+    struct report_covers_reply reply = {.days = make_rows (report, &report->days),
+        .days_count = report->days.count,
+        .totals = make_rows (report, &report->totals),
+        .totals_count = report->totals.count,
+        .has_page_token = report->page_token.len > 0,
+        .page_token = report->page_token};
+    service_reply_ok (call, &report_covers_reply_type, &reply);
+}

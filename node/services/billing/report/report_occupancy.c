@@ -1,0 +1,295 @@
+/* report.Occupancy: nights available from the counters, nights sold and their revenue from the reservations. */
+#include "node/services/billing/report/report.h"
+
+#include "node/services/booking/lookup/reserve_lookup.h"
+#include "node/services/booking/reserve/reserve_price.h"
+#include "node/services/inventory/stock/price.h"
+#include "node/services/inventory/stock/supply.h"
+#include "node/services/pricing/pricing_discount.h"
+
+#define WHOLE 10000 /* hundredths of a percent */
+
+enum { AVAILABLE, SOLD, NO_SHOWS, REVENUE };
+
+/* An offer that the report is about. */
+struct room_type {
+    struct offer_head head;
+    uint32_t closed_day; /* supply.h */
+};
+
+struct hotel {
+    struct report *report;
+    const struct report_bookings_request *request;
+    struct room_type *types; /* in the order of their ids */
+    size_t count;
+    struct reserve_line *lines; /* room for those of one reservation */
+};
+
+/* ---- the room types */
+
+static enum service_row gather_type (struct service_call *call, void *argument, const struct id *id)
+{
+    struct hotel *hotel = argument;
+    struct offer_head head;
+    if (!offer_head_load (call, id, &head) || head.bucket_kind != BUCKET_KIND_NIGHT ||
+        head.kind != (hotel->request->has_kind ? hotel->request->kind : OFFER_KIND_ROOM))
+        return SERVICE_ROW_SKIPPED;
+    if (hotel->count == REPORT_CELLS_MAX)
+        return SERVICE_ROW_FULL;
+    hotel->types[hotel->count++] = (struct room_type){head, supply_closed_day (call, &head)};
+    return SERVICE_ROW_SKIPPED; /* the list takes its memory back */
+}
+
+/* NULL if the report is not about that offer. */
+static const struct room_type *find_type (const struct hotel *hotel, const struct id *offer)
+{
+    size_t low = 0, high = hotel->count;
+    while (low < high) {
+        size_t middle = (low + high) / 2;
+        int order = id_compare (&hotel->types[middle].head.offer, offer);
+        if (order == 0)
+            return &hotel->types[middle];
+        if (order < 0)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return NULL;
+}
+
+static void add (const struct hotel *hotel, uint64_t day, const struct id *offer, struct bytes currency,
+    const int64_t sums[REPORT_SUMS])
+{
+    struct report_group group = report_group_of (hotel->request->by_offer ? offer : NULL, currency);
+    report_add (hotel->report, day, &group, sums);
+}
+
+/* ---- nights available */
+
+/* The rooms of each night in the window; -1 where the offer has no such night. */
+struct rooms {
+    int64_t of[REPORT_WINDOW_DAYS_MAX];
+};
+
+static struct rooms read_rooms (const struct report *report, const struct offer_head *head, uint32_t closed_day)
+{
+    uint64_t first = report->first_day > head->first ? report->first_day : head->first;
+    uint64_t last = report->last_day < head->last ? report->last_day : head->last;
+    struct rooms rooms;
+    for (size_t i = 0; i < REPORT_WINDOW_DAYS_MAX; i++)
+        rooms.of[i] = -1;
+    for (uint64_t day = first; day <= last; day++) {
+        struct supply supply = supply_on (report->call, head, closed_day, day);
+        struct offer_head then = *head;
+        struct counter_bucket bucket;
+        then.capacity = supply.capacity;
+        counter_read (report->call, &then, (uint32_t) day, 1, &bucket);
+        uint64_t count = amount_less (bucket.total, head->overbooking), unsold = amount_less (count, bucket.confirmed);
+        rooms.of[day - report->first_day] =
+            (int64_t) (count - (supply.closed ? unsold : amount_min (supply.blocked, unsold)));
+    }
+    return rooms;
+}
+
+/* Room types that draw on one quota are the same rooms, sold in different ways. */
+static void limit_to_quota (const struct report *report, const struct id *quota, struct rooms *rooms)
+{
+    struct offer_head head;
+    if (!offer_head_load (report->call, quota, &head)) {
+        service_damage (report->call); /* offers are never deleted */
+        return;
+    }
+    struct rooms most = read_rooms (report, &head, UINT32_MAX);
+    for (size_t i = 0; i < REPORT_WINDOW_DAYS_MAX; i++)
+        rooms->of[i] = most.of[i] < rooms->of[i] ? most.of[i] : rooms->of[i];
+}
+
+static bool share_rooms (const struct offer_head *a, const struct offer_head *b)
+{
+    return id_equal (&a->quota, &b->quota) && memcmp (a->currency, b->currency, sizeof a->currency) == 0;
+}
+
+/* Adds the rooms of the later types that share the quota of type i, and marks these types as done. */
+static void add_sharing (const struct hotel *hotel, size_t i, bool *done, struct rooms *rooms)
+{
+    for (size_t k = i + 1; k < hotel->count; k++) {
+        const struct room_type *other = &hotel->types[k];
+        if (!share_rooms (&hotel->types[i].head, &other->head))
+            continue;
+        struct rooms more = read_rooms (hotel->report, &other->head, other->closed_day);
+        for (size_t day = 0; day < REPORT_WINDOW_DAYS_MAX; day++)
+            if (more.of[day] >= 0)
+                rooms->of[day] = more.of[day] + (rooms->of[day] > 0 ? rooms->of[day] : 0);
+        done[k] = true;
+    }
+}
+
+static void add_available (const struct hotel *hotel)
+{
+    struct report *report = hotel->report;
+    bool done[REPORT_CELLS_MAX] = {false}, by_offer = hotel->request->by_offer;
+    for (size_t i = 0; i < hotel->count; i++, report->steps++) {
+        const struct offer_head *head = &hotel->types[i].head;
+        bool shares = !id_is_zero (&head->quota);
+        /* If the quota is itself a room type, it has all these rooms. */
+        if (done[i] || (shares && !by_offer && find_type (hotel, &head->quota) != NULL))
+            continue;
+        struct rooms rooms = read_rooms (report, head, hotel->types[i].closed_day);
+        if (shares && !by_offer)
+            add_sharing (hotel, i, done, &rooms);
+        if (shares)
+            limit_to_quota (report, &head->quota, &rooms);
+        for (uint64_t day = report->first_day; day <= report->last_day; day++) {
+            int64_t sums[REPORT_SUMS] = {[AVAILABLE] = rooms.of[day - report->first_day]};
+            if (sums[AVAILABLE] >= 0)
+                add (hotel, day, &head->offer, bytes_of (head->currency, sizeof head->currency), sums);
+        }
+    }
+}
+
+/* ---- nights sold */
+
+/* The night after the last one that the guests of item i sleep. */
+static uint64_t slept_until (const struct reservation *booking, size_t i)
+{
+    const struct reserve_item *item = &booking->items[i];
+    bool came = reserve_item_stage (booking, i) != RESERVE_STAGE_NO_SHOW;
+    return item->first + (came ? reserve_item_taken (booking, item) : 0);
+}
+
+/* A cancelled booking gets here only if it was a no-show. */
+static void add_nights (const struct hotel *hotel, const struct reservation *booking, size_t i)
+{
+    const struct report *report = hotel->report;
+    const struct reserve_item *item = &booking->items[i];
+    bool no_show =
+        booking->state == RESERVE_STATE_CANCELLED || reserve_item_stage (booking, i) == RESERVE_STAGE_NO_SHOW;
+    uint64_t end = no_show ? item->first + reserve_item_count (item) : slept_until (booking, i);
+    int64_t sums[REPORT_SUMS] = {0};
+    sums[no_show ? NO_SHOWS : SOLD] = reserve_item_quantity (item);
+    for (uint64_t day = report->first_day; day <= report->last_day; day++)
+        if (day >= item->first && day < end)
+            add (hotel, day, &item->offer, booking->currency, sums);
+}
+
+/* The item that a line prices; items_count if there is none. */
+static size_t item_of (const struct reservation *booking, const struct reserve_line *line)
+{
+    if (line->has_item && line->item < booking->items_count)
+        return line->item;
+    size_t i = 0;
+    while (i < booking->items_count &&
+           (!id_equal (&booking->items[i].offer, &line->offer) ||
+               line->first - booking->items[i].first >= reserve_item_count (&booking->items[i])))
+        i++;
+    return i;
+}
+
+/* Where a discount does not divide evenly, the first nights earn more. */
+static void add_revenue (const struct hotel *hotel, const struct reservation *booking, const struct reserve_line *line)
+{
+    const struct report *report = hotel->report;
+    size_t i = item_of (booking, line);
+    uint64_t end = i < booking->items_count ? slept_until (booking, i) : 0;
+    const struct offer_head *head = &find_type (hotel, &line->offer)->head;
+    for (uint64_t day = report->first_day; day <= report->last_day; day++) {
+        if (day < line->first || day - line->first >= line->count || day >= end)
+            continue;
+        struct pricing_run_price run = pricing_discount_run (&booking->promotion, head, line, day);
+        uint64_t nights = run.end - run.first;
+        int64_t gross = (int64_t) (run.net_minor / nights + (day - run.first < run.net_minor % nights));
+        int64_t sums[REPORT_SUMS] = {[REVENUE] = gross - price_tax_signed (gross, line->tax_rate)};
+        add (hotel, day, &line->offer, booking->currency, sums);
+    }
+}
+
+static void add_booking (struct report *report, void *argument, const struct reservation *booking)
+{
+    const struct hotel *hotel = argument;
+    bool has_rooms = false;
+    if (booking->state != RESERVE_STATE_CONFIRMED && !report_is_cancelled_no_show (report, booking))
+        return;
+    for (size_t i = 0; i < booking->items_count; i++) {
+        if (find_type (hotel, &booking->items[i].offer) == NULL)
+            continue;
+        add_nights (hotel, booking, i);
+        has_rooms = booking->state == RESERVE_STATE_CONFIRMED;
+    }
+    if (has_rooms && booking->total_minor > MINOR_UNITS_MAX) /* possible before cluster version 3 */
+        report->too_large = true;
+    size_t count = has_rooms && !report->too_large ? reserve_price_lines (report->call, booking, hotel->lines) : 0;
+    for (size_t i = 0; i < count; i++)
+        if (hotel->lines[i].kind == RESERVE_LINE_KIND_ITEM && find_type (hotel, &hotel->lines[i].offer) != NULL)
+            add_revenue (hotel, booking, &hotel->lines[i]);
+    report->steps += count / 4;
+}
+
+static bool add_window (struct report *report, void *argument)
+{
+    if (!report_bookings_walk (report, add_booking, argument))
+        return false;
+    add_available (argument);
+    return true;
+}
+
+/* ---- the reply */
+
+static struct report_occupancy_row *make_rows (const struct report *report, const struct report_cells *cells)
+{
+    struct report_occupancy_row *rows = service_alloc (report->call, cells->count * sizeof *rows);
+    for (size_t i = 0; i < cells->count; i++) {
+        const struct report_cell *cell = &cells->cells[i];
+        struct bytes name = report_offer_name (report, &cell->group.offer);
+        struct bytes currency = bytes_of (cell->group.currency, sizeof cell->group.currency);
+        int64_t available = cell->sums[AVAILABLE], sold = cell->sums[SOLD], revenue_minor = cell->sums[REVENUE];
+        rows[i] = (struct report_occupancy_row){.has_day = cells == &report->days,
+            .day = cell->day,
+            .has_offer = name.len > 0,
+            .offer = cell->group.offer,
+            .has_name = name.len > 0,
+            .name = name,
+            .available = (uint64_t) available,
+            .sold = (uint64_t) sold,
+            .no_shows = (uint64_t) cell->sums[NO_SHOWS],
+            .has_occupancy = available > 0,
+            .occupancy = available > 0 ? (uint64_t) report_ratio (sold, WHOLE, available) : 0,
+            .revenue_minor = revenue_minor,
+            .has_adr_minor = sold > 0,
+            .adr_minor = sold > 0 ? report_ratio (revenue_minor, 1, sold) : 0,
+            .has_revpar_minor = available > 0,
+            .revpar_minor = available > 0 ? report_ratio (revenue_minor, 1, available) : 0,
+            .currency = currency,
+            .decimals = offer_decimals (currency)};
+    }
+    return rows;
+}
+
+/* A window's rows must fit its cells. */
+static uint64_t window_days (const struct hotel *hotel)
+{
+    uint64_t days = REPORT_CELLS_MAX / (hotel->request->by_offer && hotel->count > 0 ? hotel->count : 1);
+    return days < REPORT_WINDOW_DAYS_MAX ? days : REPORT_WINDOW_DAYS_MAX;
+}
+
+void report_occupancy_read (struct service_call *call)
+{
+    struct report *report = report_open (call, report_bookings_query (call->request));
+    if (report == NULL || !report_check_index (call, reserve_lookup_is_complete (call->state)))
+        return;
+    struct hotel hotel = {.report = report,
+        .request = call->request,
+        .types = service_alloc (call, REPORT_CELLS_MAX * sizeof *hotel.types),
+        .lines = service_alloc (call, RESERVE_PRICE_LINES_MAX * sizeof *hotel.lines)};
+    struct key offers = key_entity (TABLE_PROVIDER_OFFER, &report->query.provider);
+    const struct service_page all = {.limit = PAGE_SIZE_MAX};
+    report->too_large = service_list (call, &all, &offers, false, gather_type, &hotel).len > 0;
+    if (!report_run (report, window_days (&hotel), add_window, &hotel))
+        return;
+    struct report_occupancy_reply reply = {.days = make_rows (report, &report->days),
+        .days_count = report->days.count,
+        .totals = make_rows (report, &report->totals),
+        .totals_count = report->totals.count,
+        .has_page_token = report->page_token.len > 0,
+        .page_token = report->page_token};
+    service_reply_ok (call, &report_occupancy_reply_type, &reply);
+}

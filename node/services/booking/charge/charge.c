@@ -1,0 +1,179 @@
+#include "node/services/booking/charge/charge.h"
+
+#include "node/services/base/rights.h"
+#include "node/services/billing/billing.h"
+#include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/reserve/reserve_price.h"
+#include "node/services/inventory/stock/calendar.h"
+#include "node/services/pricing/pricing.h"
+
+static bool is_desk (struct service_call *call, const struct id *offer)
+{
+    const struct reserve_item item = {.offer = *offer};
+    return reserve_has_right (call, &item, 1, RIGHT_BOOKINGS);
+}
+
+/* Loads a booking for the desk, with lines that may be changed and have room for all that it can have.
+ * False after refusing. */
+static bool open_booking (
+    struct service_call *call, const struct id *id, bool has_version, uint64_t version, struct reservation *booked)
+{
+    struct reserve_part part;
+    if (!reserve_open_part (call, id, booked, &part))
+        return false;
+    if (!reserve_has_right (call, booked->items, booked->items_count, RIGHT_BOOKINGS)) {
+        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+            "only the provider's owner and staff post and void charges; ask them", "reservation");
+        return false;
+    }
+    bool voids = call->method->number == METHOD_NUMBER_RESERVE_VOID_CHARGE;
+    if (booked->state != RESERVE_STATE_CONFIRMED && !(voids && booked->state == RESERVE_STATE_CANCELLED)) {
+        reserve_refuse_state (call, booked);
+        return false;
+    }
+    if (!reserve_has_version (call, booked, has_version, version))
+        return false;
+    struct reserve_line *lines = service_alloc (call, RESERVE_PRICE_LINES_MAX * sizeof *lines);
+    booked->lines_count = reserve_price_old_lines (call, booked, lines);
+    booked->lines = lines;
+    booked->has_lines = true;
+    return !call->damaged;
+}
+
+/* ---- PostCharge */
+
+/* The item to which the charge is posted; NULL after refusing. */
+static const struct reserve_item *choose_item (struct service_call *call, const struct reservation *booked)
+{
+    const struct reserve_post_charge_request *request = call->request;
+    for (size_t i = 0; i < booked->items_count; i++)
+        if ((!request->has_offer || id_equal (&booked->items[i].offer, &request->offer)) &&
+            is_desk (call, &booked->items[i].offer))
+            return &booked->items[i];
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_CHARGE",
+        "the booking has no such item of yours; name one of its offers, or post to its part in that offer's shard",
+        "offer");
+    return NULL;
+}
+
+/* Sets the name, price and tax rate: those of the request, or else of the extra. False after refusing. */
+static bool describe (struct service_call *call, struct reserve_line *line)
+{
+    const struct reserve_post_charge_request *request = call->request;
+    struct key key = key_entity (TABLE_OFFER, &line->offer);
+    struct offer offer;
+    struct extra given = {0};
+    const struct extra *extra = &given;
+    if (request->has_extra) {
+        extra = service_load (call, &key, &offer_type, &offer) ? pricing_find_extra (&offer, request->extra) : NULL;
+        if (extra == NULL) {
+            service_refuse_field (call, STATUS_FAILED_PRECONDITION, "NO_EXTRA",
+                "the offer has no extra with this code; check it, or give a name and a price", "extra");
+            return false;
+        }
+    } else if (!request->has_name || !request->has_price_minor) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_CHARGE",
+            "a charge needs a name and a price, or the code of an extra; add what is missing",
+            request->has_name ? "price_minor" : "name");
+        return false;
+    }
+    line->name = request->has_name ? request->name : extra->name;
+    line->unit_price_minor = request->has_price_minor ? request->price_minor : extra->price_minor;
+    line->tax_rate = request->has_tax_rate ? request->tax_rate : extra->tax_rate;
+    line->has_code = request->has_extra;
+    line->code = request->extra;
+    line->amount_minor = (int64_t) (line->unit_price_minor * line->quantity); /* at most 10^12 x 10^3 */
+    return true;
+}
+
+static bool check_currency (struct service_call *call, const struct reservation *booked)
+{
+    const struct reserve_post_charge_request *request = call->request;
+    if (!request->has_currency || bytes_equal (request->currency, booked->currency))
+        return true;
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
+        "the booking is in another currency; give the price in that one", "currency");
+    return false;
+}
+
+/* Adds the line under the next number. False after refusing. */
+static bool append (struct service_call *call, struct reservation *booked, struct reserve_line *line)
+{
+    for (size_t i = 0; i < booked->lines_count; i++)
+        if (booked->lines[i].number >= line->number)
+            line->number = booked->lines[i].number + 1;
+    enum pricing_verdict verdict = PRICING_TOO_MANY;
+    if (booked->lines_count < RESERVE_PRICE_LINES_MAX && line->number <= UINT16_MAX) {
+        booked->lines[booked->lines_count++] = *line;
+        verdict = pricing_check_limits (booked->lines, booked->lines_count);
+    }
+    if (verdict == PRICING_TOO_MANY) {
+        struct refusal refusal = {.has_limit = true, .limit = RESERVE_PRICE_LINES_MAX};
+        service_refuse (call, STATUS_FAILED_PRECONDITION, "TOO_MANY_PRICES",
+            "the booking has as many lines or VAT rates as it can keep; put further charges on a new booking",
+            &refusal);
+        return false;
+    }
+    bool fits = verdict == PRICING_FINE && booked->total_minor <= MINOR_UNITS_MAX;
+    booked->total_minor += (uint64_t) line->amount_minor;
+    return bill_check_total (call, fits ? booked->total_minor + booked->fee_minor : UINT64_MAX, "price_minor");
+}
+
+void charge_post_apply (struct service_call *call)
+{
+    const struct reserve_post_charge_request *request = call->request;
+    struct reservation booked;
+    struct offer_head head;
+    if (!open_booking (call, &request->reservation, request->has_version, request->version, &booked))
+        return;
+    const struct reserve_item *item = choose_item (call, &booked);
+    if (item == NULL || !check_currency (call, &booked))
+        return;
+    if (!offer_head_load (call, &item->offer, &head)) {
+        service_damage (call); /* offers are never deleted */
+        return;
+    }
+    struct reserve_line line = {.kind = RESERVE_LINE_KIND_CHARGE,
+        .offer = item->offer,
+        .first = calendar_bucket_s (&head) > 0 ? calendar_bucket (call, &head, call->time_ms) : item->first,
+        .count = 1,
+        .quantity = request->has_quantity ? request->quantity : 1,
+        .has_number = true,
+        .number = 1,
+        .has_posted_ms = true,
+        .posted_ms = call->time_ms};
+    if (!describe (call, &line) || !append (call, &booked, &line))
+        return;
+    reserve_store_update (call, &booked);
+    reserve_answer (call, &booked);
+}
+
+/* ---- VoidCharge */
+
+void charge_void_apply (struct service_call *call)
+{
+    const struct reserve_void_charge_request *request = call->request;
+    struct reservation booked;
+    struct reserve_line *line = NULL;
+    if (!open_booking (call, &request->reservation, request->has_version, request->version, &booked))
+        return;
+    for (size_t i = 0; i < booked.lines_count; i++)
+        if (booked.lines[i].number == request->number && is_desk (call, &booked.lines[i].offer))
+            line = &booked.lines[i];
+    if (line == NULL) {
+        service_refuse_field (call, STATUS_NOT_FOUND, "NO_CHARGE",
+            "the booking has no charge of yours with this number; check its lines", "number");
+        return;
+    }
+    if (line->has_voided_ms) {
+        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "ALREADY_VOIDED",
+            "this charge has been voided already; post it again if it is owed", "number");
+        return;
+    }
+    booked.total_minor -= (uint64_t) line->amount_minor;
+    line->amount_minor = 0;
+    line->has_voided_ms = true;
+    line->voided_ms = call->time_ms;
+    reserve_store_update (call, &booked);
+    reserve_answer (call, &booked);
+}

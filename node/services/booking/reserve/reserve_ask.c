@@ -1,0 +1,83 @@
+/* Requests: whose answer is waited for, and what comes of it. Of several providers those are asked that want to approve one of the offers, or to be paid first;
+ * where nobody does, that of the first item. All of it is held until the last one has approved, and over when one declines. */
+#include "node/services/booking/reserve/hold.h"
+#include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/reserve/reserve_parts.h"
+#include "schemas/runtime/assert.h"
+
+bool reserve_is_asked (const struct reservation *request)
+{
+    for (size_t i = 0; i < request->items_count; i++)
+        if (reserve_item_stage (request, i) == RESERVE_STAGE_REQUESTED)
+            return true;
+    for (size_t i = 0; i < request->parts_count && !PLANTED (REQUEST_HALF_APPROVED); i++)
+        for (size_t k = 0; k < request->parts[i].stages_count; k++)
+            if (request->parts[i].stages[k] == RESERVE_STAGE_REQUESTED)
+                return true;
+    return false;
+}
+
+void reserve_answers_put (struct reservation *request, uint64_t *stages)
+{
+    reserve_stages_put (request, stages);
+    if (request->has_whole || request->stage == RESERVE_STAGE_REQUESTED || !reserve_is_asked (request))
+        return;
+    /* Nobody is asked here, but in another shard. */
+    request->stage = RESERVE_STAGE_REQUESTED;
+    request->has_stages = true;
+    request->stages = stages;
+    request->stages_count = request->items_count;
+}
+
+static bool approves (const struct offer_head *heads, size_t count, const struct id *provider)
+{
+    for (size_t i = 0; i < count; i++)
+        if (heads[i].approval && id_equal (&heads[i].provider, provider))
+            return true;
+    return false;
+}
+
+void reserve_ask (struct service_call *call, const struct offer_head *heads, struct reservation *request)
+{
+    size_t count = request->items_count;
+    uint64_t *stages = service_alloc (call, count * sizeof *stages);
+    maitre_assert (count >= 1);
+    for (size_t i = 0; i < count; i++)
+        stages[i] =
+            approves (heads, count, &heads[i].provider) || reserve_pays_first (call, request, &heads[i].provider)
+                ? RESERVE_STAGE_REQUESTED
+                : RESERVE_STAGE_HELD;
+    reserve_answers_put (request, stages);
+    if (request->has_whole || reserve_is_asked (request))
+        return;
+    for (size_t i = 0; i < count; i++)
+        if (id_equal (&heads[i].provider, &heads[0].provider))
+            stages[i] = RESERVE_STAGE_REQUESTED;
+    reserve_answers_put (request, stages);
+}
+
+/* ---- a part has answered: the others are to hear what comes of it */
+
+void reserve_heard_answer (struct service_call *call, struct reservation *request, const struct id *actor)
+{
+    struct reservation booked = *request;
+    maitre_assert (request->stage == RESERVE_STAGE_REQUESTED);
+    if (request->hold_expires_ms <= call->time_ms) {
+        hold_expire (call, request);
+        reserve_parts_pass_on (call, request);
+    } else if (reserve_is_asked (request)) {
+        reserve_enter (call, request, RESERVE_STATE_HELD, actor);
+        reserve_store (call, request);
+    } else if (reserve_book_held (call, request, &booked, actor)) {
+        reserve_parts_pass_on (call, &booked);
+    } else {
+        service_damage (call); /* it has what it had */
+    }
+}
+
+void reserve_heard_no (struct service_call *call, struct reservation *request, const struct id *actor)
+{
+    maitre_assert (request->stage == RESERVE_STAGE_REQUESTED);
+    reserve_end (call, request, RESERVE_STAGE_DECLINED, actor);
+    reserve_parts_pass_on (call, request);
+}

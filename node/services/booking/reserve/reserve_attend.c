@@ -1,0 +1,334 @@
+/* The provider's side of a stay: CheckIn, CheckOut, NoShow, Undo. Each of several providers speaks for its own items. */
+#include "node/services/base/rights.h"
+#include "node/services/booking/reserve/hold.h"
+#include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/reserve/reserve_early.h"
+#include "node/services/booking/reserve/reserve_units.h"
+#include "node/services/inventory/seating/seating.h"
+#include "node/services/inventory/stock/calendar.h"
+#include "schemas/runtime/assert.h"
+
+#define BIT(stage) (1U << (stage))
+#define CHECK_IN_AHEAD_S ZONE_DAY_S /* who comes early, and what is let for less than a night */
+
+/* From which stages each can be reached; who did not come in time may still come. */
+static unsigned stages_before (enum reserve_stage stage)
+{
+    if (stage == RESERVE_STAGE_CHECKED_IN)
+        return BIT (RESERVE_STAGE_CONFIRMED) | BIT (RESERVE_STAGE_NO_SHOW);
+    return stage == RESERVE_STAGE_COMPLETED ? BIT (RESERVE_STAGE_CHECKED_IN) : BIT (RESERVE_STAGE_CONFIRMED);
+}
+
+bool reserve_is_early (
+    struct service_call *call, const struct reserve_item *item, const struct offer_head *head, enum reserve_stage stage)
+{
+    uint32_t bucket_s = calendar_bucket_s (head);
+    if (bucket_s == 0)
+        return false;
+    /* A party that was seated early may also leave before its time begins. */
+    bool may_be_early =
+        stage == RESERVE_STAGE_CHECKED_IN || (stage == RESERVE_STAGE_COMPLETED && seating_is_table (head));
+    uint32_t ahead = bucket_s < ZONE_DAY_S && may_be_early ? CHECK_IN_AHEAD_S / bucket_s : 0;
+    return item->first > calendar_bucket (call, head, call->time_ms) + ahead;
+}
+
+/* The item's beginning and end in seconds. Nights count in the provider's calendar, which is near enough to tell
+ * whether an hour lies within a stay. */
+static bool span_of (struct service_call *call, const struct reserve_item *item, struct offer_head *head,
+    uint64_t *begin_s, uint64_t *end_s)
+{
+    if (!offer_head_load (call, &item->offer, head))
+        return false;
+    *begin_s = calendar_start_s (head, item->first);
+    *end_s = calendar_start_s (head, item->first + reserve_item_count (item));
+    return calendar_bucket_s (head) > 0;
+}
+
+/* True when item i continues a stay at its provider that is due, as the second room does after a change of rooms. */
+static bool continues_stay (
+    struct service_call *call, const struct reservation *booked, size_t i, enum reserve_stage stage)
+{
+    struct offer_head own, head;
+    uint64_t arrival_s, begin_s, end_s;
+    if (!span_of (call, &booked->items[i], &own, &arrival_s, &end_s))
+        return false;
+    for (bool earlier = true; earlier;) {
+        earlier = false;
+        for (size_t k = 0; k < booked->items_count; k++) {
+            if (!span_of (call, &booked->items[k], &head, &begin_s, &end_s) ||
+                !id_equal (&head.provider, &own.provider) || begin_s >= arrival_s || end_s < arrival_s)
+                continue;
+            if (!reserve_is_early (call, &booked->items[k], &head, stage))
+                return true;
+            arrival_s = begin_s;
+            earlier = true;
+        }
+    }
+    return false;
+}
+
+/* A later stay waits for its own day. The nights after a gap go with the rest of their stay. */
+static bool is_due (struct service_call *call, const struct reservation *booked, size_t i, enum reserve_stage stage)
+{
+    const struct sold_stay *stay = stay_of_item (booked, i);
+    struct offer_head head = offer_head_of (call, &booked->items[i].offer);
+    for (size_t k = 0; k < booked->items_count; k++)
+        if ((k == i || (stay != NULL && stay == stay_of_item (booked, k))) &&
+            (!reserve_is_early (call, &booked->items[k], &head, stage) || continues_stay (call, booked, k, stage)))
+            return true;
+    return false;
+}
+
+static void refuse_early (struct service_call *call, const struct reserve_item *item)
+{
+    struct refusal refusal = {.has_offer = true, .offer = item->offer, .has_bucket = true, .bucket = item->first};
+    service_refuse (call, STATUS_FAILED_PRECONDITION, "TOO_EARLY",
+        "the booking begins later; check which one is meant, or move it first", &refusal);
+}
+
+/* Brings the caller's items on. How many there are, and how many could be; false after refusing. */
+static bool bring_on (
+    struct service_call *call, const struct reservation *booked, enum reserve_stage stage, uint64_t *stages)
+{
+    size_t own = 0, brought = 0, last = 0;
+    const struct reserve_item *early = NULL;
+    for (size_t i = 0; i < booked->items_count; i++) {
+        struct offer_head head;
+        stages[i] = reserve_item_stage (booked, i);
+        if (!offer_head_load (call, &booked->items[i].offer, &head)) {
+            service_damage (call); /* offers are never deleted */
+            return false;
+        }
+        if (!rights_may (call, &head.provider, RIGHT_BOOKINGS))
+            continue;
+        own++;
+        last = i;
+        if ((stages_before (stage) & BIT (stages[i])) == 0)
+            continue;
+        if (!is_due (call, booked, i, stage)) {
+            early = &booked->items[i];
+            continue;
+        }
+        stages[i] = stage;
+        brought++;
+    }
+    if (own == 0)
+        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+            "only the provider's owner and staff, and operators say who has come; ask at the desk", "reservation");
+    else if (brought == 0 && early != NULL)
+        refuse_early (call, early);
+    else if (brought == 0 && stages[last] == RESERVE_STAGE_CONFIRMED)
+        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "NOT_CHECKED_IN",
+            "the guest has not checked in; do that first, or say that he did not come", "reservation");
+    else if (brought == 0)
+        reserve_refuse_stage (call, booked, (enum reserve_stage) stages[last]);
+    return brought > 0;
+}
+
+/* Puts what the items that are checked out now have not used on sale again: the nights from tonight on, and the hours
+ * or slots after the current one. A table is free at once, so that the host can seat the next party. Of a no-show,
+ * only tables are freed. */
+static void free_rest (struct service_call *call, struct reservation *booked, const uint64_t *stages)
+{
+    const struct reservation before = *booked;
+    for (size_t i = 0; i < booked->items_count; i++) {
+        struct offer_head head;
+        if (stages[i] == reserve_item_stage (&before, i) || !offer_head_load (call, &booked->items[i].offer, &head) ||
+            calendar_bucket_s (&head) == 0 || (stages[i] == RESERVE_STAGE_NO_SHOW && !seating_is_table (&head)))
+            continue;
+        /* A no-show never sat at the table, so nothing ties them to it if they come after all. */
+        uint64_t now = stages[i] == RESERVE_STAGE_NO_SHOW ? 0 : calendar_bucket (call, &head, call->time_ms);
+        bool keeps_current = zone_on_clock (calendar_bucket_s (&head)) && head.kind != OFFER_KIND_TABLE;
+        reserve_freed_add (call, booked, i, keeps_current ? now + 1 : now);
+    }
+    struct counter_plan *plan = counter_plan_new (call, &booked->customer);
+    if (booked->freed_count > before.freed_count && reserve_freed_plan (call, plan, &before, 1) &&
+        reserve_freed_plan (call, plan, booked, -1) && !counter_plan_grows (plan))
+        counter_plan_commit (plan);
+}
+
+/* False after refusing. */
+static bool has_vacant_rooms (struct service_call *call, struct reservation booked, uint64_t *stages)
+{
+    reserve_stages_put (&booked, stages);
+    return reserve_units_check_in (call, &booked);
+}
+
+/* Takes again what the check-out or no-show of these items freed. False after refusing. */
+static bool take_again (struct service_call *call, struct reservation *booked, uint32_t undone, uint64_t *stages)
+{
+    const struct reservation before = *booked;
+    struct counter_shortage shortage;
+    struct offer_head head;
+    booked->has_freed = false;
+    booked->freed_count = 0;
+    for (size_t i = 0; i < booked->items_count; i++) {
+        const struct reserve_item *item = &booked->items[i];
+        if ((undone & BIT (i)) == 0)
+            reserve_freed_add (call, booked, i, item->first + reserve_item_taken (&before, item));
+        else if (!hold_open_offer (call, &item->offer, &head))
+            service_damage (call); /* offers are never deleted */
+    }
+    if (booked->freed_count == before.freed_count)
+        return !call->damaged && has_vacant_rooms (call, *booked, stages);
+    struct counter_plan *plan = counter_plan_new (call, &booked->customer);
+    if (!reserve_freed_plan (call, plan, &before, 1) || !reserve_freed_plan (call, plan, booked, -1))
+        return false;
+    struct reservation after = *booked;
+    reserve_stages_put (&after, stages);
+    reserve_units_plan (call, plan, &after);
+    if (counter_plan_stock (plan, &shortage) != COUNTER_FITS) {
+        counter_refuse (call, &shortage, NULL);
+        return false;
+    }
+    if (!reserve_units_check (call, &after))
+        return false;
+    counter_plan_commit (plan);
+    return true;
+}
+
+/* A no-show who comes after all needs their tables back. They get them as a party that has not arrived yet, which may be
+ * given other tables than before. False after refusing. */
+static bool take_tables_again (struct service_call *call, struct reservation *booked, const uint64_t *stages)
+{
+    uint64_t *expected = service_alloc (call, booked->items_count * sizeof *expected);
+    uint32_t late = 0;
+    for (size_t i = 0; i < booked->items_count; i++) {
+        const struct reserve_item *item = &booked->items[i];
+        bool comes = stages[i] != reserve_item_stage (booked, i) &&
+                     reserve_item_taken (booked, item) < reserve_item_count (item);
+        expected[i] = comes ? RESERVE_STAGE_CONFIRMED : reserve_item_stage (booked, i);
+        late |= comes ? BIT (i) : 0;
+    }
+    if (late == 0)
+        return true;
+    if (!take_again (call, booked, late, expected))
+        return false;
+    struct reservation waiting = *booked;
+    reserve_stages_put (&waiting, expected);
+    reserve_units_follow (call, &waiting);
+    return true;
+}
+
+bool reserve_check_waiver (struct service_call *call)
+{
+    const struct reserve_attend_request *request = call->request;
+    if (!request->waive_fee || call->method->number == METHOD_NUMBER_RESERVE_NO_SHOW)
+        return true;
+    service_refuse_field (
+        call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST", "this call charges no fee; leave waive_fee out", "waive_fee");
+    return false;
+}
+
+/* False after refusing. */
+static bool open_booked (struct service_call *call, struct reservation *booked)
+{
+    const struct reserve_attend_request *request = call->request;
+    struct reserve_part part;
+    if (!reserve_check_waiver (call) || !reserve_open_part (call, &request->reservation, booked, &part) ||
+        !reserve_has_version (call, booked, request->has_version, request->version))
+        return false;
+    if (booked->stage == RESERVE_STAGE_CANCELLED && call->method->number == METHOD_NUMBER_RESERVE_UNDO)
+        service_refuse (call, STATUS_FAILED_PRECONDITION, "CANCELLED",
+            "it was cancelled; to take a cancellation back, reinstate the booking",
+            &(struct refusal){
+                .has_state = true, .state = booked->state, .has_version = true, .version = booked->version});
+    else if (booked->state != RESERVE_STATE_CONFIRMED)
+        reserve_refuse_stage (call, booked, (enum reserve_stage) booked->stage);
+    return booked->state == RESERVE_STATE_CONFIRMED;
+}
+
+/* Stores the items' new stages, and answers with the one that the caller's items have reached. */
+static void record (struct service_call *call, struct reservation *booked, uint64_t *stages, enum reserve_stage stage)
+{
+    maitre_assert (!call->answered);
+    stay_attend (call, booked, stages, ((const struct reserve_attend_request *) call->request)->waive_fee);
+    reserve_stages_put (booked, stages);
+    stay_upgrade_drop_used (call, booked);
+    reserve_enter (call, booked, RESERVE_STATE_CONFIRMED, &call->principal.id);
+    booked->history[booked->history_count - 1].stage = stage; /* of the caller's part, whatever the others' is */
+    reserve_store (call, booked);
+    booked->stage = stage;
+    reserve_answer (call, booked);
+}
+
+static void attend (struct service_call *call, enum reserve_stage stage)
+{
+    struct reservation booked;
+    if (!open_booked (call, &booked))
+        return;
+    uint64_t *stages = service_alloc (call, booked.items_count * sizeof *stages);
+    if (!bring_on (call, &booked, stage, stages) ||
+        (stage == RESERVE_STAGE_CHECKED_IN && !has_vacant_rooms (call, booked, stages)))
+        return;
+    if (stage == RESERVE_STAGE_CHECKED_IN &&
+        (!reserve_early_seat (call, &booked, stages) || !take_tables_again (call, &booked, stages)))
+        return;
+    if (stage != RESERVE_STAGE_CHECKED_IN)
+        free_rest (call, &booked, stages);
+    record (call, &booked, stages, stage);
+}
+
+void reserve_check_in_apply (struct service_call *call)
+{
+    attend (call, RESERVE_STAGE_CHECKED_IN);
+}
+
+void reserve_check_out_apply (struct service_call *call)
+{
+    attend (call, RESERVE_STAGE_COMPLETED);
+}
+
+void reserve_no_show_apply (struct service_call *call)
+{
+    attend (call, RESERVE_STAGE_NO_SHOW);
+}
+
+/* ---- Undo */
+
+/* The stage to leave. Where the caller's items are in different ones, it is the one that was reached last. */
+static enum reserve_stage stage_to_undo (const struct reservation *booked, uint32_t own)
+{
+    enum reserve_stage found = RESERVE_STAGE_CONFIRMED;
+    size_t latest = 0;
+    for (size_t i = 0; i < booked->items_count; i++) {
+        enum reserve_stage stage = reserve_item_stage (booked, i);
+        size_t at = booked->history_count;
+        while (at > 0 && booked->history[at - 1].stage != (uint64_t) stage)
+            at--;
+        if ((own & BIT (i)) != 0 && stage != RESERVE_STAGE_CONFIRMED && at >= latest) {
+            found = stage;
+            latest = at;
+        }
+    }
+    return found;
+}
+
+void reserve_undo_apply (struct service_call *call)
+{
+    struct reservation booked;
+    uint32_t own = 0, undone = 0;
+    if (!open_booked (call, &booked))
+        return;
+    for (size_t i = 0; i < booked.items_count; i++)
+        own |= reserve_has_right (call, &booked.items[i], 1, RIGHT_BOOKINGS) ? BIT (i) : 0;
+    if (own == 0) {
+        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+            "only the provider's owner and staff, and operators can undo this; ask at the desk", "reservation");
+        return;
+    }
+    enum reserve_stage from = stage_to_undo (&booked, own);
+    if (from == RESERVE_STAGE_CONFIRMED) {
+        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "NOTHING_TO_UNDO",
+            "the booking has no check-in, check-out or no-show to undo; check which booking is meant", "reservation");
+        return;
+    }
+    enum reserve_stage to = from == RESERVE_STAGE_COMPLETED ? RESERVE_STAGE_CHECKED_IN : RESERVE_STAGE_CONFIRMED;
+    uint64_t *stages = service_alloc (call, booked.items_count * sizeof *stages);
+    for (size_t i = 0; i < booked.items_count; i++) {
+        undone |= reserve_item_stage (&booked, i) == from ? own & BIT (i) : 0;
+        stages[i] = (undone & BIT (i)) != 0 ? to : reserve_item_stage (&booked, i);
+    }
+    if (take_again (call, &booked, undone, stages) && reserve_early_undo (call, &booked, stages))
+        record (call, &booked, stages, to);
+}

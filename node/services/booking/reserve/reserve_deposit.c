@@ -1,0 +1,119 @@
+#include "node/services/booking/reserve/reserve_deposit.h"
+
+#include "node/services/base/rights.h"
+#include "node/services/billing/billing.h"
+#include "node/services/booking/reserve/reserve_parts.h"
+#include "schemas/runtime/assert.h"
+
+bool reserve_deposit_is_asked (
+    struct service_call *call, const struct reservation *reservation, const struct id *provider)
+{
+    return reserve_has_prepaid_offer (call, reservation, provider) || stay_deposits (call, reservation, provider) > 0;
+}
+
+bool reserve_deposit_may_cancel (
+    struct service_call *call, const struct reservation *reservation, const struct payment *payment)
+{
+    if (reservation->has_whole && !reserve_parts_decided (call, &reservation->reservation))
+        return false;
+    uint32_t items = reserve_items_at (call, reservation, &payment->provider);
+    if (reservation->state != RESERVE_STATE_HELD || reservation->history[0].stage != RESERVE_STAGE_REQUESTED ||
+        items == 0 || payment->state != PAY_STATE_AUTHORIZED ||
+        reserve_item_stage (reservation, (size_t) __builtin_ctz (items)) != RESERVE_STAGE_HELD ||
+        !reserve_pays_first (call, reservation, &payment->provider))
+        return true;
+    service_refuse_field (call, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
+        "the provider has approved the request because of this payment; release the request to cancel both", "payment");
+    return false;
+}
+
+uint64_t reserve_deposit_unpaid (
+    struct service_call *call, const struct reservation *reservation, const struct id *provider)
+{
+    uint64_t deposit = stay_deposits (call, reservation, provider);
+    if (deposit == 0)
+        return 0;
+    uint64_t needed = deposit + fee_of (reservation, provider);
+    needed = needed < MINOR_UNITS_MAX ? needed : MINOR_UNITS_MAX;
+    return bill_due (call, &reservation->reservation, provider, needed, reservation->currency);
+}
+
+bool reserve_deposit_grows (struct service_call *call, const struct reservation *moved, const struct id *provider)
+{
+    size_t mark = call->arena->used;
+    struct reservation stored;
+    uint64_t before = reserve_load (call, &moved->reservation, &stored) ? stay_deposits (call, &stored, provider) : 0;
+    call->arena->used = mark;
+    return stay_deposits (call, moved, provider) > before;
+}
+
+uint64_t reserve_deposit_total (struct service_call *call, const struct reservation *reservation)
+{
+    size_t mark = call->arena->used;
+    struct id payees[RESERVE_PAYEES_MAX];
+    struct reservation unpaid = *reservation;
+    uint64_t sum = 0;
+    unpaid.state = RESERVE_STATE_HELD;
+    unpaid.has_fee_minor = false;
+    unpaid.fees_count = 0;
+    size_t count = reserve_payees (call, &unpaid, payees);
+    for (size_t i = 0; i < count; i++) {
+        struct bill bill = {.price_minor = stay_deposits (call, reservation, &payees[i])};
+        if (reserve_has_prepaid_offer (call, reservation, &payees[i]))
+            reserve_owes (call, &unpaid, &payees[i], &bill);
+        sum += bill.price_minor;
+        call->arena->used = mark;
+    }
+    return sum + reserve_deposit_of_parts (reservation);
+}
+
+/* ---- parts in other shards */
+
+uint64_t reserve_deposit_of_parts (const struct reservation *whole)
+{
+    uint64_t sum = 0;
+    for (size_t i = 0; whole->has_parts && i < whole->parts_count; i++)
+        sum += whole->parts[i].deposit_minor;
+    return sum;
+}
+
+void reserve_deposit_describe (
+    struct service_call *call, const struct reservation *part, struct reservation_part *described)
+{
+    uint64_t not_owed = folio_saved_by_no_show (call, part);
+    described->deposit_minor = amount_min (reserve_deposit_total (call, part), MINOR_UNITS_MAX);
+    described->has_deposit_minor = described->deposit_minor > 0;
+    described->has_no_show_minor = not_owed > 0 && part->total_minor <= MINOR_UNITS_MAX;
+    described->no_show_minor = described->has_no_show_minor ? part->total_minor - not_owed : 0;
+}
+
+bool reserve_deposit_is_elsewhere (const struct reservation *held)
+{
+    for (size_t i = 0; i < held->parts_count; i++)
+        if (held->parts[i].has_deposit_minor)
+            return true;
+    return false;
+}
+
+size_t reserve_deposit_all_items (
+    struct service_call *call, const struct reservation *whole, struct reserve_item **items)
+{
+    size_t count = 0;
+    *items = service_alloc (call, RESERVATION_ITEMS_COUNT_MAX * sizeof **items);
+    for (; count < whole->items_count; count++)
+        (*items)[count] = whole->items[count];
+    for (size_t i = 0; i < whole->parts_count; i++)
+        for (size_t k = 0; k < whole->parts[i].items_count; k++) {
+            maitre_assert (count < RESERVATION_ITEMS_COUNT_MAX);
+            (*items)[count++] = whole->parts[i].items[k];
+        }
+    return count;
+}
+
+bool reserve_deposit_check_part (struct service_call *call, const struct txn_prepare_request *request,
+    const struct reservation *part, const struct reserve_basket *basket)
+{
+    if (request->hold)
+        return !request->confirms || reserve_is_paid (call, part);
+    return request->has_present ? reserve_move_is_paid (call, part, basket) : reserve_is_paid (call, part);
+}

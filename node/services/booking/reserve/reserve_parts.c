@@ -1,0 +1,533 @@
+#include "node/services/booking/reserve/reserve_parts.h"
+
+#include "node/services/accounts/contact/contact.h"
+#include "node/services/accounts/contact/contact_metadata.h"
+#include "node/services/accounts/contact/contact_retention.h"
+#include "node/services/base/rights.h"
+#include "node/services/booking/reserve/reserve_deposit.h"
+#include "node/services/booking/reserve/reserve_price.h"
+#include "schemas/generated/txn.h"
+#include "schemas/runtime/assert.h"
+#include "schemas/runtime/placement_hash.h"
+
+#define PARTS_MAX RESERVATION_PARTS_COUNT_MAX
+
+_Static_assert(TXN_VOTES_PARTS_COUNT_MAX == PARTS_MAX, "each part of a reservation has a vote");
+
+static uint32_t shard_of (const struct service_call *call, const struct id *id)
+{
+    return placement_shard (id_hash (id), call->config->shard_count);
+}
+
+/* ---- before it is made */
+
+static void refuse_as_there (struct service_call *call, const struct txn_refusal *refused)
+{
+    struct refusal refusal;
+    char *text = service_zero (call, refused->reason.len + 1), *message = service_zero (call, refused->message.len + 1);
+    memcpy (text, refused->reason.data, refused->reason.len);
+    memcpy (message, refused->message.data, refused->message.len);
+    bool reads = codec_decode (&refusal_type, refused->body, CODEC_STRICT, call->arena, &refusal, NULL) == STATUS_OK;
+    service_refuse (call, (enum status) refused->status, text, message, reads ? &refusal : NULL);
+}
+
+static void refuse_many (struct service_call *call)
+{
+    struct refusal refusal = {
+        .has_field = true, .field = BYTES_LITERAL ("items"), .has_limit = true, .limit = PARTS_MAX + 1};
+    service_refuse (call, STATUS_INVALID_ARGUMENT, "TOO_MANY_SHARDS",
+        "the offers are on more shards than one reservation may take from; make several reservations", &refusal);
+}
+
+static size_t count_others (const struct service_call *call, const struct reserve_item *items, size_t count)
+{
+    size_t shards = 0;
+    for (size_t i = 0; i < count; i++) {
+        size_t same = 0;
+        while (same < i && shard_of (call, &items[same].offer) != shard_of (call, &items[i].offer))
+            same++;
+        shards += same == i && !service_is_local (call, &items[i].offer);
+    }
+    return shards;
+}
+
+bool reserve_parts_spread (struct service_call *call, const struct reserve_item *items, size_t count)
+{
+    size_t others = count_others (call, items, count);
+    return others > 0 && others <= PARTS_MAX;
+}
+
+bool reserve_parts_many (struct service_call *call, const struct reserve_item *items, size_t count)
+{
+    return count_others (call, items, count) > PARTS_MAX;
+}
+
+bool reserve_parts_open (struct service_call *call, const struct reserve_item *items, size_t count, bool waits,
+    struct reserve_shares *shares)
+{
+    struct txn_votes votes;
+    *shares = (struct reserve_shares){.items = items, .count = count};
+    if (reserve_parts_many (call, items, count)) {
+        refuse_many (call);
+        return false;
+    }
+    if (call->prepared.len == 0)
+        return true;
+    if (codec_decode (&txn_votes_type, call->prepared, CODEC_STRICT, call->arena, &votes, NULL) != STATUS_OK) {
+        service_damage (call);
+        return false;
+    }
+    shares->sold_out = waits && votes.has_refused && bytes_equal (votes.refused.reason, BYTES_LITERAL ("SOLD_OUT"));
+    if (votes.has_refused && !shares->sold_out) {
+        refuse_as_there (call, &votes.refused);
+        return false;
+    }
+    struct reserve_item *own = service_alloc (call, count * sizeof *own);
+    shares->wanted = service_alloc (call, count * sizeof *own);
+    shares->count = 0;
+    for (size_t i = 0; i < count; i++)
+        if (service_is_local (call, &items[i].offer))
+            own[shares->count++] = items[i];
+        else
+            shares->wanted[shares->wanted_count++] = items[i];
+    shares->items = own;
+    shares->parts = votes.parts;
+    shares->parts_count = votes.parts_count;
+    shares->version = votes.version;
+    call->order = &call->request_id;
+    return true;
+}
+
+void reserve_parts_doubt (struct service_call *call)
+{
+    service_refuse (call, STATUS_ABORTED, "IN_DOUBT",
+        "the reservation is being changed together with another shard; send the same request id again", NULL);
+    call->in_doubt = true;
+    call->reply->retry_after_ms = 10;
+}
+
+bool reserve_parts_open_move (struct service_call *call, const struct reservation *old, bool whole,
+    const struct reserve_item *items, size_t count, struct reserve_shares *shares)
+{
+    if (!reserve_parts_open (call, items, count, false, shares))
+        return false;
+    if (!whole) {
+        shares->parts = old->parts;
+        shares->parts_count = old->parts_count;
+    } else if ((old->has_parts || call->prepared.len > 0) &&
+               (call->prepared.len == 0 || shares->version != old->version)) {
+        reserve_parts_doubt (call); /* it has changed since the others were asked */
+        return false;
+    }
+    return true;
+}
+
+static const struct reservation_part *find_part (
+    const struct reservation_part *parts, size_t count, const struct id *reservation)
+{
+    for (size_t i = 0; i < count; i++)
+        if (id_equal (&parts[i].reservation, reservation))
+            return &parts[i];
+    return NULL;
+}
+
+bool reserve_parts_move_fee (struct service_call *call, const struct reservation *old,
+    const struct reserve_shares *shares, bool waive, struct reservation *charged)
+{
+    struct reservation gone = *old;
+    struct reservation_part *left = service_alloc (call, old->parts_count * sizeof *left);
+    gone.parts = left;
+    gone.parts_count = 0;
+    for (size_t i = 0; i < old->parts_count; i++)
+        if (find_part (shares->parts, shares->parts_count, &old->parts[i].reservation) == NULL)
+            left[gone.parts_count++] = old->parts[i];
+    for (size_t i = 0; i < shares->parts_count; i++) {
+        fee_add (call, charged,
+            (struct reservation_fee){.to = shares->parts[i].reservation,
+                .cause = FEE_CAUSE_CHANGE,
+                .fee_minor = shares->parts[i].fee_minor});
+        shares->parts[i].has_fee_minor = false;
+    }
+    return reserve_parts_fee (call, &gone, FEE_CAUSE_CHANGE, waive, charged);
+}
+
+void reserve_parts_limit (struct hold_limits *limits, const struct reservation_part *parts, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        limits->usual_ms = parts[i].usual_ms < limits->usual_ms ? parts[i].usual_ms : limits->usual_ms;
+        limits->most_ms = parts[i].most_ms < limits->most_ms ? parts[i].most_ms : limits->most_ms;
+    }
+}
+
+void reserve_parts_wait (const struct offer_head *heads, uint64_t answer_ms, struct reservation_part *part)
+{
+    struct hold_limits limits = HOLD_LIMITS_NONE;
+    for (size_t i = 0; i < part->items_count; i++)
+        hold_limit_answer (&limits, &heads[i], answer_ms);
+    part->usual_ms = limits.usual_ms;
+    part->most_ms = limits.most_ms;
+}
+
+uint64_t reserve_parts_total (const struct reservation *reservation)
+{
+    uint64_t total = 0; /* which was added without an overflow before */
+    for (size_t i = 0; reservation->has_parts && i < reservation->parts_count; i++)
+        total += reservation->parts[i].total_minor;
+    return total;
+}
+
+/* Prices that an answer has to name: one for each item, where it has one. */
+static size_t count_rates (size_t rates, size_t items)
+{
+    return rates > 0 ? rates : items;
+}
+
+bool reserve_parts_add (struct service_call *call, const struct reserve_shares *shares, struct reservation *reservation)
+{
+    size_t rates = count_rates (reservation->rates_count, reservation->items_count);
+    size_t lines = reservation->has_lines ? reservation->lines_count : rates;
+    for (size_t i = 0; i < shares->parts_count; i++) {
+        const struct reservation_part *part = &shares->parts[i];
+        rates += count_rates (part->rates_count, part->items_count);
+        lines += part->lines_count;
+        if (!bytes_equal (part->currency, reservation->currency)) {
+            service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
+                "the offers have different currencies; make one reservation for each", "items");
+            return false;
+        }
+        if (__builtin_add_overflow (reservation->total_minor, part->total_minor, &reservation->total_minor)) {
+            service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOTAL_TOO_LARGE",
+                "the total is larger than can be charged; make several reservations", "items");
+            return false;
+        }
+    }
+    if (rates > RESERVATION_RATES_COUNT_MAX || lines > RESERVE_PRICE_LINES_MAX) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOO_MANY_PRICES",
+            "the items have more different prices than one reservation keeps; make several reservations", "items");
+        return false;
+    }
+    reservation->has_parts = shares->parts_count > 0;
+    reservation->parts = shares->parts;
+    reservation->parts_count = shares->parts_count;
+    return true;
+}
+
+/* ---- what a part says of itself */
+
+static bool has_provider (const struct reservation_part *part, const struct id *provider)
+{
+    for (size_t i = 0; i < part->providers_count; i++)
+        if (id_equal (&part->providers[i], provider))
+            return true;
+    return false;
+}
+
+void reserve_parts_describe (struct service_call *call, const struct reservation *part, const struct offer_head *heads,
+    uint64_t attempt, struct reservation_part *described)
+{
+    struct hold_limits limits = HOLD_LIMITS_NONE;
+    *described = (struct reservation_part){
+        .reservation = part->reservation,
+        .attempt = attempt,
+        .items = part->items,
+        .items_count = part->items_count,
+        .prices_minor = part->prices_minor,
+        .prices_minor_count = part->prices_minor_count,
+        .has_rates = part->has_rates,
+        .rates = part->rates,
+        .rates_count = part->rates_count,
+        .has_freed = part->has_freed,
+        .freed = part->freed,
+        .freed_count = part->freed_count,
+        .total_minor = part->total_minor,
+        .currency = part->currency,
+        .has_version = part->version > 0,
+        .version = part->version,
+        .providers = service_alloc (call, part->items_count * sizeof (struct id)),
+    };
+    for (size_t i = 0; i < part->items_count; i++) {
+        hold_limit (&limits, &heads[i]);
+        if (!has_provider (described, &heads[i].provider))
+            described->providers[described->providers_count++] = heads[i].provider;
+    }
+    described->late = service_alloc (call, STAY_STEPS_MAX * sizeof *described->late);
+    described->late_count = stay_steps (call, part, described->late);
+    reserve_deposit_describe (call, part, described);
+    reserve_price_describe (call, part, described);
+    described->usual_ms = limits.usual_ms;
+    described->most_ms = limits.most_ms;
+    described->has_ends_ms = true;
+    described->ends_ms = contact_retention_items_end (call, part);
+    if (part->stage <= RESERVE_STAGE_CONFIRMED && !part->has_stages)
+        return;
+    described->has_stages = true;
+    described->stages = service_alloc (call, part->items_count * sizeof *described->stages);
+    for (size_t i = 0; i < part->items_count; i++)
+        described->stages[described->stages_count++] = reserve_item_stage (part, i);
+}
+
+/* ---- a reservation that has parts, or is one */
+
+bool reserve_parts_fee (struct service_call *call, const struct reservation *booked, enum fee_cause cause, bool waive,
+    struct reservation *charged)
+{
+    bool desk = service_is_operator (call);
+    for (size_t i = 0; booked->has_parts && i < booked->parts_count; i++) {
+        const struct reservation_part *part = &booked->parts[i];
+        uint64_t left = part->total_minor; /* older steps may exceed the price */
+        for (size_t k = 0; k < part->late_count; k++) {
+            if (part->late[k].from_ms > call->time_ms)
+                continue;
+            if (waive && !fee_check_waiver (call, desk))
+                return false;
+            if (part->late[k].fee_minor == 0 && !desk) {
+                stay_refuse_closed (call, &part->items[0].offer, part->items[0].first);
+                return false;
+            }
+            left = amount_less (left, waive ? 0 : part->late[k].fee_minor);
+        }
+        fee_add (call, charged,
+            (struct reservation_fee){.to = part->reservation, .cause = cause, .fee_minor = part->total_minor - left});
+    }
+    return true;
+}
+
+bool reserve_parts_ahead (struct service_call *call, const struct reservation *booked)
+{
+    for (size_t i = 0; booked->has_parts && i < booked->parts_count; i++)
+        for (size_t k = 0; k < booked->parts[i].stages_count; k++) {
+            enum reserve_stage stage = (enum reserve_stage) booked->parts[i].stages[k];
+            if (stage == RESERVE_STAGE_CONFIRMED)
+                continue;
+            reserve_refuse_stage (call, booked, stage);
+            return false;
+        }
+    return true;
+}
+
+bool reserve_parts_within (const struct reservation *whole, const struct reserve_item *items, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        for (uint64_t bucket = items[i].first; bucket - items[i].first < reserve_item_count (&items[i]); bucket++) {
+            const struct id *offer = &items[i].offer;
+            uint64_t has = reserve_units_in (whole->items, whole->items_count, offer, bucket);
+            for (size_t k = 0; k < whole->parts_count; k++)
+                has += reserve_units_in (whole->parts[k].items, whole->parts[k].items_count, offer, bucket);
+            if (reserve_units_in (items, count, offer, bucket) > has)
+                return false;
+        }
+    return true;
+}
+
+static bool same_items (const struct reservation_part *a, const struct reservation_part *b)
+{
+    bool same =
+        a->items_count == b->items_count && a->stages_count == b->stages_count && a->total_minor == b->total_minor;
+    for (size_t i = 0; same && i < a->items_count; i++)
+        same = id_equal (&a->items[i].offer, &b->items[i].offer) && a->items[i].first == b->items[i].first &&
+               reserve_item_count (&a->items[i]) == reserve_item_count (&b->items[i]) &&
+               reserve_item_quantity (&a->items[i]) == reserve_item_quantity (&b->items[i]);
+    for (size_t i = 0; same && i < a->stages_count; i++)
+        same = a->stages[i] == b->stages[i];
+    same = same && a->freed_count == b->freed_count;
+    for (size_t i = 0; same && i < a->freed_count; i++)
+        same = a->freed[i].first == b->freed[i].first;
+    return same;
+}
+
+static void replace_part (
+    struct reservation *whole, struct reservation_part *part, const struct reservation_part *changed)
+{
+    uint64_t attempt = part->attempt;
+    size_t rates = count_rates (whole->rates_count, whole->items_count);
+    *part = *changed;
+    part->attempt = attempt;
+    for (size_t i = 0; i < whole->parts_count; i++)
+        rates += count_rates (whole->parts[i].rates_count, whole->parts[i].items_count);
+    if (rates > RESERVATION_RATES_COUNT_MAX) { /* the mean says enough */
+        part->has_rates = false;
+        part->rates_count = 0;
+    }
+}
+
+void reserve_parts_change (struct service_call *call, struct reservation *whole, const struct txn_news *news,
+    const struct reservation_part *changed)
+{
+    size_t at = 0;
+    while (at < whole->parts_count && !id_equal (&whole->parts[at].reservation, &news->from))
+        at++;
+    if (at == whole->parts_count || whole->state >= RESERVE_STATE_RELEASED ||
+        (changed->version <= whole->parts[at].version && !PLANTED (TXN_OLD_PART_COUNTS)))
+        return;
+    struct reservation_part *part = &whole->parts[at];
+    if (same_items (part, changed)) { /* and older news may still come */
+        struct key key = key_entity (TABLE_RESERVATION, &whole->reservation);
+        replace_part (whole, part, changed);
+        part->has_version = true;
+        part->version = changed->version;
+        service_store (call, &key, &reservation_type, whole);
+        return;
+    }
+    uint64_t others_minor = whole->total_minor - part->total_minor;
+    bool asks = whole->stage == RESERVE_STAGE_REQUESTED, less = changed->items_count < part->items_count;
+    if (asks && less && !PLANTED (REQUEST_LOSES_A_PART)) {
+        reserve_heard_no (call, whole, &news->actor);
+        return;
+    }
+    replace_part (whole, part, changed);
+    if (__builtin_add_overflow (others_minor, part->total_minor, &whole->total_minor))
+        whole->total_minor = UINT64_MAX;
+    if (asks) {
+        reserve_heard_answer (call, whole, &news->actor);
+        return;
+    }
+    reserve_enter (call, whole, (enum reserve_state) whole->state, &news->actor);
+    reserve_store (call, whole);
+}
+
+/* The rates of items that have one price each. */
+static size_t put_rates (struct reserve_rate *out, const struct reserve_rate *rates, size_t rates_count,
+    const struct reserve_item *items, const uint64_t *prices, size_t items_count)
+{
+    for (size_t i = 0; i < rates_count; i++)
+        out[i] = rates[i];
+    for (size_t i = 0; rates_count == 0 && i < items_count; i++)
+        out[i] = (struct reserve_rate){.offer = items[i].offer,
+            .first = items[i].first,
+            .count = reserve_item_count (&items[i]),
+            .quantity = reserve_item_quantity (&items[i]),
+            .price_minor = prices[i]};
+    return count_rates (rates_count, items_count);
+}
+
+/* How far everything is, one after the other. */
+static void show_stages (struct service_call *call, struct reservation *shown, const struct reservation *stored)
+{
+    uint64_t *stages = service_alloc (call, shown->items_count * sizeof *stages);
+    size_t count = 0;
+    for (; count < stored->items_count; count++)
+        stages[count] = reserve_item_stage (stored, count);
+    for (size_t i = 0; i < stored->parts_count; i++)
+        for (size_t k = 0; k < stored->parts[i].items_count; k++)
+            stages[count++] = stored->parts[i].has_stages ? stored->parts[i].stages[k] : stored->state;
+    maitre_assert (count == shown->items_count);
+    reserve_stages_put (shown, stages);
+}
+
+/* Of what it waits for: what it costs elsewhere is known when it is free. */
+static void show_wanted (struct service_call *call, struct reservation *waiting)
+{
+    size_t own = waiting->items_count, count = own + waiting->wanted_count;
+    struct reserve_item *items = service_alloc (call, count * sizeof *items);
+    uint64_t *prices = service_zero (call, count * sizeof *prices);
+    maitre_assert (count <= RESERVATION_ITEMS_COUNT_MAX);
+    memcpy (items, waiting->items, own * sizeof *items);
+    memcpy (items + own, waiting->wanted, waiting->wanted_count * sizeof *items);
+    memcpy (prices, waiting->prices_minor, own * sizeof *prices);
+    waiting->items = items;
+    waiting->prices_minor = prices;
+    waiting->items_count = waiting->prices_minor_count = count;
+}
+
+void reserve_parts_show (struct service_call *call, struct reservation *reservation)
+{
+    contact_metadata_show_reservation (call, reservation);
+    contact_show_reservation (reservation);
+    if (reservation->has_wanted)
+        show_wanted (call, reservation);
+    const struct reservation stored = *reservation;
+    if (!reservation->has_parts)
+        return;
+    reserve_freed_show (call, reservation);
+    size_t count = reservation->items_count;
+    struct reserve_item *items = service_alloc (call, RESERVATION_ITEMS_COUNT_MAX * sizeof *items);
+    uint64_t *prices = service_alloc (call, RESERVATION_ITEMS_COUNT_MAX * sizeof *prices);
+    struct reserve_rate *rates = service_alloc (call, RESERVATION_RATES_COUNT_MAX * sizeof *rates);
+    if (count > 0) {
+        memcpy (items, reservation->items, count * sizeof *items);
+        memcpy (prices, reservation->prices_minor, count * sizeof *prices);
+    }
+    size_t rates_count = put_rates (rates, reservation->rates, reservation->rates_count, items, prices, count);
+    for (size_t i = 0; i < reservation->parts_count; i++) {
+        const struct reservation_part *part = &reservation->parts[i];
+        maitre_assert (count + part->items_count <= RESERVATION_ITEMS_COUNT_MAX);
+        memcpy (items + count, part->items, part->items_count * sizeof *items);
+        memcpy (prices + count, part->prices_minor, part->items_count * sizeof *prices);
+        rates_count += put_rates (
+            rates + rates_count, part->rates, part->rates_count, part->items, part->prices_minor, part->items_count);
+        count += part->items_count;
+    }
+    reservation->items = items;
+    reservation->prices_minor = prices;
+    reservation->items_count = reservation->prices_minor_count = count;
+    reservation->has_rates = rates_count > count;
+    reservation->rates = rates;
+    reservation->rates_count = reservation->has_rates ? rates_count : 0;
+    if (stored.state == RESERVE_STATE_CONFIRMED || stored.stage == RESERVE_STAGE_REQUESTED)
+        show_stages (call, reservation, &stored);
+}
+
+bool reserve_parts_decided (struct service_call *call, const struct id *part)
+{
+    struct key key = key_entity (TABLE_PREPARED, part);
+    if (!service_exists (call, &key))
+        return true;
+    reserve_parts_doubt (call);
+    return false;
+}
+
+bool reserve_parts_allow (struct service_call *call, const struct reservation *reservation)
+{
+    if (reservation->has_whole && !reserve_parts_decided (call, &reservation->reservation))
+        return false;
+    if (!reservation->has_whole ||
+        reserve_has_right (call, reservation->items, reservation->items_count, RIGHT_BOOKINGS))
+        return true;
+    char whole[ID_TEXT_LEN + 1];
+    id_format (&reservation->whole, whole);
+    service_refuse_field (call, STATUS_FAILED_PRECONDITION, "PART_OF_ANOTHER",
+        service_text (call, "this is a part of reservation ", whole, "; change that one", NULL, NULL, NULL),
+        "reservation");
+    return false;
+}
+
+/* ---- news */
+
+static void tell (struct service_call *call, const struct id *reservation, const struct id *other)
+{
+    struct key key = key_table (TABLE_NEWS);
+    key_u32 (&key, shard_of (call, other));
+    key_u64 (&key, call->index);
+    key_id (&key, reservation);
+    state_put (call->state, key_of (&key), id_bytes (other));
+    call->reply->news = true;
+}
+
+void reserve_parts_leave (struct service_call *call, const struct reservation *old, const struct reservation *moved)
+{
+    for (size_t i = 0; i < old->parts_count; i++)
+        if (find_part (moved->parts, moved->parts_count, &old->parts[i].reservation) == NULL)
+            tell (call, &old->reservation, &old->parts[i].reservation);
+}
+
+void reserve_parts_report (struct service_call *call, const struct reservation *part)
+{
+    tell (call, &part->reservation, &part->whole);
+}
+
+void reserve_parts_pass_on (struct service_call *call, const struct reservation *whole)
+{
+    for (size_t i = 0; whole->has_parts && i < whole->parts_count; i++)
+        tell (call, &whole->reservation, &whole->parts[i].reservation);
+}
+
+void reserve_parts_tell (struct service_call *call, const struct reservation *reservation)
+{
+    /* Who only follows has nothing to tell; a part that is to be moved follows first. */
+    uint32_t method = call->method != NULL ? call->method->number : 0;
+    if (method == METHOD_NUMBER_TXN_FOLLOW)
+        return;
+    if (reservation->has_whole && method != METHOD_NUMBER_TXN_PREPARE)
+        tell (call, &reservation->reservation, &reservation->whole);
+    reserve_parts_pass_on (call, reservation);
+}

@@ -1,0 +1,206 @@
+/* What a reservation costs, for those who pay for it: billing/billing.h. Each of its providers is paid by itself. */
+#include "node/services/base/rights.h"
+#include "node/services/billing/billing.h"
+#include "node/services/booking/reserve/hold.h"
+#include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/reserve/reserve_deposit.h"
+#include "node/services/booking/reserve/reserve_price.h"
+#include "schemas/formats/money.h"
+#include "schemas/runtime/assert.h"
+
+/* ---- what the caller sees */
+
+struct reservation reserve_visible_share (struct service_call *call, const struct reservation *reservation, bool whole)
+{
+    if (whole)
+        return *reservation;
+    struct reserve_part part = {.items = reserve_part (call, reservation, RIGHT_BOOKINGS).items};
+    struct reservation mine, others;
+    reserve_split (call, reservation, &part, &mine, &others);
+    return mine;
+}
+
+static bool has_bills_elsewhere (struct service_call *call, const struct reservation *reservation)
+{
+    for (size_t i = 0; i < reservation->fees_count; i++)
+        if (!service_is_local (call, &reservation->fees[i].to))
+            return true;
+    return reservation->has_parts;
+}
+
+bool reserve_due (struct service_call *call, const struct reservation *reservation, bool whole, uint64_t *due_minor)
+{
+    *due_minor = 0;
+    if (call->method->number == METHOD_NUMBER_RESERVE_CREATE) { /* nothing can have been paid yet, in any shard */
+        *due_minor = reservation->stage == RESERVE_STAGE_WAITING ? 0 : reservation->total_minor;
+        return true;
+    }
+    if (whole && has_bills_elsewhere (call, reservation))
+        return false;
+    struct id payees[RESERVE_PAYEES_MAX];
+    size_t mark = call->arena->used, count = reserve_payees (call, reservation, payees);
+    for (size_t i = 0; i < count; i++) {
+        struct bill bill;
+        if (!whole && (rights_of (call, &payees[i]) & (RIGHT_BOOKINGS | RIGHT_FOR_OTHERS)) == 0)
+            continue;
+        reserve_owes (call, reservation, &payees[i], &bill);
+        *due_minor += bill_left_to_pay (call, &bill);
+        call->arena->used = mark;
+    }
+    return true;
+}
+
+void reserve_show_due (struct service_call *call, struct reservation *reservation, bool whole)
+{
+    uint64_t due_minor = 0;
+    reservation->has_due_minor = reserve_due (call, reservation, whole, &due_minor);
+    reservation->due_minor = due_minor;
+    reservation->has_decimals = true;
+    reservation->decimals = offer_decimals (reservation->currency);
+}
+
+/* ---- before it is booked */
+
+static bool has_prepaid (struct service_call *call, const struct reservation *reservation)
+{
+    struct offer_head head;
+    for (size_t i = 0; i < reservation->items_count; i++)
+        if (offer_head_load (call, &reservation->items[i].offer, &head) && head.prepaid)
+            return true;
+    return false;
+}
+
+bool reserve_has_prepaid_offer (
+    struct service_call *call, const struct reservation *reservation, const struct id *provider)
+{
+    struct offer_head head;
+    for (size_t i = 0; i < reservation->items_count; i++)
+        if (offer_head_load (call, &reservation->items[i].offer, &head) && head.prepaid &&
+            id_equal (&head.provider, provider))
+            return true;
+    return false;
+}
+
+bool reserve_pays_first (struct service_call *call, const struct reservation *reservation, const struct id *provider)
+{
+    return reserve_deposit_is_asked (call, reservation, provider) && !rights_may (call, provider, RIGHT_APPROVE);
+}
+
+static uint64_t total_with_fees (const struct reservation *reservation)
+{
+    uint64_t total_minor, fee_minor = reservation->has_fee_minor ? reservation->fee_minor : 0;
+    if (__builtin_add_overflow (reservation->total_minor, fee_minor, &total_minor))
+        total_minor = UINT64_MAX;
+    return total_minor;
+}
+
+bool reserve_can_be_paid (struct service_call *call, const struct reservation *reservation)
+{
+    return bill_check_total (call, total_with_fees (reservation), "items");
+}
+
+static bool adds_to (const struct reserve_basket *basket, const struct id *provider)
+{
+    for (size_t i = 0; i < basket->count; i++)
+        if ((basket->adds[i] || reserve_bill_adds (basket->bill, i)) && id_equal (&basket->heads[i].provider, provider))
+            return true;
+    return false;
+}
+
+/* With `exempts_desk`, a provider for whom the caller may approve bookings asks for nothing. */
+static uint64_t prepayment (struct service_call *call, const struct reservation *reservation,
+    const struct reserve_basket *basket, bool exempts_desk)
+{
+    struct id payees[RESERVE_PAYEES_MAX];
+    uint64_t due_minor = 0;
+    if ((!reservation->has_stays && !has_prepaid (call, reservation)) || PLANTED (MONEY_FOR_NOTHING))
+        return 0;
+    struct reservation booked = *reservation;
+    booked.state = RESERVE_STATE_CONFIRMED;
+    size_t count = reserve_payees (call, reservation, payees);
+    for (size_t i = 0; i < count; i++) {
+        if (exempts_desk && !reserve_pays_first (call, reservation, &payees[i]))
+            continue;
+        bool adds = basket == NULL || adds_to (basket, &payees[i]);
+        if (!reserve_has_prepaid_offer (call, reservation, &payees[i])) {
+            if (adds || reserve_deposit_grows (call, reservation, &payees[i]))
+                due_minor += reserve_deposit_unpaid (call, reservation, &payees[i]);
+        } else if (adds) {
+            struct bill bill;
+            reserve_owes (call, &booked, &payees[i], &bill);
+            due_minor += bill_due (call, &reservation->reservation, &payees[i], bill.price_minor, bill.currency);
+        }
+    }
+    return due_minor;
+}
+
+uint64_t reserve_prepayment (
+    struct service_call *call, const struct reservation *reservation, const struct reserve_basket *basket)
+{
+    return prepayment (call, reservation, basket, true);
+}
+
+bool reserve_customer_has_paid (struct service_call *call, const struct reservation *reservation)
+{
+    return total_with_fees (reservation) <= MINOR_UNITS_MAX && prepayment (call, reservation, NULL, false) == 0;
+}
+
+static const char *money_text (struct service_call *call, uint64_t minor, struct bytes currency)
+{
+    char code[4] = "";
+    memcpy (code, currency.data, sizeof code - 1);
+    return money_show (minor, code, service_alloc (call, MONEY_TEXT_SIZE));
+}
+
+/* Adds the new total and the fee of a move to its refusal, and returns them as text. A part of a booking does not know
+ * them, and the desk of one of several providers may not see them. */
+static const char *describe_move (struct service_call *call, const struct reservation *moved, struct refusal *refusal)
+{
+    struct reservation old;
+    if (moved->has_whole || !reserve_load (call, &moved->reservation, &old) ||
+        !reserve_part (call, &old, RIGHT_BOOKINGS).whole)
+        return "";
+    refusal->has_total_minor = refusal->has_fee_minor = true;
+    refusal->total_minor = moved->total_minor;
+    refusal->fee_minor = fee_since (&old, moved);
+    return service_text (call, "the new total is ", money_text (call, moved->total_minor, moved->currency),
+        ", and the fee for the change is ", money_text (call, refusal->fee_minor, moved->currency), "; ", NULL);
+}
+
+static const char *describe_unpaid (
+    struct service_call *call, const struct reservation *reservation, bool moves, struct refusal *refusal)
+{
+    const char *due = money_text (call, refusal->due_minor, reservation->currency);
+    refusal->has_currency = true;
+    refusal->currency = reservation->currency;
+    if (!moves)
+        return service_text (call, due, " must be paid before this is booked: hold it, pay that, then confirm it", NULL,
+            NULL, NULL, NULL);
+    return service_text (call, describe_move (call, reservation, refusal), due,
+        " must be paid first; pay that amount for this booking, then move it again, or ask the provider to move it",
+        NULL, NULL, NULL);
+}
+
+static bool check_paid (
+    struct service_call *call, const struct reservation *reservation, const struct reserve_basket *basket)
+{
+    if (!reserve_can_be_paid (call, reservation)) /* a place from the waiting list has the prices of that day */
+        return false;
+    struct refusal refusal = {.has_due_minor = true, .due_minor = reserve_prepayment (call, reservation, basket)};
+    if (refusal.due_minor == 0)
+        return true;
+    const char *message = describe_unpaid (call, reservation, basket != NULL, &refusal);
+    service_refuse (call, STATUS_FAILED_PRECONDITION, "NOT_PAID", message, &refusal);
+    return false;
+}
+
+bool reserve_is_paid (struct service_call *call, const struct reservation *reservation)
+{
+    return check_paid (call, reservation, NULL);
+}
+
+bool reserve_move_is_paid (
+    struct service_call *call, const struct reservation *moved, const struct reserve_basket *basket)
+{
+    return check_paid (call, moved, basket);
+}

@@ -1,0 +1,312 @@
+/* How a hold or a booking ends: Confirm, Release, Cancel. */
+#include "node/services/base/rights.h"
+#include "node/services/booking/reserve/hold.h"
+#include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/reserve/reserve_deposit.h"
+#include "node/services/booking/reserve/reserve_parts.h"
+#include "node/services/booking/reserve/reserve_price.h"
+#include "node/services/booking/reserve/reserve_units.h"
+#include "node/services/booking/reserve/sale.h"
+#include "node/services/booking/reserve/waiting.h"
+#include "node/services/inventory/seating/seating.h"
+#include "node/services/inventory/stock/calendar.h"
+#include "node/services/messaging/events/events.h"
+#include "schemas/runtime/assert.h"
+
+/* ---- Confirm */
+
+static void refuse_part (struct service_call *call)
+{
+    if (call->answered) /* with what is wrong with an item */
+        return;
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "NOT_A_PART",
+        "the items to confirm are not a part of what is held; confirm less, or leave items out to confirm the whole",
+        "items");
+}
+
+/* Exchanges the items for the part that is confirmed, at the prices of the hold; false when some of it is not held. */
+static bool take_part (
+    struct service_call *call, struct reservation *reservation, const struct reserve_item *items, size_t count)
+{
+    maitre_assert (reservation->state == RESERVE_STATE_HELD);
+    maitre_assert (count <= RESERVATION_ITEMS_COUNT_MAX);
+    if (!pricing_items_complete (call, reservation, &items, count))
+        return false;
+    struct reserve_bill *bill = reserve_bill_new (call, reservation);
+    for (size_t i = 0; i < count; i++) {
+        const struct reserve_item *item = &items[i];
+        struct offer_head head;
+        uint64_t added;
+        if (!offer_head_load (call, &item->offer, &head) ||
+            reserve_bill_add (bill, &head, item, &added) != RESERVE_BILL_FINE || added != UINT64_MAX ||
+            !sale_has_room (call, item, &head))
+            return false;
+    }
+    if (!reserve_bill_check (bill))
+        return false;
+    reservation->items = (struct reserve_item *) items;
+    reservation->items_count = count;
+    return reserve_bill_change (bill, (struct stay_fees){0}, reservation);
+}
+
+/* False after refusing: what is left of a hold has to obey its offers' rules by itself. */
+static bool is_for_sale (struct service_call *call, const struct reservation *held, const struct reservation *part)
+{
+    struct offer_head head;
+    struct sale sale = {.kind = SALE_BOOKING,
+        .customer = &held->customer,
+        .head = &head,
+        .items = part->items,
+        .count = part->items_count,
+        .old = held,
+        .added = SALE_ADDS_NOTHING};
+    for (; part->items != held->items && sale.index < sale.count; sale.index++)
+        if (offer_head_load (call, &part->items[sale.index].offer, &head) && !sale_check (call, &sale))
+            return false;
+    return part->items == held->items || seating_pacing_check (call, part->items, part->items_count, held);
+}
+
+bool reserve_book_held (
+    struct service_call *call, const struct reservation *held, struct reservation *confirmed, const struct id *actor)
+{
+    confirmed->state = RESERVE_STATE_CONFIRMED;
+    struct counter_plan *plan = counter_plan_new (call, &held->customer);
+    if (!reserve_plan_items (call, plan, held, -1) || !reserve_plan_items (call, plan, confirmed, 1) ||
+        counter_plan_grows (plan))
+        return false;
+    maitre_assert (confirmed->prices_minor_count == confirmed->items_count);
+    counter_plan_commit (plan);
+    hold_remove (call, held);
+    maitre_assert (held->state == RESERVE_STATE_HELD);
+    confirmed->has_hold_expires_ms = false;
+    reserve_enter (call, confirmed, RESERVE_STATE_CONFIRMED, actor);
+    reserve_store (call, confirmed);
+    reserve_parts_leave (call, held, confirmed);
+    if (confirmed->items != held->items)
+        reserve_index (
+            call, &held->reservation, held->items, held->items_count, confirmed->items, confirmed->items_count);
+    maitre_assert (confirmed->state == RESERVE_STATE_CONFIRMED);
+    maitre_assert (!confirmed->has_hold_expires_ms);
+    return true;
+}
+
+void reserve_confirm_held (struct service_call *call, const struct reservation *held, const struct reservation *wanted)
+{
+    struct reservation confirmed = *wanted;
+    maitre_assert (!call->answered);
+    if (confirmed.total_minor > held->total_minor) { /* by further guests or extras */
+        refuse_part (call);
+        return;
+    }
+    reserve_keep_note (call, held, &confirmed);
+    if ((confirmed.items != held->items && !reserve_units_check (call, &confirmed)))
+        return;
+    if (reserve_book_held (call, held, &confirmed, &call->principal.id))
+        reserve_answer (call, &confirmed);
+    else if (!call->damaged)
+        refuse_part (call);
+}
+
+/* Other shards keep what they have of it, or give back what is not wanted: they are asked, as when it is moved. */
+void reserve_confirm_prepare (struct service_call *call, struct services_prepare *prepare, struct bytes *logged_body)
+{
+    const struct reserve_confirm_request *request = call->request;
+    struct reservation held;
+    (void) logged_body;
+    if (!reserve_load (call, &request->reservation, &held) || !held.has_parts || held.state != RESERVE_STATE_HELD ||
+        !reserve_part (call, &held, RIGHT_BOOKINGS).whole ||
+        !(request->has_items ? reserve_parts_within (&held, request->items, request->items_count)
+                             : reserve_deposit_is_elsewhere (&held)))
+        return;
+    prepare->kind = SERVICES_PREPARE_PARTS;
+    prepare->whole = request->reservation;
+}
+
+/* Of what is in several shards. */
+static void confirm_spread (struct service_call *call, const struct reservation *held)
+{
+    const struct reserve_confirm_request *request = call->request;
+    struct reservation confirmed = *held;
+    struct reserve_shares shares;
+    if (!reserve_parts_within (held, request->items, request->items_count)) {
+        refuse_part (call);
+        return;
+    }
+    if (!reserve_parts_open_move (call, held, true, request->items, request->items_count, &shares))
+        return;
+    if (!take_part (call, &confirmed, shares.items, shares.count)) {
+        refuse_part (call);
+        return;
+    }
+    if (!is_for_sale (call, held, &confirmed) || !reserve_parts_add (call, &shares, &confirmed) ||
+        !reserve_is_paid (call, &confirmed))
+        return;
+    reserve_keep_note (call, held, &confirmed);
+    reserve_confirm_held (call, held, &confirmed);
+}
+
+/* All of a hold whose parts have deposits. Their shards have prepared them again, which they do only if these are paid. */
+static void confirm_deposits (struct service_call *call, const struct reservation *held)
+{
+    struct reservation confirmed = *held;
+    struct reserve_shares shares;
+    struct reserve_item *items;
+    size_t count = reserve_deposit_all_items (call, held, &items);
+    confirmed.total_minor -= reserve_parts_total (held);
+    if (reserve_parts_open_move (call, held, true, items, count, &shares) &&
+        reserve_parts_add (call, &shares, &confirmed) && reserve_is_paid (call, &confirmed))
+        reserve_confirm_held (call, held, &confirmed);
+}
+
+void reserve_confirm_apply (struct service_call *call)
+{
+    const struct reserve_confirm_request *request = call->request;
+    struct reservation held;
+    if (!reserve_open_hold (call, &request->reservation, &held) ||
+        !reserve_has_version (call, &held, request->has_version, request->version))
+        return;
+    if (request->has_items && held.has_parts) {
+        confirm_spread (call, &held);
+        return;
+    }
+    if (reserve_deposit_is_elsewhere (&held)) {
+        confirm_deposits (call, &held);
+        return;
+    }
+    struct reservation confirmed = held;
+    if (request->has_items && !take_part (call, &confirmed, request->items, request->items_count))
+        refuse_part (call);
+    else if (is_for_sale (call, &held, &confirmed) && reserve_is_paid (call, &confirmed))
+        reserve_confirm_held (call, &held, &confirmed);
+}
+
+/* ---- Release and Cancel */
+
+void reserve_end (
+    struct service_call *call, struct reservation *reservation, enum reserve_stage stage, const struct id *actor)
+{
+    enum reserve_state state = reserve_state_of (stage);
+    maitre_assert ((reservation->state == RESERVE_STATE_HELD && state == RESERVE_STATE_RELEASED) ||
+                   (reservation->state == RESERVE_STATE_CONFIRMED && state == RESERVE_STATE_CANCELLED));
+    struct counter_plan *plan = counter_plan_new (call, &reservation->customer);
+    if (!reserve_plan_items (call, plan, reservation, -1))
+        return;
+    if (!PLANTED (UNITS_NOT_RETURNED) && !(stage == RESERVE_STAGE_DECLINED && PLANTED (DECLINED_KEEPS_ITS_PLACE)))
+        counter_plan_commit (plan);
+    if (reservation->state == RESERVE_STATE_HELD)
+        hold_remove (call, reservation);
+    reservation->stage = stage;
+    reserve_enter (call, reservation, state, actor);
+    reserve_store (call, reservation);
+    maitre_assert (reservation->state == state);
+}
+
+void reserve_give_back (struct service_call *call, struct reservation *reservation, enum reserve_stage stage)
+{
+    reserve_end (call, reservation, stage, &call->principal.id);
+    if (!call->damaged)
+        reserve_answer (call, reservation);
+}
+
+/* One of several providers takes its own items out. The rest stays as it is, and the customer can read what is gone. */
+static void withdraw (struct service_call *call, const struct reservation *whole, const struct reservation *mine,
+    const struct reservation *others)
+{
+    maitre_assert (mine->items_count >= 1);
+    maitre_assert (others->items_count >= 1 || others->has_parts);
+    struct reservation rest = *others;
+    struct counter_plan *plan = counter_plan_new (call, &whole->customer);
+    if (!reserve_plan_items (call, plan, mine, -1))
+        return;
+    size_t before = whole->withdrawn_count, count = before + mine->items_count, dropped = 0;
+    struct reserve_item *withdrawn = service_alloc (call, count * sizeof *withdrawn);
+    if (before > 0)
+        memcpy (withdrawn, whole->withdrawn, before * sizeof *withdrawn);
+    memcpy (withdrawn + before, mine->items, mine->items_count * sizeof *withdrawn);
+    if (count > RESERVATION_WITHDRAWN_COUNT_MAX)
+        dropped = count - RESERVATION_WITHDRAWN_COUNT_MAX;
+    rest.has_withdrawn = true;
+    rest.withdrawn = withdrawn + dropped;
+    rest.withdrawn_count = count - dropped;
+    reserve_keep_note (call, whole, &rest);
+    reserve_freed_keep (call, whole, &rest);
+    stay_withdraw (call, mine, &rest);
+    counter_plan_commit (plan);
+    if (whole->state == RESERVE_STATE_HELD)
+        hold_remove (call, whole);
+    reserve_enter (call, &rest, (enum reserve_state) whole->state, &call->principal.id);
+    reserve_store (call, &rest);
+    reserve_index (call, &rest.reservation, whole->items, whole->items_count, rest.items, rest.items_count);
+    if (whole->state == RESERVE_STATE_HELD)
+        hold_add (call, &rest);
+    /* To the caller his part has ended. */
+    struct reserve_reply reply = {.reservation = rest.reservation,
+        .state = whole->state == RESERVE_STATE_HELD ? RESERVE_STATE_RELEASED : RESERVE_STATE_CANCELLED,
+        .version = rest.version};
+    reply.has_cursor = true;
+    reply.cursor = events_behind (call);
+    service_reply_ok (call, &reserve_reply_type, &reply);
+}
+
+void reserve_release_apply (struct service_call *call)
+{
+    const struct reserve_release_request *request = call->request;
+    struct reservation reservation, mine, others;
+    struct reserve_part part;
+    if (!reserve_open_part (call, &request->reservation, &reservation, &part))
+        return;
+    bool waits = reservation.stage == RESERVE_STAGE_WAITING;
+    if (reservation.state != RESERVE_STATE_HELD && !waits) {
+        reserve_refuse_state (call, &reservation);
+        return;
+    }
+    if (!reserve_has_version (call, &reservation, request->has_version, request->version))
+        return;
+    if (waits) {
+        waiting_end (call, &reservation, &call->principal.id);
+        reserve_answer (call, &reservation);
+        return;
+    }
+    reserve_split (call, &reservation, &part, &mine, &others);
+    bool leaves = others.items_count > 0 || others.has_parts;
+    if (leaves && reservation.stage == RESERVE_STAGE_REQUESTED)
+        reserve_give_back (call, &reservation, RESERVE_STAGE_DECLINED); /* who asks for all of it wants all of it */
+    else if (leaves)
+        withdraw (call, &reservation, &mine, &others);
+    else
+        reserve_give_back (call, &reservation, RESERVE_STAGE_RELEASED);
+}
+
+void reserve_cancel_apply (struct service_call *call)
+{
+    const struct reserve_cancel_request *request = call->request;
+    struct reservation reservation, mine, others;
+    struct reserve_part part;
+    if (!reserve_open_part (call, &request->reservation, &reservation, &part))
+        return;
+    if (reservation.state != RESERVE_STATE_CONFIRMED) {
+        reserve_refuse_state (call, &reservation);
+        return;
+    }
+    if (!reserve_has_version (call, &reservation, request->has_version, request->version))
+        return;
+    reserve_split (call, &reservation, &part, &mine, &others);
+    if (!PLANTED (CANCELLED_AFTER_CHECK_IN) && !reserve_may_cancel (call, &mine))
+        return;
+    const uint64_t *expected_fee = request->has_expected_fee_minor ? &request->expected_fee_minor : NULL;
+    bool withdraws = others.items_count > 0 || others.has_parts;
+    /* The last of several providers leaves like the others, with no fee but that of a no-show. */
+    bool leaves = reserve_part_is_one_of_several (&reservation, &part) || (!part.whole && reservation.has_withdrawn);
+    struct stay_fees fees = {.waived = request->waive_fee, .withdrawal = leaves && !request->guests_wish};
+    struct reservation *after = withdraws ? &others : &reservation;
+    if (!stay_cancel (call, &mine, fees, after) ||
+        !reserve_parts_fee (call, &mine, FEE_CAUSE_CANCELLATION, fees.waived, after))
+        return;
+    stay_keep_charges (call, &mine, after);
+    if (!reserve_price_is_expected (call, &mine, after, true, NULL, expected_fee))
+        return;
+    if (withdraws)
+        withdraw (call, &reservation, &mine, &others);
+    else
+        reserve_give_back (call, &reservation, RESERVE_STAGE_CANCELLED);
+}

@@ -1,0 +1,245 @@
+#include "node/services/booking/reserve/reserve_units.h"
+
+#include "node/services/base/rights.h"
+#include "node/services/inventory/units/units_join.h"
+#include "schemas/generated/txn.h"
+
+static bool has_units (struct service_call *call, const struct reserve_item *item)
+{
+    struct offer_head head;
+    return offer_head_load (call, &item->offer, &head) && (head.features & OFFER_HAS_UNITS) != 0;
+}
+
+bool reserve_units_concern (struct service_call *call, const struct reservation *reservation)
+{
+    for (size_t i = 0; i < reservation->items_count; i++)
+        if (has_units (call, &reservation->items[i]))
+            return true;
+    return false;
+}
+
+/* Lists the items whose offers have units. */
+static size_t list_items (struct service_call *call, const struct reservation *reservation, struct units_item *out)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < reservation->items_count; i++) {
+        const struct reserve_item *item = &reservation->items[i];
+        if (!has_units (call, item))
+            continue;
+        enum reserve_stage stage = reserve_item_stage (reservation, i);
+        out[count++] = (struct units_item){.offer = item->offer,
+            .begin = item->first,
+            .end = item->first + reserve_item_count (item),
+            .taken = reserve_item_taken (reservation, item),
+            .quantity = reserve_item_quantity (item),
+            .people = item->has_people ? (uint32_t) item->people : 0,
+            .arrived = stage == RESERVE_STAGE_CHECKED_IN || stage == RESERVE_STAGE_COMPLETED,
+            .left = stage == RESERVE_STAGE_COMPLETED};
+    }
+    return count;
+}
+
+static void make_demand (struct service_call *call, const struct reservation *reservation, struct units_demand *demand)
+{
+    demand->reservation = reservation->reservation;
+    demand->is_new = reservation->version == 0;
+    demand->is_direct =
+        reservation->version <= 1 && reservation->state == RESERVE_STATE_CONFIRMED && !reservation->has_whole;
+    demand->is_part = reservation->has_whole;
+    demand->is_prepared = demand->is_adopted = false;
+    demand->prepared_count = 0;
+    demand->count = list_items (call, reservation, demand->items);
+}
+
+static void add_prepared (struct service_call *call, const struct reservation *prepared, struct units_demand *demand)
+{
+    demand->is_prepared = true;
+    demand->prepared_count = list_items (call, prepared, demand->prepared);
+}
+
+/* ---- checking */
+
+bool reserve_units_fit (struct service_call *call, const struct reservation *reservation, struct units_problem *problem)
+{
+    struct units_demand demand;
+    make_demand (call, reservation, &demand);
+    *problem = (struct units_problem){.verdict = UNITS_FITS};
+    return demand.count == 0 || units_check (call, &demand, problem);
+}
+
+bool reserve_units_check (struct service_call *call, const struct reservation *reservation)
+{
+    struct units_problem problem;
+    if (reserve_units_fit (call, reservation, &problem))
+        return true;
+    units_refuse (call, &problem);
+    return false;
+}
+
+bool reserve_units_check_in (struct service_call *call, const struct reservation *reservation)
+{
+    struct units_problem problem;
+    if (!reserve_units_fit (call, reservation, &problem) &&
+        (problem.verdict == UNITS_OCCUPIED || problem.verdict == UNITS_REOCCUPIED))
+        units_refuse (call, &problem);
+    return !call->answered && !call->damaged;
+}
+
+bool reserve_units_check_prepared (
+    struct service_call *call, const struct reservation *present, const struct reservation *prepared)
+{
+    struct units_demand demand;
+    struct units_problem problem;
+    make_demand (call, present, &demand);
+    add_prepared (call, prepared, &demand);
+    demand.reservation = prepared->reservation;
+    if (demand.prepared_count == 0 || units_check (call, &demand, &problem))
+        return true;
+    units_refuse (call, &problem);
+    return false;
+}
+
+void reserve_units_plan (struct service_call *call, struct counter_plan *plan, const struct reservation *reservation)
+{
+    struct units_demand demand;
+    struct key key = key_entity (TABLE_UNIT_BOOKING, &reservation->reservation);
+    if (!service_exists (call, &key))
+        return;
+    make_demand (call, reservation, &demand);
+    units_plan_upgrades (call, plan, &demand);
+}
+
+/* ---- following */
+
+/* Whether the last item that had a unit may just have left the reservation. Other changes need no look at its stays. */
+static bool may_have_lost_items (const struct service_call *call, const struct reservation *reservation)
+{
+    uint32_t method = call->method != NULL ? call->method->number : 0;
+    return reservation->has_whole || reservation->has_withdrawn || method == METHOD_NUMBER_RESERVE_MOVE ||
+           (method == METHOD_NUMBER_RESERVE_CONFIRM &&
+               ((const struct reserve_confirm_request *) call->request)->has_items) ||
+           call->index == 0; /* the recount */
+}
+
+/* What a stored reservation needs. False when it has nothing to do with units. */
+static bool stored_demand (
+    struct service_call *call, const struct reservation *reservation, struct units_demand *demand)
+{
+    size_t mark = call->arena->used;
+    struct key key = key_entity (TABLE_PREPARED, &reservation->reservation);
+    struct txn_prepared prepared;
+    make_demand (call, reservation, demand);
+    demand->is_new = false;
+    if (reservation->has_whole && service_load (call, &key, &txn_prepared_type, &prepared))
+        add_prepared (call, &prepared.part, demand);
+    call->arena->used = mark;
+    bool concerns = demand->count + demand->prepared_count > 0;
+    if (reservation->state != RESERVE_STATE_HELD && reservation->state != RESERVE_STATE_CONFIRMED)
+        demand->count = 0;
+    key = key_entity (TABLE_UNIT_BOOKING, &reservation->reservation);
+    return concerns || (may_have_lost_items (call, reservation) && service_exists (call, &key));
+}
+
+void reserve_units_follow (struct service_call *call, const struct reservation *reservation)
+{
+    struct units_demand demand;
+    if (stored_demand (call, reservation, &demand))
+        units_follow (call, &demand);
+}
+
+void reserve_units_adopt (struct service_call *call, const struct reservation *reservation)
+{
+    struct units_demand demand;
+    if (!stored_demand (call, reservation, &demand))
+        return;
+    demand.is_adopted = true;
+    units_follow (call, &demand);
+}
+
+void reserve_units_follow_prepared (struct service_call *call, const struct reservation *part)
+{
+    size_t mark = call->arena->used;
+    struct reservation present;
+    if (!reserve_load (call, &part->reservation, &present))
+        present = (struct reservation){.reservation = part->reservation, .has_whole = true};
+    reserve_units_follow (call, &present);
+    call->arena->used = mark;
+}
+
+static bool may_await_adoption (struct service_call *call, const struct units_demand *demand)
+{
+    struct offer_head head;
+    for (size_t i = 0; i < demand->count; i++)
+        if (offer_head_load (call, &demand->items[i].offer, &head) && units_are_adopting (call, &head.provider))
+            return true;
+    return false;
+}
+
+void reserve_units_recount (struct service_call *call, const struct reservation *reservation, struct recount *recount)
+{
+    struct units_demand demand;
+    if (stored_demand (call, reservation, &demand) && !units_are_current (call, &demand) &&
+        !may_await_adoption (call, &demand))
+        recount_drift (recount, "the stays of a reservation differ from its items", &reservation->reservation);
+}
+
+/* ---- showing */
+
+static void add_names (struct service_call *call, const struct unit_place *place, struct unit_assignment *assignment)
+{
+    for (size_t i = 0; i < place->numbers_count && assignment->units_count < UNITS_SET_MAX; i++) {
+        struct unit unit;
+        if (!units_load (call, &place->offer, (uint32_t) place->numbers[i], &unit))
+            return;
+        assignment->units[assignment->units_count++] = unit.name;
+        assignment->has_dirty = assignment->dirty = assignment->dirty || unit.dirty;
+    }
+}
+
+static void describe (struct service_call *call, const struct unit_booking *booking, const struct unit_stay *stay,
+    struct unit_assignment *assignment)
+{
+    const struct unit_place *place = units_place_of (stay);
+    assignment->offer = place->offer;
+    assignment->first = stay->begin;
+    assignment->count = stay->end > stay->begin ? stay->end - stay->begin : 1;
+    assignment->has_locked = assignment->locked = stay->locked;
+    assignment->has_sold_offer = !id_equal (&place->offer, &stay->offer);
+    assignment->sold_offer = stay->offer;
+    assignment->units =
+        service_alloc (call, (stay->has_group ? UNITS_SET_MAX : place->numbers_count) * sizeof *assignment->units);
+    add_names (call, place, assignment);
+    for (size_t i = 0; stay->has_group && i < booking->stays_count; i++)
+        if (booking->stays[i].companion && booking->stays[i].group == stay->group)
+            add_names (call, booking->stays[i].places, assignment);
+    assignment->missing_seats = stay->left ? 0 : units_seats_missing (call, booking, stay);
+    assignment->has_missing_seats = assignment->missing_seats > 0;
+}
+
+size_t reserve_units_assignments (
+    struct service_call *call, const struct id *reservation, struct unit_assignment **assignments)
+{
+    struct unit_booking booking;
+    size_t count = 0;
+    units_booking_load (call, reservation, &booking);
+    *assignments = service_zero (call, booking.stays_count * sizeof **assignments);
+    /* Only a prepared move has more stays than a reply holds, and its additional ones come last. */
+    for (size_t i = 0; i < booking.stays_count && count < UNITS_STAYS_MAX; i++) {
+        struct offer_head head;
+        if (booking.stays[i].companion || !offer_head_load (call, &booking.stays[i].offer, &head) ||
+            !rights_may (call, &head.provider, RIGHT_BOOKINGS))
+            continue;
+        (*assignments)[count].stay = i + 1;
+        describe (call, &booking, &booking.stays[i], &(*assignments)[count++]);
+    }
+    return count;
+}
+
+void reserve_units_show (struct service_call *call, struct reservation *reservation)
+{
+    if (!reserve_units_concern (call, reservation))
+        return;
+    reservation->assignments_count =
+        reserve_units_assignments (call, &reservation->reservation, &reservation->assignments);
+    reservation->has_assignments = reservation->assignments_count > 0;
+}

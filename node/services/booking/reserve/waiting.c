@@ -1,0 +1,346 @@
+#include "node/services/booking/reserve/waiting.h"
+
+#include "node/services/base/outcomes/outcomes.h"
+#include "node/services/booking/reserve/hold.h"
+#include "node/services/booking/reserve/reserve_limit.h"
+#include "node/services/booking/reserve/reserve_price.h"
+#include "node/services/booking/reserve/reserve_units.h"
+#include "node/services/booking/reserve/sale.h"
+#include "node/services/inventory/seating/seating.h"
+#include "node/services/inventory/stock/calendar.h"
+#include "node/services/inventory/units/units_join.h"
+#include "schemas/runtime/assert.h"
+
+#define MARKED_MAX 64
+#define DAY_MS UINT64_C (86400000)
+
+bool waiting_is_needed (struct service_call *call, const struct reserve_basket *basket, const struct id *customer)
+{
+    struct counter_shortage shortage;
+    struct counter_plan *plan = counter_plan_new (call, customer);
+    for (size_t i = 0; i < basket->count; i++)
+        counter_plan_add (plan, &basket->heads[i], basket->items[i].first, reserve_item_count (&basket->items[i]),
+            (int32_t) reserve_item_quantity (&basket->items[i]), 0);
+    enum seating_pace pace = seating_pacing_of (call, basket->items, basket->count, NULL);
+    if (pace == SEATING_PACE_TOO_LARGE)
+        return false; /* waiting would not help, so it is refused */
+    if (pace == SEATING_PACE_FULL && counter_plan_check (plan, &shortage) == COUNTER_FITS)
+        return true;
+    if (counter_plan_check (plan, &shortage) != COUNTER_FITS)
+        return shortage.verdict == COUNTER_SOLD_OUT;
+    struct reservation wanted = {.items = (struct reserve_item *) basket->items, .items_count = basket->count};
+    struct units_problem problem;
+    return !reserve_units_fit (call, &wanted, &problem) && problem.verdict == UNITS_NONE_FREE;
+}
+
+static bool has_place (struct service_call *call, const struct id *offer)
+{
+    struct id *ids;
+    if (counter_waiting_list (call, offer, &ids) < COUNTER_WAITING_MAX)
+        return true;
+    struct refusal refusal = {.has_offer = true, .offer = *offer, .has_limit = true, .limit = COUNTER_WAITING_MAX};
+    service_refuse (call, STATUS_FAILED_PRECONDITION, "WAITING_FULL",
+        "the waiting list of this offer is full; choose another time or offer, or come again later", &refusal);
+    return false;
+}
+
+/* A night is waited for until its day is over, in UTC. */
+static uint64_t ends_ms (const struct offer_head *head, uint64_t first, uint64_t now_ms)
+{
+    uint32_t bucket_s = calendar_bucket_s (head);
+    uint64_t end_ms = calendar_start_s (head, first + (bucket_s == ZONE_DAY_S ? 1 : 0)) * 1000;
+    return end_ms > now_ms ? end_ms : now_ms + WAITING_TTL_MS;
+}
+
+bool waiting_begin (struct service_call *call, const struct reserve_basket *basket, struct reservation *reservation)
+{
+    reservation->has_waits_until_ms = true;
+    reservation->waits_until_ms = UINT64_MAX;
+    for (size_t i = 0; i < basket->count; i++) {
+        const struct offer_head *head = &basket->heads[i];
+        if (!has_place (call, &head->offer) || (!id_is_zero (&head->quota) && !has_place (call, &head->quota)))
+            return false;
+        uint64_t end_ms = ends_ms (head, basket->items[i].first, call->time_ms);
+        if (end_ms < reservation->waits_until_ms)
+            reservation->waits_until_ms = end_ms;
+    }
+    maitre_assert (reservation->waits_until_ms > call->time_ms);
+    return reserve_guest_may_wait (call, basket);
+}
+
+void waiting_end (struct service_call *call, struct reservation *waiting, const struct id *actor)
+{
+    maitre_assert (waiting->stage == RESERVE_STAGE_WAITING);
+    hold_remove (call, waiting);
+    waiting->has_waits_until_ms = false;
+    waiting->stage = RESERVE_STAGE_LEFT;
+    reserve_enter (call, waiting, RESERVE_STATE_RELEASED, actor);
+    reserve_store (call, waiting);
+}
+
+/* ---- does it fit? */
+
+static bool is_for_sale (
+    struct service_call *call, const struct reservation *waiting, size_t i, struct offer_head *head)
+{
+    struct sale sale = {.kind = SALE_WAITED,
+        .customer = &waiting->customer,
+        .head = head,
+        .items = waiting->items,
+        .count = waiting->items_count,
+        .index = i,
+        .added = waiting->items[i].first};
+    if (offer_head_load (call, &waiting->items[i].offer, head))
+        return sale_is_allowed (call, &sale);
+    service_damage (call); /* offers are never deleted */
+    return false;
+}
+
+/* What it would hold, at today's price; NULL when it does not fit, or not now. */
+static struct counter_plan *plan_hold (struct service_call *call, struct reservation *held, struct hold_limits *limits)
+{
+    struct counter_plan *plan = counter_plan_new (call, &held->customer);
+    struct reserve_bill *bill = reserve_bill_new (call, NULL);
+    struct counter_shortage shortage;
+    for (size_t i = 0; i < held->items_count; i++) {
+        const struct reserve_item *item = &held->items[i];
+        struct offer_head head;
+        uint64_t added;
+        if (!is_for_sale (call, held, i, &head) || reserve_bill_add (bill, &head, item, &added) != RESERVE_BILL_FINE)
+            return NULL;
+        hold_limit_answer (limits, &head, WAITING_ANSWER_MS);
+        counter_plan_add (
+            plan, &head, item->first, reserve_item_count (item), (int32_t) reserve_item_quantity (item), 0);
+    }
+    if (counter_plan_check (plan, &shortage) != COUNTER_FITS && !PLANTED (WAITING_GETS_WHAT_IS_TAKEN))
+        return NULL;
+    if (seating_pacing_of (call, held->items, held->items_count, NULL) != SEATING_PACE_FITS)
+        return NULL;
+    struct units_problem problem;
+    if (!reserve_guest_fits (call, held) || !reserve_units_fit (call, held, &problem))
+        return NULL;
+    if (held->has_promotion) /* it has had its use since it joined the list */
+        reserve_bill_promote (bill, &held->promotion);
+    if (reserve_bill_finish (bill) != PRICING_FINE)
+        return NULL;
+    reserve_bill_put (bill, held);
+    return plan;
+}
+
+/* As the customer would be asked, whoever made room for him. */
+static struct counter_plan *plan_as_customer (
+    struct service_call *call, struct reservation *held, struct hold_limits *limits)
+{
+    const struct principal caller = call->principal;
+    call->principal = (struct principal){.id = held->customer, .kind = PRINCIPAL_KIND_USER, .roles = ROLE_CUSTOMER};
+    struct counter_plan *plan = plan_hold (call, held, limits);
+    call->principal = caller;
+    return plan;
+}
+
+/* It has an ordinary hold from now on. */
+static void give_place (struct service_call *call, const struct reservation *waiting, struct reservation *held,
+    struct counter_plan *plan, const struct hold_limits *limits)
+{
+    static const struct id nobody = {0};
+    hold_remove (call, waiting);
+    counter_plan_commit (plan);
+    held->has_waits_until_ms = false;
+    held->has_hold_expires_ms = true;
+    held->hold_expires_ms = call->time_ms + limits->usual_ms;
+    reserve_enter (call, held, RESERVE_STATE_HELD, &nobody);
+    reserve_store (call, held);
+    hold_add (call, held);
+}
+
+bool waiting_fits (struct service_call *call, const struct reservation *waiting)
+{
+    struct hold_limits limits = HOLD_LIMITS_NONE;
+    struct reservation held = *waiting;
+    return plan_as_customer (call, &held, &limits) != NULL && !call->damaged;
+}
+
+bool waiting_take (struct service_call *call, const struct reservation *waiting, const struct reserve_shares *shares,
+    struct reservation *held)
+{
+    struct hold_limits limits = HOLD_LIMITS_NONE;
+    *held = *waiting;
+    held->has_wanted = false;
+    held->wanted_count = 0;
+    struct counter_plan *plan = plan_as_customer (call, held, &limits);
+    if (plan == NULL) {
+        service_refuse (call, STATUS_FAILED_PRECONDITION, "SOLD_OUT", "it is not free; wait on", NULL);
+        return false;
+    }
+    reserve_parts_limit (&limits, shares->parts, shares->parts_count);
+    if (call->damaged || !reserve_parts_add (call, shares, held))
+        return false;
+    give_place (call, waiting, held, plan, &limits);
+    return !call->damaged;
+}
+
+/* Gives the waiting reservation its place, if it fits. */
+static void offer_place (struct service_call *call, const struct id *id)
+{
+    struct reservation waiting;
+    struct hold_limits limits = HOLD_LIMITS_NONE;
+    if (!reserve_load (call, id, &waiting) || waiting.stage != RESERVE_STAGE_WAITING) {
+        service_damage (call);
+        return;
+    }
+    if (waiting.has_wanted)
+        return; /* it is tried together with the others: txn_wait.c */
+    struct reservation held = waiting;
+    struct counter_plan *plan = waiting.waits_until_ms > call->time_ms ? plan_as_customer (call, &held, &limits) : NULL;
+    if (plan != NULL && !call->damaged)
+        give_place (call, &waiting, &held, plan, &limits);
+}
+
+/* ---- whom to ask */
+
+/* A counter's mark is empty, or names who is asked next. The list starts again if they have left meanwhile. */
+static size_t resume_at (struct bytes mark, const struct id *ids, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        if (bytes_equal (mark, id_bytes (&ids[i])))
+            return i;
+    return 0;
+}
+
+void waiting_serve_counter (struct service_call *call, const struct id *offer)
+{
+    struct key key = key_entity (TABLE_COUNTER_FREED, offer);
+    struct bytes mark;
+    struct id *ids;
+    if (!state_get (call->state, key_of (&key), &mark) || (mark.len > 0 && call->waiting_work >= WAITING_WORK_MAX))
+        return;
+    size_t used = call->arena->used;
+    mark = service_copy (call, mark);
+    service_remove (call, &key);
+    size_t count = counter_waiting_list (call, offer, &ids), next = resume_at (mark, ids, count);
+    for (; next < count && call->waiting_work < WAITING_WORK_MAX && !call->damaged; next++) {
+        size_t row_used = call->arena->used;
+        uint64_t work = meter.used;
+        offer_place (call, &ids[PLANTED (WAITING_LAST_COMES_FIRST) ? count - 1 - next : next]);
+        call->waiting_work += meter.used - work;
+        call->arena->used = row_used;
+    }
+    if (next < count) {
+        /* Giving a place can mark the counter again, and then everybody is asked again. */
+        state_put (call->state, key_of (&key), id_bytes (&ids[service_exists (call, &key) ? 0 : next]));
+        call->meta->next_deadline_ms = 0;
+    }
+    call->arena->used = used;
+}
+
+bool waiting_is_served (struct service_call *call, const struct offer_head *head)
+{
+    const struct id *counters[] = {&head->offer, &head->quota};
+    struct bytes mark;
+    for (size_t i = 0; i < 2 && call->meta->next_deadline_ms == 0 && !call->for_portal; i++) {
+        struct key key = key_entity (TABLE_COUNTER_FREED, counters[i]);
+        if (!state_get (call->state, key_of (&key), &mark) || mark.len == 0)
+            continue;
+        service_refuse (call, STATUS_ABORTED, "IN_DOUBT",
+            "what has become free is being offered to the waiting list first; send the same request id again", NULL);
+        call->in_doubt = true;
+        call->reply->retry_after_ms = 50;
+        return false;
+    }
+    return true;
+}
+
+struct marked {
+    bool begun; /* which counters to collect */
+    struct id ids[MARKED_MAX];
+    size_t count;
+};
+
+static bool marked_visit (void *argument, struct bytes key, struct bytes value)
+{
+    struct marked *marked = argument;
+    if ((value.len > 0) == marked->begun && key_read_id (key, 1, &marked->ids[marked->count]))
+        marked->count++;
+    return marked->count < MARKED_MAX;
+}
+
+static size_t serve_marked (struct service_call *call, bool begun)
+{
+    struct marked marked = {.begun = begun};
+    struct key from = key_table (TABLE_COUNTER_FREED), to = from;
+    key_after_prefix (&to);
+    state_scan (call->state, key_of (&from), key_of (&to), false, marked_visit, &marked);
+    size_t first = begun ? call->index : 0; /* long lists take turns */
+    for (size_t i = 0; i < marked.count && !call->damaged; i++)
+        waiting_serve_counter (call, &marked.ids[(first + i) % marked.count]);
+    return marked.count;
+}
+
+void waiting_serve (struct service_call *call, bool is_timer)
+{
+    for (size_t counters = 0, more = 1; more > 0 && counters < WAITING_COUNTERS_MAX; counters += more)
+        more = serve_marked (call, false);
+    if (is_timer)
+        (void) serve_marked (call, true);
+    call->meta->next_deadline_ms = hold_first_due (call->state);
+}
+
+/* ---- for those who look */
+
+static bool overlaps (const struct reservation *a, const struct reservation *b)
+{
+    for (size_t i = 0; i < a->items_count; i++)
+        for (size_t j = 0; j < b->items_count; j++) {
+            const struct reserve_item *x = &a->items[i], *y = &b->items[j];
+            if (id_equal (&x->offer, &y->offer) && x->first < y->first + reserve_item_count (y) &&
+                y->first < x->first + reserve_item_count (x))
+                return true;
+        }
+    return false;
+}
+
+uint64_t waiting_place (struct service_call *call, const struct reservation *waiting)
+{
+    size_t mark = call->arena->used;
+    struct id *ids;
+    size_t count = counter_waiting_list (call, &waiting->items[0].offer, &ids);
+    uint64_t place = 1;
+    for (size_t i = 0; i < count && !id_equal (&ids[i], &waiting->reservation); i++) {
+        struct reservation before;
+        size_t used = call->arena->used;
+        if (!reserve_load (call, &ids[i], &before))
+            service_damage (call);
+        else if (overlaps (&before, waiting))
+            place++;
+        call->arena->used = used;
+    }
+    call->arena->used = mark;
+    return place;
+}
+
+/* A change of the provider's time zone can lift a restriction, and serves nobody. */
+static bool has_restrictions (struct service_call *call, const struct reservation *waiting)
+{
+    struct offer_head head;
+    for (size_t i = 0; i < waiting->items_count; i++)
+        if (offer_head_load (call, &waiting->items[i].offer, &head) && (head.features & OFFER_HAS_RESTRICTIONS) != 0)
+            return true;
+    return false;
+}
+
+bool waiting_is_forgotten (struct service_call *call, const struct reservation *waiting)
+{
+    /* Near its end a change of the provider's time zone may decide. A payment or a check-in makes room in the guests'
+     * share without freeing stock, so nobody is served then. */
+    if (waiting->has_wanted || waiting->waits_until_ms <= call->time_ms + 2 * DAY_MS ||
+        hold_first_due (call->state) == 0 || reserve_guest_has_share (call, waiting) ||
+        has_restrictions (call, waiting))
+        return false;
+    /* Nor when the offer that would lend a table to a combination is opened again, or gets more capacity. */
+    for (size_t i = 0; i < waiting->items_count; i++) {
+        struct offer_head head;
+        if (offer_head_load (call, &waiting->items[i].offer, &head) && units_tables_span_offers (call, &head))
+            return false;
+    }
+    return waiting_fits (call, waiting);
+}

@@ -1,0 +1,224 @@
+#include "node/services/booking/stay/night.h"
+
+#include <stdlib.h>
+
+#include "node/services/pricing/pricing_discount.h"
+#include "schemas/runtime/assert.h"
+
+#define LINE_WORK 3
+#define PAIR_WORK 4
+
+static bool same_rate (const struct commitment *a, const struct commitment *b)
+{
+    return id_equal (&a->offer, &b->offer) && bytes_equal (a->rate_plan, b->rate_plan);
+}
+
+int night_compare (const void *a, const void *b)
+{
+    const struct commitment *x = a, *y = b;
+    const uint64_t keys[][2] = {{x->charge_micro, y->charge_micro}, {x->price_minor, y->price_minor},
+        {x->base_minor, y->base_minor}, {x->discount_micro, y->discount_micro}, {x->flat, y->flat},
+        {x->tax_rate, y->tax_rate}, {x->night_minor, y->night_minor}, {x->detached, y->detached}};
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+        if (keys[i][0] != keys[i][1])
+            return keys[i][0] > keys[i][1] ? -1 : 1;
+    int order = id_compare (&x->offer, &y->offer);
+    return order != 0 ? order : bytes_compare (x->rate_plan, y->rate_plan);
+}
+
+/* ---- rooms */
+
+struct night_source *night_source_new (const struct stay_list *list)
+{
+    struct night_source *source = service_alloc (list->call, sizeof *source);
+    source->list = list;
+    source->count = 0;
+    for (size_t s = 0; s < list->count; s++) {
+        source->charges[s] = service_alloc (list->call, list->stays[s].chains.count * sizeof **source->charges);
+        for (size_t c = 0; c < list->stays[s].chains.count; c++)
+            source->charges[s][c] = stay_charge_now (&list->stays[s], c);
+    }
+    return source;
+}
+
+static void stop_at (uint64_t bound, uint64_t night, uint64_t *end)
+{
+    *end = bound > night ? amount_min (*end, bound) : *end;
+}
+
+/* A room of item line `at`, with the extras that it includes. */
+static struct night_room price_room (const struct stay *stay, size_t at, uint64_t night, uint64_t *end)
+{
+    const struct stay_list *list = stay->all;
+    const struct reserve_line *line = &list->lines[at];
+    uint64_t price = amount_min (pricing_package_minor (list->lines, list->lines_count, at), MINOR_UNITS_MAX);
+    struct night_room room = {.stay = (size_t) (stay - list->stays),
+        .own = {.offer = line->offer,
+            .rate_plan = stay->sold.rate_plan,
+            .price_minor = price,
+            .base_minor = line->agreed                 ? price
+                          : line->has_base_price_minor ? line->base_price_minor
+                                                       : line->unit_price_minor,
+            .tax_rate = line->tax_rate}};
+    for (size_t i = at; i < list->lines_count && (i == at || list->lines[i].included); i++) {
+        struct pricing_run_price run =
+            pricing_discount_run (&list->reservation->promotion, &stay->head, &list->lines[i], night);
+        room.net_micro += amount_share (run.net_minor, NIGHT_MICRO, (run.end - run.first) * line->quantity);
+        stop_at (run.end, night, end);
+    }
+    return room;
+}
+
+static void add_room (struct night_source *source, struct night_room room, size_t c, uint64_t night, uint64_t *end)
+{
+    const struct stay_charge *charge = &source->charges[room.stay][c];
+    room.own.charge_micro = night < charge->full_end      ? room.net_micro
+                            : night < charge->partial_end ? amount_share (room.net_micro, charge->part, charge->whole)
+                                                          : 0;
+    room.own.flat = charge->flat && night >= charge->full_end;
+    stop_at (charge->full_end, night, end);
+    stop_at (charge->partial_end, night, end);
+    maitre_assert (source->count < NIGHT_ROOMS_MAX);
+    source->rooms[source->count++] = room;
+    source->price_minor = amount_min (source->price_minor + room.own.price_minor * room.own.quantity, MINOR_UNITS_MAX);
+}
+
+static void read_stay (struct night_source *source, const struct stay *stay, uint64_t night, uint64_t *end)
+{
+    uint64_t dealt[RESERVATION_ITEMS_COUNT_MAX] = {0}, skipped; /* an item's rooms are dealt out to its chains */
+    meter_charge (stay->all->lines_count * LINE_WORK);
+    for (size_t at = 0; at < stay->all->lines_count; at++) {
+        const struct reserve_line *line = &stay->all->lines[at];
+        if (line->kind != RESERVE_LINE_KIND_ITEM || !reserve_has_item (stay->items, line->item))
+            continue;
+        stop_at (line->first, night, end);
+        if (night < line->first || night >= line->first + line->count)
+            continue;
+        struct night_room room = price_room (stay, at, night, end);
+        uint64_t from = dealt[line->item], to = from + line->quantity;
+        dealt[line->item] = to;
+        for (size_t c = 0; c < stay->chains.count; c++) {
+            uint64_t rooms = stay_chain_rooms (stay, c, line->item, &skipped);
+            room.own.quantity = amount_less (amount_min (to, skipped + rooms), amount_max (from, skipped));
+            if (room.own.quantity > 0)
+                add_room (source, room, c, night, end);
+        }
+    }
+}
+
+void night_read (struct night_source *source, const struct offer_head *pool, uint64_t night, uint64_t *end)
+{
+    source->count = 0;
+    source->price_minor = 0;
+    for (size_t s = 0; s < source->list->count; s++)
+        if (night < source->list->stays[s].end && stay_offers_are_alike (&source->list->stays[s].head, pool))
+            read_stay (source, &source->list->stays[s], night, end);
+    qsort (source->rooms, source->count, sizeof *source->rooms, night_compare);
+}
+
+/* ---- pairs */
+
+uint64_t night_fee_micro (const struct commitment *commitment, const struct night_room *room)
+{
+    if (room == NULL)
+        return commitment->charge_micro;
+    uint64_t lost = amount_less (commitment->price_minor, room->own.price_minor);
+    uint64_t by_room = amount_min (lost, amount_less (commitment->base_minor, room->own.base_minor));
+    uint64_t fee = by_room * NIGHT_MICRO; /* it is discounted like the charge */
+    fee -= amount_share (fee, commitment->discount_micro, commitment->charge_micro + commitment->discount_micro);
+    if (!commitment->flat)
+        fee += amount_share (commitment->charge_micro, lost - by_room, commitment->price_minor);
+    fee = amount_max (fee, amount_less (commitment->charge_micro, room->own.price_minor * NIGHT_MICRO));
+    return amount_min (fee, commitment->charge_micro);
+}
+
+/* The cheapest spare room at the commitment's rate that costs no less, or else the dearest; SIZE_MAX if there is none. */
+static size_t choose_room (
+    const struct night_source *source, const uint64_t *spare, const struct commitment *commitment)
+{
+    size_t best = SIZE_MAX;
+    uint64_t least = UINT64_MAX;
+    meter_charge (source->count * PAIR_WORK);
+    for (size_t r = 0; r < source->count && !commitment->detached; r++) {
+        uint64_t price = source->rooms[r].own.price_minor;
+        uint64_t distance = price >= commitment->price_minor ? price : 2 * MINOR_UNITS_MAX + 1 - price;
+        if (spare[r] > 0 && distance < least && same_rate (commitment, &source->rooms[r].own)) {
+            best = r;
+            least = distance;
+        }
+    }
+    return best;
+}
+
+static int compare_pointers (const void *a, const void *b)
+{
+    return night_compare (*(const struct commitment *const *) a, *(const struct commitment *const *) b);
+}
+
+/* The highest charge chooses first. */
+static size_t match (
+    const struct night_source *source, const struct commitment *commitments, size_t count, struct night_pair *pairs)
+{
+    const struct commitment **order = service_alloc (source->list->call, count * sizeof *order);
+    uint64_t *spare = service_alloc (source->list->call, source->count * sizeof *spare);
+    size_t made = 0;
+    for (size_t r = 0; r < source->count; r++)
+        spare[r] = source->rooms[r].own.quantity;
+    for (size_t i = 0; i < count; i++)
+        order[i] = &commitments[i];
+    qsort (order, count, sizeof *order, compare_pointers);
+    for (size_t i = 0; i < count; i++)
+        for (uint64_t open = order[i]->quantity; open > 0; open -= pairs[made++].quantity) {
+            size_t r = choose_room (source, spare, order[i]);
+            const struct night_room *room = r != SIZE_MAX ? &source->rooms[r] : NULL;
+            uint64_t fee = night_fee_micro (order[i], room);
+            pairs[made] = (struct night_pair){
+                order[i], room, room != NULL ? amount_min (open, spare[r]) : open, fee, order[i]->charge_micro - fee};
+            if (room != NULL)
+                spare[r] -= pairs[made].quantity;
+        }
+    for (size_t r = 0; r < source->count; r++)
+        if (spare[r] > 0)
+            pairs[made++] = (struct night_pair){.room = &source->rooms[r], .quantity = spare[r]};
+    return made;
+}
+
+static uint64_t spare_of (const struct night_pair *pair, bool up_to_price)
+{
+    return pair->room != NULL
+               ? amount_less (up_to_price ? pair->room->net_micro : pair->room->own.charge_micro, pair->covered_micro)
+               : 0;
+}
+
+/* Lets the rooms stand for that much more, up to their own charges or their prices. Returns what is left. */
+static uint64_t cover (struct night_pair *pairs, size_t count, uint64_t rest_micro, bool up_to_price)
+{
+    uint64_t spare = 0;
+    for (size_t i = 0; i < count; i++)
+        spare += spare_of (&pairs[i], up_to_price) * pairs[i].quantity;
+    for (size_t i = 0; i < count; i++)
+        pairs[i].covered_micro +=
+            amount_share (spare_of (&pairs[i], up_to_price), amount_min (rest_micro, spare), spare);
+    return amount_less (rest_micro, spare);
+}
+
+size_t night_weigh (
+    const struct night_source *source, const struct commitment *commitments, size_t count, struct night_pair **pairs)
+{
+    struct night_pair *all = *pairs = service_alloc (source->list->call, (count + source->count) * sizeof *all);
+    size_t made = match (source, commitments, count, all);
+    uint64_t fee = 0, discount = 0, lost = 0;
+    for (const struct night_pair *pair = all; pair < all + made && pair->commitment != NULL; pair++) {
+        fee += pair->fee_micro * pair->quantity;
+        discount += amount_share (pair->commitment->discount_micro, pair->fee_micro, pair->commitment->charge_micro) *
+                    pair->quantity;
+        lost = amount_max (lost, amount_less (pair->commitment->night_minor, source->price_minor) * NIGHT_MICRO);
+    }
+    /* The fee is at most what the provider loses on this night. The rest stays due on cancelling. */
+    if (lost >= fee + discount)
+        return made;
+    for (size_t i = 0; i < made; i++)
+        all[i].fee_micro = amount_share (all[i].fee_micro, lost, fee + discount);
+    (void) cover (all, made, cover (all, made, fee - amount_share (fee, lost, fee + discount), false), true);
+    return made;
+}

@@ -1,0 +1,173 @@
+/* The calendar.* calls: iCalendar feeds of booking portals, and the feeds that staff subscribe to.
+ *
+ * Module: node/services/inventory/portal, pure; internal to the services. Ownership: what is loaded lives in the call's arena.
+ * maitre-worker fetches and parses a feed, and the gateway writes one. Everything between is decided here.
+ *
+ * An imported stay is an ordinary reservation, which the handlers of reserve.Create, Move and Cancel change. An imported
+ * block lowers the capacity of nights that are free, and yields to any portal's stay.
+ *
+ * Invariants
+ *   1. Only a feed that was read completely, and has some event or is confirmed to have none, frees anything.
+ *   2. A reservation follows its stay only when the portal changes that stay, so other changes by the desk are kept.
+ *   3. An export has neither the stays of its own portal nor the dates that a portal has only blocked. Either would echo.
+ *   4. A calendar's `conflicts` counts the stays of its import for which portal_is_conflict holds.
+ *   5. The free nights of a stay that did not fit are blocked too, from the entry that frees them, and closed in the
+ *      exports for other portals.
+ */
+#ifndef MAITRED_NODE_SERVICES_PORTAL_PORTAL_H
+#define MAITRED_NODE_SERVICES_PORTAL_PORTAL_H
+
+#include "node/services/base/recount/recount.h"
+#include "node/services/base/rights.h"
+#include "node/services/inventory/stock/offer.h"
+#include "schemas/generated/calendar.h"
+
+#define PORTAL_CALENDARS_MAX 500       /* of one provider */
+#define PORTAL_OFFER_CALENDARS_MAX 200 /* of one offer, and the staff calendars of one provider */
+#define PORTAL_UID_END "@maitred"
+/* The `reason` of a stay that may have a booking here already: one of the first fetch, until it is settled. */
+#define PORTAL_MAY_EXIST "EXISTS"
+
+service_apply portal_add_apply, portal_update_apply, portal_remove_apply, portal_fetch_apply;
+service_apply portal_get_read, portal_list_read;
+service_apply portal_sync_apply, portal_dismiss_apply, portal_conflicts_read, portal_export_read;
+service_recount portal_recount;
+
+/* A calendar with what was imported from it. */
+struct portal {
+    struct service_call *call;
+    struct calendar calendar;
+    struct calendar_import import;
+    struct offer_head head;
+    uint64_t today; /* in the provider's time zone */
+};
+
+/* ---- portal_store.c */
+
+bool portal_load (struct service_call *call, const struct id *id, struct calendar *calendar);
+
+/* Loads a calendar for whose provider the caller has the right. False after refusing (NO_CALENDAR). */
+bool portal_find (struct service_call *call, const struct id *id, enum right right, struct calendar *calendar);
+void portal_refuse_missing (struct service_call *call);
+
+/* A calendar that has never been imported has an empty record. */
+void portal_import_load (struct service_call *call, const struct id *calendar, struct calendar_import *import);
+
+/* Loads the rest for a calendar that has an offer. False only if stored data is corrupt. */
+bool portal_open (struct service_call *call, const struct calendar *calendar, struct portal *portal);
+
+/* Counts the stays and conflicts, and stores both records. */
+void portal_store (struct portal *portal);
+void portal_store_calendar (struct service_call *call, const struct calendar *calendar);
+
+/* The provider's calendars in the order of their ids: those of one offer, or with NULL all. */
+size_t portal_ids (struct service_call *call, const struct id *provider, const struct id *offer, struct id **ids);
+
+/* The present name of the calendar's room. False if the room was removed. */
+bool portal_unit_name (struct service_call *call, const struct calendar *calendar, struct bytes *name);
+
+/* Runs another method's handler in this entry, and leaves the call unanswered. Returns NULL, or the reason code of its
+ * refusal. */
+const char *portal_run (struct service_call *call, uint32_t method, service_apply *apply, const void *request);
+
+static inline bool portal_is_conflict (const struct calendar_stay *stay)
+{
+    return stay->has_conflict && !stay->dismissed;
+}
+
+/* ---- portal_calls.c */
+
+/* Makes the worker fetch the calendar now. The caller stores it. */
+void portal_request_fetch (struct service_call *call, struct calendar *calendar);
+
+/* Answers with the calendar as the caller may see it. */
+void portal_answer (struct service_call *call, struct calendar calendar);
+
+/* ---- portal_match.c */
+
+struct portal_match {
+    struct bytes *notes; /* for each stay: the description of its event */
+    bool empty;          /* the feed has no event, and stays or blocks were kept because of that */
+    bool overflow;       /* some new stays found no room in the record */
+};
+
+/* Gives the stored stays and blocks the dates of the feed, and marks what changes as pending. It writes nothing, and a
+ * second run on the same feed changes nothing. */
+struct portal_match portal_match (struct portal *portal, const struct calendar_sync_request *feed);
+
+/* ---- portal_follow.c */
+
+/* Whether the stay has a reservation that is still confirmed. */
+bool portal_is_booked (struct service_call *call, const struct calendar_stay *stay);
+
+/* Whether money was taken for the stay, and its guest has yet to arrive. */
+bool portal_is_prepaid (const struct portal *portal, const struct calendar_stay *stay);
+
+/* Whether an event with another UID and other dates, which arrives on that day, must be taken for another guest. */
+bool portal_is_other_guest (const struct portal *portal, const struct calendar_stay *stay, uint64_t arrival);
+
+/* At the start of a fetch: marks unsettled stays for another attempt, and notices cancellations by the desk. */
+void portal_review (struct portal *portal);
+
+/* Books, moves and cancels some of the pending stays, and counts them in *reply. */
+void portal_follow (struct portal *portal, const struct bytes *notes, struct calendar_sync_reply *reply);
+
+/* ---- portal_blocks.c */
+
+#define PORTAL_BLOCKS_MAX CALENDAR_IMPORT_BLOCKED_COUNT_MAX
+
+/* For qsort: orders periods by their first night. */
+int portal_nights_compare (const void *a, const void *b);
+
+/* The nights that a calendar has blocked, in ascending order. `import` is used only if it has no unit. */
+size_t portal_blocks_held (struct service_call *call, const struct calendar *calendar,
+    const struct calendar_import *import, struct calendar_nights held[PORTAL_BLOCKS_MAX]);
+
+/* Blocks the wanted and the awaited nights that are free, except those of `spared` (may be NULL), and releases all others. The caller
+ * stores the import. False if the limits left some nights on sale. */
+bool portal_blocks_follow (struct portal *portal, const struct calendar_nights *spared);
+
+/* Releases the calendar's own blocks on these nights. Returns whether it had any; portal_blocks_follow blocks them again. */
+bool portal_blocks_spare (struct portal *portal, const struct calendar_nights *nights);
+
+/* The calendars whose blocks have yielded to a stay. */
+struct portal_yield {
+    size_t count;
+    struct id calendars[8];
+};
+
+/* Releases the portals' blocks that may be in the way of these nights, and afterwards blocks again what is still free. */
+struct portal_yield portal_blocks_yield (struct portal *portal, const struct calendar_nights *nights);
+void portal_blocks_restore (struct portal *portal, const struct portal_yield *yield);
+
+/* ---- portal_awaited.c */
+
+/* The nights that the portal has sold and that have no booking here, in no order. `awaited` has room for two periods of
+ * each stay. */
+size_t portal_awaited (
+    struct service_call *call, const struct calendar_import *import, struct calendar_nights *awaited);
+
+/* The offers of which an entry has freed some nights. Those that find no room here wait for the next fetch. */
+struct portal_freed {
+    size_t count;
+    struct id offers[8];
+};
+
+/* For service_call.stock_changed: publishes the change, and notes it in service_call.freed. */
+void portal_stock_changed (
+    struct service_call *call, const struct offer_head *head, bool sold, uint32_t first, uint32_t last);
+
+/* At the end of an entry: blocks the freed nights that a portal's stay awaits, and has that calendar fetched. */
+void portal_claim_freed (struct service_call *call);
+
+/* ---- portal_nights.c, portal_staff.c: the events of an export. Both return false after refusing */
+
+bool portal_nights_export (
+    struct service_call *call, const struct calendar *calendar, struct calendar_export_reply *reply);
+bool portal_staff_export (
+    struct service_call *call, const struct calendar *calendar, struct calendar_export_reply *reply);
+
+/* "ID-NUMBER@maitred", in the arena: portal_export.c. */
+struct bytes portal_uid (struct service_call *call, const struct id *id, uint64_t number);
+
+#endif

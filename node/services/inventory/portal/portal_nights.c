@@ -1,0 +1,320 @@
+/* The export for a portal: the nights that it must not sell, without names. */
+#include "node/services/inventory/portal/portal.h"
+
+#include "node/services/booking/reserve/reserve.h"
+#include "node/services/inventory/stock/counter_page.h"
+#include "node/services/inventory/stock/days.h"
+#include "node/services/inventory/units/units.h"
+
+#define PAGE COUNTER_PAGE_BUCKETS
+#define CLOSED_DAYS 1096 /* so far ahead, nights that are simply not on sale are exported too */
+#define PAGES_MAX 1024
+#define AWAITED_MAX 4096 /* periods; further ones stay open in the export */
+
+_Static_assert(DAYS_PER_PAGE == PAGE, "counters and restrictions have pages of the same days");
+
+enum night_state { NIGHT_OPEN, NIGHT_CLOSED, NIGHT_RESERVED };
+
+struct night {
+    enum night_state state;
+    struct id reservation; /* in a room's calendar, where each stay is an event of its own */
+};
+
+/* The nights of a reservation that the portal itself has sold. */
+struct own_stay {
+    struct id reservation;
+    struct calendar_nights nights;
+};
+
+struct awaited {
+    struct calendar_nights nights;
+    bool in_room; /* in the room of the exported calendar */
+};
+
+struct nights_export {
+    struct portal portal;
+    struct calendar_export_reply *reply;
+    struct offer_head quota;
+    bool on_sale;
+    struct own_stay *own;
+    struct calendar_nights *blocks; /* of all portals */
+    struct awaited *awaited;        /* by the stays of other portals */
+    size_t own_count, blocks_count, awaited_count;
+    struct units_occupant occupant; /* the room's next one */
+    enum night_state occupant_state;
+    struct night run; /* what the nights of `nights` have in common */
+    struct calendar_nights nights;
+};
+
+/* One page of nights. */
+struct page {
+    struct counter_page offer, quota;
+    struct offer_day days[PAGE];
+    uint32_t own[PAGE], blocks[PAGE], awaited[PAGE], awaited_in_room[PAGE];
+};
+
+/* ---- what is left out */
+
+static bool is_upgraded (struct service_call *call, const struct id *reservation)
+{
+    struct unit_booking booking;
+    units_booking_load (call, reservation, &booking);
+    return booking.stays_count > 0 && units_is_upgraded (booking.stays);
+}
+
+/* The portal does not know of nights that the desk has added, nor of a stay that it has dropped and that was kept here. */
+static void list_own (struct nights_export *work)
+{
+    struct service_call *call = work->portal.call;
+    const struct calendar_import *import = &work->portal.import;
+    work->own = service_alloc (call, import->stays_count * sizeof *work->own);
+    for (size_t i = 0; i < import->stays_count; i++) {
+        const struct calendar_stay *stay = &import->stays[i];
+        size_t mark = call->arena->used;
+        struct reservation booked;
+        if (stay->has_reservation && reserve_load (call, &stay->reservation, &booked) &&
+            booked.state == RESERVE_STATE_CONFIRMED && booked.items_count > 0 &&
+            id_equal (&booked.items->offer, &work->portal.calendar.offer) && !is_upgraded (call, &stay->reservation) &&
+            (!stay->gone || stay->pending)) {
+            uint64_t first = booked.items->first, end = first + reserve_item_taken (&booked, booked.items);
+            struct calendar_nights sold = {
+                first > stay->arrival ? first : stay->arrival, end < stay->departure ? end : stay->departure};
+            bool unmoved = !stay->settled && !stay->dismissed; /* it still has the portal's earlier dates */
+            work->own[work->own_count++] =
+                (struct own_stay){stay->reservation, unmoved ? (struct calendar_nights){first, end} : sold};
+        }
+        call->arena->used = mark;
+    }
+}
+
+static void add_awaited (struct nights_export *work, const struct calendar *other, const struct calendar_import *import)
+{
+    const struct calendar *own = &work->portal.calendar;
+    struct calendar_nights *periods =
+        service_alloc (work->portal.call, (2 * import->stays_count + 1) * sizeof *periods);
+    size_t count = portal_awaited (work->portal.call, import, periods);
+    bool in_room = own->has_unit && other->has_unit && own->unit_number == other->unit_number;
+    for (size_t i = 0; i < count && work->awaited_count < AWAITED_MAX; i++)
+        work->awaited[work->awaited_count++] = (struct awaited){periods[i], in_room};
+}
+
+static void list_blocks (struct nights_export *work)
+{
+    struct service_call *call = work->portal.call;
+    struct id *ids;
+    size_t count = portal_ids (call, &work->portal.calendar.provider, &work->portal.calendar.offer, &ids);
+    work->blocks = service_alloc (call, count * PORTAL_BLOCKS_MAX * sizeof *work->blocks);
+    work->awaited = service_alloc (call, AWAITED_MAX * sizeof *work->awaited);
+    for (size_t i = 0; i < count; i++) {
+        size_t mark = call->arena->used;
+        struct calendar calendar;
+        struct calendar_import import = {0};
+        if (!portal_load (call, &ids[i], &calendar))
+            continue;
+        if (!calendar.has_unit || calendar.conflicts > 0)
+            portal_import_load (call, &ids[i], &import);
+        if (calendar.conflicts > 0 && !id_equal (&ids[i], &work->portal.calendar.calendar))
+            add_awaited (work, &calendar, &import);
+        work->blocks_count += portal_blocks_held (call, &calendar, &import, work->blocks + work->blocks_count);
+        call->arena->used = mark;
+    }
+}
+
+static void count_nights (const struct calendar_nights *nights, uint64_t base, uint32_t counts[PAGE])
+{
+    for (uint64_t night = nights->begin > base ? nights->begin : base; night < nights->end && night < base + PAGE;
+         night++)
+        counts[night - base]++;
+}
+
+static void load_page (const struct nights_export *work, uint64_t number, struct page *page)
+{
+    struct service_call *call = work->portal.call;
+    const struct offer_head *head = &work->portal.head;
+    size_t mark = call->arena->used;
+    *page = (struct page){0};
+    counter_page_load (call, &head->offer, (uint32_t) number, &page->offer);
+    if (!id_is_zero (&head->quota))
+        counter_page_load (call, &head->quota, (uint32_t) number, &page->quota);
+    if ((head->features & OFFER_HAS_RESTRICTIONS) != 0)
+        days_page_load (call, &head->offer, number, page->days);
+    for (size_t i = 0; i < work->own_count; i++)
+        count_nights (&work->own[i].nights, number * PAGE, page->own);
+    for (size_t i = 0; i < work->blocks_count; i++)
+        count_nights (&work->blocks[i], number * PAGE, page->blocks);
+    for (size_t i = 0; i < work->awaited_count; i++) {
+        count_nights (&work->awaited[i].nights, number * PAGE, page->awaited);
+        if (work->awaited[i].in_room)
+            count_nights (&work->awaited[i].nights, number * PAGE, page->awaited_in_room);
+    }
+    call->arena->used = mark;
+}
+
+/* ---- one night */
+
+/* Overbooking is not offered to portals. A hold closes a night, but is no booking yet. */
+static enum night_state counter_state (
+    const struct counter_page *page, const struct offer_head *head, unsigned i, int64_t own, int64_t blocks)
+{
+    int64_t capacity = (page->mask >> i & 1) != 0 ? page->capacity[i] : head->capacity;
+    int64_t rooms = capacity - page->blocked[i] + blocks, confirmed = counter_page_confirmed (page, i) - own;
+    if (confirmed + page->held[i] < rooms)
+        return NIGHT_OPEN;
+    return confirmed > 0 && confirmed >= rooms ? NIGHT_RESERVED : NIGHT_CLOSED;
+}
+
+static enum night_state offer_state (const struct nights_export *work, const struct page *page, uint64_t night)
+{
+    const struct offer_head *head = &work->portal.head;
+    unsigned i = night % PAGE;
+    enum night_state state = counter_state (&page->offer, head, i, page->own[i], page->blocks[i]);
+    if (state != NIGHT_OPEN)
+        return state;
+    int64_t blocks = (int64_t) page->blocks[i] - page->awaited[i];
+    if (page->awaited_in_room[i] > 0 || counter_state (&page->offer, head, i, page->own[i], blocks) != NIGHT_OPEN)
+        return NIGHT_CLOSED;
+    if (!id_is_zero (&head->quota) && counter_state (&page->quota, &work->quota, i, page->own[i], 0) != NIGHT_OPEN)
+        return NIGHT_CLOSED;
+    bool closed = !work->on_sale || !offer_has_range (head, night, 1) || page->days[i].closed;
+    return closed && night < work->portal.today + CLOSED_DAYS ? NIGHT_CLOSED : NIGHT_OPEN;
+}
+
+static void next_occupant (struct nights_export *work, uint64_t night)
+{
+    struct service_call *call = work->portal.call;
+    const struct calendar *calendar = &work->portal.calendar;
+    struct units_occupant *occupant = &work->occupant;
+    uint32_t number = (uint32_t) calendar->unit_number;
+    size_t mark = call->arena->used;
+    if (!units_occupant_next (call, &calendar->offer, number, night, occupant)) {
+        occupant->begin = occupant->end = UINT64_MAX;
+    } else if ((occupant->flags & UNITS_FLAG_BLOCK) != 0) {
+        struct key key = units_period_key (TABLE_UNIT_BLOCK, &calendar->offer, number, occupant->end - 1);
+        struct unit_block block;
+        bool imported = service_load (call, &key, &unit_block_type, &block) && block.has_calendar;
+        work->occupant_state = imported ? NIGHT_OPEN : NIGHT_CLOSED;
+    } else {
+        struct reservation booked;
+        bool confirmed =
+            reserve_load (call, &occupant->reservation, &booked) && booked.state == RESERVE_STATE_CONFIRMED;
+        work->occupant_state = confirmed ? NIGHT_RESERVED : NIGHT_CLOSED;
+    }
+    call->arena->used = mark;
+}
+
+static bool is_own (const struct nights_export *work, const struct id *reservation, uint64_t night)
+{
+    for (size_t i = 0; i < work->own_count; i++)
+        if (id_equal (&work->own[i].reservation, reservation))
+            return work->own[i].nights.begin <= night && night < work->own[i].nights.end;
+    return false;
+}
+
+static struct night judge_night (struct nights_export *work, const struct page *page, uint64_t night)
+{
+    const struct units_occupant *occupant = &work->occupant;
+    enum night_state state = offer_state (work, page, night);
+    if (!work->portal.calendar.has_unit)
+        return (struct night){.state = state};
+    if (occupant->end <= night)
+        next_occupant (work, night);
+    if (night < occupant->begin || work->occupant_state == NIGHT_OPEN)
+        return (struct night){.state = state == NIGHT_OPEN ? NIGHT_OPEN : NIGHT_CLOSED};
+    if (work->occupant_state == NIGHT_CLOSED)
+        return (struct night){.state = NIGHT_CLOSED};
+    if (page->own[night % PAGE] > 0 && is_own (work, &occupant->reservation, night))
+        return (struct night){.state = NIGHT_OPEN};
+    return (struct night){.state = NIGHT_RESERVED, .reservation = occupant->reservation};
+}
+
+/* ---- events */
+
+/* A running stay keeps its first night, and so its UID. False if there are too many events. */
+static bool end_run (struct nights_export *work)
+{
+    const struct portal *portal = &work->portal;
+    struct calendar_export_reply *reply = work->reply;
+    bool reserved = work->run.state == NIGHT_RESERVED;
+    uint64_t arrival = reserved || work->nights.begin > portal->today ? work->nights.begin : portal->today;
+    if (work->run.state == NIGHT_OPEN || work->nights.end <= portal->today)
+        return true;
+    if (reply->events_count == CALENDAR_EXPORT_REPLY_EVENTS_COUNT_MAX)
+        return false;
+    reply->events[reply->events_count++] =
+        (struct calendar_event){.uid = portal_uid (portal->call, &portal->calendar.calendar, arrival),
+            .summary = reserved ? BYTES_LITERAL ("Reserved") : BYTES_LITERAL ("Not available"),
+            .stamp_ms = portal->calendar.created_ms,
+            .has_arrival = true,
+            .arrival = arrival,
+            .has_departure = true,
+            .departure = work->nights.end};
+    return true;
+}
+
+static bool add_page (struct nights_export *work, uint64_t number, struct page *page)
+{
+    load_page (work, number, page);
+    for (uint64_t night = number * PAGE; night < (number + 1) * PAGE && night < DAY_NUMBER_MAX; night++) {
+        struct night now = judge_night (work, page, night);
+        if (night != work->nights.end || now.state != work->run.state ||
+            !id_equal (&now.reservation, &work->run.reservation)) {
+            if (!end_run (work))
+                return false;
+            work->run = now;
+            work->nights.begin = night;
+        }
+        work->nights.end = night + 1;
+    }
+    return true;
+}
+
+static bool number_visit (void *argument, struct bytes key, struct bytes value)
+{
+    uint64_t *found = argument;
+    (void) value;
+    if (counter_page_number (key) < *found)
+        *found = counter_page_number (key);
+    return false;
+}
+
+/* The next page with anything to export, from `from` on; UINT64_MAX if there is none. */
+static uint64_t next_page (const struct nights_export *work, uint64_t from)
+{
+    const struct id *counters[] = {&work->portal.head.offer, &work->portal.head.quota};
+    uint64_t found = UINT64_MAX;
+    if (from <= (work->portal.today + CLOSED_DAYS) / PAGE)
+        return from;
+    for (size_t i = 0; i < 2 && from <= DAY_NUMBER_MAX / PAGE && !id_is_zero (counters[i]); i++) {
+        struct key start, end;
+        counter_page_range (counters[i], (uint32_t) from, DAY_NUMBER_MAX / PAGE, &start, &end);
+        state_scan (work->portal.call->state, key_of (&start), key_of (&end), false, number_visit, &found);
+    }
+    return found;
+}
+
+bool portal_nights_export (
+    struct service_call *call, const struct calendar *calendar, struct calendar_export_reply *reply)
+{
+    struct nights_export work = {.reply = reply, .quota.state = OFFER_STATE_OPEN};
+    const struct offer_head *head = &work.portal.head;
+    struct page *page = service_alloc (call, sizeof *page);
+    struct bytes name;
+    if (!portal_open (call, calendar, &work.portal))
+        return false;
+    if (!id_is_zero (&head->quota) && !offer_head_load (call, &head->quota, &work.quota))
+        service_damage (call); /* offers are never deleted */
+    work.on_sale = head->state == OFFER_STATE_OPEN && work.quota.state == OFFER_STATE_OPEN &&
+                   head->bucket_kind == BUCKET_KIND_NIGHT &&
+                   (!calendar->has_unit || portal_unit_name (call, calendar, &name));
+    list_own (&work);
+    list_blocks (&work);
+    uint64_t today = work.portal.today, pages = 0;
+    uint64_t number = (today > COUNTER_RUN_BUCKETS_MAX ? today - COUNTER_RUN_BUCKETS_MAX : 0) / PAGE;
+    for (; number != UINT64_MAX && pages++ < PAGES_MAX && add_page (&work, number, page);)
+        number = next_page (&work, number + 1);
+    if (number == UINT64_MAX && end_run (&work))
+        return !call->damaged;
+    service_refuse (call, STATUS_RESOURCE_EXHAUSTED, "CALENDAR_TOO_LARGE",
+        "the calendar would have more than 2,000 events, or span more than 80 years; sell fewer years ahead", NULL);
+    return false;
+}

@@ -1,0 +1,68 @@
+#include "node/services/inventory/stock/price.h"
+
+#include "node/services/inventory/stock/calendar.h"
+#include "schemas/runtime/assert.h"
+
+#define WHOLE_RATE 10000 /* hundredths of a percent */
+
+void price_list_open (struct service_call *call, const struct offer_head *head, struct price_list *list)
+{
+    *list = (struct price_list){.usual_minor = head->price_minor, .bucket_s = calendar_bucket_s (head)};
+    list->phase_s = calendar_phase_s (head);
+    if (!head->has_prices)
+        return;
+    struct offer *offer = service_alloc (call, sizeof *offer);
+    struct key key = key_entity (TABLE_OFFER, &head->offer);
+    if (!service_load (call, &key, &offer_type, offer)) {
+        service_damage (call); /* a head stands for an offer */
+        return;
+    }
+    list->prices = offer->prices;
+    list->count = offer->prices_count;
+    list->days = days_reader_new (call, offer);
+    if (!zone_on_clock (list->bucket_s))
+        return;
+    struct provider *provider = service_alloc (call, sizeof *provider);
+    key = key_entity (TABLE_PROVIDER, &head->provider);
+    if (!service_load (call, &key, &provider_type, provider))
+        service_damage (call);
+    else if (provider->has_zone)
+        list->zone = &provider->zone;
+}
+
+/* The day on which the bucket begins. */
+static uint64_t day_of (const struct price_list *list, uint64_t bucket)
+{
+    uint64_t start_s = bucket * list->bucket_s + list->phase_s;
+    return zone_on_clock (list->bucket_s) ? zone_day (list->zone, (int64_t) start_s) : bucket;
+}
+
+uint64_t price_list_at (const struct price_list *list, uint64_t bucket)
+{
+    meter_charge (list->count);
+    if (list->days != NULL) {
+        struct offer_day day = days_get (list->days, day_of (list, bucket));
+        if (day.has_price_minor)
+            return day.price_minor;
+    }
+    for (size_t i = list->count; i-- > 0;) {
+        const struct offer_price *price = &list->prices[i];
+        if ((!price->has_first || bucket >= price->first) && (!price->has_last || bucket <= price->last) &&
+            (!price->has_days || (price->days & days_weekday (day_of (list, bucket))) != 0))
+            return price->price_minor;
+    }
+    return list->usual_minor;
+}
+
+uint64_t price_tax_included (uint64_t amount_minor, uint64_t tax_rate)
+{
+    return (amount_minor * tax_rate + (WHOLE_RATE + tax_rate) / 2) / (WHOLE_RATE + tax_rate);
+}
+
+int64_t price_tax_signed (int64_t amount_minor, uint64_t tax_rate)
+{
+    uint64_t size = amount_minor < 0 ? 0 - (uint64_t) amount_minor : (uint64_t) amount_minor;
+    uint64_t whole = WHOLE_RATE + tax_rate;
+    int64_t tax_minor = (int64_t) (size / whole * tax_rate + price_tax_included (size % whole, tax_rate));
+    return amount_minor < 0 ? -tax_minor : tax_minor;
+}

@@ -1,0 +1,256 @@
+/* An offer gets its first units: its existing bookings get theirs, in the order of arrival. In that order each finds a
+ * free unit without a search.
+ *
+ * What one command cannot finish is stored, and timers do the rest. Sales go on meanwhile: the counters still protect the
+ * waiting reservations, and the search moves newer stays out of their way. */
+#include "node/services/inventory/unit_calls/unit_calls.h"
+
+#include <stdlib.h>
+
+#include "node/services/booking/lookup/reserve_lookup.h"
+#include "node/services/booking/reserve/reserve_parts.h"
+#include "node/services/booking/reserve/reserve_units.h"
+#include "node/services/inventory/stock/calendar.h"
+
+#define ADOPTED_MAX 20000
+#define SCANNED_MAX 100000 /* the provider's reservations of all offers */
+#define BATCH 256
+#define MARGIN_DAYS 3
+#define FIRST_WORK_MAX (50 * METER_MS) /* enough for all but very large hotels */
+#define STEP_WORK_MAX (10 * METER_MS)
+#define PROVIDERS_MAX 16 /* that share a step */
+
+struct units_adopted {
+    uint32_t first;
+    struct id reservation;
+};
+
+struct finder {
+    const struct offer_head *head;
+    uint64_t first_bucket; /* items that end earlier do not count */
+    struct units_adoption *adoption;
+    size_t scanned, count;
+    struct id ids[BATCH];
+    struct key last_key;
+};
+
+static bool batch_visit (void *argument, struct bytes key, struct bytes value)
+{
+    struct finder *finder = argument;
+    (void) value;
+    if (key.len > ID_SIZE && key.len < KEY_BYTES_MAX &&
+        key_read_id (key, key.len - ID_SIZE, &finder->ids[finder->count])) {
+        finder->count++;
+        finder->last_key.len = 0;
+        key_bytes (&finder->last_key, key);
+    }
+    return finder->count < BATCH;
+}
+
+static bool refuse_many (struct service_call *call, uint64_t limit, const char *message)
+{
+    struct refusal refusal = {.has_limit = true, .limit = limit};
+    service_refuse (call, STATUS_FAILED_PRECONDITION, "TOO_MANY_UNITS", message, &refusal);
+    return false;
+}
+
+static bool consider (struct service_call *call, struct finder *finder, const struct reservation *reservation)
+{
+    uint64_t first = UINT64_MAX, stays = 0;
+    for (size_t i = 0; i < reservation->items_count; i++) {
+        const struct reserve_item *item = &reservation->items[i];
+        struct offer_head head;
+        bool own = id_equal (&item->offer, &finder->head->offer);
+        if (own && item->first + reserve_item_count (item) >= finder->first_bucket && item->first < first)
+            first = item->first;
+        if (own || (offer_head_load (call, &item->offer, &head) && (head.features & OFFER_HAS_UNITS) != 0))
+            stays += reserve_item_quantity (item);
+    }
+    if (first == UINT64_MAX || reservation->state > RESERVE_STATE_CONFIRMED)
+        return true;
+    if (stays > UNITS_STAYS_MAX)
+        return refuse_many (call, UNITS_STAYS_MAX,
+            "a reservation of this offer has more than 100 rooms or tables, which is too many to name; split it first");
+    if (finder->adoption->count == ADOPTED_MAX)
+        return refuse_many (call, ADOPTED_MAX,
+            "this offer has too many current bookings to give them all units at once; add the units to a new offer");
+    finder->adoption->reservations[finder->adoption->count++] =
+        (struct units_adopted){(uint32_t) first, reservation->reservation};
+    return true;
+}
+
+/* Considers the reservations of the index rows in [from, to), whose keys end with their ids. */
+static bool scan (struct service_call *call, struct finder *finder, struct key from, struct key to)
+{
+    do {
+        finder->count = 0;
+        state_scan (call->state, key_of (&from), key_of (&to), false, batch_visit, finder);
+        finder->scanned += finder->count;
+        if (finder->scanned > SCANNED_MAX)
+            return refuse_many (call, SCANNED_MAX,
+                "the provider has too many bookings to look through at once; add the units to a new offer");
+        for (size_t i = 0; i < finder->count; i++) {
+            size_t mark = call->arena->used;
+            struct reservation reservation;
+            if (reserve_load (call, &finder->ids[i], &reservation) && !consider (call, finder, &reservation))
+                return false;
+            call->arena->used = mark;
+        }
+        from = finder->last_key;
+        key_bytes (&from, BYTES_LITERAL ("\0"));
+    } while (finder->count == BATCH);
+    return !call->damaged;
+}
+
+static bool scan_provider (struct service_call *call, struct finder *finder, uint64_t since_ms)
+{
+    const struct id *provider = &finder->head->provider;
+    uint64_t day = since_ms / 1000 / ZONE_DAY_S;
+    /* The index by days ends with the calendar, and an offer may go on beyond that. */
+    bool by_days = day > MARGIN_DAYS && reserve_lookup_is_complete (call->state) &&
+                   (uint64_t) finder->head->last * calendar_bucket_s (finder->head) / ZONE_DAY_S < DAY_NUMBER_MAX;
+    if (!by_days) {
+        struct key from = key_entity (TABLE_PROVIDER_RESERVATION, provider), to = from;
+        key_after_prefix (&to);
+        return scan (call, finder, from, to);
+    }
+    for (unsigned length_class = 0; length_class < RESERVE_LOOKUP_CLASSES; length_class++)
+        if (!scan (call, finder, reserve_lookup_days_key (provider, length_class, day - MARGIN_DAYS),
+                reserve_lookup_days_key (provider, length_class + 1, 0)))
+            return false;
+    return true;
+}
+
+/* A part that another shard has not decided yet is in no index. Within a second it is, or it is gone. */
+static bool is_undecided (struct service_call *call, struct finder *finder)
+{
+    struct key from = key_table (TABLE_PREPARED), to = from;
+    key_after_prefix (&to);
+    state_scan (call->state, key_of (&from), key_of (&to), false, batch_visit, finder);
+    bool undecided = finder->count == BATCH;
+    for (size_t i = 0; i < finder->count && !undecided; i++) {
+        size_t mark = call->arena->used;
+        struct key key = key_entity (TABLE_PREPARED, &finder->ids[i]);
+        struct txn_prepared prepared;
+        if (service_load (call, &key, &txn_prepared_type, &prepared))
+            for (size_t k = 0; k < prepared.part.items_count; k++)
+                undecided = undecided || id_equal (&prepared.part.items[k].offer, &finder->head->offer);
+        call->arena->used = mark;
+    }
+    return undecided;
+}
+
+static int compare (const void *left, const void *right)
+{
+    const struct units_adopted *a = left, *b = right;
+    return a->first != b->first ? (a->first < b->first ? -1 : 1) : id_compare (&a->reservation, &b->reservation);
+}
+
+bool units_adoption_plan (
+    struct service_call *call, const struct offer_head *head, uint64_t since_ms, struct units_adoption *adoption)
+{
+    uint64_t now = since_ms > 0 ? since_ms / 1000 / calendar_bucket_s (head) : 0;
+    struct finder finder = {.head = head, .first_bucket = now > 0 ? now - 1 : 0, .adoption = adoption};
+    *adoption =
+        (struct units_adoption){.reservations = service_alloc (call, ADOPTED_MAX * sizeof (struct units_adopted))};
+    if (is_undecided (call, &finder)) {
+        reserve_parts_doubt (call);
+        return false;
+    }
+    if (!scan_provider (call, &finder, since_ms))
+        return false;
+    qsort (adoption->reservations, adoption->count, sizeof *adoption->reservations, compare);
+    return true;
+}
+
+static void adopt (struct service_call *call, const struct id *id)
+{
+    size_t mark = call->arena->used;
+    struct reservation reservation;
+    if (reserve_load (call, id, &reservation))
+        reserve_units_adopt (call, &reservation);
+    call->arena->used = mark;
+}
+
+size_t units_adoption_commit (
+    struct service_call *call, const struct id *provider, const struct units_adoption *adoption)
+{
+    size_t done = 0;
+    for (uint64_t start = meter.used; done < adoption->count && meter.used - start < FIRST_WORK_MAX && !call->damaged;)
+        adopt (call, &adoption->reservations[done++].reservation);
+    for (size_t first = done; first < adoption->count; first += BATCH) {
+        struct key key = units_unit_key (TABLE_UNIT_ADOPTION, provider, (uint32_t) first);
+        uint8_t ids[BATCH * ID_SIZE];
+        size_t count = adoption->count - first < BATCH ? adoption->count - first : BATCH;
+        for (size_t i = 0; i < count; i++)
+            memcpy (ids + i * ID_SIZE, adoption->reservations[first + i].reservation.b, ID_SIZE);
+        state_put (call->state, key_of (&key), bytes_of (ids, count * ID_SIZE));
+    }
+    return adoption->count - done;
+}
+
+/* ---- the timer */
+
+static bool key_visit (void *argument, struct bytes key, struct bytes value)
+{
+    (void) value;
+    key_bytes (argument, key);
+    return false;
+}
+
+/* The first row from `from` on that begins with `prefix`. It has no bytes if there is none. */
+static struct key first_row (struct state *state, struct key from, struct key prefix)
+{
+    struct key found = {.len = 0};
+    key_after_prefix (&prefix);
+    state_scan (state, key_of (&from), key_of (&prefix), false, key_visit, &found);
+    return found;
+}
+
+bool units_adoption_is_due (struct state *state)
+{
+    struct key table = key_table (TABLE_UNIT_ADOPTION);
+    return first_row (state, table, table).len > 0;
+}
+
+/* Adopts the provider's next reservations for this much work, and at least one. */
+static void adopt_some (struct service_call *call, const struct id *provider, uint64_t work)
+{
+    struct key prefix = key_entity (TABLE_UNIT_ADOPTION, provider);
+    for (uint64_t start = meter.used; meter.used - start < work && !call->damaged;) {
+        struct key key = first_row (call->state, prefix, prefix);
+        struct bytes ids;
+        struct id id;
+        if (key.len == 0 || !state_get (call->state, key_of (&key), &ids))
+            return;
+        ids = service_copy (call, ids);
+        do {
+            if (!key_read_id (ids, 0, &id)) {
+                service_damage (call);
+                return;
+            }
+            adopt (call, &id);
+            ids = bytes_of (ids.data + ID_SIZE, ids.len - ID_SIZE);
+        } while (ids.len > 0 && meter.used - start < work);
+        if (ids.len > 0)
+            state_put (call->state, key_of (&key), ids);
+        else
+            service_remove (call, &key);
+    }
+}
+
+void units_adoption_step (struct service_call *call)
+{
+    struct key table = key_table (TABLE_UNIT_ADOPTION), from = table;
+    struct id providers[PROVIDERS_MAX];
+    size_t count = 0;
+    for (; count < PROVIDERS_MAX; count++) {
+        struct key key = first_row (call->state, from, table);
+        if (!key_read_id (key_of (&key), 1, &providers[count]))
+            break;
+        from = key_entity (TABLE_UNIT_ADOPTION, &providers[count]);
+        key_after_prefix (&from);
+    }
+    for (size_t i = 0; i < count; i++)
+        adopt_some (call, &providers[i], STEP_WORK_MAX / count);
+}

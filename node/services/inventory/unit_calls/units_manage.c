@@ -1,0 +1,344 @@
+/* units.Add, Update, Remove and Clean. */
+#include "node/services/inventory/unit_calls/unit_calls.h"
+
+#include "node/services/booking/reserve/hold.h"
+#include "node/services/catalog/catalog.h"
+#include "node/services/inventory/stock/calendar.h"
+
+#define UNASSIGNED_COUNTED_MAX 100000
+
+/* ---- checks */
+
+/* A name appears in paths, in lists with commas and on terminals. */
+static bool check_name (struct service_call *call, struct bytes name, const char *field)
+{
+    bool valid = name.data[0] != ' ' && name.data[0] != '.' && name.data[name.len - 1] != ' ';
+    for (size_t i = 0; i < name.len; i++)
+        valid = valid && name.data[i] >= ' ' && name.data[i] != 0x7f && name.data[i] != '/' && name.data[i] != ',';
+    if (!valid)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_UNIT",
+            "a unit's name has no comma, slash or control character, no leading dot and no space at either end; "
+            "correct it",
+            field);
+    return valid;
+}
+
+static bool check_size (struct service_call *call, const struct unit *unit, const char *field)
+{
+    if (unit->most_people == 0 || unit->least_people <= unit->most_people)
+        return true;
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_UNIT",
+        "a unit's least number of guests is above its most; correct one of them", field);
+    return false;
+}
+
+static bool refuse_name_in_use (struct service_call *call, struct bytes name, const char *field)
+{
+    char text[UNIT_NAME_LEN_MAX + 1] = "";
+    memcpy (text, name.data, name.len);
+    service_refuse_field (call, STATUS_ALREADY_EXISTS, "EXISTS",
+        service_text (
+            call, "the provider would have two units named ", text, "; choose another name", NULL, NULL, NULL),
+        field);
+    return false;
+}
+
+static bool check_name_is_free (
+    struct service_call *call, const struct id *provider, struct bytes name, const char *field)
+{
+    struct key key = units_name_key (provider, name);
+    return !service_exists (call, &key) || refuse_name_in_use (call, name, field);
+}
+
+/* Zero and empty mean the same as absent, and are stored so. */
+static void normalise (struct unit *unit)
+{
+    unit->has_area = unit->area.len > 0;
+    unit->has_least_people = unit->least_people > 0;
+    unit->has_most_people = unit->most_people > 0;
+    unit->has_walk_in = unit->walk_in;
+}
+
+static void put_name (struct service_call *call, const struct id *provider, const struct unit *unit, uint32_t number)
+{
+    uint8_t packed[UNITS_NAME_BYTES];
+    struct key key = units_name_key (provider, unit->name);
+    state_put (call->state, key_of (&key), units_name_pack (&unit->offer, number, packed));
+}
+
+static void remove_name (struct service_call *call, const struct id *provider, struct bytes name)
+{
+    struct key key = units_name_key (provider, name);
+    service_remove (call, &key);
+}
+
+/* ---- the offer's number of units */
+
+struct resizing {
+    struct offer offer; /* as it will be */
+    struct offer_head head;
+    struct counter_resize counters;
+};
+
+/* The first units set the capacity, and later ones move it. Without units, the offer keeps its last capacity. */
+static bool plan_resize (struct service_call *call, const struct id *id, int64_t added, struct resizing *resizing)
+{
+    struct offer *offer = &resizing->offer;
+    struct counter_shortage shortage;
+    if (!catalog_offer_load (call, id, offer)) {
+        service_damage (call); /* a head stands for an offer */
+        return false;
+    }
+    uint64_t units = (uint64_t) ((int64_t) offer->units + added), before = offer->capacity;
+    uint64_t capacity = offer->units == 0 ? units : added > 0 ? before + (uint64_t) added : before;
+    offer->capacity = units == 0 || capacity < units ? capacity : units;
+    offer->has_units = true;
+    offer->units = units;
+    offer_head_make (offer, &resizing->head);
+    resizing->counters = (struct counter_resize){.head = &resizing->head,
+        .units = units > 0 ? (uint32_t) units : UINT32_MAX,
+        .old_capacity = (uint32_t) before,
+        .past_before = units_past_before (call, &resizing->head)};
+    if (counter_resize_fits (call, &resizing->counters, &shortage))
+        return true;
+    struct refusal refusal = {.has_offer = true,
+        .offer = *id,
+        .has_bucket = true,
+        .bucket = shortage.bucket,
+        .has_limit = true,
+        .limit = shortage.limit};
+    service_refuse (call, STATUS_FAILED_PRECONDITION, "BELOW_COMMITTED",
+        added > 0 ? "more is already booked than these units can hold; add all of the offer's units in one call"
+                  : "the remaining units cannot hold what is booked; move or cancel a booking first",
+        &refusal);
+    return false;
+}
+
+static void commit_resize (struct service_call *call, struct resizing *resizing)
+{
+    counter_resize_commit (call, &resizing->counters);
+    catalog_offer_touch (call, &resizing->offer);
+    catalog_offer_store (call, &resizing->offer);
+}
+
+static void answer_change (struct service_call *call, const struct resizing *resizing, size_t pending)
+{
+    struct units_change_reply reply = {
+        .offer = resizing->offer.offer, .units = resizing->offer.units, .has_pending = pending > 0, .pending = pending};
+    struct key cursor = {.len = 0};
+    struct units_occupant stay;
+    while (reply.unassigned < UNASSIGNED_COUNTED_MAX &&
+           units_unassigned_next (call, &reply.offer, resizing->counters.past_before, &cursor, &stay))
+        reply.unassigned++;
+    service_reply_ok (call, &units_change_reply_type, &reply);
+}
+
+/* ---- Add */
+
+static struct unit make_unit (const struct id *offer, const struct new_unit *given)
+{
+    struct unit unit = {.name = given->name,
+        .offer = *offer,
+        .area = given->area,
+        .least_people = given->least_people,
+        .most_people = given->most_people,
+        .walk_in = given->walk_in};
+    normalise (&unit);
+    return unit;
+}
+
+static bool check_new_units (
+    struct service_call *call, const struct offer_head *head, const struct units_layout *layout)
+{
+    const struct units_add_request *request = call->request;
+    if (head->kind == OFFER_KIND_DISH || head->kind == OFFER_KIND_QUOTA) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_UNIT",
+            "dishes and quotas have no named units; choose an offer of rooms, tables or the like", "offer");
+        return false;
+    }
+    if (layout->count + request->units_count > UNITS_MAX) {
+        struct refusal refusal = {
+            .has_field = true, .field = BYTES_LITERAL ("units"), .has_limit = true, .limit = UNITS_MAX};
+        service_refuse (call, STATUS_FAILED_PRECONDITION, "TOO_MANY_UNITS",
+            "an offer can have at most 1,000 units, including removed ones; add these to another offer", &refusal);
+        return false;
+    }
+    for (size_t i = 0; i < request->units_count; i++) {
+        struct unit unit = make_unit (&head->offer, &request->units[i]);
+        if (!check_name (call, unit.name, "units") || !check_size (call, &unit, "units") ||
+            !check_name_is_free (call, &head->provider, unit.name, "units"))
+            return false;
+        for (size_t k = 0; k < i; k++)
+            if (bytes_equal (request->units[k].name, unit.name))
+                return refuse_name_in_use (call, unit.name, "units");
+    }
+    return true;
+}
+
+void units_add_apply (struct service_call *call)
+{
+    const struct units_add_request *request = call->request;
+    struct units_adoption adoption = {0};
+    struct units_layout layout;
+    struct resizing resizing;
+    struct offer_head head;
+    if (!unit_calls_open_offer (call, &request->offer, RIGHT_MANAGE, &head))
+        return;
+    units_layout_load (call, &head.offer, request->units_count, &layout);
+    if (!check_new_units (call, &head, &layout) ||
+        !plan_resize (call, &head.offer, (int64_t) request->units_count, &resizing))
+        return;
+    if (layout.since_ms == UINT64_MAX) {
+        bool idle = counter_is_idle (call, &head.offer);
+        layout.since_ms = !idle && calendar_has_past (call, &head) ? call->time_ms : 0;
+        if (!idle && !units_adoption_plan (call, &head, layout.since_ms, &adoption))
+            return;
+    }
+    for (size_t i = 0; i < request->units_count; i++) {
+        struct unit unit = make_unit (&head.offer, &request->units[i]);
+        units_store (call, (uint32_t) layout.count, &unit);
+        put_name (call, &head.provider, &unit, (uint32_t) layout.count);
+        layout.specs[layout.count++] = units_spec_of (&unit);
+    }
+    units_layout_store (call, &head.offer, &layout);
+    commit_resize (call, &resizing);
+    units_offer_room (call, &head.offer, resizing.counters.past_before, UINT64_MAX);
+    answer_change (call, &resizing, units_adoption_commit (call, &head.provider, &adoption));
+}
+
+/* ---- Update */
+
+void units_update_apply (struct service_call *call)
+{
+    const struct units_update_request *request = call->request;
+    struct units_update_reply reply;
+    struct unit *unit = &reply.unit;
+    struct units_layout layout;
+    struct offer_head head;
+    uint32_t number;
+    if (!unit_calls_open_provider (call, &request->provider, RIGHT_MANAGE) ||
+        !unit_calls_find (call, &request->provider, request->unit, "unit", unit, &number))
+        return;
+    bool renames = request->has_name && !bytes_equal (request->name, unit->name);
+    unit->name = renames ? request->name : unit->name;
+    unit->area = request->has_area ? request->area : unit->area;
+    unit->least_people = request->has_least_people ? request->least_people : unit->least_people;
+    unit->most_people = request->has_most_people ? request->most_people : unit->most_people;
+    unit->walk_in = request->has_walk_in ? request->walk_in : unit->walk_in;
+    normalise (unit);
+    if (!check_size (call, unit, "least_people") ||
+        (renames && (!check_name (call, unit->name, "name") ||
+                        !check_name_is_free (call, &request->provider, unit->name, "name"))))
+        return;
+    units_layout_load (call, &unit->offer, 0, &layout);
+    if (number >= layout.count || !offer_head_load (call, &unit->offer, &head)) {
+        service_damage (call);
+        return;
+    }
+    remove_name (call, &request->provider, request->unit);
+    put_name (call, &request->provider, unit, number);
+    units_store (call, number, unit);
+    layout.specs[number] = units_spec_of (unit);
+    units_layout_store (call, &unit->offer, &layout);
+    units_offer_room (call, &unit->offer, units_past_before (call, &head), UINT64_MAX);
+    counter_freed (call, &unit->offer);
+    unit_calls_publish (call, &unit->offer, 0, UINT64_MAX);
+    service_reply_ok (call, &units_update_reply_type, &reply);
+}
+
+/* ---- Remove */
+
+/* Why a stay or block cannot leave the unit. */
+static const char *explain_fixed (const struct units_occupant *occupant)
+{
+    if ((occupant->flags & UNITS_FLAG_BLOCK) != 0)
+        return "the unit has a block; remove that first";
+    if ((occupant->flags & UNITS_FLAG_ARRIVED) != 0)
+        return "the unit has a guest who has checked in; move or check out that guest first";
+    return "a booking or hold is locked to the unit, or has it in a combination with tables of another offer; assign "
+           "it "
+           "other units, or cancel it first";
+}
+
+/* Gives other units to the stays that the unit has from this bucket on. False after refusing. */
+static bool vacate (struct service_call *call, struct units_board *board, uint32_t number, uint64_t from)
+{
+    struct units_problem problem = {.offer = board->head.offer};
+    struct units_occupant next;
+    for (; units_occupant_next (call, &board->head.offer, number, from, &next); from = next.end) {
+        struct units_stay *stay = units_board_first (board, number, next.begin, next.end);
+        problem.bucket = next.begin;
+        if (stay == NULL)
+            continue; /* an earlier search has moved it */
+        if (units_is_fixed (stay)) {
+            unit_calls_refuse_taken (call, &problem, explain_fixed (&stay->now));
+            return false;
+        }
+        units_board_lift (stay);
+        if (board->change->bytes >= UNITS_CHANGE_BYTES_MAX || !units_search (stay, NULL, &problem.bucket)) {
+            unit_calls_refuse_taken (
+                call, &problem, "no other unit was found for one of this unit's stays; move or cancel that stay first");
+            return false;
+        }
+    }
+    return !call->damaged;
+}
+
+void units_remove_apply (struct service_call *call)
+{
+    const struct units_remove_request *request = call->request;
+    struct resizing resizing;
+    struct offer_head head;
+    struct unit unit;
+    uint32_t number;
+    if (!unit_calls_open_provider (call, &request->provider, RIGHT_MANAGE) ||
+        !unit_calls_find (call, &request->provider, request->unit, "unit", &unit, &number) ||
+        !unit_calls_open_offer (call, &unit.offer, RIGHT_MANAGE, &head) ||
+        !plan_resize (call, &unit.offer, -1, &resizing))
+        return;
+    struct units_change *change = units_change_new (call);
+    struct units_board *board = units_board_of (change, &unit.offer);
+    if (number >= board->layout.count) {
+        service_damage (call);
+        return;
+    }
+    board->layout.specs[number].removed = true;
+    if (!vacate (call, board, number, resizing.counters.past_before))
+        return;
+    if (resizing.offer.units == 0)
+        board->layout.since_ms = UINT64_MAX;
+    unit.has_removed = unit.removed = true;
+    units_store (call, number, &unit);
+    remove_name (call, &request->provider, unit.name);
+    units_layout_store (call, &unit.offer, &board->layout);
+    (void) units_change_commit (change);
+    commit_resize (call, &resizing);
+    answer_change (call, &resizing, 0);
+}
+
+/* ---- Clean */
+
+void units_clean_apply (struct service_call *call)
+{
+    const struct units_clean_request *request = call->request;
+    struct units_clean_reply reply = {0};
+    struct id published = {{0}};
+    struct unit unit;
+    uint32_t number;
+    if (!unit_calls_open_provider (call, &request->provider, RIGHT_BOOKINGS))
+        return;
+    for (size_t i = 0; i < request->units_count; i++)
+        if (!unit_calls_find (call, &request->provider, request->units[i], "units", &unit, &number))
+            return;
+    for (size_t i = 0; i < request->units_count; i++) {
+        if (!units_find (call, &request->provider, request->units[i], &unit, &number) || unit.dirty == request->dirty)
+            continue;
+        unit.has_dirty = unit.dirty = request->dirty;
+        units_store (call, number, &unit);
+        reply.changed++;
+        if (!id_equal (&published, &unit.offer))
+            unit_calls_publish (call, &unit.offer, 0, UINT64_MAX);
+        published = unit.offer;
+    }
+    service_reply_ok (call, &units_clean_reply_type, &reply);
+}
