@@ -366,6 +366,17 @@ static void test_discount__neither_pays_a_charge_nor_spreads_to_an_added_stay (v
     assert_int_equal (fees () + cancel_fee (), 7500);
 }
 
+static void test_discount__does_not_pay_the_charge_of_a_downgrade (void **state)
+{
+    (void) state;
+    book_with_discount (stay (open_room (w, (struct sale_terms){STEPS (half)}), 20, 3),
+        (struct discount){.has_amount_minor = true, .amount_minor = 15000});
+    struct put_offer_request single = room_with (w, (struct sale_terms){STEPS (half)});
+    single.price_minor = 6000;
+    OK (move (&alice, stay (world_put_offer (w, &single), 20, 1)));
+    assert_int_equal (due (), 7500);
+}
+
 static void test_desk__takes_back_a_mistake_and_the_terms_remain (void **state)
 {
     (void) state;
@@ -401,6 +412,7 @@ int main (void)
         TEST (test_part__is_cancelled_with_its_fee_at_the_guests_wish_or_if_it_is_alone),
         TEST (test_request__to_several_providers_needs_each_deposit),
         TEST (test_discount__neither_pays_a_charge_nor_spreads_to_an_added_stay),
+        TEST (test_discount__does_not_pay_the_charge_of_a_downgrade),
         TEST (test_desk__takes_back_a_mistake_and_the_terms_remain),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

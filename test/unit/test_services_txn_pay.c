@@ -163,8 +163,6 @@ static void test_services_txn__one_amount_is_due__before_the_part_has_heard (voi
     assert_int_equal (joint_due (&id), 1000);
     assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &id), STATUS_OK);
     assert_int_equal (joint_due (&id), 300);
-    assert_int_equal (reinstate (&id, alice, 2), STATUS_PERMISSION_DENIED);
-    assert_int_equal (taken (o, &music), 0);
     assert_int_equal (reinstate (&id, world_admin (), 3), STATUS_OK);
     assert_int_equal (joint_due (&id), 1000);
     assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &id), STATUS_OK);
@@ -172,6 +170,7 @@ static void test_services_txn__one_amount_is_due__before_the_part_has_heard (voi
     tell (o, w);
     assert_int_equal (joint_due (&id), 300);
     assert_int_equal (world_reservation (w, &id).fee_minor, 300);
+    assert_int_equal (reinstate (&id, alice, 4), STATUS_PERMISSION_DENIED);
     assert_int_equal (taken (o, &music), 0);
 }
 

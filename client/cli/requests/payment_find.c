@@ -26,7 +26,7 @@ static void list (const struct pay_bill_reply *bill)
 
 int payment_find (struct directory *directory, const char *word, struct id *found)
 {
-    struct pay_bill_request request;
+    struct pay_bill_request request = {0};
     void *memory;
     size_t count = 0;
     int code = booking_find (directory, BOOKING_ANY, word, &request.about);

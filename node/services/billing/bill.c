@@ -291,7 +291,7 @@ uint64_t bill_refunding (struct service_call *call, const struct bill *bill)
 uint64_t bill_left_to_pay (struct service_call *call, const struct bill *bill)
 {
     if (!bills_exist (call, &bill->about))
-        return bill->price_minor;
+        return bill_missing (bill, bill->price_minor);
     return bill_due (call, &bill->about, &bill->provider, bill->price_minor, bill->currency);
 }
 

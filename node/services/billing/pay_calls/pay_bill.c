@@ -133,7 +133,7 @@ void pay_bill_read (struct service_call *call)
         (request->joint && billed.count > 0 && !add_votes (call, &billed, about->reservation.version, &all)))
         return;
     struct pay_bill_reply reply = {.bill = sum_of (call, about, &all),
-        .has_bills = all.bills_count > 1,
+        .has_bills = all.bills_count > (request->joint ? 0 : 1),
         .bills = all.bills,
         .bills_count = all.bills_count,
         .has_parts = billed.count > 0 && !request->joint,

@@ -87,7 +87,8 @@ struct reserve_part reserve_part (struct service_call *call, const struct reserv
 bool reserve_part_is_one_of_several (const struct reservation *reservation, const struct reserve_part *part)
 {
     return (reservation->has_whole && !reservation->alone) ||
-           (!part->whole && (part->items != ALL (reservation->items_count) || reservation->has_parts));
+           (!part->whole &&
+               (part->items != ALL (reservation->items_count) || reservation->has_parts || reservation->has_withdrawn));
 }
 
 static bool has_offer (const struct reserve_item *items, size_t count, const struct id *offer)

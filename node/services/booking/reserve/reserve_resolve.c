@@ -296,7 +296,7 @@ void reserve_cancel_apply (struct service_call *call)
     const uint64_t *expected_fee = request->has_expected_fee_minor ? &request->expected_fee_minor : NULL;
     bool withdraws = others.items_count > 0 || others.has_parts;
     /* The last of several providers leaves like the others, with no fee but that of a no-show. */
-    bool leaves = reserve_part_is_one_of_several (&reservation, &part) || (!part.whole && reservation.has_withdrawn);
+    bool leaves = reserve_part_is_one_of_several (&reservation, &part);
     struct stay_fees fees = {.waived = request->waive_fee, .withdrawal = leaves && !request->guests_wish};
     struct reservation *after = withdraws ? &others : &reservation;
     if (!stay_cancel (call, &mine, fees, after) ||

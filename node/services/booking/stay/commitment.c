@@ -389,7 +389,8 @@ static void finish (struct walk *walk, struct reservation *reservation)
             (int64_t) to_minor (walk->fees[i].after) - (int64_t) to_minor (walk->fees[i].before));
     for (size_t s = 0; s < change->after->count; s++)
         change->covered_minor[s] = to_minor (walk->covered[s]);
-    change->discount_minor = to_minor (walk->discount);
+    change->discount_minor =
+        to_minor (walk->discount + NIGHT_MICRO - (wide) 2 * ROUNDING_MICRO); /* up, as the fee is rounded down */
 }
 
 bool commitment_follow (struct commitment_change *change, struct reservation *reservation)

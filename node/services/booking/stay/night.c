@@ -183,22 +183,26 @@ static size_t match (
     return made;
 }
 
-static uint64_t spare_of (const struct night_pair *pair, bool up_to_price)
+/* Up to what a room stands for the charges of others. A fixed discount gives way to the last. */
+enum ceiling { CEILING_CHARGE, CEILING_NET_PRICE, CEILING_PRICE, CEILINGS };
+
+static uint64_t spare_of (const struct night_pair *pair, enum ceiling ceiling)
 {
-    return pair->room != NULL
-               ? amount_less (up_to_price ? pair->room->net_micro : pair->room->own.charge_micro, pair->covered_micro)
-               : 0;
+    if (pair->room == NULL)
+        return 0;
+    const uint64_t ceilings[CEILINGS] = {
+        pair->room->own.charge_micro, pair->room->net_micro, pair->room->own.price_minor * NIGHT_MICRO};
+    return amount_less (ceilings[ceiling], pair->covered_micro);
 }
 
-/* Lets the rooms stand for that much more, up to their own charges or their prices. Returns what is left. */
-static uint64_t cover (struct night_pair *pairs, size_t count, uint64_t rest_micro, bool up_to_price)
+/* Lets the rooms stand for that much more. Returns what is left. */
+static uint64_t cover (struct night_pair *pairs, size_t count, uint64_t rest_micro, enum ceiling ceiling)
 {
     uint64_t spare = 0;
     for (size_t i = 0; i < count; i++)
-        spare += spare_of (&pairs[i], up_to_price) * pairs[i].quantity;
+        spare += spare_of (&pairs[i], ceiling) * pairs[i].quantity;
     for (size_t i = 0; i < count; i++)
-        pairs[i].covered_micro +=
-            amount_share (spare_of (&pairs[i], up_to_price), amount_min (rest_micro, spare), spare);
+        pairs[i].covered_micro += amount_share (spare_of (&pairs[i], ceiling), amount_min (rest_micro, spare), spare);
     return amount_less (rest_micro, spare);
 }
 
@@ -219,6 +223,8 @@ size_t night_weigh (
         return made;
     for (size_t i = 0; i < made; i++)
         all[i].fee_micro = amount_share (all[i].fee_micro, lost, fee + discount);
-    (void) cover (all, made, cover (all, made, fee - amount_share (fee, lost, fee + discount), false), true);
+    uint64_t rest = fee - amount_share (fee, lost, fee + discount);
+    for (enum ceiling ceiling = 0; ceiling < CEILINGS; ceiling++)
+        rest = cover (all, made, rest, ceiling);
     return made;
 }

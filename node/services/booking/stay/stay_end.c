@@ -86,6 +86,35 @@ static void forget_commitments (struct service_call *call, const struct id *prov
     reservation->has_commitments = reservation->commitments_count > 0;
 }
 
+static uint64_t change_fees (const struct reservation *reservation, const struct id *provider)
+{
+    uint64_t sum = 0;
+    for (size_t i = 0; i < reservation->fees_count; i++)
+        if (reservation->fees[i].cause == FEE_CAUSE_CHANGE && id_equal (&reservation->fees[i].to, provider))
+            sum += reservation->fees[i].fee_minor;
+    return sum;
+}
+
+/* All these stays have left. A provider that has charged for them keeps their commitments, so that they can come back. */
+static void commit_left (struct service_call *call, const struct stay_list *left, struct reservation *rest)
+{
+    const struct stay_list *after = stay_list_open (call, rest);
+    for (size_t s = 0; s < left->count; s++) {
+        struct commitment_change change = {.before = left, .after = after, .provider = left->stays[s].head.provider};
+        size_t first = 0;
+        while (!id_equal (&left->stays[first].head.provider, &change.provider))
+            first++;
+        if (first < s)
+            continue;
+        rest->commitments = service_clone (call, rest->commitments, rest->commitments_count,
+            RESERVATION_COMMITMENTS_COUNT_MAX - rest->commitments_count, sizeof *rest->commitments);
+        bool is_free = stay_cancel_fee (&left->stays[s]) > 0 &&
+                       change_fees (rest, &change.provider) == change_fees (left->reservation, &change.provider);
+        if (is_free || change_fees (rest, &change.provider) == 0 || !commitment_follow (&change, rest))
+            forget_commitments (call, &change.provider, rest);
+    }
+}
+
 void stay_vacate (struct service_call *call, struct reservation *part)
 {
     struct service_call then = *call;
@@ -102,17 +131,10 @@ void stay_vacate (struct service_call *call, struct reservation *part)
         if (booked.lines[i].kind == RESERVE_LINE_KIND_CHARGE)
             part->lines[part->lines_count++] = booked.lines[i];
     part->fees = service_clone (call, booked.fees, booked.fees_count, 0, sizeof *part->fees);
-    for (struct reservation_fee *fee = part->fees; fee < part->fees + part->fees_count; fee++)
-        fee->cause = fee->cause == FEE_CAUSE_CANCELLATION ? FEE_CAUSE_CHANGE : fee->cause;
-    struct commitment_change change = {.before = before, .after = stay_list_open (call, part)};
-    for (size_t s = 0; s < before->count; s++) {
-        size_t first = 0;
-        change.provider = before->stays[s].head.provider;
-        while (!id_equal (&before->stays[first].head.provider, &change.provider))
-            first++;
-        if (first == s && (fee_of (part, &change.provider) == 0 || !commitment_follow (&change, part)))
-            forget_commitments (call, &change.provider, part);
-    }
+    for (size_t i = 0; i < part->fees_count; i++)
+        if (part->fees[i].cause == FEE_CAUSE_CANCELLATION)
+            part->fees[i].cause = FEE_CAUSE_CHANGE;
+    commit_left (call, before, part);
     if (then.damaged)
         service_damage (call);
 }
@@ -149,10 +171,7 @@ void stay_keep_charges (struct service_call *call, const struct reservation *bef
 
 void stay_withdraw (struct service_call *call, const struct reservation *mine, struct reservation *rest)
 {
-    for (size_t i = 0; i < mine->items_count; i++) {
-        struct offer_head head = offer_head_of (call, &mine->items[i].offer);
-        forget_commitments (call, &head.provider, rest);
-    }
+    commit_left (call, stay_list_open (call, mine), rest);
     stay_list_store (stay_list_open (call, rest), rest);
 }
 

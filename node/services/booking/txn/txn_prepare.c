@@ -72,9 +72,10 @@ static bool open_present (
     }
     if (!request->has_present && !call->damaged && !ids_claim (call, &request->part, ID_KIND_RESERVATION))
         return false;
-    if (request->reinstates || request->returns
-            ? present->followed <= request->present.version && (!there || present->state >= RESERVE_STATE_RELEASED)
-            : !request->has_present || (there && present->state == state_of (request)))
+    bool has_ended = !there || present->state >= RESERVE_STATE_RELEASED;
+    bool can_return = has_ended && !request->hold && present->followed <= request->present.version;
+    bool can_move = !request->has_present || (there && present->state == state_of (request));
+    if (request->reinstates || request->returns ? can_return : can_move)
         return !call->damaged;
     if (!call->damaged)
         reserve_parts_doubt (call); /* its provider has just taken it out, or the request is outdated */
