@@ -34,6 +34,10 @@ option(MAITRED_WERROR "treat compiler warnings as errors (default: only in a git
 add_compile_options(-Wall -Wextra $<$<BOOL:${MAITRED_WERROR}>:-Werror> -Wpedantic -Wshadow -Wstrict-prototypes -Wmissing-prototypes
   -Wvla -Wpointer-arith -Wwrite-strings -Wundef -Wno-missing-field-initializers -fno-strict-aliasing)
 add_compile_definitions(_GNU_SOURCE)
+# The build type of scripts/quickstart. At this level of optimisation, gcc only guesses at lengths and initial values.
+if(CMAKE_BUILD_TYPE STREQUAL "Quick")
+  add_compile_options(-Og -DNDEBUG -pipe -w)
+endif()
 # For testing the tests: one guard at a time can be taken away at run time (schemas/runtime/planted.h).
 option(MAITRED_PLANTED "compile planted bugs in, for the simulators' --plant" OFF)
 if(MAITRED_PLANTED)

@@ -121,6 +121,9 @@ build_tree() {
   fi
 }
 
+# build_type FOLDER prints its CMake build type, or nothing.
+build_type() { sed -n 's/^CMAKE_BUILD_TYPE:[A-Z]*=//p' "$1/CMakeCache.txt" 2>/dev/null; }
+
 # need_number HELP OPTION VALUE LOW HIGH: a usage error that names option, bounds and value, unless it is a number within them.
 need_number() {
   case $3 in

@@ -8,6 +8,12 @@ set(CPACK_COMPONENTS_ALL node gateway worker tools library development setup tes
 set(CPACK_STRIP_FILES ON)
 set(CPACK_PROJECT_CONFIG_FILE ${CMAKE_CURRENT_LIST_DIR}/site.cmake)
 
+if(CMAKE_BUILD_TYPE STREQUAL "Quick") # packages are always fully optimised
+  set(CPACK_INSTALL_COMMANDS "${CMAKE_COMMAND} -DCMAKE_BUILD_TYPE=Release '${PROJECT_BINARY_DIR}'"
+    "${CMAKE_COMMAND} --build '${PROJECT_BINARY_DIR}'")
+  set(CPACK_BUILD_CONFIG Release)
+endif()
+
 set(CPACK_DEB_COMPONENT_INSTALL ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION net)

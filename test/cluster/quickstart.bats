@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
 # scripts/quickstart from nothing and again: a build, three nodes, a demonstration, a kill -9, nothing lost.
-# It builds a release. Under a sanitizer that would try nothing: there the sanitized build is its build. The default
+# It builds the programs. Under a sanitizer that would try nothing: there the sanitized build is its build. The default
 # tier also uses the build that it has.
 load helpers
 
@@ -25,6 +25,8 @@ quickstart() {
   same 0 "$status" "exit code ($output)"
   for words in 'is dead' 'collected' 'A small town is open' 'Done in'; do matches "*$words*" "$output"; done
   same 2 "$(printf '%s\n' "$output" | grep -c ' confirmed$')" "bookings that are still there"
+  eval "$("$ROOT/scripts/cluster" env --dir "$CLUSTER" --bin "$BUILT")"
+  bash -ec "$(grep -E '^ +maitre (avail|reserve)' <<<"$output")" # what it suggests works
 }
 
 @test "what it built links into a program of another compiler's, too" {
