@@ -33,7 +33,7 @@ struct vote {
 
 struct txn {
     struct id whole;
-    uint64_t attempt;
+    uint64_t first_attempt, attempt;
     uint64_t version;  /* of the whole, when the others were asked */
     uint64_t again_ms; /* then it begins again; 0: it is under way */
     uint32_t tries;
@@ -62,10 +62,10 @@ static void ask (struct shard *self, const struct txn_ask *what, uint64_t token,
         .patience_ms = patience_ms};
 }
 
-static void give_up_part (struct shard *self, const struct id *part, uint64_t attempt)
+static void give_up_part (struct shard *self, const struct id *part, uint64_t first, uint64_t last)
 {
     arena_reset (self->scratch);
-    struct txn_ask what = txn_give_up (&self->services, part, attempt, self->scratch);
+    struct txn_ask what = txn_give_up (&self->services, part, first, last, self->scratch);
     ask (self, &what, 0, TELL_MS); /* who does not hear it asks */
 }
 
@@ -108,7 +108,7 @@ static void give_up (struct shard *self, struct txn *txn)
     for (size_t i = 0; i < txn->votes_count && !txn->quote; i++) {
         const struct vote *vote = &txn->votes[i];
         if (vote->token != 0 || vote->status == STATUS_OK || !is_final (vote))
-            give_up_part (self, &vote->part, txn->attempt);
+            give_up_part (self, &vote->part, txn->first_attempt, txn->attempt);
     }
 }
 
@@ -129,6 +129,8 @@ static void begin (struct shard *self, struct waiting_call *waiting)
     forget_votes (txn);
     txn->again_ms = 0;
     txn->attempt = self->status.term << 32 | ++self->txns.began;
+    if (txn->first_attempt == 0)
+        txn->first_attempt = txn->attempt;
     size_t count = 0;
     if (!shard_task_txn_asks (self, call, txn->attempt, &txn->version, asks, &count)) {
         struct services_reply reply;
@@ -504,7 +506,7 @@ static void take_settled (struct shard *self, const struct shard_event *event)
             codec_decode (&txn_settle_reply_type, event->answered.body, CODEC_STRICT, NULL, &reply, NULL) ==
                 STATUS_OK &&
             !reply.decided)
-            give_up_part (self, &question.part, question.attempt);
+            give_up_part (self, &question.part, question.attempt, question.attempt);
         return;
     }
 }

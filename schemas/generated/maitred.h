@@ -3631,7 +3631,7 @@ struct maitred_txn_news {
     struct maitre_id from;
     uint64_t version; /* of `from`; 0: there is no such thing */
     bool has_attempt;
-    uint64_t attempt; /* instead of all below: what was prepared up to this attempt is given up */
+    uint64_t attempt; /* instead of a state: this attempt is given up, and those from `taken` on */
     enum maitre_reserve_state state; /* optional; coarse, for older programs: use the stage */
     bool has_hold_expires_ms;
     uint64_t hold_expires_ms;

@@ -15,7 +15,7 @@ struct txn_news {
     struct id from;
     uint64_t version; /* of `from`; 0: there is no such thing */
     bool has_attempt;
-    uint64_t attempt; /* instead of all below: what was prepared up to this attempt is given up */
+    uint64_t attempt; /* instead of a state: this attempt is given up, and those from `taken` on */
     bool has_state;
     uint64_t state; /* enum reserve_state */
     bool has_hold_expires_ms;

@@ -99,7 +99,7 @@ static void coordinate (struct calls_shard *shard, struct calls_call *call, stru
     reply.message = keep_text (world, reply.message);
     reply.body = keep (world, reply.body);
     for (size_t i = 0; i < count; i++)
-        (void) ask_txn (world, txn_give_up (&shard->config, &asks[i].about, attempt, &world->step_arena));
+        (void) ask_txn (world, txn_give_up (&shard->config, &asks[i].about, attempt, attempt, &world->step_arena));
     call->reply = reply;
 }
 
@@ -299,7 +299,8 @@ static void settle_doubts (struct calls_shard *shard)
                            &world->step_arena, asks, ASKS_MAX);
     for (size_t i = 0; i < count; i++)
         if (read_reply (world, ask_txn (world, asks[i]), &txn_settle_reply_type, &answer) && !answer.decided)
-            (void) ask_txn (world, txn_give_up (&shard->config, &asks[i].about, asks[i].attempt, &world->step_arena));
+            (void) ask_txn (world,
+                txn_give_up (&shard->config, &asks[i].about, asks[i].attempt, asks[i].attempt, &world->step_arena));
 }
 
 static void serve_waiting (struct calls_shard *shard)

@@ -225,6 +225,8 @@ void work_units_settled (struct sim *sim, const struct work_request *request, co
 uint32_t work_other_shard (struct sim *sim, uint32_t shard);
 /* What a provider does with his part of a booking over several shards; 0: there is none. */
 size_t work_part_ask (struct sim *sim, uint32_t shard);
+/* In a quarter of the runs: cancels or reinstates a booking over several shards; 0: not this time. */
+size_t work_reinstate_ask (struct sim *sim, uint32_t shard);
 
 /* sim_work_talk.c: what somebody does next in the shard's conversation */
 size_t work_talk_ask (struct sim *sim, uint32_t shard);

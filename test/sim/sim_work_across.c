@@ -107,6 +107,30 @@ static bool find (struct sim *sim, const struct id *id, struct arena *arena, str
     return true;
 }
 
+size_t work_reinstate_ask (struct sim *sim, uint32_t shard)
+{
+    struct sim_work *work = work_of (sim);
+    struct principal admin = work_admin ();
+    if (sim->options.seed % 8 < 6 || (sim->families & SIM_UPGRADE) || !sim_chance (sim, 5) ||
+        !sim_find_leader (sim, shard))
+        return 0;
+    for (size_t place = work->things_count; place > 0; place--) {
+        const struct work_thing *thing = &work->things[place - 1];
+        struct arena arena = scratch ();
+        struct reservation row;
+        if (thing->kind != WORK_BOOKING || thing->shard != shard || !thing->created ||
+            !find (sim, &thing->id, &arena, &row) || !row.has_parts)
+            continue;
+        if (row.state == RESERVE_STATE_CONFIRMED)
+            return work_request_new (
+                sim, WORK_CANCEL, shard, place, &admin, &(struct reserve_cancel_request){.reservation = thing->id});
+        if (row.state == RESERVE_STATE_CANCELLED)
+            return work_request_new (
+                sim, WORK_REINSTATE, shard, place, &admin, &(struct reserve_attend_request){.reservation = thing->id});
+    }
+    return 0;
+}
+
 static const struct reservation_part *part_of (const struct reservation *whole, const struct id *part)
 {
     for (size_t i = 0; i < whole->parts_count; i++)
@@ -127,6 +151,20 @@ static bool is_outdated (struct sim *sim, const struct id *whole, const struct i
     return find (sim, whole, &arena, &reservation) && !reservation.has_whole && part_of (&reservation, part) == NULL;
 }
 
+/* The part has ended, and has not changed since the whole took it again. */
+static bool missed_reinstatement (struct sim *sim, const struct txn_news *answer, struct bytes stored)
+{
+    struct arena arena = scratch ();
+    struct reservation part, whole;
+    if (codec_decode (&reservation_type, stored, CODEC_STRICT, &arena, &part, NULL) != STATUS_OK || !part.has_whole ||
+        part.state != RESERVE_STATE_CANCELLED ||
+        !sim_find_leader (sim, placement_shard (id_hash (&part.whole), sim->shards_count - 1)) ||
+        !find (sim, &part.whole, &arena, &whole))
+        return false;
+    const struct reservation_part *known = part_of (&whole, &part.reservation);
+    return known != NULL && known->attempt == answer->taken && known->version == part.version;
+}
+
 /* Only a restored backup may lack what another shard takes for standing: the product makes that even, which would hide here that it was
  * given up too early. */
 void sim_across_followed (struct sim *sim, uint32_t shard, struct state *state, struct bytes body)
@@ -142,6 +180,8 @@ void sim_across_followed (struct sim *sim, uint32_t shard, struct state *state, 
         struct key key = key_entity (TABLE_RESERVATION, &reply.news[i].from);
         if (!state_get (state, key_of (&key), &stored) && !is_outdated (sim, &reply.news[i].to, &reply.news[i].from))
             sim_fail (sim, "shard %u has nothing of what another one has booked there", shard);
+        if (state_get (state, key_of (&key), &stored) && missed_reinstatement (sim, &reply.news[i], stored))
+            sim_fail (sim, "shard %u: a booking was reinstated without its part", shard);
     }
 }
 

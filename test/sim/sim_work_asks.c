@@ -181,12 +181,6 @@ static size_t act_on_booking (struct sim *sim, struct work_thing *thing, size_t 
         action = WORK_APPROVE; /* all have to: that is rare enough */
     if (!thing->created || (action == WORK_MOVE && thing->moving))
         action = WORK_GET;
-    if (sim->options.seed % 8 >= 6 && !(sim->families & SIM_UPGRADE) &&
-        (thing->done & UINT32_C (1) << WORK_CANCEL) != 0 && action != WORK_CANCEL && action != WORK_MOVE) {
-        struct principal admin = work_admin ();
-        return work_request_new (sim, WORK_REINSTATE, thing->shard, place, &admin,
-            &(struct reserve_attend_request){.reservation = thing->id});
-    }
     /* The first item alone, or all that there is. */
     struct reserve_item first = {.offer = thing->offer, .first = thing->bucket};
     struct reserve_confirm_request confirm = {.reservation = thing->id,
@@ -329,6 +323,9 @@ size_t work_choose (struct sim *sim, uint32_t shard)
     size_t naming = work_units_ask (sim, shard);
     if (naming != 0)
         return naming;
+    size_t reinstating = work_reinstate_ask (sim, shard);
+    if (reinstating != 0)
+        return reinstating;
     if (sim_chance (sim, 5)) {
         size_t again = some_request (sim, shard);
         if (again != 0)

@@ -13,7 +13,7 @@ static struct id join (const struct principal *who)
     struct reserve_item items[2];
     struct reserve_create_request request = both (items, RESERVE_MODE_WAITLIST);
     struct id id = world_id (w);
-    struct txn_ask ask = prepare (&request, &id, 1), up = txn_give_up (&w->config, &ask.about, 1, &arena);
+    struct txn_ask ask = prepare (&request, &id, 1), up = txn_give_up (&w->config, &ask.about, 1, 1, &arena);
     (void) deliver (o, &ask);
     assert_int_equal (world_call_as (w, METHOD_NUMBER_RESERVE_CREATE, who, &id, &request, vote ()), STATUS_OK);
     if (w->reply.waits)
@@ -124,7 +124,7 @@ static void test_services_apart__who_has_left_is_not_tried (void **state)
     assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_RELEASE, &alice, &id), STATUS_OK); /* meanwhile */
     assert_int_equal (world_call_as (w, METHOD_NUMBER_TXN_TRY, &node, &own, &request, vote_on (version)), STATUS_OK);
     assert_true (w->reply.waits); /* the leader gives up what was prepared */
-    ask = txn_give_up (&w->config, &part, 2, &arena);
+    ask = txn_give_up (&w->config, &part, 2, 2, &arena);
     assert_int_equal (deliver (o, &ask), STATUS_OK);
     assert_int_equal (stage (&id), RESERVE_STAGE_LEFT);
     assert_int_equal (taken (w, &hall) + taken (o, &music), 0);

@@ -188,7 +188,7 @@ static void test_services_ask__a_restore_approves_nothing (void **state)
 {
     (void) state;
     struct id part, id = make (RESERVE_MODE_REQUEST, &part);
-    struct txn_ask up = txn_give_up (&w->config, &part, 1, &arena);
+    struct txn_ask up = txn_give_up (&w->config, &part, 1, 1, &arena);
     assert_int_equal (deliver (o, &up), STATUS_OK);
     machine_rules (&w->state)->restored (&w->config, &w->state, 1, &arena);
     machine_rules (&o->state)->restored (&o->config, &o->state, 1, &arena);

@@ -39,7 +39,7 @@ static void test_services_restored__a_backup_that_has_one_side_alone_is_made_eve
 {
     (void) state;
     struct id part, id = make (RESERVE_MODE_BOOK, &part);
-    struct txn_ask up = txn_give_up (&w->config, &part, 1, &arena);
+    struct txn_ask up = txn_give_up (&w->config, &part, 1, 1, &arena);
     assert_int_equal (deliver (o, &up), STATUS_OK); /* as if it had been saved before */
     restore ();
     assert_int_equal (world_reservation (w, &id).items_count, 2);
@@ -54,7 +54,7 @@ static void test_services_restored__what_somebody_else_has_by_now_is_withdrawn (
 {
     (void) state;
     struct id part, id = make (RESERVE_MODE_BOOK, &part);
-    struct txn_ask up = txn_give_up (&w->config, &part, 1, &arena);
+    struct txn_ask up = txn_give_up (&w->config, &part, 1, 1, &arena);
     assert_int_equal (deliver (o, &up), STATUS_OK);
     world_take (o, &bob, RESERVE_MODE_BOOK, &music, 1, 1);
     restore ();

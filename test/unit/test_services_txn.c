@@ -80,8 +80,8 @@ static void test_services_txn__units_that_are_undecided_are_no_refusal__and_come
     assert_int_equal (
         world_call_as (o, METHOD_NUMBER_RESERVE_CREATE, &bob, &other, &alone, bytes_of (NULL, 0)), STATUS_ABORTED);
     assert_string_equal (o->reply.reason, "IN_DOUBT");
-    struct txn_ask earlier = txn_give_up (&w->config, &ask.about, 4, &arena),
-                   up = txn_give_up (&w->config, &ask.about, 5, &arena);
+    struct txn_ask earlier = txn_give_up (&w->config, &ask.about, 4, 4, &arena),
+                   up = txn_give_up (&w->config, &ask.about, 5, 5, &arena);
     assert_int_equal (deliver (o, &earlier), STATUS_OK); /* of an attempt before this one */
     assert_int_equal (taken (o, &music), 1);
     assert_int_equal (deliver (o, &up), STATUS_OK);
@@ -216,7 +216,7 @@ static void test_services_txn__a_move_that_is_given_up_leaves_what_there_was (vo
     struct id part, id = make (RESERVE_MODE_BOOK, &part);
     begin_move (&move, &id);
     assert_int_equal (world_resolve (o, METHOD_NUMBER_RESERVE_CANCEL, &node, &part), STATUS_ABORTED); /* not now */
-    struct txn_ask ask = txn_give_up (&w->config, &move.part, 9, &arena);
+    struct txn_ask ask = txn_give_up (&w->config, &move.part, 9, 9, &arena);
     assert_int_equal (deliver (o, &ask), STATUS_OK);
     assert_int_equal (taken_at (o, &music, 1), 1);
     assert_int_equal (taken_at (o, &music, 2), 0);

@@ -207,6 +207,17 @@ static void test_services_txn__a_part_that_returns_drops_its_fee (void **state)
     }
 }
 
+static void test_services_txn__giving_up_a_change_spares_a_booking_that_is_not_heard_yet (void **state)
+{
+    (void) state;
+    struct id part;
+    (void) make (RESERVE_MODE_BOOK, &part);
+    struct txn_ask ask = txn_give_up (&w->config, &part, 2, 3, &arena);
+    assert_int_equal (deliver (o, &ask), STATUS_OK);
+    tell (w, o);
+    assert_int_equal (taken (o, &music), 1);
+}
+
 static void test_services_txn__late_news_does_not_undo_a_reinstatement (void **state)
 {
     (void) state;
@@ -346,6 +357,8 @@ static void test_services_txn__nobody_waits_for_what_cannot_be_a_part (void **st
 int main (void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown (
+            test_services_txn__giving_up_a_change_spares_a_booking_that_is_not_heard_yet, setup, teardown),
         cmocka_unit_test_setup_teardown (test_services_txn__a_part_that_returns_drops_its_fee, setup, teardown),
         cmocka_unit_test_setup_teardown (
             test_services_txn__one_amount_is_due__before_the_part_has_heard, setup, teardown),

@@ -47,7 +47,7 @@ static void test_units_parts__a_prepared_part_keeps_its_unit_until_it_is_given_u
     assert_int_equal (deliver (o, &ask), STATUS_OK);
     assert_int_equal (book_there (2, 2), STATUS_OK);
     assert_int_equal (book_there (1, 1), STATUS_ABORTED);
-    struct txn_ask up = txn_give_up (&w->config, &ask.about, 2, &arena);
+    struct txn_ask up = txn_give_up (&w->config, &ask.about, 2, 2, &arena);
     assert_int_equal (deliver (o, &up), STATUS_OK);
     assert_int_equal (book_there (1, 2), STATUS_OK);
 }

@@ -82,9 +82,9 @@ struct bytes txn_votes (const struct txn_answer *answers, size_t count, uint64_t
 /* News for a shard. */
 struct txn_ask txn_pass_on (uint32_t shard, struct txn_news *news, size_t count, struct arena *arena);
 
-/* That an attempt was given up. */
+/* That these attempts were given up. An earlier one may have been decided, although the part has not heard that yet. */
 struct txn_ask txn_give_up (
-    const struct services_config *config, const struct id *part, uint64_t attempt, struct arena *arena);
+    const struct services_config *config, const struct id *part, uint64_t first, uint64_t last, struct arena *arena);
 
 /* The next shard at or behind `shard` that has news to hear; 0: none. */
 uint32_t txn_news_shard (struct state *state, uint32_t shard);

@@ -188,7 +188,8 @@ void txn_hear (struct service_call *call, const struct txn_news *news)
     struct txn_prepared prepared;
     struct reservation reservation;
     if (txn_load (call, &news->to, &prepared)) {
-        if (news->has_attempt && (prepared.attempt <= news->attempt || PLANTED (TXN_OLD_ATTEMPT_COUNTS)))
+        if (news->has_attempt && prepared.attempt >= (news->has_taken ? news->taken : news->attempt) &&
+            (prepared.attempt <= news->attempt || PLANTED (TXN_OLD_ATTEMPT_COUNTS)))
             txn_drop (call, &prepared);
         if (news->has_attempt)
             return;

@@ -336,9 +336,10 @@ struct txn_ask txn_pass_on (uint32_t shard, struct txn_news *news, size_t count,
 }
 
 struct txn_ask txn_give_up (
-    const struct services_config *config, const struct id *part, uint64_t attempt, struct arena *arena)
+    const struct services_config *config, const struct id *part, uint64_t first, uint64_t last, struct arena *arena)
 {
-    struct txn_news news = {.to = *part, .from = *part, .has_attempt = true, .attempt = attempt};
+    struct txn_news news = {
+        .to = *part, .from = *part, .has_attempt = true, .attempt = last, .has_taken = true, .taken = first};
     return txn_pass_on (shard_of (config, part), &news, 1, arena);
 }
 
