@@ -217,6 +217,15 @@ static uint64_t setting (const char *name, uint64_t otherwise)
     return text != NULL ? strtoull (text, NULL, 10) : otherwise;
 }
 
+static void test_money_model__a_rounding_error_commits_no_night (void **state)
+{
+    seed = 93898;
+    (void) open_hotels (state);
+    open_story ();
+    assert_int_equal (tell_story (), CHANGES_MAX);
+    (void) teardown (state);
+}
+
 static void test_money_model__agrees_with_the_services (void **state)
 {
     (void) three_steps;
@@ -231,6 +240,7 @@ static void test_money_model__agrees_with_the_services (void **state)
 
 int main (void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test (test_money_model__agrees_with_the_services)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test (test_money_model__agrees_with_the_services),
+        cmocka_unit_test (test_money_model__a_rounding_error_commits_no_night)};
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -271,13 +271,13 @@ static void add_draft (struct walk *walk, struct draft draft)
         walk->drafts[walk->drafts_count++] = draft;
 }
 
-/* Drafts the night's commitments, unless none has a charge. */
+/* Drafts the night's commitments, unless none has a charge beyond rounding. */
 static void keep (struct walk *walk, struct commitments *all, uint64_t night_minor, bool follows_from_terms)
 {
     for (size_t i = 0; i < all->count; i++)
         all->list[i].night_minor = night_minor;
     qsort (all->list, all->count, sizeof *all->list, night_compare);
-    for (size_t i = 0; i < all->count && all->list[0].charge_micro > 0; i++)
+    for (size_t i = 0; i < all->count && all->list[0].charge_micro >= ROUNDING_MICRO; i++)
         if (i + 1 < all->count && night_compare (&all->list[i], &all->list[i + 1]) == 0)
             all->list[i + 1].quantity += all->list[i].quantity;
         else
