@@ -218,7 +218,8 @@ static uint64_t count_other_plans (
 {
     uint64_t rooms = 0;
     *has_plan = false;
-    for (const struct reserve_item *other = items; other < items + count; other++) {
+    for (size_t i = 0; i < count; i++) {
+        const struct reserve_item *other = &items[i];
         if (id_equal (&other->offer, &item->offer) && bytes_equal (other->rate_plan, item->rate_plan))
             *has_plan = true;
         else if (id_equal (&other->offer, &item->offer))
