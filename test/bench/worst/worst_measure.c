@@ -112,7 +112,9 @@ static void measure (const struct method *method, struct run *run, struct cost (
     struct cost cost = once (run);
     /* A new record may be the machine's noise, so the better of two runs counts. */
     if (cost.ns > row->most.ns || cost.slice_ns > row->most.slice_ns || ratio_of (cost) > row->ratio) {
+        uint64_t used = meter.used;
         struct cost again = once (run);
+        meter.used = used; /* it steers the drawn requests, which must not depend on timing */
         cost.ns = again.ns < cost.ns ? again.ns : cost.ns;
         cost.slice_ns = again.slice_ns < cost.slice_ns ? again.slice_ns : cost.slice_ns;
     }
