@@ -10,6 +10,9 @@ if(NOT COMMAND maitred_room)
   return()
 endif()
 
+pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET GLOBAL jansson)
+maitred_folder(client formats formats zone generated runtime PkgConfig::JANSSON)
+
 foreach(room src import cli examples)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${room}/CMakeLists.txt)
     add_subdirectory(${room})

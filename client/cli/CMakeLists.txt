@@ -1,11 +1,9 @@
-pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET GLOBAL jansson)
 pkg_check_modules(LIBSODIUM REQUIRED IMPORTED_TARGET GLOBAL libsodium) # the client file's signature, digests of backups
 find_library(CSV_LIBRARY csv REQUIRED)
 
 # One library for each folder, from the bottom to the top. README.md describes them.
-maitred_folder(cli formats formats zone generated runtime PkgConfig::JANSSON)
 maitred_folder(cli base maitre generated runtime PkgConfig::JANSSON)
-maitred_folder(cli output cli_base cli_formats)
+maitred_folder(cli output cli_base client_formats)
 maitred_folder(cli arguments cli_output)
 maitred_folder(cli tables cli_arguments import_sheet ${CSV_LIBRARY})
 maitred_folder(cli connection cli_output PkgConfig::LIBSODIUM PkgConfig::LIBZMQ)

@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "client/cli/arguments/arguments.h"
-#include "client/cli/formats/json_value.h"
+#include "client/formats/json_value.h"
 #include "client/cli/output/output.h"
 #include "schemas/generated/schema_text.h"
 #include "test/fuzz/fuzz.h"

@@ -5,7 +5,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/cli/output/output.h"
 #include "client/cli/tables/table.h"
 #include "test/fuzz/fuzz.h"

@@ -8,7 +8,7 @@
 #include "client/cli/arguments/arguments.h"
 #include "client/cli/bookings/bookings.h"
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/date_show.h"
+#include "client/formats/date_show.h"
 #include "client/cli/names/show.h"
 #include "client/cli/output/output.h"
 #include "client/cli/requests/booking_find.h"

@@ -4,7 +4,7 @@
 
 #include "client/cli/calendars/calendars.h"
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/cli/output/output.h"
 
 #define KEY_BYTES 20

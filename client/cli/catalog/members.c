@@ -7,7 +7,7 @@
 #include "client/cli/arguments/arguments.h"
 #include "client/cli/catalog/members.h"
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/date_show.h"
+#include "client/formats/date_show.h"
 #include "client/cli/names/directory.h"
 #include "client/cli/names/show.h"
 #include "client/cli/output/grid.h"

@@ -5,7 +5,7 @@
 
 #include "client/cli/arguments/arguments.h"
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/json_value.h"
+#include "client/formats/json_value.h"
 #include "client/cli/names/show.h"
 #include "client/cli/output/output.h"
 #include "schemas/formats/picture.h"

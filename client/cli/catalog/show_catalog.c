@@ -6,9 +6,9 @@
 #include "client/cli/catalog/show_menu.h"
 #include "client/cli/catalog/show_terms.h"
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/date_show.h"
+#include "client/formats/date_show.h"
 #include "schemas/formats/money.h"
-#include "client/cli/formats/prices.h"
+#include "client/formats/prices.h"
 #include "client/cli/names/show.h"
 
 static void add_bytes (struct grid *grid, bool has, struct bytes text)

@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-#include "client/cli/formats/word_set.h"
-#include "client/cli/formats/options_text.h"
+#include "client/formats/word_set.h"
+#include "client/formats/options_text.h"
 #include "schemas/generated/menu.h"
 
 static void write_text (FILE *out, struct bytes text)

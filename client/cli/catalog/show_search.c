@@ -2,7 +2,7 @@
 #include <stdlib.h>
 
 #include "client/cli/catalog/catalog.h"
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/cli/names/show.h"
 #include "schemas/generated/avail.h"
 

@@ -1,6 +1,6 @@
 /* A provider's closed days, turn times and pacing, for people. */
 #include "client/cli/catalog/catalog.h"
-#include "client/cli/formats/date_show.h"
+#include "client/formats/date_show.h"
 
 void show_exceptions (const struct opening *opening)
 {

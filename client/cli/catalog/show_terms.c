@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "client/cli/formats/terms_text.h"
+#include "client/formats/terms_text.h"
 #include "client/cli/names/show.h"
 #include "schemas/generated/days.h"
 

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/json_value.h"
-#include "client/cli/formats/text.h"
+#include "client/formats/json_value.h"
+#include "client/formats/text.h"
 #include "schemas/generated/cluster.h"
 
 #define ASK_TIMEOUT_MS 500 /* a node that does not answer is about to be shown as suspect or dead */

@@ -9,7 +9,7 @@
 #include "client/cli/cluster/cluster.h"
 #include "client/cli/cluster/node_moves.h"
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/cli/output/output.h"
 #include "schemas/generated/placement.h"
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 
 #define SECRET_LEN_MIN 40 /* a CURVE key; tokens are longer, and ids are shorter */
 #define UNIT_NAME "abcdefghijklmnopqrstuvwxyz0123456789@-"

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "client/cli/commands/cli_verbs.h"
-#include "client/cli/formats/word_set.h"
+#include "client/formats/word_set.h"
 #include "client/cli/output/grid.h"
 
 #define HELP_COLUMNS 80

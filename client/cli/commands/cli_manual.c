@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "client/cli/commands/cli_verbs.h"
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 
 #define COLUMNS 76 /* what man has left of 80 */
 

@@ -4,7 +4,7 @@
 #include "client/cli/arguments/arguments.h"
 #include "client/cli/commands/cli_verbs.h"
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/terms_text.h"
+#include "client/formats/terms_text.h"
 #include "client/cli/names/directory.h"
 #include "client/cli/output/output.h"
 #include "schemas/formats/money.h"

@@ -6,7 +6,7 @@
 #define MAITRE_CLI_VERBS_H
 
 #include "client/cli/base/cli.h"
-#include "client/cli/formats/json_value.h"
+#include "client/formats/json_value.h"
 
 struct verb {
     const char *group, *name; /* the name may have two words */

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "client/cli/demo/demo.h"
-#include "client/cli/formats/date_show.h"
+#include "client/formats/date_show.h"
 
 #define DAY_MS 86400000
 #define NIGHTS 90

@@ -5,7 +5,7 @@
 
 #include "client/cli/arguments/arguments.h"
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/json_value.h"
+#include "client/formats/json_value.h"
 #include "client/cli/output/output.h"
 
 static int failed (const struct cli *cli, struct maitre *client)

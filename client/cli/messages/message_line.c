@@ -5,7 +5,7 @@
 #include <termios.h>
 #include <unistd.h>
 
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/cli/messages/message.h"
 
 #define PROMPT "> "

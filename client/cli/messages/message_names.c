@@ -1,6 +1,6 @@
 /* Whom a name means: a login, else the title of a group. */
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/cli/messages/message.h"
 #include "client/cli/output/output.h"
 

@@ -1,6 +1,6 @@
 /* Messages and conversations for people. */
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/json_value.h"
+#include "client/formats/json_value.h"
 #include "client/cli/messages/message.h"
 #include "client/cli/names/show.h"
 #include "client/cli/output/output.h"

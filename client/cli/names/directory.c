@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/cli/names/directory.h"
 #include "client/cli/output/output.h"
 

@@ -2,9 +2,9 @@
  */
 #include <stdlib.h>
 
-#include "client/cli/formats/date_show.h"
+#include "client/formats/date_show.h"
 #include "schemas/formats/money.h"
-#include "client/cli/formats/word_set.h"
+#include "client/formats/word_set.h"
 #include "client/cli/names/show.h"
 
 void *show_struct (const struct codec_type *type, const json_t *object)

@@ -5,10 +5,10 @@
 #ifndef MAITRE_SHOW_H
 #define MAITRE_SHOW_H
 
-#include "client/cli/formats/date_show.h"
+#include "client/formats/date_show.h"
 #include "client/cli/names/directory.h"
 #include "client/cli/output/grid.h"
-#include "client/cli/formats/json_value.h"
+#include "client/formats/json_value.h"
 
 /* When: "24 Dec 2026, 3 nights", "28 Mar 2027 09:00, 2 hours", "slot 12"; nothing for a pool. `between` is the comma. */
 void show_when (FILE *out, struct directory *directory, const struct known *offer, uint64_t first, uint64_t count,

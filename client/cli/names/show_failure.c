@@ -2,7 +2,7 @@
  */
 #include <stdlib.h>
 
-#include "client/cli/formats/json_value.h"
+#include "client/formats/json_value.h"
 #include "client/cli/names/show.h"
 #include "client/cli/output/output.h"
 

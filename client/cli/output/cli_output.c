@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/cli/output/output.h"
 
 int cli_complain (int exit_code, const char *format, ...)

@@ -2,8 +2,8 @@
  */
 #include <stdlib.h>
 
-#include "client/cli/formats/date_show.h"
-#include "client/cli/formats/text.h"
+#include "client/formats/date_show.h"
+#include "client/formats/text.h"
 #include "client/cli/output/grid.h"
 #include "client/cli/output/output.h"
 

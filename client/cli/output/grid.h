@@ -9,7 +9,7 @@
 #include <stddef.h>
 #include <stdio.h>
 
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 
 #define GRID_COLUMNS_MAX 32
 

@@ -6,7 +6,7 @@
 #include "client/cli/names/show.h"
 #include "client/cli/payments/payments.h"
 #include "schemas/formats/money.h"
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "schemas/generated/folio.h"
 
 #define TEXT(bytes) (int) (bytes).len, (bytes).len > 0 ? (const char *) (bytes).data : ""

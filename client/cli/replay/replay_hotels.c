@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "client/cli/arguments/arguments.h"
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/cli/output/output.h"
 #include "client/cli/replay/replay.h"
 #include "client/cli/replay/replay_units.h"

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "client/cli/arguments/arguments.h"
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/cli/output/output.h"
 #include "client/cli/replay/replay.h"
 

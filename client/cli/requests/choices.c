@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 
 #define BETWEEN " + " /* a dish and what is chosen of it */
 

@@ -4,7 +4,7 @@
 #include <time.h>
 
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/date_show.h"
+#include "client/formats/date_show.h"
 #include "client/cli/output/output.h"
 
 bool order_words_is_number (const char *word, uint64_t *number)

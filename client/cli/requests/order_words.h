@@ -5,7 +5,7 @@
 #ifndef MAITRE_ORDER_WORDS_H
 #define MAITRE_ORDER_WORDS_H
 
-#include "client/cli/formats/json_value.h"
+#include "client/formats/json_value.h"
 #include "client/cli/names/directory.h"
 
 /* True for "17" and "#17". Longer runs of digits need the mark, as they may be the end of an id. */

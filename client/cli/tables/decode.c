@@ -4,7 +4,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/cli/output/output.h"
 #include "client/cli/tables/decode.h"
 #include "client/import/sheet/sheet.h"

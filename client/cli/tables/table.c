@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "client/cli/arguments/arguments.h"
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/cli/output/output.h"
 #include "client/cli/tables/decode.h"
 #include "client/cli/tables/table.h"

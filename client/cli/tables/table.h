@@ -13,7 +13,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "client/cli/formats/date_show.h"
+#include "client/formats/date_show.h"
 #include "schemas/formats/money.h"
 
 #define TABLE_COLUMNS_MAX 48

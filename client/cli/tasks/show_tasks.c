@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "client/cli/connection/connection.h"
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/cli/names/show.h"
 #include "client/cli/names/show_link.h"
 #include "schemas/generated/work.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/import/cells/words.h"
 #include "schemas/runtime/currency.h"
 

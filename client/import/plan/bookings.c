@@ -3,8 +3,8 @@
 
 #include <stdlib.h>
 
-#include "client/cli/formats/date_show.h"
-#include "client/cli/formats/text.h"
+#include "client/formats/date_show.h"
+#include "client/formats/text.h"
 
 #define WINDOW 64
 

@@ -1,7 +1,7 @@
 /* Compares the rows with the bookings that the provider has already. */
 #include <stdlib.h>
 
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/import/plan/bookings.h"
 
 #define PAGE_SIZE 1000

@@ -1,8 +1,8 @@
 /* The rows of a list of bookings. */
 #include <strings.h>
 
-#include "client/cli/formats/date_show.h"
-#include "client/cli/formats/text.h"
+#include "client/formats/date_show.h"
+#include "client/formats/text.h"
 #include "client/import/cells/day.h"
 #include "client/import/cells/words.h"
 #include "client/import/plan/bookings.h"

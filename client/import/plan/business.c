@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/import/plan/job.h"
 #include "schemas/zone/zone.h"
 

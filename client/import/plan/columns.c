@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <strings.h>
 
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/import/cells/day.h"
 #include "client/import/cells/values.h"
 #include "client/import/cells/words.h"

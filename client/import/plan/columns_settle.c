@@ -1,5 +1,5 @@
 /* Decides what the headings leave open, by the values and by the other columns. What stays open is asked. */
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/import/cells/values.h"
 #include "client/import/cells/words.h"
 #include "client/import/plan/offers.h"

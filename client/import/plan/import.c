@@ -1,7 +1,7 @@
 /* The steps that both kinds of import share: the options, the file and its columns. */
 #include <ctype.h>
 
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/import/plan/job.h"
 #include "schemas/runtime/codec.h"
 

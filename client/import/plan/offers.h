@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-#include "client/cli/formats/prices.h"
+#include "client/formats/prices.h"
 #include "client/import/plan/job.h"
 #include "schemas/zone/zone.h"
 

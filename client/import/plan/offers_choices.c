@@ -1,5 +1,5 @@
 /* Choices with prices, but without the name of an option: "Small $2.49 • Large $4.99", "Add bacon +2.00". */
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/import/cells/values.h"
 #include "client/import/cells/words.h"
 #include "client/import/plan/offers.h"

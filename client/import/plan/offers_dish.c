@@ -1,10 +1,10 @@
 /* The columns that only dishes have: section, position, allergens, daily stock, options and sizes. */
 #include <stdlib.h>
 
-#include "client/cli/formats/json_value.h"
-#include "client/cli/formats/options_text.h"
-#include "client/cli/formats/text.h"
-#include "client/cli/formats/word_set.h"
+#include "client/formats/json_value.h"
+#include "client/formats/options_text.h"
+#include "client/formats/text.h"
+#include "client/formats/word_set.h"
 #include "client/import/cells/allergens.h"
 #include "client/import/cells/words.h"
 #include "client/import/plan/offers.h"

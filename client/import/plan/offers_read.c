@@ -1,7 +1,7 @@
 /* The cells that all kinds of offer have, as the request that would put the offer. */
 #include <stdlib.h>
 
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/import/cells/words.h"
 #include "client/import/plan/offers.h"
 #include "schemas/runtime/merge.h"

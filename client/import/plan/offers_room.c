@@ -2,7 +2,7 @@
 #include <ctype.h>
 #include <stdlib.h>
 
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/import/cells/values.h"
 #include "client/import/cells/words.h"
 #include "client/import/plan/offers.h"

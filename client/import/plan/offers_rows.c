@@ -1,5 +1,5 @@
 /* Which rows are offers, which are sections or totals, and which belong together. */
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/import/cells/words.h"
 #include "client/import/plan/offers.h"
 

@@ -3,7 +3,7 @@
  * Invariant: a room that is in an offer of its type stays there. Prices only group the rooms that are new, so no change
  * of prices makes a second offer for a room.
  */
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/import/cells/values.h"
 #include "client/import/plan/offers.h"
 

@@ -1,7 +1,7 @@
 /* What an import would do to an offer, in words. An offer for which there are none is not written. */
-#include "client/cli/formats/options_text.h"
-#include "client/cli/formats/text.h"
-#include "client/cli/formats/word_set.h"
+#include "client/formats/options_text.h"
+#include "client/formats/text.h"
+#include "client/formats/word_set.h"
 #include "client/import/plan/offers.h"
 
 #define ROOMS_SHOWN 6

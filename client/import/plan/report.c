@@ -1,7 +1,7 @@
 /* The report of an import, and the maps that live beside it. */
 #include <stdlib.h>
 
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/import/plan/job.h"
 #include "schemas/runtime/codec.h"
 

@@ -1,5 +1,5 @@
 /* A file about several businesses, of which one is imported. */
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/import/plan/job.h"
 
 #define CHOICES_MAX 20

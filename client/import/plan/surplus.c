@@ -2,7 +2,7 @@
  * quotes. A row that can be joined in several ways, or in none, stays as it is and is reported later. */
 #include <ctype.h>
 
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/import/cells/allergens.h"
 #include "client/import/cells/values.h"
 #include "client/import/cells/words.h"

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 
 bool sheet_refuse (struct sheet *sheet, const char *error)
 {

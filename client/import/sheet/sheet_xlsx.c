@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "client/import/sheet/number_format.h"
 #include "client/import/sheet/package.h"
 

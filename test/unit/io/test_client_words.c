@@ -8,12 +8,12 @@
 #include <locale.h>
 #include <stdlib.h>
 
-#include "client/cli/formats/date_show.h"
+#include "client/formats/date_show.h"
 #include "client/cli/output/grid.h"
-#include "client/cli/formats/json_value.h"
+#include "client/formats/json_value.h"
 #include "schemas/formats/money.h"
-#include "client/cli/formats/prices.h"
-#include "client/cli/formats/text.h"
+#include "client/formats/prices.h"
+#include "client/formats/text.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/reserve.h"
 

@@ -7,8 +7,8 @@
 
 #include <locale.h>
 
-#include "client/cli/formats/options_text.h"
-#include "client/cli/formats/text.h"
+#include "client/formats/options_text.h"
+#include "client/formats/text.h"
 #include "client/import/plan/offers.h"
 
 static struct job job;

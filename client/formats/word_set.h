@@ -1,6 +1,6 @@
 /* Sets of an enumeration's values in words, such as the allergens "milk, eggs". The empty set is "none".
  *
- * Module: client/cli/formats. Thread safety: no state.
+ * Module: client/formats. Thread safety: no state.
  */
 #ifndef MAITRE_WORD_SET_H
 #define MAITRE_WORD_SET_H

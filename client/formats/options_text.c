@@ -1,12 +1,12 @@
-#include "client/cli/formats/options_text.h"
+#include "client/formats/options_text.h"
 
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "client/cli/formats/json_value.h"
-#include "client/cli/formats/text.h"
-#include "client/cli/formats/word_set.h"
+#include "client/formats/json_value.h"
+#include "client/formats/text.h"
+#include "client/formats/word_set.h"
 #include "schemas/formats/money.h"
 
 static json_t *refuse (char why[OPTIONS_TEXT_WHY_SIZE], const char *part, const char *what)

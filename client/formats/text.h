@@ -1,7 +1,7 @@
 /* Other people's text on a terminal: names, notes and addresses as they were typed, with everything visible that would steer
  * the terminal, draw false rows or turn letters around.
  *
- * Room: client/cli/formats, pure but for the stream. Needs a UTF-8 LC_CTYPE (main sets one) to know how wide a character looks.
+ * Room: client/formats, pure but for the stream. Needs a UTF-8 LC_CTYPE (main sets one) to know how wide a character looks.
  *
  * A control character becomes \n, \t, \r or \x1b, an invisible one or a mark of writing direction \u{202e}, a byte that is no
  * UTF-8 \xff, and so do accents from the fifth on one letter on, which would paint over other rows.

@@ -1,6 +1,6 @@
 /* Deposits, cancellation steps and no-show fees in words: "30%", "GBP 20.00", "1 night", "14 days: 30%; 48 hours: 100%".
  *
- * Module: client/cli/formats, pure.
+ * Module: client/formats, pure.
  */
 #ifndef MAITRE_CLI_FORMATS_TERMS_TEXT_H
 #define MAITRE_CLI_FORMATS_TERMS_TEXT_H

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <strings.h>
 
-#include "client/cli/formats/json_value.h"
+#include "client/formats/json_value.h"
 #include "schemas/generated/catalog.h"
 
 /* The weekday that a word begins; 0: none. */

@@ -1,10 +1,10 @@
-#include "client/cli/formats/terms_text.h"
+#include "client/formats/terms_text.h"
 
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
-#include "client/cli/formats/json_value.h"
+#include "client/formats/json_value.h"
 #include "schemas/formats/money.h"
 
 #define TEXT_SIZE 400

@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "client/cli/formats/date_show.h"
-#include "client/cli/formats/json_value.h"
-#include "client/cli/formats/word_set.h"
+#include "client/formats/date_show.h"
+#include "client/formats/json_value.h"
+#include "client/formats/word_set.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/common.h"
 #include "schemas/zone/zone_file.h"

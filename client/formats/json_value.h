@@ -1,6 +1,6 @@
 /* JSON to and from the structs of any message, by the schema's tables.
  *
- * Room: client/cli/formats (jansson; the gateway links it too). Ownership: a struct made from JSON borrows its texts from the
+ * Room: client/formats (jansson; the gateway links it too). Ownership: a struct made from JSON borrows its texts from the
  * JSON and its arrays from the arena. Thread safety: nothing is shared.
  *
  * In JSON an id is 32 hexadecimal digits, an enumeration its name, bytes are their text when they are printable UTF-8

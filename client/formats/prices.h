@@ -1,13 +1,13 @@
 /* Prices for some days, in words: "110.00 fri sat; 150.00 1 Jul 2027 to 31 Aug 2027".
  *
- * Room: client/cli/formats, pure. Of several that fit a day the last one counts.
+ * Room: client/formats, pure. Of several that fit a day the last one counts.
  */
 #ifndef MAITRE_PRICES_H
 #define MAITRE_PRICES_H
 
 #include <stdio.h>
 
-#include "client/cli/formats/date_show.h"
+#include "client/formats/date_show.h"
 
 #define PRICES_MAX PUT_OFFER_REQUEST_PRICES_COUNT_MAX
 #define PRICES_WHY_SIZE 200

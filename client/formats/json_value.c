@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "client/cli/formats/json_value.h"
+#include "client/formats/json_value.h"
 
 static const void *at (const void *base, size_t offset)
 {

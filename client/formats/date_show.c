@@ -1,4 +1,4 @@
-#include "client/cli/formats/date_show.h"
+#include "client/formats/date_show.h"
 
 #include <stdio.h>
 #include <stdlib.h>

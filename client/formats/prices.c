@@ -4,7 +4,7 @@
 #include <strings.h>
 
 #include "schemas/formats/money.h"
-#include "client/cli/formats/prices.h"
+#include "client/formats/prices.h"
 
 static const char *skip (const char *text)
 {

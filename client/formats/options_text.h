@@ -1,6 +1,6 @@
 /* A dish's options in words: "Size: Small, Large 3.00; Extras 0-3: Cheese 1.00 [milk], Ham 1.50 gone".
  *
- * Module: client/cli/formats. Thread safety: no state.
+ * Module: client/formats. Thread safety: no state.
  */
 #ifndef MAITRE_OPTIONS_TEXT_H
 #define MAITRE_OPTIONS_TEXT_H

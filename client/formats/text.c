@@ -7,7 +7,7 @@
 #include <wchar.h>
 #include <wctype.h>
 
-#include "client/cli/formats/text.h"
+#include "client/formats/text.h"
 #include "schemas/runtime/hidden.h"
 
 #define ACCENTS_MAX 4

@@ -1,4 +1,4 @@
-#include "client/cli/formats/word_set.h"
+#include "client/formats/word_set.h"
 
 #include <string.h>
 #include <strings.h>
