@@ -13,7 +13,7 @@ endif()
 pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET GLOBAL jansson)
 maitred_folder(client formats formats zone generated runtime PkgConfig::JANSSON)
 
-foreach(room src import cli examples)
+foreach(room src import cli chaos examples)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${room}/CMakeLists.txt)
     add_subdirectory(${room})
   endif()

@@ -1,7 +1,5 @@
 # unit/test_*.c link the pure rooms only; unit/io/test_*.c may use the rooms that touch disk, sockets and threads.
 if(NOT MAITRED_TESTS)
-  add_subdirectory(support) # these two make the package maitred-testing
-  add_subdirectory(chaos)
   return()
 endif()
 pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka>=1.1.5)

@@ -5,7 +5,7 @@ add_executable(maitre-wedding ${sources})
 set_target_properties(maitre-wedding PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 target_link_libraries(maitre-wedding PRIVATE maitre program generated runtime PkgConfig::WEDDING Threads::Threads)
 
-# The script finds the program, and `maitre`, in the folder above its own (test/chaos/install.cmake).
+# The script finds the program, and `maitre`, in the folder above its own (client/chaos/install.cmake).
 include(GNUInstallDirs)
 set(testing lib/maitred/testing)
 file(RELATIVE_PATH to_lib ${CMAKE_INSTALL_PREFIX}/${testing} ${CMAKE_INSTALL_FULL_LIBDIR})

@@ -58,7 +58,7 @@ function escaped(text) {
     file = absolute(substr($0, index($0, "Source:") + 7))
     counted = index(file, root) == 1
     file = substr(file, length(root) + 1)
-    if (file !~ /^(schemas|router|node|client)\/[a-z]+\// || file ~ /^schemas\/(codegen|generated)\//)
+    if (file !~ /^(schemas|router|node|client)\/[a-z]+\// || file ~ /^client\/chaos\// || file ~ /^schemas\/(codegen|generated)\//)
         counted = 0
     line = 0
     depth = 0

@@ -12,7 +12,7 @@
 #include <string.h>
 
 #include "schemas/runtime/assert.h"
-#include "test/chaos/check.h"
+#include "client/chaos/check/check.h"
 
 #define STORY_OPS 600
 #define STORY_CLIENTS 6

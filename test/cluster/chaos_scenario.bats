@@ -43,7 +43,7 @@ install_programs() {
   run -1 maitre chaos run test.chaos
   matches "test.chaos:2: the fault 'wipe' is not possible here*" "$output"
   same test.chaos "$(ls)"
-  for file in "$ROOT"/test/chaos/scenarios/*.chaos; do maitre chaos check "$file"; done
+  for file in "$ROOT"/client/chaos/scenarios/*.chaos; do maitre chaos check "$file"; done
 }
 
 @test "a provider that the setup did not create is named with its line" {

@@ -46,7 +46,7 @@ between() { [ "$3" -ge "$1" ] && [ "$3" -le "$2" ] || { echo "$4: $3 is not from
 }
 
 @test "maitre chaos runs an example in the simulator" {
-  run -0 "$BIN/maitre" chaos run "$ROOT/test/chaos/scenarios/rolling-restart.chaos" --simulate --seed 5
+  run -0 "$BIN/maitre" chaos run "$ROOT/client/chaos/scenarios/rolling-restart.chaos" --simulate --seed 5
   matches '*passed in the simulator, with seed 5*rolling-restart-1/report.html' "$output"
   grep -q 'in the simulator' rolling-restart-1/report.html
 }

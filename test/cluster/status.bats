@@ -20,7 +20,7 @@ logged() { jq -enR "any(inputs | fromjson?; $2)" "$CLUSTER/node-$1.log"; }
 exported() { http "$(metrics_port "$1")" /metrics | grep -F "$2"; }
 status_text() { { maitre cluster status "$@" || true; } | tr -s ' \n' ' '; }
 
-# with_faults NODE: restarts it so that set_fault changes its clock and its disk (test/support/preload_chaos.h).
+# with_faults NODE: restarts it so that set_fault changes its clock and its disk (client/chaos/preload/preload_chaos.h).
 with_faults() {
   cluster stop "$1"
   head -c 104 /dev/zero >"$CLUSTER/faults-$1"

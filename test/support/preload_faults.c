@@ -36,7 +36,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "test/support/preload_next.h"
+#include "client/chaos/preload/preload_next.h"
 
 #define EXPORT __attribute__ ((visibility ("default")))
 #define RULES_MAX 32

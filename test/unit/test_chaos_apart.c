@@ -7,7 +7,7 @@
 
 #include <stdlib.h>
 
-#include "test/chaos/check.h"
+#include "client/chaos/check/check.h"
 
 #define RUN "{\"t\":1,\"type\":\"info\",\"f\":\"run\",\"version\":1}\n"
 #define OFFER(name, more)                                                                                              \

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "test/chaos/check.h"
+#include "client/chaos/check/check.h"
 
 #define HEAD                                                                                                           \
     "{\"t\":1,\"type\":\"info\",\"f\":\"run\",\"version\":1,\"seed\":7}\n"                                             \

@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "test/chaos/script_shrink.h"
-#include "test/chaos/tally.h"
+#include "client/chaos/script/script_shrink.h"
+#include "client/chaos/history/tally.h"
 
 static struct script script;
 static struct script_error error;

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#include "test/chaos/check_search.h"
+#include "client/chaos/check/check_search.h"
 
 #define OPS_MAX 7
 #define HISTORIES 40000

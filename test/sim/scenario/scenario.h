@@ -1,4 +1,4 @@
-/* chaos_simulate: a chaos scenario (test/chaos/script.h) in the simulator. client/chaos.md describes it for users.
+/* chaos_simulate: a chaos scenario (client/chaos/script/script.h) in the simulator. client/chaos.md describes it for users.
  *
  *   scenario_plan.c     which lines of the file the simulator can carry out
  *   scenario_play.c     the run: when each step begins and ends, and who leads
@@ -16,7 +16,7 @@
 #ifndef MAITRED_TEST_SIM_SCENARIO_H
 #define MAITRED_TEST_SIM_SCENARIO_H
 
-#include "test/chaos/script.h"
+#include "client/chaos/script/script.h"
 #include "test/sim/sim_work.h"
 
 #define SCENARIO_TIME_MAX_MS 600000

@@ -1,0 +1,180 @@
+/* maitre chaos: runs a scenario file on real nodes, with the nemesis, the load and the checker of client/chaos.
+ *
+ * Linux only; one thread. Each run has a process of its own, because the nemesis keeps state for its whole life.
+ *
+ *   runner_main.c      options and the file              runner_steps.c     events, and the faults that follow them
+ *   runner_folder.c    a run's process and folder        runner_command.c   the user's commands
+ *   runner_run.c       one run from start to end         runner_findings.c  expectations and implied checks
+ *   runner_shrink.c    repeated runs with fewer faults   runner_result.c    the summary and result.json
+ *   runner_providers.c the shards of named providers
+ *
+ * Invariants
+ *   1. No process outlives the run, however it ends. That includes everything that the user's commands started.
+ *   2. The folder of a run that was interrupted or killed is removed.
+ *   3. A finding passes only if something was checked, and its detail says what that was.
+ */
+#ifndef MAITRED_CLIENT_CHAOS_RUNNER_H
+#define MAITRED_CLIENT_CHAOS_RUNNER_H
+
+#include <stdatomic.h>
+
+#include "client/chaos/nemesis/nemesis.h"
+#include "client/chaos/history/tally.h"
+
+#define RUNNER_TICK_MS 5
+#define RUNNER_OPEN_ENDED_MS 600000 /* the time limit of whatever has no duration */
+#define RUNNER_DETAIL_SIZE 900
+#define RUNNER_ROLES_FILE "roles.chaos" /* the schedule with the leaders and followers that the scenario names */
+#define RUNNER_FINDINGS_MAX (SCRIPT_EXPECTATIONS_MAX + SCRIPT_COMMANDS_MAX + 8)
+
+struct runner_options {
+    const char *file, *dir;
+    const char *text; /* of the file */
+    char bin[NEMESIS_PATH];
+    bool json, keep, simulate, has_seed, has_shrink;
+    uint64_t seed, shrink_runs;
+};
+
+/* What a run tells the process that started it. */
+struct runner_outcome {
+    enum nemesis_exit code;
+    uint64_t failures; /* one bit for each kind of finding that failed */
+};
+
+/* ---- a command, and the keeper process that runs it and owns all of its descendants */
+
+struct runner_progress { /* shared with the keeper */
+    _Atomic uint32_t runs, failures;
+    _Atomic int first_code;                   /* of the first failure: the exit status, or 128 + signal */
+    _Atomic uint64_t first_ns, first_log_end; /* when it ended, and the size of the log then */
+    _Atomic bool finish;                      /* a `repeat` starts no further run */
+    _Atomic bool stopped;                     /* the SIGTERM at the end of the duration killed it */
+    _Atomic bool done;
+};
+
+struct runner_command {
+    const struct script_command *line;
+    pid_t keeper;
+    struct runner_progress *progress; /* NULL: it was never started */
+    char log[NEMESIS_PATH];
+    uint64_t log_start; /* the size of the log before it started */
+    bool terminated, timed_out;
+};
+
+/* ---- steps */
+
+enum runner_step_state { STEP_WAITING, STEP_DUE, STEP_ACTIVE, STEP_ENDED, STEP_MISSED };
+
+struct runner_step {
+    const struct script_step *line;
+    enum runner_step_state state;
+    uint64_t due_ms, retry_ms, began_ms, ended_ms;
+    uint32_t shards[2]; /* of its target and of the other side; 0: none, or not known yet */
+    uint32_t recorded;  /* its position in the schedule, from 1 */
+    bool printed;       /* its text has appeared in the command's output */
+    struct nemesis_fault fault;
+    const char *obstacle; /* why it has not begun (static storage) */
+    const char *missing;  /* the provider that was not found, if that is the obstacle */
+};
+
+/* ---- findings */
+
+enum runner_result { RUNNER_PASSED, RUNNER_FAILED, RUNNER_UNCHECKED };
+
+struct runner_finding {
+    uint32_t line; /* 0: implied */
+    uint32_t kind; /* the same in every run of a scenario, whichever faults it has; below 64 */
+    enum runner_result result;
+    bool optional; /* if it is unchecked, the run can still pass */
+    char text[SCRIPT_LINE_SIZE], detail[RUNNER_DETAIL_SIZE];
+    uint64_t from_ns, to_ns;
+};
+
+struct runner_audit {
+    bool complete;
+    uint64_t kept, lost, unchecked, retried, unknown, unknown_applied, first_lost_ns;
+};
+
+struct runner {
+    const struct runner_options *options;
+    const struct script *script;
+    struct nemesis nemesis;
+    struct runner_step *steps;
+    struct runner_command commands[SCRIPT_COMMANDS_MAX], *main; /* main: the `run` or `repeat`, or NULL */
+    pid_t gateway;
+    struct {
+        pid_t pid;         /* 0: none is under way */
+        uint32_t position; /* two for each step: its target, and the other side */
+        uint64_t next_ms;
+    } lookup;         /* of a provider */
+    mode_t user_mask; /* the umask for the commands */
+    char calls[NEMESIS_PATH];
+    struct tally tally; /* of the main command if there is one, otherwise of the load */
+    off_t tally_offset, output_offset;
+    uint64_t end_ns, limit_ms;
+    const char *end_reason;
+    struct nemesis_verdict verdict;
+    struct runner_audit audit;
+    struct runner_finding findings[RUNNER_FINDINGS_MAX];
+    uint32_t findings_count;
+};
+
+/* ---- runner_main.c */
+/* Reads and parses a file, and returns its text. NULL: it has said why not. The caller frees the text, and closes the
+ * script in either case. */
+char *runner_load (const char *path, struct script *script);
+/* The absolute path without the working directory, if it starts with that. */
+const char *runner_shown (const char *path);
+/* "FILE:LINE: message" on standard error. */
+__attribute__ ((format (printf, 3, 4))) void runner_complain (const char *file, uint32_t line, const char *format, ...);
+
+/* ---- runner_folder.c */
+/* Runs the script in a new folder, in a process of its own. A quiet run prints into run.log in the folder. */
+struct runner_outcome runner_supervise (
+    const struct runner_options *options, const struct script *script, const char *folder, bool quiet);
+/* Writes report.html. False: it could not be written. */
+bool runner_report (const struct runner_options *options, const char *folder);
+
+/* ---- runner_run.c */
+/* Whether this user and machine can inject the script's faults. False: it has said why not, with the line. */
+bool runner_is_possible (const struct runner_options *options, const struct script *script);
+struct runner_outcome runner_run (
+    const struct runner_options *options, const struct script *script, const char *folder);
+
+/* ---- runner_shrink.c: for the failed run in that folder */
+void runner_shrink (const struct runner_options *options, const char *folder, uint64_t failures);
+
+/* ---- runner_providers.c: finds the shards of the providers that the steps name */
+/* False: one is missing, and nothing can create it later. */
+bool runner_providers_open (struct runner *runner);
+/* Goes on looking for the missing ones, without waiting. */
+void runner_providers_advance (struct runner *runner);
+void runner_providers_close (struct runner *runner);
+
+/* ---- runner_steps.c */
+bool runner_steps_open (struct runner *runner);
+/* Begins and ends the faults that are due. Returns when the last step changed, or 0 if more is to come. */
+uint64_t runner_steps_advance (struct runner *runner);
+/* Ends the active faults, and leaves the schedule in the words of the scenario. */
+void runner_steps_finish (struct runner *runner);
+/* Saves schedule.chaos with the nodes that were hit, and RUNNER_ROLES_FILE if a leader or a follower was. */
+bool runner_steps_save (struct runner *runner);
+
+/* ---- runner_command.c */
+bool runner_command_start (struct runner *runner, struct runner_command *command);
+bool runner_command_done (const struct runner_command *command);
+/* Waits for its end while the nodes are watched. False: it timed out, and has been killed. */
+bool runner_command_wait (struct runner *runner, struct runner_command *command, uint64_t timeout_ms);
+/* Lets a `repeat` finish its current run, or sends SIGTERM to a `run`, and waits. */
+void runner_command_finish (struct runner *runner, struct runner_command *command);
+/* Kills it, and whatever it left running in the background. */
+void runner_command_close (struct runner_command *command);
+/* How it first failed: the exit status and its last line of output. */
+void runner_command_failure (const struct runner_command *command, char *out, size_t size);
+
+/* ---- runner_findings.c, runner_result.c */
+void runner_find (struct runner *runner);
+/* Writes result.json, and prints it or the summary. */
+struct runner_outcome runner_result (struct runner *runner);
+
+#endif

@@ -1,0 +1,365 @@
+/* One run of a scenario: the cluster, the setup, the load and the command under faults, recovery, and the checks.
+ */
+#include <arpa/inet.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "client/chaos/runner/runner.h"
+
+#define AFTER_LAST_FAULT_MS 1000
+#define AUDIT_MS 600000
+#define PORT_BLOCKS 108
+#define GATEWAY_PORT 100 /* above the base port */
+
+/* ---- what the machine must offer */
+
+static bool needs_namespaces (uint32_t families)
+{
+    return (families & (1U << FAMILY_JOIN | 1U << FAMILY_READDRESS)) != 0;
+}
+
+static void configure (struct nemesis *run, const struct runner_options *options, const struct script *script)
+{
+    uint32_t families = script->random_families;
+    for (uint32_t i = 0; i < script->steps_count; i++)
+        families |= 1U << script_fault_family (&script->steps[i].fault);
+    run->options = (struct nemesis_options){.nodes = script->nodes,
+        .seconds = script->random_families != 0 ? (uint32_t) (script->duration_ms / 1000) : 86400,
+        .clients = script->clients,
+        .shards = script->shards,
+        .replication = script->replicas,
+        .pace = script->pace,
+        .pinned = script->pinned,
+        .scenario = true,
+        .seed = script->seed,
+        .families = families,
+        .network = script->network == SCRIPT_NETWORK_NAMESPACES ? NETWORK_NETNS : NETWORK_PROXY,
+        .workloads = script->workloads[0] != '\0' ? script->workloads : NEMESIS_WORKLOADS};
+    if (script->network == SCRIPT_NETWORK_DEFAULT && needs_namespaces (families))
+        run->options.network = NETWORK_NETNS;
+    memcpy (run->options.bin, options->bin, sizeof run->options.bin);
+    run->random = script->seed;
+    nemesis_probe (run);
+}
+
+static uint32_t first_line_of (const struct script *script, uint32_t family)
+{
+    for (uint32_t i = 0; i < script->steps_count; i++)
+        if (script_fault_family (&script->steps[i].fault) == family)
+            return script->steps[i].line;
+    return script->random_line;
+}
+
+bool runner_is_possible (const struct runner_options *options, const struct script *script)
+{
+    static struct nemesis run;
+    bool possible = true;
+    configure (&run, options, script);
+    if (run.options.network == NETWORK_NETNS)
+        run.options.network = NETWORK_AUTO; /* so that the nemesis looks whether it may make namespaces */
+    if (script->network == SCRIPT_NETWORK_NAMESPACES && !nemesis_may_make_spaces (&run)) {
+        runner_complain (options->file, script->network_line,
+            "network namespaces need root and /dev/net/tun; run it with sudo, or remove this line");
+        return false;
+    }
+    for (uint32_t family = 0; family < FAMILY_COUNT; family++) {
+        const char *why = (run.options.families >> family & 1) != 0 ? nemesis_families[family].unable (&run) : NULL;
+        if (why != NULL && needs_namespaces (1U << family) && !nemesis_may_make_spaces (&run))
+            why = "it needs network namespaces, and those need root";
+        if (why != NULL)
+            runner_complain (options->file, first_line_of (script, family), "the fault '%s' is not possible here: %s",
+                script_family_names[family], why);
+        possible = possible && why == NULL;
+    }
+    return possible;
+}
+
+/* ---- ports */
+
+static int bind_port (uint32_t port, bool reuse)
+{
+    struct sockaddr_in address = {
+        .sin_family = AF_INET, .sin_port = htons ((uint16_t) port), .sin_addr.s_addr = htonl (INADDR_LOOPBACK)};
+    int fd = socket (AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0), on = reuse ? 1 : 0;
+    if (fd < 0)
+        return -1;
+    setsockopt (fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
+    if (bind (fd, (struct sockaddr *) &address, sizeof address) == 0)
+        return fd;
+    close (fd);
+    return -1;
+}
+
+/* The base port, which no node uses, stays bound until this process ends, so that other runs avoid the block even while
+ * its nodes are down. The blocks lie between those of the test scripts, and below the ports of outgoing connections. */
+static bool claim_ports (struct nemesis_options *options)
+{
+    for (uint32_t i = 0; i < PORT_BLOCKS; i++) {
+        uint32_t block = ((uint32_t) getpid () + i) % PORT_BLOCKS;
+        options->port = 10000 + block / 4 * 800 + 50 + block % 4 * 10;
+        int claim = bind_port (options->port, false);
+        bool available = claim >= 0;
+        for (uint32_t k = 1; available && k < 4 * (options->nodes + 1); k++) {
+            int fd = bind_port (options->port + k % 4 * 100 + k / 4, true);
+            available = fd >= 0 && close (fd) == 0;
+        }
+        if (available)
+            return true;
+        if (claim >= 0)
+            close (claim);
+    }
+    nemesis_say ("error: no block of free ports was found between 10000 and 32000");
+    return false;
+}
+
+/* ---- the commands' surroundings */
+
+/* Nothing that the caller's environment says about another cluster may reach the commands. */
+static bool set_environment (const struct nemesis_options *options)
+{
+    static const char *const others[] = {"MAITRE_CLUSTER", "MAITRE_CLUSTER_KEY", "MAITRE_ENDPOINTS", "MAITRE_TOKEN",
+        "MAITRE_KNOWN_NODES", "MAITRE_PROVIDER", "MAITRE_URL", "MAITRE_GATEWAY_KEY", "MAITRE_TRACE_FILE"};
+    char *path = NULL;
+    const char *before = getenv ("PATH");
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
+        unsetenv (others[i]);
+    if (asprintf (&path, "%s:%s", options->bin, before != NULL ? before : "/usr/bin:/bin") < 0)
+        return false;
+    bool set = setenv ("PATH", path, 1) == 0 && setenv ("MAITRE_CHAOS_DIR", options->dir, 1) == 0;
+    free (path);
+    return set;
+}
+
+static bool make_gateway_key (struct nemesis *run, const char *key_path, const char *log)
+{
+    char program[NEMESIS_PATH], answer[4096];
+    const char *const argv[] = {
+        program, "auth", "api-key", "create", "gateway", "", "--scope", "gateway", "--json", NULL};
+    struct child_setup setup = {.argv = argv,
+        .space = run->client_space,
+        .more = nemesis_client_environment (run),
+        .out = key_path,
+        .err = log};
+    if (!nemesis_path (program, run->options.bin, "maitre") || nemesis_program (&setup, NEMESIS_READY_MS) != 0 ||
+        !nemesis_read_file (key_path, answer, sizeof answer))
+        return false;
+    char *token = strstr (answer, "v4.public.");
+    if (token != NULL)
+        token[strcspn (token, "\"")] = '\0';
+    return token != NULL && nemesis_write_file (key_path, token);
+}
+
+static bool start_gateway (struct runner *runner)
+{
+    struct nemesis *run = &runner->nemesis;
+    char program[NEMESIS_PATH], key[NEMESIS_PATH], log[NEMESIS_PATH], pid_file[NEMESIS_PATH], url[64];
+    snprintf (url, sizeof url, "http://127.0.0.1:%u", run->options.port + GATEWAY_PORT);
+    if (!nemesis_path (program, run->options.bin, "maitre-gateway") ||
+        !nemesis_path (key, run->cluster, "gateway.key") || !nemesis_path (log, run->cluster, "gateway.log") ||
+        !nemesis_path (pid_file, run->cluster, "gateway.pid"))
+        return false;
+    const char *const argv[] = {
+        program, "--listen", url + strlen ("http://"), "--key-file", key, "--pid-file", pid_file, NULL};
+    struct child_setup setup = {
+        .argv = argv, .space = run->client_space, .more = nemesis_client_environment (run), .out = log, .err = log};
+    if (make_gateway_key (run, key, log) && setenv ("MAITRE_TRACE_FILE", runner->calls, 1) == 0)
+        runner->gateway = nemesis_spawn (&setup);
+    unsetenv ("MAITRE_TRACE_FILE");
+    for (uint64_t end_ms = nemesis_now_ms () + NEMESIS_READY_MS; runner->gateway != 0 && nemesis_now_ms () < end_ms;) {
+        if (access (pid_file, F_OK) == 0)
+            return setenv ("MAITRE_URL", url, 1) == 0;
+        if (nemesis_wait (runner->gateway, RUNNER_TICK_MS) >= 0)
+            runner->gateway = 0;
+    }
+    nemesis_say ("error: the gateway did not start: see %s", log);
+    return false;
+}
+
+static void stop_gateway (struct runner *runner)
+{
+    if (runner->gateway == 0)
+        return;
+    int code = nemesis_wait (runner->gateway, 0);
+    if (code >= 0) {
+        nemesis_broken (&runner->nemesis, "the gateway ended by itself, exit %d: see cluster/gateway.log", code);
+    } else {
+        kill (runner->gateway, SIGKILL);
+        nemesis_wait (runner->gateway, NEMESIS_READY_MS);
+    }
+    runner->gateway = 0;
+}
+
+/* False: a setup command failed. The failure of a check is a finding. */
+static bool run_commands (struct runner *runner, enum script_command_kind kind)
+{
+    for (uint32_t i = 0; i < runner->script->commands_count; i++) {
+        struct runner_command *command = &runner->commands[i];
+        char failure[RUNNER_DETAIL_SIZE];
+        if (command->line->kind != kind)
+            continue;
+        if (!runner_command_start (runner, command))
+            return false;
+        bool ended = runner_command_wait (runner, command, RUNNER_OPEN_ENDED_MS);
+        if (kind != SCRIPT_SETUP || (ended && command->progress->failures == 0))
+            continue;
+        runner_command_failure (command, failure, sizeof failure);
+        runner_complain (runner->options->file, command->line->line, "the setup command %s", failure);
+        return false;
+    }
+    return true;
+}
+
+/* ---- the time with faults */
+
+static void count_line (char *line, void *user)
+{
+    struct runner *runner = user;
+    (runner->main != NULL ? tally_add_call : tally_add_history) (&runner->tally, line);
+}
+
+static void count_writes (struct runner *runner)
+{
+    nemesis_tail (
+        runner->main != NULL ? runner->calls : runner->nemesis.history, &runner->tally_offset, count_line, runner);
+}
+
+static bool tick (void *user)
+{
+    struct runner *runner = user;
+    const struct script *script = runner->script;
+    bool runs_once = runner->main != NULL && runner->main->line->kind == SCRIPT_RUN;
+    if (runner->main != NULL && runner_command_done (runner->main)) {
+        runner->end_reason = "the command ended";
+        return false;
+    }
+    if (nemesis_now_ms () >= runner->nemesis.zero_ms + runner->limit_ms) {
+        runner->end_reason = script->duration_ms != 0 ? "the duration was over" : "the time limit was reached";
+        if (runs_once && script->duration_ms == 0)
+            runner->main->timed_out = true;
+        return false;
+    }
+    count_writes (runner);
+    uint64_t last_ms = runner_steps_advance (runner);
+    return script->duration_ms != 0 || runs_once || last_ms == 0 || nemesis_now_ms () < last_ms + AFTER_LAST_FAULT_MS;
+}
+
+static uint64_t time_limit_ms (const struct script *script)
+{
+    if (script->duration_ms != 0)
+        return script->duration_ms;
+    uint64_t limit_ms = RUNNER_OPEN_ENDED_MS;
+    for (uint32_t i = 0; i < script->steps_count; i++)
+        limit_ms += script->steps[i].delay_ms + script->steps[i].duration_ms;
+    return limit_ms;
+}
+
+static bool inject_faults (struct runner *runner)
+{
+    struct nemesis *run = &runner->nemesis;
+    run->begin_ms = nemesis_now_ms ();
+    nemesis_schedule_start (run);
+    runner->tally.from_ns = run->zero_ms * 1000000;
+    runner->limit_ms = time_limit_ms (runner->script);
+    runner->end_reason = "the run ended";
+    run->tick = tick;
+    run->tick_user = runner;
+    if (runner->main != NULL && !runner_command_start (runner, runner->main))
+        return false;
+    if (runner->script->random_families != 0)
+        nemesis_random_faults (run);
+    while (nemesis_tick (run))
+        nemesis_sleep_ms (RUNNER_TICK_MS);
+    runner_steps_finish (runner);
+    runner->end_ns = nemesis_now_ns ();
+    return runner_steps_save (runner) && run->over;
+}
+
+/* ---- afterwards */
+
+static void audit (struct runner *runner)
+{
+    struct nemesis *run = &runner->nemesis;
+    struct runner_audit *totals = &runner->audit;
+    char program[NEMESIS_PATH], out[NEMESIS_PATH], log[NEMESIS_PATH], since[24], answer[512];
+    snprintf (since, sizeof since, "%llu", (unsigned long long) runner->tally.from_ns);
+    const char *const argv[] = {program, runner->calls, since, NULL};
+    struct child_setup setup = {
+        .argv = argv, .space = run->client_space, .more = nemesis_client_environment (run), .out = out, .err = log};
+    if (!nemesis_path (program, run->options.bin, "test/chaos/chaos_audit") ||
+        !nemesis_path (out, run->options.dir, "audit.json") || !nemesis_path (log, run->options.dir, "audit.log"))
+        return;
+    totals->complete = nemesis_program (&setup, AUDIT_MS) == 0;
+    if (!nemesis_read_file (out, answer, sizeof answer))
+        answer[0] = '\0';
+    totals->kept = nemesis_json_number (answer, "kept");
+    totals->lost = nemesis_json_number (answer, "lost");
+    totals->unchecked = nemesis_json_number (answer, "unchecked");
+    totals->retried = nemesis_json_number (answer, "retried");
+    totals->unknown = nemesis_json_number (answer, "unknown");
+    totals->unknown_applied = nemesis_json_number (answer, "unknown_applied");
+    totals->first_lost_ns = nemesis_json_number (answer, "first_lost");
+}
+
+static void check (struct runner *runner)
+{
+    struct nemesis *run = &runner->nemesis;
+    bool ready = nemesis_recover (run);
+    if (runner->main != NULL)
+        runner_command_finish (runner, runner->main);
+    bool complete = nemesis_load_finish (run, ready, &runner->verdict);
+    count_writes (runner);
+    if (ready && runner->main != NULL)
+        audit (runner); /* before the checks, whose calls through the gateway are not the command's */
+    if (ready)
+        run_commands (runner, SCRIPT_CHECK);
+    stop_gateway (runner);
+    nemesis_judge (run, complete, &runner->verdict);
+}
+
+static bool open_run (struct runner *runner, const char *folder)
+{
+    struct nemesis *run = &runner->nemesis;
+    char path[NEMESIS_PATH];
+    runner->user_mask = umask (077);
+    configure (run, runner->options, runner->script);
+    snprintf (run->options.dir, sizeof run->options.dir, "%s", folder);
+    run->begin_ms = nemesis_now_ms ();
+    for (uint32_t i = 0; i < runner->script->commands_count; i++) {
+        runner->commands[i].line = &runner->script->commands[i];
+        if (runner->commands[i].line == script_main_command (runner->script))
+            runner->main = &runner->commands[i];
+    }
+    return set_environment (&run->options) && claim_ports (&run->options) &&
+           nemesis_path (runner->calls, folder, "calls.jsonl") &&
+           (runner->main == NULL || nemesis_write_file (runner->calls, "")) &&
+           nemesis_path (path, folder, "nemesis.jsonl") && (run->journal = fopen (path, "we")) != NULL;
+}
+
+struct runner_outcome runner_run (const struct runner_options *options, const struct script *script, const char *folder)
+{
+    static struct runner runner;
+    struct nemesis *run = &runner.nemesis;
+    struct runner_outcome outcome = {.code = NEMESIS_FAILED};
+    runner.options = options;
+    runner.script = script;
+    if (!open_run (&runner, folder))
+        return outcome;
+    bool prepared = nemesis_up (run) && nemesis_client_environment (run) != NULL &&
+                    (!script->gateway || start_gateway (&runner)) && run_commands (&runner, SCRIPT_SETUP) &&
+                    runner_steps_open (&runner);
+    if (prepared && nemesis_load_start (run) && inject_faults (&runner)) {
+        check (&runner);
+        runner_find (&runner);
+        outcome = runner_result (&runner);
+    }
+    for (uint32_t i = 0; i < script->commands_count; i++)
+        runner_command_close (&runner.commands[i]);
+    stop_gateway (&runner);
+    nemesis_close (run);
+    free (runner.steps);
+    return outcome;
+}

@@ -1,0 +1,160 @@
+/* Chaos scenarios: the structure of a scenario file, its parser and its writer. client/chaos.md defines the language.
+ *
+ * Pure: no input or output, and no global state. A script owns its `steps`; everything else is inside the struct.
+ *
+ * Invariants
+ *   1. A script that script_parse accepted names only nodes and shards that its cluster has.
+ *   2. Parsing the text of script_write gives the same script, apart from line numbers.
+ */
+#ifndef MAITRED_CLIENT_CHAOS_SCRIPT_H
+#define MAITRED_CLIENT_CHAOS_SCRIPT_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#define SCRIPT_NODES_MAX 9
+#define SCRIPT_STEPS_MAX 200000
+#define SCRIPT_COMMANDS_MAX 32
+#define SCRIPT_EXPECTATIONS_MAX 16
+#define SCRIPT_LINE_SIZE 1024
+#define SCRIPT_NAME_SIZE 121
+#define SCRIPT_TIME_MS_MAX UINT64_C (86400000)
+#define SCRIPT_CLIENTS 1U /* the bit of the clients in a set; node N has the bit 1 << N */
+
+/* The kinds of fault of the nemesis, in the order of its enum family_kind. */
+#define SCRIPT_FAMILIES 21
+extern const char *const script_family_names[SCRIPT_FAMILIES];
+
+enum script_target_kind {
+    SCRIPT_LISTED,   /* `set` */
+    SCRIPT_LEADER,   /* of `provider`, or of `shard` if that is "" */
+    SCRIPT_FOLLOWER, /* a replica of that shard other than its leader */
+    SCRIPT_ALL,      /* every node */
+    SCRIPT_REST      /* only as `other`: every node that is not in `target` */
+};
+
+struct script_target {
+    enum script_target_kind kind;
+    uint32_t set; /* SCRIPT_CLIENTS can be added to any kind, but only in a partition or a block */
+    uint32_t shard;
+    char provider[SCRIPT_NAME_SIZE];
+};
+
+enum script_fault_kind {
+    SCRIPT_KILL,      /* kill -9 */
+    SCRIPT_STOP,      /* SIGTERM */
+    SCRIPT_PAUSE,     /* SIGSTOP */
+    SCRIPT_PARTITION, /* `target` from `other` */
+    SCRIPT_BLOCK,     /* nothing from `target` reaches `other` */
+    SCRIPT_LOSS,      /* amount: packets lost of 1000; spread: packets duplicated of 1000 */
+    SCRIPT_DELAY,     /* amount: microseconds; spread: jitter in microseconds; rate: bytes a second, 0: unlimited */
+    SCRIPT_RESET,
+    SCRIPT_CLOCK_SHIFT, /* amount: microseconds, signed */
+    SCRIPT_CLOCK_DRIFT, /* amount: parts per million, signed */
+    SCRIPT_SLOW_DISK,   /* amount: microseconds added to each sync */
+    SCRIPT_FAIL_SYNC,
+    SCRIPT_FILL_DISK, /* amount: MiB that are left */
+    SCRIPT_POWER,     /* of all nodes */
+    SCRIPT_WIPE,      /* one node; it has no duration, and ends when the node has been replaced */
+    SCRIPT_INJECT     /* one fault of `family`, whose details the nemesis draws from `seed` */
+};
+
+struct script_fault {
+    enum script_fault_kind kind;
+    struct script_target target, other;
+    int64_t amount, spread, rate;
+    uint32_t family;
+    uint64_t seed;
+};
+
+enum script_event {
+    SCRIPT_START,    /* "at": the load and the command have been started */
+    SCRIPT_WRITES,   /* `writes` writes were acknowledged: to the command if there is one, otherwise to the load */
+    SCRIPT_OUTPUT,   /* the command has printed `text` */
+    SCRIPT_PREVIOUS, /* the previous step's fault has ended */
+    SCRIPT_RECOVERY, /* the same, and every node is ready and has caught up */
+    SCRIPT_ELECTION  /* since the previous step's fault began, a shard that its target led has a new leader */
+};
+
+/* A fault begins delay_ms after its event. Steps are independent of each other, so their faults can overlap. */
+struct script_step {
+    uint32_t line;
+    enum script_event event;
+    uint64_t delay_ms, writes;
+    char text[SCRIPT_NAME_SIZE];
+    struct script_fault fault;
+    uint64_t duration_ms; /* 0: until the run ends */
+};
+
+enum script_expectation_kind {
+    SCRIPT_NOTHING_LOST,
+    SCRIPT_NO_GAP, /* limit: milliseconds */
+    SCRIPT_NO_FAILED_WRITES,
+    SCRIPT_WRITES_AT_LEAST, /* limit: writes */
+    SCRIPT_COMMAND_SUCCEEDS
+};
+
+struct script_expectation {
+    uint32_t line;
+    enum script_expectation_kind kind;
+    uint64_t limit;
+};
+
+enum script_command_kind { SCRIPT_SETUP, SCRIPT_RUN, SCRIPT_REPEAT, SCRIPT_CHECK };
+
+struct script_command {
+    uint32_t line;
+    enum script_command_kind kind;
+    char text[SCRIPT_LINE_SIZE]; /* for /bin/sh */
+};
+
+enum script_network { SCRIPT_NETWORK_DEFAULT, SCRIPT_NETWORK_PROXY, SCRIPT_NETWORK_NAMESPACES };
+
+struct script {
+    uint32_t nodes, shards, replicas;
+    bool gateway;
+    enum script_network network;
+    uint32_t network_line;
+    bool has_seed;
+    uint64_t seed;
+    uint64_t duration_ms;                  /* 0: not given */
+    uint32_t clients, pace;                /* of the built-in load; no clients: there is none. pace: calls a second */
+    bool pinned;                           /* some of its calls go to a fixed node, even if that node is down */
+    char workloads[64];                    /* separated by commas; "": all */
+    uint32_t random_families, random_line; /* bits of script_family_names; a script with these has no steps */
+    struct script_step *steps;
+    uint32_t steps_count, steps_capacity;
+    struct script_command commands[SCRIPT_COMMANDS_MAX]; /* at most one is SCRIPT_RUN or SCRIPT_REPEAT */
+    uint32_t commands_count;
+    struct script_expectation expectations[SCRIPT_EXPECTATIONS_MAX];
+    uint32_t expectations_count;
+};
+
+struct script_error {
+    uint32_t line; /* 0: the file as a whole */
+    char message[320];
+};
+
+/* The defaults: 3 nodes, 8 shards, 8 clients, and no faults. */
+void script_init (struct script *script);
+void script_close (struct script *script);
+/* False: there are SCRIPT_STEPS_MAX steps already, or there is no memory. */
+bool script_add_step (struct script *script, const struct script_step *step);
+/* The `run` or `repeat` command, or NULL. */
+const struct script_command *script_main_command (const struct script *script);
+/* The index in script_family_names of the kind of fault that the nemesis needs for this one. */
+uint32_t script_fault_family (const struct script_fault *fault);
+
+/* Initialises *script, which the caller must close whatever the result. False: *error is the first mistake. */
+bool script_parse (struct script *script, const char *text, size_t len, struct script_error *error);
+
+/* The whole file, which the caller must free. NULL: no memory. */
+char *script_write (const struct script *script);
+/* One line of it, without the newline. */
+void script_write_step (const struct script_step *step, char out[SCRIPT_LINE_SIZE]);
+/* Parts of lines: "kill the leader of Seaview", "no gap over 300ms". */
+void script_write_fault (const struct script_fault *fault, char out[SCRIPT_LINE_SIZE]);
+void script_write_expectation (const struct script_expectation *expectation, char out[SCRIPT_LINE_SIZE]);
+
+#endif
