@@ -236,13 +236,84 @@ static void read_cluster (struct reader *reader, struct node_config *config)
     }
 }
 
-/* Every key that the file may have: a misspelt one must not pass for a default. */
-static const char *const known_keys[] = {"node", "data", "founded", "joined", "advertise", "listen", "faults",
-    "cluster", "cluster/nodes", "cluster/secret", "cluster/key", "cluster/shards", "cluster/replication",
-    "cluster/replace_after_s", "metrics", "metrics/endpoint", "log", "log/level", "limits", "limits/calls",
-    "limits/connections", "limits/rate_per_s", "limits/rate_burst", "limits/password_queue", "limits/password_threads",
-    "limits/memory_mib", "limits/disk_free_min_mib", "limits/call_ms", "limits/drain_ms", "limits/flush_ms",
-    "limits/flush_mib", "limits/scrub_mib_per_s", "limits/scrub_ms", "limits/compare_ms", "limits/backup_age_hours",
+/* Every key that the file may have: a misspelt one must not pass for a default. The manual's table of settings is
+ * generated from these comments. */
+static const char *const known_keys[] = {"cluster", "metrics", "log", "limits",
+    /* The node's number, from 1 to 255. It selects the node's line in `nodes.conf`. Required. */
+    "node",
+    /* The data folder, which the node creates if it is missing. The folder contains password hashes, so at each start
+     * the node removes other users' permissions on it. Default: `data-N`. */
+    "data",
+    /* The address or host name at which others reach this node. Set it when the address changes. Default: the address
+     * in `nodes.conf`. */
+    "advertise",
+    /* The local address to listen on. Use `::` for IPv6. Default: the `advertise` address, or all addresses if that
+     * is a host name. */
+    "listen",
+    /* `maitred --new` sets `founded = 1`, and `maitred join` sets `joined = 1`. They stop a node with an empty data
+     * folder from starting a new, empty cluster. Do not change them. Default: 0. */
+    "founded", "joined",
+    /* The IPv4 address and port for health checks and metrics. Generated configurations set it to 127.0.0.1 and the
+     * node's HTTP port. Without it, the node serves no HTTP. There is no password and no TLS, so use loopback or a
+     * management network. Default: none. */
+    "metrics/endpoint",
+    /* `debug`, `info`, `warn` or `error`. Default: `info`. */
+    "log/level",
+    /* 1 lets an administrator crash the node or corrupt its data on purpose. Use it only in tests. Default: 0. */
+    "faults",
+    /* The path of the list of nodes. Default: `nodes.conf`. */
+    "cluster/nodes",
+    /* The path of the cluster secret. Default: `cluster.secret`. */
+    "cluster/secret",
+    /* The path of this node's key pair. Default: `node-N.secret`. */
+    "cluster/key",
+    /* The number of shards that the cluster was created with. It cannot be changed. Default: 64. */
+    "cluster/shards",
+    /* The replication factor that the cluster was created with. It cannot be changed. Default: 3. */
+    "cluster/replication",
+    /* A node that is unreachable for this many seconds is removed automatically. The maximum is one year. Use the
+     * same value on all nodes. Default: 0 (never). */
+    "cluster/replace_after_s",
+    /* The number of requests in progress. Further requests get `NODE_BUSY`. Default: 16384. */
+    "limits/calls",
+    /* The number of client connections. Further clients get `TOO_MANY_CLIENTS`. The node uses at most half of its
+     * file descriptors (`ulimit -n`) for them, and logs it if that is fewer. Default: 4096. */
+    "limits/connections",
+    /* The requests per second, and the burst, allowed to each user or API key. Further requests get `RATE_LIMIT`. All
+     * callers without a token share one allowance. Default: 0 (no limit). */
+    "limits/rate_per_s", "limits/rate_burst",
+    /* The number of passwords waiting to be checked. Further logins get `PASSWORD_QUEUE_FULL`. Default: 64. */
+    "limits/password_queue",
+    /* The number of passwords checked at once. Each check takes 19 MiB and occupies one core while it runs. Default:
+     * one per core, at most 4. */
+    "limits/password_threads",
+    /* The amount of state kept in memory. The process needs three times this, plus 100 MiB. Default: an eighth of the
+     * memory of the machine or cgroup, but between 32 and 4096. */
+    "limits/memory_mib",
+    /* With less free space than this, the node refuses writes with `DISK_FULL` until twice this amount is free.
+     * Default: 5% of the disk, at most 2 GiB. */
+    "limits/disk_free_min_mib",
+    /* The timeout for requests that have no deadline of their own. Default: 5000. */
+    "limits/call_ms",
+    /* The longest time that a graceful stop may take. The systemd unit kills the node after 15 seconds
+     * (`TimeoutStopSec`). Default: 8000. */
+    "limits/drain_ms",
+    /* The longest interval between flushes of the state to disk. Default: 30000. */
+    "limits/flush_ms",
+    /* The state is also flushed whenever the replication log has grown by this much. Default: a quarter of
+     * `memory_mib`, but between 4 and 64. */
+    "limits/flush_mib",
+    /* How often the node reads all its data to look for corruption (*scrubbing*). Default: 3600000 (one hour). */
+    "limits/scrub_ms",
+    /* How often the replicas of each shard are compared. Use the same value on all nodes. Default: 86400000 (one
+     * day). */
+    "limits/compare_ms",
+    /* How fast the scrubber reads. Default: 4. */
+    "limits/scrub_mib_per_s",
+    /* The status warns when the last backup is older. Use the same value on all nodes. Default: 48. */
+    "limits/backup_age_hours",
+    /* How long messages between users are kept. Use the same value on all nodes, because each shard follows the
+     * setting of its current leader. Default: 365. */
     "limits/message_days"};
 
 static bool key_known (const char *key)

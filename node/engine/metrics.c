@@ -20,7 +20,7 @@ static void add_calls (struct metrics_page *page, const struct calls *calls)
     const struct counters *c = &calls->core->counters;
     metric (page, "calls_total", "counter", "Calls of clients.", c->calls);
     metric (page, "calls_ok_total", "counter", "Calls answered OK.", c->calls_ok);
-    metric (page, "calls_refused_total", "counter", "Calls refused at the door.", c->calls_refused);
+    metric (page, "calls_refused_total", "counter", "Calls refused on admission.", c->calls_refused);
     metric (page, "calls_unavailable_total", "counter", "Calls answered UNAVAILABLE.", c->calls_unavailable);
     metric (page, "calls_deadline_total", "counter", "Calls whose deadline passed.", c->calls_deadline);
     metric (page, "calls_busy_total", "counter", "Calls answered RESOURCE_EXHAUSTED.", c->calls_busy);
@@ -30,11 +30,12 @@ static void add_calls (struct metrics_page *page, const struct calls *calls)
     metric (page, "calls_in_flight", "gauge", "Calls waiting for their reply.", calls->used);
     metric (page, "long_calls", "gauge", "Calls that have exceeded their first budget and are not answered yet.",
         calls->core->read_queue->count + calls->core->write_queue->count);
-    metric (page, "long_call_us_total", "counter", "Microseconds that the loop has spent on them.", c->long_call_us);
+    metric (
+        page, "long_call_us_total", "counter", "Microseconds that the loop has spent on long calls.", c->long_call_us);
     metric (page, "reads_abandoned_total", "counter", "Reads that ended because their caller had gone.",
         c->reads_abandoned);
-    metric (page, "writes_total", "counter", "Writes stepped into a shard here.", c->writes);
-    metric (page, "reads_total", "counter", "Reads stepped into a shard here.", c->reads);
+    metric (page, "writes_total", "counter", "Writes handled by a shard here.", c->writes);
+    metric (page, "reads_total", "counter", "Reads handled by a shard here.", c->reads);
     metric (page, "forwarded_out_total", "counter", "Calls forwarded to other nodes.", c->forwarded_out);
     metric (page, "forwarded_in_total", "counter", "Calls forwarded by other nodes.", c->forwarded_in);
     metric (page, "invalid_total", "counter", "Messages and bodies that were refused.", c->invalid);
@@ -45,17 +46,17 @@ static void add_turns (struct metrics_page *page, const struct upkeep *upkeep)
 {
     const struct core *core = upkeep->core;
     const struct counters *c = &core->counters;
-    metric (page, "turns_total", "counter", "Turns of the reactor.", c->turns);
+    metric (page, "turns_total", "counter", "Iterations of the event loop.", c->turns);
     metric (page, "batches_total", "counter", "Synced batches of the log.", c->batches);
     metric (page, "batch_us_total", "counter", "Microseconds from handing a batch over to its sync.", c->batch_us);
     metric (page, "flushes_total", "counter", "Write-backs of the state.", c->flushes);
     metric (page, "flush_bytes_total", "counter", "Bytes written back.", c->flush_bytes);
-    metric (page, "backup_bytes_total", "counter", "Bytes of shards' images given away for backups.", c->backup_bytes);
+    metric (page, "backup_bytes_total", "counter", "Bytes of snapshots sent for backups.", c->backup_bytes);
     metric (page, "log_cuts_total", "counter", "Cuts of a replica's log.", c->compactions);
     metric (page, "evicted_bytes_total", "counter", "State dropped from memory.", c->evicted_bytes);
     metric (page, "state_bytes", "gauge", "State in memory.", upkeep->budget.used_bytes);
     metric (page, "leader_changes_total", "counter", "Changes of leader seen by replicas here.", c->leader_changes);
-    metric (page, "disk_full", "gauge", "1 while writes are refused for want of disk.", core->disk_full);
+    metric (page, "disk_full", "gauge", "1 while writes are refused for lack of disk space.", core->disk_full);
     metric (page, "disk_slow", "gauge", "1 while leaderships are handed over for a slow disk.", core->disk_slow);
     metric (page, "memory_full", "gauge", "1 while writes wait for the write-back.", core->memory_full);
     metric (page, "suspect_replicas", "gauge", "Replicas that may not vote yet.", core->suspects);
@@ -71,14 +72,14 @@ static void add_turns (struct metrics_page *page, const struct upkeep *upkeep)
         page, "service_failures_total", "counter", "Failed checks in services. Each is a bug.", c->service_failures);
     metric (
         page, "stalled_replicas", "gauge", "Replicas that cannot apply a log entry.", service_failures_stalled (core));
-    metric (page, "damages_total", "counter", "Damage met on the disk.", c->damages);
+    metric (page, "damages_total", "counter", "Corruption found on the disk.", c->damages);
     metric (page, "scrub_passes_total", "counter", "Passes of the scrubber over all state and log.", c->scrub_passes);
-    metric (page, "scrub_age_ms", "gauge", "Since the last whole pass of the scrubber, or since the start.",
+    metric (page, "scrub_age_ms", "gauge", "Time since the last pass of the scrubber, or since the start.",
         core->now_ms - (upkeep->scrub_over_ms != 0 ? upkeep->scrub_over_ms : core->started_ms));
     uint32_t moves, moves_done;
     placement_count (&upkeep->membership->placement.record, &moves, &moves_done);
     metric (page, "moves", "gauge", "Shards of which a replaced node gets a new replica.", moves);
-    metric (page, "moves_done", "gauge", "Those of them that are done.", moves_done);
+    metric (page, "moves_done", "gauge", "Such shards that are done.", moves_done);
     metric (page, "impostor_frames_total", "counter", "Frames from exchanged data folders.", c->frames_impostor);
 }
 
@@ -115,7 +116,7 @@ static void add_links (struct metrics_page *page, struct engine *engine)
     metric (page, "peer_strangers_cut_total", "counter",
         "Connections to the nodes' ports that said nothing and made room for others.", links.strangers_cut);
     metric (page, "gossip_sent_total", "counter", "Gossip messages.", links.gossip_sent);
-    metric (page, "gossip_members", "gauge", "Data folders that gossip tells of, dead ones and the own included.",
+    metric (page, "gossip_members", "gauge", "Data folders that gossip knows, including dead ones and this one.",
         gossip_members_count (engine->membership.gossip));
     metric (page, "client_connections", "gauge", "Connections of clients.", front.connections);
     metric (page, "client_connections_cut_total", "counter", "Connections beyond the bound.", front.connections_cut);
@@ -138,7 +139,8 @@ static void add_links (struct metrics_page *page, struct engine *engine)
     }
     metric (page, "shards_led", "gauge", "Shards that this node leads.", leads);
     metric (page, "shards_leaderless", "gauge", "Shards without a leader in reach.", core->config.shards + 1 - known);
-    metric (page, "replicas_behind", "gauge", "Of shards led here: out of reach, being filled or far behind.", behind);
+    metric (
+        page, "replicas_behind", "gauge", "Replicas of shards led here that are unreachable or far behind.", behind);
     metric (
         page, "log_lines_dropped_total", "counter", "Lines of the log that nobody read in time.", event_log_dropped ());
     struct rusage usage;
@@ -193,7 +195,7 @@ static void add_health (struct metrics_page *page, const struct upkeep *upkeep)
     metrics_page_declare (page, "backup_recorded", "gauge", "1 if a backup of this cluster was ever completed.");
     if (watch->facts.has_activity)
         metrics_page_sample (page, "backup_recorded", "", activity->has_last_backup);
-    metrics_page_declare (page, "backup_age_seconds", "gauge", "Since the last backup was completed.");
+    metrics_page_declare (page, "backup_age_seconds", "gauge", "The age of the last backup, if there is one.");
     if (watch->facts.has_activity && activity->has_backup_age_ms)
         metrics_page_seconds (page, "backup_age_seconds", "", (int64_t) activity->backup_age_ms);
 }

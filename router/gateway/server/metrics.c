@@ -7,7 +7,7 @@
 #include "router/metrics/metrics_server.h"
 #include "schemas/generated/methods.h"
 
-#define PAGE_BYTES (8192 + 160 * WEB_ROUTE_COUNT)
+#define PAGE_BYTES (10240 + 160 * WEB_ROUTE_COUNT)
 #define PUBLISH_US 250000
 #define STUCK_MS 30000
 #define SLOW_US 1000000
@@ -44,8 +44,9 @@ static void print_route (FILE *out, const char *metric, size_t route)
         fprintf (out, "maitre_gateway_%s{route=\"other\"", metric);
 }
 
-static void print_number (FILE *out, const char *metric, const char *type, uint64_t value)
+static void print_number (FILE *out, const char *metric, const char *type, const char *help, uint64_t value)
 {
+    fprintf (out, "# HELP maitre_gateway_%s %s\n", metric, help);
     fprintf (out, "# TYPE maitre_gateway_%s %s\nmaitre_gateway_%s %" PRIu64 "\n", metric, type, metric, value);
 }
 
@@ -57,20 +58,27 @@ static void add_work (const struct gateway *gateway, char *text, size_t size)
     FILE *out = fmemopen (text, size, "a");
     if (out == NULL)
         return;
-    print_number (out, "loop_iterations_total", "counter", gateway->work.iteration);
-    print_number (out, "work_units_total", "counter", gateway->work.units);
-    print_number (out, "work_pauses_total", "counter", gateway->work.pauses);
-    print_number (out, "work_slice_units_max", "gauge", gateway->work.slice_units_max);
-    print_number (out, "reads_queued_total", "counter", counters->queued_reads);
-    print_number (out, "requests_dropped_total", "counter", counters->dropped);
-    fputs ("# TYPE maitre_gateway_slow_requests_total counter\n", out);
+    print_number (out, "loop_iterations_total", "counter", "Iterations of the event loop.", gateway->work.iteration);
+    print_number (out, "work_units_total", "counter", "The counted work of requests. A unit is roughly a nanosecond.",
+        gateway->work.units);
+    print_number (out, "work_pauses_total", "counter", "How often requests were paused.", gateway->work.pauses);
+    print_number (
+        out, "work_slice_units_max", "gauge", "The most work without a pause.", gateway->work.slice_units_max);
+    print_number (out, "reads_queued_total", "counter", "Reads that waited behind others of their IP address.",
+        counters->queued_reads);
+    print_number (out, "requests_dropped_total", "counter", "Requests whose caller hung up.", counters->dropped);
+    fputs ("# HELP maitre_gateway_slow_requests_total Slow requests, by route.\n"
+           "# TYPE maitre_gateway_slow_requests_total counter\n",
+        out);
     for (size_t i = 0; i <= WEB_ROUTE_COUNT; i++) {
         if (counters->slow_requests[i] == 0 && i < WEB_ROUTE_COUNT)
             continue;
         print_route (out, "slow_requests_total", i);
         fprintf (out, "} %" PRIu64 "\n", counters->slow_requests[i]);
     }
-    fputs ("# TYPE maitre_gateway_last_slow_request_seconds gauge\n", out);
+    fputs ("# HELP maitre_gateway_last_slow_request_seconds The last slow request, with its provider and caller.\n"
+           "# TYPE maitre_gateway_last_slow_request_seconds gauge\n",
+        out);
     if (last->duration_us > 0) {
         print_route (out, "last_slow_request_seconds", last->route);
         fprintf (out, ",provider=\"%s\",caller=\"%s\"} %.3f\n", last->provider, last->caller,
@@ -96,22 +104,31 @@ static void write_page (const struct gateway *gateway, char page[PAGE_BYTES])
     const struct gateway_counters *counters = &gateway->counters;
     uint32_t connected, nodes = maitre_nodes (gateway->client, &connected);
     const union MHD_DaemonInfo *info = MHD_get_daemon_info (gateway->daemon, MHD_DAEMON_INFO_CURRENT_CONNECTIONS);
-    size_t used = (size_t) snprintf (page, PAGE_BYTES, "# TYPE maitre_gateway_requests_total counter\n");
+    size_t used = (size_t) snprintf (page, PAGE_BYTES,
+        "# HELP maitre_gateway_requests_total Requests, by the class of their status.\n"
+        "# TYPE maitre_gateway_requests_total counter\n");
     for (int i = 1; i < 6; i++)
         used += (size_t) snprintf (page + used, PAGE_BYTES - used,
             "maitre_gateway_requests_total{code=\"%dxx\"} %" PRIu64 "\n", i, counters->by_class[i]);
     snprintf (page + used, PAGE_BYTES - used,
+        "# HELP maitre_gateway_request_seconds_total The time that all requests took.\n"
         "# TYPE maitre_gateway_request_seconds_total counter\nmaitre_gateway_request_seconds_total %.6f\n"
+        "# HELP maitre_gateway_calls_total Calls to the cluster.\n"
         "# TYPE maitre_gateway_calls_total counter\nmaitre_gateway_calls_total %" PRIu64 "\n"
+        "# HELP maitre_gateway_refused_total Requests that the gateway refused itself, by cause.\n"
         "# TYPE maitre_gateway_refused_total counter\n"
         "maitre_gateway_refused_total{why=\"host\"} %" PRIu64 "\nmaitre_gateway_refused_total{why=\"site\"} %" PRIu64
         "\n"
         "maitre_gateway_refused_total{why=\"too_large\"} %" PRIu64
         "\nmaitre_gateway_refused_total{why=\"slow\"} %" PRIu64 "\nmaitre_gateway_refused_total{why=\"rate\"} %" PRIu64
         "\n"
+        "# HELP maitre_gateway_connections Open connections.\n"
         "# TYPE maitre_gateway_connections gauge\nmaitre_gateway_connections %u\n"
+        "# HELP maitre_gateway_requests_under_way Requests in progress.\n"
         "# TYPE maitre_gateway_requests_under_way gauge\nmaitre_gateway_requests_under_way %u\n"
+        "# HELP maitre_gateway_nodes Nodes that the gateway knows.\n"
         "# TYPE maitre_gateway_nodes gauge\nmaitre_gateway_nodes %u\n"
+        "# HELP maitre_gateway_nodes_connected Nodes to which it is connected.\n"
         "# TYPE maitre_gateway_nodes_connected gauge\nmaitre_gateway_nodes_connected %u\n",
         (double) counters->latency_us / 1e6, counters->calls, counters->refused_hosts, counters->refused_sites,
         counters->too_large, counters->slow, counters->refused_rate, info != NULL ? info->num_connections : 0,
