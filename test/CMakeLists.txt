@@ -4,7 +4,7 @@ if(NOT MAITRED_TESTS)
 endif()
 pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka>=1.1.5)
 
-# Labels select the tiers of scripts/test (node/contributing.md, "Test tiers"):
+# Labels select the tiers of scripts/test (client/manual/contributors/tests.md, "Test tiers"):
 #   long    runs only with --all
 #   sample  a short version of a longer test; --all runs the whole test instead
 #   heavy   left out of --fast, like the tests on real nodes (process)

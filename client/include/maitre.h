@@ -1,7 +1,7 @@
 /* libmaitre: the client library of maitred, a booking and order cluster. For C (C99 and later) and C++.
  *
  * Programs include <maitred.h>, which has a function for every call of the cluster and includes this header. This
- * header has what those calls share (client/README.md has an example):
+ * header has what those calls share (client/manual/developers/c.md has an example):
  *
  *   maitre_new (NULL, &client, NULL)               create a handle for the cluster that the environment names
  *   maitre_id_provider, maitre_id_beside           generate the ids of new objects

@@ -2,7 +2,8 @@
  * <maitred.h>: these structs cannot grow, so they lack stages, contacts, rate plans and everything else that came later.
  * In particular, a reservation on the waiting list has the state "released" here.
  *
- * client/library.md lists the replacement of each function. Unless stated otherwise, the functions block, return the
+ * client/manual/developers/library.md lists the replacement of each function. Unless stated otherwise, the functions
+ * block, return the
  * status of the reply, and leave the details of a failure in maitre_error ().
  */
 #ifndef MAITRE_LEGACY_H

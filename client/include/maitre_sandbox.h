@@ -1,5 +1,5 @@
 /* A sandbox for your own tests: a real, temporary cluster with a clock that you can move and faults that you can inject.
- * client/testing.md is the manual. It needs the programs of the package maitred-testing at run time.
+ * client/manual/testing/sandbox.md is the manual. It needs the programs of the package maitred-testing at run time.
  *
  *     struct maitre_sandbox *sandbox;
  *     struct maitre_sandbox_hotel hotel;

@@ -84,7 +84,7 @@ void client_event_out (const struct feed_event *in, struct maitre_event *out)
 {
     *out = (struct maitre_event){.seq = in->seq,
         .at_ms = in->at_ms,
-        /* A reader of a whole shard receives `sold` as `work` with a range (node/events.md). */
+        /* A reader of a whole shard receives `sold` as `work` with a range (client/manual/developers/events.md). */
         .kind = in->kind == FEED_KIND_WORK && in->has_first ? MAITRE_STOCK_SOLD : (enum maitre_event_kind) in->kind,
         .entity = client_id_out (&in->entity),
         .version = in->version,

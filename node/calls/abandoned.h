@@ -1,5 +1,5 @@
 /* Ends the reads for which nobody waits any more: the connection has closed, or the caller has cancelled them
- * (schemas/protocol.md "Cancelling a read").
+ * (client/manual/developers/protocol.md "Cancelling a read").
  *
  * Module: node/calls. Thread safety: the reactor's thread alone.
  *

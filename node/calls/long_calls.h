@@ -1,4 +1,5 @@
-/* Decides how much of the loop's time goes to calls that exceed their first budget (node/budgets.md).
+/* Decides how much of the loop's time goes to calls that exceed their first budget
+ * (client/manual/operators/overload.md).
  *
  * Module: node/calls. Thread safety: the reactor's thread alone.
  */

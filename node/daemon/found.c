@@ -94,7 +94,7 @@ int found_disk_check (const struct node_config *config, const char *path)
     name_disk (config->data, disk, sizeof disk);
     place_fail (
         "%s is empty, and by %s a cluster has its data there. The folder is on %s: is the right disk mounted? If the "
-        "disk is lost, see \"A disk that is lost or damaged\" in node/trouble.md",
+        "disk is lost, see \"A disk that is lost or damaged\" in client/manual/operators/trouble.md",
         config->data, path, disk);
     return NODE_EXIT_FOLDER;
 }

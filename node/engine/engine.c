@@ -154,7 +154,8 @@ static bool open_store (struct core *core, struct node_error *error)
         return node_fail (error, NODE_EXIT_FOLDER, "%s", why.text);
     if (status == STATUS_DATA_LOSS)
         return node_fail (error, NODE_EXIT_DAMAGE,
-            "%s; nothing was changed: see \"A disk that is lost or damaged\" in node/trouble.md", why.text);
+            "%s; nothing was changed: see \"A disk that is lost or damaged\" in client/manual/operators/trouble.md",
+            why.text);
     if (status != STATUS_OK)
         return node_fail (error, NODE_EXIT_RESOURCES, "%s", why.text);
     failpoint_pass (FAILPOINT_START_FOLDER);

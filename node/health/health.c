@@ -1,4 +1,4 @@
-/* Finds the problems that the facts show. node/monitoring.md lists the thresholds for operators. */
+/* Finds the problems that the facts show. client/manual/operators/monitoring.md lists the thresholds for operators. */
 #include "node/health/health.h"
 
 #include "schemas/runtime/assert.h"

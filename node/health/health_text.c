@@ -11,31 +11,32 @@ static const struct {
     const char *name, *advice;
 } kinds[HEALTH_KINDS] = {
     [HEALTH_SHARDS_LEADERLESS] = {"shards_leaderless",
-        "Start the nodes that are down. If all are running, see \"Shards have no leader\" in node/trouble.md."},
+        "Start the nodes that are down. If all are running, see \"Shards have no leader\" in "
+        "client/manual/operators/trouble.md."},
     [HEALTH_NODE_DOWN] = {"node_down", ""},
-    [HEALTH_REPLICA_STALLED] = {"replica_stalled",
-        "Restart that node. If the entry fails again, see \"A stalled replica\" in node/failures.md."},
+    [HEALTH_REPLICA_STALLED] = {"replica_stalled", "Restart that node. If the entry fails again, see \"A stalled "
+                                                   "replica\" in client/manual/operators/failures.md."},
     [HEALTH_REPLICA_DIFFERS] = {"replica_differs",
         "It is refilled when all nodes of the shard are running and its disk has room for a copy. \"maitre cluster "
-        "reconcile\" tries at once. See \"Replicas that differ\" in node/corruption.md."},
+        "reconcile\" tries at once. See \"Replicas that differ\" in client/manual/operators/corruption.md."},
     [HEALTH_REPLICA_REFILLED] = {"replica_refilled",
         "Test that machine's memory, and report it as a bug if the memory is sound. Move that folder out of the data "
-        "folder to end this warning. See \"Replicas that differ\" in node/corruption.md."},
+        "folder to end this warning. See \"Replicas that differ\" in client/manual/operators/corruption.md."},
     [HEALTH_REPLICAS_DISAGREE] = {"replicas_disagree",
         "Start any node that is down, and run \"maitre cluster reconcile\". If it stays, see \"Replicas that differ\" "
-        "in node/corruption.md."},
+        "in client/manual/operators/corruption.md."},
     [HEALTH_DISK_FULL] = {"disk_full",
         "Enlarge the disk, or move backups and old log output off it; delete nothing in the data folder. See \"Freeing "
-        "disk space\" in node/trouble.md."},
+        "disk space\" in client/manual/operators/trouble.md."},
     [HEALTH_DISK_LOW] = {"disk_low",
-        "Make room before the node refuses writes. See \"Freeing disk space\" in node/trouble.md."},
+        "Make room before the node refuses writes. See \"Freeing disk space\" in client/manual/operators/trouble.md."},
     [HEALTH_DISK_SLOW] = {"disk_slow", "Stop other programs that load that machine or its disk, and look for disk "
                                        "errors with dmesg. If it stays slow, "
                                        "move the node to a faster disk."},
-    [HEALTH_DISK_CORRUPT] = {"disk_corrupt", "Replace that disk soon. See node/corruption.md."},
+    [HEALTH_DISK_CORRUPT] = {"disk_corrupt", "Replace that disk soon. See client/manual/operators/corruption.md."},
     [HEALTH_MEMORY_FULL] = {"memory_full", "If this lasts, reduce the load or raise limits/memory_mib on that node."},
     [HEALTH_REPLICAS_RECOVERING] = {"replicas_recovering",
-        "Keep all other nodes running until this ends. If it lasts, see node/corruption.md."},
+        "Keep all other nodes running until this ends. If it lasts, see client/manual/operators/corruption.md."},
     [HEALTH_REPLICAS_BEHIND] = {"replicas_behind",
         "Keep all other nodes running until this ends. If it lasts, check that node's network and load."},
     [HEALTH_CLOCK_WRONG] = {"clock_wrong",
@@ -111,7 +112,7 @@ static void describe_node_down (
     if (node->presence == HEALTH_FORBIDDEN)
         snprintf (advice, size,
             "Let another machine take its place: \"maitred setup --invite --replaces %u\", or without the packages "
-            "\"maitre node invite --replaces %u\". See \"A stolen machine\" in node/security.md.",
+            "\"maitre node invite --replaces %u\". See \"A stolen machine\" in client/manual/operators/security.md.",
             node->node, node->node);
     else if (node->awaited)
         snprintf (advice, size,
@@ -124,7 +125,7 @@ static void describe_node_down (
     else
         snprintf (advice, size,
             "Run \"systemctl start maitred@%u\" on that machine. If the node is running, check the network. If %s in "
-            "node/trouble.md.",
+            "client/manual/operators/trouble.md.",
             node->node,
             facts->leaderless == 0 || is_majority_alive (facts)
                 ? "the machine is gone, see \"One node is down\""

@@ -153,7 +153,7 @@ bool placement_record_load (struct membership *membership, struct node_error *er
         return node_fail (error, NODE_EXIT_DAMAGE,
             "%s/files/" MAP_FILE
             " is damaged or missing: which replicas are this node's is not known any more; move the folder away "
-            "and replace the node, see \"A disk that is lost or damaged\" in node/trouble.md",
+            "and replace the node, see \"A disk that is lost or damaged\" in client/manual/operators/trouble.md",
             core->config.data);
     struct store_error why;
     if (status != STATUS_OK)
@@ -190,7 +190,7 @@ static bool refuse_missing (struct core *core, uint32_t shard, struct node_error
     return node_fail (error, NODE_EXIT_DAMAGE,
         "shard %u: %s has lost its replica, and what that promised with it: move the folder away and replace the node, "
         "see "
-        "\"A disk that is lost or damaged\" in node/trouble.md",
+        "\"A disk that is lost or damaged\" in client/manual/operators/trouble.md",
         shard, core->config.data);
 }
 

@@ -53,9 +53,9 @@ static bool quorums_hold (const struct core *core, uint32_t node, struct objecti
         snprintf (objection->text, sizeof objection->text,
             "shard %u would be left with %u of %u replicas, which is no majority of two or more: %s", shard, left,
             route->replicas_count,
-            route->replicas_count < 3
-                ? "only a cluster with three replicas of each shard can replace one"
-                : "start the other nodes first; if they are lost, salvage and restore (node/backups.md)");
+            route->replicas_count < 3 ? "only a cluster with three replicas of each shard can replace one"
+                                      : "start the other nodes first; if they are lost, salvage and restore "
+                                        "(client/manual/operators/backups.md)");
         return false;
     }
     return true;

@@ -78,7 +78,7 @@ bool shape_check (struct membership *membership, bool *pinned, struct node_error
     if (status == STATUS_DATA_LOSS)
         node_fail (error, NODE_EXIT_DAMAGE,
             "%s/files/" SHAPE_FILE " is damaged: nothing was changed, see \"A disk that is lost or damaged\" in "
-            "node/trouble.md",
+            "client/manual/operators/trouble.md",
             core->config.data);
     else if (status == STATUS_OK) {
         struct bytes before = strip (bytes_of (stored, len), &membership->placement.pinned);

@@ -3,7 +3,7 @@
  * Room: node/placement, pure. The record is changed by committed entries of shard 0 alone (services/frame/cluster/cluster.c);
  * every node keeps the last one that it heard of and acts on it. Ownership: records and what they point to belong to the
  * caller; what these functions add lies in the arena given. Thread safety: no shared state.
- * Source: node/design.md "Placement and identities", R7 to R9, R11, R12, R16.
+ * Source: client/manual/contributors/design.md "Placement and identities", R7 to R9, R11, R12, R16.
  *
  * How a node is replaced
  *   cluster.ReplaceNode   placement_begin: the node's folder is retired, all its replicas get new ids (epoch + 1)

@@ -2,7 +2,7 @@
  *
  * Room: node/placement, pure. Asked by the shard's leader again and again; it keeps nothing, so whoever leads goes on.
  * Ownership: everything is the caller's. Thread safety: no shared state.
- * Source: Ongaro's thesis 4.2.1 (catching up), 4.3 (joint consensus); node/design.md R7 to R9.
+ * Source: Ongaro's thesis 4.2.1 (catching up), 4.3 (joint consensus); client/manual/contributors/design.md R7 to R9.
  *
  * Invariants
  *   1. A new replica comes in as a learner and is made a voter only once it holds nearly the whole log (R9).

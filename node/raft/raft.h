@@ -249,7 +249,8 @@ struct raft_options {
     uint64_t
         life; /* the incarnation, as gossip says: higher at each start, never 0; tells replies of an earlier life apart */
     uint64_t seed; /* for election jitter */
-    bool suspect;  /* see node/design.md "Suspect": no vote until a leader brought it past the commit index (R12) */
+    bool
+        suspect; /* see client/manual/contributors/design.md "Suspect": no vote until a leader brought it past the commit index (R12) */
     bool
         emptied; /* a suspect that starts over with nothing: until it is filled it helps others to be elected, and never stands */
     uint32_t heartbeat_ms;       /* 50; heartbeats of all groups fall on the same multiples, so that they pack */

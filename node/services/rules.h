@@ -4,7 +4,7 @@
  * raises it once every node of the cluster runs a release that knows the new one.
  *
  * From version 4 on the log holds rows, so a rule or a message can change without a new version. What an older leader
- * could not read still needs one: node/contributing.md "Which changes need a gate".
+ * could not read still needs one: client/manual/contributors/compatibility.md "Which changes need a gate".
  */
 #ifndef MAITRED_NODE_SERVICES_RULES_H
 #define MAITRED_NODE_SERVICES_RULES_H
@@ -18,7 +18,7 @@
  *   - the log holds the rows that the leader's command wrote (node/machine/entry.h)
  *   - webhooks and calendars store their maker (base/link.h)
  *   - waiting lists are served, and existing stays get their first units, in steps
- *   - reservations store stays and commitments, and bookings a folio (node/money.md)
+ *   - reservations store stays and commitments, and bookings a folio (client/manual/rules/money.md)
  *   - a part in another shard can be reinstated */
 #define RULES_4 4
 

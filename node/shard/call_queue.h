@@ -1,4 +1,5 @@
-/* The calls of a thread's shards that exceeded the budget of a first attempt, and whose turn it is (node/budgets.md).
+/* The calls of a thread's shards that exceeded the budget of a first attempt, and whose turn it is
+ * (client/manual/operators/overload.md).
  *
  * Pure. One thread at a time. A thread has one queue for reads and one for writes. Shards add and remove the calls. The
  * thread's loop sets the allowance, and steps SHARD_EVENT_QUEUED with call_queue_next whenever it has time to spare.

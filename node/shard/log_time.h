@@ -7,7 +7,7 @@
  * the commit latency with every entry, and a busy shard's time would nearly stand still.
  *
  * Invariants
- *   1. Stamps never go back, and never fall below an applied entry's time (node/design.md X4).
+ *   1. Stamps never go back, and never fall below an applied entry's time (client/manual/contributors/design.md X4).
  *   2. Outside a cold start a stamp is at most 1.1 times the monotonic time since the last one ahead of it: no wall clock can push it.
  *   3. It steps forward only at a cold start (this process has applied no entry since it started) or when a caller bears the
  *      median out (log_time_called), and at most to the median of a majority of the nodes' clocks: a leader that hears no

@@ -25,7 +25,8 @@
  *   2. At equal applied index any two replicas have equal state.
  *   3. Log time never goes back; only a leader stamps it.
  *   4. A reply with maybe_applied is the only one whose outcome is unknown (P8).
- *   5. A failed check in a service changes nothing, and no committed entry is skipped (node/failures.md).
+ *   5. A failed check in a service changes nothing, and no committed entry is skipped
+ *      (client/manual/operators/failures.md).
  */
 #ifndef MAITRED_NODE_SHARD_SHARD_H
 #define MAITRED_NODE_SHARD_SHARD_H

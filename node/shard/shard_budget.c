@@ -1,4 +1,5 @@
-/* Gives each call a budget of work, and carries out those that exceed it when their turn comes (node/budgets.md). */
+/* Gives each call a budget of work, and carries out those that exceed it when their turn comes
+ * (client/manual/operators/overload.md). */
 #include "node/shard/shard_tasks.h"
 
 #define DROPPED_EACH_TURN 1024 /* versions of the history */

@@ -1,4 +1,5 @@
-/* Runs service code so that a bug in it fails one command, and reports the failure (node/failures.md). */
+/* Runs service code so that a bug in it fails one command, and reports the failure
+ * (client/manual/operators/failures.md). */
 #include <stdio.h>
 #include <stdlib.h>
 

@@ -1,6 +1,6 @@
 /* The only way into a shard's log. The leader runs each command once, on the state that the entries before it will leave,
  * and proposes the rows that it wrote. A command that fails a check never reaches the log, so no entry ever has to be
- * skipped (node/failures.md). */
+ * skipped (client/manual/operators/failures.md). */
 #include <stdlib.h>
 
 #include "node/services/frame/share/share.h"

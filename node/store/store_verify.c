@@ -19,7 +19,8 @@
 #define FROM_PEERS "start the node while a majority of the others runs: they fill it"
 #define FILLED_ANEW                                                                                                    \
     "start the node while a majority of the others runs: its leader fills it; a cluster of one node cannot"
-#define LOST_DISK "the node does not start: see \"A disk that is lost or damaged\" in node/trouble.md"
+#define LOST_DISK                                                                                                      \
+    "the node does not start: see \"A disk that is lost or damaged\" in client/manual/operators/trouble.md"
 
 struct verify {
     const struct store_verify_visitor *visitor;

@@ -1,6 +1,7 @@
 /* Checks the data folder of a stopped node and says what is wrong, who mends it, and what a person has to do.
  *
- * Room: node/store. Thread safety: one call a process at a time. Nothing in the folder is changed. Source: node/design.md "Disk".
+ * Room: node/store. Thread safety: one call a process at a time. Nothing in the folder is changed. Source:
+ * client/manual/contributors/design.md "Disk".
  */
 #ifndef MAITRED_NODE_STORE_STORE_VERIFY_H
 #define MAITRED_NODE_STORE_STORE_VERIFY_H

@@ -2,7 +2,8 @@
  *
  * Room: node/transport, not pure. Ownership: transport_new/transport_destroy; what is received is borrowed until the next
  * receive of the same kind. Thread safety: none, the reactor's thread alone.
- * Source: schemas/peer.cddl, schemas/gossip.cddl; schemas/protocol.md; node/design.md facts 3 and 6, G2.
+ * Source: schemas/peer.cddl, schemas/gossip.cddl; client/manual/developers/protocol.md;
+ * client/manual/contributors/design.md facts 3 and 6, G2.
  *
  * Lanes of what is put for a peer:
  *   NOW    leaves with the next transport_flush

@@ -1,4 +1,4 @@
-/* The comparison of a shard's replicas (node/corruption.md). The shard's leader runs a round:
+/* The comparison of a shard's replicas (client/manual/operators/corruption.md). The shard's leader runs a round:
  *
  *   PROPOSING    It logs a marker. Each replica that applies the marker hashes its state as of that entry (shard_compare.c).
  *   COLLECTING   It asks every voter for its hash until each has one or will have none, and judges them (compare_verdict.h).

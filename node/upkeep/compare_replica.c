@@ -153,8 +153,9 @@ static void note_verdict (struct core *core, struct replica *replica, const stru
     char hash[17];
     snprintf (hash, sizeof hash, "%016llx", (unsigned long long) request->hash);
     event_log (EVENT_LOG_ERROR,
-        differs ? "this replica differs from the majority; see node/corruption.md"
-                : "the replicas differ and no majority agrees, so none is replaced; see node/corruption.md",
+        differs ? "this replica differs from the majority; see client/manual/operators/corruption.md"
+                : "the replicas differ and no majority agrees, so none is replaced; see "
+                  "client/manual/operators/corruption.md",
         event_log_u64 ("shard", replica->shard), event_log_u64 ("index", request->index),
         event_log_text ("hash", hash));
 }

@@ -18,7 +18,7 @@ static void fail_log (struct core *core, enum status status, const char *why, st
                   : NODE_EXIT_RESOURCES,
         "%s: %s: %s", core->config.data, why,
         newer     ? "run that one"
-        : damaged ? "see \"A disk that is lost or damaged\" in node/trouble.md"
+        : damaged ? "see \"A disk that is lost or damaged\" in client/manual/operators/trouble.md"
                   : "check disk and memory, and start again");
 }
 
@@ -86,7 +86,8 @@ static bool others_hold (const struct core *core, const struct found *found, str
     if (!found_alone (core, found))
         return true;
     return node_fail (error, NODE_EXIT_DAMAGE,
-        "shard %u: %s, and no other node has it: see \"A disk that is lost or damaged\" in node/trouble.md",
+        "shard %u: %s, and no other node has it: see \"A disk that is lost or damaged\" in "
+        "client/manual/operators/trouble.md",
         found->row.shard, found->lost[0] != '\0' ? found->lost : "what rotted in the log may have been its");
 }
 

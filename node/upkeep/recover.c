@@ -335,7 +335,7 @@ static bool load_states (struct recovery *recovery, struct node_error *error)
             return node_fail (error, NODE_EXIT_DAMAGE,
                 "shard %u: %s, and no other node has it: nothing was changed, see \"A disk that is lost or damaged\" "
                 "in "
-                "node/trouble.md",
+                "client/manual/operators/trouble.md",
                 shard, found->damage);
     }
     event_log (EVENT_LOG_WARN, "the state database is made anew from what can be read: check the disk",
@@ -364,7 +364,8 @@ static bool open_core (
     struct raft_configuration members = {0};
     if (row->config.len > 0 && raft_configuration_decode (row->config, &members) != STATUS_OK)
         return node_fail (error, NODE_EXIT_DAMAGE,
-            "shard %u: its configuration cannot be read: see \"A disk that is lost or damaged\" in node/trouble.md",
+            "shard %u: its configuration cannot be read: see \"A disk that is lost or damaged\" in "
+            "client/manual/operators/trouble.md",
             row->shard);
     struct raft_stored stored = {
         .term = row->term,
@@ -411,7 +412,7 @@ static bool open_core (
     if (status != STATUS_OK)
         return node_fail (error, NODE_EXIT_DAMAGE,
             "shard %u: its log does not fit its state (%s): set %s aside, see \"A disk that is lost or damaged\" in "
-            "node/trouble.md",
+            "client/manual/operators/trouble.md",
             row->shard, status_name (status), core->config.data);
     return true;
 }
@@ -494,7 +495,7 @@ bool recover_replicas (struct upkeep *upkeep, struct node_error *error)
     if (fine && any && !pinned)
         fine = node_fail (error, NODE_EXIT_DAMAGE,
             "%s lost its file files/shape: nothing was changed, see \"A disk that is lost or damaged\" in "
-            "node/trouble.md",
+            "client/manual/operators/trouble.md",
             core->config.data);
     if (fine && !pinned)
         fine = shape_pin (core, error);
@@ -525,7 +526,7 @@ bool recover_replicas (struct upkeep *upkeep, struct node_error *error)
     if (told == STATUS_DATA_LOSS)
         fine = node_fail (error, NODE_EXIT_DAMAGE,
             "%s/files/incarnation is damaged: nothing was changed, see \"A disk that is lost or damaged\" in "
-            "node/trouble.md",
+            "client/manual/operators/trouble.md",
             core->config.data);
     else if (told != STATUS_OK)
         fine = node_fail (

@@ -51,7 +51,8 @@ void service_failures_log (struct core *core, uint32_t shard, const struct shard
         service_failures_describe (&failure->cause, check);
         core->counters.service_failures++;
         if (failure->stage == SHARD_STAGE_APPLY)
-            event_log (EVENT_LOG_ERROR, "replica is stalled: a log entry fails a check; see node/failures.md",
+            event_log (EVENT_LOG_ERROR,
+                "replica is stalled: a log entry fails a check; see client/manual/operators/failures.md",
                 event_log_u64 ("shard", shard), event_log_u64 ("entry", failure->index),
                 event_log_text ("check", check));
         else if (failure->method != NULL)

@@ -1,4 +1,5 @@
-/* Failed checks in services, as the process sees them: logged, counted, and injected by failpoints (node/failures.md).
+/* Failed checks in services, as the process sees them: logged, counted, and injected by failpoints
+ * (client/manual/operators/failures.md).
  *
  * Not pure. For the reactor thread only.
  */

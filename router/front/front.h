@@ -5,7 +5,7 @@
  *
  * Room: router/front, not pure. Ownership: front_new/front_destroy; a request borrows from the front until the next
  * front_receive. Thread safety: none, the reactor's thread alone.
- * Source: schemas/wire.cddl; schemas/protocol.md; node/design.md C4 and fact 6.
+ * Source: schemas/wire.cddl; client/manual/developers/protocol.md; client/manual/contributors/design.md C4 and fact 6.
  *
  * Invariants
  *   1. Bytes of a client are decoded with bounds or refused; nothing a client sends ends the process.

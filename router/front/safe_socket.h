@@ -3,7 +3,7 @@
  * Room: router/front, not pure. node/transport makes its sockets here too, so that no socket of a node lacks a bound.
  * Ownership: safe_socket_new gives a zsock to the caller, who ends it with zsock_destroy. Thread safety: a socket belongs to
  * the thread that uses it; safe_socket_prepare may be called by any, first of all.
- * Source: zmq_setsockopt (3), zmq_curve (7); node/design.md facts 5 and 6.
+ * Source: zmq_setsockopt (3), zmq_curve (7); client/manual/contributors/design.md facts 5 and 6.
  *
  * Invariants
  *   1. No socket lingers, queues without bound, takes a frame without a limit or waits for ever for a handshake.

@@ -7,7 +7,7 @@ maitred_folder(gateway exchange gateway_json route metrics program)
 maitred_folder(gateway api gateway_exchange ics import_plan Threads::Threads)
 maitred_folder(gateway docs gateway_exchange import_cells)
 # /docs explains each reason code with the text of the manual.
-set(reasons ${PROJECT_SOURCE_DIR}/node/reasons.md)
+set(reasons ${PROJECT_SOURCE_DIR}/client/manual/reference/reasons.md)
 add_custom_command(OUTPUT reasons_markdown.c
   COMMAND ${CMAKE_COMMAND} -DIN=${reasons} -DOUT=reasons_markdown.c -P ${CMAKE_CURRENT_SOURCE_DIR}/docs/embed.cmake
   DEPENDS ${reasons} docs/embed.cmake VERBATIM)

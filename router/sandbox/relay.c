@@ -98,7 +98,8 @@ static void pass_calls (
 
 /* ---- replies */
 
-/* After the other replies the client tries again (schemas/protocol.md), and it is that attempt's answer which is lost. */
+/* After the other replies the client tries again (client/manual/developers/protocol.md), and it is that attempt's
+ * answer which is lost. */
 static bool is_outcome (const struct reply_header *header)
 {
     return header->status != STATUS_UNAVAILABLE && header->status != STATUS_DEADLINE_EXCEEDED &&

@@ -10,7 +10,7 @@
 #include "schemas/runtime/bytes.h"
 
 #define STREAM_GREETING_BYTES 64
-#define STREAM_CALLS_MAX 32 /* in one message (schemas/protocol.md) */
+#define STREAM_CALLS_MAX 32 /* in one message (client/manual/developers/protocol.md) */
 
 /* A queue of bytes. All zero is an empty one. */
 struct buffer {

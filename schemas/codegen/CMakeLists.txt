@@ -3,7 +3,7 @@ file(GLOB codegen_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 add_executable(maitred_codegen ${codegen_sources})
 
 file(GLOB codegen_cddl CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/schemas/*.cddl)
-set(codegen_reasons --reasons ${PROJECT_SOURCE_DIR}/node/reasons.md)
+set(codegen_reasons --reasons ${PROJECT_SOURCE_DIR}/client/manual/reference/reasons.md)
 add_custom_target(codegen_run
   COMMAND maitred_codegen ${codegen_reasons} ${PROJECT_SOURCE_DIR}/schemas/generated ${codegen_cddl}
   COMMENT "schemas/*.cddl -> schemas/generated" VERBATIM)

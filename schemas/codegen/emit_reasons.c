@@ -1,4 +1,5 @@
-/* The constants for reason codes in maitred.h. Their one source is the tables of node/reasons.md, so a code that is
+/* The constants for reason codes in maitred.h. Their one source is the tables of client/manual/reference/reasons.md, so
+ * a code that is
  * documented has a constant, and no other code has one.
  */
 #include <string.h>
@@ -35,7 +36,7 @@ void emit_reasons (const char *path, const char *page, struct text *out)
     const char *heading = "";
     bool in_table = false, found = false;
     text_add (out, "/* ---- reason codes, for maitre_failed_with and the `reason` of an error or reply. "
-                   "node/reasons.md explains each. */\n");
+                   "client/manual/reference/reasons.md explains each. */\n");
     for (int number = 1; *page != '\0'; number++) {
         size_t len = strcspn (page, "\n");
         const char *line = gen_copy (page, len);

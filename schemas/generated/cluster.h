@@ -145,7 +145,7 @@ extern const struct codec_type stalled_shard_type;
 
 /* Something that is wrong with the cluster, and what to do about it. */
 struct cluster_problem {
-    struct bytes kind; /* such as disk_full; node/monitoring.md lists the kinds, and later releases may add more */
+    struct bytes kind; /* such as disk_full; client/manual/operators/monitoring.md lists the kinds, and later releases may add more */
     uint64_t severity; /* enum problem_severity */
     bool has_node;
     uint64_t node;

@@ -27,7 +27,7 @@
 extern "C" {
 #endif
 
-/* ---- reason codes, for maitre_failed_with and the `reason` of an error or reply. node/reasons.md explains each. */
+/* ---- reason codes, for maitre_failed_with and the `reason` of an error or reply. client/manual/reference/reasons.md explains each. */
 
 /* General reason codes */
 #define MAITRED_REASON_BAD_FRAMES "BAD_FRAMES"
@@ -4173,7 +4173,7 @@ static inline const char *maitred_problem_severity_name (enum maitred_problem_se
 
 /* Something that is wrong with the cluster, and what to do about it. */
 struct maitred_cluster_problem {
-    const char *kind; /* such as disk_full; node/monitoring.md lists the kinds, and later releases may add more */
+    const char *kind; /* such as disk_full; client/manual/operators/monitoring.md lists the kinds, and later releases may add more */
     enum maitred_problem_severity severity;
     uint32_t node; /* optional */
     const char *machine; /* optional; the host name or address of that node, or of the worker */
@@ -10504,15 +10504,15 @@ MAITRE_LAYOUT maitred_refusal_layout = {sizeof (struct maitred_refusal), 16, mai
 MAITRED_CALL (maitred_auth_allow_reset, "auth.AllowReset", maitred_allow_reset_request, maitred_allow_reset_reply)
 
 /* As auth.ChangePassword, with the code in the place of the old password.
- * who: anybody who has the code; touches: the user, and ends his sessions */
+ * who: anybody who has the code; touches: the user, and ends their sessions */
 MAITRED_CALL (maitred_auth_redeem_reset, "auth.RedeemReset", maitred_change_password_request, maitred_change_password_reply)
 
 /* Returns a user's profile: name, telephone number, addresses and language.
- * who: the user, operators; touches: reads his profile */
+ * who: the user, operators; touches: reads their profile */
 MAITRED_CALL (maitred_auth_get_profile, "auth.GetProfile", maitred_get_profile_request, maitred_get_profile_reply)
 
 /* Replaces a user's profile.
- * who: the user, administrators; touches: his profile */
+ * who: the user, administrators; touches: their profile */
 MAITRED_CALL (maitred_auth_set_profile, "auth.SetProfile", maitred_set_profile_request, maitred_get_profile_reply)
 
 /* Exports all data stored about the caller: account, bookings, orders, memberships and messages.
@@ -10570,7 +10570,7 @@ MAITRED_CALL (maitred_auth_refresh, "auth.Refresh", maitred_refresh_request, mai
 MAITRED_CALL (maitred_auth_revoke, "auth.Revoke", maitred_revoke_sessions_request, maitred_revoke_sessions_reply)
 
 /* Changes a password and ends the user's sessions.
- * who: anybody who knows the old password; touches: the user, and ends his sessions */
+ * who: anybody who knows the old password; touches: the user, and ends their sessions */
 MAITRED_CALL (maitred_auth_change_password, "auth.ChangePassword", maitred_change_password_request, maitred_change_password_reply)
 
 /* Returns a user by id. For operators and for that user.
@@ -10582,15 +10582,15 @@ MAITRED_CALL (maitred_auth_get_user, "auth.GetUser", maitred_get_user_request, m
 MAITRED_CALL (maitred_auth_find_user, "auth.FindUser", maitred_find_user_request, maitred_get_user_reply)
 
 /* Locks or unlocks an account. A locked account cannot log in, and its tokens are revoked. For administrators.
- * who: administrators; touches: the user, and ends his sessions */
+ * who: administrators; touches: the user, and ends their sessions */
 MAITRED_CALL (maitred_auth_lock, "auth.Lock", maitred_lock_request, maitred_set_role_reply)
 
 /* Gives an account a new password, and ends its sessions. For administrators.
- * who: administrators; touches: the user, and ends his sessions */
+ * who: administrators; touches: the user, and ends their sessions */
 MAITRED_CALL (maitred_auth_reset_password, "auth.ResetPassword", maitred_reset_password_request, maitred_change_password_reply)
 
 /* Deletes an account and frees its login. Its bookings are kept. For administrators.
- * who: administrators; touches: the user; what he booked stays */
+ * who: administrators; touches: the user; what they booked stays */
 MAITRED_CALL (maitred_auth_delete_user, "auth.DeleteUser", maitred_delete_user_request, maitred_set_role_reply)
 
 /* who: the nodes; touches: what nodes know of ended tokens */
@@ -10706,23 +10706,23 @@ MAITRED_CALL (maitred_tables_covers, "tables.Covers", maitred_tables_covers_requ
 MAITRED_CALL (maitred_reserve_create, "reserve.Create", maitred_reserve_create_request, maitred_reserve_reply)
 
 /* Confirms a hold, or part of it. The rest is released.
- * who: the customer, who made it for him, the desk of its only provider, operators; touches: the reservation */
+ * who: the customer, whoever made it for them, the desk of its only provider, operators; touches: the reservation */
 MAITRED_CALL (maitred_reserve_confirm, "reserve.Confirm", maitred_reserve_confirm_request, maitred_reserve_reply)
 
 /* Releases a hold.
- * who: the customer, who made it for him, the desk of a provider in it, operators; touches: the reservation; of a desk its own items */
+ * who: the customer, whoever made it for them, the desk of a provider in it, operators; touches: the reservation; of a desk its own items */
 MAITRED_CALL (maitred_reserve_release, "reserve.Release", maitred_reserve_release_request, maitred_reserve_reply)
 
 /* Cancels a booking. The response has the cancellation fee.
- * who: the customer, who made it for him, the desk of a provider in it, operators; touches: the reservation; of a desk its own items */
+ * who: the customer, whoever made it for them, the desk of a provider in it, operators; touches: the reservation; of a desk its own items */
 MAITRED_CALL (maitred_reserve_cancel, "reserve.Cancel", maitred_reserve_cancel_request, maitred_reserve_reply)
 
 /* Moves a reservation to other days, hours, slots or offers. If they are not available, it stays unchanged.
- * who: the customer, who made it for him, the desk of a provider in it, operators; touches: the reservation; of a desk its own items */
+ * who: the customer, whoever made it for them, the desk of a provider in it, operators; touches: the reservation; of a desk its own items */
 MAITRED_CALL (maitred_reserve_move, "reserve.Move", maitred_reserve_move_request, maitred_reserve_reply)
 
 /* Returns a reservation with its history.
- * who: the customer, who made it for him, the desk of a provider in it, operators; touches: reads the reservation; of a desk its own items */
+ * who: the customer, whoever made it for them, the desk of a provider in it, operators; touches: reads the reservation; of a desk its own items */
 MAITRED_CALL (maitred_reserve_get, "reserve.Get", maitred_reserve_get_request, maitred_reserve_get_reply)
 
 /* Lists the caller's reservations, a provider's, or those of all providers.
@@ -10732,7 +10732,7 @@ MAITRED_LIST (maitred_reservations, "reserve.List", 1, maitred_reserve_list_requ
 MAITRED_LIST (maitred_removed, "reserve.List", 76, maitred_reserve_list_request, maitred_reserve_list_reply, struct maitre_id)
 
 /* Extends a hold, to at most twice the offer's hold time.
- * who: the customer, who made it for him, the desk of its only provider, operators; touches: the hold */
+ * who: the customer, whoever made it for them, the desk of its only provider, operators; touches: the hold */
 MAITRED_CALL (maitred_reserve_prolong, "reserve.Prolong", maitred_reserve_prolong_request, maitred_reserve_reply)
 
 /* Approves or declines a booking request. For the provider.
@@ -10774,7 +10774,7 @@ MAITRED_CALL (maitred_order_place, "order.Place", maitred_order_place_request, m
 MAITRED_CALL (maitred_order_advance, "order.Advance", maitred_order_advance_request, maitred_order_reply)
 
 /* Returns an order with its history.
- * who: the customer, who placed it for him, the provider's members, operators; touches: reads the order */
+ * who: the customer, whoever placed it for them, the provider's members, operators; touches: reads the order */
 MAITRED_CALL (maitred_order_get, "order.Get", maitred_order_get_request, maitred_order_get_reply)
 
 /* Lists the caller's orders, a provider's or a courier's.
@@ -10815,7 +10815,7 @@ MAITRED_LIST (maitred_order_list_due_orders, "order.ListDue", 1, maitred_order_l
 MAITRED_CALL (maitred_order_find, "order.Find", maitred_order_find_request, maitred_order_get_reply)
 
 /* Returns changes to bookings, orders, offers and availability. With Accept: text/event-stream it streams them as they happen.
- * who: users and API keys; touches: reads events of the customer, of providers whose desk or kitchen he is in, and of what is for sale */
+ * who: users and API keys; touches: reads events of the customer, of providers whose desk or kitchen they are in, and of what is for sale */
 MAITRED_CALL (maitred_events_read, "events.Read", maitred_events_read_request, maitred_events_read_reply)
 
 /* who: the nodes; touches: where somebody's things are */
@@ -11029,7 +11029,7 @@ MAITRED_CALL (maitred_cluster_pause_moves, "cluster.PauseMoves", maitred_pause_m
 MAITRED_CALL (maitred_pay_list_marks, "pay.ListMarks", maitred_pay_list_marks_request, maitred_pay_list_marks_reply)
 
 /* Finds a person by login, and returns the id of the caller's conversation with them.
- * who: users and API keys; touches: reads whether there is such a user, and his name */
+ * who: users and API keys; touches: reads whether there is such a user, and their name */
 MAITRED_CALL (maitred_message_find_person, "message.FindPerson", maitred_find_person_request, maitred_find_person_reply)
 
 /* Creates a group conversation with an id, a title and participants.

@@ -1257,7 +1257,7 @@ static const struct web_field stalled_shard_fields[] = {
 static const struct web_type stalled_shard_web = {&stalled_shard_type, stalled_shard_fields, "A committed log entry that a replica cannot apply, because a check in a service fails. It is never skipped."};
 
 static const struct web_field cluster_problem_fields[] = {
-    {.name = "kind", .doc = "such as disk_full; node/monitoring.md lists the kinds, and later releases may add more", .form = WEB_PLAIN},
+    {.name = "kind", .doc = "such as disk_full; client/manual/operators/monitoring.md lists the kinds, and later releases may add more", .form = WEB_PLAIN},
     {.name = "severity", .doc = "", .form = WEB_PLAIN},
     {.name = "node", .doc = "", .form = WEB_PLAIN},
     {.name = "machine", .doc = "the host name or address of that node, or of the worker", .form = WEB_PLAIN},

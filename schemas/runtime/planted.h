@@ -3,7 +3,7 @@
  * Room: schemas/runtime, pure. An ordinary build compiles PLANTED (NAME) to the constant false: nothing of it remains, and
  * there is no variable. A build with -DMAITRED_PLANTED=ON has the one global of the pure rooms, which the simulators' --plant
  * sets before anything runs. Thread safety: none needed, it is written once. Source: the rules (R1 to X5) that
- * node/design.md lists; test/sim/planted.c says of each what it breaks and who must see it.
+ * client/manual/contributors/design.md lists; test/sim/planted.c says of each what it breaks and who must see it.
  *
  * A guard reads `if (guard && !PLANTED (NAME))`: what is planted is the guard's absence, as somebody might have written it.
  */

@@ -9,7 +9,7 @@ function anchor(text) {
   gsub(/ /, "-", text)
   return text
 }
-# "node/../schemas/x.md" -> "schemas/x.md"
+# "node/../schemas/README.md" -> "schemas/README.md"
 function plain(path,    parts, kept, n, i, count, out) {
   n = split(path, parts, "/")
   count = 0

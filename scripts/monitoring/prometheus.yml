@@ -1,5 +1,5 @@
 # An example configuration for Prometheus, for a node, a gateway and a worker on its own machine. Add a target for each
-# further one. node/monitoring.md explains how to make them reachable.
+# further one. client/manual/operators/monitoring.md explains how to make them reachable.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s

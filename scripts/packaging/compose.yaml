@@ -1,5 +1,5 @@
 # Three nodes, a gateway and a worker on one machine, from the image that Containerfile makes: http://localhost:8080
-# "Containers" in node/install.md shows how to create the first administrator.
+# "Containers" in client/manual/operators/install.md shows how to create the first administrator.
 name: maitred
 
 x-node: &node

@@ -26,8 +26,10 @@ install(CODE "include(\"${packaging}/linked_files.cmake\")
 install(DIRECTORY client/examples DESTINATION ${manuals}/client COMPONENT manuals
   FILES_MATCHING PATTERN *.c PATTERN *.py PATTERN __pycache__ EXCLUDE PATTERN .pytest_cache EXCLUDE)
 install(DIRECTORY scripts/monitoring DESTINATION ${manuals}/scripts COMPONENT manuals)
-install(DIRECTORY client/pictures DESTINATION ${manuals}/client COMPONENT manuals)
-install(DIRECTORY router/gateway/site/src/help/pictures DESTINATION ${manuals}/router/gateway/site/src/help COMPONENT manuals)
+
+# scripts/site makes these two folders, and cpack runs it.
+install(DIRECTORY ${PROJECT_BINARY_DIR}/manual/ DESTINATION ${manuals}/html COMPONENT manuals OPTIONAL)
+install(DIRECTORY ${PROJECT_BINARY_DIR}/man3 DESTINATION ${CMAKE_INSTALL_MANDIR} COMPONENT development OPTIONAL)
 
 function(install_manual_page component name program summary manual)
   set(page ${PROJECT_BINARY_DIR}/${name}.8)
@@ -35,11 +37,11 @@ function(install_manual_page component name program summary manual)
     manual_page(\"${page}\" \"${summary}\" ${manual} \"${program}\" --help)" COMPONENT ${component})
   install(FILES ${page} DESTINATION ${CMAKE_INSTALL_MANDIR}/man8 COMPONENT ${component})
 endfunction()
-install_manual_page(node maitred $<TARGET_FILE:maitred> "a node of a booking and order cluster" node/operate.md)
-install_manual_page(setup maitred-setup ${packaging}/setup/setup "set up a machine of a maitred cluster" node/install.md)
+install_manual_page(node maitred $<TARGET_FILE:maitred> "a node of a booking and order cluster" client/manual/operators/operate.md)
+install_manual_page(setup maitred-setup ${packaging}/setup/setup "set up a machine of a maitred cluster" client/manual/operators/install.md)
 install_manual_page(gateway maitre-gateway $<TARGET_FILE:maitre-gateway> "the HTTP API and web site of a maitred cluster"
-  router/gateway/running.md)
+  client/manual/operators/gateway.md)
 install_manual_page(testing maitre-sandbox $<TARGET_FILE:maitre-sandbox> "a temporary maitred cluster for a test"
-  client/testing.md)
+  client/manual/testing/sandbox.md)
 install_manual_page(worker maitre-worker $<TARGET_FILE:maitre-worker> "mail, webhooks and card payments for a maitred cluster"
-  router/worker/README.md)
+  client/manual/operators/worker.md)

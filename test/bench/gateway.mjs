@@ -1,4 +1,4 @@
-// Gateway figures of node/speed.md: what idle connections cost; how soon many people learn of one change; the size of the site's first page.
+// Gateway figures of client/manual/operators/speed.md: what idle connections cost; how soon many people learn of one change; the size of the site's first page.
 //   eval "$(scripts/cluster env)"; node test/bench/gateway.mjs
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-# The all-calls generator: see test/simulation.md.
+# The all-calls generator: see client/manual/contributors/simulation.md.
 add_library(all_calls STATIC calls_world.c calls_leader.c calls_steps.c calls_draw.c calls_hints.c
   calls_check_menus.c
   calls_check_contacts.c

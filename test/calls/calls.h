@@ -1,7 +1,7 @@
 /* The all-calls generator: any call of the schemas, by any kind of caller, with ids of every kind seen so far.
  *
  * It runs the pure services of a few shards in memory, without Raft, in many short worlds. A world follows from its seed
- * alone. Thread safety: none. test/simulation.md says how to run it.
+ * alone. Thread safety: none. client/manual/contributors/simulation.md says how to run it.
  *
  * Invariants that it checks
  *   1. No assertion fails, and no call reports corruption or an internal error (calls_world.c).

@@ -22,8 +22,8 @@ scenario() {
 }
 # finding TEXT: its result and detail.
 finding() { jq -r --arg text "$1" '.expectations[] | select(.text | startswith($text)) | "\(.result): \(.detail)"' <<<"$output"; }
-# manual_block TITLE: the block of client/chaos.md whose first line has that text.
-manual_block() { awk -v title="$1" '/^```/ { if (inside) exit; getline; inside = index($0, title) } inside' "$ROOT/client/chaos.md"; }
+# manual_block TITLE: the block of client/manual/testing/chaos.md whose first line has that text.
+manual_block() { awk -v title="$1" '/^```/ { if (inside) exit; getline; inside = index($0, title) } inside' "$ROOT/client/manual/testing/chaos.md"; }
 # The processes that have this test's folder in their command line or their environment.
 leftovers() { grep -las -F "$BATS_TEST_TMPDIR/test-1" /proc/[0-9]*/{cmdline,environ} | grep -v "^/proc/$BASHPID/" | xargs -r ls 2>/dev/null || true; }
 nothing_left() { [ ! -e test-1 ] && [ -z "$(leftovers)" ]; }
@@ -136,7 +136,7 @@ END
 }
 
 # bats test_tags=long
-@test "client/chaos.md: the first example works from an installation, without root" {
+@test "client/manual/testing/chaos.md: the first example works from an installation, without root" {
   grep -q 'MAITRED_SANITIZE:.*=.' "$BIN/CMakeCache.txt" && skip "the example is built without sanitizers"
   local user=()
   prefix=$(mktemp -d /tmp/maitred-chaos-manual.XXXXXX) # another user cannot enter the folders of bats
@@ -161,7 +161,7 @@ END
 }
 
 # bats test_tags=long
-@test "client/chaos.md: a retry under a new request id is caught, and one under the same id passes" {
+@test "client/manual/testing/chaos.md: a retry under a new request id is caught, and one under the same id passes" {
   grep -q 'MAITRED_SANITIZE:.*=.' "$BIN/CMakeCache.txt" && skip "the example is built without sanitizers"
   compile() {
     manual_block '/* book.c */' | sed -e '/failed = maitred_reserve_create/{r loop.c' -e 'd}' >book.c

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# Replicas are compared, and one that differs from the majority is refilled (node/corruption.md).
+# Replicas are compared, and one that differs from the majority is refilled (client/manual/operators/corruption.md).
 load helpers
 
 STRAY_KEY=ff7374726179 # of the row that the failpoint state.stray adds

@@ -91,7 +91,7 @@ all_there() {
     status=0
     MAITRED_FAULTS="${refused% *} $data/${refused#* } eio" LD_PRELOAD=$shim "$BIN/maitred" --config "$CLUSTER/node-3.conf" 2>"$BATS_TEST_TMPDIR/start" 3>&- || status=$?
     same 7 "$status" "exit code ($(tail -n 2 "$BATS_TEST_TMPDIR/start"))"
-    matches "maitred: *$data/${refused#* }*: Input/output error; check the disk*node/trouble.md" "$(tail -n 1 "$BATS_TEST_TMPDIR/start")"
+    matches "maitred: *$data/${refused#* }*: Input/output error; check the disk*client/manual/operators/trouble.md" "$(tail -n 1 "$BATS_TEST_TMPDIR/start")"
   done
   run compgen -G "$data/damaged-*"
   same 1 "$status" "nothing is set aside ($output)"

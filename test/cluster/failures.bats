@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# A bug in a service fails one request: assertions and segmentation faults planted in real nodes (node/failures.md).
+# A bug in a service fails one request: assertions and segmentation faults planted in real nodes (client/manual/operators/failures.md).
 # shellcheck disable=SC2154 # $error is set by refused
 load helpers
 

@@ -25,13 +25,13 @@ is_over() { [ -e over ] || gone "$1"; }
 # In a subshell of its own, which it takes over: what $! names is the node.
 found() { exec "$BIN/maitred" --new --data data --address "127.0.0.1:$((PORT + 1))" "$@"; }
 
-@test "node/grow.md: one node, three, four, and three again under load" {
+@test "client/manual/operators/grow.md: one node, three, four, and three again under load" {
   # The reader's shell starts the nodes, and ends them with itself. The load runs beside it, as the manual says.
   {
     echo 'trap "kill \$(jobs -p) 2>/dev/null; wait" EXIT'
-    block node/grow.md "All of it on one machine" sh
+    block client/manual/operators/grow.md "All of it on one machine" sh
     echo 'touch ready; until [ -s history ]; do sleep 0.1; done'
-    block node/grow.md "All of it on one machine" sh 2
+    block client/manual/operators/grow.md "All of it on one machine" sh 2
     echo 'touch over; until [ -e judged ]; do sleep 0.1; done'
   } | sed "s/:740/:$((PORT / 10))/g; s/--new/--new --shards 8/" >steps
   bash -eu -o pipefail steps >said 2>nodes.log 3>&- 4>&- &

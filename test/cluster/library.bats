@@ -26,7 +26,7 @@ compile() {
   cc -std=c99 -D_POSIX_C_SOURCE=200809L -Wall -Wextra -Werror -I"$prefix/include" "${2:-$1.c}" -L"$LD_LIBRARY_PATH" -lmaitre -o "$1"
 }
 # shown PAGE HEADING NAME: builds the program that the manual shows there.
-shown() { block "client/$1" "$2" c >"$3.c" && compile "$3"; }
+shown() { block "client/manual/developers/$1" "$2" c >"$3.c" && compile "$3"; }
 
 @test "the examples" {
   local example
@@ -52,7 +52,7 @@ shown() { block "client/$1" "$2" c >"$3.c" && compile "$3"; }
 
 @test "the programs of the manual, with free rooms under a quota" {
   local hotel quota room today=$(($(date +%s) / 86400))
-  shown README.md "A booking in ten minutes" night
+  shown c.md "A booking in ten minutes" night
   matches 'confirmed: three nights from 2???-??-?? for GBP 270.00' "$(./night)"
 
   hotel=$(new_provider hotel Shared)
@@ -74,9 +74,9 @@ shown() { block "client/$1" "$2" c >"$3.c" && compile "$3"; }
 }
 
 @test "the manual quotes the examples exactly, and they use neither older calls nor the sample town's names" {
-  local nth name manual=("$ROOT"/client/{README,library}.md) example=$ROOT/client/examples/restaurant.c
+  local nth name manual=("$ROOT"/client/manual/developers/{c,library}.md) example=$ROOT/client/examples/restaurant.c
   for nth in 1 2; do
-    block client/library.md "Event loops" c $nth >excerpt
+    block client/manual/developers/library.md "Event loops" c $nth >excerpt
     [[ $(cat "$example") == *"$(cat excerpt)"* ]]
   done
   awk '/^```/ { inside = $0 == "```c"; next } inside' "${manual[@]}" | cat - "$ROOT"/client/examples/*.c >code

@@ -224,7 +224,7 @@ teardown() {
   run -0 on 2 'systemd-analyze verify --man=no /usr/lib/systemd/system/maitre*'
   same "" "$output" complaints
   on 2 'systemd-analyze security --offline=true --threshold=25 /usr/lib/systemd/system/maitre*.service >/dev/null'
-  on 2 'ls /usr/share/doc/maitred/{node/install.md,client/chaos.md} /usr/share/maitred/monitoring/{alerts.yml,dashboard.json} \
+  on 2 'ls /usr/share/doc/maitred/{client/manual/operators/install.md,html/index.html} /usr/share/maitred/monitoring/{alerts.yml,dashboard.json} \
     /usr/share/man/man8/{maitred,maitred-setup,maitre-gateway,maitre-worker}.8*'
   on 2 'echo OPTIONS=--cards >/etc/default/maitre-gateway; dpkg -i packages/maitre-gateway_*.deb; grep -- --cards /etc/default/maitre-gateway'
   on 2 'grep ^OPTIONS= /etc/default/maitre-worker'

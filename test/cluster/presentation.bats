@@ -15,10 +15,10 @@ picture() { # FILE [HEIGHT]
     process.stdout.write (png (1000, ${2:-200}));" >"$1" 3>&-
 }
 
-@test "client/guide/presentation.md: photos, a short name, a sale window and an archived offer" {
+@test "recipes: photos, a short name, a sale window and an archived offer" {
   picture front.png
   picture room.png
-  awk '/^```/ { inside = $0 == "```sh"; next } inside' "$ROOT/client/guide/presentation.md" >examples
+  block client/manual/developers/recipes.md "Photos, short names and archiving" sh >examples
   # shellcheck source=/dev/null
   (set -e; . ./examples) >said
   matches '*short name: harbour-house*' "$(cat said)"

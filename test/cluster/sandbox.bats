@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
 # shellcheck disable=SC2016 # the shells inside a sandbox expand them
-# The sandbox for users' own tests (client/testing.md).
+# The sandbox for users' own tests (client/manual/testing/sandbox.md).
 load helpers
 
 setup() {
@@ -213,7 +213,7 @@ http() {
 }
 
 # block LANGUAGE: the code of the manual.
-block() { awk -v fence="\`\`\`$1" '$0 == "```" {inside = 0} inside; $0 == fence {inside = 1}' "$ROOT/client/testing.md"; }
+block() { awk -v fence="\`\`\`$1" '$0 == "```" {inside = 0} inside; $0 == fence {inside = 1}' "$ROOT/client/manual/testing/sandbox.md"; }
 
 @test "the manual's cmocka test passes, and catches its mistake, with an installation whose path has a space" {
   grep -q 'MAITRED_SANITIZE:.*=.' "$BIN/CMakeCache.txt" && skip "a user's program has no sanitizers"

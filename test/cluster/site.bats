@@ -33,7 +33,7 @@ browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 @test "O5: calendars of portals" { browse calendars; }
 
 @test "the manual's search page shows totals for a stay" {
-  block router/gateway/search.md "A search page" html >"$BATS_TEST_TMPDIR/search.html"
+  block client/manual/developers/search.md "A search page" html >"$BATS_TEST_TMPDIR/search.html"
   (($(wc -l <"$BATS_TEST_TMPDIR/search.html") < 40))
   SEARCH_PAGE=$BATS_TEST_TMPDIR/search.html browse manual
 }

@@ -1,7 +1,8 @@
 /* A whole cluster in one thread from one seed: the production Raft cores over a simulated clock, network and disk.
  *
  * Room: test/sim. Ownership: one struct sim owns everything. Thread safety: none.
- * Source: node/design.md "Deterministic state machines"; test/simulation.md.
+ * Source: client/manual/contributors/design.md "Deterministic state machines";
+ * client/manual/contributors/simulation.md.
  *
  * Invariants, checked after every step by sim_oracle.c:
  *  1. At most one leader per (shard, term), and it holds everything that committed in earlier terms.

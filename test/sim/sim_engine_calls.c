@@ -183,7 +183,8 @@ static void to_shard (
             .body = bytes_of (encoded, len),
             .deadline_ms = call->deadline_ms}};
     /* With every fourth seed, each read bears the request id of the write before it, so that it is served behind that write
-     * whenever the shard allows it (node/design.md, "A read behind a write"). It must be linearizable all the same. */
+     * whenever the shard allows it (client/manual/contributors/design.md, "A read behind a write"). It must be
+     * linearizable all the same. */
     if (call->write)
         engine->last_write = call->request_id;
     else if (engine->sim->options.seed % 4 == 3)

@@ -1,6 +1,6 @@
 /* What goes wrong in a run: families of faults, which the seed draws, and what each does.
  *
- * Room: test/sim. Source: test/simulation.md.
+ * Room: test/sim. Source: client/manual/contributors/simulation.md.
  */
 #ifndef MAITRED_TEST_SIM_SIM_FAULT_H
 #define MAITRED_TEST_SIM_SIM_FAULT_H

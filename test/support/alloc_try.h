@@ -1,7 +1,8 @@
 /* A test that fails each allocation once, every try in a process of its own: this program again, with --child SCENARIO N.
  * MAITRED_ALLOC_ALL=1 tries every N. The test has `scenarios` and calls alloc_try_child first in main.
  *
- * Room: test/support. A try may pass, or end at an assertion that says "there is no going on" (node/design.md, Memory).
+ * Room: test/support. A try may pass, or end at an assertion that says "there is no going on"
+ * (client/manual/contributors/design.md, Memory).
  */
 #ifndef MAITRED_TEST_SUPPORT_ALLOC_TRY_H
 #define MAITRED_TEST_SUPPORT_ALLOC_TRY_H

@@ -1,4 +1,5 @@
-/* The rules of node/money.md for a customer's own changes, as a program. It shares no code with the product.
+/* The rules of client/manual/rules/money.md for a customer's own changes, as a program. It shares no code with the
+ * product.
  *
  * Each item is one room. Nights are numbered from 0, and amounts are not rounded.
  */

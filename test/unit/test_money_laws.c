@@ -1,4 +1,4 @@
-/* The laws of node/money.md on the model, for every booking of up to two rooms and three nights.
+/* The laws of client/manual/rules/money.md on the model, for every booking of up to two rooms and three nights.
  *
  * It tries every sequence of three changes with one kind of room, and of two changes with two kinds. With
  * MAITRED_LAWS_CHANGES=3 it tries three changes there too, which takes 119 times as long. */

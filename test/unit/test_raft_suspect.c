@@ -1,4 +1,5 @@
-/* Replicas that lost what they had promised: node/design.md "Suspect", trap R12, Protocol-Aware Recovery (FAST 2018). */
+/* Replicas that lost what they had promised: client/manual/contributors/design.md "Suspect", trap R12, Protocol-Aware
+ * Recovery (FAST 2018). */
 #include "test/support/raft_rig.h"
 
 #include "test/support/plant.h"
@@ -390,7 +391,7 @@ static void test_raft_suspect__acknowledgements_of_an_earlier_life_do_not_count 
     rig_close (&rig);
 }
 
-/* node/design.md: "ends below what a peer remembers it to have acknowledged". */
+/* client/manual/contributors/design.md: "ends below what a peer remembers it to have acknowledged". */
 static void test_raft_suspect__leader_finds_out_who_forgot (void **state)
 {
     (void) state;

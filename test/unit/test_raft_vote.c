@@ -1,4 +1,5 @@
-/* Elections: thesis 3.4, 3.6 (who may win), 4.2.3 and 9.6 (who must not disturb); quick fail-over of node/design.md. */
+/* Elections: thesis 3.4, 3.6 (who may win), 4.2.3 and 9.6 (who must not disturb); quick fail-over of
+ * client/manual/contributors/design.md. */
 #include "test/support/raft_rig.h"
 
 static void test_raft_vote__asks_before_it_raises_the_term (void **state)

@@ -1,4 +1,4 @@
-/* Random stories, told to the services and to the model of node/money.md, on one shard and across two.
+/* Random stories, told to the services and to the model of client/manual/rules/money.md, on one shard and across two.
  *
  * MAITRED_MONEY_STEPS sets the number of changes, and MAITRED_MONEY_SEED the first story. */
 #include <stdarg.h>

@@ -187,7 +187,7 @@ static void test_units_search__without_locks_and_blocks_only_the_counters_refuse
     assert_int_equal (tally.refused_sales + tally.wrong, 0);
 }
 
-/* MAITRED_HOTELS sets the number of hotels, for the count in node/units.md. */
+/* MAITRED_HOTELS sets the number of hotels, for the count in client/manual/rules/units.md. */
 static void test_units_search__an_exhaustive_search_agrees_with_every_refusal (void **state)
 {
     (void) state;

@@ -1,4 +1,5 @@
-/* A failed check in a service fails one command, and never makes replicas differ (node/failures.md). */
+/* A failed check in a service fails one command, and never makes replicas differ
+ * (client/manual/operators/failures.md). */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>

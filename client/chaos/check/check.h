@@ -14,7 +14,8 @@
  *
  * Invariants
  *   1. Two parts have no cell in common, so that their orders are independent (linearizability is local).
- *   2. The services' rules are written down here a second time, on purpose, from node/services.md and the headers of
+ *   2. The services' rules are written down here a second time, on purpose, from client/manual/reference/calls.md and
+ *      the headers of
  *      node/services: nothing of the node is linked.
  */
 #ifndef MAITRED_CLIENT_CHAOS_CHECK_H

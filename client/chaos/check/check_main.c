@@ -12,7 +12,8 @@ enum { FINE = 0, UNDECIDED = 1, MALFORMED = 2, VIOLATION = 9 };
 static const char usage[] =
     "usage: chaos_check FILE [--json] [--limit-s SECONDS] [--part]\n"
     "\n"
-    "Reads a history (one JSON object a line; its format is in test/chaos.md; - is standard input) and judges whether "
+    "Reads a history (one JSON object a line; its format is in client/manual/contributors/chaos.md; - is standard "
+    "input) and judges whether "
     "there is an\n"
     "order of its operations that explains every answer: linearizable per slot, offer, customer and request id, pairs "
     "all or\n"

@@ -1,6 +1,7 @@
 /* Histories of chaos runs: one JSON object a line, written by chaos_load, read by chaos_check and by checkers of others.
  *
- * Room: client/chaos. The format is described in test/chaos.md. Ownership: a `struct history` owns everything it points to.
+ * Room: client/chaos. The format is described in client/manual/contributors/chaos.md. Ownership: a `struct history`
+ * owns everything it points to.
  * Thread safety: a writer may be shared by threads, a history by readers.
  *
  * Invariants

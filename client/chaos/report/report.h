@@ -1,4 +1,5 @@
-/* chaos_report: a run's folder as one self-contained HTML page. client/chaos.md says how to read that page.
+/* chaos_report: a run's folder as one self-contained HTML page. client/manual/testing/chaos.md says how to read that
+ * page.
  *
  *   report_files.c      reading JSON lines, and recording what is wrong with a file
  *   report_read.c       the folder's files into a struct report, and the checker's verdict on its history

@@ -1,4 +1,4 @@
-/* A run's folder into a struct report. Each file is optional; client/chaos.md lists them.
+/* A run's folder into a struct report. Each file is optional; client/manual/testing/chaos.md lists them.
  */
 #include <stdlib.h>
 

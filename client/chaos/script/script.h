@@ -1,4 +1,5 @@
-/* Chaos scenarios: the structure of a scenario file, its parser and its writer. client/chaos.md defines the language.
+/* Chaos scenarios: the structure of a scenario file, its parser and its writer. client/manual/testing/chaos.md defines
+ * the language.
  *
  * Pure: no input or output, and no global state. A script owns its `steps`; everything else is inside the struct.
  *

@@ -65,5 +65,5 @@ void cluster_stalled_print (const json_t *status)
     if (json_array_size (rows) > 0)
         puts ("Nothing is lost, and other shards are not affected. On each of these nodes, run\n"
               "    systemctl restart maitred@NODE\n"
-              "If the entry fails again, see \"A stalled replica\" in node/failures.md.");
+              "If the entry fails again, see \"A stalled replica\" in client/manual/operators/failures.md.");
 }

@@ -1,4 +1,4 @@
-/* maitre sandbox: <maitre_sandbox.h> for programs in any language. client/testing.md is the manual. */
+/* maitre sandbox: <maitre_sandbox.h> for programs in any language. client/manual/testing/sandbox.md is the manual. */
 #ifndef MAITRE_CLI_SANDBOX_SANDBOX_H
 #define MAITRE_CLI_SANDBOX_SANDBOX_H
 

@@ -60,7 +60,7 @@ static void start_merging_once (void)
 }
 
 /* What both databases share. Recycled WAL files are never used: ignored in some modes, and in others they crash or hang
- * (node/design.md); statistics and chatty logs cost disk that nobody reads. */
+ * (client/manual/contributors/design.md); statistics and chatty logs cost disk that nobody reads. */
 static bool set_common (struct store *store, struct database *database, bool create)
 {
     database->options = rocksdb_options_create ();

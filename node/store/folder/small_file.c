@@ -27,7 +27,7 @@ const char *store_remedy (int cause)
     switch (cause) {
     case EIO:
     case EUCLEAN:
-        return "; check the disk: see \"A disk that is lost or damaged\" in node/trouble.md";
+        return "; check the disk: see \"A disk that is lost or damaged\" in client/manual/operators/trouble.md";
     case ENOSPC:
     case EDQUOT:
         return "; make room on this disk and start again";

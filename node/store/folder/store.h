@@ -7,14 +7,16 @@
  * The others: log/store_log.h (turns: the synced Raft log), state/store_state.h (written-back state, snapshots),
  * table/table.h (the working state of one shard in memory). Only node/store includes rocksdb/c.h.
  * Ownership: the node's core owns the one `struct store`. Thread safety: every function says which thread may call it; "any"
- * means any thread at any time between open and close. Source: node/design.md "Disk", facts 1, 2 and 7; "Protocol-Aware
+ * means any thread at any time between open and close. Source: client/manual/contributors/design.md "Disk", facts 1, 2
+ * and 7; "Protocol-Aware
  * Recovery for Consensus-Based Storage" (FAST'18).
  *
  * The folder
  *   LOCK       flock by the process that has it open, with its pid as text
  *   FORMAT     "maitred-store 1": a newer number is refused, so that an older release does not start on what it cannot read
  *   IDENTITY   cluster id, node uuid, storage id, node index; written last of all when a folder is made
- *   SUSPECT    there while nothing recovered here may vote (node/design.md "Suspect"); holds the reason
+ *   SUSPECT    there while nothing recovered here may vote (client/manual/contributors/design.md "Suspect"); holds the
+ *   reason
  *   SALVAGED   there while batches of a rotten log/ were taken out, and no turn has closed the hole yet (store_log.h)
  *   REBUILD    there when a running node met damage in log/ that a start may not meet: the next one makes it anew
  *   MARK       number of the last synced turn, written without sync: tells a log that lost its end at a kill; behind it

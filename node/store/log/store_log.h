@@ -4,7 +4,7 @@
  * reads them back and scrubs them; node/store/state uses its formats (pack.h, sst_read.h).
  * Thread safety: a turn is built by one thread at a time (the reactor) and handed to the one writer thread, which commits it
  * and hands it back; with two turn objects one is filled while the other is synced.
- * Source: node/design.md "Disk" and "The write path", R1, R2, facts 1 and 2.
+ * Source: client/manual/contributors/design.md "Disk" and "The write path", R1, R2, facts 1 and 2.
  *
  * Invariants
  *   1. Turn numbers increase by one; a turn is one RocksDB batch: entries, hard states, cuts, marks together or not at

@@ -1,7 +1,8 @@
 /* Reads RocksDB's write-ahead files itself, to tell a torn tail from rot, and cuts a torn tail.
  *
  * Room: node/store/log, private; knows the file format, not the library. RocksDB cannot tell the two apart, and in some modes
- * drops synced batches silently (node/design.md fact 1). Our side of the bargain is in store.h invariant 3: nothing is written
+ * drops synced batches silently (client/manual/contributors/design.md fact 1). Our side of the bargain is in store.h
+ * invariant 3: nothing is written
  * behind something unsynced, so only the very last batch may be torn, and damage with anything valid behind it is rot.
  * Source: RocksDB wiki "Write Ahead Log File Format": blocks of 32 KiB; records of crc32c u32 | length u16 | type u8 (all
  * little-endian) | payload; types FULL 1, FIRST 2, MIDDLE 3, LAST 4; a payload starts with its sequence number u64.

@@ -9,7 +9,7 @@
  * u16 | value bytes u32 | key | value) | checksum64 of all in front of it; big-endian, keys ascending across chunks.
  * Thread safety: write and sweep on one flush thread; get, scan, applied on any thread; each snapshot and each import on
  * one thread at a time, any.
- * Source: node/design.md "Disk", R13, R14.
+ * Source: client/manual/contributors/design.md "Disk", R13, R14.
  *
  * Invariants
  *   1. Data and applied index of a replica change in one atomic step (R14), to a cut that existed in the log.

@@ -3,7 +3,7 @@
  * Room: node/store/table. It may touch node/store/state and what that stands on. Who calls it: the shards' cores through
  * `struct state`, node/upkeep to load, write back and evict. Thread safety: none; the shard's thread (the reactor) alone. The
  * batches that it makes are handed to the flush thread. With store NULL it is memory alone, always complete.
- * Source: node/design.md "The write path", "Disk".
+ * Source: client/manual/contributors/design.md "The write path", "Disk".
  *
  * Life of an entry:  clean --put/remove--> dirty --write_back_step--> copied --write_back_done--> clean (or gone)
  *                    copied --put/remove--> dirty: what is flushed is the copy, the entry stays dirty

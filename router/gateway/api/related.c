@@ -6,7 +6,8 @@
  * is the write's own reply and not an error.
  *
  * A new booking, order or payment is asked for together with the write, under the same request id. The leader then
- * answers the read right after the write (schemas/protocol.md, "Request ids"). Nothing relies on that: an object
+ * answers the read right after the write (client/manual/developers/protocol.md, "Request ids"). Nothing relies on that:
+ * an object
  * that is found has been created, and one that is not found is read again after the write's reply.
  */
 #include <stdlib.h>

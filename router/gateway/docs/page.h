@@ -5,7 +5,7 @@
 #include <jansson.h>
 #include <stdio.h>
 
-/* node/reasons.md, which the build embeds. It ends with a zero byte. */
+/* client/manual/reference/reasons.md, which the build embeds. It ends with a zero byte. */
 extern const unsigned char reasons_markdown[];
 
 /* Writes the text with the characters that are special in HTML escaped. */
@@ -13,7 +13,7 @@ void page_text (FILE *out, const char *text);
 
 /* ---- reasons.c */
 
-/* The tables of node/reasons.md, for the two functions below. NULL: no memory. */
+/* The tables of client/manual/reference/reasons.md, for the two functions below. NULL: no memory. */
 json_t *reasons_parse (void);
 /* Links to all reason codes, by topic. */
 void reasons_index (FILE *out, const json_t *reasons);

@@ -1,4 +1,4 @@
-/* The pages of the reason codes in /docs, made from the tables of node/reasons.md.
+/* The pages of the reason codes in /docs, made from the tables of client/manual/reference/reasons.md.
  *
  * A table whose first column is "Code" has codes, optionally their status or HTTP status, and their meaning. The table
  * whose first column is "Status" has the HTTP status of each status, and what to do about it.

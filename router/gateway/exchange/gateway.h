@@ -3,7 +3,7 @@
  * Room: router/gateway/exchange (libmicrohttpd, jansson, libsodium, zlib, libmaitre). Ownership: `struct gateway` owns everything;
  * an exchange belongs to its HTTP request. Thread safety: none, all of it runs in one thread; see api/imports.c for the exception.
  *
- * node/contributing.md "Gateway file map" lists the files.
+ * ../README.md lists the folders.
  *
  * The life of an exchange, each transition by the function named:
  *

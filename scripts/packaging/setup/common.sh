@@ -23,7 +23,7 @@ unit_fail() {
 
 begin() {
   [ "$(id -u)" = 0 ] || refuse "it needs root: run it with sudo"
-  [ -d /run/systemd/system ] || refuse "it needs systemd; without it, see \"A first cluster\" in node/install.md"
+  [ -d /run/systemd/system ] || refuse "it needs systemd; without it, see \"A first cluster\" in client/manual/operators/install.md"
   exec 9>/run/maitred-setup.lock
   flock --nonblock 9 || fail "another setup is running on this machine; wait for it to end"
   scratch=/run/maitred-setup

@@ -114,7 +114,7 @@ node_check_existing() {
     refuse "this machine has restored that backup already; to do it once more, add --start-over"
   fi
   [[ -z $address || $address = "$endpoint" || $address = "${endpoint%:*}" ]] ||
-    refuse "this node is at $endpoint; see \"Changing a node's address\" in node/grow.md"
+    refuse "this node is at $endpoint; see \"Changing a node's address\" in client/manual/operators/grow.md"
   [[ -z ${given[shards]:-} || ${given[shards]} = "$(node_setting shards)" ]] ||
     refuse "this cluster has $(node_setting shards) shards, which cannot be changed"
 }
@@ -270,11 +270,11 @@ node_has_started_or_failed() { node_keeps_exiting "$1" || node_serves; }
 node_fail_exiting() {
   local log
   log=$(journalctl --quiet --output cat --since "@$1" --unit "maitred@$node")
-  [[ $log = *"status=4/"* ]] || unit_fail "maitred@$node" "node $node keeps exiting (see node/trouble.md)"
+  [[ $log = *"status=4/"* ]] || unit_fail "maitred@$node" "node $node keeps exiting (see client/manual/operators/trouble.md)"
   say "$(jq -Rr 'select(startswith("maitred: ")), (fromjson? | objects | select(.level == "error" and .problem == null) | .event)' \
     <<<"$log" | tail -n 1)" >&2
   fail "node $node keeps exiting, because it cannot use its data folder. If the disk is lost, run" \
-    "'maitre node replace $node --no-wait' on another machine, and then setup again. For other causes, see node/trouble.md"
+    "'maitre node replace $node --no-wait' on another machine, and then setup again. For other causes, see client/manual/operators/trouble.md"
 }
 
 node_start() {
@@ -285,7 +285,7 @@ node_start() {
   systemctl --quiet enable --now "maitred@$node" || unit_fail "maitred@$node" "node $node does not start"
   restarts=$(node_restarts)
   wait_until "$WAIT_S" node_has_started_or_failed "$restarts" ||
-    unit_fail "maitred@$node" "node $node does not serve (see node/trouble.md)"
+    unit_fail "maitred@$node" "node $node does not serve (see client/manual/operators/trouble.md)"
   ! node_keeps_exiting "$restarts" || node_fail_exiting "$began"
 }
 

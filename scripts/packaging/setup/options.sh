@@ -15,7 +15,7 @@ the first administrator chooses a password.
 
 It is safe to interrupt, and without --start-over to repeat. It remembers the
 settings, so give only those that change. The package maitred-doc has manuals:
-/usr/share/doc/maitred/node/install.md and setup.md.
+/usr/share/doc/maitred/client/manual/operators/install.md and setup.md.
 
 A new node
   --address ADDRESS[:PORT]  where the other machines reach this one (default:

@@ -91,7 +91,7 @@ export async function checkResponse (verb, path, response) {
   if (type === "application/problem+json") {
     assert.equal (body.status, response.status, where);
     assert.equal (body.type, `/docs#${body.reason}`, where);
-    assert.ok (docs.includes (`id="${body.reason}"`), `${where}: /docs has no page for ${body.reason}; add it to node/reasons.md`);
+    assert.ok (docs.includes (`id="${body.reason}"`), `${where}: /docs has no page for ${body.reason}; add it to client/manual/reference/reasons.md`);
   }
   return response;
 }

@@ -121,7 +121,7 @@ test ("stock events have dates and times, in pages and in streams", async () => 
 });
 
 test ("the manual's mirror follows sales, cancellations, capacity and expired holds", async context => {
-  const manual = readFileSync (new URL ("../../../router/gateway/events.md", import.meta.url), "utf8");
+  const manual = readFileSync (new URL ("../../../client/manual/developers/events.md", import.meta.url), "utf8");
   const script = /## Example: a partner's mirror.*?```js\n(.*?)\n```/s.exec (manual)[1];
   assert.ok (script.split ("\n").length < 40);
   const mirror = spawn (process.execPath, ["--input-type=module", "-e", script],

@@ -1,4 +1,4 @@
-// The search page of router/gateway/search.md, in a browser.
+// The search page of client/manual/developers/search.md, in a browser.
 import assert from "node:assert/strict";
 import { api, task, url, visit } from "./browser.mjs";
 

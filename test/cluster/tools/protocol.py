@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A client written from schemas/protocol.md alone: what it cannot do, the page does not say.
+"""A client written from client/manual/developers/protocol.md alone: what it cannot do, the page does not say.
 
 usage: protocol.py CLIENT-FILE TOKEN; ends with 1 and a traceback where a node does otherwise than the page tells.
 """

@@ -1,4 +1,5 @@
-/* chaos_simulate: a chaos scenario (client/chaos/script/script.h) in the simulator. client/chaos.md describes it for users.
+/* chaos_simulate: a chaos scenario (client/chaos/script/script.h) in the simulator. client/manual/testing/chaos.md
+ * describes it for users.
  *
  *   scenario_plan.c     which lines of the file the simulator can carry out
  *   scenario_play.c     the run: when each step begins and ends, and who leads

@@ -1,5 +1,5 @@
 /* The result of a simulated scenario, and the files of its folder. They have the formats of a run on real nodes
- * (client/chaos.md), with simulated times, so that chaos_report reads them.
+ * (client/manual/testing/chaos.md), with simulated times, so that chaos_report reads them.
  */
 #include <errno.h>
 #include <limits.h>

@@ -1,5 +1,6 @@
 /* The pure rooms without memory: each allocation fails once. A constructor says so and leaves nothing; a step either refuses
- * cleanly, or the process ends at one of the assertions that say "there is no going on" (node/design.md, Memory). Whoever
+ * cleanly, or the process ends at one of the assertions that say "there is no going on"
+ * (client/manual/contributors/design.md, Memory). Whoever
  * goes on is checked by the world's oracles: equal states, nothing acknowledged lost, no call forgotten.
  */
 #include <stdarg.h>

@@ -24,7 +24,7 @@ static uint64_t received[SHARDS];
 static struct fake_node node;
 static struct maitre *client;
 
-/* events.Read as node/events.md describes it. A read that would wait is never answered. */
+/* events.Read as client/manual/developers/events.md describes it. A read that would wait is never answered. */
 static void serve (struct fake_node *self, const struct fake_request *call, struct fake_answer *answer)
 {
     static struct feed_event events[PAGE_MAX];

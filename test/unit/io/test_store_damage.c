@@ -251,7 +251,8 @@ static void test_store_damage__a_lost_end_is_noticed_by_the_mark (void **state)
     assert_int_equal (truncate (wal, (off_t) before), 0);
     assert_int_equal (fixture_try (dir, &recovered, &suspect, NULL), STATUS_OK);
     assert_true (suspect);
-    /* Without the mark nothing in the folder can tell: the peers' memory must (node/design.md "Suspect"). */
+    /* Without the mark nothing in the folder can tell: the peers' memory must
+     * (client/manual/contributors/design.md "Suspect"). */
     restore (image, dir, wal);
     assert_int_equal (truncate (wal, (off_t) before), 0);
     snprintf (path, sizeof path, "%s/MARK", dir);

@@ -1,4 +1,5 @@
-/* A sync that fails is fatal: the outcome is unknown, the store latches, and comes back suspect (node/design.md fact 2). */
+/* A sync that fails is fatal: the outcome is unknown, the store latches, and comes back suspect
+ * (client/manual/contributors/design.md fact 2). */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>

@@ -52,7 +52,8 @@ void hold_expire_shard (struct service_call *call, uint64_t from_ms, uint64_t cu
 void hold_expire_counter (struct service_call *call, const struct id *offer);
 
 /* offer_head_load for a command: first expires the holds that are due on the offer's counter and on its quota's
- * (node/contributing.md: each command first expires the due holds of the counters that it touches). Call it for every offer of a
+ * (client/manual/contributors/contributing.md: each command first expires the due holds of the counters that it
+ * touches). Call it for every offer of a
  * command before counter_plan_new. */
 bool hold_open_offer (struct service_call *call, const struct id *offer, struct offer_head *head);
 

@@ -1,4 +1,5 @@
-/* A reservation's stays, their prices, and the charges that follow from their terms. node/money.md has the rules.
+/* A reservation's stays, their prices, and the charges that follow from their terms. client/manual/rules/money.md has
+ * the rules.
  *
  * Module: node/services/booking/stay, pure; internal to the services. Everything borrows the reservation and lives in the
  * call's arena. In this module a night is any bucket, and a room is any unit.

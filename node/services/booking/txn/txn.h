@@ -33,7 +33,7 @@
  * stands of which he has nothing says so, in the answer: then that side ends, too.
  *
  * Invariants
- *   1. A decided reservation has every part, or none: T1 to T6 of node/design.md.
+ *   1. A decided reservation has every part, or none: T1 to T6 of client/manual/contributors/design.md.
  *   2. A part that is not decided is in TABLE_PREPARED alone; its units are counted.
  */
 #ifndef MAITRED_NODE_SERVICES_TXN_TXN_H

@@ -1,4 +1,4 @@
-/* Fair shares of what a shard stores for all of its callers (node/shares.md).
+/* Fair shares of what a shard stores for all of its callers (client/manual/operators/overload.md).
  *
  * Module: node/services/frame/share, pure. One thread at a time. Only the leader uses it, between the trial run of a write and
  * its proposal. The cost of a write is read from what the trial changed, so a new handler cannot forget it.
