@@ -1,6 +1,18 @@
 # Building and checking the web site. Sourced after common.sh; the functions run in the root of the repository.
 # shellcheck shell=bash
 
+# manual_build BUILD PACKAGES: builds BUILD/manual and BUILD/man3, unless none of their sources has changed.
+manual_build() {
+  local sources
+  sources=$(find client/{manual,include} schemas node/{core,engine} router scripts/{monitoring,packaging} "$1"/maitre* \
+    -type f -not -name '*.8' -printf '%p %s %T@\n' 2>/dev/null | cksum)
+  [ -d "$1/manual" ] && [ "$sources" = "$(cat "$2/manual-sources" 2>/dev/null)" ] && return
+  rm -f "$2/manual-sources"
+  "$2/node_modules/.bin/esbuild" router/gateway/site/tools/manual/build.ts --bundle --platform=node --format=esm \
+    --packages=external --log-level=warning --outfile="$2/manual.mjs" &&
+    node "$2/manual.mjs" "$1" "$2/node_modules" && echo "$sources" >"$2/manual-sources"
+}
+
 # site_build BUILD [--check]: bundles the site into BUILD/site. Gateways that serve that folder may be running.
 site_build() (
   local source=$PWD/router/gateway/site bin packages
@@ -12,6 +24,8 @@ site_build() (
     node "$packages/build.mjs" "$source" "$packages/node_modules" "$bin/site.new" "${@:2}"
   local status=$?
   [ -f "$bin/site.new/index.html" ] || exit 1
+  manual_build "$bin" "$packages" || status=1
+  cp -r "$bin/manual" "$bin/site.new/help" || exit 1
   diff -rq "$bin/site.new" "$bin/site" >/dev/null 2>&1 || { rm -rf "$bin/site" && mv "$bin/site.new" "$bin/site"; } || exit 1
   rm -rf "$bin/site.new"
   exit $status
@@ -37,5 +51,5 @@ site_types() (
   fi
   "$tools/.bin/tsc" -p . &&
     "$tools/.bin/tsc" --noEmit --strict --skipLibCheck --preserveSymlinks --target es2022 --module nodenext \
-      --allowImportingTsExtensions --typeRoots "$tools/@types" --types node tools/*.ts
+      --allowImportingTsExtensions --typeRoots "$tools/@types" --types node tools/*.ts tools/manual/*.ts
 )

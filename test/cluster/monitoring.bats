@@ -79,10 +79,16 @@ dashboard_queries() { jq -r '.. | .expr? // empty' "$MONITORING/dashboard.json";
     /_seconds_count/ {if ($2 != last) print; last = 0}')" "samples out of order"
 }
 
+@test "the manual's generated reference lists exactly the metrics that the programs declare" {
+  "$ROOT/scripts/site" --bin "$BIN"
+  same "$(all_metrics | awk '$2 == "TYPE" {print $3}' | sort -u)" \
+    "$(grep -oP '^<td><code>\Kmaitre[a-z_]+' "$BIN/manual/reference/metrics.html" | sort -u)"
+}
+
 @test "every metric and label value that the dashboard, the rules and the manual name exists" {
   all_metrics >"$BATS_TEST_TMPDIR/metrics"
   awk '$2 == "TYPE" {print $3; if ($4 == "histogram") print $3 "_bucket"}' "$BATS_TEST_TMPDIR/metrics" | sort -u >"$BATS_TEST_TMPDIR/known"
-  cat "$MONITORING"/{dashboard.json,alerts.yml} "$ROOT/node/monitoring.md" | grep -oE '\bmaitre(d|_gateway|_worker)_[a-z_]+' |
+  cat "$MONITORING"/{dashboard.json,alerts.yml} "$ROOT/client/manual/operators/monitoring.md" | grep -oE '\bmaitre(d|_gateway|_worker)_[a-z_]+' |
     sort -u >"$BATS_TEST_TMPDIR/used"
   [ "$(wc -l <"$BATS_TEST_TMPDIR/used")" -ge 30 ]
   same "" "$(comm -13 "$BATS_TEST_TMPDIR/known" "$BATS_TEST_TMPDIR/used")" "unknown metrics"

@@ -1,9 +1,9 @@
-// The sample town fills the pages that the help and the README show. With $HELP_PICTURES, this saves their pictures.
+// The sample town fills the pages that the manual shows. With $HELP_PICTURES, this saves their pictures.
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { api, checkPage, day, settled, task, visit } from "./browser.mjs";
 
-const { HELP_PICTURES } = process.env;
+const { BIN, HELP_PICTURES } = process.env;
 const as = login => ({ user: { login, password: "open sesame" }, timezoneId: "Europe/London" });
 const staffUrl = async name => `/staff/${(await api ("GET", `/v1/short-names/${name}`)).provider}`;
 
@@ -14,7 +14,7 @@ async function show (page, name, path, text) {
   assert.equal (await page.locator (".notice.danger").count (), 0, name);
   if (!HELP_PICTURES) return;
   await page.waitForFunction (() => [...document.images].every (image => image.complete || image.y > innerHeight));
-  const { data } = await (await page.context ().newCDPSession (page)).send ("Page.captureScreenshot", { format: "webp", quality: 80 });
+  const { data } = await (await page.context ().newCDPSession (page)).send ("Page.captureScreenshot", { format: "webp", quality: 60 });
   writeFileSync (`${HELP_PICTURES}/${name}.webp`, data, "base64");
 }
 
@@ -29,19 +29,49 @@ task ("the sample town fills the guest's, the desk's and the restaurant's pages"
   await show (desk, "rates", `${hotel}/rates`, "Family room");
   await show (desk, "reports", `${hotel}/reports`, "RevPAR");
   await show (desk, "settings", `${hotel}/settings/offers`, "Harbour suite");
+  await desk.getByRole ("main").getByRole ("link", { name: "Double room" }).first ().click ();
+  await show (desk, "offer", "", "Name and price");
+  await show (desk, "new", `${hotel}/new`, "Promotion code");
+  await show (desk, "website", `${hotel}/settings/website`, "Name your site");
+  await show (desk, "staff", `${hotel}/settings/staff`, "hotelier");
+  await show (desk, "import", `${hotel}/settings/import`, "What is in the file?");
   const cook = await visit (`${restaurant}/kitchen`, as ("cook"));
   await show (cook, "kitchen", "", "Hand over");
   await show (cook, "tables", `${restaurant}/tables`, "41");
+  await show (cook, "menu", `${restaurant}/settings/menu`, "Starters");
 }, { sample: true });
 
-task ("every topic of the help has its picture", async () => {
-  const page = await visit ("/help");
+task ("every released address of the help leads to its page and picture", async () => {
+  const page = await visit ("/");
+  await page.goto ("/help");
+  await page.getByRole ("heading", { name: "Owners and staff" }).waitFor ();
   await checkPage (page, "help");
-  const topics = await page.getByRole ("main").getByRole ("link").evaluateAll (links => links.map (link => link.pathname));
-  assert.ok (topics.length >= 9);
-  for (const topic of topics) {
-    await page.goto (topic);
+  for (const topic of ["desk", "plan", "money", "tables", "kitchen", "setup", "guests", "rates", "reports"]) {
+    await page.goto (`/help/${topic}`);
+    await page.waitForURL (`**/help/owners/${topic}.html`);
     await page.waitForFunction (() => document.querySelector ("main img")?.naturalWidth === 1280);
   }
   await checkPage (page, "help-topic");
 });
+
+task ("the manual's search finds answers, from the gateway and from a folder, and asks no other host", async () => {
+  const page = await visit ("/help/"), served = page.url (), folder = `file://${BIN}/manual/`, requests = [];
+  page.on ("request", request => requests.push (request.url ()));
+  for (const root of [served, folder]) {
+    await page.goto (`${root}owners/desk.html`);
+    for (const [question, answer] of [
+      ["How do I restore a backup?", "operators/backups.html#restoring-a-backup"],
+      ["SOLD_OUT", "reference/reasons.html#SOLD_OUT"],
+      ["scrub_mib_per_s", "reference/configuration.html#settings"],
+      ["approve requests", "owners/desk.html#approving-a-request"],
+    ]) {
+      await page.getByRole ("searchbox").fill (question);
+      await page.getByRole ("status").getByText (question).waitFor ();
+      const found = await page.locator ("#search-results a").evaluateAll (links => links.slice (0, 3).map (link => link.href));
+      assert.ok (found.includes (root + answer), `${question}: ${found}`);
+    }
+    await page.locator ("#search-results a[href$=approving-a-request]").click ();
+    await page.getByRole ("heading", { name: "Approving a request" }).waitFor ();
+  }
+  assert.deepEqual (requests.filter (url => !url.startsWith (served) && !url.startsWith (folder)), []);
+}, { sample: true });

@@ -78,7 +78,9 @@ export function App({ firstSession }: { firstSession: Session }) {
         </main>
         <footer class="site-footer no-print">
           {forStaff ? (
-            <a href="/help">Help</a>
+            <a href="/help/index.html#owners-and-staff" target="_blank">
+              Help
+            </a>
           ) : (
             <SelectField
               label={t("Language")}

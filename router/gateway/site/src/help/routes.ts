@@ -1,6 +1,6 @@
 import { route, type Route } from "@/app/routing";
 
 export const helpRoutes: Route[] = [
-  route("/help", () => import("./contents")),
-  route("/help/:name", () => import("./topic-page")),
+  route("/help", () => import("./open")),
+  route("/help/:name", () => import("./open")),
 ];
