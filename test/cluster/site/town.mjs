@@ -14,7 +14,10 @@ async function show (page, name, path, text) {
   assert.equal (await page.locator (".notice.danger").count (), 0, name);
   if (!HELP_PICTURES) return;
   await page.waitForFunction (() => [...document.images].every (image => image.complete || image.y > innerHeight));
-  const { data } = await (await page.context ().newCDPSession (page)).send ("Page.captureScreenshot", { format: "webp", quality: 60 });
+  const height = await page.evaluate (() =>
+    Math.min (innerHeight, 24 + Math.max (...[...document.querySelectorAll ("main :is(a, button, p, td, li)")].map (one => one.getBoundingClientRect ().bottom))));
+  const clip = { x: 0, y: 0, width: 1280, height: Math.ceil (height), scale: 1 };
+  const { data } = await (await page.context ().newCDPSession (page)).send ("Page.captureScreenshot", { format: "webp", quality: 60, clip });
   writeFileSync (`${HELP_PICTURES}/${name}.webp`, data, "base64");
 }
 

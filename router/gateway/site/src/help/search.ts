@@ -14,9 +14,31 @@ declare const manualSections: Section[];
 
 const RESULTS_MAX = 20;
 const stopWords = new Set(
-  "a an and are be by can do does for from happens how i if in is it me my of on or s that the there to we what when where which who why with you your".split(
+  "a an and are be by can do does for from happens how i if in is it many me much my of on or s that the there to we what when where which who why with you your".split(
     " ",
   ),
+);
+/** Words that readers use, or that the stemmer gets wrong, and the word that they count as. */
+const synonyms = new Map(
+  Object.entries({
+    adding: "add",
+    added: "add",
+    embedding: "embed",
+    forgot: "forgotten",
+    ram: "memory",
+    ssl: "tls",
+    mail: "email",
+    mails: "email",
+    maximum: "limit",
+    max: "limit",
+    chargeback: "dispute",
+    coupon: "promotion",
+    voucher: "promotion",
+    waitlist: "waiting",
+    erasure: "erase",
+    config: "configuration",
+    license: "licence",
+  }),
 );
 const root = (document.currentScript as HTMLScriptElement).src;
 const find = <Found extends HTMLElement>(selector: string) => document.querySelector(selector) as Found;
@@ -31,9 +53,12 @@ const tokenize = (text: string) =>
       .match(/[\p{L}\d_]+/gu) ?? []
   ).flatMap(word => (word.includes("_") ? [word, ...word.split("_")] : word));
 
-/** Explanations come before lists of fields, release notes and the project's internals. */
-const weight = (url: string) =>
-  /^reference\/types\//.test(url) ? 0.3 : /^(contributors|releases|reference\/\w+)\//.test(url) ? 0.5 : 1;
+/** An exact heading comes first. Explanations come before references, release notes and the project's internals. */
+function weight({ url, heading }: Section): number {
+  if (heading === input.value.trim()) return 5;
+  if (url.startsWith("reference/types/")) return 0.3;
+  return /^(contributors|releases|reference\/(calls|commands|reasons))/.test(url) ? 0.5 : 1;
+}
 
 async function loadIndex() {
   await new Promise((onload, onerror) =>
@@ -44,12 +69,12 @@ async function loadIndex() {
   const index = new MiniSearch({
     fields: ["page", "heading", "text"],
     tokenize,
-    processTerm: word => (stopWords.has(word) ? null : stemmer(word)),
+    processTerm: word => (stopWords.has(word) ? null : stemmer(synonyms.get(word) ?? word)),
     searchOptions: {
       boost: { heading: 2, page: 0.7 },
       prefix: (term, position, terms) => term.length > 2 && position === terms.length - 1,
       fuzzy: term => (term.length > 5 ? 1 : false),
-      boostDocument: (id: number) => weight(manualSections[id]?.url ?? ""),
+      boostDocument: (id: number) => weight(manualSections[id] as Section),
     },
   });
   index.addAll(manualSections.map((section, id) => ({ id, ...section })));
