@@ -10597,7 +10597,7 @@ MAITRED_CALL (maitred_auth_delete_user, "auth.DeleteUser", maitred_delete_user_r
 MAITRED_CALL (maitred_auth_end_tokens, "auth.EndTokens", maitred_end_tokens_request, maitred_end_tokens_reply)
 
 /* Creates a provider. For staff.
- * who: staff and operators a new one; its owner and operators one that is there; touches: the provider, its owner's membership */
+ * who: the role staff to create a provider, its owner to update it, operators; touches: the provider, its owner's membership */
 MAITRED_CALL (maitred_catalog_put_provider, "catalog.PutProvider", maitred_put_provider_request, maitred_put_reply)
 
 /* Creates an offer. For the provider's owner.
@@ -10702,7 +10702,7 @@ MAITRED_CALL (maitred_tables_seat, "tables.Seat", maitred_tables_seat_request, m
 MAITRED_CALL (maitred_tables_covers, "tables.Covers", maitred_tables_covers_request, maitred_tables_covers_reply)
 
 /* Books or holds items. Either all items are reserved or none.
- * who: users; for a customer other than oneself a provider's owner and staff, operators, API keys; touches: a new reservation of the customer, the stock of its offers */
+ * who: users, and guests without an account where the provider allows them; the provider's desk, operators and API keys also for another customer; touches: a new reservation of the customer, the stock of its offers */
 MAITRED_CALL (maitred_reserve_create, "reserve.Create", maitred_reserve_create_request, maitred_reserve_reply)
 
 /* Confirms a hold, or part of it. The rest is released.
@@ -10710,23 +10710,23 @@ MAITRED_CALL (maitred_reserve_create, "reserve.Create", maitred_reserve_create_r
 MAITRED_CALL (maitred_reserve_confirm, "reserve.Confirm", maitred_reserve_confirm_request, maitred_reserve_reply)
 
 /* Releases a hold.
- * who: the customer, whoever made it for them, the desk of a provider in it, operators; touches: the reservation; of a desk its own items */
+ * who: the customer, whoever made it for them, the desk of a provider in it, operators; touches: the reservation; for a desk, only its own items */
 MAITRED_CALL (maitred_reserve_release, "reserve.Release", maitred_reserve_release_request, maitred_reserve_reply)
 
 /* Cancels a booking. The response has the cancellation fee.
- * who: the customer, whoever made it for them, the desk of a provider in it, operators; touches: the reservation; of a desk its own items */
+ * who: the customer, whoever made it for them, the desk of a provider in it, operators; touches: the reservation; for a desk, only its own items */
 MAITRED_CALL (maitred_reserve_cancel, "reserve.Cancel", maitred_reserve_cancel_request, maitred_reserve_reply)
 
 /* Moves a reservation to other days, hours, slots or offers. If they are not available, it stays unchanged.
- * who: the customer, whoever made it for them, the desk of a provider in it, operators; touches: the reservation; of a desk its own items */
+ * who: the customer, whoever made it for them, the desk of a provider in it, operators; touches: the reservation; for a desk, only its own items */
 MAITRED_CALL (maitred_reserve_move, "reserve.Move", maitred_reserve_move_request, maitred_reserve_reply)
 
 /* Returns a reservation with its history.
- * who: the customer, whoever made it for them, the desk of a provider in it, operators; touches: reads the reservation; of a desk its own items */
+ * who: the customer, whoever made it for them, the desk of a provider in it, operators; touches: reads the reservation; for a desk, only its own items */
 MAITRED_CALL (maitred_reserve_get, "reserve.Get", maitred_reserve_get_request, maitred_reserve_get_reply)
 
 /* Lists the caller's reservations, a provider's, or those of all providers.
- * who: users their own, the provider's desk its own, operators and API keys any customer's; touches: reads reservations */
+ * who: users for their own, the provider's desk for its own, operators and API keys for any customer's; touches: reads reservations */
 MAITRED_CALL (maitred_reserve_list, "reserve.List", maitred_reserve_list_request, maitred_reserve_list_reply)
 MAITRED_LIST (maitred_reservations, "reserve.List", 1, maitred_reserve_list_request, maitred_reserve_list_reply, struct maitred_reservation)
 MAITRED_LIST (maitred_removed, "reserve.List", 76, maitred_reserve_list_request, maitred_reserve_list_reply, struct maitre_id)
@@ -10766,7 +10766,7 @@ MAITRED_CALL (maitred_cluster_diagnostics, "cluster.Diagnostics", maitred_empty,
 MAITRED_CALL (maitred_order_quote, "order.Quote", maitred_order_quote_request, maitred_order_quote_reply)
 
 /* Places an order. Either all lines are ordered or none.
- * who: users; for a customer other than oneself the provider's owner and staff, operators, API keys; touches: a new order of the customer, the stock of its offers */
+ * who: users, and guests without an account where the provider allows them; the provider's desk, operators and API keys also for another customer; touches: a new order of the customer, the stock of its offers */
 MAITRED_CALL (maitred_order_place, "order.Place", maitred_order_place_request, maitred_order_reply)
 
 /* Moves an order to its next state: accept, prepare, ready, deliver and so on.
@@ -10778,7 +10778,7 @@ MAITRED_CALL (maitred_order_advance, "order.Advance", maitred_order_advance_requ
 MAITRED_CALL (maitred_order_get, "order.Get", maitred_order_get_request, maitred_order_get_reply)
 
 /* Lists the caller's orders, a provider's or a courier's.
- * who: users their own, the provider's members its own, operators and API keys any customer's; touches: reads orders */
+ * who: users for their own, the provider's members for its own, operators and API keys for any customer's; touches: reads orders */
 MAITRED_CALL (maitred_order_list, "order.List", maitred_order_list_request, maitred_order_list_reply)
 MAITRED_LIST (maitred_orders, "order.List", 1, maitred_order_list_request, maitred_order_list_reply, struct maitred_order)
 
@@ -10871,7 +10871,7 @@ MAITRED_CALL (maitred_cluster_activity, "cluster.Activity", maitred_empty, maitr
 MAITRED_CALL (maitred_cluster_note_backup, "cluster.NoteBackup", maitred_note_backup_request, maitred_backup_note)
 
 /* Returns the outcome of a request whose response was lost. If the request never arrived, it can no longer be applied.
- * who: anybody of one's own calls, operators of others'; touches: reads an outcome, or fences the id */
+ * who: the write's caller, operators; touches: reads an outcome, or fences the id */
 MAITRED_CALL (maitred_call_outcome, "call.Outcome", maitred_outcome_request, maitred_outcome_reply)
 
 /* who: anybody; touches: the caller's own keys */
@@ -11082,7 +11082,7 @@ MAITRED_CALL (maitred_invoice_credit, "invoice.Credit", maitred_invoice_credit_r
 MAITRED_CALL (maitred_invoice_get, "invoice.Get", maitred_invoice_get_request, maitred_invoice_get_reply)
 
 /* Lists the invoices and credit notes of the caller, a booking or a provider.
- * who: customers their own, the provider's owner and staff its own, operators any; touches: reads invoices and credit notes */
+ * who: customers for their own, the provider's owner and staff for its own, operators for any; touches: reads invoices and credit notes */
 MAITRED_CALL (maitred_invoice_list, "invoice.List", maitred_invoice_list_request, maitred_invoice_list_reply)
 MAITRED_LIST (maitred_invoice_list_invoices, "invoice.List", 1, maitred_invoice_list_request, maitred_invoice_list_reply, struct maitred_invoice)
 
@@ -11096,7 +11096,7 @@ MAITRED_CALL (maitred_work_open, "work.Open", maitred_work_open_request, maitred
 MAITRED_CALL (maitred_work_save, "work.Save", maitred_work_save_request, maitred_work_save_reply)
 
 /* Lists the worker's pending tasks, or with dead=true its abandoned tasks.
- * who: the provider's owner its own, operators; touches: reads tasks */
+ * who: the provider's owner for its own, operators; touches: reads tasks */
 MAITRED_CALL (maitred_work_list, "work.List", maitred_work_list_request, maitred_work_list_reply)
 MAITRED_LIST (maitred_tasks, "work.List", 1, maitred_work_list_request, maitred_work_list_reply, struct maitred_task)
 
@@ -11122,7 +11122,7 @@ MAITRED_CALL (maitred_hook_put, "hook.Put", maitred_put_hook_request, maitred_pu
 MAITRED_CALL (maitred_hook_remove, "hook.Remove", maitred_remove_hook_request, maitred_remove_hook_reply)
 
 /* Lists a provider's webhooks.
- * who: the provider's owner its own, operators; touches: reads them, and their secrets */
+ * who: the provider's owner for its own, operators; touches: reads them, and their secrets */
 MAITRED_CALL (maitred_hook_list, "hook.List", maitred_list_hooks_request, maitred_list_hooks_reply)
 MAITRED_LIST (maitred_hooks, "hook.List", 1, maitred_list_hooks_request, maitred_list_hooks_reply, struct maitred_hook)
 
@@ -11195,7 +11195,7 @@ MAITRED_CALL (maitred_calendar_remove, "calendar.Remove", maitred_calendar_reque
 MAITRED_CALL (maitred_calendar_get, "calendar.Get", maitred_calendar_request, maitred_calendar_reply)
 
 /* Lists a provider's calendars, each with its last fetch and its number of conflicts.
- * who: the provider's desk its own, operators; touches: reads calendars */
+ * who: the provider's desk for its own, operators; touches: reads calendars */
 MAITRED_CALL (maitred_calendar_list, "calendar.List", maitred_calendar_list_request, maitred_calendar_list_reply)
 MAITRED_LIST (maitred_calendars, "calendar.List", 1, maitred_calendar_list_request, maitred_calendar_list_reply, struct maitred_calendar)
 
@@ -11216,11 +11216,11 @@ MAITRED_LIST (maitred_conflicts, "calendar.Conflicts", 1, maitred_calendar_confl
 MAITRED_CALL (maitred_calendar_dismiss, "calendar.Dismiss", maitred_calendar_dismiss_request, maitred_calendar_reply)
 
 /* Pays for a booking, or tops up the caller's wallet. If the response has `action_url`, send the customer there.
- * who: who may see the booking; at the desk the provider's desk; touches: a payment, the booking's bill, the time of its hold */
+ * who: whoever may see the booking; only the provider's desk records a desk payment; touches: a payment, the booking's bill, the time of its hold */
 MAITRED_CALL (maitred_pay_create, "pay.Create", maitred_pay_create_request, maitred_pay_reply)
 
 /* Cancels a payment that has not been captured.
- * who: who made it, the customer, the provider's desk, operators; touches: the payment */
+ * who: whoever made it, the customer, the provider's desk, operators; touches: the payment */
 MAITRED_CALL (maitred_pay_cancel, "pay.Cancel", maitred_pay_cancel_request, maitred_pay_reply)
 
 /* Refunds a payment. For the provider's front desk.
@@ -11232,20 +11232,20 @@ MAITRED_CALL (maitred_pay_refund, "pay.Refund", maitred_pay_refund_request, mait
 MAITRED_CALL (maitred_pay_resolve, "pay.Resolve", maitred_pay_resolve_request, maitred_pay_reply)
 
 /* Returns a payment with its history.
- * who: who made it, the customer, the provider's desk, operators; touches: reads the payment */
+ * who: whoever made it, the customer, the provider's desk, operators; touches: reads the payment */
 MAITRED_CALL (maitred_pay_get, "pay.Get", maitred_pay_get_request, maitred_pay_get_reply)
 
 /* Returns the bill of a reservation or an order, with its payments.
- * who: who may see the booking; touches: reads its payments */
+ * who: whoever may see the booking; touches: reads its payments */
 MAITRED_CALL (maitred_pay_bill, "pay.Bill", maitred_pay_bill_request, maitred_pay_bill_reply)
 
 /* Lists the caller's payments, or a provider's.
- * who: users their own, the provider's desk its own, operators any; touches: reads payments */
+ * who: users for their own, the provider's desk for its own, operators for any; touches: reads payments */
 MAITRED_CALL (maitred_pay_list, "pay.List", maitred_pay_list_request, maitred_pay_list_reply)
 MAITRED_LIST (maitred_payments, "pay.List", 1, maitred_pay_list_request, maitred_pay_list_reply, struct maitred_payment)
 
 /* Lists the receipts of a booking, a payment or a provider.
- * who: of a payment who may see it, of a provider its desk, operators; touches: reads receipts */
+ * who: whoever may see the booking or payment, a provider's desk for all of its receipts, operators; touches: reads receipts */
 MAITRED_CALL (maitred_pay_receipts, "pay.Receipts", maitred_pay_receipts_request, maitred_pay_receipts_reply)
 MAITRED_LIST (maitred_receipts, "pay.Receipts", 1, maitred_pay_receipts_request, maitred_pay_receipts_reply, struct maitred_receipt)
 
@@ -11305,7 +11305,7 @@ MAITRED_CALL (maitred_reserve_undo, "reserve.Undo", maitred_reserve_attend_reque
 MAITRED_CALL (maitred_reserve_reinstate, "reserve.Reinstate", maitred_reserve_attend_request, maitred_reserve_reply)
 
 /* Sets an offer's price and restrictions for a range of dates and weekdays. A value that is null is removed.
- * who: the provider's owner, operators; for closed and closed_to_arrival alone also its staff and kitchen; touches: the offer and its days */
+ * who: the provider's owner, operators; for closed and closed_to_arrival alone also its staff, and for dishes its kitchen; touches: the offer and its days */
 MAITRED_CALL (maitred_catalog_set_days, "catalog.SetDays", maitred_set_days_request, maitred_put_reply)
 
 /* Returns an offer's price and restrictions for each day of a range.
