@@ -161,7 +161,7 @@ struct core {
     uint64_t sync_least_us; /* of the last few dozen */
     uint64_t recent_syncs_us[CORE_RECENT_SYNCS];
     uint64_t synced_ms; /* when the last batch was */
-    bool kept_open;     /* the open batch, for one more turn */
+    unsigned kept_open; /* turns for which the open batch has waited */
     bool after_waiting; /* something was put in the AFTER lane since the last seal */
     struct store_turn *install;
 

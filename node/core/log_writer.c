@@ -7,7 +7,8 @@
 /* A disk is judged by its quickest syncs: on a busy machine most of a sync's time is the wait for a processor behind it. */
 #define QUICK_LEAST_US 1000
 #define QUICK_MEAN_US 5000
-#define COMPANY_LOAD 6 /* messages a millisecond, from which on more are about to come */
+#define COMPANY_LOAD 3 /* messages a millisecond, from which on more are about to come */
+#define COMPANY_TURNS 3
 
 static void *write_batches (void *argument)
 {
@@ -141,14 +142,15 @@ static void seal (struct core *core)
     core->sealed_us = clock_us ();
 }
 
-/* Under load a batch stays open for one more turn, and ZeroMQ's thread gets the processor first: it sends what this turn made, and
+/* Under load a batch stays open for a few more turns, and ZeroMQ's thread gets the processor first: it sends what this turn made, and
  * brings what came meanwhile. Nobody sleeps for that. */
 static bool stays_open (struct core *core)
 {
-    core->kept_open = !core->kept_open && core->load_per_ms >= COMPANY_LOAD;
-    if (core->kept_open)
+    bool stays = core->kept_open < COMPANY_TURNS && core->load_per_ms >= COMPANY_LOAD;
+    core->kept_open = stays ? core->kept_open + 1 : 0;
+    if (stays)
         sched_yield ();
-    return core->kept_open;
+    return stays;
 }
 
 bool log_writer_submit (struct core *core)

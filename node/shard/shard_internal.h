@@ -65,7 +65,7 @@ struct waiting_call {
 };
 
 #define APPLY_TOGETHER 64
-#define APPLY_LATER_MS 50
+#define APPLY_LATER_MS 300
 #define APPLY_MAX 128
 #define APPLY_LEADER_TIMES 8 /* ... more on a leader that is not ready: calls wait for it */
 
