@@ -30,6 +30,7 @@
  *  11. A provider's short name is registered to it, only owners change photos, a photo's file never changes, and
  *      customers book within the sale window (calls_check_presentation.c).
  *  12. A read that runs in slices gives the same reply as one that does not (calls_check_slices.c).
+ *  13. The ten laws of money hold, and the services agree with the model of their rules (laws/laws.h).
  */
 #ifndef MAITRED_TEST_CALLS_CALLS_H
 #define MAITRED_TEST_CALLS_CALLS_H
@@ -114,6 +115,9 @@ struct calls_world {
     const struct calls_call *cause; /* the client's call that is being carried out; NULL during the shards' own work */
     struct long_read *long_read;
     uint64_t reads;
+    bool reliable;           /* no leader is lost during a call */
+    unsigned savepoints;     /* while there is one, entries are not checked, and their writes can be undone */
+    struct calls_undo *undo; /* the latest write first */
     /* How the services are run: calls_read_checked and calls_apply, unless a benchmark measures them instead. */
     void (*read) (struct calls_shard *shard, const struct read_input *input, struct services_reply *reply);
     void (*apply) (struct calls_shard *shard, struct bytes payload, struct calls_call *call);
@@ -146,6 +150,15 @@ struct calls_shard *calls_shard_of (struct calls_world *world, const struct id *
 /* Applies one log entry and checks what it changed. `call` is NULL for housekeeping. */
 void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_call *call);
 
+/* Everything that happens after calls_save is undone by calls_roll_back. Savepoints nest, and end within their step. */
+struct calls_savepoint {
+    struct calls_undo *undo;
+    uint64_t now_ms;
+    size_t favours_count;
+};
+struct calls_savepoint calls_save (struct calls_world *world);
+void calls_roll_back (struct calls_world *world, struct calls_savepoint saved);
+
 /* Decodes a stored value into the entry arena. NULL when value.data is. */
 void *calls_decode (struct calls_world *world, const struct codec_type *type, struct bytes value);
 /* A row as it is now, or as it was before the present entry. Its data is NULL when there is none. */
@@ -164,6 +177,8 @@ const struct codec_type *calls_record_type (enum table table);
 void calls_send (struct calls_world *world, struct calls_call *call);
 /* The shard's own work: timers, news for other shards, undecided parts, waiting lists, payment steps. */
 void calls_background (struct calls_shard *shard);
+/* Delivers what the shards have to tell each other, and carries out the steps of payments. */
+void calls_settle (struct calls_world *world);
 
 /* ---- calls_draw.c, calls_hints.c: requests */
 
@@ -254,6 +269,7 @@ void calls_note_favours (struct calls_world *world, const struct calls_call *cal
 void calls_add_favour (struct calls_world *world, const struct id *booking, const struct id *provider);
 /* After a search: reserves one of its options as the same caller. Does nothing after other calls. */
 void calls_book_found (struct calls_world *world, const struct calls_call *search);
+bool calls_is_only_customer (struct calls_world *world, const struct calls_person *person);
 bool calls_is_operator (const struct calls_person *person);
 /* The person's member role before the present entry; 0: none. */
 uint64_t calls_role_at (struct calls_world *world, const struct id *provider, const struct calls_person *person);
@@ -288,7 +304,8 @@ void calls_check_tables (struct calls_shard *shard, const struct calls_change *c
 struct calls_position {
     const char *program, *plant;
     uint64_t seed, step;
-    bool trace; /* prints every call, and recounts after every step */
+    uint64_t laws; /* the option --laws */
+    bool trace;    /* prints every call, and recounts after every step */
 };
 extern struct calls_position calls_position;
 
@@ -296,6 +313,8 @@ void calls_report_init (void);
 void calls_report_world (uint64_t seed);
 void calls_report_call (const struct calls_world *world, const struct calls_call *call, struct bytes body);
 void calls_report_reply (const struct calls_call *call);
+void calls_report_roll_back (void);
+void calls_report_record (const struct codec_type *type, const void *record);
 /* Prints the failure, the last calls and the command that replays it; exits with 1. id may be NULL. */
 __attribute__ ((noreturn)) void calls_fail (const char *what, const struct id *id);
 

@@ -113,6 +113,8 @@ void calls_check_money (struct calls_shard *shard, const struct calls_call *call
         check_payment (shard, call, change);
     if (table == TABLE_CARD_ACCOUNT && (call == NULL || !calls_is_operator (call->caller)))
         calls_fail ("somebody who is no operator changes where card payments go", NULL);
+    if (table == TABLE_FOLIO && change->before.data != NULL)
+        calls_fail ("L10: an entry of a folio is changed or removed", NULL);
     if (table == TABLE_LEDGER)
         check_ledger_entry (shard, change);
     if (table == TABLE_RECEIPT && change->before.data != NULL)

@@ -135,6 +135,9 @@ static void check_mandatory (
         return;
     if (charged > (units > earlier ? units - earlier : 0))
         calls_fail ("a stay pays twice for a mandatory extra", &booking->reservation);
+    for (size_t i = 0; i < booking->stays_count; i++)
+        if (booking->stays[i].joined && booking->stays[i].first < first && id_equal (&booking->stays[i].offer, offer))
+            return; /* it goes on after a gap */
     if (charged + units_in (booking, NULL, first - 1) < units)
         calls_fail ("a stay does not pay for a mandatory extra", &booking->reservation);
 }
@@ -226,7 +229,7 @@ static void check_change (struct calls_world *world, const struct calls_call *ca
     const struct id *id = &after->reservation;
     const char *name = call != NULL ? call->method->name : "";
     bool waited = before != NULL && before->stage == RESERVE_STAGE_WAITING;
-    bool charges = calls_name_in (name, "reserve.PostCharge reserve.VoidCharge");
+    bool charges = calls_name_in (name, "reserve.PostCharge reserve.VoidCharge reserve.WaiveFee");
     for (size_t i = 0; call != NULL && !after->has_whole && !waited && i < after->lines_count; i++) {
         const struct reserve_line *line = &after->lines[i];
         bool posted = charges && line->kind == RESERVE_LINE_KIND_CHARGE &&

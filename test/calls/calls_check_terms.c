@@ -98,7 +98,7 @@ static void probe (struct calls_world *world, const struct calls_call *done, con
         calls_fail ("cancelling costs another fee than the quote named for that time", id);
 }
 
-static bool is_only_customer (struct calls_world *world, const struct calls_person *person)
+bool calls_is_only_customer (struct calls_world *world, const struct calls_person *person)
 {
     for (size_t i = 0; i < world->known_count; i++)
         if (world->known[i].table == TABLE_PROVIDER && calls_role_at (world, &world->known[i].id, person) != 0)
@@ -112,7 +112,7 @@ void calls_check_periods (struct calls_world *world, const struct calls_call *do
     uint64_t from_ms = world->now_ms;
     if (quoted->deposit_minor > quoted->total_minor || quoted->no_show_minor > quoted->total_minor)
         calls_fail ("a deposit or a no-show costs more than the total", id);
-    if (quoted->stage != RESERVE_STAGE_CONFIRMED || !is_only_customer (world, done->caller))
+    if (quoted->stage != RESERVE_STAGE_CONFIRMED || !calls_is_only_customer (world, done->caller))
         return;
     for (size_t i = 0; i < quoted->cancellation_count; i++) {
         const struct reserve_cancel_period *period = &quoted->cancellation[i];

@@ -88,7 +88,7 @@ static void coordinate (struct calls_shard *shard, struct calls_call *call, stru
         decides = decides && is_verdict (vote.status);
     }
     call->reply = (struct services_reply){.status = STATUS_UNAVAILABLE, .reason = "PART_FAILED"};
-    if (calls_chance (world, 3))
+    if (!world->reliable && calls_chance (world, 3))
         return;
     if (decides)
         propose (shard, call, body, txn_votes (votes, count, version, &world->step_arena));
@@ -329,11 +329,26 @@ static void run_payment_steps (struct calls_shard *shard)
             ->pay_asks (&shard->config, &shard->state, world->now_ms, &place, &world->step_arena, asks, ASKS_MAX);
     for (size_t i = 0; i < count; i++) {
         struct services_reply reply = ask (world, asks[i].shard, asks[i].method, asks[i].body);
-        if (reply.status != STATUS_OK || asks[i].method != METHOD_NUMBER_PAY_DRAW || calls_chance (world, 5))
+        if (reply.status != STATUS_OK || asks[i].method != METHOD_NUMBER_PAY_DRAW ||
+            (!world->reliable && calls_chance (world, 5)))
             continue; /* a report that is lost makes the step happen again */
         struct pay_ask report = pay_reported (&shard->config, &asks[i], reply.body, &world->step_arena);
         (void) ask (world, report.shard, report.method, report.body);
     }
+}
+
+static void notify_and_pay (struct calls_shard *shard)
+{
+    for (uint32_t to = txn_news_shard (&shard->state, 1); to != 0; to = txn_news_shard (&shard->state, to + 1))
+        send_news (shard, to);
+    run_payment_steps (shard);
+}
+
+void calls_settle (struct calls_world *world)
+{
+    for (size_t round = 0; round < 3; round++) /* from a part to its whole, to the other parts, and back */
+        for (size_t i = 1; i <= CALLS_SHARDS; i++)
+            notify_and_pay (&world->shards[i]);
 }
 
 void calls_background (struct calls_shard *shard)
@@ -341,9 +356,7 @@ void calls_background (struct calls_shard *shard)
     run_timers (shard);
     if (shard->config.shard == 0)
         return;
-    for (uint32_t to = txn_news_shard (&shard->state, 1); to != 0; to = txn_news_shard (&shard->state, to + 1))
-        send_news (shard, to);
-    run_payment_steps (shard);
+    notify_and_pay (shard);
     if (calls_chance (shard->world, 20)) {
         settle_doubts (shard);
         serve_waiting (shard);

@@ -4,14 +4,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "test/calls/calls.h"
+#include "test/calls/laws/laws.h"
 #include "test/sim/planted.h"
 
 #define WORLD_STEPS 500
 #define RECOUNT_STEPS 125
 
 static const char usage[] =
-    "usage: maitred_calls [--seed N] [--steps N | --seeds N] [--plant NAME] [--trace] [--counts]\n"
+    "usage: maitred_calls [--seed N] [--steps N | --seeds N] [--laws N] [--plant NAME] [--trace] [--counts]\n"
     "\n"
     "Makes any call of the schemas, as any kind of caller, to the services of a few shards in memory, and checks\n"
     "invariants that hold for every feature. Each seed is a world of 500 steps; the next world has the next seed.\n"
@@ -19,6 +19,7 @@ static const char usage[] =
     "  --seed N      the seed of the first world (default 1)\n"
     "  --steps N     how many steps in all (default 100000)\n"
     "  --seeds N     the same, counted in worlds\n"
+    "  --laws N      the percentage of steps that also test the laws of money (default 3)\n"
     "  --plant NAME  with that planted bug; needs a build with -DMAITRED_PLANTED=ON\n"
     "  --trace       print every call, and recount the stock after every step\n"
     "  --counts      print how often each call was made, and how often it succeeded\n"
@@ -51,6 +52,8 @@ static bool read_options (char **words, struct options *options)
             options->counts = true;
         } else if (strcmp (word, "--seed") == 0) {
             fine = read_number (*++words, &options->seed);
+        } else if (strcmp (word, "--laws") == 0) {
+            fine = read_number (*++words, &calls_position.laws) && calls_position.laws <= 100;
         } else if (strcmp (word, "--steps") == 0) {
             fine = read_number (*++words, &options->steps);
         } else if (strcmp (word, "--seeds") == 0) {
@@ -74,9 +77,12 @@ static void run_world (struct calls_world *world, uint64_t seed, uint64_t steps)
     calls_report_world (seed);
     calls_world_reset (world, seed);
     calls_populate (world);
+    laws_begin ();
     while (calls_position.step < steps) {
         calls_position.step++;
         calls_step (world);
+        if (calls_chance (world, (unsigned) calls_position.laws))
+            laws_step (world);
         if (calls_position.trace || calls_position.step % RECOUNT_STEPS == 0 || calls_position.step == steps)
             calls_world_recount (world);
     }
@@ -85,6 +91,7 @@ static void run_world (struct calls_world *world, uint64_t seed, uint64_t steps)
 int main (int argc, char **argv)
 {
     struct options options = {.seed = 1, .steps = 100000};
+    calls_position.laws = 3;
     if (argc == 2 && (strcmp (argv[1], "--help") == 0 || strcmp (argv[1], "-h") == 0)) {
         fputs (usage, stdout);
         return 0;
@@ -98,6 +105,7 @@ int main (int argc, char **argv)
         run_world (world, seed, options.steps - done < WORLD_STEPS ? options.steps - done : WORLD_STEPS);
     calls_world_destroy (&world);
     calls_coverage_print (options.counts);
+    laws_print ();
     printf ("%" PRIu64 " steps from seed %" PRIu64 ": every invariant held\n", options.steps, options.seed);
     return 0;
 }

@@ -105,8 +105,9 @@ static void print_failure (void)
     fputs ("the last calls:\n", stderr);
     for (size_t i = recent_count > RECENT_MAX ? recent_count - RECENT_MAX : 0; i < recent_count; i++)
         print_call (&recent[i % RECENT_MAX]);
-    fprintf (stderr, "again: %s --seed %" PRIu64 " --steps %" PRIu64 "%s%s --trace\n", at->program, at->seed,
-        at->step > 0 ? at->step : 1, at->plant != NULL ? " --plant " : "", at->plant != NULL ? at->plant : "");
+    fprintf (stderr, "again: %s --seed %" PRIu64 " --steps %" PRIu64 " --laws %" PRIu64 "%s%s --trace\n", at->program,
+        at->seed, at->step > 0 ? at->step : 1, at->laws, at->plant != NULL ? " --plant " : "",
+        at->plant != NULL ? at->plant : "");
     fflush (stderr);
 }
 
@@ -140,6 +141,19 @@ void calls_report_world (uint64_t seed)
 {
     calls_position.seed = seed;
     calls_position.step = recent_count = 0;
+}
+
+void calls_report_record (const struct codec_type *type, const void *record)
+{
+    fputs ("       stored: ", stderr);
+    print_map (type, record);
+    fputc ('\n', stderr);
+}
+
+void calls_report_roll_back (void)
+{
+    if (calls_position.trace)
+        fputs ("       (rolled back)\n", stderr);
 }
 
 void calls_report_call (const struct calls_world *world, const struct calls_call *call, struct bytes body)

@@ -128,9 +128,45 @@ void *calls_read (struct calls_shard *shard, uint32_t number, const void *reques
 
 /* ---- the state that the services get */
 
+struct calls_undo {
+    struct calls_undo *earlier;
+    struct calls_shard *shard;
+    struct bytes key, before;
+};
+
+static void put_back (struct calls_shard *shard, struct bytes key, struct bytes before)
+{
+    if (before.data != NULL)
+        state_put (&shard->rows, key, before);
+    else
+        state_remove (&shard->rows, key);
+}
+
+struct calls_savepoint calls_save (struct calls_world *world)
+{
+    world->savepoints++;
+    return (struct calls_savepoint){world->undo, world->now_ms, world->favours_count};
+}
+
+void calls_roll_back (struct calls_world *world, struct calls_savepoint saved)
+{
+    for (; world->undo != saved.undo; world->undo = world->undo->earlier)
+        put_back (world->undo->shard, world->undo->key, world->undo->before);
+    world->now_ms = saved.now_ms;
+    world->favours_count = saved.favours_count;
+    world->savepoints--;
+    calls_report_roll_back ();
+}
+
 static void note_change (struct calls_shard *shard, struct bytes key)
 {
     struct calls_world *world = shard->world;
+    if (world->savepoints > 0) { /* the entry arena is not reset meanwhile */
+        struct calls_undo *undo = calls_zero (&world->entry_arena, sizeof *undo);
+        *undo = (struct calls_undo){world->undo, shard, copy (&world->entry_arena, key), read_row (shard, key)};
+        world->undo = undo;
+        return;
+    }
     bool checked = key.data[0] >= TABLE_PROVIDER && key.data[0] != TABLE_EVENT; /* not request records or the feed */
     if ((!checked && !shard->config.screening) || find_change (world, key) != NULL)
         return;
@@ -198,13 +234,8 @@ static bool passes_screening (struct calls_shard *shard, struct bytes payload, s
             &shard->config, &shard->state, payload, shard->index + 1, &world->service_arena, &call->reply) != STATUS_OK)
         calls_fail ("a command halts its shard when it is screened", NULL);
     shard->config.screening = false;
-    for (size_t i = 0; i < world->changes_count; i++) {
-        const struct calls_change *change = &world->changes[i];
-        if (change->before.data != NULL)
-            state_put (&shard->rows, change->key, change->before);
-        else
-            state_remove (&shard->rows, change->key);
-    }
+    for (size_t i = 0; i < world->changes_count; i++)
+        put_back (shard, world->changes[i].key, world->changes[i].before);
     world->changes_count = 0;
     if (call->reply.status != STATUS_OK)
         return false;
@@ -233,7 +264,8 @@ void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_
 {
     struct calls_world *world = shard->world;
     struct services_reply reply;
-    arena_reset (&world->entry_arena);
+    if (world->savepoints == 0)
+        arena_reset (&world->entry_arena);
     arena_reset (&world->service_arena);
     if (call != NULL && services_rules (&shard->rows) < RULES_3 && !passes_screening (shard, payload, call))
         return;
@@ -243,6 +275,8 @@ void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_
         call->reply = reply;
     else if (reply.status != STATUS_OK)
         calls_fail ("a housekeeping entry fails", NULL);
+    if (world->savepoints > 0)
+        return;
     for (size_t i = 0; i < world->changes_count; i++)
         world->changes[i].after = read_row (shard, world->changes[i].key);
     calls_check_entries (shard, payload);

@@ -12,6 +12,7 @@
 #define UNIT(program) program, "" /* a unit test: one run, without seeds */
 #define GOSSIP "maitred_sim_gossip", ""
 #define CALLS "maitred_calls", ""
+#define LAWS "maitred_calls", "--laws 60"
 
 #define ENTRY(name, trap, model, breaks) [PLANTED_##name] = {#name, trap, model, SEEDS, breaks}
 
@@ -216,6 +217,16 @@ static const struct planted_entry entries[PLANTED_COUNT] = {
     ENTRY (
         ERASE_KEEPS_NOTES, "auth", UNIT ("test_services_person"), "who was erased is named in the notes of bookings"),
     ENTRY (CONFIRM_WITHOUT_ITEMS, "calls", CALLS, "confirming a hold that has no items left in its shard asserts"),
+    ENTRY (LAW_1_QUOTE_WITHOUT_FEE, "calls", LAWS, "a quote leaves the fee out"),
+    ENTRY (LAW_2_CHARGES_FORGOTTEN, "calls", LAWS, "moving a stay with extras makes cancelling it cheaper"),
+    ENTRY (LAW_3_GAP_PAYS_AGAIN, "calls", LAWS, "giving up a middle night costs a second cleaning"),
+    ENTRY (LAW_4_NO_SHOW_IS_CHEAPER, "calls", LAWS, "a no-show pays half the fee"),
+    ENTRY (LAW_5_ORDER_DECIDES, "calls", LAWS, "the order of items decides ties"),
+    ENTRY (LAW_6_WISH_IS_WITHDRAWAL, "calls", LAWS, "the desk of a joint booking never charges for a change"),
+    ENTRY (LAW_7_KEPT_NIGHTS_REPRICED, "calls", LAWS, "a move prices every night anew"),
+    ENTRY (LAW_8_FEE_OUTLIVES_REINSTATING, "calls", LAWS, "a reinstated booking keeps its cancellation fee"),
+    ENTRY (LAW_9_CITY_TAX_UNSLEPT, "calls", LAWS, "a no-show owes city tax"),
+    ENTRY (LAW_10_PAST_CAPACITY_CHANGES, "calls", LAWS, "a new capacity changes past occupancy"),
     ENTRY (ID_OF_PROVIDER_TAKEN, "calls", CALLS, "a booking with a provider's id reaches that provider's payments"),
     ENTRY (ID_OF_BOOKING_TAKEN, "calls", CALLS, "an order and a reservation share an id, and so a bill"),
     ENTRY (LOGOUT_ENDS_OTHERS, "calls", CALLS, "a logout names somebody else's id as the session that ended"),

@@ -106,13 +106,15 @@ static inline int model_departure (const struct model *m, int chain)
     return end;
 }
 
-/* The rooms of that type, and of that stay unless it is negative, that last from `first` to `end`. */
-static inline int model_rooms_over (const struct model *m, int type, int stay, int first, int end)
+/* The rooms of that type that last from `first` to `end`. */
+static inline int model_rooms_over (const struct model *m, int type, int first, int end)
 {
+    struct model linked = *m;
     int rooms = 0;
+    model_link_rooms (&linked, true);
     for (int i = 0; i < m->items.count; i++)
-        rooms += m->rates[m->items.list[i].rate].type == type && (stay < 0 || m->stay[i] == stay) &&
-                 m->items.list[i].first <= first && model_departure (m, i) >= end;
+        rooms += m->rates[m->items.list[i].rate].type == type && m->items.list[i].first <= first &&
+                 model_departure (&linked, i) >= end;
     return rooms;
 }
 
@@ -121,9 +123,8 @@ static inline bool model_is_gap (const struct model *old, const struct model *m,
     for (int i = 0; i < old->items.count; i++) {
         int arrival = old->items.list[i].first, departure = model_departure (old, i);
         if (old->rates[old->items.list[i].rate].type == type && arrival < first && departure > end &&
-            (old->has_gap[old->stay[i]] || model_rooms_over (m, type, -1, arrival, departure) == 0 ||
-                model_rooms_over (m, type, -1, first, first + 1) <
-                    model_rooms_over (old, type, old->stay[i], first, first + 1)))
+            (old->has_gap[old->stay[i]] || model_rooms_over (m, type, arrival, departure) == 0 ||
+                model_rooms_over (m, type, first, first + 1) < model_rooms_over (old, type, first, first + 1)))
             return true;
     }
     return false;
@@ -140,7 +141,6 @@ static inline void model_take_items (const struct model *old, const struct model
     struct model_item *list = m->items.list;
     m->items = *items;
     qsort (list, (size_t) items->count, sizeof *list, model_compare_items);
-    model_link_rooms (m, true);
     for (int i = 0; i < items->count; i++) {
         m->stay[i] = i;
         m->has_gap[i] = false;
@@ -276,7 +276,8 @@ static inline struct model_balance model_weigh (struct model_night *promises, co
         int r = model_choose (&promises->list[p], rooms, balance.promise);
         double fee = model_fee (&promises->list[p], r >= 0 ? &rooms->list[r] : NULL);
         balance.fee += fee;
-        balance.is_changed |= r < 0 || (int) rooms->list[r].price != (int) promises->list[p].price;
+        balance.is_changed |= r < 0 || (int) rooms->list[r].price != (int) promises->list[p].price ||
+                              (rooms->list[r].flat && !promises->list[p].flat && promises->list[p].charge > MODEL_TINY);
         if (r >= 0) {
             balance.promise[r] = p;
             balance.covered[r] = promises->list[p].charge - fee;

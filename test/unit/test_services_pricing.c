@@ -251,11 +251,12 @@ static void test_services_pricing__what_the_offer_gains_or_loses_leaves_kept_nig
     assert_refused (move (&staff, &id, with_plan (stay (10, 3), "")), STATUS_FAILED_PRECONDITION, "NO_EXTRA");
 }
 
-static void test_services_pricing__only_the_desk_changes_a_confirmed_plan (void **state)
+static void test_services_pricing__guest_and_desk_change_a_confirmed_plan (void **state)
 {
     (void) state;
     struct id id = book (&alice, with_plan (stay (10, 1), "saver"));
-    assert_refused (move (&alice, &id, with_plan (stay (10, 1), "")), STATUS_FAILED_PRECONDITION, "RATE_PLAN_FIXED");
+    assert_int_equal (move (&alice, &id, with_plan (stay (10, 1), "")), STATUS_OK);
+    assert_int_equal (sum_of (&id, RESERVE_LINE_KIND_ITEM), 10000);
     struct reserve_item two[] = {stay (10, 1), with_plan (stay (10, 1), "saver")}; /* a second room has its own */
     assert_int_equal (world_move (w, &alice, &id, two, 2), STATUS_OK);
     assert_int_equal (sum_of (&id, RESERVE_LINE_KIND_ITEM), 19000);
@@ -452,7 +453,7 @@ int main (void)
         PRICING_TEST (test_services_pricing__a_move_by_dates_keeps_the_choices_and_old_prices),
         PRICING_TEST (test_services_pricing__other_guests_keep_the_base_price),
         PRICING_TEST (test_services_pricing__what_the_offer_gains_or_loses_leaves_kept_nights_alone),
-        PRICING_TEST (test_services_pricing__only_the_desk_changes_a_confirmed_plan),
+        PRICING_TEST (test_services_pricing__guest_and_desk_change_a_confirmed_plan),
         PRICING_TEST (test_services_pricing__a_part_of_a_hold_keeps_its_prices_and_gains_nothing),
         PRICING_TEST (test_services_pricing__only_the_providers_desk_agrees_a_price),
         PRICING_TEST (test_services_pricing__an_imported_booking_has_its_agreed_total_to_the_penny),

@@ -92,7 +92,10 @@ static void test_steps__no_move_escapes_a_non_refundable_rate (void **state)
         assert_true (fees () + cancel_fee () >= 3 * SAVER_NIGHT);
     }
     OK (book (&alice, sold));
-    NOT_NOW (move (&alice, at_rate (sold, "")), "RATE_PLAN_FIXED");
+    OK (move (&alice, at_rate (sold, "")));
+    assert_int_equal (fees (), 0);
+    assert_int_equal (cancel_fee (), 3 * SAVER_NIGHT);
+    OK (book (&alice, sold));
     struct reserve_item both[] = {sold, at_rate (sold, "")};
     OK (move_all (&alice, both, 2, false));
     OK (move (&alice, both[1]));

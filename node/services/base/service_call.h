@@ -32,7 +32,12 @@
 struct service_meta; /* outcomes.h */
 struct offer_head;   /* stock/offer.h */
 struct units_wish;   /* units/units_join.h */
-struct portal_freed; /* portal/portal.h */
+
+/* The offers of which a command has freed some nights. Portals take the nights of further ones at their next fetch. */
+struct freed_offers {
+    size_t count;
+    struct id offers[8];
+};
 
 struct service_call {
     const struct services_config *config;
@@ -54,16 +59,12 @@ struct service_call {
     const struct id *order;             /* of a transaction over several shards: the lower one goes first; NULL: none */
     const struct units_wish *wish;      /* the tables that the host has named for a walk-in; otherwise NULL */
     struct offer_head *recent_head;     /* the last one loaded, shared by copies of the call; NULL: none is kept */
-    struct portal_freed *freed;         /* filled by stock_changed, shared by copies of the call; NULL in a read */
-    /* Some of an offer was taken (`sold`) or is free again, in buckets from first to last; NULL in a read. It is
-     * portal_stock_changed, which is in a folder above. */
-    void (*stock_changed) (
-        struct service_call *call, const struct offer_head *head, bool sold, uint32_t first, uint32_t last);
-    uint64_t waiting_work; /* spent on waiting lists so far: reserve/waiting.h */
-    bool is_trial;         /* its writes are discarded */
-    bool for_portal;       /* it books what a portal has sold already, so it does not wait for a waiting list */
-    bool has_room;         /* something that people wait for: counter_freed */
-    bool damaged;          /* see service_damage */
+    struct freed_offers *freed;         /* shared by copies of the call; NULL in a read */
+    uint64_t waiting_work;              /* spent on waiting lists so far: reserve/waiting.h */
+    bool is_trial;                      /* its writes are discarded */
+    bool for_portal; /* it books what a portal has sold already, so it does not wait for a waiting list */
+    bool has_room;   /* something that people wait for: counter_freed */
+    bool damaged;    /* see service_damage */
     bool answered;
     bool in_doubt; /* the answer depends on what another shard has not decided: it is not recorded */
 };

@@ -146,7 +146,7 @@ enum status services_apply (const struct services_config *config, struct state *
         meta.log_time_ms = entry.time_ms;
     maitre_assert (meta.log_time_ms >= entry.time_ms);
     struct offer_head recent_head = {0};
-    struct portal_freed freed;
+    struct freed_offers freed;
     freed.count = 0;
     struct service_call call = {
         .config = config,
@@ -159,7 +159,6 @@ enum status services_apply (const struct services_config *config, struct state *
         .rules = meta.rules,
         .recent_head = &recent_head,
         .freed = &freed,
-        .stock_changed = portal_stock_changed,
     };
     enum status status = entry.kind == LOG_KIND_COMMAND ? apply_command (&call, &entry)
                          : entry.kind == LOG_KIND_RAISE ? apply_raise (&call, &entry)

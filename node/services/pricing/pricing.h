@@ -39,6 +39,11 @@ struct pricing_fixed {
     uint64_t first, end;
 };
 
+/* For each item of a change: 1 + the position of the old item that it continues, or 0 if it is a further room. */
+struct pricing_lineage {
+    uint8_t continues[RESERVATION_ITEMS_COUNT_MAX];
+};
+
 struct pricing_input {
     const struct reserve_item *items;
     const struct offer_head *heads; /* of each item */
@@ -47,6 +52,7 @@ struct pricing_input {
     size_t old_count;
     const struct reserve_item *old_items;
     size_t old_items_count;
+    struct pricing_lineage lineage;
     struct bytes old_currency;
     const struct promotion_use *promotion; /* or NULL */
     uint64_t remainder_minor;              /* added to the agreed price of the first unit on its first night */
@@ -90,10 +96,13 @@ bool pricing_past_check (
 bool pricing_item_has_choices (const struct reserve_item *item);
 
 /* Replaces *items by items as they are stored: with the total in `people`, without empty choices, and with what a move
- * leaves out taken over from `old`, which may be NULL. False after refusing: BAD_GUESTS, BAD_EXTRA, NOT_YOURS,
- * RATE_PLAN_FIXED. */
-bool pricing_items_complete (
-    struct service_call *call, const struct reservation *old, const struct reserve_item **items, size_t count);
+ * leaves out taken over from `old`, which may be NULL. False after refusing: BAD_GUESTS, BAD_EXTRA, NOT_YOURS. */
+bool pricing_items_complete (struct service_call *call, const struct reservation *old,
+    const struct reserve_item **items, size_t count, struct pricing_lineage *lineage);
+
+/* Writes the positions of the items in an order that follows from their content. Every tie between items is decided in
+ * this order, so that their positions change no amount. */
+void pricing_items_order (const struct reserve_item *items, size_t count, size_t *order);
 
 /* The price that was agreed for all nights of an item. One unit of one night may also have the remainder of a total. */
 struct pricing_agreed {

@@ -3,7 +3,7 @@
 #include "node/services/base/amount.h"
 #include "node/services/inventory/stock/calendar.h"
 
-#define FULL_RATE UINT64_C (1000000000)
+#define FULL_RATE PRICING_FULL_RATE
 
 static uint64_t day_of (struct service_call *call, const struct offer_head *head, uint64_t bucket)
 {
@@ -69,17 +69,19 @@ struct priced {
     const struct reserve_item *items;
     const struct reserve_line *lines;
     size_t count;
-    uint32_t skipped; /* a bit for each item that gets no share */
+    bool skipped[PRICING_LINES_MAX];              /* these lines get no share */
+    const struct pricing_discount_limits *limits; /* or NULL */
+    uint64_t highest;                             /* of these limits */
 };
 
 /* The part of line i before `end_day` that the promotion reduces, times the weights of its days. Hours and slots count on
  * the day of their item's start. */
-static wide weight_of (const struct priced *priced, size_t i, const struct promotion_use *promotion, uint64_t end_day)
+static wide full_weight_of (
+    const struct priced *priced, size_t i, const struct promotion_use *promotion, uint64_t end_day)
 {
     const struct reserve_line *line = &priced->lines[i];
     const struct discount *discount = &promotion->discount;
-    if (!line->has_item || (priced->skipped >> line->item & 1) != 0 || line->agreed || line->mandatory ||
-        line->city_tax)
+    if (!line->has_item || priced->skipped[i] || line->agreed || line->mandatory || line->city_tax)
         return 0;
     struct offer_head head = offer_head_of (priced->call, &line->offer);
     wide each = (wide) line->unit_price_minor * line->quantity;
@@ -95,6 +97,12 @@ static wide weight_of (const struct priced *priced, size_t i, const struct promo
     return each * line->count * weight_of_days (promotion, day, amount_min (day + 1, end_day));
 }
 
+static wide weight_of (const struct priced *priced, size_t i, const struct promotion_use *promotion, uint64_t end_day)
+{
+    wide weight = full_weight_of (priced, i, promotion, end_day);
+    return priced->limits != NULL ? weight * priced->limits->rates[priced->lines[i].item] / priced->highest : weight;
+}
+
 static wide weight_of_all (const struct priced *priced, const struct promotion_use *promotion, uint64_t end_day)
 {
     wide sum = 0;
@@ -105,31 +113,28 @@ static wide weight_of_all (const struct priced *priced, const struct promotion_u
 
 static struct priced old_shares (struct service_call *call, const struct pricing_input *input)
 {
-    struct priced old = {call, input->old_items, input->old_lines, input->old_count, UINT32_MAX};
+    struct priced old = {call, input->old_items, input->old_lines, input->old_count};
     for (size_t i = 0; i < old.count; i++)
-        if (old.lines[i].discount_minor > 0)
-            old.skipped &= ~(UINT32_C (1) << old.lines[i].item);
+        old.skipped[i] = old.lines[i].discount_minor == 0;
     return old;
 }
 
-/* An item that is only added takes no share from the others, whose price and cancellation charges would rise. */
+/* An item or extra that is only added takes no share from the others, whose price and cancellation charges would rise. */
 static void skip_added (
     struct priced *priced, const struct pricing_input *input, const struct promotion_use *even, uint64_t total_minor)
 {
     const struct priced old = old_shares (priced->call, input);
-    priced->skipped = UINT32_MAX;
-    for (size_t i = 0; i < input->count; i++)
-        for (size_t k = 0; k < input->old_items_count; k++) {
-            const struct reserve_item *item = &input->items[i], *was = &old.items[k];
-            if ((old.skipped >> k & 1) == 0 && id_equal (&item->offer, &was->offer) &&
-                bytes_equal (item->rate_plan, was->rate_plan) &&
-                item->first < was->first + amount_max (was->count, 1) &&
-                was->first < item->first + amount_max (item->count, 1))
-                priced->skipped &= ~(UINT32_C (1) << i);
-        }
-    wide kept = weight_of_all (priced, even, UINT64_MAX);
-    if (kept < weight_of_all (&old, even, UINT64_MAX) || kept < (wide) total_minor * FULL_RATE)
-        priced->skipped = 0;
+    meter_charge (priced->count * old.count);
+    for (size_t i = 0; i < priced->count; i++) {
+        const struct reserve_line *line = &priced->lines[i];
+        bool is_room = line->kind == RESERVE_LINE_KIND_ITEM || line->included, had_share = false;
+        for (size_t k = 0; k < old.count && !had_share; k++)
+            had_share = !old.skipped[k] && old.lines[k].item + 1 == input->lineage.continues[line->item] &&
+                        (is_room || bytes_equal (old.lines[k].code, line->code));
+        priced->skipped[i] = !had_share;
+    }
+    if (weight_of_all (priced, even, UINT64_MAX) < (wide) total_minor * FULL_RATE)
+        memset (priced->skipped, 0, sizeof priced->skipped);
 }
 
 /* The old booking's promotion, with periods that end today. `even` is the same without periods. */
@@ -197,43 +202,58 @@ static bool add_share (struct pricing_result *result, size_t first, struct reser
     return true;
 }
 
-static bool share_out (
-    struct service_call *call, const struct pricing_input *input, uint64_t less_minor, struct pricing_result *result)
+/* Rounding the running sum makes the shares add up exactly. Rates of periods are themselves rounded. */
+static bool add_shares (const struct priced *priced, size_t items_count, uint64_t total, struct pricing_result *result)
 {
-    struct priced priced = {call, input->items, result->lines, result->count, 0};
+    wide sum = weight_of_all (priced, &result->promotion, UINT64_MAX), seen = 0;
+    size_t order[RESERVATION_ITEMS_COUNT_MAX];
+    uint64_t given = 0;
+    pricing_items_order (priced->items, items_count, order);
+    for (size_t n = 0; n < items_count && sum > 0; n++)
+        for (size_t i = 0; i < priced->count; i++) {
+            if (result->lines[i].item != order[n])
+                continue;
+            seen += weight_of (priced, i, &result->promotion, UINT64_MAX);
+            uint64_t share =
+                (result->promotion.has_periods ? nearest_share (total, seen, sum) : (uint64_t) (total * seen / sum)) -
+                given;
+            given += share;
+            share = amount_min (share, (uint64_t) result->lines[i].amount_minor);
+            if (share > 0 && !add_share (result, priced->count, &result->lines[i], share))
+                return false;
+        }
+    return true;
+}
+
+static bool share_out (struct service_call *call, const struct pricing_input *input, uint64_t less_minor,
+    const struct pricing_discount_limits *limits, struct pricing_result *result)
+{
+    struct priced priced = {call, input->items, result->lines, result->count, .limits = limits, .highest = FULL_RATE};
     const struct discount *discount = &input->promotion->discount;
     result->promotion = *input->promotion;
     result->promotion.has_periods = false;
     result->promotion.periods_count = 0;
-    uint64_t price = (uint64_t) (weight_of_all (&priced, &result->promotion, UINT64_MAX) / FULL_RATE), given = 0;
+    uint64_t price = nearest_share (1, weight_of_all (&priced, &result->promotion, UINT64_MAX), FULL_RATE);
     uint64_t total = amount_min (price, discount->has_percent ? (price * discount->percent + 50) / 100
                                                               : amount_less (discount->amount_minor, less_minor));
+    priced.highest = 1;
+    for (size_t i = 0; limits != NULL && i < input->count; i++)
+        priced.highest = amount_max (priced.highest, limits->rates[i]);
     if (discount->has_amount_minor && input->old_count > 0) {
-        skip_added (&priced, input, &result->promotion, total);
+        if (limits == NULL)
+            skip_added (&priced, input, &result->promotion, total);
         keep_past (&priced, input, total, &result->promotion);
     }
-    /* Rounding the running sum makes the shares add up exactly. Rates of periods are themselves rounded. */
-    wide sum = weight_of_all (&priced, &result->promotion, UINT64_MAX), seen = 0;
-    for (size_t i = 0; i < priced.count && sum > 0; i++) {
-        seen += weight_of (&priced, i, &result->promotion, UINT64_MAX);
-        uint64_t share =
-            (result->promotion.has_periods ? nearest_share (total, seen, sum) : (uint64_t) (total * seen / sum)) -
-            given;
-        given += share;
-        share = amount_min (share, (uint64_t) result->lines[i].amount_minor);
-        if (share > 0 && !add_share (result, priced.count, &result->lines[i], share))
-            return false;
-    }
-    return true;
+    return add_shares (&priced, input->count, total, result);
 }
 
 bool pricing_discount_add (struct service_call *call, const struct pricing_input *input, struct pricing_result *result)
 {
-    return share_out (call, input, 0, result);
+    return share_out (call, input, 0, NULL, result);
 }
 
-void pricing_discount_lower (
-    struct service_call *call, const struct pricing_input *input, uint64_t by_minor, struct reservation *priced)
+void pricing_discount_lower (struct service_call *call, const struct pricing_input *input, uint64_t by_minor,
+    const struct pricing_discount_limits *limits, struct reservation *priced)
 {
     struct pricing_result result = {.lines = service_alloc (call, PRICING_LINES_MAX * sizeof *result.lines)};
     for (; result.count < priced->lines_count && priced->lines[result.count].kind != RESERVE_LINE_KIND_DISCOUNT;
@@ -242,12 +262,13 @@ void pricing_discount_lower (
         result.lines[result.count].has_discount_minor = false;
         result.lines[result.count].discount_minor = 0;
     }
-    if (!share_out (call, input, by_minor, &result))
+    if (!share_out (call, input, by_minor, limits, &result))
         return;
+    for (size_t i = 0; i < priced->lines_count; i++)
+        priced->total_minor -= (uint64_t) priced->lines[i].amount_minor;
     priced->lines = result.lines;
     priced->lines_count = result.count;
     priced->promotion = result.promotion;
-    priced->total_minor = 0;
     for (size_t i = 0; i < result.count; i++)
         priced->total_minor += (uint64_t) result.lines[i].amount_minor;
 }

@@ -11,12 +11,19 @@
 
 #include "node/services/pricing/pricing.h"
 
+#define PRICING_FULL_RATE UINT64_C (1000000000)
+
+/* The part of each item's price that a discount may take, of PRICING_FULL_RATE. It is shared out in proportion to that. */
+struct pricing_discount_limits {
+    uint64_t rates[RESERVATION_ITEMS_COUNT_MAX];
+};
+
 /* Adds the discount lines and each other line's share, and sets result->promotion. False if the lines are too many. */
 bool pricing_discount_add (struct service_call *call, const struct pricing_input *input, struct pricing_result *result);
 
 /* Takes so much off a fixed discount. The reservation has the lines and the total that were priced from `input`. */
-void pricing_discount_lower (
-    struct service_call *call, const struct pricing_input *input, uint64_t by_minor, struct reservation *priced);
+void pricing_discount_lower (struct service_call *call, const struct pricing_input *input, uint64_t by_minor,
+    const struct pricing_discount_limits *limits, struct reservation *priced);
 
 /* Nights of a line that have the same share of its discount, and what they cost together after it. */
 struct pricing_run_price {

@@ -100,8 +100,10 @@ static void plan_items (const struct pricing_work *work, const struct reserve_it
     const uint8_t *joined, struct pricing_once *once)
 {
     pricing_once_init (work->call, once, count, joined);
-    size_t mark = work->call->arena->used;
-    for (size_t i = 0; i < count; i++) {
+    size_t mark = work->call->arena->used, order[RESERVATION_ITEMS_COUNT_MAX];
+    pricing_items_order (items, count, order);
+    for (size_t n = 0; n < count; n++) {
+        size_t i = order[n];
         const struct pricing_stay *stay = pricing_stay_open (work->call, items, i);
         if (stay == NULL)
             return;

@@ -40,6 +40,33 @@ static void refuse (
     service_refuse_field (call, status, reason, message, service_text (call, "items[", index, "].", name, NULL, NULL));
 }
 
+/* ---- the order of items */
+
+static bool comes_before (const struct reserve_item *a, const struct reserve_item *b)
+{
+    const uint64_t keys[][2] = {{a->first, b->first}, {count_of (a), count_of (b)}, {a->people, b->people},
+        {a->adults, b->adults}, {quantity_of (a), quantity_of (b)}, {a->children_count, b->children_count},
+        {a->agreed_price_minor, b->agreed_price_minor}, {a->extras_count, b->extras_count}};
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+        if (keys[i][0] != keys[i][1])
+            return keys[i][0] < keys[i][1];
+    int order = id_equal (&a->offer, &b->offer) ? bytes_compare (a->rate_plan, b->rate_plan)
+                                                : id_compare (&a->offer, &b->offer);
+    for (size_t i = 0; order == 0 && i < a->extras_count; i++)
+        order = bytes_compare (a->extras[i].code, b->extras[i].code);
+    return order < 0;
+}
+
+void pricing_items_order (const struct reserve_item *items, size_t count, size_t *order)
+{
+    for (size_t i = 0; i < count; i++) {
+        size_t at = i;
+        for (; at > 0 && !PLANTED (LAW_5_ORDER_DECIDES) && comes_before (&items[i], &items[order[at - 1]]); at--)
+            order[at] = order[at - 1];
+        order[at] = i;
+    }
+}
+
 /* ---- which old item a new one continues */
 
 /* 0: the new item cannot continue the old one. Otherwise, the higher the likelier. */
@@ -52,10 +79,17 @@ static unsigned likeness (struct service_call *call, const struct reserve_item *
                            calendar_bucket_s (&had) != calendar_bucket_s (&head)))
         return 0;
     bool same_dates = old->first == item->first && count_of (old) == count_of (item);
-    return 1U + 512U * same_offer + 256U * (item->has_rate_plan && same_plan) + 128U * overlap (old, item) +
-           64U * same_dates + 32U * (quantity_of (old) == quantity_of (item)) + 16U * same_plan +
-           8U * (old->people == item->people) + 4U * (old->agreed_price_minor == item->agreed_price_minor) +
-           2U * (old->extras_count == item->extras_count && old->children_count == item->children_count);
+    bool both_agreed = old->has_agreed_price_minor && item->has_agreed_price_minor;
+    bool same_party = old->people == (item->has_adults ? item->adults + item->children_count : item->people);
+    const bool signs[] = {same_offer, item->has_rate_plan && same_plan, overlap (old, item), same_dates,
+        quantity_of (old) == quantity_of (item), same_plan, same_party,
+        both_agreed && old->agreed_price_minor == item->agreed_price_minor, both_agreed,
+        old->extras_count == item->extras_count &&
+            old->children_count == item->children_count}; /* the strongest first */
+    unsigned score = 1;
+    for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
+        score = 2 * score + signs[i];
+    return score;
 }
 
 /* An old item may be continued by several new ones only if they follow each other: a second room is not a continuation. */
@@ -68,23 +102,41 @@ static bool is_available (const struct reserve_item *items, size_t count, const 
     return true;
 }
 
+/* What the item costs, after its share of the discount. */
+static uint64_t net_price (const struct reservation *old, size_t k)
+{
+    uint64_t sum = old->has_lines ? 0 : old->prices_minor[k] * count_of (&old->items[k]) * quantity_of (&old->items[k]);
+    for (size_t i = 0; i < old->lines_count; i++)
+        if (old->lines[i].has_item && old->lines[i].item == k)
+            sum += (uint64_t) old->lines[i].amount_minor - old->lines[i].discount_minor;
+    return amount_min (sum, MINOR_UNITS_MAX);
+}
+
+/* Of old items that are equally likely, the cheaper one is continued. */
 static void find_predecessors (struct service_call *call, const struct reservation *old,
     const struct reserve_item *items, size_t count, const struct reserve_item **before)
 {
-    unsigned scores[ITEMS_MAX][ITEMS_MAX];
-    for (size_t i = 0; i < count; i++)
-        for (size_t k = 0; k < old->items_count; k++)
-            scores[i][k] = likeness (call, &old->items[k], &items[i]);
+    uint64_t scores[ITEMS_MAX][ITEMS_MAX];
+    size_t order[ITEMS_MAX], old_order[ITEMS_MAX];
+    pricing_items_order (items, count, order);
+    pricing_items_order (old->items, old->items_count, old_order);
+    for (size_t k = 0; k < old->items_count; k++) {
+        uint64_t price_minor = net_price (old, k);
+        for (size_t i = 0; i < count; i++)
+            scores[i][k] =
+                amount_less (likeness (call, &old->items[k], &items[i]) * (MINOR_UNITS_MAX + 1), price_minor);
+    }
     for (size_t round = 0; round < count; round++) {
         size_t best_new = count, best_old = 0;
-        unsigned best = 0;
-        for (size_t i = 0; i < count; i++)
-            for (size_t k = 0; before[i] == NULL && k < old->items_count; k++)
-                if (scores[i][k] > best && is_available (items, count, before, i, &old->items[k])) {
-                    best = scores[i][k];
-                    best_new = i;
-                    best_old = k;
-                }
+        uint64_t best = 0;
+        for (size_t pair = 0; pair < count * old->items_count; pair++) {
+            size_t i = order[pair / old->items_count], k = old_order[pair % old->items_count];
+            if (before[i] == NULL && scores[i][k] > best && is_available (items, count, before, i, &old->items[k])) {
+                best = scores[i][k];
+                best_new = i;
+                best_old = k;
+            }
+        }
         if (best_new == count)
             return;
         before[best_new] = &old->items[best_old];
@@ -212,41 +264,6 @@ static bool check_authority (struct service_call *call, const struct reservation
     return true;
 }
 
-/* The rooms of the item's offer at other rate plans, and whether any has its own. */
-static uint64_t count_other_plans (
-    const struct reserve_item *items, size_t count, const struct reserve_item *item, bool *has_plan)
-{
-    uint64_t rooms = 0;
-    *has_plan = false;
-    for (size_t i = 0; i < count; i++) {
-        const struct reserve_item *other = &items[i];
-        if (id_equal (&other->offer, &item->offer) && bytes_equal (other->rate_plan, item->rate_plan))
-            *has_plan = true;
-        else if (id_equal (&other->offer, &item->offer))
-            rooms += quantity_of (other);
-    }
-    return rooms;
-}
-
-/* False after refusing a customer who replaces rooms of a confirmed booking by the same offer at a new rate plan. */
-static bool check_plans (
-    struct service_call *call, const struct reservation *old, const struct reserve_item *items, size_t count)
-{
-    for (size_t i = 0; i < count && old != NULL && old->state == RESERVE_STATE_CONFIRMED; i++) {
-        bool had_plan, has_plan;
-        if (count_other_plans (old->items, old->items_count, &items[i], &had_plan) <=
-                count_other_plans (items, count, &items[i], &has_plan) ||
-            had_plan || is_desk (call, &items[i].offer))
-            continue;
-        refuse (call, STATUS_FAILED_PRECONDITION, "RATE_PLAN_FIXED",
-            "only the provider changes the rate plan of a confirmed booking; ask the provider, or cancel and book "
-            "again",
-            i, "rate_plan");
-        return false;
-    }
-    return true;
-}
-
 static bool complete (struct service_call *call, const struct reservation *old, const struct reserve_item *before,
     struct reserve_item *item, size_t i)
 {
@@ -273,8 +290,8 @@ static bool has_pricing (struct service_call *call, const struct id *offer)
     return offer_head_load (call, offer, &head) && (head.features & OFFER_HAS_PRICING) != 0;
 }
 
-bool pricing_items_complete (
-    struct service_call *call, const struct reservation *old, const struct reserve_item **items, size_t count)
+bool pricing_items_complete (struct service_call *call, const struct reservation *old,
+    const struct reserve_item **items, size_t count, struct pricing_lineage *lineage)
 {
     const struct reserve_item *before[ITEMS_MAX] = {NULL};
     bool needed = old != NULL && old->has_lines;
@@ -288,11 +305,12 @@ bool pricing_items_complete (
     struct reserve_item *completed = service_alloc (call, count * sizeof *completed);
     for (size_t i = 0; i < count; i++) {
         completed[i] = (*items)[i];
+        lineage->continues[i] = before[i] != NULL ? (uint8_t) (1 + (before[i] - old->items)) : 0;
         if (!complete (call, old, before[i], &completed[i], i))
             return false;
     }
     *items = completed;
-    return check_plans (call, old, completed, count) && !call->damaged;
+    return !call->damaged;
 }
 
 /* ---- after pricing */

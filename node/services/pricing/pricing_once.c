@@ -58,7 +58,7 @@ static bool continues (const struct pricing_once_entry *earlier, const struct pr
 {
     uint64_t end = earlier->item->first + pricing_nights (earlier->item);
     bool after_gap = any_offer && later->joined != 0 && later->joined == earlier->joined && end < later->item->first;
-    if (end != later->item->first && !after_gap)
+    if (end != later->item->first && (!after_gap || PLANTED (LAW_3_GAP_PAYS_AGAIN)))
         return false;
     if (!any_offer)
         return is_extra (earlier, &later->item->offer, code_of (later), later->per);

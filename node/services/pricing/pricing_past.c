@@ -55,6 +55,7 @@ bool pricing_past_check (
         for (size_t i = 0; i < input->old_items_count; i++) {
             heads[i] = offer_head_of (call, &input->old_items[i].offer);
             same.joined[i] = input->old_joined[i];
+            same.lineage.continues[i] = (uint8_t) (1 + i);
         }
         same.heads = heads;
         same.count = input->old_items_count;

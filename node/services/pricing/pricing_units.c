@@ -6,15 +6,38 @@
 
 #define KEPT_LINE_WORK 10
 
-/* The old line of that entry, if it has units of the item's offer in the bucket. */
+static bool has_bucket (const struct reserve_item *item, uint64_t bucket)
+{
+    return bucket - item->first < pricing_nights (item);
+}
+
+/* An item keeps the rooms of the one that it continues, on the nights that both have. Only the other rooms are shared. */
+static bool may_keep (
+    const struct pricing_input *input, const struct reserve_item *item, size_t position, uint64_t bucket)
+{
+    meter_charge (input->count);
+    for (size_t i = 0; i < input->count; i++) {
+        const struct reserve_item *heir = &input->items[i];
+        size_t continues = input->lineage.continues[i];
+        if (continues == 0 || (heir == item) == (continues - 1 == position))
+            continue;
+        const struct reserve_item *old = &input->old_items[continues - 1];
+        if (has_bucket (heir, bucket) && has_bucket (old, bucket) && id_equal (&heir->offer, &old->offer) &&
+            amount_max (heir->quantity, 1) == amount_max (old->quantity, 1))
+            return false;
+    }
+    return true;
+}
+
+/* The old line of that entry, if it has units in the bucket that the item may keep. */
 static const struct reserve_line *old_units (
     const struct pricing_work *work, const struct pricing_kept *kept, const struct reserve_item *item, uint64_t bucket)
 {
     const struct reserve_line *line = &work->input->old_lines[kept->at];
-    return line->kind == RESERVE_LINE_KIND_ITEM && pricing_covers (line, bucket) &&
-                   id_equal (&line->offer, &item->offer)
-               ? line
-               : NULL;
+    bool fits =
+        line->kind == RESERVE_LINE_KIND_ITEM && pricing_covers (line, bucket) && id_equal (&line->offer, &item->offer);
+    return fits && !PLANTED (LAW_7_KEPT_NIGHTS_REPRICED) && may_keep (work->input, item, line->item, bucket) ? line
+                                                                                                             : NULL;
 }
 
 /* ---- units that are kept as they were */

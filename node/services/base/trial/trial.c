@@ -1,7 +1,6 @@
 #include "node/services/base/trial/trial.h"
 
 #include "node/services/base/outcomes/outcomes.h"
-#include "node/services/messaging/events/events.h"
 #include "schemas/runtime/assert.h"
 
 bool services_read_writes (const struct method *method)
@@ -22,7 +21,6 @@ struct service_call *trial_begin (struct service_call *read, uint32_t method, co
     trial->meta = service_zero (read, sizeof *trial->meta);
     trial->index = 1; /* any index but 0 allows writes */
     trial->is_trial = true;
-    trial->stock_changed = events_stock;
     if (!outcomes_meta_load (read->state, trial->meta))
         service_damage (trial);
     if (trial->meta->log_time_ms > trial->time_ms)

@@ -87,7 +87,7 @@ static bool is_absent (const struct reservation *reservation, const struct reser
 /* A city tax that the rate plan includes is part of the room's price, and follows its rules. */
 static bool is_city_tax (const struct reserve_line *line)
 {
-    return line->city_tax && !line->included;
+    return line->city_tax && !line->included && !PLANTED (LAW_9_CITY_TAX_UNSLEPT);
 }
 
 /* Cuts a city tax down to the nights that are slept. False if there is none. */

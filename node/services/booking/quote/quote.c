@@ -100,7 +100,7 @@ static void quote (struct service_call *call, const struct operation *operation,
     }
     bool cancels = operation->method == METHOD_NUMBER_RESERVE_CANCEL;
     struct reserve_quote_reply reply = {.stage = cancels ? RESERVE_STAGE_CANCELLED : after.stage,
-        .fee_minor = fee_since (&before, &after),
+        .fee_minor = PLANTED (LAW_1_QUOTE_WITHOUT_FEE) ? 0 : fee_since (&before, &after),
         .currency = after.currency,
         .decimals = offer_decimals (after.currency)};
     reply.has_due_minor = reserve_due (trial, &after, whole, &reply.due_minor);

@@ -52,11 +52,11 @@ bool reserve_basket_open (struct service_call *call, const struct reserve_item *
     const struct reservation *old, struct reserve_basket *basket)
 {
     maitre_assert (count <= RESERVATION_ITEMS_COUNT_MAX); /* none, where all that is wanted is on other shards */
-    if (!basket->reinstates && !pricing_items_complete (call, old, &items, count))
+    basket->bill = reserve_bill_new (call, old);
+    if (!basket->reinstates && !reserve_bill_complete (basket->bill, &items, count))
         return false;
     basket->items = items;
     basket->count = count;
-    basket->bill = reserve_bill_new (call, old);
     reserve_bill_add_remainder (basket->bill, basket->remainder_minor);
     for (size_t i = 0; i < count; i++) {
         struct offer_head *head = &basket->heads[i];

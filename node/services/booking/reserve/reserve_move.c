@@ -45,7 +45,8 @@ static bool price (struct service_call *call, const struct reservation *old, con
 {
     const struct reserve_move_request *request = call->request;
     struct stay_fees fees = {.waived = request->waive_fee,
-        .withdrawal = !request->guests_wish && reserve_part_is_one_of_several (old, part)};
+        .withdrawal = (!request->guests_wish || PLANTED (LAW_6_WISH_IS_WITHDRAWAL)) &&
+                      reserve_part_is_one_of_several (old, part)};
     if (!reserve_bill_change (basket->bill, fees, moved) ||
         (old->state == RESERVE_STATE_CONFIRMED && part->whole &&
             !reserve_parts_move_fee (call, old, shares, fees.waived, moved)))

@@ -76,6 +76,11 @@ struct reserve_bill *reserve_bill_new (struct service_call *call, const struct r
     return bill;
 }
 
+bool reserve_bill_complete (struct reserve_bill *bill, const struct reserve_item **items, size_t count)
+{
+    return pricing_items_complete (bill->call, bill->old, items, count, &bill->input.lineage);
+}
+
 static size_t add_piece (struct piece *pieces, size_t count, uint64_t price_minor, uint32_t quantity)
 {
     if (count > 0 && pieces[count - 1].price_minor == price_minor)
@@ -237,6 +242,7 @@ static struct pricing_input input_of (const struct reserve_bill *bill)
     struct pricing_input input = {.items = bill->items,
         .heads = bill->heads,
         .count = bill->items_count,
+        .lineage = bill->input.lineage,
         .promotion = bill->promotion,
         .remainder_minor = bill->remainder_minor};
     if (old == NULL)

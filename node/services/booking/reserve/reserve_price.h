@@ -20,6 +20,9 @@ struct reserve_bill;
 /* An empty bill. `old` is the reservation whose units are exchanged, or NULL; the bill borrows it. */
 struct reserve_bill *reserve_bill_new (struct service_call *call, const struct reservation *old);
 
+/* pricing_items_complete for the items that will be added. */
+bool reserve_bill_complete (struct reserve_bill *bill, const struct reserve_item **items, size_t count);
+
 enum reserve_bill_verdict {
     RESERVE_BILL_FINE,
     RESERVE_BILL_TOO_LARGE, /* the total passes 64 bits */

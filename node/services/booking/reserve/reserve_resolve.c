@@ -30,9 +30,9 @@ static bool take_part (
 {
     maitre_assert (reservation->state == RESERVE_STATE_HELD);
     maitre_assert (count <= RESERVATION_ITEMS_COUNT_MAX);
-    if (!pricing_items_complete (call, reservation, &items, count))
-        return false;
     struct reserve_bill *bill = reserve_bill_new (call, reservation);
+    if (!reserve_bill_complete (bill, &items, count))
+        return false;
     for (size_t i = 0; i < count; i++) {
         const struct reserve_item *item = &items[i];
         struct offer_head head;

@@ -1,27 +1,16 @@
 #include "node/services/booking/stay/chain.h"
 
+#include "node/services/pricing/pricing.h"
 #include "schemas/runtime/assert.h"
 
-/* Of items that begin together, the shorter one and then the smaller party comes first, whatever their positions. */
-static bool is_before (const struct reserve_item *a, const struct reserve_item *b)
+/* The first of the items with units left, from bucket `from` on; `count` if there is none. */
+static size_t earliest (
+    const struct reserve_item *items, const size_t *order, size_t count, const uint64_t *left, uint64_t from)
 {
-    const uint64_t keys[][2] = {{a->first, b->first}, {reserve_item_count (a), reserve_item_count (b)},
-        {a->people, b->people}, {reserve_item_quantity (a), reserve_item_quantity (b)},
-        {a->children_count, b->children_count}};
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
-        if (keys[i][0] != keys[i][1])
-            return keys[i][0] < keys[i][1];
-    return a->agreed_price_minor < b->agreed_price_minor;
-}
-
-/* The first of the items with units left that begin earliest, from bucket `from` on; `count` if there is none. */
-static size_t earliest (const struct reserve_item *items, size_t count, const uint64_t *left, uint64_t from)
-{
-    size_t found = count;
     for (size_t i = 0; i < count; i++)
-        if (left[i] > 0 && items[i].first >= from && (found == count || is_before (&items[i], &items[found])))
-            found = i;
-    return found;
+        if (left[order[i]] > 0 && items[order[i]].first >= from)
+            return order[i];
+    return count;
 }
 
 void chain_find (const struct reserve_item *items, size_t count, uint32_t chosen, struct chains *chains)
@@ -33,17 +22,20 @@ void chain_find_joined (
     const struct reserve_item *items, size_t count, uint32_t chosen, bool joined, struct chains *chains)
 {
     uint64_t left[RESERVATION_ITEMS_COUNT_MAX] = {0};
+    size_t order[RESERVATION_ITEMS_COUNT_MAX];
     maitre_assert (count <= RESERVATION_ITEMS_COUNT_MAX);
     for (size_t i = 0; i < count; i++)
         left[i] = (chosen >> i & 1) != 0 ? reserve_item_quantity (&items[i]) : 0;
+    pricing_items_order (items, count, order);
     chains->count = 0;
-    for (size_t next = earliest (items, count, left, 0); next < count; next = earliest (items, count, left, 0)) {
+    for (size_t next = earliest (items, order, count, left, 0); next < count;
+         next = earliest (items, order, count, left, 0)) {
         struct item_chain chain = {.first = items[next].first, .quantity = UINT64_MAX};
         while (next < count && (joined || items[next].first == chain.first + chain.count)) {
             chain.items |= UINT32_C (1) << next;
             chain.count = reserve_item_end (&items[next]) - chain.first;
             chain.quantity = left[next] < chain.quantity ? left[next] : chain.quantity;
-            next = earliest (items, count, left, chain.first + chain.count);
+            next = earliest (items, order, count, left, chain.first + chain.count);
         }
         for (size_t i = 0; i < count; i++)
             left[i] -= (chain.items >> i & 1) != 0 ? chain.quantity : 0;

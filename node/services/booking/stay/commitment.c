@@ -30,7 +30,8 @@ struct walk {
     struct offer_head pool;    /* the offers that are being walked are like this one */
     struct commitment *stored; /* of those offers */
     size_t stored_count;
-    uint64_t first, end; /* nights that are all the same */
+    uint64_t first, end;           /* nights that are all the same */
+    enum commitment_waiver waiver; /* for these nights */
     struct budget budgets[STAYS_MAX];
     struct {
         uint64_t tax_rate;
@@ -181,11 +182,25 @@ static void add_raised (struct commitments *all, const struct night_pair *pair, 
     uint64_t fee = night_fee_micro (old, pair->room);
     struct commitment higher = *old, anew = commit (pair->room, old->charge_micro - fee + by_micro);
     higher.charge_micro += by_micro;
+    if (fee == 0)
+        anew.discount_micro = amount_max (anew.discount_micro, old->discount_micro);
     higher.flat = anew.flat = old->flat && anew.flat;
     bool keeps_fee = old->price_minor > anew.price_minor && night_fee_micro (&higher, pair->room) == fee;
     add (all, keeps_fee ? higher : anew, pair);
     if (!keeps_fee && fee > 0)
         add (all, remainder_of (pair, fee), pair);
+}
+
+/* The pair's present fee stays, whatever becomes of its room. */
+static void add_settled (struct commitments *all, const struct night_pair *pair, uint64_t by_micro)
+{
+    if (pair->room != NULL)
+        add (all, commit (pair->room, pair->covered_micro + by_micro), pair);
+    if (pair->fee_micro == 0)
+        return;
+    struct commitment fee = remainder_of (pair, pair->fee_micro);
+    fee.detached = true;
+    add (all, fee, pair);
 }
 
 /* ---- setting the new rooms against the commitments */
@@ -210,13 +225,13 @@ static uint64_t add_fees (struct walk *walk, const struct night_pair *pairs, siz
     return sum;
 }
 
-static uint64_t count_like (const struct night_source *source, const struct night_room *room)
+static uint64_t count_like (const struct night_source *source, const struct night_room *room, bool any_price)
 {
     uint64_t count = 0;
     meter_charge (source->count);
     for (const struct night_room *other = source->rooms; other < source->rooms + source->count; other++)
-        if (other->own.price_minor == room->own.price_minor && id_equal (&other->own.offer, &room->own.offer) &&
-            bytes_equal (other->own.rate_plan, room->own.rate_plan))
+        if ((any_price || other->own.price_minor == room->own.price_minor) &&
+            id_equal (&other->own.offer, &room->own.offer) && bytes_equal (other->own.rate_plan, room->own.rate_plan))
             count += other->own.quantity;
     return count;
 }
@@ -224,7 +239,21 @@ static uint64_t count_like (const struct night_source *source, const struct nigh
 /* A cheaper room that merely remains when a dearer one is given up has not been repriced. */
 static bool is_repriced (const struct walk *walk, const struct night_room *room)
 {
-    return room != NULL && count_like (walk->after, room) > count_like (walk->before, room);
+    return room != NULL && count_like (walk->after, room, false) > count_like (walk->before, room, false);
+}
+
+/* Whether the desk keeps the night's rooms, and lowers their price or agrees one. */
+static bool only_reprices (const struct walk *walk)
+{
+    const struct night_source *before = walk->before, *after = walk->after;
+    bool reprices = after->price_minor < before->price_minor;
+    for (size_t i = 0; i < before->count + after->count; i++) {
+        const struct night_room *room = i < before->count ? &before->rooms[i] : &after->rooms[i - before->count];
+        if (!walk->change->by_desk || count_like (after, room, true) != count_like (before, room, true))
+            return false;
+        reprices = reprices || room->agreed;
+    }
+    return reprices && after->price_minor != before->price_minor;
 }
 
 /* Lowers the fees of a change by the desk: a price that it lowers is no loss, and it can waive the rest. `was_micro` is the
@@ -232,7 +261,7 @@ static bool is_repriced (const struct walk *walk, const struct night_room *room)
 static bool forgive (
     const struct walk *walk, const struct commitments *all, uint64_t was_micro, struct night_pair *pairs, size_t count)
 {
-    enum commitment_waiver waiver = walk->change->waiver;
+    enum commitment_waiver waiver = walk->waiver;
     uint64_t full = 0, fee = 0, left = 0;
     for (struct night_pair *pair = pairs; pair < pairs + count; pair++) {
         uint64_t own = pair->commitment != NULL ? night_fee_micro (pair->commitment, pair->room) : 0;
@@ -296,8 +325,11 @@ static void settle (struct walk *walk, struct commitments *all, uint64_t night_m
     bool is_free = add_fees (walk, pairs, count, true) == 0;
     for (const struct night_pair *pair = pairs; pair < pairs + count; pair++) {
         const struct night_room *room = pair->room;
-        unchanged = unchanged && (pair->commitment == NULL ||
-                                     (room != NULL && room->own.price_minor == pair->commitment->price_minor));
+        unchanged =
+            unchanged &&
+            (pair->commitment == NULL ||
+                (room != NULL && room->own.price_minor == pair->commitment->price_minor &&
+                    (!room->own.flat || pair->commitment->flat || pair->commitment->charge_micro < ROUNDING_MICRO)));
         if (pair->fee_micro > 0)
             add (&anew, remainder_of (pair, pair->fee_micro), pair);
         if (room == NULL)
@@ -325,10 +357,18 @@ static void follow (struct walk *walk, const struct night_pair *pairs, size_t co
 {
     struct commitments all = room_for (walk, count);
     uint64_t night_minor = walk->before->price_minor;
+    bool reprices = only_reprices (walk);
+    walk->waiver = reprices ? COMMITMENT_WAIVES_CHANGE : walk->change->waiver;
     for (const struct night_pair *pair = pairs; pair < pairs + count; pair++) {
         night_minor = amount_max (night_minor, pair->commitment != NULL ? pair->commitment->night_minor : 0);
-        add_raised (&all, pair, pair->room != NULL ? raise_of (&walk->budgets[pair->room->stay], pair) : 0);
+        uint64_t by_micro = pair->room != NULL ? raise_of (&walk->budgets[pair->room->stay], pair) : 0;
+        if (reprices)
+            add_settled (&all, pair, by_micro);
+        else
+            add_raised (&all, pair, by_micro);
     }
+    if (reprices) /* what the provider has lost on this night stays the same */
+        night_minor = amount_min (night_minor - walk->before->price_minor + walk->after->price_minor, MINOR_UNITS_MAX);
     for (size_t i = 0; i < all.count; i++)
         all.list[i].night_minor = night_minor;
     settle (walk, &all, night_minor, add_fees (walk, pairs, count, false));
@@ -409,6 +449,9 @@ bool commitment_follow (struct commitment_change *change, struct reservation *re
     for (size_t i = 0; i < change->before->count + change->after->count; i++) {
         size_t first = 0;
         walk.pool = *head_at (change, i);
+        if (i < change->before->count && change->before->stays[i].sold.eased &&
+            id_equal (&walk.pool.provider, &change->provider))
+            walk.differs_from_terms = true; /* its charges are less than its terms say */
         while (!stay_offers_are_alike (head_at (change, first), &walk.pool))
             first++;
         if (first == i && id_equal (&walk.pool.provider, &change->provider))

@@ -53,6 +53,7 @@ static struct night_room price_room (const struct stay *stay, size_t at, uint64_
     const struct reserve_line *line = &list->lines[at];
     uint64_t price = amount_min (pricing_package_minor (list->lines, list->lines_count, at), MINOR_UNITS_MAX);
     struct night_room room = {.stay = (size_t) (stay - list->stays),
+        .agreed = line->agreed,
         .own = {.offer = line->offer,
             .rate_plan = stay->sold.rate_plan,
             .price_minor = price,
@@ -66,6 +67,7 @@ static struct night_room price_room (const struct stay *stay, size_t at, uint64_
         room.net_micro += amount_share (run.net_minor, NIGHT_MICRO, (run.end - run.first) * line->quantity);
         stop_at (run.end, night, end);
     }
+    room.most_micro = list->reservation->promotion.discount.has_percent ? room.net_micro : price * NIGHT_MICRO;
     return room;
 }
 
@@ -128,7 +130,7 @@ uint64_t night_fee_micro (const struct commitment *commitment, const struct nigh
     fee -= amount_share (fee, commitment->discount_micro, commitment->charge_micro + commitment->discount_micro);
     if (!commitment->flat)
         fee += amount_share (commitment->charge_micro, lost - by_room, commitment->price_minor);
-    fee = amount_max (fee, amount_less (commitment->charge_micro, room->own.price_minor * NIGHT_MICRO));
+    fee = amount_max (fee, amount_less (commitment->charge_micro, room->most_micro));
     return amount_min (fee, commitment->charge_micro);
 }
 
@@ -183,15 +185,14 @@ static size_t match (
     return made;
 }
 
-/* Up to what a room stands for the charges of others. A fixed discount gives way to the last. */
+/* Up to what a room stands for the charges of others. */
 enum ceiling { CEILING_CHARGE, CEILING_NET_PRICE, CEILING_PRICE, CEILINGS };
 
 static uint64_t spare_of (const struct night_pair *pair, enum ceiling ceiling)
 {
     if (pair->room == NULL)
         return 0;
-    const uint64_t ceilings[CEILINGS] = {
-        pair->room->own.charge_micro, pair->room->net_micro, pair->room->own.price_minor * NIGHT_MICRO};
+    const uint64_t ceilings[CEILINGS] = {pair->room->own.charge_micro, pair->room->net_micro, pair->room->most_micro};
     return amount_less (ceilings[ceiling], pair->covered_micro);
 }
 
@@ -218,13 +219,14 @@ size_t night_weigh (
                     pair->quantity;
         lost = amount_max (lost, amount_less (pair->commitment->night_minor, source->price_minor) * NIGHT_MICRO);
     }
-    /* The fee is at most what the provider loses on this night. The rest stays due on cancelling. */
+    /* The fee is at most what the provider loses on this night. The rest stays due on cancelling, as far as the
+     * rooms can bear it. */
     if (lost >= fee + discount)
         return made;
-    for (size_t i = 0; i < made; i++)
-        all[i].fee_micro = amount_share (all[i].fee_micro, lost, fee + discount);
-    uint64_t rest = fee - amount_share (fee, lost, fee + discount);
+    uint64_t capped = amount_share (fee, lost, fee + discount), rest = fee - capped;
     for (enum ceiling ceiling = 0; ceiling < CEILINGS; ceiling++)
         rest = cover (all, made, rest, ceiling);
+    for (size_t i = 0; i < made; i++)
+        all[i].fee_micro = amount_share (all[i].fee_micro, capped + rest, fee);
     return made;
 }

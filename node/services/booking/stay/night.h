@@ -15,7 +15,9 @@
 struct night_room {
     struct commitment own; /* what its terms alone would commit the guest to */
     size_t stay;
-    uint64_t net_micro; /* its price after the discount */
+    bool agreed;
+    uint64_t net_micro;  /* its price after the discount */
+    uint64_t most_micro; /* the highest charge that it can bear: only a fixed discount gives way */
 };
 
 /* Stays with their present charges. */

@@ -57,7 +57,8 @@ static bool is_gap (const struct stay_list *old, const struct reservation *reser
         for (size_t c = 0; c < before.count; c++)
             if (chain_covers (&before.list[c], first - 1) && chain_covers (&before.list[c], end) &&
                 (stay->sold.joined || !is_whole (&before.list[c], &after) ||
-                    chain_units_in (&after, first) < chain_units_in (&before, first)))
+                    chain_units_in (&after, first) <
+                        reserve_units_in (old->reservation->items, old->reservation->items_count, offer, first)))
                 return true;
     }
     return false;

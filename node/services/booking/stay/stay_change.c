@@ -1,10 +1,9 @@
 #include "node/services/booking/stay/stay_change.h"
 
 #include "node/services/base/rights.h"
-#include "node/services/booking/stay/commitment.h"
+#include "node/services/booking/stay/stay_discount.h"
 #include "node/services/booking/stay/stay_upgrade.h"
 #include "node/services/inventory/stock/calendar.h"
-#include "node/services/pricing/pricing_discount.h"
 #include "schemas/runtime/merge.h"
 
 static bool is_desk (const struct stay *stay)
@@ -216,7 +215,9 @@ static void set_levels (const struct commitment_change *change, struct stay_list
         if (!is_at (stay, &change->provider))
             continue;
         const struct stay *same = find_unchanged (before, stay);
-        uint64_t least_minor = stay->is_no_show ? 0 : change->covered_minor[s];
+        uint64_t least_minor = stay->is_no_show || (PLANTED (LAW_2_CHARGES_FORGOTTEN) && stay->mandatory_minor > 0)
+                                   ? 0
+                                   : change->covered_minor[s];
         uint64_t bound_minor =
             same != NULL && !same->sold.eased ? amount_max (same->price_minor, same->sold.bound_price_minor) : 0;
         if (same == NULL || same->price_minor != stay->price_minor || (!same->sold.eased && !acts_for_guest (stay))) {
@@ -321,40 +322,6 @@ static bool charge (
     return true;
 }
 
-/* The largest discount with which each stay still costs what is due on cancelling it. */
-static uint64_t discount_within_charges (const struct commitment_change *change, const struct stay_list *after)
-{
-    uint64_t most = UINT64_MAX;
-    for (size_t s = 0; s < after->count; s++) {
-        uint64_t all = 0, own = 0, missing = amount_less (change->covered_minor[s], after->stays[s].price_minor);
-        for (const struct reserve_line *line = after->lines; line < after->lines + after->lines_count; line++) {
-            all += line->discount_minor;
-            if ((line->kind == RESERVE_LINE_KIND_ITEM || line->included) &&
-                reserve_has_item (after->stays[s].items, line->item))
-                own += line->discount_minor;
-        }
-        if (missing > after->stays[s].chains.count && own > 0 && !after->stays[s].is_no_show) /* more than rounding */
-            most = amount_min (most, amount_share (all, amount_less (own, missing), own));
-    }
-    return most;
-}
-
-/* A fixed discount is given once. What has lowered a fee does not pass to the remaining nights, and none of it pays their charges. */
-static struct stay_list *lower_discount (const struct commitment_change *change, const struct pricing_input *input,
-    struct stay_list *after, struct reservation *changed)
-{
-    if (!changed->has_promotion || !changed->promotion.discount.has_amount_minor ||
-        !id_equal (&changed->promotion.provider, &change->provider))
-        return after;
-    uint64_t by_minor = amount_max (change->discount_minor,
-        amount_less (changed->promotion.discount.amount_minor, discount_within_charges (change, after)));
-    if (by_minor == 0)
-        return after;
-    pricing_discount_lower (after->call, input, by_minor, changed);
-    stay_list_store (after, changed);
-    return stay_list_open (after->call, changed);
-}
-
 static size_t add_providers (const struct stay_list *list, struct id *providers, size_t count)
 {
     for (size_t s = 0; s < list->count; s++) {
@@ -381,7 +348,7 @@ bool stay_change (const struct stay_list *before, const struct pricing_input *in
         struct commitment_change change = {.before = before, .after = after, .provider = providers[i]};
         if (binds && !charge (&change, after, fees, changed))
             return false;
-        after = lower_discount (&change, input, after, changed);
+        after = stay_discount_lower (&change, input, after, changed);
         set_levels (&change, after);
     }
     stay_list_store (after, changed);

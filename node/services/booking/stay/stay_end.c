@@ -1,7 +1,7 @@
 #include "node/services/booking/stay/stay_end.h"
 
 #include "node/services/base/rights.h"
-#include "node/services/booking/stay/commitment.h"
+#include "node/services/booking/stay/stay_discount.h"
 #include "schemas/runtime/assert.h"
 
 _Static_assert(STAY_STEPS_MAX == (SALE_TERMS_CANCELLATION_COUNT_MAX + 1) * STAYS_MAX + 1, "all levels, and the end");
@@ -142,7 +142,8 @@ void stay_vacate (struct service_call *call, struct reservation *part)
 void stay_reinstate (struct service_call *call, struct reservation *booked)
 {
     for (size_t i = 0; i < booked->fees_count; i++)
-        if (booked->fees[i].cause == FEE_CAUSE_CANCELLATION && booked->fees[i].fee_minor > 0)
+        if (booked->fees[i].cause == FEE_CAUSE_CANCELLATION && booked->fees[i].fee_minor > 0 &&
+            !PLANTED (LAW_8_FEE_OUTLIVES_REINSTATING))
             (void) fee_waive (call, booked, &booked->fees[i].to, FEE_CAUSE_CANCELLATION, UINT64_MAX);
     booked->stays = service_clone (call, booked->stays, booked->stays_count, 0, sizeof *booked->stays);
     for (size_t i = 0; i < booked->stays_count; i++)
@@ -187,7 +188,9 @@ void stay_attend (struct service_call *call, struct reservation *booked, const u
         if (absent && stay->is_no_show)
             continue;
         stay->sold.has_no_show_fee_minor = absent && (waive || stay->sold.terms.has_no_show);
-        stay->sold.no_show_fee_minor = stay->sold.has_no_show_fee_minor && !waive ? stay_no_show_fee (stay) : 0;
+        stay->sold.no_show_fee_minor = stay->sold.has_no_show_fee_minor && !waive
+                                           ? stay_no_show_fee (stay) / (1 + PLANTED (LAW_4_NO_SHOW_IS_CHEAPER))
+                                           : 0;
     }
     stay_list_store (list, booked);
 }
@@ -235,6 +238,8 @@ uint64_t stay_waive (
         if (!booked->has_commitments || reserve_items_at (call, booked, provider) == 0 ||
             !commitment_follow (&change, booked))
             forget_commitments (call, provider, booked);
+        else
+            stay_discount_restore (&change, booked);
     }
     restore_levels (call, booked, provider, for_changes);
     return most_minor - left;

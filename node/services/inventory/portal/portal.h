@@ -147,16 +147,6 @@ void portal_blocks_restore (struct portal *portal, const struct portal_yield *yi
 size_t portal_awaited (
     struct service_call *call, const struct calendar_import *import, struct calendar_nights *awaited);
 
-/* The offers of which an entry has freed some nights. Those that find no room here wait for the next fetch. */
-struct portal_freed {
-    size_t count;
-    struct id offers[8];
-};
-
-/* For service_call.stock_changed: publishes the change, and notes it in service_call.freed. */
-void portal_stock_changed (
-    struct service_call *call, const struct offer_head *head, bool sold, uint32_t first, uint32_t last);
-
 /* At the end of an entry: blocks the freed nights that a portal's stay awaits, and has that calendar fetched. */
 void portal_claim_freed (struct service_call *call);
 

@@ -2,7 +2,6 @@
 #include "node/services/inventory/portal/portal.h"
 
 #include "node/services/booking/reserve/reserve.h"
-#include "node/services/messaging/events/events.h"
 
 #define OPENED_MAX 16 /* calendars with conflicts that one entry looks into */
 
@@ -46,20 +45,6 @@ size_t portal_awaited (struct service_call *call, const struct calendar_import *
 
 /* ---- nights that become free */
 
-void portal_stock_changed (
-    struct service_call *call, const struct offer_head *head, bool sold, uint32_t first, uint32_t last)
-{
-    struct portal_freed *freed = call->freed;
-    events_stock (call, head, sold, first, last);
-    if (sold || head->bucket_kind != BUCKET_KIND_NIGHT)
-        return;
-    for (size_t i = 0; i < freed->count; i++)
-        if (id_equal (&freed->offers[i], &head->offer))
-            return;
-    if (freed->count < sizeof freed->offers / sizeof *freed->offers)
-        freed->offers[freed->count++] = head->offer;
-}
-
 static uint64_t count_blocked (struct portal *portal)
 {
     struct calendar_nights held[PORTAL_BLOCKS_MAX];
@@ -91,7 +76,7 @@ static void claim (struct service_call *call, const struct calendar *calendar)
 
 void portal_claim_freed (struct service_call *call)
 {
-    const struct portal_freed freed = *call->freed;
+    const struct freed_offers freed = *call->freed;
     size_t opened = 0;
     for (size_t i = 0; i < freed.count && !call->damaged; i++) {
         size_t mark = call->arena->used;

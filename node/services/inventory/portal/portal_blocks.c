@@ -161,7 +161,7 @@ static void block (struct portal *portal, struct bytes unit, const struct calend
         .reason = calendar->name};
     if (!calendar->has_unit) {
         counter_add_blocked (call, &calendar->offer, request.first, request.count, 1);
-        call->stock_changed (call, &portal->head, true, (uint32_t) run->begin, (uint32_t) (run->end - 1));
+        counter_publish (call, &portal->head, true, (uint32_t) run->begin, (uint32_t) (run->end - 1));
         return;
     }
     struct key key =

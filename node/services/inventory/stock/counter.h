@@ -103,6 +103,10 @@ void counter_refuse (
  * counter_plan_commit says it of all that it gives back. */
 void counter_freed (struct service_call *call, const struct id *offer);
 
+/* Publishes that some of the offer was taken or is free again in these buckets, but not by whom. */
+void counter_publish (
+    struct service_call *call, const struct offer_head *head, bool sold, uint32_t first, uint32_t last);
+
 bool counter_is_waited_for (struct service_call *call, const struct id *offer);
 
 /* Who waits for the counter, as they came: an array in the arena. */

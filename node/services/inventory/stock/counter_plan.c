@@ -351,12 +351,12 @@ void counter_plan_commit (struct counter_plan *plan)
         for (struct plan_page *page = counter->pages; page != NULL; page = page->next)
             commit_page (plan, &counter->head.offer, page, &freed, &sold);
         commit_usage (plan, counter);
-        if (freed.some)
+        if (freed.some) {
             counter_freed (plan->call, &counter->head.offer);
-        if (freed.some && plan->call->stock_changed != NULL)
-            plan->call->stock_changed (plan->call, &counter->head, false, freed.first, freed.last);
-        if (sold.some && plan->call->stock_changed != NULL)
-            plan->call->stock_changed (plan->call, &counter->head, true, sold.first, sold.last);
+            counter_publish (plan->call, &counter->head, false, freed.first, freed.last);
+        }
+        if (sold.some)
+            counter_publish (plan->call, &counter->head, true, sold.first, sold.last);
     }
 }
 

@@ -30,7 +30,7 @@ void supply_keep (struct service_call *call, const struct offer_head *changed)
 {
     struct offer_head old;
     uint8_t row[ROW_BYTES] = {0};
-    if (changed->bucket_kind != BUCKET_KIND_NIGHT)
+    if (changed->bucket_kind != BUCKET_KIND_NIGHT || PLANTED (LAW_10_PAST_CAPACITY_CHANGES))
         return;
     bool is_new = !offer_head_load (call, &changed->offer, &old) || old.bucket_kind != BUCKET_KIND_NIGHT;
     if (!is_new) {

@@ -64,9 +64,9 @@ void unit_calls_refuse_taken (struct service_call *call, const struct units_prob
 void unit_calls_publish (struct service_call *call, const struct id *offer, uint64_t begin, uint64_t end)
 {
     struct offer_head head;
-    if (!offer_head_load (call, offer, &head) || call->stock_changed == NULL)
+    if (!offer_head_load (call, offer, &head))
         return;
     uint64_t first = begin > head.first ? begin : head.first, last = end - 1 < head.last ? end - 1 : head.last;
     if (begin < end && first <= last)
-        call->stock_changed (call, &head, false, (uint32_t) first, (uint32_t) last);
+        counter_publish (call, &head, false, (uint32_t) first, (uint32_t) last);
 }

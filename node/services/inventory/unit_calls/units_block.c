@@ -89,8 +89,7 @@ void units_block_apply (struct service_call *call)
     service_store (call, &key, &unit_block_type, block);
     counter_add_blocked (call, &head.offer, block->first, block->count, 1);
     reply.moved = units_change_commit (change);
-    if (call->stock_changed != NULL)
-        call->stock_changed (call, &head, true, (uint32_t) block->first, (uint32_t) (block->first + block->count - 1));
+    counter_publish (call, &head, true, (uint32_t) block->first, (uint32_t) (block->first + block->count - 1));
     service_reply_ok (call, &units_block_reply_type, &reply);
 }
 

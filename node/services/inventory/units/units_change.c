@@ -162,8 +162,7 @@ static void move_stock (struct units_change *change, struct counter_plan *plan, 
                 continue;
             }
             counter_add_upgrades (call, head, first, count, side * sign);
-            if (call->stock_changed != NULL)
-                call->stock_changed (call, head, side * sign > 0, (uint32_t) first, (uint32_t) (first + count - 1));
+            counter_publish (call, head, side * sign > 0, (uint32_t) first, (uint32_t) (first + count - 1));
         }
     }
 }

@@ -1,4 +1,4 @@
-/* How events come and how they leave. */
+/* How events leave. */
 #include "node/services/messaging/events/events.h"
 
 #include "node/services/base/outcomes/outcomes.h"
@@ -8,49 +8,6 @@
 
 _Static_assert(FEED_EVENT_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "an event is a value of the state");
 _Static_assert(FEED_EVENT_PROVIDERS_COUNT_MAX == 2 * RESERVATION_ITEMS_COUNT_MAX, "providers before and after a move");
-
-static struct key event_key (uint64_t seq)
-{
-    struct key key = key_table (TABLE_EVENT);
-    key_u64 (&key, seq);
-    return key;
-}
-
-void events_add (struct service_call *call, struct feed_event *event)
-{
-    maitre_assert (event->version >= 1);
-    maitre_assert (
-        event->providers_count >= 1 || event->kind == FEED_KIND_CONVERSATION || event->kind == FEED_KIND_PAYMENT);
-    struct service_meta *meta = call->meta;
-    event->seq = ++meta->events_last;
-    event->at_ms = call->time_ms;
-    event->has_actor = !id_is_zero (&event->actor);
-    event->has_request = event->has_actor && !id_is_zero (&call->request_id);
-    event->request = call->request_id;
-    struct key key = event_key (event->seq);
-    service_store (call, &key, &feed_event_type, event);
-}
-
-void events_note (struct service_call *call, struct feed_event *event, const struct id *provider)
-{
-    struct id concerned = *provider;
-    event->version = call->meta->events_last + 1;
-    event->providers = &concerned;
-    event->providers_count = 1;
-    events_add (call, event);
-}
-
-void events_stock (struct service_call *call, const struct offer_head *head, bool sold, uint32_t first, uint32_t last)
-{
-    struct feed_event event = {.kind = sold ? FEED_KIND_SOLD : FEED_KIND_STOCK,
-        .entity = head->offer,
-        .has_first = true,
-        .first = first,
-        .has_last = true,
-        .last = last};
-    if (sold || !PLANTED (FEED_FREED_UNHEARD))
-        events_note (call, &event, &head->provider);
-}
 
 bool events_load (struct service_call *call, uint64_t seq, struct feed_event *event)
 {

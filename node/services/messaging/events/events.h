@@ -14,6 +14,7 @@
 #ifndef MAITRED_NODE_SERVICES_EVENTS_EVENTS_H
 #define MAITRED_NODE_SERVICES_EVENTS_EVENTS_H
 
+#include "node/services/base/events_add.h"
 #include "node/services/base/recount/recount.h"
 #include "node/services/base/service_call.h"
 #include "node/services/inventory/stock/offer.h"
@@ -22,16 +23,6 @@
 #define EVENTS_ROWS_MAX 1000 /* that leave by one entry */
 #define EVENTS_MAX_DEFAULT 1000000
 #define EVENTS_TTL_MS_DEFAULT UINT64_C (604800000) /* a week */
-
-/* For who stores an entity, right before: puts its event. Of kind, entity, version, state, providers, customer and actor (zero:
- * its time was up) as they will be; the rest is the feed's. */
-void events_add (struct service_call *call, struct feed_event *event);
-
-/* The same for what has no version of its own: a word about a provider. */
-void events_note (struct service_call *call, struct feed_event *event, const struct id *provider);
-
-/* The frame's service_call.stock_changed: publishes that some of an offer was taken or is free again, but not by whom. */
-void events_stock (struct service_call *call, const struct offer_head *head, bool sold, uint32_t first, uint32_t last);
 
 /* Loads one; false when it is not there. */
 bool events_load (struct service_call *call, uint64_t seq, struct feed_event *event);

@@ -1,0 +1,117 @@
+/* The ten laws of money, checked within the worlds of the all-calls generator.
+ *
+ * A story tells the same changes to three bookings at equal hotels: alone, with another provider of the same shard, and
+ * with one of another shard. They must cost the same, and a plain story must cost what test/support/money_model.h says.
+ * An experiment takes any booking of the world, tries what a law speaks about, and rolls the world back.
+ *
+ *   L1   A quote equals the call that follows it (calls_check_quotes.c).
+ *   L2   No detour is cheaper than both the direct change and booking anew, or reaches what both refuse.
+ *   L3   Giving something up never raises what is owed. Adding and removing an extra changes nothing.
+ *   L4   Staying away never costs less than cancelling at the last moment.
+ *   L5   Shards and the order of items change no amount, VAT rate or refusal.
+ *   L6   What one provider is owed does not depend on another provider.
+ *   L7   Unchanged nights keep their price.
+ *   L8   Taking back a mistake restores what was owed.
+ *   L9   Invoices equal the folio for each VAT rate. No mandatory extra enters a fee, and a no-show owes no city tax.
+ *   L10  Documents and folio entries never change (calls_check_money.c), nor do the reports of past nights.
+ */
+#ifndef MAITRED_TEST_CALLS_LAWS_H
+#define MAITRED_TEST_CALLS_LAWS_H
+
+#include "test/calls/calls.h"
+#include "test/support/money_model.h"
+
+#define LAWS_ROUNDING 16 /* minor units: each change rounds the fee of each stay down */
+#define LAWS_RATES_MAX 32
+
+enum law { LAW_MODEL = 1, LAW_2, LAW_3, LAW_4, LAW_5, LAW_6, LAW_7, LAW_8, LAW_9, LAW_10, LAW_END };
+
+struct laws_items {
+    size_t count;
+    struct reserve_item list[RESERVATION_ITEMS_COUNT_MAX];
+};
+
+/* Amounts by VAT rate. It begins zeroed. */
+struct laws_sums {
+    size_t count;
+    uint64_t tax_rates[LAWS_RATES_MAX];
+    int64_t amounts_minor[LAWS_RATES_MAX];
+};
+
+/* A confirmed booking, as an experiment finds it. */
+struct laws_booking {
+    struct calls_world *world;
+    const struct calls_person *guest, *desk;
+    struct id id;
+    const struct reservation *shown;
+    struct laws_items items;
+    int64_t owed_minor;
+};
+
+/* ---- laws.c */
+
+/* Continues the story by one change, and makes one experiment. */
+void laws_step (struct calls_world *world);
+void laws_print (void);
+
+/* Counts the check, and fails unless `low` <= `amount` <= `high`. */
+void laws_expect (enum law law, const char *what, int64_t low, int64_t amount, int64_t high);
+void laws_expect_equal (enum law law, const char *what, int64_t amount, int64_t expected);
+
+/* Makes a call and lets the shards settle it. Returns its reply in the step arena, or NULL and sets laws_refusal. */
+void *laws_call (struct calls_world *world, const struct calls_person *caller, uint32_t method, void *request);
+void *laws_must (struct calls_world *world, const struct calls_person *caller, uint32_t method, void *request);
+extern const char *laws_refusal;
+
+const struct reservation *laws_get (struct calls_world *world, const struct id *id);
+/* The sum over all providers. */
+struct bill laws_bill (struct calls_world *world, const struct id *id);
+int64_t laws_owed (const struct laws_booking *booking);
+bool laws_move (const struct laws_booking *booking, const struct calls_person *caller, struct laws_items items);
+bool laws_cancel (const struct laws_booking *booking, const struct calls_person *caller);
+
+void laws_sums_add (struct laws_sums *sums, uint64_t tax_rate, int64_t amount_minor);
+/* Adds, or with the sign -1 subtracts, what the folio has charged for the provider. */
+void laws_sums_add_folio (
+    struct calls_world *world, struct laws_sums *sums, const struct id *id, const struct id *provider, int sign);
+void laws_expect_zero (enum law law, const char *what, const struct laws_sums *sums);
+
+/* ---- laws_items.c: these name every choice, so that nothing depends on what a move takes over */
+
+struct laws_items laws_items_of (const struct reservation *shown);
+/* Gives up a night, a room or an extra, if there is more than one night of one room. */
+struct laws_items laws_items_reduce (struct calls_world *world, struct laws_items items);
+/* Any change within the booking's providers. */
+struct laws_items laws_items_vary (struct calls_world *world, struct laws_items items);
+/* False if the item has an extra already, or its offer has none. */
+bool laws_items_add_extra (struct calls_world *world, struct reserve_item *item);
+
+/* ---- laws_changes.c and laws_desk.c: the experiments, each within a savepoint */
+
+typedef void laws_experiment (const struct laws_booking *booking);
+laws_experiment laws_try_detour, laws_try_reduction, laws_try_extra, laws_try_new_prices;
+laws_experiment laws_try_no_show, laws_try_mistakes, laws_try_invoice, laws_try_past_report;
+
+/* ---- laws_hotel.c */
+
+enum { LAWS_DOUBLE, LAWS_SAVER, LAWS_SUITE, LAWS_RATES };
+
+/* Two equal hotels in different shards, and a ferry in the shard of the first. Random calls do not know their ids. */
+struct laws_hotels {
+    struct calls_person owner;
+    struct model_rate rates[LAWS_RATES];
+    uint64_t first_night; /* the model's night 0 */
+    struct id providers[2], rooms[2][2], ferry;
+    bool plain; /* they have nothing that the model lacks */
+};
+
+void laws_hotels_open (struct calls_world *world, struct laws_hotels *hotels);
+
+/* ---- laws_story.c */
+
+/* For each new world. */
+void laws_begin (void);
+/* Returns the id of one of its bookings. */
+struct id laws_story_step (struct calls_world *world);
+
+#endif
