@@ -59,6 +59,7 @@ static void apply_some (struct shard *self, uint64_t most)
     maitre_assert (most > 0);
     uint64_t last = self->committed - self->applied > most ? self->applied + most : self->committed;
     self->apply_credit = 0;
+    self->apply_latest_ms = 0;
     self->apply_due_ms = last < self->committed ? self->now_ms + 1 : UINT64_MAX;
     if (self->applied == last)
         return;
@@ -114,6 +115,10 @@ void shard_apply_committed (struct shard *self)
     if (first != 0 && last >= first) {
         maitre_assert (first == self->committed + 1);
         maitre_assert (last <= self->status.commit);
+        if (self->applied == self->committed)
+            self->apply_latest_ms = self->now_ms + APPLY_LATEST_MS;
+        if (self->now_ms + APPLY_LATER_MS <= self->apply_latest_ms)
+            self->apply_due_ms = self->now_ms + APPLY_LATER_MS;
         self->committed = last;
         self->apply_credit += last - first + 1;
         if (self->apply_credit > self->apply_max)

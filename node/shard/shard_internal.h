@@ -65,7 +65,8 @@ struct waiting_call {
 };
 
 #define APPLY_TOGETHER 64
-#define APPLY_LATER_MS 300
+#define APPLY_LATER_MS 50   /* after the last commit */
+#define APPLY_LATEST_MS 300 /* after the first */
 #define APPLY_MAX 128
 #define APPLY_LEADER_TIMES 8 /* ... more on a leader that is not ready: calls wait for it */
 
@@ -217,14 +218,15 @@ struct shard {
     bool fatal;
     const char *fatal_reason;
     uint64_t now_ms, wall_median_ms;
-    uint64_t committed;    /* handed over by Raft, to be applied */
-    uint64_t applied;      /* handed to the services */
-    uint64_t apply_max;    /* entries a turn, where nobody waits for the answer */
-    uint32_t *catch_up;    /* shard_config's */
-    uint64_t apply_credit; /* entries committed since the last were applied, up to apply_max */
-    uint64_t apply_due_ms; /* what waits to be applied waits no longer; UINT64_MAX: nothing waits */
-    uint64_t applied_told; /* reported to Raft: a turn later, because reporting moves the log under the effects */
-    uint64_t live_after;   /* entries above this index came here as soon as they were stamped */
+    uint64_t committed;       /* handed over by Raft, to be applied */
+    uint64_t applied;         /* handed to the services */
+    uint64_t apply_max;       /* entries a turn, where nobody waits for the answer */
+    uint32_t *catch_up;       /* shard_config's */
+    uint64_t apply_credit;    /* entries committed since the last were applied, up to apply_max */
+    uint64_t apply_latest_ms; /* up to when further commits postpone apply_due_ms */
+    uint64_t apply_due_ms;    /* what waits to be applied waits no longer; UINT64_MAX: nothing waits */
+    uint64_t applied_told;    /* reported to Raft: a turn later, because reporting moves the log under the effects */
+    uint64_t live_after;      /* entries above this index came here as soon as they were stamped */
     uint64_t aged_index, aged_ms; /* the log's end a while ago: age_log */
 
     /* failed checks in services */
@@ -459,7 +461,7 @@ void shard_pay_answered (struct shard *self, const struct shard_event *event);
 
 /* shard_apply.c */
 /* Takes what this turn committed. A leader applies it at once, since somebody waits for the answer. On a follower nobody
- * does: it applies what has come together, up to APPLY_TOGETHER entries or APPLY_LATER_MS, since a shard's rows are in the
+ * does: it applies what has come together, up to APPLY_TOGETHER entries or APPLY_LATEST_MS, since a shard's rows are in the
  * processor's caches from the second entry on. After a start all that came since the last write-back commits with the first
  * word of the leader, in every shard: so a turn applies no more than apply_max, also on a leader that is not there yet, and
  * the node's other work goes on between. The system shard is never behind: every node goes by what it says.
