@@ -5,7 +5,7 @@ MAITRED_ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 
 BUILD_PACKAGES=(gcc g++ libc6-dev cmake ninja-build pkg-config libzmq3-dev libczmq-dev libcbor-dev librocksdb-dev libsodium-dev libmimalloc-dev
   libmicrohttpd-dev libcurl4-gnutls-dev libgnutls28-dev libjansson-dev libical-dev libidn2-dev libcsv-dev libzip-dev libexpat1-dev libutf8proc-dev libsnappy-dev liblz4-dev libzstd-dev libbz2-dev zlib1g-dev libgflags-dev)
-TEST_PACKAGES=(libcmocka-dev bats clang libclang-rt-14-dev clang-format clang-tidy python3-cbor2 python3-zmq libcap2-bin procps jq shellcheck pyflakes3 xz-utils curl openssl)
+TEST_PACKAGES=(libcmocka-dev mold bats clang libclang-rt-14-dev clang-format clang-tidy python3-cbor2 python3-zmq libcap2-bin procps jq shellcheck pyflakes3 xz-utils curl openssl)
 # What a chaos run calls; a campaign keeps copies.
 CHAOS_PROGRAMS=(maitred maitre test/chaos/chaos_nemesis test/chaos/chaos_load test/chaos/chaos_feed test/chaos/chaos_check
   test/chaos/chaos_report)
