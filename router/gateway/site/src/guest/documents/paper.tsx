@@ -90,7 +90,7 @@ export function Receipt({ receipt, zone }: { receipt: Schemas["Receipt"]; zone?:
       <dl class="stack tight">
         <Amount
           total
-          label={receipt.refund ? t("Refunded") : t("Paid")}
+          label={receipt.mistake ? t("Entered by mistake") : receipt.refund ? t("Refunded") : t("Paid")}
           amount={money(receipt.amount_minor, currency)}
         />
         {receipt.taxes.map(({ tax_rate, tax_minor }) => (
