@@ -210,25 +210,3 @@ enum status services_encode_told (uint64_t time_ms, uint64_t seq, uint8_t *out, 
     struct log_entry entry = {.kind = LOG_KIND_TOLD, .time_ms = time_ms, .has_cut = true, .cut = seq};
     return codec_encode (&log_entry_type, &entry, out, out_size, out_len);
 }
-
-uint64_t services_log_time (struct state *state)
-{
-    struct service_meta meta;
-    return outcomes_meta_load (state, &meta) ? meta.log_time_ms : 0;
-}
-
-uint64_t services_rules (struct state *state)
-{
-    struct service_meta meta;
-    return outcomes_meta_load (state, &meta) ? meta.rules : 0;
-}
-
-bool services_feed (struct state *state, uint64_t *first, uint64_t *last)
-{
-    struct service_meta meta;
-    if (!outcomes_meta_load (state, &meta) || meta.rules < RULES_2)
-        return false;
-    *first = meta.events_first;
-    *last = meta.events_last;
-    return true;
-}

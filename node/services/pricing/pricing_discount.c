@@ -119,6 +119,14 @@ static struct priced old_shares (struct service_call *call, const struct pricing
     return old;
 }
 
+/* Whether new item i continues old item k, and has some of its nights. */
+static bool keeps (const struct pricing_input *input, size_t i, size_t k)
+{
+    const struct reserve_item *item = &input->items[i], *old = &input->old_items[k];
+    return input->lineage.continues[i] == k + 1 && item->first < old->first + amount_max (old->count, 1) &&
+           old->first < item->first + amount_max (item->count, 1);
+}
+
 /* An item or extra that is only added takes no share from the others, whose price and cancellation charges would rise. */
 static void skip_added (
     struct priced *priced, const struct pricing_input *input, const struct promotion_use *even, uint64_t total_minor)
@@ -129,7 +137,7 @@ static void skip_added (
         const struct reserve_line *line = &priced->lines[i];
         bool is_room = line->kind == RESERVE_LINE_KIND_ITEM || line->included, had_share = false;
         for (size_t k = 0; k < old.count && !had_share; k++)
-            had_share = !old.skipped[k] && old.lines[k].item + 1 == input->lineage.continues[line->item] &&
+            had_share = !old.skipped[k] && keeps (input, line->item, old.lines[k].item) &&
                         (is_room || bytes_equal (old.lines[k].code, line->code));
         priced->skipped[i] = !had_share;
     }

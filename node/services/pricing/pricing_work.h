@@ -53,7 +53,7 @@ struct pricing_stay {
     bool unchanged[COUNTER_RUN_BUCKETS_MAX]; /* of each night: all its units are kept as they were */
 };
 
-/* ---- pricing_lines.c */
+/* ---- pricing_draft.c */
 
 /* Loads the item's offer into the arena. NULL on damage. */
 struct pricing_stay *pricing_stay_open (struct service_call *call, const struct reserve_item *items, size_t index);

@@ -1,6 +1,7 @@
 #include "node/services/base/outcomes/outcomes.h"
 
 #include "schemas/runtime/assert.h"
+#include "node/services/services.h"
 
 /* The row has its second form from cluster version 2 on, with the version, what came ahead of time and the feed's ends.
  * The first form is still read, because the row says which rule set a shard needs. */
@@ -303,4 +304,26 @@ void outcomes_fence (struct service_call *call, const struct id *request_id, con
         .time_ms = call->time_ms,
     };
     record_put (call, request_id, principal, &record);
+}
+
+uint64_t services_log_time (struct state *state)
+{
+    struct service_meta meta;
+    return outcomes_meta_load (state, &meta) ? meta.log_time_ms : 0;
+}
+
+uint64_t services_rules (struct state *state)
+{
+    struct service_meta meta;
+    return outcomes_meta_load (state, &meta) ? meta.rules : 0;
+}
+
+bool services_feed (struct state *state, uint64_t *first, uint64_t *last)
+{
+    struct service_meta meta;
+    if (!outcomes_meta_load (state, &meta) || meta.rules < RULES_2)
+        return false;
+    *first = meta.events_first;
+    *last = meta.events_last;
+    return true;
 }

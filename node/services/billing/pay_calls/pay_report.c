@@ -1,8 +1,6 @@
 /* pay.Report: what became of a step outside. Hearing it again changes nothing, whoever says it. */
 #include "node/services/billing/pay_calls/pay.h"
 
-#include "schemas/runtime/assert.h"
-
 #define AGAIN_MS 1000  /* where the report does not say */
 #define ACTION_MS 5000 /* so often a customer's doings are looked at */
 
@@ -34,22 +32,6 @@ void pay_done (struct service_call *call, struct payment *payment)
         receipt = settlement_money_moved (call, payment, &step);
     }
     payment_end (call, payment, PAY_RESULT_DONE, receipt, (struct bytes){0});
-}
-
-/* A step that will not come about: an authorisation ends the payment, with the rest a person has to look at it. */
-static void refused (struct service_call *call, struct payment *payment, const struct pay_report_request *report)
-{
-    struct bytes problem = report->has_problem ? report->problem : BYTES_LITERAL ("refused");
-    if (payment->step.kind == PAY_STEP_KIND_AUTHORIZE) {
-        payment->state = PAY_STATE_DECLINED;
-        payment_end (call, payment, PAY_RESULT_REFUSED, 0, problem);
-        return;
-    }
-    payment->step.has_result = true;
-    payment->step.result = PAY_RESULT_REFUSED;
-    payment->step.has_problem = true;
-    payment->step.problem = problem;
-    payment->step.due_ms = UINT64_MAX; /* nobody tries it again by himself */
 }
 
 /* Nothing is known yet, or it is the customer's turn. */
@@ -86,18 +68,9 @@ static void take (struct service_call *call, struct payment *payment, const stru
     if (report->result == PAY_RESULT_DONE)
         pay_done (call, payment);
     else if (report->result == PAY_RESULT_REFUSED)
-        refused (call, payment, report);
+        pay_step_refused (call, payment, report);
     else
         wait_on (call, payment, report);
-}
-
-void pay_owe_refund (struct service_call *call, struct payment *payment, uint64_t amount_minor, struct bytes problem)
-{
-    if (payment->has_step)
-        payment->step.amount_minor += amount_minor;
-    else
-        payment_begin (call, payment, PAY_STEP_KIND_REFUND, amount_minor);
-    refused (call, payment, &(struct pay_report_request){.has_problem = problem.len > 0, .problem = problem});
 }
 
 /* Money that was given back has come again, days later: the account is closed, say. Somebody has to find another way. */
@@ -121,15 +94,6 @@ static bool take_failed_refund (
     pay_owe_refund (call, payment, failed->amount_minor, report->has_problem ? report->problem : (struct bytes){0});
     pay_book_reversals (call, payment);
     return true;
-}
-
-bool pay_check_reporter (struct service_call *call)
-{
-    if (service_is_operator (call))
-        return true;
-    service_refuse (call, STATUS_PERMISSION_DENIED, "OPERATORS_ONLY",
-        "only operators, and what pays for them, report this; use an API key with that role", NULL);
-    return false;
 }
 
 void pay_report_apply (struct service_call *call)

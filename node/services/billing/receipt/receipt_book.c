@@ -4,6 +4,7 @@
 #include "node/services/inventory/stock/offer.h"
 #include "node/services/inventory/stock/price.h"
 #include "schemas/runtime/assert.h"
+#include "schemas/generated/invoice.h"
 
 #define ELLIPSIS "..."
 #define EARLIER_PAYMENT BYTES_LITERAL ("Earlier payment")
@@ -319,4 +320,12 @@ void receipt_book_store (struct receipt_book *book)
     }
     if (!book->call->damaged)
         service_store (book->call, &key, &receipt_balance_type, &balance);
+}
+
+int64_t receipt_split_next (struct receipt_split *split, int64_t weight)
+{
+    int64_t before = split->shared;
+    split->weighed += weight;
+    split->shared = split->total > 0 ? (int64_t) ((signed_wide) split->amount * split->weighed / split->total) : 0;
+    return split->shared - before;
 }

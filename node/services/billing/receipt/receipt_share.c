@@ -1,20 +1,11 @@
 /* Which lines a payment, a refund or a correction is for. */
 #include "node/services/billing/receipt/receipt.h"
 
-#include "node/services/base/wide.h"
 #include "schemas/generated/invoice.h"
 
 #define UNSOLD_LINES_MAX (RECEIPT_BALANCE_LINES_COUNT_MAX - INVOICE_LINES_COUNT_MAX)
 
 typedef int64_t line_measure (const struct receipt_book_line *line);
-
-int64_t receipt_split_next (struct receipt_split *split, int64_t weight)
-{
-    int64_t before = split->shared;
-    split->weighed += weight;
-    split->shared = split->total > 0 ? (int64_t) ((signed_wide) split->amount * split->weighed / split->total) : 0;
-    return split->shared - before;
-}
 
 static int64_t least (int64_t a, int64_t b)
 {

@@ -97,7 +97,9 @@ void reserve_store (struct service_call *call, const struct reservation *reserva
 /* Stores a new version in which only the contact, metadata or charges changed. It gets no entry in the history. */
 void reserve_store_update (struct service_call *call, struct reservation *reservation);
 
-/* ---- whose part: reserve_part.c */
+/* ---- whose part: reserve_rights.c, reserve_part.c */
+
+#define RESERVE_ALL_ITEMS(count) ((UINT32_C (1) << (count)) - 1)
 
 struct reserve_part {
     bool whole;     /* the customer, operators, a maker who books for all of its providers: all of it and in all ways */
@@ -164,7 +166,7 @@ bool reserve_plan_items (
 void reserve_index (struct service_call *call, const struct id *reservation, const struct reserve_item *old,
     size_t old_count, const struct reserve_item *items, size_t items_count);
 
-/* ---- what is paid for it: reserve_pay.c */
+/* ---- what is paid for it: reserve_pay.c, reserve_due.c */
 
 /* False after refusing (TOTAL_TOO_LARGE) a total that no bill can hold. */
 bool reserve_can_be_paid (struct service_call *call, const struct reservation *reservation);

@@ -2,29 +2,13 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/billing/billing.h"
-#include "node/services/booking/reserve/reserve_parts.h"
 #include "schemas/runtime/assert.h"
+#include "node/services/booking/reserve/reserve.h"
 
 bool reserve_deposit_is_asked (
     struct service_call *call, const struct reservation *reservation, const struct id *provider)
 {
     return reserve_has_prepaid_offer (call, reservation, provider) || stay_deposits (call, reservation, provider) > 0;
-}
-
-bool reserve_deposit_may_cancel (
-    struct service_call *call, const struct reservation *reservation, const struct payment *payment)
-{
-    if (reservation->has_whole && !reserve_parts_decided (call, &reservation->reservation))
-        return false;
-    uint32_t items = reserve_items_at (call, reservation, &payment->provider);
-    if (reservation->state != RESERVE_STATE_HELD || reservation->history[0].stage != RESERVE_STAGE_REQUESTED ||
-        items == 0 || payment->state != PAY_STATE_AUTHORIZED ||
-        reserve_item_stage (reservation, (size_t) __builtin_ctz (items)) != RESERVE_STAGE_HELD ||
-        !reserve_pays_first (call, reservation, &payment->provider))
-        return true;
-    service_refuse_field (call, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
-        "the provider has approved the request because of this payment; release the request to cancel both", "payment");
-    return false;
 }
 
 uint64_t reserve_deposit_unpaid (
@@ -110,10 +94,18 @@ size_t reserve_deposit_all_items (
     return count;
 }
 
-bool reserve_deposit_check_part (struct service_call *call, const struct txn_prepare_request *request,
-    const struct reservation *part, const struct reserve_basket *basket)
+bool reserve_has_prepaid_offer (
+    struct service_call *call, const struct reservation *reservation, const struct id *provider)
 {
-    if (request->hold)
-        return !request->confirms || reserve_is_paid (call, part);
-    return request->has_present ? reserve_move_is_paid (call, part, basket) : reserve_is_paid (call, part);
+    struct offer_head head;
+    for (size_t i = 0; i < reservation->items_count; i++)
+        if (offer_head_load (call, &reservation->items[i].offer, &head) && head.prepaid &&
+            id_equal (&head.provider, provider))
+            return true;
+    return false;
+}
+
+bool reserve_pays_first (struct service_call *call, const struct reservation *reservation, const struct id *provider)
+{
+    return reserve_deposit_is_asked (call, reservation, provider) && !rights_may (call, provider, RIGHT_APPROVE);
 }

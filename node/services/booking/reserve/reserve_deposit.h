@@ -1,4 +1,4 @@
-/* Deposits: what a customer must have paid before a booking is confirmed. Prepaid offers are in reserve_pay.c.
+/* Deposits: what a customer must have paid before a booking is confirmed.
  *
  * Module: node/services/booking/reserve, pure; internal to the services.
  *

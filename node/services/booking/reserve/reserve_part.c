@@ -5,91 +5,11 @@
 #include "node/services/accounts/contact/contact_metadata.h"
 #include "node/services/base/rights.h"
 #include "node/services/booking/reserve/reserve_parts.h"
-#include "node/services/booking/reserve/reserve_price.h"
 #include "schemas/runtime/assert.h"
-
-#define ALL(count) ((UINT32_C (1) << (count)) - 1)
 
 _Static_assert(RESERVATION_ITEMS_COUNT_MAX < 32, "a bit for each item");
 
-bool reserve_has_right (struct service_call *call, const struct reserve_item *items, size_t count, unsigned any_of)
-{
-    /* They have a right everywhere: no look at the offers. */
-    if (service_is_operator (call))
-        return true;
-    for (size_t i = 0; i < count; i++) {
-        struct offer_head head = {0}; /* of an offer that is not there: nobody's, as the cluster's roles say */
-        (void) offer_head_load (call, &items[i].offer, &head);
-        if ((rights_of (call, &head.provider) & any_of) != 0)
-            return true;
-    }
-    return false;
-}
-
-/* ---- who made it for somebody else */
-
-/* A move is an event that leaves the stage as it was. A history that has lost events may have had one. */
-static bool others_may_have_moved (const struct reservation *reservation)
-{
-    const struct reserve_event *history = reservation->history;
-    for (size_t i = 1; i < reservation->history_count; i++)
-        if (history[i].state == history[i - 1].state && history[i].stage == history[i - 1].stage &&
-            !id_equal (&history[i].actor, &reservation->actor))
-            return true;
-    return reservation->version - reservation->updates > reservation->history_count;
-}
-
-/* Whether the caller books for every provider that has an item or a fee in it. Memberships in other shards cannot be
- * read here, and may have ended. They were checked when the maker took those items, which is trusted only while it is
- * a hold that nobody else has moved. Afterwards the maker reaches each part by its own id, where its shard decides. */
-static bool books_for_all (struct service_call *call, const struct reservation *reservation)
-{
-    bool unknown = reservation->has_parts || reservation->has_withdrawn;
-    if (rights_is_machine (call))
-        return true;
-    if (reservation->has_parts && reservation->stage != RESERVE_STAGE_HELD)
-        return false;
-    for (size_t i = 0; i < reservation->items_count; i++)
-        if (!reserve_has_right (call, &reservation->items[i], 1, RIGHT_FOR_OTHERS))
-            return false;
-    for (size_t i = 0; i < reservation->fees_count; i++)
-        if (!service_is_local (call, &reservation->fees[i].to))
-            unknown = true;
-        else if (!rights_may (call, &reservation->fees[i].to, RIGHT_FOR_OTHERS))
-            return false;
-    return !unknown || !others_may_have_moved (reservation);
-}
-
 /* ---- parts */
-
-struct reserve_part reserve_part (struct service_call *call, const struct reservation *reservation, unsigned rights)
-{
-    const struct id *caller = &call->principal.id;
-    const struct reserve_item *items = reservation->items;
-    size_t count = reservation->items_count;
-    struct reserve_part part = {.items = ALL (count)};
-    bool made = id_equal (caller, &reservation->actor);
-    part.whole = id_equal (caller, &reservation->customer) || service_is_operator (call);
-    /* Who made it for somebody else: while he may do that there. */
-    if (!part.whole && made && reserve_has_right (call, items, count, RIGHT_FOR_OTHERS)) {
-        part.whole = books_for_all (call, reservation);
-        rights |= RIGHT_FOR_OTHERS;
-    }
-    if (part.whole)
-        return part;
-    part.items = 0;
-    for (size_t i = 0; i < count; i++)
-        if (reserve_has_right (call, &items[i], 1, rights))
-            part.items |= UINT32_C (1) << i;
-    return part;
-}
-
-bool reserve_part_is_one_of_several (const struct reservation *reservation, const struct reserve_part *part)
-{
-    return (reservation->has_whole && !reservation->alone) ||
-           (!part->whole &&
-               (part->items != ALL (reservation->items_count) || reservation->has_parts || reservation->has_withdrawn));
-}
 
 static bool has_offer (const struct reserve_item *items, size_t count, const struct id *offer)
 {
@@ -145,7 +65,7 @@ static struct reservation pick (struct service_call *call, const struct reservat
 void reserve_split (struct service_call *call, const struct reservation *whole, const struct reserve_part *part,
     struct reservation *mine, struct reservation *others)
 {
-    uint32_t all = ALL (whole->items_count);
+    uint32_t all = RESERVE_ALL_ITEMS (whole->items_count);
     maitre_assert ((part->items & ~all) == 0);
     *mine = *others = *whole;
     others->items_count = 0;
@@ -215,7 +135,7 @@ void reserve_show_part (struct service_call *call, struct reservation *reservati
     contact_metadata_show_reservation (call, reservation);
     bool reads = (reservation->has_note || reservation->has_email) && note_reader (call, reservation, &reader) &&
                  (rights_of (call, &reader) & (RIGHT_BOOKINGS | RIGHT_FOR_OTHERS)) != 0;
-    if (part->items != ALL (reservation->items_count))
+    if (part->items != RESERVE_ALL_ITEMS (reservation->items_count))
         *reservation = pick (call, reservation, part->items);
     else if (reservation->has_parts) {
         reservation->total_minor -= reserve_parts_total (reservation);
@@ -226,4 +146,14 @@ void reserve_show_part (struct service_call *call, struct reservation *reservati
     reservation->has_email = reservation->has_email && reads;
     reservation->has_withdrawn = reservation->has_note_for = false;
     contact_show_reservation (reservation);
+}
+
+struct reservation reserve_visible_share (struct service_call *call, const struct reservation *reservation, bool whole)
+{
+    if (whole)
+        return *reservation;
+    struct reserve_part part = {.items = reserve_part (call, reservation, RIGHT_BOOKINGS).items};
+    struct reservation mine, others;
+    reserve_split (call, reservation, &part, &mine, &others);
+    return mine;
 }

@@ -1,11 +1,10 @@
 #include "node/services/booking/reserve/reserve_parts.h"
 
+#include "node/services/base/rights.h"
 #include "node/services/accounts/contact/contact.h"
 #include "node/services/accounts/contact/contact_metadata.h"
 #include "node/services/accounts/contact/contact_retention.h"
-#include "node/services/base/rights.h"
 #include "node/services/booking/reserve/reserve_deposit.h"
-#include "node/services/booking/reserve/reserve_price.h"
 #include "schemas/generated/txn.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/placement_hash.h"
@@ -14,7 +13,7 @@
 
 _Static_assert(TXN_VOTES_PARTS_COUNT_MAX == PARTS_MAX, "each part of a reservation has a vote");
 
-static uint32_t shard_of (const struct service_call *call, const struct id *id)
+uint32_t reserve_parts_shard_of (const struct service_call *call, const struct id *id)
 {
     return placement_shard (id_hash (id), call->config->shard_count);
 }
@@ -44,7 +43,8 @@ static size_t count_others (const struct service_call *call, const struct reserv
     size_t shards = 0;
     for (size_t i = 0; i < count; i++) {
         size_t same = 0;
-        while (same < i && shard_of (call, &items[same].offer) != shard_of (call, &items[i].offer))
+        while (same < i &&
+               reserve_parts_shard_of (call, &items[same].offer) != reserve_parts_shard_of (call, &items[i].offer))
             same++;
         shards += same == i && !service_is_local (call, &items[i].offer);
     }
@@ -122,7 +122,7 @@ bool reserve_parts_open_move (struct service_call *call, const struct reservatio
     return true;
 }
 
-static const struct reservation_part *find_part (
+const struct reservation_part *reserve_parts_find (
     const struct reservation_part *parts, size_t count, const struct id *reservation)
 {
     for (size_t i = 0; i < count; i++)
@@ -139,7 +139,7 @@ bool reserve_parts_move_fee (struct service_call *call, const struct reservation
     gone.parts = left;
     gone.parts_count = 0;
     for (size_t i = 0; i < old->parts_count; i++)
-        if (find_part (shares->parts, shares->parts_count, &old->parts[i].reservation) == NULL)
+        if (reserve_parts_find (shares->parts, shares->parts_count, &old->parts[i].reservation) == NULL)
             left[gone.parts_count++] = old->parts[i];
     for (size_t i = 0; i < shares->parts_count; i++) {
         fee_add (call, charged,
@@ -176,19 +176,18 @@ uint64_t reserve_parts_total (const struct reservation *reservation)
     return total;
 }
 
-/* Prices that an answer has to name: one for each item, where it has one. */
-static size_t count_rates (size_t rates, size_t items)
+size_t reserve_parts_count_rates (size_t rates, size_t items)
 {
     return rates > 0 ? rates : items;
 }
 
 bool reserve_parts_add (struct service_call *call, const struct reserve_shares *shares, struct reservation *reservation)
 {
-    size_t rates = count_rates (reservation->rates_count, reservation->items_count);
+    size_t rates = reserve_parts_count_rates (reservation->rates_count, reservation->items_count);
     size_t lines = reservation->has_lines ? reservation->lines_count : rates;
     for (size_t i = 0; i < shares->parts_count; i++) {
         const struct reservation_part *part = &shares->parts[i];
-        rates += count_rates (part->rates_count, part->items_count);
+        rates += reserve_parts_count_rates (part->rates_count, part->items_count);
         lines += part->lines_count;
         if (!bytes_equal (part->currency, reservation->currency)) {
             service_refuse_field (call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED",
@@ -292,19 +291,6 @@ bool reserve_parts_fee (struct service_call *call, const struct reservation *boo
     return true;
 }
 
-bool reserve_parts_ahead (struct service_call *call, const struct reservation *booked)
-{
-    for (size_t i = 0; booked->has_parts && i < booked->parts_count; i++)
-        for (size_t k = 0; k < booked->parts[i].stages_count; k++) {
-            enum reserve_stage stage = (enum reserve_stage) booked->parts[i].stages[k];
-            if (stage == RESERVE_STAGE_CONFIRMED)
-                continue;
-            reserve_refuse_stage (call, booked, stage);
-            return false;
-        }
-    return true;
-}
-
 bool reserve_parts_within (const struct reservation *whole, const struct reserve_item *items, size_t count)
 {
     for (size_t i = 0; i < count; i++)
@@ -319,72 +305,6 @@ bool reserve_parts_within (const struct reservation *whole, const struct reserve
     return true;
 }
 
-static bool same_items (const struct reservation_part *a, const struct reservation_part *b)
-{
-    bool same =
-        a->items_count == b->items_count && a->stages_count == b->stages_count && a->total_minor == b->total_minor;
-    for (size_t i = 0; same && i < a->items_count; i++)
-        same = id_equal (&a->items[i].offer, &b->items[i].offer) && a->items[i].first == b->items[i].first &&
-               reserve_item_count (&a->items[i]) == reserve_item_count (&b->items[i]) &&
-               reserve_item_quantity (&a->items[i]) == reserve_item_quantity (&b->items[i]);
-    for (size_t i = 0; same && i < a->stages_count; i++)
-        same = a->stages[i] == b->stages[i];
-    same = same && a->freed_count == b->freed_count;
-    for (size_t i = 0; same && i < a->freed_count; i++)
-        same = a->freed[i].first == b->freed[i].first;
-    return same;
-}
-
-static void replace_part (
-    struct reservation *whole, struct reservation_part *part, const struct reservation_part *changed)
-{
-    uint64_t attempt = part->attempt;
-    size_t rates = count_rates (whole->rates_count, whole->items_count);
-    *part = *changed;
-    part->attempt = attempt;
-    for (size_t i = 0; i < whole->parts_count; i++)
-        rates += count_rates (whole->parts[i].rates_count, whole->parts[i].items_count);
-    if (rates > RESERVATION_RATES_COUNT_MAX) { /* the mean says enough */
-        part->has_rates = false;
-        part->rates_count = 0;
-    }
-}
-
-void reserve_parts_change (struct service_call *call, struct reservation *whole, const struct txn_news *news,
-    const struct reservation_part *changed)
-{
-    size_t at = 0;
-    while (at < whole->parts_count && !id_equal (&whole->parts[at].reservation, &news->from))
-        at++;
-    if (at == whole->parts_count || whole->state >= RESERVE_STATE_RELEASED ||
-        (changed->version <= whole->parts[at].version && !PLANTED (TXN_OLD_PART_COUNTS)))
-        return;
-    struct reservation_part *part = &whole->parts[at];
-    if (same_items (part, changed)) { /* and older news may still come */
-        struct key key = key_entity (TABLE_RESERVATION, &whole->reservation);
-        replace_part (whole, part, changed);
-        part->has_version = true;
-        part->version = changed->version;
-        service_store (call, &key, &reservation_type, whole);
-        return;
-    }
-    uint64_t others_minor = whole->total_minor - part->total_minor;
-    bool asks = whole->stage == RESERVE_STAGE_REQUESTED, less = changed->items_count < part->items_count;
-    if (asks && less && !PLANTED (REQUEST_LOSES_A_PART)) {
-        reserve_heard_no (call, whole, &news->actor);
-        return;
-    }
-    replace_part (whole, part, changed);
-    if (__builtin_add_overflow (others_minor, part->total_minor, &whole->total_minor))
-        whole->total_minor = UINT64_MAX;
-    if (asks) {
-        reserve_heard_answer (call, whole, &news->actor);
-        return;
-    }
-    reserve_enter (call, whole, (enum reserve_state) whole->state, &news->actor);
-    reserve_store (call, whole);
-}
-
 /* The rates of items that have one price each. */
 static size_t put_rates (struct reserve_rate *out, const struct reserve_rate *rates, size_t rates_count,
     const struct reserve_item *items, const uint64_t *prices, size_t items_count)
@@ -397,7 +317,7 @@ static size_t put_rates (struct reserve_rate *out, const struct reserve_rate *ra
             .count = reserve_item_count (&items[i]),
             .quantity = reserve_item_quantity (&items[i]),
             .price_minor = prices[i]};
-    return count_rates (rates_count, items_count);
+    return reserve_parts_count_rates (rates_count, items_count);
 }
 
 /* How far everything is, one after the other. */
@@ -489,45 +409,4 @@ bool reserve_parts_allow (struct service_call *call, const struct reservation *r
         service_text (call, "this is a part of reservation ", whole, "; change that one", NULL, NULL, NULL),
         "reservation");
     return false;
-}
-
-/* ---- news */
-
-static void tell (struct service_call *call, const struct id *reservation, const struct id *other)
-{
-    struct key key = key_table (TABLE_NEWS);
-    key_u32 (&key, shard_of (call, other));
-    key_u64 (&key, call->index);
-    key_id (&key, reservation);
-    state_put (call->state, key_of (&key), id_bytes (other));
-    call->reply->news = true;
-}
-
-void reserve_parts_leave (struct service_call *call, const struct reservation *old, const struct reservation *moved)
-{
-    for (size_t i = 0; i < old->parts_count; i++)
-        if (find_part (moved->parts, moved->parts_count, &old->parts[i].reservation) == NULL)
-            tell (call, &old->reservation, &old->parts[i].reservation);
-}
-
-void reserve_parts_report (struct service_call *call, const struct reservation *part)
-{
-    tell (call, &part->reservation, &part->whole);
-}
-
-void reserve_parts_pass_on (struct service_call *call, const struct reservation *whole)
-{
-    for (size_t i = 0; whole->has_parts && i < whole->parts_count; i++)
-        tell (call, &whole->reservation, &whole->parts[i].reservation);
-}
-
-void reserve_parts_tell (struct service_call *call, const struct reservation *reservation)
-{
-    /* Who only follows has nothing to tell; a part that is to be moved follows first. */
-    uint32_t method = call->method != NULL ? call->method->number : 0;
-    if (method == METHOD_NUMBER_TXN_FOLLOW)
-        return;
-    if (reservation->has_whole && method != METHOD_NUMBER_TXN_PREPARE)
-        tell (call, &reservation->reservation, &reservation->whole);
-    reserve_parts_pass_on (call, reservation);
 }

@@ -99,4 +99,12 @@ void reserve_parts_tell (struct service_call *call, const struct reservation *re
 void reserve_parts_describe (struct service_call *call, const struct reservation *part, const struct offer_head *heads,
     uint64_t attempt, struct reservation_part *described);
 
+const struct reservation_part *reserve_parts_find (
+    const struct reservation_part *parts, size_t count, const struct id *reservation);
+
+uint32_t reserve_parts_shard_of (const struct service_call *call, const struct id *id);
+
+/* Prices that an answer has to name: one for each item, where it has one. */
+size_t reserve_parts_count_rates (size_t rates, size_t items);
+
 #endif

@@ -1,63 +1,11 @@
 /* What a reservation costs, for those who pay for it: billing/billing.h. Each of its providers is paid by itself. */
 #include "node/services/base/rights.h"
 #include "node/services/billing/billing.h"
-#include "node/services/booking/reserve/hold.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/booking/reserve/reserve_deposit.h"
 #include "node/services/booking/reserve/reserve_price.h"
 #include "schemas/formats/money.h"
-#include "schemas/runtime/assert.h"
-
-/* ---- what the caller sees */
-
-struct reservation reserve_visible_share (struct service_call *call, const struct reservation *reservation, bool whole)
-{
-    if (whole)
-        return *reservation;
-    struct reserve_part part = {.items = reserve_part (call, reservation, RIGHT_BOOKINGS).items};
-    struct reservation mine, others;
-    reserve_split (call, reservation, &part, &mine, &others);
-    return mine;
-}
-
-static bool has_bills_elsewhere (struct service_call *call, const struct reservation *reservation)
-{
-    for (size_t i = 0; i < reservation->fees_count; i++)
-        if (!service_is_local (call, &reservation->fees[i].to))
-            return true;
-    return reservation->has_parts;
-}
-
-bool reserve_due (struct service_call *call, const struct reservation *reservation, bool whole, uint64_t *due_minor)
-{
-    *due_minor = 0;
-    if (call->method->number == METHOD_NUMBER_RESERVE_CREATE) { /* nothing can have been paid yet, in any shard */
-        *due_minor = reservation->stage == RESERVE_STAGE_WAITING ? 0 : reservation->total_minor;
-        return true;
-    }
-    if (whole && has_bills_elsewhere (call, reservation))
-        return false;
-    struct id payees[RESERVE_PAYEES_MAX];
-    size_t mark = call->arena->used, count = reserve_payees (call, reservation, payees);
-    for (size_t i = 0; i < count; i++) {
-        struct bill bill;
-        if (!whole && (rights_of (call, &payees[i]) & (RIGHT_BOOKINGS | RIGHT_FOR_OTHERS)) == 0)
-            continue;
-        reserve_owes (call, reservation, &payees[i], &bill);
-        *due_minor += bill_left_to_pay (call, &bill);
-        call->arena->used = mark;
-    }
-    return true;
-}
-
-void reserve_show_due (struct service_call *call, struct reservation *reservation, bool whole)
-{
-    uint64_t due_minor = 0;
-    reservation->has_due_minor = reserve_due (call, reservation, whole, &due_minor);
-    reservation->due_minor = due_minor;
-    reservation->has_decimals = true;
-    reservation->decimals = offer_decimals (reservation->currency);
-}
+#include "node/services/booking/reserve/reserve_parts.h"
 
 /* ---- before it is booked */
 
@@ -68,22 +16,6 @@ static bool has_prepaid (struct service_call *call, const struct reservation *re
         if (offer_head_load (call, &reservation->items[i].offer, &head) && head.prepaid)
             return true;
     return false;
-}
-
-bool reserve_has_prepaid_offer (
-    struct service_call *call, const struct reservation *reservation, const struct id *provider)
-{
-    struct offer_head head;
-    for (size_t i = 0; i < reservation->items_count; i++)
-        if (offer_head_load (call, &reservation->items[i].offer, &head) && head.prepaid &&
-            id_equal (&head.provider, provider))
-            return true;
-    return false;
-}
-
-bool reserve_pays_first (struct service_call *call, const struct reservation *reservation, const struct id *provider)
-{
-    return reserve_deposit_is_asked (call, reservation, provider) && !rights_may (call, provider, RIGHT_APPROVE);
 }
 
 static uint64_t total_with_fees (const struct reservation *reservation)
@@ -203,4 +135,28 @@ bool reserve_move_is_paid (
     struct service_call *call, const struct reservation *moved, const struct reserve_basket *basket)
 {
     return check_paid (call, moved, basket);
+}
+
+bool reserve_deposit_may_cancel (
+    struct service_call *call, const struct reservation *reservation, const struct payment *payment)
+{
+    if (reservation->has_whole && !reserve_parts_decided (call, &reservation->reservation))
+        return false;
+    uint32_t items = reserve_items_at (call, reservation, &payment->provider);
+    if (reservation->state != RESERVE_STATE_HELD || reservation->history[0].stage != RESERVE_STAGE_REQUESTED ||
+        items == 0 || payment->state != PAY_STATE_AUTHORIZED ||
+        reserve_item_stage (reservation, (size_t) __builtin_ctz (items)) != RESERVE_STAGE_HELD ||
+        !reserve_pays_first (call, reservation, &payment->provider))
+        return true;
+    service_refuse_field (call, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
+        "the provider has approved the request because of this payment; release the request to cancel both", "payment");
+    return false;
+}
+
+bool reserve_deposit_check_part (struct service_call *call, const struct txn_prepare_request *request,
+    const struct reservation *part, const struct reserve_basket *basket)
+{
+    if (request->hold)
+        return !request->confirms || reserve_is_paid (call, part);
+    return request->has_present ? reserve_move_is_paid (call, part, basket) : reserve_is_paid (call, part);
 }

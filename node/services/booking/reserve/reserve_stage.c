@@ -139,3 +139,55 @@ bool reserve_has_version (
         "the reservation has changed since you read it; read it again, then decide", &refusal);
     return false;
 }
+
+void reserve_refuse_state (struct service_call *call, const struct reservation *reservation)
+{
+    maitre_assert (reservation->state >= RESERVE_STATE_HELD);
+    maitre_assert (reservation->state <= RESERVE_STATE_CANCELLED);
+    if (reservation->stage != reservation->state) {
+        reserve_refuse_stage (call, reservation, (enum reserve_stage) reservation->stage);
+        return;
+    }
+    struct refusal refusal = {
+        .has_state = true,
+        .state = reservation->state,
+        .has_version = true,
+        .version = reservation->version,
+    };
+    const char *reason = "NOT_CONFIRMED";
+    const char *message = "it is only held; confirm it first, or release it";
+    switch ((enum reserve_state) reservation->state) {
+    case RESERVE_STATE_HELD:
+        break;
+    case RESERVE_STATE_CONFIRMED:
+        reason = "ALREADY_CONFIRMED";
+        message = "it is confirmed already; cancel it to give it back";
+        break;
+    case RESERVE_STATE_RELEASED:
+        reason = "RELEASED";
+        message = "it was released; create a new reservation";
+        break;
+    case RESERVE_STATE_EXPIRED:
+        reason = "EXPIRED";
+        message = "the hold ran out before it was confirmed; create a new reservation";
+        break;
+    case RESERVE_STATE_CANCELLED:
+        reason = "CANCELLED";
+        message = "it was cancelled; create a new reservation";
+        break;
+    }
+    service_refuse (call, STATUS_FAILED_PRECONDITION, reason, message, &refusal);
+}
+
+bool reserve_parts_ahead (struct service_call *call, const struct reservation *booked)
+{
+    for (size_t i = 0; booked->has_parts && i < booked->parts_count; i++)
+        for (size_t k = 0; k < booked->parts[i].stages_count; k++) {
+            enum reserve_stage stage = (enum reserve_stage) booked->parts[i].stages[k];
+            if (stage == RESERVE_STAGE_CONFIRMED)
+                continue;
+            reserve_refuse_stage (call, booked, stage);
+            return false;
+        }
+    return true;
+}

@@ -1,0 +1,163 @@
+/* Stores a changed reservation, with its event, indexes, units and folio. */
+#include "node/services/base/events_add.h"
+#include "node/services/billing/invoice/settlement.h"
+#include "node/services/booking/reserve/reserve.h"
+#include "node/services/pricing/promotion.h"
+
+#include "node/services/accounts/contact/contact_retention.h"
+#include "node/services/booking/lookup/reserve_lookup.h"
+#include "node/services/booking/reserve/reserve_event.h"
+#include "node/services/booking/reserve/reserve_limit.h"
+#include "node/services/booking/reserve/reserve_parts.h"
+#include "node/services/booking/reserve/reserve_units.h"
+#include "node/services/inventory/seating/seating.h"
+#include "schemas/runtime/assert.h"
+
+_Static_assert(RESERVATION_PRICES_MINOR_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX, "a price for each item");
+/* All parts together have no more items, and no more freed items, than the schema allows each of them. */
+#define IMPOSSIBLE_ITEMS (2 * (RESERVATION_PARTS_COUNT_MAX - 1) * RESERVATION_ITEMS_COUNT_MAX)
+#define NEVER_STORED_BYTES                                                                                             \
+    (RESERVATION_ASSIGNMENTS_COUNT_MAX * UNIT_ASSIGNMENT_ENCODED_MAX +                                                 \
+        RESERVATION_UNIT_MOVES_COUNT_MAX * UNIT_MOVE_ENCODED_MAX +                                                     \
+        RESERVATION_METADATA_COUNT_MAX * METADATA_ENTRY_ENCODED_MAX +                                                  \
+        RESERVATION_SOLD_TERMS_COUNT_MAX * SOLD_TERMS_ENCODED_MAX +                                                    \
+        RESERVATION_MOVE_FEES_COUNT_MAX * RESERVATION_FEE_ENCODED_MAX +                                                \
+        RESERVATION_CANCELLATION_COUNT_MAX * RESERVE_CANCEL_PERIOD_ENCODED_MAX)
+_Static_assert(
+    RESERVATION_ENCODED_MAX - IMPOSSIBLE_ITEMS * RESERVE_ITEM_ENCODED_MAX - NEVER_STORED_BYTES <= STATE_VALUE_BYTES_MAX,
+    "a reservation is a value of the state");
+
+static void add_provider (const struct id *provider, struct feed_event *event)
+{
+    for (size_t i = 0; i < event->providers_count; i++)
+        if (id_equal (&event->providers[i], provider))
+            return;
+    event->providers[event->providers_count++] = *provider;
+}
+
+static void add_providers (struct service_call *call, const struct reservation *reservation, struct feed_event *event)
+{
+    for (size_t i = 0; i < reservation->items_count; i++) {
+        struct offer_head head;
+        if (!offer_head_load (call, &reservation->items[i].offer, &head)) {
+            service_damage (call); /* offers are never deleted */
+            return;
+        }
+        add_provider (&head.provider, event);
+    }
+    for (size_t i = 0; i < reservation->parts_count; i++)
+        for (size_t k = 0; k < reservation->parts[i].providers_count; k++)
+            add_provider (&reservation->parts[i].providers[k], event);
+}
+
+/* Whoever loses an item by the change hears of it, too. */
+static void publish (struct service_call *call, const struct reservation *before, const struct reservation *reservation)
+{
+    struct id providers[2 * RESERVATION_ITEMS_COUNT_MAX];
+    struct feed_event event = {
+        .kind = FEED_KIND_RESERVATION,
+        .entity = reservation->reservation,
+        .version = reservation->version,
+        .has_reservation_state = true,
+        .reservation_state = reservation->state,
+        .has_reservation_stage = true,
+        .reservation_stage = reservation->history[reservation->history_count - 1].stage,
+        .providers = providers,
+        .has_customer = !reservation->has_whole, /* he hears of the whole */
+        .customer = reservation->customer,
+        .actor = reservation->history[reservation->history_count - 1].actor,
+    };
+    if (reservation->updates != before->updates) {
+        event.has_details_only = event.details_only = true;
+        event.reservation_stage = reservation->stage;
+        event.actor = call->principal.id;
+    }
+    if (reservation->version > 1 && !call->damaged)
+        reserve_event_compare (before, reservation, &event);
+    add_providers (call, reservation, &event);
+    add_providers (call, before, &event);
+    if (!call->damaged)
+        events_add (call, &event);
+}
+
+void reserve_store (struct service_call *call, const struct reservation *reservation)
+{
+    maitre_assert (reservation->prices_minor_count == reservation->items_count);
+    maitre_assert (reservation->items_count <= RESERVATION_ITEMS_COUNT_MAX);
+    maitre_assert (reservation->history_count >= 1);
+    struct reservation before = {0};
+    size_t mark = call->arena->used;
+    if (reservation->version > 1 && !reserve_load (call, &reservation->reservation, &before))
+        service_damage (call);
+    if (!(reservation->state == RESERVE_STATE_EXPIRED && PLANTED (FEED_TIME_UNHEARD)))
+        publish (call, &before, reservation);
+    reserve_parts_tell (call, reservation);
+    reserve_limit_index (call, reservation);
+    reserve_units_follow (call, reservation);
+    if (reservation->has_promotion)
+        promotion_follow (call, reservation);
+    seating_pacing_store (call, reservation);
+    contact_retention_queue_reservation (call, reservation);
+    reserve_lookup_store (call, reservation);
+    if (reservation->version > 1 && !call->damaged)
+        settlement_follow (
+            call, (struct folio_booking){.reservation = &before}, (struct folio_booking){.reservation = reservation});
+    call->arena->used = mark;
+}
+
+void reserve_store_update (struct service_call *call, struct reservation *reservation)
+{
+    reservation->has_updates = true;
+    reservation->updates++;
+    reservation->version++;
+    reserve_store (call, reservation);
+}
+
+/* The diagram of reserve.h; staying where it is is a move. */
+static bool may_enter (const struct reservation *reservation, enum reserve_state state)
+{
+    if (reservation->history_count == 0)
+        return state == RESERVE_STATE_HELD || state == RESERVE_STATE_CONFIRMED ||
+               reservation->stage == RESERVE_STAGE_WAITING;
+    switch ((enum reserve_state) reservation->state) {
+    case RESERVE_STATE_HELD:
+        return state != RESERVE_STATE_CANCELLED;
+    case RESERVE_STATE_CONFIRMED:
+        return state == RESERVE_STATE_CONFIRMED || state == RESERVE_STATE_CANCELLED;
+    case RESERVE_STATE_RELEASED: /* it waited, and gets a place or leaves */
+        return reservation->stage == RESERVE_STAGE_WAITING ? state == RESERVE_STATE_HELD
+                                                           : reservation->stage == RESERVE_STAGE_LEFT;
+    case RESERVE_STATE_CANCELLED: /* it is reinstated */
+        return state == RESERVE_STATE_CONFIRMED;
+    case RESERVE_STATE_EXPIRED:
+        break;
+    }
+    return false;
+}
+
+void reserve_enter (
+    struct service_call *call, struct reservation *reservation, enum reserve_state state, const struct id *actor)
+{
+    maitre_assert (may_enter (reservation, state));
+    struct reserve_event *history = service_alloc (call, RESERVATION_HISTORY_COUNT_MAX * sizeof *history);
+    size_t count = reservation->history_count;
+    if (count > 0)
+        memcpy (history, reservation->history, count * sizeof *history);
+    if (count == RESERVATION_HISTORY_COUNT_MAX) {
+        /* The first event says who made it and when: the second oldest goes. */
+        memmove (history + 1, history + 2, (count - 2) * sizeof *history);
+        count--;
+    }
+    maitre_assert (count < RESERVATION_HISTORY_COUNT_MAX);
+    reservation->state = state;
+    reserve_stage_follow (reservation);
+    history[count++] = (struct reserve_event){.at_ms = call->time_ms,
+        .state = state,
+        .actor = *actor,
+        .has_stage = reservation->has_stage,
+        .stage = reservation->stage};
+    reservation->history = history;
+    reservation->history_count = count;
+    reservation->version++;
+    maitre_assert (reservation->history[reservation->history_count - 1].state == reservation->state);
+}
