@@ -135,9 +135,9 @@ static void check_mandatory (
         return;
     if (charged > (units > earlier ? units - earlier : 0))
         calls_fail ("a stay pays twice for a mandatory extra", &booking->reservation);
-    for (size_t i = 0; i < booking->stays_count; i++)
-        if (booking->stays[i].joined && booking->stays[i].first < first && id_equal (&booking->stays[i].offer, offer))
-            return; /* it goes on after a gap */
+    for (size_t i = 0; (booking->version > 1 || booking->has_whole) && i < booking->items_count; i++)
+        if (booking->items[i].first + booking->items[i].count < first)
+            return; /* it may go on after nights that were given up */
     if (charged + units_in (booking, NULL, first - 1) < units)
         calls_fail ("a stay does not pay for a mandatory extra", &booking->reservation);
 }

@@ -43,6 +43,7 @@ struct model_room {
     int rate, stay;
     double price, base, charge;
     bool flat;
+    double saved; /* of a promise: by the room that it would choose */
 };
 
 struct model_night {
@@ -193,7 +194,8 @@ static inline struct model_charge model_step (const struct model *m, int chain, 
 
 static inline bool model_is_dearer (const struct model_room *a, const struct model_room *b)
 {
-    const double keys[] = {a->charge - b->charge, a->price - b->price, a->base - b->base, a->flat - b->flat};
+    const double keys[] = {
+        a->saved - b->saved, a->charge - b->charge, a->price - b->price, a->base - b->base, a->flat - b->flat};
     for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
         if (keys[i] < -MODEL_TINY || keys[i] > MODEL_TINY)
             return keys[i] > 0;
@@ -249,7 +251,7 @@ struct model_balance {
     int promise[MODEL_ITEMS];    /* of each room, or -1 */
     double covered[MODEL_ITEMS]; /* the charges that each room stands for */
     double fee;
-    bool is_changed;
+    bool is_changed, is_charged;
 };
 
 /* The cheapest free room at the promise's rate that costs no less, or else the dearest; -1 if there is none. */
@@ -271,6 +273,11 @@ static inline struct model_balance model_weigh (struct model_night *promises, co
 {
     struct model_balance balance = {0};
     memset (balance.promise, -1, sizeof balance.promise);
+    for (struct model_room *promise = promises->list; promise < promises->list + promises->count; promise++) {
+        int r = model_choose (promise, rooms, balance.promise);
+        promise->saved = promise->charge - model_fee (promise, r >= 0 ? &rooms->list[r] : NULL);
+        balance.is_charged |= promise->charge > MODEL_TINY;
+    }
     model_sort (promises);
     for (int p = 0; p < promises->count; p++) {
         int r = model_choose (&promises->list[p], rooms, balance.promise);
@@ -363,13 +370,14 @@ static inline void model_change (struct model *m, const struct model_items *item
     model_commit (m);
     const struct model old = *m;
     struct model_night rooms[MODEL_NIGHTS];
-    bool changed[MODEL_NIGHTS], beyond_terms = false;
+    bool changed[MODEL_NIGHTS], charged[MODEL_NIGHTS], beyond_terms = false;
     model_take_items (&old, items, m);
     model_rooms (m, rooms);
     m->fees = 0;
     for (int night = 0; night < MODEL_NIGHTS; night++) {
         struct model_balance balance = model_weigh (&m->promised[night], &rooms[night]);
         m->fees += balance.fee;
+        charged[night] = balance.is_charged;
         changed[night] = balance.is_changed || m->promised[night].price > rooms[night].price;
         for (int r = 0; r < rooms[night].count; r++) {
             m->least[rooms[night].list[r].stay] += balance.covered[r];
@@ -377,7 +385,7 @@ static inline void model_change (struct model *m, const struct model_items *item
         }
     }
     for (int night = 0; night < MODEL_NIGHTS; night++) /* the other nights simply follow the terms */
-        if (m->promised[night].list[0].charge < MODEL_TINY || (!changed[night] && !beyond_terms))
+        if (!charged[night] || (!changed[night] && !beyond_terms))
             m->promised[night].price = m->promised[night].count = 0;
 }
 

@@ -56,8 +56,8 @@ struct pricing_input {
     struct bytes old_currency;
     const struct promotion_use *promotion; /* or NULL */
     uint64_t remainder_minor;              /* added to the agreed price of the first unit on its first night */
-    /* Items with the same number, unless that is 0, are one stay despite a gap between them. */
-    uint8_t joined[RESERVATION_ITEMS_COUNT_MAX], old_joined[RESERVATION_ITEMS_COUNT_MAX];
+    /* Each item has a bit for the items whose stay it continues despite a gap. */
+    uint32_t joined[RESERVATION_ITEMS_COUNT_MAX], old_joined[RESERVATION_ITEMS_COUNT_MAX];
     struct pricing_fixed fixed[RESERVATION_ITEMS_COUNT_MAX]; /* of each old item */
 };
 

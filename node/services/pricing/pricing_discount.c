@@ -97,10 +97,18 @@ static wide full_weight_of (
     return each * line->count * weight_of_days (promotion, day, amount_min (day + 1, end_day));
 }
 
+static bool is_room (const struct reserve_line *line)
+{
+    return line->kind == RESERVE_LINE_KIND_ITEM || line->included;
+}
+
 static wide weight_of (const struct priced *priced, size_t i, const struct promotion_use *promotion, uint64_t end_day)
 {
     wide weight = full_weight_of (priced, i, promotion, end_day);
-    return priced->limits != NULL ? weight * priced->limits->rates[priced->lines[i].item] / priced->highest : weight;
+    const struct reserve_line *line = &priced->lines[i];
+    if (priced->limits == NULL)
+        return weight;
+    return is_room (line) ? weight * priced->limits->rates[line->item] / priced->highest : 0;
 }
 
 static wide weight_of_all (const struct priced *priced, const struct promotion_use *promotion, uint64_t end_day)
@@ -135,10 +143,10 @@ static void skip_added (
     meter_charge (priced->count * old.count);
     for (size_t i = 0; i < priced->count; i++) {
         const struct reserve_line *line = &priced->lines[i];
-        bool is_room = line->kind == RESERVE_LINE_KIND_ITEM || line->included, had_share = false;
+        bool had_share = false;
         for (size_t k = 0; k < old.count && !had_share; k++)
             had_share = !old.skipped[k] && keeps (input, line->item, old.lines[k].item) &&
-                        (is_room || bytes_equal (old.lines[k].code, line->code));
+                        (is_room (line) || bytes_equal (old.lines[k].code, line->code));
         priced->skipped[i] = !had_share;
     }
     if (weight_of_all (priced, even, UINT64_MAX) < (wide) total_minor * FULL_RATE)

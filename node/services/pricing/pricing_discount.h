@@ -13,7 +13,7 @@
 
 #define PRICING_FULL_RATE UINT64_C (1000000000)
 
-/* The part of each item's price that a discount may take, of PRICING_FULL_RATE. It is shared out in proportion to that. */
+/* The part of each item's room price that a discount may take, of PRICING_FULL_RATE. It is shared out in proportion to that. */
 struct pricing_discount_limits {
     uint64_t rates[RESERVATION_ITEMS_COUNT_MAX];
 };

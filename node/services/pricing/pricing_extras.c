@@ -97,7 +97,7 @@ static void plan_extra (
 }
 
 static void plan_items (const struct pricing_work *work, const struct reserve_item *items, size_t count,
-    const uint8_t *joined, struct pricing_once *once)
+    const uint32_t *joined, struct pricing_once *once)
 {
     pricing_once_init (work->call, once, count, joined);
     size_t mark = work->call->arena->used, order[RESERVATION_ITEMS_COUNT_MAX];

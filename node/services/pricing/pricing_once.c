@@ -14,7 +14,8 @@ struct pricing_once_entry {
     uint8_t code[PRICE_CODE_LEN_MAX];
     size_t code_len;
     uint64_t per, price_minor;
-    uint8_t joined;   /* see pricing_input */
+    size_t index;     /* of the item */
+    uint32_t joined;  /* see pricing_input */
     uint32_t due;     /* the quantity that does not come from an earlier item */
     uint32_t leaving; /* the quantity that no later item continues */
 };
@@ -29,7 +30,8 @@ static bool is_extra (const struct pricing_once_entry *entry, const struct id *o
     return entry->per == per && id_equal (&entry->item->offer, offer) && bytes_equal (code_of (entry), code);
 }
 
-void pricing_once_init (struct service_call *call, struct pricing_once *once, size_t items_count, const uint8_t *joined)
+void pricing_once_init (
+    struct service_call *call, struct pricing_once *once, size_t items_count, const uint32_t *joined)
 {
     *once = (struct pricing_once){.capacity = items_count * ITEM_ENTRIES_MAX, .joined = joined};
     once->entries = service_alloc (call, once->capacity * sizeof *once->entries);
@@ -46,6 +48,7 @@ void pricing_once_add (
         .bucket_s = zone_bucket_s (stay->offer.bucket_kind, stay->offer.slot_minutes),
         .code_len = extra->code.len,
         .per = extra->per,
+        .index = stay->index,
         .joined = once->joined[stay->index],
         .price_minor = extra->price_minor,
         .due = (uint32_t) quantity,
@@ -57,7 +60,7 @@ void pricing_once_add (
 static bool continues (const struct pricing_once_entry *earlier, const struct pricing_once_entry *later, bool any_offer)
 {
     uint64_t end = earlier->item->first + pricing_nights (earlier->item);
-    bool after_gap = any_offer && later->joined != 0 && later->joined == earlier->joined && end < later->item->first;
+    bool after_gap = any_offer && (later->joined >> earlier->index & 1) != 0 && end < later->item->first;
     if (end != later->item->first && (!after_gap || PLANTED (LAW_3_GAP_PAYS_AGAIN)))
         return false;
     if (!any_offer)

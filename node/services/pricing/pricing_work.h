@@ -23,7 +23,7 @@ struct pricing_kept {
 struct pricing_once {
     struct pricing_once_entry *entries;
     size_t count, capacity;
-    const uint8_t *joined; /* of each item: see pricing_input */
+    const uint32_t *joined; /* of each item: see pricing_input */
 };
 
 struct pricing_work {
@@ -110,7 +110,7 @@ void pricing_extras_add (struct pricing_work *work, const struct pricing_stay *s
 /* ---- pricing_once.c */
 
 void pricing_once_init (
-    struct service_call *call, struct pricing_once *once, size_t items_count, const uint8_t *joined);
+    struct service_call *call, struct pricing_once *once, size_t items_count, const uint32_t *joined);
 void pricing_once_add (
     struct pricing_once *once, const struct pricing_stay *stay, const struct extra *extra, uint64_t quantity);
 

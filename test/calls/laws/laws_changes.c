@@ -44,8 +44,7 @@ static int64_t saved_by_gaps (struct calls_world *world, const struct laws_items
         const struct offer *offer = calls_load (world, TABLE_OFFER, &item->offer);
         bool after_gap = false;
         for (const struct reserve_item *other = items->list; other < items->list + items->count; other++)
-            after_gap =
-                after_gap || (id_equal (&other->offer, &item->offer) && other->first + other->count < item->first);
+            after_gap = after_gap || other->first + other->count < item->first;
         for (size_t i = 0; after_gap && i < offer->extras_count; i++)
             sum += offer->extras[i].per == EXTRA_BASIS_STAY ? offer->extras[i].price_minor * item->quantity : 0;
     }

@@ -86,7 +86,8 @@ static bool mistake_price (const struct laws_booking *booking)
 {
     struct laws_items items = booking->items;
     const struct reserve_item *first = booking->shown->items;
-    items.list->has_agreed_price_minor = true;
+    for (size_t i = 0; i < items.count; i++)
+        items.list[i].has_agreed_price_minor = i == 0 || first[i].has_agreed_price_minor;
     items.list->agreed_price_minor = calls_below (booking->world, 30000);
     if (!laws_move (booking, booking->desk, items))
         return false;

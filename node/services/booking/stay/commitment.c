@@ -171,7 +171,7 @@ static struct commitments room_for (struct walk *walk, size_t pairs)
 static void add_raised (struct commitments *all, const struct night_pair *pair, uint64_t by_micro)
 {
     const struct commitment *old = pair->commitment;
-    if (old == NULL || (old->charge_micro == 0 && by_micro >= ROUNDING_MICRO)) {
+    if (old == NULL || (old->charge_micro < ROUNDING_MICRO && by_micro >= ROUNDING_MICRO)) {
         add (all, commit (pair->room, by_micro), pair);
         return;
     }
@@ -208,7 +208,7 @@ static void add_settled (struct commitments *all, const struct night_pair *pair,
 /* Counts the pairs' fees as those before or after the change. Returns their sum for one night. */
 static uint64_t add_fees (struct walk *walk, const struct night_pair *pairs, size_t count, bool after)
 {
-    uint64_t sum = 0;
+    uint64_t sum = 0, discount = 0, lost = 0;
     for (const struct night_pair *pair = pairs; pair < pairs + count && pair->commitment != NULL; pair++) {
         size_t at = 0;
         while (at < walk->fees_count && at + 1 < FEE_RATES_MAX && walk->fees[at].tax_rate != pair->commitment->tax_rate)
@@ -216,12 +216,13 @@ static uint64_t add_fees (struct walk *walk, const struct night_pair *pairs, siz
         if (at == walk->fees_count)
             walk->fees[walk->fees_count++].tax_rate = pair->commitment->tax_rate;
         *(after ? &walk->fees[at].after : &walk->fees[at].before) += pair->fee_micro * room_nights (walk, pair);
-        if (after)
-            walk->discount +=
-                amount_share (pair->commitment->discount_micro, pair->fee_micro, pair->commitment->charge_micro) *
-                room_nights (walk, pair);
+        discount += amount_share (pair->commitment->discount_micro, pair->fee_micro, pair->commitment->charge_micro) *
+                    pair->quantity;
+        lost = amount_less (pair->commitment->night_minor, walk->after->price_minor) * NIGHT_MICRO;
         sum += pair->fee_micro * pair->quantity;
     }
+    if (after)
+        walk->discount += (wide) amount_min (discount, amount_less (lost, sum)) * (walk->end - walk->first);
     return sum;
 }
 
@@ -256,6 +257,15 @@ static bool only_reprices (const struct walk *walk)
     return reprices && after->price_minor != before->price_minor;
 }
 
+/* What the room keeps of its own commitment when this fee is waived: the rest, or as much as its terms say. */
+static uint64_t own_cover (const struct night_pair *pair, uint64_t fee_micro)
+{
+    if (pair->commitment == NULL || pair->room == NULL)
+        return 0;
+    uint64_t charge = pair->commitment->charge_micro;
+    return amount_max (charge - fee_micro, amount_min (charge, pair->room->own.charge_micro));
+}
+
 /* Lowers the fees of a change by the desk: a price that it lowers is no loss, and it can waive the rest. `was_micro` is the
  * night's fee before the change. True if the fee is less than the commitments alone say. */
 static bool forgive (
@@ -272,7 +282,7 @@ static bool forgive (
             pair->fee_micro = amount_min (own, all->fees_micro[pair->commitment - all->list]);
         left += pair->fee_micro * pair->quantity;
         if (waiver == COMMITMENT_WAIVES_CHANGE) /* a room that is exchanged passes no charge on */
-            pair->covered_micro = pair->commitment != NULL ? pair->commitment->charge_micro - own : 0;
+            pair->covered_micro = own_cover (pair, own);
     }
     fee = amount_min (amount_min (fee, left), waiver == COMMITMENT_WAIVES_NOTHING  ? UINT64_MAX
                                               : waiver == COMMITMENT_WAIVES_CHANGE ? was_micro

@@ -13,12 +13,18 @@ static bool same_rate (const struct commitment *a, const struct commitment *b)
     return id_equal (&a->offer, &b->offer) && bytes_equal (a->rate_plan, b->rate_plan);
 }
 
+/* A millionth that was cut off must decide no order. */
+static uint64_t rounded (uint64_t micro)
+{
+    return (micro + 50) / 100 * 100;
+}
+
 int night_compare (const void *a, const void *b)
 {
     const struct commitment *x = a, *y = b;
-    const uint64_t keys[][2] = {{x->charge_micro, y->charge_micro}, {x->price_minor, y->price_minor},
-        {x->base_minor, y->base_minor}, {x->discount_micro, y->discount_micro}, {x->flat, y->flat},
-        {x->tax_rate, y->tax_rate}, {x->night_minor, y->night_minor}, {x->detached, y->detached}};
+    const uint64_t keys[][2] = {{rounded (x->charge_micro), rounded (y->charge_micro)},
+        {x->price_minor, y->price_minor}, {x->base_minor, y->base_minor}, {x->discount_micro, y->discount_micro},
+        {x->flat, y->flat}, {x->tax_rate, y->tax_rate}, {x->night_minor, y->night_minor}, {x->detached, y->detached}};
     for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
         if (keys[i][0] != keys[i][1])
             return keys[i][0] > keys[i][1] ? -1 : 1;
@@ -108,6 +114,13 @@ static void read_stay (struct night_source *source, const struct stay *stay, uin
     }
 }
 
+static int compare_rooms (const void *a, const void *b)
+{
+    const struct night_room *x = a, *y = b;
+    int order = night_compare (&x->own, &y->own);
+    return order != 0 ? order : (x->net_micro > y->net_micro) - (x->net_micro < y->net_micro);
+}
+
 void night_read (struct night_source *source, const struct offer_head *pool, uint64_t night, uint64_t *end)
 {
     source->count = 0;
@@ -115,7 +128,7 @@ void night_read (struct night_source *source, const struct offer_head *pool, uin
     for (size_t s = 0; s < source->list->count; s++)
         if (night < source->list->stays[s].end && stay_offers_are_alike (&source->list->stays[s].head, pool))
             read_stay (source, &source->list->stays[s], night, end);
-    qsort (source->rooms, source->count, sizeof *source->rooms, night_compare);
+    qsort (source->rooms, source->count, sizeof *source->rooms, compare_rooms);
 }
 
 /* ---- pairs */
@@ -152,30 +165,41 @@ static size_t choose_room (
     return best;
 }
 
-static int compare_pointers (const void *a, const void *b)
+struct claim {
+    const struct commitment *commitment;
+    uint64_t saved_micro; /* by the room that it would choose */
+};
+
+static int compare_claims (const void *a, const void *b)
 {
-    return night_compare (*(const struct commitment *const *) a, *(const struct commitment *const *) b);
+    const struct claim *x = a, *y = b;
+    if (x->saved_micro != y->saved_micro)
+        return x->saved_micro > y->saved_micro ? -1 : 1;
+    return night_compare (x->commitment, y->commitment);
 }
 
-/* The highest charge chooses first. */
+/* The commitment whose fee a room lowers most chooses first. */
 static size_t match (
     const struct night_source *source, const struct commitment *commitments, size_t count, struct night_pair *pairs)
 {
-    const struct commitment **order = service_alloc (source->list->call, count * sizeof *order);
+    struct claim *order = service_alloc (source->list->call, count * sizeof *order);
     uint64_t *spare = service_alloc (source->list->call, source->count * sizeof *spare);
     size_t made = 0;
     for (size_t r = 0; r < source->count; r++)
         spare[r] = source->rooms[r].own.quantity;
+    for (size_t i = 0; i < count; i++) {
+        size_t r = choose_room (source, spare, &commitments[i]);
+        uint64_t fee = night_fee_micro (&commitments[i], r != SIZE_MAX ? &source->rooms[r] : NULL);
+        order[i] = (struct claim){&commitments[i], rounded (commitments[i].charge_micro - fee)};
+    }
+    qsort (order, count, sizeof *order, compare_claims);
     for (size_t i = 0; i < count; i++)
-        order[i] = &commitments[i];
-    qsort (order, count, sizeof *order, compare_pointers);
-    for (size_t i = 0; i < count; i++)
-        for (uint64_t open = order[i]->quantity; open > 0; open -= pairs[made++].quantity) {
-            size_t r = choose_room (source, spare, order[i]);
+        for (uint64_t open = order[i].commitment->quantity; open > 0; open -= pairs[made++].quantity) {
+            size_t r = choose_room (source, spare, order[i].commitment);
             const struct night_room *room = r != SIZE_MAX ? &source->rooms[r] : NULL;
-            uint64_t fee = night_fee_micro (order[i], room);
-            pairs[made] = (struct night_pair){
-                order[i], room, room != NULL ? amount_min (open, spare[r]) : open, fee, order[i]->charge_micro - fee};
+            uint64_t fee = night_fee_micro (order[i].commitment, room);
+            pairs[made] = (struct night_pair){order[i].commitment, room,
+                room != NULL ? amount_min (open, spare[r]) : open, fee, order[i].commitment->charge_micro - fee};
             if (room != NULL)
                 spare[r] -= pairs[made].quantity;
         }

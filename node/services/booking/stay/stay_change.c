@@ -125,12 +125,25 @@ void stay_sell (struct service_call *call, struct reservation *reservation)
 
 /* ---- what a customer cannot give up */
 
-static void mark_gaps (const struct reservation *reservation, uint8_t *joined)
+static void mark_gaps (const struct reservation *reservation, uint32_t *joined)
 {
-    for (size_t i = 0; i < reservation->items_count; i++) {
-        const struct sold_stay *sold = stay_of_item (reservation, i);
-        joined[i] = sold->joined ? (uint8_t) (1 + (sold - reservation->stays)) : 0;
+    for (size_t k = 0; k < reservation->items_count; k++) {
+        const struct sold_stay *sold = stay_of_item (reservation, k);
+        for (size_t i = 0; sold->joined && i < reservation->items_count; i++)
+            joined[k] |= (uint32_t) (stay_of_item (reservation, i) == sold) << i;
     }
+}
+
+/* Whether new items i and k are what is left of two old ones that followed each other, at whatever rates. */
+static bool were_adjacent (const struct pricing_input *input, size_t i, size_t k)
+{
+    const uint8_t *continues = input->lineage.continues;
+    if (continues[i] == 0 || continues[k] == 0)
+        return false;
+    const struct reserve_item *first = &input->old_items[continues[i] - 1],
+                              *second = &input->old_items[continues[k] - 1];
+    return reserve_item_end (first) == second->first && reserve_item_end (&input->items[i]) > first->first &&
+           input->items[k].first < reserve_item_end (second);
 }
 
 void stay_prepare_pricing (const struct stay_list *before, struct pricing_input *input)
@@ -140,6 +153,9 @@ void stay_prepare_pricing (const struct stay_list *before, struct pricing_input 
     stay_divide (call, before, &wanted);
     mark_gaps (&wanted, input->joined);
     mark_gaps (before->reservation, input->old_joined);
+    for (size_t i = 0; i < input->count; i++)
+        for (size_t k = 0; k < input->count; k++)
+            input->joined[k] |= (uint32_t) were_adjacent (input, i, k) << i;
     for (size_t s = 0; s < before->count && before->reservation->state == RESERVE_STATE_CONFIRMED; s++) {
         const struct stay *stay = &before->stays[s];
         if (is_desk (stay) || stay_closes_ms (stay) > call->time_ms)
