@@ -30,7 +30,7 @@
  *  11. A provider's short name is registered to it, only owners change photos, a photo's file never changes, and
  *      customers book within the sale window (calls_check_presentation.c).
  *  12. A read that runs in slices gives the same reply as one that does not (calls_check_slices.c).
- *  13. The ten laws of money hold, and the services agree with the model of their rules (laws/laws.h).
+ *  13. The ten laws of money hold, and the services agree with the model of their rules (laws.h).
  */
 #ifndef MAITRED_TEST_CALLS_CALLS_H
 #define MAITRED_TEST_CALLS_CALLS_H

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "test/calls/laws/laws.h"
+#include "test/calls/laws.h"
 #include "test/sim/planted.h"
 
 #define WORLD_STEPS 500

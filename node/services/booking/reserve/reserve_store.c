@@ -1,5 +1,5 @@
 /* Stores a changed reservation, with its event, indexes, units and folio. */
-#include "node/services/base/events_add.h"
+#include "node/services/base/feed/events_add.h"
 #include "node/services/billing/invoice/settlement.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/pricing/promotion.h"

@@ -38,7 +38,7 @@ struct walk {
         wide before, after;
     } fees[FEE_RATES_MAX];
     size_t fees_count;
-    wide covered[STAYS_MAX], discount;
+    wide covered[STAYS_MAX], listed[STAYS_MAX], discount;
     struct draft *drafts;
     size_t drafts_count;
     bool differs_from_terms, too_many;
@@ -348,6 +348,7 @@ static void settle (struct walk *walk, struct commitments *all, uint64_t night_m
         add (&anew, commit (room, is_no_show ? 0 : pair->covered_micro), pair);
         restarts = restarts || is_no_show;
         walk->covered[room->stay] += pair->covered_micro * room_nights (walk, pair);
+        walk->listed[room->stay] += room->agreed ? 0 : pair->covered_micro * room_nights (walk, pair);
         /* What the desk adds has no charge yet, which must not spread the charges of the other rooms over it. */
         bool is_added = walk->change->by_desk && pair->commitment == NULL && room->own.charge_micro > 0;
         walk->differs_from_terms =
@@ -437,8 +438,10 @@ static void finish (struct walk *walk, struct reservation *reservation)
     for (size_t i = 0; i < walk->fees_count; i++)
         fee_rates_add (&change->fees, walk->fees[i].tax_rate,
             (int64_t) to_minor (walk->fees[i].after) - (int64_t) to_minor (walk->fees[i].before));
-    for (size_t s = 0; s < change->after->count; s++)
+    for (size_t s = 0; s < change->after->count; s++) {
         change->covered_minor[s] = to_minor (walk->covered[s]);
+        change->listed_minor[s] = to_minor (walk->listed[s]);
+    }
     change->discount_minor =
         to_minor (walk->discount + NIGHT_MICRO - (wide) 2 * ROUNDING_MICRO); /* up, as the fee is rounded down */
 }

@@ -30,6 +30,7 @@ struct commitment_change {
     /* Results */
     struct fee_rates fees;             /* negative where nights have come back */
     uint64_t covered_minor[STAYS_MAX]; /* cancelling each of the new stays costs at least this */
+    uint64_t listed_minor[STAYS_MAX];  /* the part of that on rooms whose price is not agreed */
     uint64_t discount_minor;           /* by which a discount has lowered all fees for changes */
 };
 

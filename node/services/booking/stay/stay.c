@@ -173,6 +173,20 @@ static uint64_t count_policy_fees (const struct reservation *reservation, const 
     return fees;
 }
 
+void stay_find_chains (struct stay *stay)
+{
+    const struct reservation *reservation = stay->all->reservation;
+    struct reserve_item items[RESERVATION_ITEMS_COUNT_MAX];
+    for (size_t i = 0; i < reservation->items_count; i++) {
+        items[i] = reservation->items[i];
+        items[i].agreed_price_minor = 0;
+    }
+    for (size_t i = 0; i < stay->all->lines_count; i++) /* equal items are ordered by what they cost */
+        if (is_of_items (&stay->all->lines[i], stay->items) && stay->all->lines[i].kind == RESERVE_LINE_KIND_ITEM)
+            items[stay->all->lines[i].item].agreed_price_minor += net_of (&stay->all->lines[i]);
+    chain_find_joined (items, reservation->items_count, stay->items, stay->sold.joined, &stay->chains);
+}
+
 static void read_stay (const struct reservation *reservation, const struct sold_stay *sold, struct stay *stay)
 {
     for (size_t i = 0; i < reservation->items_count; i++) {
@@ -188,7 +202,7 @@ static void read_stay (const struct reservation *reservation, const struct sold_
         stay->chains.list[0] = (struct item_chain){
             stay->first, stay->end - stay->first, count_policy_fees (reservation, stay), stay->items};
     else
-        chain_find_joined (reservation->items, reservation->items_count, stay->items, sold->joined, &stay->chains);
+        stay_find_chains (stay);
     for (size_t i = 0; i < stay->all->lines_count; i++) {
         const struct reserve_line *line = &stay->all->lines[i];
         uint64_t *sum = line->kind == RESERVE_LINE_KIND_ITEM || line->included ? &stay->price_minor

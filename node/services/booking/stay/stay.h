@@ -67,6 +67,9 @@ bool stay_offers_are_alike (const struct offer_head *a, const struct offer_head 
 /* The price of the items' nights from `first` to before `end`. */
 uint64_t stay_price (const struct stay *stay, uint32_t items, uint64_t first, uint64_t end);
 
+/* Gives it a chain for each set of rooms that arrive and leave together. */
+void stay_find_chains (struct stay *stay);
+
 /* Chain c has the rooms of item i from *skipped on. Returns their number. */
 uint64_t stay_chain_rooms (const struct stay *stay, size_t c, size_t i, uint64_t *skipped);
 

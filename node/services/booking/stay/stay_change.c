@@ -134,16 +134,34 @@ static void mark_gaps (const struct reservation *reservation, uint32_t *joined)
     }
 }
 
-/* Whether new items i and k are what is left of two old ones that followed each other, at whatever rates. */
-static bool were_adjacent (const struct pricing_input *input, size_t i, size_t k)
+static bool pays_for_stay (const struct stay_list *list, size_t i)
 {
+    for (const struct reserve_line *line = list->lines; line < list->lines + list->lines_count; line++)
+        if (line->item == i && (line->per == EXTRA_BASIS_STAY || line->per == EXTRA_BASIS_PERSON) && line->mandatory)
+            return true;
+    return false;
+}
+
+/* A guest can change the room type or rate plan within one visit. The later item then has no cleaning of its own. */
+static void mark_visits (const struct stay_list *before, struct pricing_input *input)
+{
+    const struct reserve_item *old = input->old_items;
     const uint8_t *continues = input->lineage.continues;
-    if (continues[i] == 0 || continues[k] == 0)
-        return false;
-    const struct reserve_item *first = &input->old_items[continues[i] - 1],
-                              *second = &input->old_items[continues[k] - 1];
-    return reserve_item_end (first) == second->first && reserve_item_end (&input->items[i]) > first->first &&
-           input->items[k].first < reserve_item_end (second);
+    uint32_t paying = 0;
+    for (size_t i = 0; i < input->old_items_count; i++)
+        paying |= (uint32_t) pays_for_stay (before, i) << i;
+    if (paying == 0)
+        return;
+    for (size_t k = 0; k < input->old_items_count; k++)
+        input->old_joined[k] |= reserve_has_item (paying, k) ? 0 : UINT32_MAX;
+    for (size_t k = 0; k < input->count; k++) {
+        if (continues[k] == 0 || reserve_has_item (paying, continues[k] - 1U) ||
+            input->items[k].first >= reserve_item_end (&old[continues[k] - 1]))
+            continue;
+        for (size_t i = 0; i < input->count; i++)
+            if (continues[i] != 0 && reserve_item_end (&input->items[i]) > old[continues[i] - 1].first)
+                input->joined[k] |= UINT32_C (1) << i;
+    }
 }
 
 void stay_prepare_pricing (const struct stay_list *before, struct pricing_input *input)
@@ -153,9 +171,7 @@ void stay_prepare_pricing (const struct stay_list *before, struct pricing_input 
     stay_divide (call, before, &wanted);
     mark_gaps (&wanted, input->joined);
     mark_gaps (before->reservation, input->old_joined);
-    for (size_t i = 0; i < input->count; i++)
-        for (size_t k = 0; k < input->count; k++)
-            input->joined[k] |= (uint32_t) were_adjacent (input, i, k) << i;
+    mark_visits (before, input);
     for (size_t s = 0; s < before->count && before->reservation->state == RESERVE_STATE_CONFIRMED; s++) {
         const struct stay *stay = &before->stays[s];
         if (is_desk (stay) || stay_closes_ms (stay) > call->time_ms)

@@ -72,11 +72,10 @@ static struct stay_charge lay_on_nights (const struct stay *stay, size_t c, stru
 /* A deposit or a no-show fee is charged for each room, also under a policy. */
 static uint64_t amount_for_rooms (const struct stay *stay, struct terms_charge charge)
 {
-    const struct reservation *reservation = stay->all->reservation;
     struct stay rooms = *stay;
     uint64_t sum = 0;
     rooms.sold.has_policy = false;
-    chain_find_joined (reservation->items, reservation->items_count, stay->items, stay->sold.joined, &rooms.chains);
+    stay_find_chains (&rooms);
     for (size_t c = 0; c < rooms.chains.count; c++)
         sum += amount_of (&rooms, c, charge);
     return amount_min (sum, stay->price_minor);

@@ -9,7 +9,7 @@ static bool find_limits (
     bool exceeded = false;
     for (size_t s = 0; s < after->count; s++) {
         const struct stay *stay = &after->stays[s];
-        uint64_t reducible = 0, discount = 0, covered = stay->is_no_show ? 0 : change->covered_minor[s];
+        uint64_t reducible = 0, discount = 0, covered = stay->is_no_show ? 0 : change->listed_minor[s];
         for (const struct reserve_line *line = after->lines; line < after->lines + after->lines_count; line++) {
             if ((line->kind != RESERVE_LINE_KIND_ITEM && !line->included) || line->agreed ||
                 !reserve_has_item (stay->items, line->item))
@@ -17,7 +17,7 @@ static bool find_limits (
             reducible += (uint64_t) line->amount_minor;
             discount += line->discount_minor;
         }
-        uint64_t spare = amount_min (amount_less (stay->price_minor + discount, covered), reducible);
+        uint64_t spare = amount_less (reducible, covered);
         exceeded = exceeded || discount > spare + stay->chains.count; /* by more than rounding */
         for (size_t i = 0; i < after->reservation->items_count; i++)
             if (reserve_has_item (stay->items, i) && id_equal (&stay->head.provider, &change->provider))

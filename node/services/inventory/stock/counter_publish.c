@@ -1,6 +1,6 @@
 #include "node/services/inventory/stock/counter.h"
 
-#include "node/services/base/events_add.h"
+#include "node/services/base/feed/events_add.h"
 
 void counter_publish (
     struct service_call *call, const struct offer_head *head, bool sold, uint32_t first, uint32_t last)

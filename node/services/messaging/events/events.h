@@ -14,7 +14,7 @@
 #ifndef MAITRED_NODE_SERVICES_EVENTS_EVENTS_H
 #define MAITRED_NODE_SERVICES_EVENTS_EVENTS_H
 
-#include "node/services/base/events_add.h"
+#include "node/services/base/feed/events_add.h"
 #include "node/services/base/recount/recount.h"
 #include "node/services/base/service_call.h"
 #include "node/services/inventory/stock/offer.h"

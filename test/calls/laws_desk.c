@@ -1,5 +1,5 @@
 /* Experiments at the desk: the laws L4, L8, L9 and L10. */
-#include "test/calls/laws/laws.h"
+#include "test/calls/laws.h"
 
 #include "schemas/generated/invoice.h"
 #include "schemas/generated/report.h"

@@ -1,5 +1,5 @@
 /* Changes that a guest may want for the items of any booking. */
-#include "test/calls/laws/laws.h"
+#include "test/calls/laws.h"
 
 #define ITEMS_MOST 5
 #define OFFERS_MOST 64

@@ -1,6 +1,6 @@
 /* Tells the same changes to three bookings and to the model: the laws L5 and L6. Between two changes, the random calls of
  * the world may pay, refund and invoice these bookings. If one changes a booking itself, the story ends. */
-#include "test/calls/laws/laws.h"
+#include "test/calls/laws.h"
 
 #define CHANGES_MAX 8
 #define GUEST 7 /* Ann */

@@ -1,5 +1,5 @@
 /* The hotels of a story, with random terms. */
-#include "test/calls/laws/laws.h"
+#include "test/calls/laws.h"
 
 #include "schemas/generated/days.h"
 #include "schemas/runtime/placement_hash.h"

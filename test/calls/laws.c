@@ -1,5 +1,5 @@
 /* What stories and experiments share: calls, amounts and verdicts. */
-#include "test/calls/laws/laws.h"
+#include "test/calls/laws.h"
 
 #include <inttypes.h>
 #include <stdio.h>

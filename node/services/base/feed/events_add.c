@@ -1,4 +1,4 @@
-#include "node/services/base/events_add.h"
+#include "node/services/base/feed/events_add.h"
 
 #include "node/services/base/outcomes/outcomes.h"
 

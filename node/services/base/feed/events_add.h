@@ -1,9 +1,9 @@
 /* Adding to the shard's event feed. messaging/events/events.h has its invariants, and reads it.
  *
- * Module: node/services/base, pure; internal to the services.
+ * Module: node/services/base/feed, pure; internal to the services.
  */
-#ifndef MAITRED_NODE_SERVICES_BASE_EVENTS_ADD_H
-#define MAITRED_NODE_SERVICES_BASE_EVENTS_ADD_H
+#ifndef MAITRED_NODE_SERVICES_FEED_EVENTS_ADD_H
+#define MAITRED_NODE_SERVICES_FEED_EVENTS_ADD_H
 
 #include "node/services/base/service_call.h"
 #include "schemas/generated/events.h"

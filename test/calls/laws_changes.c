@@ -1,5 +1,5 @@
 /* Experiments with a guest's own changes: the laws L2, L3 and L7. */
-#include "test/calls/laws/laws.h"
+#include "test/calls/laws.h"
 
 #include "schemas/generated/folio.h"
 
