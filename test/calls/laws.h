@@ -79,7 +79,7 @@ void laws_expect_zero (enum law law, const char *what, const struct laws_sums *s
 /* ---- laws_items.c: these name every choice, so that nothing depends on what a move takes over */
 
 struct laws_items laws_items_of (const struct reservation *shown);
-/* Gives up a night, a room or an extra, if there is more than one night of one room. */
+/* Gives up a night, a room, a guest or an extra, if there is more than one night of one room. */
 struct laws_items laws_items_reduce (struct calls_world *world, struct laws_items items);
 /* Any change within the booking's providers. */
 struct laws_items laws_items_vary (struct calls_world *world, struct laws_items items);

@@ -103,9 +103,16 @@ void laws_try_detour (const struct laws_booking *booking)
 
 void laws_try_reduction (const struct laws_booking *booking)
 {
-    if (laws_move (booking, booking->guest, laws_items_reduce (booking->world, booking->items)))
-        laws_expect (
-            LAW_3, "the bill after giving something up", 0, laws_owed (booking), booking->owed_minor + LAWS_ROUNDING);
+    struct laws_items items = laws_items_vary (booking->world, booking->items);
+    if (calls_chance (booking->world, 50) || !laws_move (booking, booking->guest, items))
+        items = booking->items;
+    for (int round = 0; round < 2; round++) {
+        int64_t before = laws_owed (booking);
+        items = laws_items_reduce (booking->world, items);
+        if (!laws_move (booking, booking->guest, items))
+            return;
+        laws_expect (LAW_3, "the bill after giving something up", 0, laws_owed (booking), before + LAWS_ROUNDING);
+    }
 }
 
 void laws_try_extra (const struct laws_booking *booking)

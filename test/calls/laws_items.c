@@ -23,7 +23,9 @@ struct laws_items laws_items_reduce (struct calls_world *world, struct laws_item
 {
     struct reserve_item *item = &items.list[calls_below (world, items.count)];
     uint64_t choice = calls_below (world, 6);
-    if (choice == 0 && item->extras_count > 0) {
+    if (item->adults > item->quantity && calls_chance (world, 40)) {
+        item->adults--;
+    } else if (choice == 0 && item->extras_count > 0) {
         item->extras_count--;
     } else if (choice <= 1 && item->quantity > 1 && item->adults % item->quantity == 0 && !item->has_people &&
                item->children_count == 0) {

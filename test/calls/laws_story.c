@@ -229,6 +229,10 @@ struct id laws_story_step (struct calls_world *world)
         .items = items_for (&wanted)};
     if (change.action == MOVE && !story.hotels.plain)
         change = draw_rich_change (world);
+    if (change.action == CREATE && !story.hotels.plain && calls_chance (world, 50)) {
+        change.items.list->adults += calls_below (world, 2);
+        change.items.list->has_extras = laws_items_add_extra (world, change.items.list);
+    }
     const char *reasons[COPIES];
     for (enum copy copy = 0; copy < COPIES; copy++)
         reasons[copy] = tell (world, &change, copy);

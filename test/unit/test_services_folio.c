@@ -377,6 +377,16 @@ static void test_discount__does_not_pay_the_charge_of_a_downgrade (void **state)
     assert_int_equal (due (), 7500);
 }
 
+static void test_discount__in_percent_also_lowers_the_loss_under_a_flat_charge (void **state)
+{
+    (void) state;
+    struct cancel_step flat[] = {{.kind = TERMS_CHARGE_KIND_AMOUNT, .value = 3000}};
+    book_with_discount (stay (open_room (w, (struct sale_terms){STEPS (flat)}), 20, 1),
+        (struct discount){.has_percent = true, .percent = 10});
+    OK (move (&alice, at_rate (stay (room, 20, 1), "saver")));
+    assert_int_equal (due (), NIGHT * 9 / 10);
+}
+
 static void test_desk__takes_back_a_mistake_and_the_terms_remain (void **state)
 {
     (void) state;
@@ -413,6 +423,7 @@ int main (void)
         TEST (test_request__to_several_providers_needs_each_deposit),
         TEST (test_discount__neither_pays_a_charge_nor_spreads_to_an_added_stay),
         TEST (test_discount__does_not_pay_the_charge_of_a_downgrade),
+        TEST (test_discount__in_percent_also_lowers_the_loss_under_a_flat_charge),
         TEST (test_desk__takes_back_a_mistake_and_the_terms_remain),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

@@ -102,13 +102,15 @@ static bool is_room (const struct reserve_line *line)
     return line->kind == RESERVE_LINE_KIND_ITEM || line->included;
 }
 
+static uint64_t limit_of (const struct priced *priced, size_t i)
+{
+    return is_room (&priced->lines[i]) ? priced->limits->rates[priced->lines[i].item] : FULL_RATE;
+}
+
 static wide weight_of (const struct priced *priced, size_t i, const struct promotion_use *promotion, uint64_t end_day)
 {
     wide weight = full_weight_of (priced, i, promotion, end_day);
-    const struct reserve_line *line = &priced->lines[i];
-    if (priced->limits == NULL)
-        return weight;
-    return is_room (line) ? weight * priced->limits->rates[line->item] / priced->highest : 0;
+    return priced->limits != NULL ? weight * limit_of (priced, i) / priced->highest : weight;
 }
 
 static wide weight_of_all (const struct priced *priced, const struct promotion_use *promotion, uint64_t end_day)
@@ -136,21 +138,18 @@ static bool keeps (const struct pricing_input *input, size_t i, size_t k)
 }
 
 /* An item or extra that is only added takes no share from the others, whose price and cancellation charges would rise. */
-static void skip_added (
-    struct priced *priced, const struct pricing_input *input, const struct promotion_use *even, uint64_t total_minor)
+static void skip_added (struct priced *priced, const struct pricing_input *input)
 {
     const struct priced old = old_shares (priced->call, input);
     meter_charge (priced->count * old.count);
     for (size_t i = 0; i < priced->count; i++) {
         const struct reserve_line *line = &priced->lines[i];
-        bool had_share = false;
+        bool had_share = priced->limits != NULL && is_room (line);
         for (size_t k = 0; k < old.count && !had_share; k++)
             had_share = !old.skipped[k] && keeps (input, line->item, old.lines[k].item) &&
                         (is_room (line) || bytes_equal (old.lines[k].code, line->code));
         priced->skipped[i] = !had_share;
     }
-    if (weight_of_all (priced, even, UINT64_MAX) < (wide) total_minor * FULL_RATE)
-        memset (priced->skipped, 0, sizeof priced->skipped);
 }
 
 /* The old booking's promotion, with periods that end today. `even` is the same without periods. */
@@ -241,6 +240,15 @@ static bool add_shares (const struct priced *priced, size_t items_count, uint64_
     return true;
 }
 
+static uint64_t highest_limit (const struct priced *priced, const struct promotion_use *promotion)
+{
+    uint64_t highest = 1;
+    for (size_t i = 0; i < priced->count; i++)
+        if (full_weight_of (priced, i, promotion, UINT64_MAX) > 0)
+            highest = amount_max (highest, limit_of (priced, i));
+    return highest;
+}
+
 static bool share_out (struct service_call *call, const struct pricing_input *input, uint64_t less_minor,
     const struct pricing_discount_limits *limits, struct pricing_result *result)
 {
@@ -249,17 +257,18 @@ static bool share_out (struct service_call *call, const struct pricing_input *in
     result->promotion = *input->promotion;
     result->promotion.has_periods = false;
     result->promotion.periods_count = 0;
+    bool passes_on = discount->has_amount_minor && input->old_count > 0;
+    uint64_t amount = amount_less (discount->amount_minor, less_minor);
+    if (passes_on)
+        skip_added (&priced, input);
+    if (limits == NULL && weight_of_all (&priced, &result->promotion, UINT64_MAX) < (wide) amount * FULL_RATE)
+        memset (priced.skipped, 0, sizeof priced.skipped);
     uint64_t price = nearest_share (1, weight_of_all (&priced, &result->promotion, UINT64_MAX), FULL_RATE);
-    uint64_t total = amount_min (price, discount->has_percent ? (price * discount->percent + 50) / 100
-                                                              : amount_less (discount->amount_minor, less_minor));
-    priced.highest = 1;
-    for (size_t i = 0; limits != NULL && i < input->count; i++)
-        priced.highest = amount_max (priced.highest, limits->rates[i]);
-    if (discount->has_amount_minor && input->old_count > 0) {
-        if (limits == NULL)
-            skip_added (&priced, input, &result->promotion, total);
+    uint64_t total = amount_min (price, discount->has_percent ? (price * discount->percent + 50) / 100 : amount);
+    if (limits != NULL)
+        priced.highest = highest_limit (&priced, &result->promotion);
+    if (passes_on)
         keep_past (&priced, input, total, &result->promotion);
-    }
     return add_shares (&priced, input->count, total, result);
 }
 

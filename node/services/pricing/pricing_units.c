@@ -165,12 +165,11 @@ static void draft_package (struct pricing_work *work, const struct pricing_stay 
         pricing_draft (work, stay, &included[i], included[i].quantity);
 }
 
-/* True when the units keep their plan, gain no guests and cost no more. */
-static bool only_reduces (const struct reserve_line *old, const struct reserve_line *line)
+/* True when the units keep their plan and gain no guests. */
+static bool gains_nothing (const struct reserve_line *old, const struct reserve_line *line)
 {
     return old != NULL && bytes_equal (old->code, line->code) && old->has_adults && line->has_adults &&
-           line->adults <= old->adults && line->children_count <= old->children_count &&
-           line->unit_price_minor <= old->unit_price_minor;
+           line->adults <= old->adults && line->children_count <= old->children_count;
 }
 
 /* The base price of kept units. An agreed price above the list price is not shed by changing the guests. */
@@ -190,6 +189,15 @@ static uint64_t kept_base (const struct pricing_work *work, const struct pricing
             pricing_guests_price (&stay->offer, tariff->plan, &guests, base));
     uint64_t percent = (uint64_t) (100 + (tariff->plan != NULL ? tariff->plan->percent : 0));
     return amount_min (base + amount_share (above, 100, percent), MINOR_UNITS_MAX);
+}
+
+/* A smaller party keeps the agreed price, unless the list price is lower. */
+static void keep_agreed (const struct pricing_input *input, const struct reserve_line *old, struct reserve_line *line)
+{
+    uint64_t agreed_minor =
+        pricing_package_minor (input->old_lines, input->old_count, (size_t) (old - input->old_lines));
+    line->has_agreed = line->agreed = agreed_minor < line->unit_price_minor;
+    line->unit_price_minor = amount_min (line->unit_price_minor, agreed_minor);
 }
 
 /* `old` is the line that the units had before their plan, guests or agreed price changed; NULL for new units. */
@@ -219,9 +227,12 @@ static void draft_priced (struct pricing_work *work, struct pricing_stay *stay, 
     line.unit_price_minor = line.agreed
                                 ? item->agreed_price_minor
                                 : pricing_guests_price (&stay->offer, tariff->plan, group, line.base_price_minor);
+    if (!line.agreed && gains_nothing (old, &line) && old->agreed)
+        keep_agreed (work->input, old, &line);
     stay->unchanged[bucket - item->first] = false;
     draft_package (work, stay, tariff->plan, group, &line, units);
-    if (!only_reduces (old, &line)) /* both prices are now without the included extras */
+    if (!gains_nothing (old, &line) ||
+        line.unit_price_minor > old->unit_price_minor) /* both are without the included extras */
         work->result->adds[stay->index] = true;
 }
 

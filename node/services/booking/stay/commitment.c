@@ -131,7 +131,8 @@ static struct commitment commit (const struct night_room *room, uint64_t charge_
 {
     struct commitment made = room->own;
     made.charge_micro = charge_micro;
-    if (!made.flat)
+    if (!made.flat || room->most_micro == room->net_micro) /* a flat charge uses up none of a fixed discount */
+
         made.discount_micro = amount_share (amount_less (made.price_minor * NIGHT_MICRO, room->net_micro),
             amount_min (charge_micro, room->net_micro), room->net_micro);
     return made;
@@ -182,6 +183,7 @@ static void add_raised (struct commitments *all, const struct night_pair *pair, 
     uint64_t fee = night_fee_micro (old, pair->room);
     struct commitment higher = *old, anew = commit (pair->room, old->charge_micro - fee + by_micro);
     higher.charge_micro += by_micro;
+    higher.discount_micro = amount_share (old->discount_micro, higher.charge_micro, old->charge_micro);
     if (fee == 0)
         anew.discount_micro = amount_max (anew.discount_micro, old->discount_micro);
     higher.flat = anew.flat = old->flat && anew.flat;
@@ -368,7 +370,7 @@ static void follow (struct walk *walk, const struct night_pair *pairs, size_t co
 {
     struct commitments all = room_for (walk, count);
     uint64_t night_minor = walk->before->price_minor;
-    bool reprices = only_reprices (walk);
+    bool reprices = walk->after->repriced = only_reprices (walk);
     walk->waiver = reprices ? COMMITMENT_WAIVES_CHANGE : walk->change->waiver;
     for (const struct night_pair *pair = pairs; pair < pairs + count; pair++) {
         night_minor = amount_max (night_minor, pair->commitment != NULL ? pair->commitment->night_minor : 0);

@@ -125,6 +125,7 @@ void night_read (struct night_source *source, const struct offer_head *pool, uin
 {
     source->count = 0;
     source->price_minor = 0;
+    source->repriced = false;
     for (size_t s = 0; s < source->list->count; s++)
         if (night < source->list->stays[s].end && stay_offers_are_alike (&source->list->stays[s].head, pool))
             read_stay (source, &source->list->stays[s], night, end);
@@ -191,6 +192,8 @@ static size_t match (
         size_t r = choose_room (source, spare, &commitments[i]);
         uint64_t fee = night_fee_micro (&commitments[i], r != SIZE_MAX ? &source->rooms[r] : NULL);
         order[i] = (struct claim){&commitments[i], rounded (commitments[i].charge_micro - fee)};
+        if (source->repriced && r != SIZE_MAX && source->rooms[r].own.price_minor == commitments[i].price_minor)
+            order[i].saved_micro = UINT64_MAX;
     }
     qsort (order, count, sizeof *order, compare_claims);
     for (size_t i = 0; i < count; i++)

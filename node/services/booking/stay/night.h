@@ -27,6 +27,7 @@ struct night_source {
     struct night_room rooms[NIGHT_ROOMS_MAX];
     size_t count;
     uint64_t price_minor; /* of all these rooms */
+    bool repriced;        /* the rooms are the old ones, so those with an unchanged price keep their commitments */
 };
 
 struct night_source *night_source_new (const struct stay_list *list);
