@@ -38,6 +38,8 @@ const synonyms = new Map(
     erasure: "erase",
     config: "configuration",
     license: "licence",
+    died: "lost",
+    duplicate: "twice",
   }),
 );
 const root = (document.currentScript as HTMLScriptElement).src;
@@ -56,6 +58,7 @@ const tokenize = (text: string) =>
 /** An exact heading comes first. Explanations come before references, release notes and the project's internals. */
 function weight({ url, heading }: Section): number {
   if (heading === input.value.trim()) return 5;
+  if (url.startsWith("owners/")) return 1.2;
   if (url.startsWith("reference/types/")) return 0.3;
   return /^(contributors|releases|reference\/(calls|commands|reasons))/.test(url) ? 0.5 : 1;
 }

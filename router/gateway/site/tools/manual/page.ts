@@ -70,7 +70,7 @@ export function layout(page: Page, contents: string): string {
 <script defer src="${root}/search.js"></script>
 <header>
 <a href="${root}/index.html">maitred manual</a>
-<input type="search" aria-label="Search the manual" placeholder="Search the manual">
+<input type="search" aria-label="Search the manual" placeholder="Search">
 </header>
 <main>
 <section id="search-results" hidden><h1>Search results</h1><p role="status"></p><ol></ol></section>
