@@ -1,6 +1,6 @@
 #include "node/services/base/feed/events_add.h"
 
-#include "node/services/base/outcomes/outcomes.h"
+#include "node/services/base/meta.h"
 
 void events_add (struct service_call *call, struct feed_event *event)
 {

@@ -13,6 +13,7 @@
 #ifndef MAITRED_NODE_SERVICES_OUTCOMES_OUTCOMES_H
 #define MAITRED_NODE_SERVICES_OUTCOMES_OUTCOMES_H
 
+#include "node/services/base/meta.h"
 #include "node/services/base/recount/recount.h"
 #include "node/services/base/service_call.h"
 #include "schemas/generated/log.h"
@@ -23,20 +24,6 @@
 #define OUTCOMES_DROP_EVERY_MS 60000    /* records that have come of age leave together, about once a minute */
 #define OUTCOMES_FENCED "FENCED"
 #define OUTCOMES_REPLY_BYTES_MAX 49152
-
-struct service_meta {
-    uint64_t log_time_ms; /* of the last applied entry */
-    uint64_t records;
-    uint64_t next_deadline_ms; /* UINT64_MAX: no hold */
-    uint64_t last_drop_ms;     /* log time of the last drop that left nothing of age behind */
-    struct id horizon;         /* the largest request id dropped; zero: none yet */
-    uint64_t rules;            /* the number in force: rules.h */
-    /* Records whose id was ahead by more than OUTCOMES_AHEAD_MS_CROWDED, in the present window of
-     * OUTCOMES_AHEAD_MS_MAX and the one before. All that still are have come in these two. */
-    uint64_t ahead, ahead_before, ahead_since_ms;
-    uint64_t keys;                      /* rows of TABLE_KEY */
-    uint64_t events_first, events_last; /* those that are kept; first == last + 1: none */
-};
 
 /* Reads the bookkeeping row; an empty shard has zeros. False when it is damaged. */
 bool outcomes_meta_load (struct state *state, struct service_meta *meta);
