@@ -54,8 +54,8 @@ test ("bad files and parameters are named", async () => {
 
 test ("other requests are answered during an import, and a second import waits its turn", async () => {
   const { provider, room } = await hotel ();
-  await good ("PUT", `/v1/offers/${room}/capacity`, { token: admin, body: { capacity: 1000 } });
-  const file = `guest,offer,arrival,nights\n${Array.from ({ length: 600 }, (_, i) => `Guest ${i},Double,2047-03-01,1`).join ("\n")}`;
+  await good ("PUT", `/v1/offers/${room}/capacity`, { token: admin, body: { capacity: 3000 } });
+  const file = `guest,offer,arrival,nights\n${Array.from ({ length: 3000 }, (_, i) => `Guest ${i},Double,2047-03-01,1`).join ("\n")}`;
   const answers = [];
   const both = Promise.all ([0, 1].map (async () => answers.push (await send (provider, "reservations", file))));
   while (answers.length === 0) await good ("GET", `/v1/offers/${room}`);
@@ -64,5 +64,5 @@ test ("other requests are answered during an import, and a second import waits i
   for (; answers.length === 1; between++) await good ("GET", `/v1/offers/${room}`);
   await both;
   assert.ok (between > 1, "requests overtook the import");
-  assert.equal (answers[1].json.written, 600);
+  assert.equal (answers[1].json.written, 3000);
 });
