@@ -22,7 +22,7 @@ struct avail_option {
     uint64_t decimals; /* the currency's number of decimals */
     uint64_t free; /* the units that are free for the whole time */
 };
-#define AVAIL_OPTION_ENCODED_MAX 311
+#define AVAIL_OPTION_ENCODED_MAX 319
 #define AVAIL_OPTION_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVE_ITEM_ARENA_MAX)
 extern const struct codec_type avail_option_type;
@@ -92,7 +92,7 @@ struct avail_result {
     struct bytes provider_short_name;
 };
 #define AVAIL_RESULT_CANCELLATION_COUNT_MAX 8
-#define AVAIL_RESULT_ENCODED_MAX 1444
+#define AVAIL_RESULT_ENCODED_MAX 1452
 #define AVAIL_RESULT_ARENA_MAX (UINT64_C (0) \
     + 1 * AVAIL_OPTION_ARENA_MAX \
     + 8 * sizeof (struct reserve_cancel_period) + ARENA_ALIGNMENT)
@@ -105,7 +105,7 @@ struct avail_search_reply {
     struct bytes page_token;
 };
 #define AVAIL_SEARCH_REPLY_RESULTS_COUNT_MAX 1000
-#define AVAIL_SEARCH_REPLY_ENCODED_MAX 1444609
+#define AVAIL_SEARCH_REPLY_ENCODED_MAX 1452609
 #define AVAIL_SEARCH_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct avail_result) + ARENA_ALIGNMENT \
     + 1000 * AVAIL_RESULT_ARENA_MAX)
@@ -148,7 +148,7 @@ struct avail_find_table_reply {
 };
 #define AVAIL_FIND_TABLE_REPLY_TIMES_COUNT_MAX 1400
 #define AVAIL_FIND_TABLE_REPLY_NEAREST_MS_COUNT_MAX 4
-#define AVAIL_FIND_TABLE_REPLY_ENCODED_MAX 436210
+#define AVAIL_FIND_TABLE_REPLY_ENCODED_MAX 447418
 #define AVAIL_FIND_TABLE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * AVAIL_OPTION_ARENA_MAX \
     + 1400 * sizeof (struct avail_option) + ARENA_ALIGNMENT \

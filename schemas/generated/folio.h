@@ -35,8 +35,10 @@ struct folio_line {
     bool reversal; /* it takes back an earlier line of this kind */
     bool has_payment;
     struct id payment; /* of a payment or refund */
+    bool has_number;
+    uint64_t number; /* of a charge: names it in reserve.VoidCharge */
 };
-#define FOLIO_LINE_ENCODED_MAX 307
+#define FOLIO_LINE_ENCODED_MAX 311
 #define FOLIO_LINE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type folio_line_type;
 
@@ -57,7 +59,7 @@ struct folio_values {
 };
 #define FOLIO_VALUES_STAGES_COUNT_MAX 16
 #define FOLIO_VALUES_ITEMS_COUNT_MAX 16
-#define FOLIO_VALUES_ENCODED_MAX 5040
+#define FOLIO_VALUES_ENCODED_MAX 5168
 #define FOLIO_VALUES_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
@@ -90,7 +92,7 @@ struct folio_entry {
     struct bytes actor_login; /* in replies only: for the desk, while the actor is a member of the provider */
 };
 #define FOLIO_ENTRY_LINES_COUNT_MAX 400
-#define FOLIO_ENTRY_ENCODED_MAX 133084
+#define FOLIO_ENTRY_ENCODED_MAX 134940
 #define FOLIO_ENTRY_ARENA_MAX (UINT64_C (0) \
     + 1 * FOLIO_VALUES_ARENA_MAX \
     + 1 * FOLIO_VALUES_ARENA_MAX \
@@ -135,7 +137,7 @@ struct pay_folio_reply {
     struct bytes page_token;
 };
 #define PAY_FOLIO_REPLY_ENTRIES_COUNT_MAX 1000
-#define PAY_FOLIO_REPLY_ENCODED_MAX 133084609
+#define PAY_FOLIO_REPLY_ENCODED_MAX 134940609
 #define PAY_FOLIO_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct folio_entry) + ARENA_ALIGNMENT \
     + 1000 * FOLIO_ENTRY_ARENA_MAX)

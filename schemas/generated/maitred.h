@@ -239,6 +239,8 @@ extern "C" {
 #define MAITRED_REASON_PROMOTION_NOT_APPLICABLE "PROMOTION_NOT_APPLICABLE"
 #define MAITRED_REASON_PROMOTION_FIXED "PROMOTION_FIXED"
 #define MAITRED_REASON_BAD_CHARGE "BAD_CHARGE"
+#define MAITRED_REASON_NO_ITEM "NO_ITEM"
+#define MAITRED_REASON_PARTLY_ABSENT "PARTLY_ABSENT"
 #define MAITRED_REASON_NO_CHARGE "NO_CHARGE"
 #define MAITRED_REASON_NO_FEE "NO_FEE"
 #define MAITRED_REASON_ALREADY_VOIDED "ALREADY_VOIDED"
@@ -553,6 +555,7 @@ struct maitred_reserve_item {
     size_t extras_count;
     bool has_agreed_price_minor;
     uint64_t agreed_price_minor; /* replaces the price of one unit for one night, hour or slot. Only the provider's staff set it */
+    uint32_t number; /* optional; for the provider's desk: names the item while the reservation has it. In a move, the item that this one continues */
 };
 
 /* Finer than the state, which old programs know: requested reads held; checked_in, completed and no_show read confirmed;
@@ -679,7 +682,7 @@ struct maitred_reserve_line {
     bool included; /* of an extra: the rate plan includes it, and its value was taken out of the item line before it */
     bool has_mandatory;
     bool mandatory; /* of an extra */
-    uint32_t number; /* optional; of a charge: names it in reserve.VoidCharge */
+    uint32_t number; /* optional; of a charge: names it in reserve.VoidCharge. Absent for the sum of further charges */
     bool has_posted_ms;
     uint64_t posted_ms; /* of a charge */
     bool has_voided_ms;
@@ -796,6 +799,7 @@ struct maitred_unit_assignment {
     struct maitre_id sold_offer; /* optional; after an upgrade: the offer that was sold */
     bool has_missing_seats;
     uint64_t missing_seats; /* the party is larger than its tables or room by so many guests */
+    uint32_t item; /* optional; the number of its item; absent until a booking from an earlier release changes */
 };
 
 /* What a promotion code takes off: a percentage or an amount. */
@@ -983,7 +987,7 @@ struct maitred_reservation {
     size_t withdrawn_count;
     struct maitre_id note_for; /* optional; the provider that may read the note; default: that of the first item */
     enum maitred_reserve_stage stage; /* optional; more detailed than the state */
-    const enum maitred_reserve_stage *stages; /* optional; the stage of each item, if they differ between providers; stage is then confirmed, or requested while one has not answered */
+    const enum maitred_reserve_stage *stages; /* optional; the stage of each item, if they differ; stage is then confirmed, or requested while one has not answered */
     size_t stages_count;
     bool has_waits_until_ms;
     uint64_t waits_until_ms; /* when it leaves the waiting list if nothing becomes free */
@@ -1048,6 +1052,7 @@ struct maitred_reservation {
     size_t commitments_count;
     bool has_alone;
     bool alone; /* stored only: of a part: the customer has given up everything else in the booking */
+    uint32_t last_number; /* optional; stored only: the highest number of an item that it no longer has */
 };
 
 #define MAITRED_ORDER_STATE_PLACED MAITRE_ENUM (maitre_order_state, 1)
@@ -3108,6 +3113,7 @@ struct maitred_reserve_attend_request {
     uint64_t version; /* refuse (ABORTED) unless this is the current version */
     bool has_waive_fee;
     bool waive_fee; /* for a no-show only: the guest owes nothing for the stay */
+    uint32_t item; /* optional; only the item with this number; default: all of the caller's items */
 };
 
 /* What a link has to have so that whoever opens it is the customer, where he has no account. He has a key of his own, which the cluster does
@@ -6392,6 +6398,7 @@ struct maitred_folio_line {
     bool has_reversal;
     bool reversal; /* it takes back an earlier line of this kind */
     struct maitre_id payment; /* optional; of a payment or refund */
+    uint32_t number; /* optional; of a charge: names it in reserve.VoidCharge */
 };
 
 /* One change to what a customer has at one provider. It is never changed. */
@@ -6538,8 +6545,9 @@ MAITRE_FIELDS maitred_reserve_item_fields[] = {
     {122, sizeof (uint32_t), offsetof (struct maitred_reserve_item, children), offsetof (struct maitred_reserve_item, children_count), NULL},
     {123, sizeof (struct maitred_extra_choice), offsetof (struct maitred_reserve_item, extras), offsetof (struct maitred_reserve_item, extras_count), &maitred_extra_choice_layout},
     {124, sizeof (uint64_t), offsetof (struct maitred_reserve_item, agreed_price_minor), offsetof (struct maitred_reserve_item, has_agreed_price_minor), NULL},
+    {400, sizeof (uint32_t), offsetof (struct maitred_reserve_item, number), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_reserve_item_layout = {sizeof (struct maitred_reserve_item), 10, maitred_reserve_item_fields};
+MAITRE_LAYOUT maitred_reserve_item_layout = {sizeof (struct maitred_reserve_item), 11, maitred_reserve_item_fields};
 MAITRE_FIELDS maitred_reserve_event_fields[] = {
     {1, sizeof (uint64_t), offsetof (struct maitred_reserve_event, at_ms), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_reserve_state), offsetof (struct maitred_reserve_event, state), MAITRE_ALONE, NULL},
@@ -6648,8 +6656,9 @@ MAITRE_FIELDS maitred_unit_assignment_fields[] = {
     {7, sizeof (bool), offsetof (struct maitred_unit_assignment, dirty), offsetof (struct maitred_unit_assignment, has_dirty), NULL},
     {8, sizeof (struct maitre_id), offsetof (struct maitred_unit_assignment, sold_offer), MAITRE_ALONE, NULL},
     {9, sizeof (uint64_t), offsetof (struct maitred_unit_assignment, missing_seats), offsetof (struct maitred_unit_assignment, has_missing_seats), NULL},
+    {10, sizeof (uint32_t), offsetof (struct maitred_unit_assignment, item), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_unit_assignment_layout = {sizeof (struct maitred_unit_assignment), 9, maitred_unit_assignment_fields};
+MAITRE_LAYOUT maitred_unit_assignment_layout = {sizeof (struct maitred_unit_assignment), 10, maitred_unit_assignment_fields};
 MAITRE_FIELDS maitred_discount_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_discount, percent), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_discount, amount_minor), MAITRE_ALONE, NULL},
@@ -6815,8 +6824,9 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {400, sizeof (struct maitred_sold_stay), offsetof (struct maitred_reservation, stays), offsetof (struct maitred_reservation, stays_count), &maitred_sold_stay_layout},
     {401, sizeof (struct maitred_commitment), offsetof (struct maitred_reservation, commitments), offsetof (struct maitred_reservation, commitments_count), &maitred_commitment_layout},
     {402, sizeof (bool), offsetof (struct maitred_reservation, alone), offsetof (struct maitred_reservation, has_alone), NULL},
+    {403, sizeof (uint32_t), offsetof (struct maitred_reservation, last_number), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 54, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 55, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},
@@ -8031,8 +8041,9 @@ MAITRE_FIELDS maitred_reserve_attend_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_attend_request, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_reserve_attend_request, version), offsetof (struct maitred_reserve_attend_request, has_version), NULL},
     {140, sizeof (bool), offsetof (struct maitred_reserve_attend_request, waive_fee), offsetof (struct maitred_reserve_attend_request, has_waive_fee), NULL},
+    {400, sizeof (uint32_t), offsetof (struct maitred_reserve_attend_request, item), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_reserve_attend_request_layout = {sizeof (struct maitred_reserve_attend_request), 3, maitred_reserve_attend_request_fields};
+MAITRE_LAYOUT maitred_reserve_attend_request_layout = {sizeof (struct maitred_reserve_attend_request), 4, maitred_reserve_attend_request_fields};
 MAITRE_FIELDS maitred_reserve_guest_key_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_guest_key_request, reservation), MAITRE_ALONE, NULL},
 };
@@ -10420,8 +10431,9 @@ MAITRE_FIELDS maitred_folio_line_fields[] = {
     {8, sizeof (uint32_t), offsetof (struct maitred_folio_line, tax_rate), offsetof (struct maitred_folio_line, has_tax_rate), NULL},
     {9, sizeof (bool), offsetof (struct maitred_folio_line, reversal), offsetof (struct maitred_folio_line, has_reversal), NULL},
     {10, sizeof (struct maitre_id), offsetof (struct maitred_folio_line, payment), MAITRE_ALONE, NULL},
+    {11, sizeof (uint32_t), offsetof (struct maitred_folio_line, number), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_folio_line_layout = {sizeof (struct maitred_folio_line), 10, maitred_folio_line_fields};
+MAITRE_LAYOUT maitred_folio_line_layout = {sizeof (struct maitred_folio_line), 11, maitred_folio_line_fields};
 MAITRE_FIELDS maitred_folio_entry_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_folio_entry, number), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_folio_entry, provider), MAITRE_ALONE, NULL},

@@ -7,6 +7,7 @@
 #include "schemas/generated/pricing.h"
 #include "schemas/generated/terms.h"
 
+#define ITEM_NUMBER_MAX UINT64_C (4294967295)
 #define EMAIL_TEXT_LEN_MAX 254
 
 /* From rules-2 on: a request holds what it asks for until the provider approves or declines it; who joins the waitlist for what is sold out
@@ -104,10 +105,12 @@ struct reserve_item {
     size_t extras_count;
     bool has_agreed_price_minor;
     uint64_t agreed_price_minor; /* replaces the price of one unit for one night, hour or slot. Only the provider's staff set it */
+    bool has_number;
+    uint64_t number; /* for the provider's desk: names the item while the reservation has it. In a move, the item that this one continues */
 };
 #define RESERVE_ITEM_CHILDREN_COUNT_MAX 16
 #define RESERVE_ITEM_EXTRAS_COUNT_MAX 8
-#define RESERVE_ITEM_ENCODED_MAX 284
+#define RESERVE_ITEM_ENCODED_MAX 292
 #define RESERVE_ITEM_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT \
     + 8 * sizeof (struct extra_choice) + ARENA_ALIGNMENT)
@@ -179,9 +182,11 @@ struct unit_assignment {
     struct id sold_offer; /* after an upgrade: the offer that was sold */
     bool has_missing_seats;
     uint64_t missing_seats; /* the party is larger than its tables or room by so many guests */
+    bool has_item;
+    uint64_t item; /* the number of its item; absent until a booking from an earlier release changes */
 };
 #define UNIT_ASSIGNMENT_UNITS_COUNT_MAX 8
-#define UNIT_ASSIGNMENT_ENCODED_MAX 402
+#define UNIT_ASSIGNMENT_ENCODED_MAX 408
 #define UNIT_ASSIGNMENT_ARENA_MAX (UINT64_C (0) \
     + 8 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type unit_assignment_type;
@@ -365,7 +370,7 @@ struct reserve_line {
     bool has_mandatory;
     bool mandatory; /* of an extra */
     bool has_number;
-    uint64_t number; /* of a charge: names it in reserve.VoidCharge */
+    uint64_t number; /* of a charge: names it in reserve.VoidCharge. Absent for the sum of further charges */
     bool has_posted_ms;
     uint64_t posted_ms; /* of a charge */
     bool has_voided_ms;
@@ -427,7 +432,7 @@ struct reservation_part {
 #define RESERVATION_PART_STAGES_COUNT_MAX 16
 #define RESERVATION_PART_FREED_COUNT_MAX 16
 #define RESERVATION_PART_LINES_COUNT_MAX 32
-#define RESERVATION_PART_ENCODED_MAX 22175
+#define RESERVATION_PART_ENCODED_MAX 22431
 #define RESERVATION_PART_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -484,7 +489,7 @@ struct reservation {
     bool has_stage;
     uint64_t stage; /* enum reserve_stage; more detailed than the state */
     bool has_stages;
-    uint64_t *stages; /* 1..16; enum reserve_stage; the stage of each item, if they differ between providers; stage is then confirmed, or requested while one has not answered */
+    uint64_t *stages; /* 1..16; enum reserve_stage; the stage of each item, if they differ; stage is then confirmed, or requested while one has not answered */
     size_t stages_count;
     bool has_waits_until_ms;
     uint64_t waits_until_ms; /* when it leaves the waiting list if nothing becomes free */
@@ -571,6 +576,8 @@ struct reservation {
     size_t commitments_count;
     bool has_alone;
     bool alone; /* stored only: of a part: the customer has given up everything else in the booking */
+    bool has_last_number;
+    uint64_t last_number; /* stored only: the highest number of an item that it no longer has */
 };
 #define RESERVATION_ITEMS_COUNT_MAX 16
 #define RESERVATION_HISTORY_COUNT_MAX 16
@@ -593,7 +600,7 @@ struct reservation {
 #define RESERVATION_UNIT_MOVES_COUNT_MAX 16
 #define RESERVATION_STAYS_COUNT_MAX 16
 #define RESERVATION_COMMITMENTS_COUNT_MAX 256
-#define RESERVATION_ENCODED_MAX 410596
+#define RESERVATION_ENCODED_MAX 413508
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -660,7 +667,7 @@ struct reserve_create_request {
 };
 #define RESERVE_CREATE_REQUEST_ITEMS_COUNT_MAX 16
 #define RESERVE_CREATE_REQUEST_METADATA_COUNT_MAX 20
-#define RESERVE_CREATE_REQUEST_ENCODED_MAX 20894
+#define RESERVE_CREATE_REQUEST_ENCODED_MAX 21022
 #define RESERVE_CREATE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -718,7 +725,7 @@ struct reserve_confirm_request {
     uint64_t version; /* refuse (ABORTED) unless this is the current version */
 };
 #define RESERVE_CONFIRM_REQUEST_ITEMS_COUNT_MAX 16
-#define RESERVE_CONFIRM_REQUEST_ENCODED_MAX 4575
+#define RESERVE_CONFIRM_REQUEST_ENCODED_MAX 4703
 #define RESERVE_CONFIRM_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX)
@@ -766,7 +773,7 @@ struct reserve_move_request {
     bool guests_wish; /* for the desk of one of several providers: the guest has asked for this, so the fee applies */
 };
 #define RESERVE_MOVE_REQUEST_ITEMS_COUNT_MAX 16
-#define RESERVE_MOVE_REQUEST_ENCODED_MAX 4631
+#define RESERVE_MOVE_REQUEST_ENCODED_MAX 4759
 #define RESERVE_MOVE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX)
@@ -893,8 +900,10 @@ struct reserve_attend_request {
     uint64_t version; /* refuse (ABORTED) unless this is the current version */
     bool has_waive_fee;
     bool waive_fee; /* for a no-show only: the guest owes nothing for the stay */
+    bool has_item;
+    uint64_t item; /* only the item with this number; default: all of the caller's items */
 };
-#define RESERVE_ATTEND_REQUEST_ENCODED_MAX 32
+#define RESERVE_ATTEND_REQUEST_ENCODED_MAX 40
 #define RESERVE_ATTEND_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type reserve_attend_request_type;
 
@@ -908,7 +917,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 410598
+#define RESERVE_GET_REPLY_ENCODED_MAX 413510
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -984,7 +993,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 410613693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 413525693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \
@@ -1022,7 +1031,7 @@ struct reserve_list_day_reply {
     uint64_t overdue_days; /* the number of earlier days that were searched for overdue guests */
 };
 #define RESERVE_LIST_DAY_REPLY_RESERVATIONS_COUNT_MAX 1000
-#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 410596667
+#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 413508667
 #define RESERVE_LIST_DAY_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX)

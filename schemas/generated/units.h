@@ -73,9 +73,11 @@ struct unit_stay {
     uint64_t group; /* shared by the stays of a party whose joined tables are of several offers */
     bool has_companion;
     bool companion; /* it was not sold, and only keeps tables for the first stay of its group */
+    bool has_item;
+    uint64_t item; /* the item with which it begins */
 };
 #define UNIT_STAY_PLACES_COUNT_MAX 6
-#define UNIT_STAY_ENCODED_MAX 374
+#define UNIT_STAY_ENCODED_MAX 380
 #define UNIT_STAY_ARENA_MAX (UINT64_C (0) \
     + 6 * sizeof (struct unit_place) + ARENA_ALIGNMENT \
     + 6 * UNIT_PLACE_ARENA_MAX)
@@ -87,7 +89,7 @@ struct unit_booking {
     size_t stays_count;
 };
 #define UNIT_BOOKING_STAYS_COUNT_MAX 200
-#define UNIT_BOOKING_ENCODED_MAX 74804
+#define UNIT_BOOKING_ENCODED_MAX 76004
 #define UNIT_BOOKING_ARENA_MAX (UINT64_C (0) \
     + 200 * sizeof (struct unit_stay) + ARENA_ALIGNMENT \
     + 200 * UNIT_STAY_ARENA_MAX)
@@ -281,7 +283,7 @@ struct units_assign_reply {
     uint64_t moved; /* the number of other stays that got another unit */
 };
 #define UNITS_ASSIGN_REPLY_ASSIGNMENTS_COUNT_MAX 100
-#define UNITS_ASSIGN_REPLY_ENCODED_MAX 40232
+#define UNITS_ASSIGN_REPLY_ENCODED_MAX 40832
 #define UNITS_ASSIGN_REPLY_ARENA_MAX (UINT64_C (0) \
     + 100 * sizeof (struct unit_assignment) + ARENA_ALIGNMENT \
     + 100 * UNIT_ASSIGNMENT_ARENA_MAX)

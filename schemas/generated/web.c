@@ -364,6 +364,7 @@ static const struct web_field reserve_item_fields[] = {
     {.name = "children", .doc = "the age of each child", .form = WEB_PLAIN},
     {.name = "extras", .doc = "optional extras; default: none, or in a move the present ones", .form = WEB_PLAIN, .type = &extra_choice_web},
     {.name = "agreed_price_minor", .doc = "replaces the price of one unit for one night, hour or slot. Only the provider's staff set it", .form = WEB_PLAIN},
+    {.name = "number", .doc = "for the provider's desk: names the item while the reservation has it. In a move, the item that this one continues", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_item_web = {&reserve_item_type, reserve_item_fields, ""};
 
@@ -1491,6 +1492,7 @@ static const struct web_field folio_line_fields[] = {
     {.name = "tax_rate", .doc = "absent for goodwill, payments and refunds: their receipts have the rates", .form = WEB_PLAIN},
     {.name = "reversal", .doc = "it takes back an earlier line of this kind", .form = WEB_PLAIN},
     {.name = "payment", .doc = "of a payment or refund", .form = WEB_PLAIN},
+    {.name = "number", .doc = "of a charge: names it in reserve.VoidCharge", .form = WEB_PLAIN},
 };
 static const struct web_type folio_line_web = {&folio_line_type, folio_line_fields, ""};
 
@@ -2487,7 +2489,7 @@ static const struct web_field reserve_line_fields[] = {
     {.name = "per", .doc = "of an extra", .form = WEB_PLAIN},
     {.name = "included", .doc = "of an extra: the rate plan includes it, and its value was taken out of the item line before it", .form = WEB_PLAIN},
     {.name = "mandatory", .doc = "of an extra", .form = WEB_PLAIN},
-    {.name = "number", .doc = "of a charge: names it in reserve.VoidCharge", .form = WEB_PLAIN},
+    {.name = "number", .doc = "of a charge: names it in reserve.VoidCharge. Absent for the sum of further charges", .form = WEB_PLAIN},
     {.name = "posted_at", .doc = "of a charge", .form = WEB_TIME},
     {.name = "voided_at", .doc = "of a charge that was voided; its amount is 0", .form = WEB_TIME},
     {.name = "city_tax", .doc = "of an extra: it is not owed for nights that are not slept", .form = WEB_PLAIN},
@@ -2547,6 +2549,7 @@ static const struct web_field unit_assignment_fields[] = {
     {.name = "dirty", .doc = "the unit needs cleaning", .form = WEB_PLAIN},
     {.name = "sold_offer", .doc = "after an upgrade: the offer that was sold", .form = WEB_PLAIN},
     {.name = "missing_seats", .doc = "the party is larger than its tables or room by so many guests", .form = WEB_PLAIN},
+    {.name = "item", .doc = "the number of its item; absent until a booking from an earlier release changes", .form = WEB_PLAIN},
 };
 static const struct web_type unit_assignment_web = {&unit_assignment_type, unit_assignment_fields, "The room or table of one stay. An item for three rooms is three stays."};
 
@@ -2666,7 +2669,7 @@ static const struct web_field reservation_fields[] = {
     {.name = "withdrawn", .doc = "the items that providers most recently withdrew from it", .form = WEB_PLAIN, .type = &reserve_item_web},
     {.name = "note_for", .doc = "the provider that may read the note; default: that of the first item", .form = WEB_PLAIN},
     {.name = "stage", .doc = "more detailed than the state", .form = WEB_PLAIN},
-    {.name = "stages", .doc = "the stage of each item, if they differ between providers; stage is then confirmed, or requested while one has not answered", .form = WEB_PLAIN},
+    {.name = "stages", .doc = "the stage of each item, if they differ; stage is then confirmed, or requested while one has not answered", .form = WEB_PLAIN},
     {.name = "waits_until_at", .doc = "when it leaves the waiting list if nothing becomes free", .form = WEB_TIME},
     {.name = "place", .doc = "in replies only: the position among those waiting for the same stock; 1 is next. Lists leave it out", .form = WEB_PLAIN},
     {.name = "reference", .doc = "in replies only: a short booking reference, for use on the telephone", .form = WEB_PLAIN},
@@ -2702,6 +2705,7 @@ static const struct web_field reservation_fields[] = {
     {.name = "stays", .doc = "stored only: absent if none of them has terms or a gap", .form = WEB_PLAIN, .type = &sold_stay_web},
     {.name = "commitments", .doc = "stored only: only those that do not follow from its stays", .form = WEB_PLAIN, .type = &commitment_web},
     {.name = "alone", .doc = "stored only: of a part: the customer has given up everything else in the booking", .form = WEB_PLAIN},
+    {.name = "last_number", .doc = "stored only: the highest number of an item that it no longer has", .form = WEB_PLAIN},
 };
 static const struct web_type reservation_web = {&reservation_type, reservation_fields, ""};
 
@@ -3176,6 +3180,7 @@ static const struct web_field reserve_attend_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
     {.name = "version", .doc = "refuse (ABORTED) unless this is the current version", .form = WEB_PLAIN},
     {.name = "waive_fee", .doc = "for a no-show only: the guest owes nothing for the stay", .form = WEB_PLAIN},
+    {.name = "item", .doc = "only the item with this number; default: all of the caller's items", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_attend_request_web = {&reserve_attend_request_type, reserve_attend_request_fields, ""};
 

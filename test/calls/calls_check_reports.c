@@ -70,10 +70,12 @@ static bool is_cancelled_no_show (const struct checking *checking, const struct 
     return absent;
 }
 
-static bool is_freed (const struct reservation *booking, const struct id *offer, uint64_t night)
+static bool is_freed (const struct reservation *booking, size_t item, uint64_t night)
 {
     for (size_t i = 0; i < booking->freed_count; i++)
-        if (id_equal (&booking->freed[i].offer, offer) && night >= booking->freed[i].first)
+        if (id_equal (&booking->freed[i].offer, &booking->items[item].offer) && night >= booking->freed[i].first &&
+            night < reserve_item_end (&booking->freed[i]) &&
+            (!booking->freed[i].has_number || booking->freed[i].number == reserve_item_number (booking->items, item)))
             return true;
     return false;
 }
@@ -111,7 +113,7 @@ static void note_nights (struct checking *checking, const void *record)
             left -= gross;
             if (absent || is_no_show (booking, item)) {
                 fact.amounts[1] = rooms;
-            } else if (!is_freed (booking, &line->offer, fact.day)) {
+            } else if (!is_freed (booking, item, fact.day)) {
                 fact.amounts[0] = rooms;
                 fact.amounts[2] = gross - tax_in (gross, line->tax_rate);
             }

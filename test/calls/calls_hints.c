@@ -65,7 +65,7 @@ unsigned calls_hint_presence (const struct codec_field *field)
     if (calls_name_in (field->name, "rate_plans occupancy extras rate_plan adults children agreed_price_minor "
                                     "promotion_code extra"))
         return 1; /* calls_draw_prices adds values that fit */
-    if (calls_name_in (field->name, "sold_out_day paused_until_ms handovers choice"))
+    if (calls_name_in (field->name, "sold_out_day paused_until_ms handovers choice number"))
         return 10;
     if (calls_name_in (field->name, "imported agreed_total_minor"))
         return 4;
@@ -146,6 +146,8 @@ static uint64_t likely_number (struct calls_draw *draw, const struct codec_field
     const char *name = field->name;
     if (calls_name_in (name, "first bucket"))
         return calls_chance (world, 6) ? minus (draw->bucket, 3) : draw->bucket + calls_below (world, 7);
+    if (calls_name_in (name, "item"))
+        return 1 + calls_below (world, 2);
     if (calls_name_in (name, "count quantity"))
         return 1 + calls_below (world, 3);
     if (ends_with (name, "_minor"))

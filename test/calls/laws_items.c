@@ -10,6 +10,7 @@ struct laws_items laws_items_of (const struct reservation *shown)
     for (size_t i = 0; i < items.count; i++) {
         struct reserve_item *item = &items.list[i];
         *item = shown->items[i];
+        item->has_number = false; /* copies of a story number their items differently */
         item->count = item->has_count ? item->count : 1;
         item->quantity = item->has_quantity ? item->quantity : 1;
         item->has_count = item->has_quantity = item->has_rate_plan = item->has_extras = true;

@@ -7,6 +7,7 @@
 
 #include "schemas/generated/folio.h"
 #include "node/services/base/keys.h"
+#include "schemas/generated/invoice.h"
 #include "schemas/generated/person.h"
 #include "schemas/generated/report.h"
 #include "test/support/sold_terms_rig.h"
@@ -176,6 +177,63 @@ static void test_folio__the_thousandth_change_writes_little_more_than_the_tenth 
     }
     assert_in_range (written, tenth, 2 * tenth);
     assert_int_equal (due (), 2 * NIGHT + 1000 * NIGHT / 2);
+}
+
+static struct invoice_reply issue_invoice (void)
+{
+    struct invoice_reply reply;
+    OK (world_call (w, METHOD_NUMBER_INVOICE_CREATE, &clerk,
+        &(struct invoice_create_request){
+            .about = booking, .has_buyer_name = true, .buyer_name = BYTES_LITERAL ("Alice")}));
+    world_reply (w, &invoice_reply_type, &reply);
+    return reply;
+}
+
+static enum status void_charge (uint64_t number)
+{
+    return world_call (w, METHOD_NUMBER_RESERVE_VOID_CHARGE, &clerk,
+        &(struct reserve_void_charge_request){.reservation = booking, .number = number});
+}
+
+static void test_folio__takes_a_thousand_charges (void **state)
+{
+    (void) state;
+    struct principal admin = world_admin ();
+    uint64_t sum = 2 * NIGHT, invoiced = 0;
+    OK (book (&alice, stay (open_room (w, (struct sale_terms){0}), 1, 2)));
+    OK (world_call (w, METHOD_NUMBER_CATALOG_PATCH_PROVIDER, &admin,
+        &(struct patch_provider_request){
+            .provider = hotel, .has_address = true, .address = BYTES_LITERAL ("1 High Street")}));
+    for (uint64_t number = 1; number <= 1000; number++) {
+        w->unchecked = number % 96 != 0;
+        OK (world_call (w, METHOD_NUMBER_RESERVE_POST_CHARGE, &clerk,
+            &(struct reserve_post_charge_request){.reservation = booking,
+                .has_name = true,
+                .name = BYTES_LITERAL ("Bar"),
+                .has_price_minor = true,
+                .price_minor = number,
+                .has_tax_rate = true,
+                .tax_rate = number % 3 * 700}));
+        sum += number;
+        if (number % 180 == 0) {
+            struct invoice_reply invoice = issue_invoice ();
+            invoiced += (uint64_t) invoice.total_minor;
+            assert_int_equal (invoice.number, number / 180); /* none has been credited */
+            assert_int_equal (invoiced, sum);
+            pay_at_desk ();
+        }
+    }
+    w->unchecked = false;
+    assert_int_equal (due (), sum - invoiced);
+    OK (void_charge (950));
+    NOT_NOW (void_charge (950), "ALREADY_VOIDED");
+    assert_refused (void_charge (1001), STATUS_NOT_FOUND, "NO_CHARGE");
+    assert_int_equal (issue_invoice ().total_minor, sum - invoiced - 950);
+    OK (void_charge (185));
+    OK (move (&alice, stay (room, 1, 3)));
+    assert_int_equal (due (), sum - invoiced - 950 - 185 + NIGHT);
+    OK (world_resolve (w, CANCEL, &alice, &booking));
+    assert_int_equal (owed (), sum - 2 * NIGHT - 950 - 185);
 }
 
 /* ---- mistakes */
@@ -416,6 +474,7 @@ int main (void)
         TEST (test_goodwill__for_a_fee_lapses_with_it_and_that_for_the_stay_does_not),
         TEST (test_waived__nights_that_come_back_drop_no_other_fee),
         TEST (test_fee__is_taxed_as_what_it_replaces),
+        TEST (test_folio__takes_a_thousand_charges),
         TEST (test_city_tax__is_owed_only_for_nights_that_are_slept),
         TEST (test_discount__is_given_once_and_belongs_to_its_nights),
         TEST (test_report__of_a_past_night_stays_as_it_is),

@@ -97,6 +97,32 @@ static const struct id *provider_of (struct directory *directory, const struct r
     return offer != NULL ? &offer->provider : NULL;
 }
 
+/* "  item 2, checked_in: 24 Dec 2026, 2 nights, 1 x Double (102)", for the desk or where the stages differ. */
+static void print_stages (struct directory *directory, const struct reservation *reservation)
+{
+    for (size_t i = 0; reservation->items_count > 1 && i < reservation->items_count; i++) {
+        const struct reserve_item *item = &reservation->items[i];
+        bool has_stage = i < reservation->stages_count, has_units = false;
+        struct text_pieces pieces;
+        if (!has_stage && !item->has_number)
+            continue;
+        FILE *out = text_begin (&pieces);
+        if (item->has_number)
+            fprintf (out, "item %llu%s", (unsigned long long) item->number, has_stage ? ", " : "");
+        fprintf (out, "%s: ", has_stage ? codec_enum_name (&reserve_stage_enum, reservation->stages[i]) : "");
+        show_items (out, directory, item, 1, true);
+        for (size_t k = 0; item->has_number && k < reservation->assignments_count; k++) {
+            if (reservation->assignments[k].item != item->number)
+                continue;
+            fputs (has_units ? ", " : " (", out);
+            show_unit_names (out, &reservation->assignments[k]);
+            has_units = true;
+        }
+        fputs (has_units ? ")" : "", out);
+        print_line ("  ", text_end (&pieces));
+    }
+}
+
 static void print_booking (struct directory *directory, const struct reservation *reservation)
 {
     char before[80], when[DATE_TEXT_SIZE], money[MONEY_TEXT_SIZE], code[4], digits[ID_TEXT_LEN + 1];
@@ -136,6 +162,8 @@ static void print_booking (struct directory *directory, const struct reservation
         show_items (text_begin (&pieces), directory, &reservation->freed[i], 1, true);
         print_line ("  on sale again: ", text_end (&pieces));
     }
+    if (reservation->has_stages)
+        print_stages (directory, reservation);
     if (reservation->has_place)
         printf ("  number %llu in the waiting list\n", (unsigned long long) reservation->place);
     printf ("  ref %s\n", booking_reference (&reservation->reservation, digits));
@@ -253,18 +281,6 @@ static void print_rate (struct directory *directory, const struct reserve_rate *
     print_line ("  ", text_end (&pieces));
 }
 
-/* "  requested: 24 Dec 2026, 2 nights, 1 x Double", where its providers are not equally far. */
-static void print_stages (struct directory *directory, const struct reservation *reservation)
-{
-    char before[40];
-    for (size_t i = 0; reservation->has_stages && i < reservation->stages_count; i++) {
-        struct text_pieces pieces;
-        show_items (text_begin (&pieces), directory, &reservation->items[i], 1, true);
-        snprintf (before, sizeof before, "  %s: ", codec_enum_name (&reserve_stage_enum, reservation->stages[i]));
-        print_line (before, text_end (&pieces));
-    }
-}
-
 /* True when the lines say more than the items and their prices do. */
 static bool has_detailed_lines (const struct reservation *reservation)
 {
@@ -294,7 +310,8 @@ static bool show_one_reservation (struct directory *directory, const json_t *rep
     if (reservation == NULL)
         return false;
     print_booking (directory, reservation);
-    print_stages (directory, reservation);
+    if (!reservation->has_stages)
+        print_stages (directory, reservation);
     print_note ("  note: ", reservation->has_note, reservation->note);
     print_note ("  mail: ", reservation->has_email && !reservation->contact.has_email, reservation->email);
     print_details (&reservation->contact, reservation->metadata, reservation->metadata_count);

@@ -94,6 +94,8 @@ static void print_line (const struct folio_line *line)
     FILE *out = text_begin (&pieces);
     write_money (out, line->amount_minor, line->currency, 16);
     fputs (line->reversal ? "  Reversed: " : "  ", out);
+    if (line->has_number)
+        fprintf (out, "charge %llu: ", (unsigned long long) line->number);
     if (line->quantity > 1)
         fprintf (out, "%llu x ", (unsigned long long) line->quantity);
     fprintf (out, "%.*s", TEXT (line->name));

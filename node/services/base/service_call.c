@@ -76,6 +76,29 @@ void service_reply_with_stored_fields (struct service_call *call, const struct c
     reply_with (call, codec_encode, type, value);
 }
 
+struct last_number {
+    size_t offset;
+    uint64_t number;
+};
+
+static bool take_number (void *argument, struct bytes key, struct bytes value)
+{
+    struct last_number *last = argument;
+    (void) value;
+    for (size_t i = last->offset; i < key.len; i++)
+        last->number = last->number << 8 | key.data[i];
+    return false;
+}
+
+uint64_t service_last_number (struct service_call *call, struct key prefix)
+{
+    struct last_number last = {.offset = prefix.len};
+    struct key end = prefix;
+    key_after_prefix (&end);
+    state_scan (call->state, key_of (&prefix), key_of (&end), true, take_number, &last);
+    return last.number;
+}
+
 bool service_read_value (struct service_call *call, struct bytes stored, const struct codec_type *type, void *value)
 {
     maitre_assert (type->size > 0);

@@ -32,6 +32,7 @@
 struct service_meta; /* outcomes.h */
 struct offer_head;   /* stock/offer.h */
 struct units_wish;   /* units/units_join.h */
+struct reserve_line;
 
 /* The offers of which a command has freed some nights. Portals take the nights of further ones at their next fetch. */
 struct freed_offers {
@@ -58,6 +59,7 @@ struct service_call {
     struct service_meta *meta;          /* the frame's; NULL in a read */
     const struct id *order;             /* of a transaction over several shards: the lower one goes first; NULL: none */
     const struct units_wish *wish;      /* the tables that the host has named for a walk-in; otherwise NULL */
+    const struct reserve_line *charge;  /* that the call has added to a sum of charges, or voided there; or NULL */
     struct offer_head *recent_head;     /* the last one loaded, shared by copies of the call; NULL: none is kept */
     struct freed_offers *freed;         /* shared by copies of the call; NULL in a read */
     uint64_t waiting_work;              /* spent on waiting lists so far: reserve/waiting.h */
@@ -101,6 +103,9 @@ void service_reply_with_stored_fields (struct service_call *call, const struct c
 /* Copies the value of `key` into the arena and decodes it. False when there is none, or when it is damaged (then
  * call->damaged is set as well). */
 bool service_load (struct service_call *call, const struct key *key, const struct codec_type *type, void *value);
+
+/* The highest u32 or u64 that ends a key with this prefix; 0 if there is no such key. */
+uint64_t service_last_number (struct service_call *call, struct key prefix);
 
 /* Decodes a value that a scan handed out, as service_load does. */
 bool service_read_value (struct service_call *call, struct bytes stored, const struct codec_type *type, void *value);

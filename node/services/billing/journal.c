@@ -75,9 +75,11 @@ static struct folio_entry begin_entry (struct service_call *call, const struct b
         .lines = service_alloc (call, FOLIO_ENTRY_LINES_COUNT_MAX * sizeof (struct folio_line))};
 }
 
-static void post (struct folio_entry *entry, const struct invoice_line *line, struct bytes currency,
+static void post (struct folio_entry *entry, const struct folio_posting *posting, struct bytes currency,
     int64_t amount_minor, bool reversal)
 {
+    const struct invoice_line *line = &posting->line;
+    uint64_t number = posting->sold != NULL ? posting->sold->number : 0;
     entry->lines[entry->lines_count++] = (struct folio_line){.kind = line->kind,
         .name = line->name,
         .first_day = line->first_day,
@@ -88,7 +90,9 @@ static void post (struct folio_entry *entry, const struct invoice_line *line, st
         .has_tax_rate = true,
         .tax_rate = line->tax_rate,
         .has_reversal = reversal,
-        .reversal = reversal};
+        .reversal = reversal,
+        .has_number = number > 0,
+        .number = number};
 }
 
 static void post_money (struct folio_entry *entry, struct folio_line line)
@@ -103,8 +107,9 @@ static void post_money (struct folio_entry *entry, struct folio_line line)
 
 static bool continues (const struct folio_posting *old, const struct folio_posting *posting)
 {
-    if (folio_is_sum (&old->line))
-        return old->line.kind == posting->line.kind && old->line.tax_rate == posting->line.tax_rate;
+    if (folio_is_sum (&old->line, old->print))
+        return folio_is_sum (&posting->line, posting->print) && old->line.kind == posting->line.kind &&
+               old->line.tax_rate == posting->line.tax_rate;
     return old->print == posting->print;
 }
 
@@ -120,15 +125,34 @@ static void post_difference (struct folio_entry *entry, const struct folio *befo
         if (at < after->count)
             was[at] = old;
         else
-            post (entry, &old->line, before->bill.currency, -old->line.amount_minor, true);
+            post (entry, old, before->bill.currency, -old->line.amount_minor, true);
     }
     for (size_t i = 0; i < after->count; i++) {
         const struct invoice_line *line = &after->postings[i].line;
         int64_t amount = line->amount_minor - (was[i] != NULL ? was[i]->line.amount_minor : 0);
         bool reversal = (amount < 0) != (line->amount_minor < 0);
         if (was[i] == NULL || amount != 0)
-            post (entry, reversal && was[i] != NULL ? &was[i]->line : line, after->bill.currency, amount, reversal);
+            post (entry, reversal && was[i] != NULL ? was[i] : &after->postings[i], after->bill.currency, amount,
+                reversal);
     }
+}
+
+/* The folio lists each charge, also where the reservation has only their sum. */
+static void post_charge (struct service_call *call, struct folio_entry *entry, const struct reserve_line *charge)
+{
+    struct offer_head head = offer_head_of (call, &charge->offer);
+    uint64_t day =
+        amount_min (zone_day (days_zone (call, &head.provider), (int64_t) (charge->posted_ms / 1000)), DAY_NUMBER_MAX);
+    int64_t amount = (int64_t) (charge->unit_price_minor * charge->quantity);
+    const struct folio_posting posting = {.sold = charge,
+        .line = {.kind = INVOICE_LINE_KIND_CHARGE,
+            .name = charge->name,
+            .first_day = day,
+            .last_day = day,
+            .quantity = charge->quantity,
+            .tax_rate = charge->tax_rate}};
+    if (id_equal (&head.provider, &entry->provider))
+        post (entry, &posting, entry->currency, charge->has_voided_ms ? -amount : amount, charge->has_voided_ms);
 }
 
 static struct folio_values values_of (struct service_call *call, struct folio_booking booking, const struct bill *bill)
@@ -150,7 +174,7 @@ static struct folio_values values_of (struct service_call *call, struct folio_bo
         enum reserve_stage stage = reserve_item_stage (booked, i);
         if (!reserve_has_item (items, i))
             continue;
-        values.items[values.items_count++] = booked->items[i];
+        values.items[values.items_count++] = reserve_item_copy (booked->items, i);
         if ((stages >> stage & 1) == 0)
             values.stages[values.stages_count++] = stage;
         stages |= UINT32_C (1) << stage;
@@ -223,14 +247,6 @@ static struct key entry_key (const struct id *booking, uint64_t number)
     return key;
 }
 
-static bool take_number (void *argument, struct bytes key, struct bytes value)
-{
-    (void) value;
-    if (key.len == 1 + ID_SIZE + 4)
-        *(uint64_t *) argument = bytes_get_u32 (key.data + 1 + ID_SIZE);
-    return false;
-}
-
 static bool has_entries (struct service_call *call, const struct id *booking)
 {
     struct key key = entry_key (booking, 1);
@@ -241,14 +257,10 @@ static bool has_entries (struct service_call *call, const struct id *booking)
 static uint64_t open_journal (struct service_call *call, struct folio_booking booking)
 {
     struct id id = summary_of (booking).id;
-    struct key from = key_entity (TABLE_FOLIO, &id), to = from;
     struct folio_entry opening;
     uint64_t last = 0;
-    key_after_prefix (&to);
-    if (has_entries (call, &id)) {
-        state_scan (call->state, key_of (&from), key_of (&to), true, take_number, &last);
-        return last;
-    }
+    if (has_entries (call, &id))
+        return service_last_number (call, key_entity (TABLE_FOLIO, &id));
     for (size_t mark = call->arena->used; compose_opening (call, booking, last + 1, &opening) && !call->damaged;
          call->arena->used = mark) {
         struct key key = entry_key (&id, ++last);
@@ -306,7 +318,10 @@ void journal_change (struct service_call *call, struct folio_booking before, str
         entry.after = values_of (call, after, &now.bill);
         entry.has_contact_changed = entry.contact_changed =
             contact_changed && (after.order != NULL || entry.after.items_count > 0);
-        post_difference (&entry, &was, &now);
+        if (call->charge != NULL)
+            post_charge (call, &entry, call->charge);
+        else
+            post_difference (&entry, &was, &now);
         if (keep_differences (call, &entry.before, &entry.after) || entry.lines_count > 0 || entry.contact_changed)
             append (call, before, &entry);
     }

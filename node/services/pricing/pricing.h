@@ -17,6 +17,7 @@
 #ifndef MAITRED_NODE_SERVICES_PRICING_PRICING_H
 #define MAITRED_NODE_SERVICES_PRICING_PRICING_H
 
+#include "node/services/base/item.h"
 #include "node/services/inventory/stock/offer.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/reserve.h"
@@ -42,6 +43,7 @@ struct pricing_fixed {
 /* For each item of a change: 1 + the position of the old item that it continues, or 0 if it is a further room. */
 struct pricing_lineage {
     uint8_t continues[RESERVATION_ITEMS_COUNT_MAX];
+    bool is_chosen; /* the desk has said which of several items continue */
 };
 
 struct pricing_input {
@@ -90,6 +92,22 @@ uint64_t pricing_package_minor (const struct reserve_line *lines, size_t count, 
 bool pricing_past_check (
     struct service_call *call, const struct pricing_input *input, const struct pricing_result *result);
 
+/* ---- pricing_lineage.c */
+
+/* Writes the positions of the items in an order that follows from their content. Every tie between items is decided in
+ * this order, so that their positions change no amount. */
+void pricing_items_order (const struct reserve_item *items, size_t count, size_t *order);
+
+/* Also gives the items their numbers. `old` may be NULL. */
+struct pricing_lineage pricing_lineage_find (
+    struct service_call *call, const struct reservation *old, struct reserve_item *items, size_t count);
+
+/* The highest number that any of its items has had. */
+uint64_t pricing_lineage_last_number (const struct reservation *reservation);
+
+/* Whether the caller is the desk of the offer's provider. */
+bool pricing_is_desk (struct service_call *call, const struct id *offer);
+
 /* ---- pricing_items.c */
 
 /* Whether the item says anything that needs pricing_run. */
@@ -99,10 +117,6 @@ bool pricing_item_has_choices (const struct reserve_item *item);
  * leaves out taken over from `old`, which may be NULL. False after refusing: BAD_GUESTS, BAD_EXTRA, NOT_YOURS. */
 bool pricing_items_complete (struct service_call *call, const struct reservation *old,
     const struct reserve_item **items, size_t count, struct pricing_lineage *lineage);
-
-/* Writes the positions of the items in an order that follows from their content. Every tie between items is decided in
- * this order, so that their positions change no amount. */
-void pricing_items_order (const struct reserve_item *items, size_t count, size_t *order);
 
 /* The price that was agreed for all nights of an item. One unit of one night may also have the remainder of a total. */
 struct pricing_agreed {

@@ -5,26 +5,8 @@
 #include <stdio.h>
 
 #include "node/services/base/amount.h"
-#include "node/services/base/rights.h"
-#include "node/services/inventory/stock/calendar.h"
 
-#define ITEMS_MAX RESERVATION_ITEMS_COUNT_MAX
 #define REMAINDER_MINOR_MAX 100
-
-static uint64_t count_of (const struct reserve_item *item)
-{
-    return item->has_count ? item->count : 1;
-}
-
-static uint64_t quantity_of (const struct reserve_item *item)
-{
-    return item->has_quantity ? item->quantity : 1;
-}
-
-static bool overlap (const struct reserve_item *a, const struct reserve_item *b)
-{
-    return a->first < b->first + count_of (b) && b->first < a->first + count_of (a);
-}
 
 bool pricing_item_has_choices (const struct reserve_item *item)
 {
@@ -40,114 +22,11 @@ static void refuse (
     service_refuse_field (call, status, reason, message, service_text (call, "items[", index, "].", name, NULL, NULL));
 }
 
-/* ---- the order of items */
-
-static bool comes_before (const struct reserve_item *a, const struct reserve_item *b)
-{
-    const uint64_t keys[][2] = {{a->first, b->first}, {count_of (a), count_of (b)}, {a->people, b->people},
-        {a->adults, b->adults}, {quantity_of (a), quantity_of (b)}, {a->children_count, b->children_count},
-        {a->agreed_price_minor, b->agreed_price_minor}, {a->extras_count, b->extras_count}};
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
-        if (keys[i][0] != keys[i][1])
-            return keys[i][0] < keys[i][1];
-    int order = id_equal (&a->offer, &b->offer) ? bytes_compare (a->rate_plan, b->rate_plan)
-                                                : id_compare (&a->offer, &b->offer);
-    for (size_t i = 0; order == 0 && i < a->extras_count; i++)
-        order = bytes_compare (a->extras[i].code, b->extras[i].code);
-    return order < 0;
-}
-
-void pricing_items_order (const struct reserve_item *items, size_t count, size_t *order)
-{
-    for (size_t i = 0; i < count; i++) {
-        size_t at = i;
-        for (; at > 0 && !PLANTED (LAW_5_ORDER_DECIDES) && comes_before (&items[i], &items[order[at - 1]]); at--)
-            order[at] = order[at - 1];
-        order[at] = i;
-    }
-}
-
-/* ---- which old item a new one continues */
-
-/* 0: the new item cannot continue the old one. Otherwise, the higher the likelier. */
-static unsigned likeness (struct service_call *call, const struct reserve_item *old, const struct reserve_item *item)
-{
-    struct offer_head had, head;
-    bool same_offer = id_equal (&old->offer, &item->offer), same_plan = bytes_equal (old->rate_plan, item->rate_plan);
-    if (!same_offer && (!offer_head_load (call, &old->offer, &had) || !offer_head_load (call, &item->offer, &head) ||
-                           !id_equal (&had.provider, &head.provider) || had.kind != head.kind ||
-                           calendar_bucket_s (&had) != calendar_bucket_s (&head)))
-        return 0;
-    bool same_dates = old->first == item->first && count_of (old) == count_of (item);
-    bool both_agreed = old->has_agreed_price_minor && item->has_agreed_price_minor;
-    bool same_party = old->people == (item->has_adults ? item->adults + item->children_count : item->people);
-    const bool signs[] = {same_offer, item->has_rate_plan && same_plan, overlap (old, item), same_dates,
-        quantity_of (old) == quantity_of (item), same_plan, same_party,
-        both_agreed && old->agreed_price_minor == item->agreed_price_minor, both_agreed,
-        old->extras_count == item->extras_count &&
-            old->children_count == item->children_count}; /* the strongest first */
-    unsigned score = 1;
-    for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
-        score = 2 * score + signs[i];
-    return score;
-}
-
-/* An old item may be continued by several new ones only if they follow each other: a second room is not a continuation. */
-static bool is_available (const struct reserve_item *items, size_t count, const struct reserve_item *const *before,
-    size_t i, const struct reserve_item *old)
-{
-    for (size_t k = 0; k < count; k++)
-        if (before[k] == old && overlap (&items[k], &items[i]))
-            return false;
-    return true;
-}
-
-/* What the item costs, after its share of the discount. */
-static uint64_t net_price (const struct reservation *old, size_t k)
-{
-    uint64_t sum = old->has_lines ? 0 : old->prices_minor[k] * count_of (&old->items[k]) * quantity_of (&old->items[k]);
-    for (size_t i = 0; i < old->lines_count; i++)
-        if (old->lines[i].has_item && old->lines[i].item == k)
-            sum += (uint64_t) old->lines[i].amount_minor - old->lines[i].discount_minor;
-    return amount_min (sum, MINOR_UNITS_MAX);
-}
-
-/* Of old items that are equally likely, the cheaper one is continued. */
-static void find_predecessors (struct service_call *call, const struct reservation *old,
-    const struct reserve_item *items, size_t count, const struct reserve_item **before)
-{
-    uint64_t scores[ITEMS_MAX][ITEMS_MAX];
-    size_t order[ITEMS_MAX], old_order[ITEMS_MAX];
-    pricing_items_order (items, count, order);
-    pricing_items_order (old->items, old->items_count, old_order);
-    for (size_t k = 0; k < old->items_count; k++) {
-        uint64_t price_minor = net_price (old, k);
-        for (size_t i = 0; i < count; i++)
-            scores[i][k] =
-                amount_less (likeness (call, &old->items[k], &items[i]) * (MINOR_UNITS_MAX + 1), price_minor);
-    }
-    for (size_t round = 0; round < count; round++) {
-        size_t best_new = count, best_old = 0;
-        uint64_t best = 0;
-        for (size_t pair = 0; pair < count * old->items_count; pair++) {
-            size_t i = order[pair / old->items_count], k = old_order[pair % old->items_count];
-            if (before[i] == NULL && scores[i][k] > best && is_available (items, count, before, i, &old->items[k])) {
-                best = scores[i][k];
-                best_new = i;
-                best_old = k;
-            }
-        }
-        if (best_new == count)
-            return;
-        before[best_new] = &old->items[best_old];
-    }
-}
-
 /* ---- what it takes over */
 
 static void inherit_guests (const struct reserve_item *old, struct reserve_item *item)
 {
-    if (quantity_of (old) != quantity_of (item))
+    if (reserve_item_quantity (old) != reserve_item_quantity (item))
         return;
     if (item->has_people && (item->people != old->people || item->has_adults || item->has_children))
         return;
@@ -221,12 +100,6 @@ static bool check_extras (struct service_call *call, const struct reserve_item *
     return true;
 }
 
-static bool is_desk (struct service_call *call, const struct id *offer)
-{
-    struct offer_head head;
-    return offer_head_load (call, offer, &head) && rights_may (call, &head.provider, RIGHT_BOOKINGS);
-}
-
 static bool has_agreed (const struct reservation *old, const struct reserve_item *item)
 {
     for (size_t i = 0; old != NULL && i < old->items_count; i++)
@@ -246,7 +119,7 @@ static bool check_authority (struct service_call *call, const struct reservation
     bool was_agreed = agreed.is_agreed;
     if (!was_agreed && !item->has_agreed_price_minor)
         return true;
-    if (is_desk (call, &item->offer)) {
+    if (pricing_is_desk (call, &item->offer)) {
         if (was_agreed && !item->has_agreed_price_minor && !item->has_rate_plan) {
             item->has_agreed_price_minor = true;
             item->agreed_price_minor = agreed.price_minor;
@@ -293,20 +166,15 @@ static bool has_pricing (struct service_call *call, const struct id *offer)
 bool pricing_items_complete (struct service_call *call, const struct reservation *old,
     const struct reserve_item **items, size_t count, struct pricing_lineage *lineage)
 {
-    const struct reserve_item *before[ITEMS_MAX] = {NULL};
-    bool needed = old != NULL && old->has_lines;
+    struct reserve_item *completed = service_clone (call, *items, count, 0, sizeof *completed);
+    *lineage = pricing_lineage_find (call, old, completed, count);
+    bool needed = old != NULL && (old->has_lines || lineage->is_chosen);
     for (size_t i = 0; i < count; i++)
         needed = needed || pricing_item_has_choices (&(*items)[i]) ||
                  (old != NULL && has_pricing (call, &(*items)[i].offer));
-    if (!needed || count == 0)
-        return true;
-    if (old != NULL)
-        find_predecessors (call, old, *items, count, before);
-    struct reserve_item *completed = service_alloc (call, count * sizeof *completed);
-    for (size_t i = 0; i < count; i++) {
-        completed[i] = (*items)[i];
-        lineage->continues[i] = before[i] != NULL ? (uint8_t) (1 + (before[i] - old->items)) : 0;
-        if (!complete (call, old, before[i], &completed[i], i))
+    for (size_t i = 0; needed && i < count; i++) {
+        size_t continues = old != NULL ? lineage->continues[i] : 0;
+        if (!complete (call, old, continues > 0 ? &old->items[continues - 1] : NULL, &completed[i], i))
             return false;
     }
     *items = completed;

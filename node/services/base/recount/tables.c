@@ -126,6 +126,7 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_CONTACT_CHANGES] = {1 + ID_SIZE, &contact_changes_type},
     [TABLE_OFFER_SUPPLY] = {1 + ID_SIZE + 4},
     [TABLE_PAST_BLOCKS] = {1 + ID_SIZE + 4},
+    [TABLE_CHARGE] = {1 + ID_SIZE + 4, &reserve_line_type},
     [TABLE_INVOICE] = {1 + ID_SIZE + 8, &invoice_type},
     [TABLE_INVOICE_OF] = {1 + 2 * ID_SIZE + 8},
     [TABLE_INVOICE_CREDITED] = {1 + ID_SIZE + 8},

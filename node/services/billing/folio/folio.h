@@ -25,8 +25,10 @@ struct folio_booking {
 
 struct folio_posting {
     struct invoice_line line;
-    uint64_t print;          /* the same as long as the same thing is sold at the same price */
-    uint64_t discount_minor; /* its share of the discount lines */
+    uint64_t print;                  /* the same as long as the same thing is sold at the same price */
+    uint64_t discount_minor;         /* its share of the discount lines */
+    const struct id *offer;          /* NULL for a fee or a delivery */
+    const struct reserve_line *sold; /* the line of a reservation that it comes from, or NULL */
 };
 
 struct folio {
@@ -45,10 +47,13 @@ void folio_open (
 /* Only the bill, which is quicker. */
 void folio_bill (struct service_call *call, struct folio_booking booking, const struct id *provider, struct bill *bill);
 
-/* Fees and discounts are sums, which grow and shrink. Every other line is there or not. */
-static inline bool folio_is_sum (const struct invoice_line *line)
+#define FOLIO_FURTHER_CHARGES 1 /* their print */
+
+/* Fees, discounts and further charges are sums, which grow and shrink. Every other line is there or not. */
+static inline bool folio_is_sum (const struct invoice_line *line, uint64_t print)
 {
-    return line->kind == INVOICE_LINE_KIND_FEE || line->kind == INVOICE_LINE_KIND_DISCOUNT;
+    return line->kind == INVOICE_LINE_KIND_FEE || line->kind == INVOICE_LINE_KIND_DISCOUNT ||
+           print == FOLIO_FURTHER_CHARGES;
 }
 
 /* Whether a document would show both lines alike. */
@@ -76,11 +81,5 @@ uint64_t folio_saved_by_no_show (struct service_call *call, const struct reserva
 
 /* What it costs and what is owed by now. */
 void order_owes (const struct order *order, struct bill *bill);
-
-/* True when its price is owed: it was accepted, and has not been cancelled. */
-bool order_is_sold (const struct order *order);
-
-/* The VAT rate at which a stored line was sold. */
-uint64_t order_line_tax_rate (struct service_call *call, const struct order_line *line);
 
 #endif

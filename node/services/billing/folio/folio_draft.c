@@ -33,5 +33,7 @@ void folio_draft_add (struct folio_draft *draft, struct folio_posting posting)
     }
     posting.print = folio_print (folio_print (folio_print (posting.print, line->kind), line->quantity), line->tax_rate);
     posting.print = folio_print (posting.print, (uint64_t) line->amount_minor);
+    if (posting.sold != NULL && reserve_line_is_sum (posting.sold))
+        posting.print = FOLIO_FURTHER_CHARGES;
     folio->postings[folio->count++] = posting;
 }

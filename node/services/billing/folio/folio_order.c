@@ -11,7 +11,7 @@
 _Static_assert(2 * ORDER_LINES_COUNT_MAX < FOLIO_LINES_MAX, "an order's lines, and a delivery fee at each rate");
 _Static_assert(NAME_TEXT_LEN_MAX + sizeof MORE_OPTIONS <= INVOICE_LINE_NAME_LEN_MAX, "a name is never cut");
 
-bool order_is_sold (const struct order *order)
+static bool order_is_sold (const struct order *order)
 {
     return order->state != ORDER_STATE_PLACED && order->state != ORDER_STATE_DECLINED &&
            order->state != ORDER_STATE_CANCELLED && order->state != ORDER_STATE_EXPIRED;
@@ -36,7 +36,7 @@ void order_owes (const struct order *order, struct bill *bill)
 }
 
 /* A line from before cluster version 3 has the rate that its offer had at the upgrade. */
-uint64_t order_line_tax_rate (struct service_call *call, const struct order_line *line)
+static uint64_t order_line_tax_rate (struct service_call *call, const struct order_line *line)
 {
     if (line->has_tax_rate)
         return line->tax_rate;
@@ -122,7 +122,8 @@ void folio_draft_order (struct folio_draft *draft, const struct order *order)
                                             .quantity = sold->quantity,
                                             .amount_minor = (int64_t) (sold->unit_price_minor * sold->quantity),
                                             .tax_rate = order_line_tax_rate (draft->call, sold)},
-            .print = checksum64 (0, id_bytes (&sold->offer))};
+            .print = checksum64 (0, id_bytes (&sold->offer)),
+            .offer = &sold->offer};
         for (size_t k = 0; k < sold->options_count; k++)
             posting.print = checksum64 (posting.print, sold->options[k]);
         folio_draft_add (draft, posting);

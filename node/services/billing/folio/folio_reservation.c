@@ -59,8 +59,9 @@ static void set_days (const struct time_zone *zone, const struct offer_head *hea
     line->last_day = folio_day (clock, calendar_start_s (head, sold->first + sold->count) - 1);
 }
 
+/* `sold` is as much of the stored line as is owed. */
 static void add_sold (struct folio_draft *draft, const struct reservation *reservation, const struct offer_head *head,
-    const struct reserve_line *sold)
+    const struct reserve_line *stored, const struct reserve_line *sold)
 {
     struct folio_posting posting = {
         .line = {.kind = kind_of (sold),
@@ -69,9 +70,13 @@ static void add_sold (struct folio_draft *draft, const struct reservation *reser
             .amount_minor = sold->amount_minor,
             .tax_rate = sold->tax_rate},
         .print = sold->number, /* a charge stays the same one when the stay moves */
-        .discount_minor = sold->discount_minor};
+        .discount_minor = sold->discount_minor,
+        .offer = &stored->offer,
+        .sold = stored};
     if (draft->folio->postings != NULL) {
         set_days (draft->zone, head, sold, reservation->created_ms, &posting.line);
+        if (reserve_line_is_sum (sold))
+            posting.line.last_day = amount_max (posting.line.last_day, folio_day (draft->zone, sold->posted_ms / 1000));
         uint64_t print = checksum64 (checksum64 (0, id_bytes (&sold->offer)), sold->code);
         if (sold->kind != RESERVE_LINE_KIND_CHARGE)
             posting.print = folio_print (folio_print (print, sold->first), sold->count);
@@ -244,7 +249,8 @@ void folio_draft_reservation (
         .open = is_open (reservation, items)};
     for (size_t i = 0; i < count; i++) {
         struct reserve_line line = lines[i];
-        if (line.has_voided_ms || (line.has_item && !reserve_has_item (items, line.item)))
+        if (line.has_voided_ms || (reserve_line_is_sum (&line) && line.amount_minor == 0) ||
+            (line.has_item && !reserve_has_item (items, line.item)))
             continue;
         struct offer_head head = offer_head_of (draft->call, &line.offer);
         if (!id_equal (&head.provider, provider))
@@ -258,7 +264,7 @@ void folio_draft_reservation (
             line.amount_minor -= (int64_t) line.discount_minor;
             line.discount_minor = 0;
         }
-        add_sold (draft, reservation, &head, &line);
+        add_sold (draft, reservation, &head, &lines[i], &line);
     }
     add_fees (draft, reservation, &fees, fee);
     wide sum = draft->positive_minor - draft->negative_minor;

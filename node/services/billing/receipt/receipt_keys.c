@@ -8,21 +8,9 @@ struct key receipt_key (const struct id *provider, uint64_t number)
     return key;
 }
 
-static bool last_visit (void *argument, struct bytes key, struct bytes value)
-{
-    (void) value;
-    if (key.len == 1 + ID_SIZE + 8)
-        *(uint64_t *) argument = bytes_get_u64 (key.data + 1 + ID_SIZE);
-    return false;
-}
-
 uint64_t receipt_last_number (struct service_call *call, const struct id *provider)
 {
-    uint64_t last = 0;
-    struct key from = key_entity (TABLE_RECEIPT, provider), to = from;
-    key_after_prefix (&to);
-    state_scan (call->state, key_of (&from), key_of (&to), true, last_visit, &last);
-    return last;
+    return service_last_number (call, key_entity (TABLE_RECEIPT, provider));
 }
 
 struct key receipt_index_prefix (const struct id *subject, uint64_t kind, const struct id *provider)

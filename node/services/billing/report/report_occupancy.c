@@ -1,8 +1,8 @@
-/* report.Occupancy: nights available from the counters, nights sold and their revenue from the reservations. */
+/* report.Occupancy: nights available from the counters, nights sold and their revenue from the folios. */
 #include "node/services/billing/report/report.h"
 
+#include "node/services/billing/folio/folio.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
-#include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/inventory/stock/price.h"
 #include "node/services/inventory/stock/supply.h"
 #include "node/services/pricing/pricing_discount.h"
@@ -22,7 +22,6 @@ struct hotel {
     const struct report_bookings_request *request;
     struct room_type *types; /* in the order of their ids */
     size_t count;
-    struct reserve_line *lines; /* room for those of one reservation */
 };
 
 /* ---- the room types */
@@ -172,25 +171,11 @@ static void add_nights (const struct hotel *hotel, const struct reservation *boo
             add (hotel, day, &item->offer, booking->currency, sums);
 }
 
-/* The item that a line prices; items_count if there is none. */
-static size_t item_of (const struct reservation *booking, const struct reserve_line *line)
-{
-    if (line->has_item && line->item < booking->items_count)
-        return line->item;
-    size_t i = 0;
-    while (i < booking->items_count &&
-           (!id_equal (&booking->items[i].offer, &line->offer) ||
-               line->first - booking->items[i].first >= reserve_item_count (&booking->items[i])))
-        i++;
-    return i;
-}
-
 /* Where a discount does not divide evenly, the first nights earn more. */
 static void add_revenue (const struct hotel *hotel, const struct reservation *booking, const struct reserve_line *line)
 {
     const struct report *report = hotel->report;
-    size_t i = item_of (booking, line);
-    uint64_t end = i < booking->items_count ? slept_until (booking, i) : 0;
+    uint64_t end = slept_until (booking, line->item);
     const struct offer_head *head = &find_type (hotel, &line->offer)->head;
     for (uint64_t day = report->first_day; day <= report->last_day; day++) {
         if (day < line->first || day - line->first >= line->count || day >= end)
@@ -217,11 +202,14 @@ static void add_booking (struct report *report, void *argument, const struct res
     }
     if (has_rooms && booking->total_minor > MINOR_UNITS_MAX) /* possible before cluster version 3 */
         report->too_large = true;
-    size_t count = has_rooms && !report->too_large ? reserve_price_lines (report->call, booking, hotel->lines) : 0;
-    for (size_t i = 0; i < count; i++)
-        if (hotel->lines[i].kind == RESERVE_LINE_KIND_ITEM && find_type (hotel, &hotel->lines[i].offer) != NULL)
-            add_revenue (hotel, booking, &hotel->lines[i]);
-    report->steps += count / 4;
+    if (!has_rooms || report->too_large)
+        return;
+    struct folio folio;
+    folio_open (report->call, (struct folio_booking){.reservation = booking}, &report->query.provider, &folio);
+    for (const struct folio_posting *posting = folio.postings; posting < folio.postings + folio.count; posting++)
+        if (posting->line.kind == INVOICE_LINE_KIND_ITEM && find_type (hotel, posting->offer) != NULL)
+            add_revenue (hotel, booking, posting->sold);
+    report->steps += folio.count / 4;
 }
 
 static bool add_window (struct report *report, void *argument)
@@ -278,8 +266,7 @@ void report_occupancy_read (struct service_call *call)
         return;
     struct hotel hotel = {.report = report,
         .request = call->request,
-        .types = service_alloc (call, REPORT_CELLS_MAX * sizeof *hotel.types),
-        .lines = service_alloc (call, RESERVE_PRICE_LINES_MAX * sizeof *hotel.lines)};
+        .types = service_alloc (call, REPORT_CELLS_MAX * sizeof *hotel.types)};
     struct key offers = key_entity (TABLE_PROVIDER_OFFER, &report->query.provider);
     const struct service_page all = {.limit = PAGE_SIZE_MAX};
     report->too_large = service_list (call, &all, &offers, false, gather_type, &hotel).len > 0;

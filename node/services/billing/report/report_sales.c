@@ -16,10 +16,10 @@ struct batch {
     size_t count;
 };
 
-static bool is_first_of_dish (const struct order *order, size_t i)
+static bool is_first_of_dish (const struct folio *folio, size_t i)
 {
     for (size_t k = 0; k < i; k++)
-        if (id_equal (&order->lines[k].offer, &order->lines[i].offer))
+        if (id_equal (folio->postings[k].offer, folio->postings[i].offer))
             return false;
     return true;
 }
@@ -27,21 +27,21 @@ static bool is_first_of_dish (const struct order *order, size_t i)
 static void add_order (struct report *report, const struct order *order)
 {
     const struct report_sales_request *request = report->call->request;
-    struct bill bill;
-    if (!order_is_sold (order))
-        return;
-    order_owes (order, &bill);
-    report->too_large = report->too_large || bill.owed_minor != order->total_minor;
-    for (size_t i = 0; i < order->lines_count && !report->too_large; i++) {
-        const struct order_line *line = &order->lines[i];
-        struct report_group group = report_group_of (request->by_offer ? &line->offer : NULL, order->currency);
-        int64_t amount_minor = (int64_t) (line->unit_price_minor * line->quantity);
-        int64_t sums[REPORT_SUMS] = {[ORDERS] = request->by_offer ? is_first_of_dish (order, i) : i == 0,
-            [QUANTITY] = (int64_t) line->quantity,
-            [AMOUNT] = amount_minor,
-            [TAX] = price_tax_signed (amount_minor, order_line_tax_rate (report->call, line)),
-            [DELIVERY] = i == 0 && !request->by_offer ? (int64_t) order->delivery_minor : 0};
-        report_add (report, report->first_day, &group, sums);
+    struct folio folio;
+    folio_open (report->call, (struct folio_booking){.order = order}, &order->provider, &folio);
+    report->too_large = report->too_large || (folio.count > 0 && folio.bill.owed_minor != order->total_minor);
+    for (size_t i = 0; i < folio.count && !report->too_large; i++) {
+        const struct invoice_line *line = &folio.postings[i].line;
+        struct report_group group =
+            report_group_of (request->by_offer ? folio.postings[i].offer : NULL, order->currency);
+        if (line->kind == INVOICE_LINE_KIND_ITEM)
+            report_add (report, report->first_day, &group,
+                (int64_t[REPORT_SUMS]){[ORDERS] = request->by_offer ? is_first_of_dish (&folio, i) : i == 0,
+                    [QUANTITY] = (int64_t) line->quantity,
+                    [AMOUNT] = line->amount_minor,
+                    [TAX] = price_tax_signed (line->amount_minor, line->tax_rate)});
+        else if (!request->by_offer)
+            report_add (report, report->first_day, &group, (int64_t[REPORT_SUMS]){[DELIVERY] = line->amount_minor});
     }
 }
 

@@ -10,23 +10,6 @@ struct takings {
     uint64_t next; /* the first receipt that is not added yet; 0: it has not been looked for */
 };
 
-static bool take_number (void *argument, struct bytes key, struct bytes value)
-{
-    (void) value;
-    if (key.len == 1 + ID_SIZE + 8)
-        *(uint64_t *) argument = bytes_get_u64 (key.data + 1 + ID_SIZE);
-    return false;
-}
-
-static uint64_t last_number (const struct report *report)
-{
-    uint64_t last = 0;
-    struct key from = key_entity (TABLE_RECEIPT, &report->query.provider), to = from;
-    key_after_prefix (&to);
-    state_scan (report->call->state, key_of (&from), key_of (&to), true, take_number, &last);
-    return last;
-}
-
 static bool load_receipt (const struct report *report, uint64_t number, struct receipt *receipt)
 {
     struct key key = key_entity (TABLE_RECEIPT, &report->query.provider);
@@ -143,7 +126,9 @@ void report_takings_read (struct service_call *call)
     const struct report_takings_request *request = call->request;
     struct report *report =
         report_open (call, REPORT_QUERY (request, (request->by_way ? 1U : 0U) | (request->by_tax_rate ? 2U : 0U)));
-    if (report == NULL || !report_run (report, 1, add_day, &(struct takings){.last_number = last_number (report)}))
+    if (report == NULL || !report_run (report, 1, add_day,
+                              &(struct takings){.last_number = service_last_number (
+                                                    call, key_entity (TABLE_RECEIPT, &report->query.provider))}))
         return;
     struct report_takings_reply reply = {.days = make_rows (report, &report->days),
         .days_count = report->days.count,

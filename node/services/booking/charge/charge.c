@@ -2,16 +2,11 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/billing/billing.h"
+#include "node/services/booking/charge/charge_further.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/pricing/pricing.h"
-
-static bool is_desk (struct service_call *call, const struct id *offer)
-{
-    const struct reserve_item item = {.offer = *offer};
-    return reserve_has_right (call, &item, 1, RIGHT_BOOKINGS);
-}
 
 /* Loads a booking for the desk, with lines that may be changed and have room for all that it can have.
  * False after refusing. */
@@ -40,6 +35,18 @@ static bool open_booking (
     return !call->damaged;
 }
 
+/* The last of the further charges, if there are any, is the one that the call is about. */
+static void finish (
+    struct service_call *call, struct reservation *booked, const struct reserve_line *further, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        charge_further_store (call, &booked->reservation, &further[i]);
+    call->charge = count > 0 ? &further[count - 1] : NULL;
+    reserve_store_update (call, booked);
+    call->charge = NULL;
+    reserve_answer (call, booked);
+}
+
 /* ---- PostCharge */
 
 /* The item to which the charge is posted; NULL after refusing. */
@@ -48,7 +55,7 @@ static const struct reserve_item *choose_item (struct service_call *call, const 
     const struct reserve_post_charge_request *request = call->request;
     for (size_t i = 0; i < booked->items_count; i++)
         if ((!request->has_offer || id_equal (&booked->items[i].offer, &request->offer)) &&
-            is_desk (call, &booked->items[i].offer))
+            pricing_is_desk (call, &booked->items[i].offer))
             return &booked->items[i];
     service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_CHARGE",
         "the booking has no such item of yours; name one of its offers, or post to its part in that offer's shard",
@@ -97,18 +104,24 @@ static bool check_currency (struct service_call *call, const struct reservation 
 }
 
 /* Adds the line under the next number. False after refusing. */
-static bool append (struct service_call *call, struct reservation *booked, struct reserve_line *line)
+static bool append (
+    struct service_call *call, struct reservation *booked, struct reserve_line *line, struct charge_further *further)
 {
+    uint64_t last = charge_further_last (call, &booked->reservation);
+    line->number = last + 1;
     for (size_t i = 0; i < booked->lines_count; i++)
         if (booked->lines[i].number >= line->number)
             line->number = booked->lines[i].number + 1;
-    enum pricing_verdict verdict = PRICING_TOO_MANY;
-    if (booked->lines_count < RESERVE_PRICE_LINES_MAX && line->number <= UINT16_MAX) {
+    bool has_line = last == 0 && booked->lines_count < RESERVE_PRICE_LINES_MAX;
+    if (has_line)
         booked->lines[booked->lines_count++] = *line;
-        verdict = pricing_check_limits (booked->lines, booked->lines_count);
-    }
+    enum pricing_verdict verdict =
+        line->number <= UINT16_MAX && (has_line || charge_further_add (call, booked, line, further))
+            ? pricing_check_limits (booked->lines, booked->lines_count)
+            : PRICING_TOO_MANY;
     if (verdict == PRICING_TOO_MANY) {
-        struct refusal refusal = {.has_limit = true, .limit = RESERVE_PRICE_LINES_MAX};
+        struct refusal refusal = {
+            .has_limit = true, .limit = line->number > UINT16_MAX ? UINT16_MAX : RESERVE_PRICE_LINES_MAX};
         service_refuse (call, STATUS_FAILED_PRECONDITION, "TOO_MANY_PRICES",
             "the booking has as many lines or VAT rates as it can keep; put further charges on a new booking",
             &refusal);
@@ -139,13 +152,11 @@ void charge_post_apply (struct service_call *call)
         .count = 1,
         .quantity = request->has_quantity ? request->quantity : 1,
         .has_number = true,
-        .number = 1,
         .has_posted_ms = true,
         .posted_ms = call->time_ms};
-    if (!describe (call, &line) || !append (call, &booked, &line))
-        return;
-    reserve_store_update (call, &booked);
-    reserve_answer (call, &booked);
+    struct charge_further *further = service_zero (call, sizeof *further);
+    if (describe (call, &line) && append (call, &booked, &line, further))
+        finish (call, &booked, further->list, further->count);
 }
 
 /* ---- VoidCharge */
@@ -154,12 +165,17 @@ void charge_void_apply (struct service_call *call)
 {
     const struct reserve_void_charge_request *request = call->request;
     struct reservation booked;
-    struct reserve_line *line = NULL;
+    struct reserve_line further, *line = NULL, *sum = NULL;
     if (!open_booking (call, &request->reservation, request->has_version, request->version, &booked))
         return;
     for (size_t i = 0; i < booked.lines_count; i++)
-        if (booked.lines[i].number == request->number && is_desk (call, &booked.lines[i].offer))
+        if (booked.lines[i].number == request->number && pricing_is_desk (call, &booked.lines[i].offer))
             line = &booked.lines[i];
+    if (line == NULL && charge_further_load (call, &booked.reservation, request->number, &further) &&
+        pricing_is_desk (call, &further.offer)) {
+        sum = charge_further_sum (call, &booked, &further); /* it has become a fee if its provider has left */
+        line = sum != NULL && sum->amount_minor >= further.amount_minor ? &further : NULL;
+    }
     if (line == NULL) {
         service_refuse_field (call, STATUS_NOT_FOUND, "NO_CHARGE",
             "the booking has no charge of yours with this number; check its lines", "number");
@@ -171,9 +187,12 @@ void charge_void_apply (struct service_call *call)
         return;
     }
     booked.total_minor -= (uint64_t) line->amount_minor;
+    if (sum != NULL) {
+        sum->amount_minor -= line->amount_minor;
+        sum->unit_price_minor = (uint64_t) sum->amount_minor;
+    }
     line->amount_minor = 0;
     line->has_voided_ms = true;
     line->voided_ms = call->time_ms;
-    reserve_store_update (call, &booked);
-    reserve_answer (call, &booked);
+    finish (call, &booked, line, sum != NULL);
 }

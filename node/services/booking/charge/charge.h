@@ -3,7 +3,7 @@
  * Module: node/services/booking/charge, pure; internal to the services.
  *
  * Invariants
- *   1. A charge is a line of the reservation, so its total, bill, receipts and invoices all include it.
+ *   1. A charge is a line of the reservation, or part of one, so its total, bill, receipts and invoices all include it.
  *   2. A charge is never changed or renumbered. Voiding sets its amount to 0, and leaves the line for all to see.
  *   3. A charge stays owed when the booking is cancelled, and can still be voided then.
  */

@@ -44,7 +44,7 @@
  *   1. A hold resolves once: every second resolution is refused with how it ended.
  *   2. Everything is checked when units are first taken, so confirming cannot fail for want of stock.
  *   3. A reservation is in the index of its customer, and of the providers of its present items, and in no other.
- *   4. `freed` lists the ends of COMPLETED items. Overlapping items of one offer are freed from the same bucket on.
+ *   4. `freed` lists the ends of COMPLETED items. An entry without a number applies to all items of its offer that it overlaps.
  */
 #ifndef MAITRED_NODE_SERVICES_RESERVE_RESERVE_H
 #define MAITRED_NODE_SERVICES_RESERVE_RESERVE_H
@@ -238,7 +238,7 @@ void reserve_give_back (struct service_call *call, struct reservation *reservati
 /* Sets the stage of each item (an array in the arena), and the whole's by them. */
 void reserve_stages_put (struct reservation *reservation, uint64_t *stages);
 
-/* After a move: each item is as far as the nearest one that its provider had. */
+/* After a move: each item keeps its stage. A new one is as far as the nearest one that its provider had. */
 void reserve_stages_keep (struct service_call *call, const struct reservation *before, struct reservation *after);
 
 /* False after refusing: some of what is booked has been used, or would have been. */
@@ -254,8 +254,8 @@ void reserve_refuse_stage (struct service_call *call, const struct reservation *
 bool reserve_is_early (struct service_call *call, const struct reserve_item *item, const struct offer_head *head,
     enum reserve_stage stage);
 
-/* False after refusing (BAD_REQUEST) waive_fee in a reserve-attend-request that is not for a no-show (reserve_attend.c). */
-bool reserve_check_waiver (struct service_call *call);
+/* False after refusing (BAD_REQUEST) a field of a reserve-attend-request that is not for this call (reserve_attend.c). */
+bool reserve_check_attend (struct service_call *call);
 
 /* False after refusing (STALE_VERSION) a caller who has read another version. */
 bool reserve_has_version (
@@ -266,7 +266,7 @@ bool reserve_has_version (
 /* Frees item i from that bucket on, if it lasts so long. */
 void reserve_freed_add (struct service_call *call, struct reservation *reservation, size_t i, uint64_t from);
 
-/* For a copy of `before` that has fewer or shorter items: what was freed of them stays freed. */
+/* For a copy of `before` with other items and their stages: what was freed of them stays freed. */
 void reserve_freed_keep (struct service_call *call, const struct reservation *before, struct reservation *after);
 
 /* Adds what its parts in other shards have freed, for a reply. */

@@ -86,22 +86,56 @@ static void refuse_early (struct service_call *call, const struct reserve_item *
         "the booking begins later; check which one is meant, or move it first", &refusal);
 }
 
-/* Brings the caller's items on. How many there are, and how many could be; false after refusing. */
+/* ---- which items a call is about */
+
+/* A room's consecutive items are one party's, and so are all tables at one restaurant. */
+static bool go_together (struct service_call *call, const struct reserve_item *a, const struct reserve_item *b)
+{
+    struct offer_head x = offer_head_of (call, &a->offer), y = offer_head_of (call, &b->offer);
+    if (seating_is_table (&x) && seating_is_table (&y))
+        return id_equal (&x.provider, &y.provider);
+    return id_equal (&a->offer, &b->offer) && (a->first == reserve_item_end (b) || b->first == reserve_item_end (a));
+}
+
+/* The caller's items, or the one that the request names with those that go with it. 0 after refusing. */
+static uint32_t choose_items (struct service_call *call, const struct reservation *booked)
+{
+    const struct reserve_attend_request *request = call->request;
+    uint32_t own = 0, chosen = 0;
+    for (size_t i = 0; i < booked->items_count; i++) {
+        own |= pricing_is_desk (call, &booked->items[i].offer) ? BIT (i) : 0;
+        chosen |= !request->has_item || request->item == reserve_item_number (booked->items, i) ? own & BIT (i) : 0;
+    }
+    for (uint32_t seen = 0; seen != chosen && chosen != own;) {
+        size_t i = (size_t) __builtin_ctz (chosen & ~seen);
+        seen |= BIT (i);
+        for (size_t k = 0; k < booked->items_count; k++)
+            chosen |= go_together (call, &booked->items[i], &booked->items[k]) ? BIT (k) : 0;
+    }
+    if (own == 0)
+        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+            "only the provider's owner and staff, and operators say who has come; ask at the desk", "reservation");
+    else if (chosen == 0)
+        service_refuse_field (call, STATUS_NOT_FOUND, "NO_ITEM",
+            "the booking has no item of yours with this number; read it again", "item");
+    return chosen;
+}
+
+/* ---- new stages */
+
+/* Sets the stage of each item after the call. False after refusing. */
 static bool bring_on (
     struct service_call *call, const struct reservation *booked, enum reserve_stage stage, uint64_t *stages)
 {
-    size_t own = 0, brought = 0, last = 0;
+    size_t brought = 0, last = 0;
     const struct reserve_item *early = NULL;
+    uint32_t chosen = choose_items (call, booked);
+    if (chosen == 0)
+        return false;
     for (size_t i = 0; i < booked->items_count; i++) {
-        struct offer_head head;
         stages[i] = reserve_item_stage (booked, i);
-        if (!offer_head_load (call, &booked->items[i].offer, &head)) {
-            service_damage (call); /* offers are never deleted */
-            return false;
-        }
-        if (!rights_may (call, &head.provider, RIGHT_BOOKINGS))
+        if (!reserve_has_item (chosen, i))
             continue;
-        own++;
         last = i;
         if ((stages_before (stage) & BIT (stages[i])) == 0)
             continue;
@@ -112,17 +146,14 @@ static bool bring_on (
         stages[i] = stage;
         brought++;
     }
-    if (own == 0)
-        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
-            "only the provider's owner and staff, and operators say who has come; ask at the desk", "reservation");
-    else if (brought == 0 && early != NULL)
+    if (brought == 0 && early != NULL)
         refuse_early (call, early);
     else if (brought == 0 && stages[last] == RESERVE_STAGE_CONFIRMED)
         service_refuse_field (call, STATUS_FAILED_PRECONDITION, "NOT_CHECKED_IN",
             "the guest has not checked in; do that first, or say that he did not come", "reservation");
     else if (brought == 0)
         reserve_refuse_stage (call, booked, (enum reserve_stage) stages[last]);
-    return brought > 0;
+    return brought > 0 && stay_may_attend (call, booked, stages);
 }
 
 /* Puts what the items that are checked out now have not used on sale again: the nights from tonight on, and the hours
@@ -210,9 +241,14 @@ static bool take_tables_again (struct service_call *call, struct reservation *bo
     return true;
 }
 
-bool reserve_check_waiver (struct service_call *call)
+bool reserve_check_attend (struct service_call *call)
 {
     const struct reserve_attend_request *request = call->request;
+    if (request->has_item && call->method->number == METHOD_NUMBER_RESERVE_REINSTATE) {
+        service_refuse_field (
+            call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST", "a booking is reinstated as a whole; leave item out", "item");
+        return false;
+    }
     if (!request->waive_fee || call->method->number == METHOD_NUMBER_RESERVE_NO_SHOW)
         return true;
     service_refuse_field (
@@ -225,7 +261,7 @@ static bool open_booked (struct service_call *call, struct reservation *booked)
 {
     const struct reserve_attend_request *request = call->request;
     struct reserve_part part;
-    if (!reserve_check_waiver (call) || !reserve_open_part (call, &request->reservation, booked, &part) ||
+    if (!reserve_check_attend (call) || !reserve_open_part (call, &request->reservation, booked, &part) ||
         !reserve_has_version (call, booked, request->has_version, request->version))
         return false;
     if (booked->stage == RESERVE_STAGE_CANCELLED && call->method->number == METHOD_NUMBER_RESERVE_UNDO)
@@ -307,16 +343,9 @@ static enum reserve_stage stage_to_undo (const struct reservation *booked, uint3
 void reserve_undo_apply (struct service_call *call)
 {
     struct reservation booked;
-    uint32_t own = 0, undone = 0;
-    if (!open_booked (call, &booked))
+    uint32_t own = open_booked (call, &booked) ? choose_items (call, &booked) : 0, undone = 0;
+    if (own == 0)
         return;
-    for (size_t i = 0; i < booked.items_count; i++)
-        own |= reserve_has_right (call, &booked.items[i], 1, RIGHT_BOOKINGS) ? BIT (i) : 0;
-    if (own == 0) {
-        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
-            "only the provider's owner and staff, and operators can undo this; ask at the desk", "reservation");
-        return;
-    }
     enum reserve_stage from = stage_to_undo (&booked, own);
     if (from == RESERVE_STAGE_CONFIRMED) {
         service_refuse_field (call, STATUS_FAILED_PRECONDITION, "NOTHING_TO_UNDO",
@@ -329,6 +358,7 @@ void reserve_undo_apply (struct service_call *call)
         undone |= reserve_item_stage (&booked, i) == from ? own & BIT (i) : 0;
         stages[i] = (undone & BIT (i)) != 0 ? to : reserve_item_stage (&booked, i);
     }
-    if (take_again (call, &booked, undone, stages) && reserve_early_undo (call, &booked, stages))
+    if (stay_may_attend (call, &booked, stages) && take_again (call, &booked, undone, stages) &&
+        reserve_early_undo (call, &booked, stages))
         record (call, &booked, stages, to);
 }

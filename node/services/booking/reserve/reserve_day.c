@@ -28,32 +28,34 @@ struct desk_day {
     size_t count;
 };
 
-/* The provider's share of a booking. */
-struct share {
-    enum reserve_stage stage;
-    uint64_t start_s;
-};
-
-static struct share share_of (struct service_call *call, const struct id *provider, const struct reservation *booking)
+/* Reduces the booking to the provider's dated items at that stage. Lowers *start_s to their start. */
+static struct reservation share_of (struct service_call *call, const struct id *provider,
+    const struct reservation *booking, enum reserve_stage stage, uint64_t *start_s)
 {
-    struct share share = {.stage = RESERVE_STAGE_CONFIRMED, .start_s = UINT64_MAX};
+    struct reservation share = *booking;
+    share.items = service_alloc (call, booking->items_count * sizeof *share.items);
+    share.items_count = 0;
     for (size_t i = 0; i < booking->items_count; i++) {
         struct offer_head head;
-        if (!offer_head_load (call, &booking->items[i].offer, &head) || !id_equal (&head.provider, provider) ||
-            calendar_bucket_s (&head) == 0 || calendar_start_s (&head, booking->items[i].first) >= share.start_s)
+        if (reserve_item_stage (booking, i) != stage || !offer_head_load (call, &booking->items[i].offer, &head) ||
+            !id_equal (&head.provider, provider) || calendar_bucket_s (&head) == 0)
             continue;
-        share = (struct share){reserve_item_stage (booking, i), calendar_start_s (&head, booking->items[i].first)};
+        share.items[share.items_count++] = reserve_item_copy (booking->items, i);
+        *start_s = amount_min (*start_s, calendar_start_s (&head, booking->items[i].first));
     }
     return share;
 }
 
-static bool has_guests (
-    struct service_call *call, const struct desk_day *day, const struct reservation *booking, uint64_t guests)
+/* From `first_day` to the day of the lists. */
+static bool has_guests (struct service_call *call, const struct desk_day *day, const struct reservation *booking,
+    uint64_t guests, uint64_t first_day)
 {
     struct reserve_list_request request = {
         .has_provider = true, .provider = *day->provider, .has_guests = true, .guests = guests};
     struct reserve_find find = day->find;
     find.request = &request;
+    find.first_day = first_day;
+    find.last_day = day->reply.day;
     return reserve_find_fits (call, &find, booking);
 }
 
@@ -77,55 +79,64 @@ static void add_entry (struct service_call *call, struct desk_day *day, struct r
         contact_find_sort_key (call, booking->contact.name, entry->name, sizeof entry->name);
 }
 
-/* In which lists a booking is. */
+/* In which lists and counts a booking is. */
 struct lists {
-    bool arrivals, in_house, departures;
+    bool arrivals, in_house, departures, to_check_in, to_check_out;
+    bool is_of_day; /* it has guests on the day itself */
+    uint64_t start_s;
 };
 
-static struct lists lists_of (
-    struct service_call *call, const struct desk_day *day, const struct reservation *booking, enum reserve_stage stage)
+static void add_stage (struct service_call *call, const struct desk_day *day, const struct reservation *booking,
+    enum reserve_stage stage, struct lists *in)
 {
-    bool checked_in = stage == RESERVE_STAGE_CHECKED_IN, absent = stage == RESERVE_STAGE_NO_SHOW;
-    bool leaves = has_guests (call, day, booking, RESERVE_GUESTS_LEAVING);
-    if (day->find.last_day < day->reply.day) { /* an overdue guest, unless the walk for the day has counted them */
-        struct desk_day today = *day;
-        today.find.first_day = today.find.last_day = day->reply.day;
-        bool overdue = checked_in && leaves && !has_guests (call, &today, booking, RESERVE_GUESTS_ARRIVING) &&
-                       !has_guests (call, &today, booking, RESERVE_GUESTS_STAYING) &&
-                       !has_guests (call, &today, booking, RESERVE_GUESTS_LEAVING);
-        return (struct lists){.in_house = overdue, .departures = overdue};
-    }
-    bool arrives = has_guests (call, day, booking, RESERVE_GUESTS_ARRIVING);
-    bool stays = has_guests (call, day, booking, RESERVE_GUESTS_STAYING);
-    bool late = day->is_today && stage == RESERVE_STAGE_CONFIRMED && (stays || leaves);
-    return (struct lists){.arrivals = arrives || late,
-        .in_house = day->is_today ? checked_in && (arrives || stays || leaves) : !absent && (arrives || stays),
-        .departures = leaves && !absent};
+    const struct reservation share = share_of (call, day->provider, booking, stage, &in->start_s);
+    const uint64_t today = day->reply.day;
+    if (share.items_count == 0)
+        return;
+    bool checked_in = stage == RESERVE_STAGE_CHECKED_IN, absent = stage == RESERVE_STAGE_NO_SHOW,
+         expected = stage == RESERVE_STAGE_CONFIRMED;
+    bool arrives = has_guests (call, day, &share, RESERVE_GUESTS_ARRIVING, today);
+    bool stays = has_guests (call, day, &share, RESERVE_GUESTS_STAYING, today);
+    bool leaves = has_guests (call, day, &share, RESERVE_GUESTS_LEAVING, today), present = arrives || stays || leaves;
+    bool overdue = day->is_today && checked_in && !present &&
+                   has_guests (call, day, &share, RESERVE_GUESTS_LEAVING, amount_less (today, OVERDUE_DAYS));
+    bool late = day->is_today && expected && present;
+    in->is_of_day = in->is_of_day || present;
+    in->arrivals = in->arrivals || arrives || late;
+    in->in_house = in->in_house || overdue || (day->is_today ? checked_in && present : !absent && (arrives || stays));
+    in->departures = in->departures || overdue || (leaves && !absent);
+    in->to_check_in = in->to_check_in || late || (arrives && expected);
+    in->to_check_out = in->to_check_out || overdue || (leaves && checked_in);
 }
 
 static enum service_row visit (struct service_call *call, void *argument, const struct id *id)
 {
+    static const enum reserve_stage stages[] = {
+        RESERVE_STAGE_CONFIRMED, RESERVE_STAGE_CHECKED_IN, RESERVE_STAGE_COMPLETED, RESERVE_STAGE_NO_SHOW};
     struct desk_day *day = argument;
     struct reservation booking;
+    struct lists in = {.start_s = UINT64_MAX};
+    bool seeks_overdue = day->find.last_day < day->reply.day;
     if (!reserve_load (call, id, &booking)) {
         service_damage (call);
         return SERVICE_ROW_FULL;
     }
-    if (booking.state != RESERVE_STATE_CONFIRMED)
+    if (booking.state != RESERVE_STATE_CONFIRMED ||
+        (seeks_overdue && !booking.has_stages && booking.stage != RESERVE_STAGE_CHECKED_IN))
         return SERVICE_ROW_SKIPPED;
-    struct share share = share_of (call, day->provider, &booking);
-    if (day->find.last_day < day->reply.day && share.stage != RESERVE_STAGE_CHECKED_IN)
+    for (size_t i = 0; i < sizeof stages / sizeof *stages; i++)
+        add_stage (call, day, &booking, stages[i], &in);
+    if (in.is_of_day == seeks_overdue) /* the other walk counts it */
         return SERVICE_ROW_SKIPPED;
-    struct lists in = lists_of (call, day, &booking, share.stage);
     day->reply.arrivals += in.arrivals;
     day->reply.in_house += in.in_house;
     day->reply.departures += in.departures;
-    day->reply.to_check_in += in.arrivals && share.stage == RESERVE_STAGE_CONFIRMED;
-    day->reply.to_check_out += in.departures && share.stage == RESERVE_STAGE_CHECKED_IN;
+    day->reply.to_check_in += in.to_check_in;
+    day->reply.to_check_out += in.to_check_out;
     if (day->list == RESERVE_DAY_LIST_ARRIVALS   ? in.arrivals
         : day->list == RESERVE_DAY_LIST_IN_HOUSE ? in.in_house
                                                  : in.departures)
-        add_entry (call, day, &booking, share.start_s);
+        add_entry (call, day, &booking, in.start_s);
     return SERVICE_ROW_SKIPPED; /* the walk takes its memory back */
 }
 

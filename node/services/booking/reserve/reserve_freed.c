@@ -23,14 +23,30 @@ static void append (
 
 void reserve_freed_add (struct service_call *call, struct reservation *reservation, size_t i, uint64_t from)
 {
-    struct reserve_item rest = reservation->items[i];
+    struct reserve_item rest = reserve_item_copy (reservation->items, i);
     uint64_t end = rest.first + reserve_item_count (&rest);
     if (from >= end)
         return;
     rest.first = from > rest.first ? from : rest.first;
     rest.has_count = true;
+    rest.has_number = reservation->items_count > 1;
     rest.count = end - rest.first;
     append (call, reservation, &rest, 1);
+}
+
+/* An item that was put together from others is free from the first bucket that any of them has freed. */
+static uint64_t freed_from (const struct reservation *before, const struct reservation *after, size_t i)
+{
+    size_t same = reserve_find_unextended (before, after, i);
+    uint64_t from = UINT64_MAX;
+    for (size_t k = 0; k < before->items_count; k++) {
+        const struct reserve_item *old = &before->items[k];
+        uint64_t end = old->first + reserve_item_taken (before, old);
+        if ((same == k || same == before->items_count) && end < reserve_item_end (old) &&
+            id_equal (&old->offer, &after->items[i].offer) && reserve_items_overlap (old, &after->items[i]))
+            from = amount_min (from, end);
+    }
+    return from;
 }
 
 void reserve_freed_keep (struct service_call *call, const struct reservation *before, struct reservation *after)
@@ -38,7 +54,8 @@ void reserve_freed_keep (struct service_call *call, const struct reservation *be
     after->has_freed = false;
     after->freed_count = 0;
     for (size_t i = 0; before->freed_count > 0 && i < after->items_count; i++)
-        reserve_freed_add (call, after, i, after->items[i].first + reserve_item_taken (before, &after->items[i]));
+        if (reserve_stage_is_over (reserve_item_stage (after, i)))
+            reserve_freed_add (call, after, i, freed_from (before, after, i));
 }
 
 void reserve_freed_show (struct service_call *call, struct reservation *reservation)

@@ -79,11 +79,6 @@ void reserve_move_prepare (struct service_call *call, struct services_prepare *p
     }
 }
 
-static bool is_over (enum reserve_stage stage)
-{
-    return stage == RESERVE_STAGE_NO_SHOW || stage == RESERVE_STAGE_COMPLETED;
-}
-
 /* The provider's units among the items of this shard. */
 static uint64_t units_at (struct service_call *call, const struct id *provider, const struct reserve_item *items,
     size_t count, struct reserve_item *found, size_t *found_count)
@@ -114,20 +109,42 @@ static bool shortens (struct service_call *call, const struct reservation *old, 
     return kept > 0 && kept < had && reserve_parts_within (old, items, count);
 }
 
-/* True when the request leaves item i as it is, and its provider has another stay that is not over. */
+/* The units of the offer in that bucket whose stay is over. */
+static uint64_t units_over (const struct reservation *old, const struct id *offer, uint64_t bucket)
+{
+    uint64_t units = 0;
+    for (size_t k = 0; k < old->items_count; k++)
+        units += reserve_stage_is_over (reserve_item_stage (old, k))
+                     ? reserve_units_in (&old->items[k], 1, offer, bucket)
+                     : 0;
+    return units;
+}
+
+/* True when the request leaves item i as it is, and its provider has another stay that is not over. Only a stay beside
+ * it explains other numbers of rooms on its nights. */
 static bool changes_other_stay (struct service_call *call, const struct reservation *old, size_t i)
 {
     const struct reserve_move_request *request = call->request;
     const struct reserve_item *item = &old->items[i];
     struct offer_head head = offer_head_of (call, &item->offer);
     uint32_t items = reserve_items_at (call, old, &head.provider);
-    bool has_other = false;
-    for (size_t k = 0; k < old->items_count; k++)
-        has_other = has_other || (reserve_has_item (items, k) && !is_over (reserve_item_stage (old, k)));
-    for (uint64_t bucket = amount_less (item->first, 1); has_other && bucket <= reserve_item_end (item); bucket++)
-        if (reserve_units_in (old->items, old->items_count, &item->offer, bucket) !=
-            reserve_units_in (request->items, request->items_count, &item->offer, bucket))
+    bool has_other = false, is_beside = false;
+    for (size_t k = 0; k < old->items_count; k++) {
+        bool is_other = reserve_has_item (items, k) && !reserve_stage_is_over (reserve_item_stage (old, k));
+        has_other = has_other || is_other;
+        is_beside = is_beside || (is_other && reserve_items_overlap (item, &old->items[k]));
+    }
+    for (size_t k = 0; k < request->items_count; k++)
+        if (request->items[k].number == reserve_item_number (old->items, i) &&
+            (request->items[k].first != item->first ||
+                reserve_item_end (&request->items[k]) != reserve_item_end (item)))
             return false;
+    for (uint64_t bucket = amount_less (item->first, 1); has_other && bucket <= reserve_item_end (item); bucket++) {
+        uint64_t wanted = reserve_units_in (request->items, request->items_count, &item->offer, bucket);
+        if (is_beside ? wanted < units_over (old, &item->offer, bucket)
+                      : wanted != reserve_units_in (old->items, old->items_count, &item->offer, bucket))
+            return false;
+    }
     return has_other;
 }
 
@@ -162,7 +179,8 @@ static bool may_move (struct service_call *call, const struct reservation *old, 
         if (stage == RESERVE_STAGE_HELD || stage == RESERVE_STAGE_CONFIRMED)
             continue;
         if ((stage != RESERVE_STAGE_CHECKED_IN &&
-                !(is_over (stage) && (shortens (call, &mine, i) || changes_other_stay (call, &mine, i)))) ||
+                !(reserve_stage_is_over (stage) &&
+                    (shortens (call, &mine, i) || changes_other_stay (call, &mine, i)))) ||
             !reserve_has_right (call, &mine.items[i], 1, RIGHT_BOOKINGS)) {
             reserve_refuse_stage (call, &mine, stage);
             return false;
@@ -234,9 +252,9 @@ void reserve_move_apply (struct service_call *call)
     moved.items = (struct reserve_item *) shares.items;
     moved.items_count = shares.count;
     moved.has_seated_early = false;
+    reserve_stages_keep (call, &old, &moved);
     reserve_freed_keep (call, &old, &moved);
     struct counter_plan *plan = counter_plan_new (call, &old.customer);
-    reserve_stages_keep (call, &old, &moved);
     if (reserve_units_concern (call, &old))
         reserve_units_plan (call, plan, &moved);
     if (!reserve_plan_items (call, plan, &old, -1) || !reserve_freed_plan (call, plan, &moved, -1) ||

@@ -35,6 +35,7 @@ static struct reservation pick (struct service_call *call, const struct reservat
         if ((bits >> i & 1) == 0)
             continue;
         items[picked.items_count] = *item;
+        reserve_item_set_number (items, picked.items_count, reserve_item_number (whole->items, i));
         stages[picked.items_count] = reserve_item_stage (whole, i);
         prices[picked.items_count++] = whole->prices_minor[i];
         picked.total_minor += whole->prices_minor[i] * reserve_item_quantity (item) * reserve_item_count (item);
@@ -56,9 +57,9 @@ static struct reservation pick (struct service_call *call, const struct reservat
     picked.prices_minor = prices;
     picked.prices_minor_count = picked.items_count;
     reserve_price_pick (call, whole, bits, &picked);
-    reserve_freed_keep (call, whole, &picked);
     if (whole->has_stages)
         reserve_stages_put (&picked, stages);
+    reserve_freed_keep (call, whole, &picked);
     return picked;
 }
 

@@ -221,6 +221,15 @@ static bool has_provider (const struct reservation_part *part, const struct id *
     return false;
 }
 
+/* Numbers are for the part's own desk. The other shard may be at cluster version 3, which has none. */
+static struct reserve_item *without_numbers (struct service_call *call, const struct reserve_item *items, size_t count)
+{
+    struct reserve_item *copies = service_clone (call, items, count, 0, sizeof *copies);
+    for (size_t i = 0; i < count; i++)
+        copies[i].has_number = false;
+    return copies;
+}
+
 void reserve_parts_describe (struct service_call *call, const struct reservation *part, const struct offer_head *heads,
     uint64_t attempt, struct reservation_part *described)
 {
@@ -228,7 +237,7 @@ void reserve_parts_describe (struct service_call *call, const struct reservation
     *described = (struct reservation_part){
         .reservation = part->reservation,
         .attempt = attempt,
-        .items = part->items,
+        .items = without_numbers (call, part->items, part->items_count),
         .items_count = part->items_count,
         .prices_minor = part->prices_minor,
         .prices_minor_count = part->prices_minor_count,
@@ -236,7 +245,7 @@ void reserve_parts_describe (struct service_call *call, const struct reservation
         .rates = part->rates,
         .rates_count = part->rates_count,
         .has_freed = part->has_freed,
-        .freed = part->freed,
+        .freed = without_numbers (call, part->freed, part->freed_count),
         .freed_count = part->freed_count,
         .total_minor = part->total_minor,
         .currency = part->currency,

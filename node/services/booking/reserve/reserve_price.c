@@ -138,7 +138,8 @@ enum reserve_bill_verdict reserve_bill_add (
     maitre_assert (bill->items_count < RESERVATION_ITEMS_COUNT_MAX);
     bill->items[bill->items_count] = *item;
     bill->heads[bill->items_count] = *head;
-    if ((head->features & (OFFER_HAS_PRICING | OFFER_IS_RELABELLED)) != 0 || pricing_item_has_choices (item))
+    if ((head->features & (OFFER_HAS_PRICING | OFFER_IS_RELABELLED)) != 0 || pricing_item_has_choices (item) ||
+        bill->input.lineage.is_chosen)
         bill->has_lines = true;
     price_list_open (bill->call, head, &today);
     *added = UINT64_MAX;
@@ -341,6 +342,10 @@ void reserve_bill_put (const struct reserve_bill *bill, struct reservation *rese
 bool reserve_bill_change (const struct reserve_bill *bill, struct stay_fees fees, struct reservation *changed)
 {
     put_prices (bill, changed);
+    if (pricing_lineage_last_number (changed) < pricing_lineage_last_number (bill->old)) {
+        changed->has_last_number = true;
+        changed->last_number = pricing_lineage_last_number (bill->old);
+    }
     return stay_change (bill->before, &bill->input, fees, changed) &&
            (!bill->has_lines || pricing_past_check (bill->call, &bill->input, &bill->priced));
 }

@@ -13,8 +13,20 @@
 #include "schemas/generated/order.h"
 #include "schemas/runtime/assert.h"
 
+static void show_numbers (struct service_call *call, struct reservation *reservation)
+{
+    struct reserve_item *items = reservation->items;
+    for (size_t i = 0; i < reservation->items_count; i++) {
+        items[i].number = reserve_item_number (items, i);
+        items[i].has_number = call->rules >= RULES_4 && pricing_is_desk (call, &items[i].offer);
+    }
+}
+
 void reserve_show_row (struct service_call *call, struct reservation *reservation)
 {
+    reservation->items =
+        service_clone (call, reservation->items, reservation->items_count, 0, sizeof *reservation->items);
+    show_numbers (call, reservation);
     reservation->has_reference = true;
     reservation->reference = reserve_reference (call, &reservation->reservation);
     reservation->has_changed_ms = true;

@@ -93,7 +93,7 @@ void reserve_reinstate_apply (struct service_call *call)
     const struct reserve_attend_request *request = call->request;
     struct reservation booked;
     struct reserve_part part;
-    if (!reserve_check_waiver (call) || !reserve_open_part (call, &request->reservation, &booked, &part) ||
+    if (!reserve_check_attend (call) || !reserve_open_part (call, &request->reservation, &booked, &part) ||
         !reserve_has_version (call, &booked, request->has_version, request->version) ||
         !may_reinstate (call, &booked) || !take_parts (call, &booked))
         return;

@@ -42,8 +42,11 @@ void reserve_stages_keep (struct service_call *call, const struct reservation *b
         stages[i] = RESERVE_STAGE_CONFIRMED;
         for (size_t k = 0; k < before->items_count; k++) {
             struct offer_head had = offer_head_of (call, &before->items[k].offer);
-            uint64_t distance = 2 * seconds_between (&head, &after->items[i], &had, &before->items[k]) +
-                                !id_equal (&head.offer, &had.offer);
+            bool reopens = reserve_stage_is_over (reserve_item_stage (before, k)) &&
+                           reserve_find_unextended (before, after, i) != k;
+            bool is_other = reserve_item_number (before->items, k) != reserve_item_number (after->items, i);
+            uint64_t distance = seconds_between (&head, &after->items[i], &had, &before->items[k]);
+            distance = 2 * (2 * (2 * distance + reopens) + is_other) + !id_equal (&head.offer, &had.offer);
             if (id_equal (&head.provider, &had.provider) && distance < nearest) {
                 nearest = distance;
                 stages[i] = reserve_item_stage (before, k);

@@ -28,6 +28,7 @@ static size_t list_items (struct service_call *call, const struct reservation *r
             continue;
         enum reserve_stage stage = reserve_item_stage (reservation, i);
         out[count++] = (struct units_item){.offer = item->offer,
+            .number = reserve_item_number (reservation->items, i),
             .begin = item->first,
             .end = item->first + reserve_item_count (item),
             .taken = reserve_item_taken (reservation, item),
@@ -39,6 +40,17 @@ static size_t list_items (struct service_call *call, const struct reservation *r
     return count;
 }
 
+static bool names_items (struct service_call *call)
+{
+    if (call->method == NULL || call->method->request != &reserve_move_request_type)
+        return call->method != NULL && call->method->request == &reserve_attend_request_type;
+    const struct reserve_move_request *request = call->request;
+    for (size_t i = 0; i < request->items_count; i++)
+        if (request->items[i].has_number && pricing_is_desk (call, &request->items[i].offer))
+            return true;
+    return false;
+}
+
 static void make_demand (struct service_call *call, const struct reservation *reservation, struct units_demand *demand)
 {
     demand->reservation = reservation->reservation;
@@ -46,6 +58,7 @@ static void make_demand (struct service_call *call, const struct reservation *re
     demand->is_direct =
         reservation->version <= 1 && reservation->state == RESERVE_STATE_CONFIRMED && !reservation->has_whole;
     demand->is_part = reservation->has_whole;
+    demand->is_chosen = names_items (call);
     demand->is_prepared = demand->is_adopted = false;
     demand->prepared_count = 0;
     demand->count = list_items (call, reservation, demand->items);
@@ -201,6 +214,8 @@ static void describe (struct service_call *call, const struct unit_booking *book
 {
     const struct unit_place *place = units_place_of (stay);
     assignment->offer = place->offer;
+    assignment->has_item = stay->has_item;
+    assignment->item = stay->item;
     assignment->first = stay->begin;
     assignment->count = stay->end > stay->begin ? stay->end - stay->begin : 1;
     assignment->has_locked = assignment->locked = stay->locked;

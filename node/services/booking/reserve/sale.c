@@ -77,21 +77,11 @@ static uint8_t quota_state (struct service_call *call, const struct offer_head *
     return quota.state;
 }
 
-static uint64_t units_in (const struct reserve_item *items, size_t count, const struct id *offer, uint64_t bucket)
-{
-    uint64_t units = 0;
-    for (size_t i = 0; i < count; i++)
-        if (id_equal (&items[i].offer, offer) && bucket >= items[i].first &&
-            bucket - items[i].first < reserve_item_count (&items[i]))
-            units += reserve_item_quantity (&items[i]);
-    return units;
-}
-
 static bool adds_units_in (const struct sale *sale, uint64_t bucket)
 {
     const struct id *offer = &item_of (sale)->offer;
-    return sale->old == NULL || units_in (sale->items, sale->count, offer, bucket) >
-                                    units_in (sale->old->items, sale->old->items_count, offer, bucket);
+    return sale->old == NULL || reserve_units_in (sale->items, sale->count, offer, bucket) >
+                                    reserve_units_in (sale->old->items, sale->old->items_count, offer, bucket);
 }
 
 /* The first bucket beyond the sale window to which the sale adds units; SALE_ADDS_NOTHING if there is none. A place

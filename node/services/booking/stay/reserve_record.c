@@ -63,10 +63,12 @@ struct bytes reserve_reference (struct service_call *call, const struct id *id)
 
 uint32_t reserve_item_taken (const struct reservation *reservation, const struct reserve_item *item)
 {
-    uint64_t end = reserve_item_end (item);
+    uint64_t end = reserve_item_end (item),
+             number = reserve_item_number (reservation->items, (size_t) (item - reservation->items));
     for (size_t i = 0; i < reservation->freed_count; i++) {
         const struct reserve_item *freed = &reservation->freed[i];
-        if (reserve_item_end (freed) > item->first && id_equal (&freed->offer, &item->offer))
+        if (reserve_item_end (freed) > item->first && id_equal (&freed->offer, &item->offer) &&
+            (!freed->has_number || freed->number == number))
             end = amount_min (end, freed->first);
     }
     return (uint32_t) amount_less (end, item->first);
@@ -90,4 +92,18 @@ uint32_t reserve_items_at (struct service_call *call, const struct reservation *
         items |= id_equal (&head.provider, provider) ? UINT32_C (1) << i : 0;
     }
     return items;
+}
+
+size_t reserve_find_unextended (const struct reservation *before, const struct reservation *after, size_t i)
+{
+    const struct reserve_item *item = &after->items[i];
+    for (size_t k = 0; k < before->items_count; k++) {
+        const struct reserve_item *old = &before->items[k];
+        if (reserve_item_number (before->items, k) == reserve_item_number (after->items, i) &&
+            id_equal (&old->offer, &item->offer) && item->first >= old->first &&
+            reserve_item_end (item) <= reserve_item_end (old) &&
+            reserve_item_quantity (item) <= reserve_item_quantity (old))
+            return k;
+    }
+    return before->items_count;
 }

@@ -6,23 +6,19 @@
 #define MAITRED_NODE_SERVICES_STAY_RESERVE_RECORD_H
 
 #include "node/services/base/amount.h"
+#include "node/services/base/item.h"
 #include "node/services/base/service_call.h"
 #include "node/services/inventory/stock/offer.h"
 #include "schemas/generated/reserve.h"
 
-static inline uint32_t reserve_item_count (const struct reserve_item *item)
-{
-    return item->has_count ? (uint32_t) item->count : 1;
-}
-
-static inline uint32_t reserve_item_quantity (const struct reserve_item *item)
-{
-    return item->has_quantity ? (uint32_t) item->quantity : 1;
-}
-
 enum reserve_stage reserve_item_stage (const struct reservation *reservation, size_t i);
 
-/* The number of the item's buckets, from its first on, that the reservation still takes from the inventory. */
+static inline bool reserve_stage_is_over (enum reserve_stage stage)
+{
+    return stage == RESERVE_STAGE_NO_SHOW || stage == RESERVE_STAGE_COMPLETED;
+}
+
+/* Of one of its items: the number of buckets, from the first on, that it still takes from the inventory. */
 uint32_t reserve_item_taken (const struct reservation *reservation, const struct reserve_item *item);
 
 /* Units of the offer in that bucket, over all items. */
@@ -37,16 +33,14 @@ void reserve_stage_follow (struct reservation *reservation);
 /* Its reference, in the arena. */
 struct bytes reserve_reference (struct service_call *call, const struct id *id);
 
-static inline uint64_t reserve_item_end (const struct reserve_item *item)
-{
-    return item->first + reserve_item_count (item);
-}
-
 /* Sets of items have a bit for each position. */
 static inline bool reserve_has_item (uint32_t items, size_t i)
 {
     return (items >> i & 1) != 0;
 }
+
+/* The position that item i had before a change, if it has gained nothing; otherwise before->items_count. */
+size_t reserve_find_unextended (const struct reservation *before, const struct reservation *after, size_t i);
 
 /* The provider's items. */
 uint32_t reserve_items_at (struct service_call *call, const struct reservation *reservation, const struct id *provider);
@@ -54,6 +48,12 @@ uint32_t reserve_items_at (struct service_call *call, const struct reservation *
 /* ---- reserve_lines.c */
 
 #define RESERVE_PRICE_LINES_MAX RESERVATION_LINES_COUNT_MAX
+
+/* The sum of further charges: booking/charge/charge_further.h. */
+static inline bool reserve_line_is_sum (const struct reserve_line *line)
+{
+    return line->kind == RESERVE_LINE_KIND_CHARGE && !line->has_number;
+}
 
 /* Writes the lines of the items in this shard as they were sold, and returns their number. `lines` has room for
  * RESERVE_PRICE_LINES_MAX. Their amounts add up to the price of these items. Each line names an offer of the provider

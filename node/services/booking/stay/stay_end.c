@@ -178,6 +178,27 @@ void stay_withdraw (struct service_call *call, const struct reservation *mine, s
 
 /* ---- no-shows and waivers */
 
+bool stay_may_attend (struct service_call *call, const struct reservation *booked, const uint64_t *stages)
+{
+    uint32_t absent = 0, changed = 0;
+    for (size_t i = 0; i < booked->items_count; i++) {
+        absent |= (uint32_t) (stages[i] == RESERVE_STAGE_NO_SHOW) << i;
+        changed |= (uint32_t) (stages[i] != reserve_item_stage (booked, i)) << i;
+    }
+    const struct stay_list *list = absent != 0 ? stay_list_open (call, booked) : NULL;
+    for (size_t s = 0; list != NULL && s < list->count; s++) {
+        uint32_t items = list->stays[s].items;
+        if ((items & changed) == 0 || (items & absent) == 0 || (items & ~absent) == 0)
+            continue;
+        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "PARTLY_ABSENT",
+            "rooms of one type and rate plan can only be a no-show together; remove the unused rooms with a move, or "
+            "undo the no-show of all",
+            "item");
+        return false;
+    }
+    return true;
+}
+
 void stay_attend (struct service_call *call, struct reservation *booked, const uint64_t *stages, bool waive)
 {
     if (!booked->has_stays && !waive)

@@ -34,6 +34,9 @@ void stay_keep_charges (struct service_call *call, const struct reservation *bef
 /* Removes the stays and commitments of a provider that has withdrawn the items of `mine`. */
 void stay_withdraw (struct service_call *call, const struct reservation *mine, struct reservation *rest);
 
+/* A stay has one no-show fee. False after refusing (PARTLY_ABSENT) stages that make only some of it a no-show. */
+bool stay_may_attend (struct service_call *call, const struct reservation *booked, const uint64_t *stages);
+
 /* Before the items enter these stages: charges the fee of new no-shows, and drops that of former ones. */
 void stay_attend (struct service_call *call, struct reservation *booked, const uint64_t *stages, bool waive);
 

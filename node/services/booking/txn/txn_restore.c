@@ -86,6 +86,10 @@ void txn_remake (struct service_call *call, const struct txn_news *news, const s
         if (!offer_head_load (call, &part.items[i].offer, &head))
             return; /* it is younger than this shard's backup */
     }
+    if (taken->has_stages) /* who has not answered yet still has to */
+        reserve_stages_put (&part, taken->stages);
+    const struct reservation described = part;
+    reserve_freed_keep (call, &described, &part);
     if (!reserve_plan_items (call, plan, &part, 1) || counter_plan_stock (plan, &shortage) != COUNTER_FITS)
         return;
     counter_plan_commit (plan);
@@ -94,8 +98,6 @@ void txn_remake (struct service_call *call, const struct txn_news *news, const s
     part.has_terms = true;
     stay_sell (call, &part);
     stay_cancel_part (call, &part, news->fee_minor);
-    if (taken->has_stages) /* who has not answered yet still has to */
-        reserve_stages_put (&part, taken->stages);
     reserve_enter (call, &part, (enum reserve_state) news->state, &news->actor);
     reserve_store (call, &part);
     struct key key = key_pair (TABLE_CUSTOMER_RESERVATION, &part.customer, &part.reservation);

@@ -144,6 +144,7 @@ bool units_is_upgraded (const struct unit_stay *stay);
 /* An item of an offer that has units. */
 struct units_item {
     struct id offer;
+    uint64_t number;
     uint64_t begin, end;
     uint64_t taken; /* buckets from its beginning; fewer than all after an early check-out */
     uint32_t quantity, people;
@@ -157,6 +158,7 @@ struct units_demand {
     bool is_direct; /* it is being booked in one step, as a walk-in is */
     bool is_part;   /* of a booking over several shards */
     bool is_prepared;
+    bool is_chosen;  /* the desk has said which item is which */
     bool is_adopted; /* it was sold before this call gave its offer the first units */
     size_t count, prepared_count;
     struct units_item items[RESERVATION_ITEMS_COUNT_MAX];

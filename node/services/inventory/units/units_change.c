@@ -31,7 +31,8 @@ static bool stay_equal (const struct unit_stay *a, const struct unit_stay *b)
 {
     bool same = id_equal (&a->offer, &b->offer) && a->begin == b->begin && a->end == b->end && a->people == b->people &&
                 a->arrived == b->arrived && a->left == b->left && a->locked == b->locked && a->walk_in == b->walk_in &&
-                a->group == b->group && a->companion == b->companion && a->places_count == b->places_count;
+                a->group == b->group && a->item == b->item && a->companion == b->companion &&
+                a->places_count == b->places_count;
     for (size_t i = 0; same && i < a->places_count; i++)
         same = place_equal (&a->places[i], &b->places[i]);
     return same;

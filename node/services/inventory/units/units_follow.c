@@ -27,7 +27,8 @@ static bool add_stay (struct unit_booking *needed, uint64_t *booked_ends, const 
         people = 1;
     size_t at = 0;
     while (at < needed->stays_count &&
-           (booked_ends[at] != item->begin || !id_equal (&needed->stays[at].offer, &item->offer)))
+           (booked_ends[at] != item->begin || !id_equal (&needed->stays[at].offer, &item->offer) ||
+               (needed->stays[at].end < item->begin && item->taken > 0)))
         at++;
     if (at == UNITS_STAYS_MAX)
         return false;
@@ -38,7 +39,9 @@ static bool add_stay (struct unit_booking *needed, uint64_t *booked_ends, const 
             .begin = item->begin,
             .end = item->begin,
             .arrived = item->arrived,
-            .left = item->left};
+            .left = item->left,
+            .has_item = true,
+            .item = item->number};
     }
     booked_ends[at] = item->end;
     stay->end += item->taken;
@@ -110,30 +113,44 @@ static bool is_like (const struct unit_stay *stay, const struct unit_stay *old, 
 static unsigned preference (const struct unit_stay *stay, const struct unit_stay *old)
 {
     bool has_unit = old->places_count > 0 && units_place_of (old)->numbers_count > 0;
-    return (stay->end <= old->end ? 8U : 0) + (stay->people == old->people ? 4U : 0) +
-           (old->locked || units_is_upgraded (old) ? 2U : 0) + has_unit;
+    return (stay->arrived == old->arrived && stay->left == old->left ? 16U : 0) + (stay->end <= old->end ? 8U : 0) +
+           (stay->people == old->people ? 4U : 0) + (old->locked || units_is_upgraded (old) ? 2U : 0) + has_unit;
 }
 
-/* Sets successors[k] to the index of the stay that continues old stay k, and continues[i] for each such stay. */
-static void match (
-    const struct unit_booking *stays, const struct unit_booking *old, size_t *successors, bool *continues)
+static void match_like (const struct unit_booking *stays, const struct unit_booking *old, enum likeness likeness,
+    bool same_item, size_t *successors, bool *continues)
 {
+    for (size_t i = 0; i < stays->stays_count; i++) {
+        const struct unit_stay *stay = &stays->stays[i];
+        size_t best = UNMATCHED;
+        for (size_t k = 0; k < old->stays_count && !continues[i]; k++)
+            if (successors[k] == UNMATCHED && (!same_item || stay->item == old->stays[k].item) &&
+                is_like (stay, &old->stays[k], likeness) &&
+                (best == UNMATCHED || preference (stay, &old->stays[k]) > preference (stay, &old->stays[best])))
+                best = k;
+        if (best == UNMATCHED)
+            continue;
+        successors[best] = i;
+        continues[i] = true;
+    }
+}
+
+/* Sets successors[k] to the index of the stay that continues old stay k, and continues[i] for each such stay. A stay
+ * follows its item. But if nobody has said which rooms are given up, the best ones are kept. */
+static void match (const struct unit_booking *stays, const struct unit_booking *old, bool is_chosen, size_t *successors,
+    bool *continues)
+{
+    size_t sold = 0;
     memset (continues, 0, stays->stays_count * sizeof *continues);
-    for (size_t k = 0; k < old->stays_count; k++)
+    for (size_t k = 0; k < old->stays_count; k++) {
         successors[k] = UNMATCHED;
+        sold += !old->stays[k].companion;
+    }
     for (enum likeness likeness = SAME_DATES; likeness < LIKENESSES; likeness++)
-        for (size_t i = 0; i < stays->stays_count; i++) {
-            const struct unit_stay *stay = &stays->stays[i];
-            size_t best = UNMATCHED;
-            for (size_t k = 0; k < old->stays_count && !continues[i]; k++)
-                if (successors[k] == UNMATCHED && is_like (stay, &old->stays[k], likeness) &&
-                    (best == UNMATCHED || preference (stay, &old->stays[k]) > preference (stay, &old->stays[best])))
-                    best = k;
-            if (best == UNMATCHED)
-                continue;
-            successors[best] = i;
-            continues[i] = true;
-        }
+        if (is_chosen || (likeness == SAME_DATES && stays->stays_count >= sold))
+            match_like (stays, old, likeness, true, successors, continues);
+    for (enum likeness likeness = SAME_DATES; likeness < LIKENESSES; likeness++)
+        match_like (stays, old, likeness, false, successors, continues);
 }
 
 /* Until another shard decides, a stay keeps its units for both its old and its new dates. */
@@ -141,7 +158,7 @@ static void add_prepared (struct unit_booking *needed, const struct unit_booking
 {
     size_t successors[UNITS_STAYS_MAX];
     bool continues[UNITS_STAYS_MAX];
-    match (prepared, needed, successors, continues);
+    match (prepared, needed, false, successors, continues);
     for (size_t k = 0; k < needed->stays_count; k++) {
         if (successors[k] == UNMATCHED)
             continue;
@@ -225,6 +242,8 @@ static void continue_stay (struct units_change *change, const struct units_deman
     stay->people = needed->people;
     stay->arrived = needed->arrived;
     stay->left = needed->left;
+    stay->has_item = stay->has_item || change->call->index != 0; /* the recount accepts an older stay without it */
+    stay->item = stay->has_item ? needed->item : 0;
     trim_places (stay);
     if (!longer && !larger)
         return;
@@ -318,7 +337,7 @@ struct units_change *units_edit_for (struct service_call *call, const struct uni
     }
     if (!complete)
         change->problem = (struct units_problem){.verdict = UNITS_TOO_MANY};
-    match (&needed, &stored, successors, continues);
+    match (&needed, &stored, demand->is_chosen, successors, continues);
     struct units_edit *edit = units_change_edit (change, &demand->reservation, &stored);
     struct unit_stay *copies = edit->after.stays;
     edit->after = (struct unit_booking){.stays = service_alloc (call, needed.stays_count * sizeof *copies)};

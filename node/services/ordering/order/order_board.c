@@ -3,7 +3,6 @@
 
 #include "schemas/runtime/assert.h"
 
-#define NUMBER_KEY_BYTES (1 + ID_SIZE + 4 + 4)
 #define POSITION_BYTES (8 + ID_SIZE) /* due time and order: the end of a key, and the cursor of a page */
 
 uint64_t order_due_time (const struct order *order)
@@ -45,22 +44,10 @@ static struct key number_key (const struct id *provider, uint64_t day, uint64_t 
     return key;
 }
 
-static bool visit_last_number (void *argument, struct bytes key, struct bytes value)
-{
-    (void) value;
-    if (key.len == NUMBER_KEY_BYTES)
-        *(uint64_t *) argument = bytes_get_u32 (key.data + NUMBER_KEY_BYTES - 4);
-    return false;
-}
-
 void order_board_add (struct service_call *call, struct order *order, uint64_t day)
 {
-    struct key from = day_prefix (&order->provider, day), to = from;
-    uint64_t last = 0;
-    key_after_prefix (&to);
-    state_scan (call->state, key_of (&from), key_of (&to), true, visit_last_number, &last);
     order->has_number = order->has_day = true;
-    order->number = last + 1;
+    order->number = service_last_number (call, day_prefix (&order->provider, day)) + 1;
     order->day = day;
     struct key number = number_key (&order->provider, day, order->number), open = open_key (order);
     state_put (call->state, key_of (&number), id_bytes (&order->order));

@@ -129,7 +129,7 @@ export function Charges({ booking }: { booking: Booking }) {
               <td>
                 {line.name} {line.agreed && <Badge>Agreed price</Badge>} {line.included && <Badge>Included</Badge>}
                 {line.voided_at && <Badge>Voided</Badge>}
-                {line.kind === "charge" && !line.voided_at && (
+                {line.number !== undefined && !line.voided_at && (
                   <ActionButton
                     class="quiet small no-print"
                     label={`Void ${line.name}`}
