@@ -156,7 +156,8 @@ static bool open_booking (struct calls_world *world, const struct id *id, struct
     booking->shown = laws_get (world, id);
     booking->items = laws_items_of (booking->shown);
     booking->owed_minor = laws_owed (booking);
-    return booking->owed_minor < (int64_t) MINOR_UNITS_MAX;
+    return !booking->shown->has_stages && booking->shown->stage == RESERVE_STAGE_CONFIRMED &&
+           booking->owed_minor < (int64_t) MINOR_UNITS_MAX;
 }
 
 static bool open_any_booking (struct calls_world *world, struct laws_booking *booking)

@@ -43,6 +43,15 @@ bool pricing_is_desk (struct service_call *call, const struct id *offer)
     return offer_head_load (call, offer, &head) && rights_may (call, &head.provider, RIGHT_BOOKINGS);
 }
 
+static bool has_same_extras (const struct reserve_item *a, const struct reserve_item *b)
+{
+    size_t shared = 0;
+    for (size_t i = 0; i < a->extras_count; i++)
+        for (size_t k = 0; k < b->extras_count; k++)
+            shared += bytes_equal (a->extras[i].code, b->extras[k].code);
+    return shared == a->extras_count && shared == b->extras_count;
+}
+
 /* 0: the new item cannot continue the old one. Otherwise, the higher the likelier. */
 static unsigned likeness (
     struct service_call *call, const struct reservation *booked, size_t k, const struct reserve_item *item)
@@ -62,8 +71,8 @@ static unsigned likeness (
         item->has_rate_plan && same_plan, reserve_items_overlap (old, item), same_dates,
         reserve_item_quantity (old) == reserve_item_quantity (item), same_plan, same_party,
         both_agreed && old->agreed_price_minor == item->agreed_price_minor, both_agreed,
-        old->extras_count == item->extras_count && old->children_count == item->children_count,
-        stage == RESERVE_STAGE_COMPLETED, stage == RESERVE_STAGE_CHECKED_IN}; /* the strongest first */
+        has_same_extras (old, item) && old->children_count == item->children_count, stage == RESERVE_STAGE_COMPLETED,
+        stage == RESERVE_STAGE_CHECKED_IN}; /* the strongest first */
     unsigned score = 1;
     for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
         score = 2 * score + signs[i];

@@ -57,10 +57,11 @@ void pricing_once_add (
 }
 
 /* A night in a cheap room must not buy the dearer extra of a suite, so another offer may not ask more for it. */
-static bool continues (const struct pricing_once_entry *earlier, const struct pricing_once_entry *later, bool any_offer)
+static bool continues (
+    const struct pricing_once_entry *earlier, const struct pricing_once_entry *later, bool any_offer, bool over_gap)
 {
     uint64_t end = earlier->item->first + pricing_nights (earlier->item);
-    bool after_gap = any_offer && (later->joined >> earlier->index & 1) != 0 && end < later->item->first;
+    bool after_gap = over_gap && (later->joined >> earlier->index & 1) != 0 && end < later->item->first;
     if (end != later->item->first && (!after_gap || PLANTED (LAW_3_GAP_PAYS_AGAIN)))
         return false;
     if (!any_offer)
@@ -71,14 +72,14 @@ static bool continues (const struct pricing_once_entry *earlier, const struct pr
 }
 
 /* The earliest arrival chooses first, so that the order of the items does not matter. */
-static void carry (struct pricing_once *once, bool any_offer)
+static void carry (struct pricing_once *once, bool any_offer, bool over_gap)
 {
     for (uint64_t first = 0, next; first != UINT64_MAX; first = next) {
         next = UINT64_MAX;
         for (struct pricing_once_entry *later = once->entries; later < once->entries + once->count; later++) {
             next = later->item->first > first && later->item->first < next ? later->item->first : next;
             for (size_t k = 0; later->item->first == first && k < once->count && later->due > 0; k++)
-                if (continues (&once->entries[k], later, any_offer))
+                if (continues (&once->entries[k], later, any_offer, over_gap))
                     later->due -= (uint32_t) pricing_take (&once->entries[k].leaving, later->due);
         }
     }
@@ -86,8 +87,10 @@ static void carry (struct pricing_once *once, bool any_offer)
 
 void pricing_once_carry (struct pricing_once *once)
 {
-    carry (once, false);
-    carry (once, true);
+    for (int over_gap = 0; over_gap < 2; over_gap++) {
+        carry (once, false, over_gap);
+        carry (once, true, over_gap);
+    }
 }
 
 uint64_t pricing_once_due (

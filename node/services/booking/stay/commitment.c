@@ -50,6 +50,11 @@ static uint64_t to_minor (wide micro)
     return minor < MINOR_UNITS_MAX ? (uint64_t) minor : MINOR_UNITS_MAX;
 }
 
+static uint64_t to_minor_up (wide micro)
+{
+    return to_minor (micro + NIGHT_MICRO - (wide) 2 * ROUNDING_MICRO);
+}
+
 static wide room_nights (const struct walk *walk, const struct night_pair *pair)
 {
     return (wide) pair->quantity * (walk->end - walk->first);
@@ -132,7 +137,6 @@ static struct commitment commit (const struct night_room *room, uint64_t charge_
     struct commitment made = room->own;
     made.charge_micro = charge_micro;
     if (!made.flat || room->most_micro == room->net_micro) /* a flat charge uses up none of a fixed discount */
-
         made.discount_micro = amount_share (amount_less (made.price_minor * NIGHT_MICRO, room->net_micro),
             amount_min (charge_micro, room->net_micro), room->net_micro);
     return made;
@@ -158,6 +162,8 @@ struct commitments {
 static void add (struct commitments *all, struct commitment commitment, const struct night_pair *pair)
 {
     commitment.quantity = pair->quantity;
+    commitment.discount_micro = amount_min (
+        commitment.discount_micro, amount_less (commitment.price_minor * NIGHT_MICRO, commitment.charge_micro));
     all->fees_micro[all->count] = night_fee_micro (&commitment, commitment.detached ? NULL : pair->room);
     all->list[all->count++] = commitment;
 }
@@ -184,8 +190,9 @@ static void add_raised (struct commitments *all, const struct night_pair *pair, 
     struct commitment higher = *old, anew = commit (pair->room, old->charge_micro - fee + by_micro);
     higher.charge_micro += by_micro;
     higher.discount_micro = amount_share (old->discount_micro, higher.charge_micro, old->charge_micro);
-    if (fee == 0)
-        anew.discount_micro = amount_max (anew.discount_micro, old->discount_micro);
+    /* Where the charge rises because the discount has gone to other nights, their sum stays. */
+    anew.discount_micro = amount_max (
+        anew.discount_micro, amount_less (old->discount_micro - remainder_of (pair, fee).discount_micro, by_micro));
     higher.flat = anew.flat = old->flat && anew.flat;
     bool keeps_fee = old->price_minor > anew.price_minor && night_fee_micro (&higher, pair->room) == fee;
     add (all, keeps_fee ? higher : anew, pair);
@@ -366,6 +373,15 @@ static void settle (struct walk *walk, struct commitments *all, uint64_t night_m
         keep (walk, all, night_minor, unchanged);
 }
 
+/* The detached fees before any discount. */
+static uint64_t settled_minor (const struct commitments *all)
+{
+    wide sum = 0;
+    for (const struct commitment *fee = all->list; fee < all->list + all->count; fee++)
+        sum += fee->detached ? (wide) (fee->charge_micro + fee->discount_micro) * fee->quantity : 0;
+    return to_minor_up (sum);
+}
+
 static void follow (struct walk *walk, const struct night_pair *pairs, size_t count)
 {
     struct commitments all = room_for (walk, count);
@@ -380,8 +396,10 @@ static void follow (struct walk *walk, const struct night_pair *pairs, size_t co
         else
             add_raised (&all, pair, by_micro);
     }
-    if (reprices) /* what the provider has lost on this night stays the same */
-        night_minor = amount_min (night_minor - walk->before->price_minor + walk->after->price_minor, MINOR_UNITS_MAX);
+    if (reprices) /* what the provider has lost on this night stays the same, and covers the fees */
+        night_minor = amount_min (
+            amount_max (night_minor - walk->before->price_minor, settled_minor (&all)) + walk->after->price_minor,
+            MINOR_UNITS_MAX);
     for (size_t i = 0; i < all.count; i++)
         all.list[i].night_minor = night_minor;
     settle (walk, &all, night_minor, add_fees (walk, pairs, count, false));
@@ -444,8 +462,7 @@ static void finish (struct walk *walk, struct reservation *reservation)
         change->covered_minor[s] = to_minor (walk->covered[s]);
         change->listed_minor[s] = to_minor (walk->listed[s]);
     }
-    change->discount_minor =
-        to_minor (walk->discount + NIGHT_MICRO - (wide) 2 * ROUNDING_MICRO); /* up, as the fee is rounded down */
+    change->discount_minor = to_minor_up (walk->discount); /* as the fee is rounded down */
 }
 
 bool commitment_follow (struct commitment_change *change, struct reservation *reservation)

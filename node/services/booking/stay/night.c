@@ -148,7 +148,8 @@ uint64_t night_fee_micro (const struct commitment *commitment, const struct nigh
     return amount_min (fee, commitment->charge_micro);
 }
 
-/* The cheapest spare room at the commitment's rate that costs no less, or else the dearest; SIZE_MAX if there is none. */
+/* The cheapest spare room at the commitment's rate that costs no less, or else the dearest. Of equal ones, it is
+ * one that is discounted like the commitment. SIZE_MAX if there is none. */
 static size_t choose_room (
     const struct night_source *source, const uint64_t *spare, const struct commitment *commitment)
 {
@@ -158,6 +159,8 @@ static size_t choose_room (
     for (size_t r = 0; r < source->count && !commitment->detached; r++) {
         uint64_t price = source->rooms[r].own.price_minor;
         uint64_t distance = price >= commitment->price_minor ? price : 2 * MINOR_UNITS_MAX + 1 - price;
+        bool is_discounted = source->rooms[r].net_micro < price * NIGHT_MICRO;
+        distance = 2 * distance + (is_discounted != (commitment->discount_micro > 0));
         if (spare[r] > 0 && distance < least && same_rate (commitment, &source->rooms[r].own)) {
             best = r;
             least = distance;

@@ -241,6 +241,7 @@ void stay_list_store (const struct stay_list *list, struct reservation *reservat
     for (size_t i = 0; i < list->count; i++) {
         struct sold_stay *sold = &reservation->stays[i];
         *sold = list->stays[i].sold;
+        sold->no_show_fee_minor = amount_min (sold->no_show_fee_minor, list->stays[i].price_minor);
         sold->has_eased = sold->eased;
         sold->has_joined = sold->joined;
         if (sold->terms.has_deposit || sold->terms.has_cancellation || sold->terms.has_no_show || sold->has_policy ||
