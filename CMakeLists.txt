@@ -72,6 +72,13 @@ if(MAITRED_COVERAGE)
 endif()
 
 find_package(PkgConfig REQUIRED)
+# CMake 3.25 orders a library's -isystem flags differently when it takes them from its cache, so configuring a second time
+# would recompile every file that uses ZeroMQ. Ask pkg-config each time instead.
+get_cmake_property(checked_modules CACHE_VARIABLES)
+list(FILTER checked_modules INCLUDE REGEX "^__pkg_config_checked_")
+foreach(module ${checked_modules})
+  unset(${module} CACHE)
+endforeach()
 find_package(Threads REQUIRED)
 # The oldest supported version of each library is Debian 12's. node/store checks RocksDB, and client/src the two of libmaitre.
 pkg_check_modules(MINIMUM_VERSIONS REQUIRED libczmq>=4.2 libsodium>=1.0.18 libmicrohttpd>=0.9.75 jansson>=2.14 libcurl>=7.88
