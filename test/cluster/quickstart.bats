@@ -26,6 +26,8 @@ quickstart() {
   for words in 'is dead' 'collected' 'A small town is open' 'Done in'; do matches "*$words*" "$output"; done
   same 2 "$(printf '%s\n' "$output" | grep -c ' confirmed$')" "bookings that are still there"
   eval "$("$ROOT/scripts/cluster" env --dir "$CLUSTER" --bin "$BUILT")"
+  matches "*Ceilidh Five, ??? * 20??: booking*The manual is at $MAITRE_URL/help/*" "$output"
+  curl -fsS "$MAITRE_URL/help/" | grep 'maitred manual'
   bash -ec "$(grep -E '^ +maitre (avail|reserve)' <<<"$output")" # what it suggests works
 }
 
@@ -45,5 +47,6 @@ quickstart() {
   quickstart
   same 0 "$status" "exit code ($output)"
   matches '*there already*' "$output"
+  [ "$BUILT" != "$ROOT/build" ] || matches '*no work to do*' "$(cat "$BUILT/build.log")"
   same "$before" "$(cat "$CLUSTER/demo.env")"
 }
