@@ -401,6 +401,6 @@ int main (int argc, char **argv)
     kinds_destroy (&gateway.kinds);
     free (gateway.room);
     free (gateway.openapi);
-    free (gateway.docs);
+    json_decref (gateway.docs);
     return 0;
 }

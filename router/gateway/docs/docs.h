@@ -11,7 +11,8 @@ static inline const char *route_part (const struct web_route *route)
 }
 
 void openapi_answer (struct exchange *exchange);
-void docs_answer (struct exchange *exchange);
+/* False: the path is not one of /docs, and nothing was answered. */
+bool docs_answer (struct exchange *exchange);
 
 /* Makes gateway->openapi and gateway->docs, which the caller frees. False without memory. */
 bool docs_prepare (struct gateway *gateway);

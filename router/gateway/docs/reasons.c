@@ -47,14 +47,15 @@ static void take_row (json_t *reasons, const char *topic, const json_t *titles, 
         if (strcmp (text_at (titles, 0), "Status") == 0) {
             json_object_set (json_object_get (reasons, "statuses"), json_string_value (name), cells);
         } else if (strcmp (text_at (titles, 0), "Code") == 0) {
-            append_to (json_object_get (reasons, "topics"), topic, name);
+            if (json_object_get (json_object_get (reasons, "codes"), json_string_value (name)) == NULL)
+                append_to (json_object_get (reasons, "topics"), topic, name);
             append_to (json_object_get (reasons, "codes"), json_string_value (name), cells);
         }
     }
     json_decref (names);
 }
 
-json_t *reasons_parse (void)
+static json_t *reasons_parse (void)
 {
     json_t *reasons = json_pack ("{s:{}, s:{}, s:{}}", "statuses", "topics", "codes");
     json_t *lines = split ((const char *) reasons_markdown, "\n"), *titles = NULL;
@@ -79,7 +80,7 @@ json_t *reasons_parse (void)
     return reasons;
 }
 
-/* Code spans become <code>. A link becomes its text, because the gateway does not serve the manuals. */
+/* Code spans become <code>. A link becomes its text, because the gateway may run without the manual. */
 static void write_markdown (FILE *out, const char *text)
 {
     for (bool code = false; *text != '\0'; text++) {
@@ -91,21 +92,6 @@ static void write_markdown (FILE *out, const char *text)
         } else if (code || *text != '[') {
             page_text (out, (const char[]){*text, '\0'});
         }
-    }
-}
-
-void reasons_index (FILE *out, const json_t *reasons)
-{
-    const char *topic;
-    json_t *codes;
-    json_object_foreach (json_object_get (reasons, "topics"), topic, codes)
-    {
-        fputs ("<h3>", out);
-        page_text (out, topic);
-        fputs ("</h3><ul class=\"codes\">", out);
-        for (size_t i = 0; i < json_array_size (codes); i++)
-            fprintf (out, "<li><a href=\"#%s\"><code>%s</code></a></li>", text_at (codes, i), text_at (codes, i));
-        fputs ("</ul>", out);
     }
 }
 
@@ -137,17 +123,31 @@ static void write_meaning (FILE *out, const json_t *reasons, const char *code, c
     fputs ("</dl>", out);
 }
 
-void reasons_pages (FILE *out, const json_t *reasons)
+static void write_reason (FILE *out, const json_t *reasons, const char *code)
 {
-    const char *code;
-    json_t *rows;
-    json_object_foreach (json_object_get (reasons, "codes"), code, rows)
+    const json_t *rows = json_object_get (json_object_get (reasons, "codes"), code);
+    fprintf (out, "<h1>Error <code>%s</code></h1>", code);
+    for (size_t i = 0; i < json_array_size (rows); i++)
+        write_meaning (out, reasons, code, json_array_get (rows, i));
+    fputs ("<p>The <code>detail</code> of the error describes your case. <a href=\"/docs#errors\">All errors</a></p>",
+        out);
+}
+
+void reasons_add (struct pages *pages)
+{
+    const char *topic;
+    json_t *reasons = reasons_parse (), *codes;
+    json_object_foreach (json_object_get (reasons, "topics"), topic, codes)
     {
-        fprintf (out, "<article class=\"reason\" id=\"%s\"><h1>Error <code>%s</code></h1>", code, code);
-        for (size_t i = 0; i < json_array_size (rows); i++)
-            write_meaning (out, reasons, code, json_array_get (rows, i));
-        fputs ("<p>The <code>detail</code> of the error describes your case. <a href=\"#errors\">All errors</a></p>"
-               "</article>",
-            out);
+        fputs ("<h3>", pages->index);
+        page_text (pages->index, topic);
+        fputs ("</h3><ul class=\"codes\">", pages->index);
+        for (size_t i = 0; i < json_array_size (codes); i++) {
+            const char *code = text_at (codes, i);
+            fprintf (pages->index, "<li><a id=\"%s\" href=\"/docs/errors/%s\">%s</a></li>", code, code, code);
+            page_add (pages, "errors/", code, write_reason, reasons);
+        }
+        fputs ("</ul>", pages->index);
     }
+    json_decref (reasons);
 }

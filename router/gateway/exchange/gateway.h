@@ -114,7 +114,8 @@ struct gateway {
     uint8_t hash_key[16];
     uint64_t logged_us; /* a complaint of libmicrohttpd */
     struct log_allowance failure_log, slow_log;
-    char *openapi, *docs; /* made at the start */
+    char *openapi; /* made at the start */
+    json_t *docs;  /* likewise: the HTML of each page of /docs, by path */
     struct connection *connections;
     LIST_HEAD (, handshake) handshakes; /* server/handshakes.h */
     int handshakes_fd;

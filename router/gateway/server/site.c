@@ -110,8 +110,7 @@ void site_answer (struct exchange *exchange)
         openapi_answer (exchange);
         return;
     }
-    if (strcmp (exchange->path, "/docs") == 0 || strcmp (exchange->path, "/docs.css") == 0) {
-        docs_answer (exchange);
+    if (docs_answer (exchange)) {
         answer_header (exchange, "Content-Security-Policy", SITE_POLICY "'none'");
         return;
     }

@@ -39,15 +39,27 @@ test ("responses that other tests do not ask for are described too", async () =>
 });
 
 test ("/docs begins with booking, shows each response, explains each error and has no broken link", async () => {
-  const { text } = await good ("GET", "/docs"), { json: openapi } = await good ("GET", "/openapi.json");
-  const ids = [...text.matchAll (/ id="([^"]+)"/g)].map (match => match[1]);
-  assert.deepEqual (ids.filter ((id, index) => ids.indexOf (id) !== index), []);
-  assert.deepEqual ([...text.matchAll (/href="#([^"]+)"/g)].map (match => match[1]).filter (id => !ids.includes (id)), []);
-  assert.match (/<h3 .*?<\/h3>/.exec (text)[0], /\/v1\/reservations/);
+  const { json: openapi } = await good ("GET", "/openapi.json");
+  const all = (text, pattern) => [...text.matchAll (pattern)].map (match => match[1]);
+  const pages = new Map ([["/docs", (await good ("GET", "/docs")).text]]);
+  for (const [path, text] of pages) {
+    const ids = all (text, / id="([^"]+)"/g);
+    assert.equal (new Set (ids).size, ids.length, `${path} repeats an id`);
+    assert.ok (text.length < 150000, `${path} has ${text.length} characters`);
+    for (const link of all (text, /<a [^>]*href="((?:#|\/docs)[^"]*)"/g)) {
+      const [file, id] = link.split ("#"), target = file || path;
+      if (!pages.has (target)) pages.set (target, (await good ("GET", target)).text);
+      assert.ok (pages.get (target).includes (id ? ` id="${id}"` : "<h1>"), `${path}: ${link}`);
+    }
+  }
+  const text = [...pages.values ()].join ("");
+  assert.match (/<ul class="routes">.*?<\/li>/.exec (text)[0], /\/v1\/reservations/);
   const operations = Object.values (openapi.paths).flatMap (Object.values).filter (({ tags }) => !["csv", "html"].includes (tags[0]));
-  assert.equal (text.match (/<h4>Response 20[01]</g).length, operations.length);
-  assert.match (text, /id="create_reservation-route".*?<h4>Response 201<\/h4><table>(?:(?!<\/table>).)*total_minor/s);
-  const page = code => new RegExp (`id="${code}">.*?</article>`).exec (text)[0];
+  assert.equal (text.match (/<h3>Response 20[01]</g).length, operations.length);
+  assert.match (pages.get ("/docs/bookings"), /id="create_reservation-route".*?<h3>Response 201<\/h3><table>(?:(?!<\/table>).)*total_minor/s);
+  for (const id of [...operations.map (one => `${one.operationId}-route`), ...Object.keys (openapi.components.schemas)])
+    assert.ok (pages.get ("/docs").includes (`<a id="${id}" href=`), `the released anchor ${id}`);
+  const page = code => pages.get (`/docs/errors/${code}`);
   assert.match (page ("COMPACTED"), /are no longer retained\..*<dd>400<\/dd>/);
   assert.match (page ("STALE_VERSION"), /<dd>412<\/dd>.*Read the object again/);
   assert.match (page ("NO_PAGE"), /<dd>404<\/dd>/);

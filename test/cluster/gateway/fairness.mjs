@@ -78,7 +78,7 @@ withGateway ("long responses and requests are whole, and are worked on in slices
   assert.match (log, new RegExp (`slow request: GET /v1/orders .*provider ${provider}, caller [0-9a-f]{32}`));
 
   const large = () => send ("", admin, "/v1/orders", { lines: times (80000, () => ({})) });
-  for (const request of [large, async () => (await fetch (`${url}/docs`)).text ()]) {
+  for (const request of [large, async () => (await fetch (`${url}/openapi.json`)).text ()]) {
     const before = await metric ("work_pauses_total");
     await request ();
     assert.ok (await metric ("work_pauses_total") > before, `${request}`);

@@ -1,6 +1,6 @@
-// The search page of client/manual/developers/search.md, in a browser.
+// The search page of client/manual/developers/search.md and the pages of /docs, in a browser.
 import assert from "node:assert/strict";
-import { api, task, url, visit } from "./browser.mjs";
+import { api, checkPage, task, url, visit } from "./browser.mjs";
 
 const make = async (path, body) => (await api ("POST", path, body)).id;
 const provider = await make ("/v1/providers", { kind: "hotel", name: "Ryokan <b>Hana</b>" });
@@ -21,4 +21,14 @@ task ("the manual's page lists totals, pages, and shows a refusal", async () => 
   await page.getByLabel ("Departure").fill ("2057-01-31");
   await page.getByRole ("button", { name: "Search" }).click ();
   await page.getByText ("must be after the day of arrival").waitFor ();
+}, { sample: true });
+
+task ("the released anchors of /docs lead to their pages", async () => {
+  const page = await visit ("/docs");
+  for (const [anchor, name] of [["SOLD_OUT", "Error SOLD_OUT"], ["create_reservation-route", "POST /v1/reservations"],
+    ["events", "GET /v1/events"], ["webhook", "The body of a webhook"], ["Problem", "Problem"]]) {
+    await page.goto (`${url}/docs#${anchor}`, { waitUntil: "commit" });
+    await page.getByRole ("heading", { name, exact: true }).waitFor ();
+  }
+  await checkPage (page, "docs-type");
 }, { sample: true });
