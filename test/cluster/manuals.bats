@@ -27,6 +27,7 @@ setup_file() { "$ROOT/scripts/site" --bin "$BIN"; }
   same "" "$(comm -23 <("$BIN/maitre" manual | sed -nE 's/^\.SS "(.*)"/\1/p' | sort -u) \
     <(sed -nE 's/.*<h[12] id[^>]*>(.*)<.h[12]>/\1/p' commands/*.html | sort -u))" "missing commands"
   grep -q 'list of 1 to 16: .*reserve-item' calls/reserve.html
+  grep -q 'href="../reference/calls/reserve.html#reservecreate"' ../rules/bookings.html
 }
 
 @test "every function of libmaitre has an installed man page" {

@@ -26,6 +26,13 @@ const rules = new Map<string, Rule>(
 
 const named = (prefix: string) => [...rules.values()].filter(({ name }) => name.startsWith(prefix));
 
+/** The address of each call's reference, from the root of the manual. */
+export const callAddresses = new Map(
+  named("method-")
+    .flatMap(({ body }) => matches(body, /^\[ *"((\w+)\.\w+)"/g))
+    .map(([name = "", service]) => [name, `reference/calls/${service}.html#${anchor(name)}`]),
+);
+
 /** Describes a type with its limits. The maps that it links to are added to `linked`. */
 function typeText(type: string, linked: Set<Rule>): string {
   const rule = rules.get(type);

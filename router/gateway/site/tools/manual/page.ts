@@ -1,6 +1,7 @@
 // One page of the manual as HTML. All addresses are relative, so the manual also works without a server.
 import { dirname, join, relative } from "node:path";
 import { Marked } from "marked";
+import { callAddresses } from "./calls.ts";
 import { anchor, matches } from "./markdown.ts";
 
 export interface Page {
@@ -30,6 +31,11 @@ export function renderPage(path: string, markdown: string): Page {
     .parse(markdown, { async: false })
     .replace(/<(pre|table)>/g, '<$1 tabindex="0">') // they can scroll sideways
     .replaceAll("<th></th>", "<td></td>");
+  // The name of a call leads to its fields and rights, unless it is in a link or a heading.
+  body = body.replace(/<(a|h\d) [^]*?<\/\1>|<code>([\w.]+)<\/code>/g, (html, _, name: string) => {
+    const address = callAddresses.get(name);
+    return address ? `<a href="${relative(dirname(path), address)}">${html}</a>` : html;
+  });
   if (path === "reference/reasons.md") {
     const seen = new Set<string>();
     const mark = (name: string) => (!seen.has(name) && seen.add(name) ? `<code id="${name}">${name}</code>` : name);
