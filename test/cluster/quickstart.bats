@@ -17,7 +17,7 @@ teardown() { show_logs; }
 quickstart() {
   local build=()
   [ "$BUILT" = "$ROOT/build" ] || build=(--bin "$BUILT")
-  run "$ROOT/scripts/quickstart" --dir "$CLUSTER" --port "$PORT" "${build[@]}"
+  run env -u MAITRED_GATEWAY "$ROOT/scripts/quickstart" --dir "$CLUSTER" --port "$PORT" "${build[@]}"
 }
 
 @test "the first time" {
