@@ -23,7 +23,10 @@ if(NOT COMMAND maitred_room) # all that it needs, whatever the project around it
 endif()
 
 # Made with the schemas' other C code, but for users: apart from what is this repository's own.
-configure_file(${root}/schemas/generated/maitred.h ${CMAKE_CURRENT_BINARY_DIR}/include/maitred.h COPYONLY)
+file(GLOB parts CONFIGURE_DEPENDS RELATIVE ${root}/schemas/generated ${root}/schemas/generated/maitred/*.h)
+foreach(header maitred.h ${parts})
+  configure_file(${root}/schemas/generated/${header} ${CMAKE_CURRENT_BINARY_DIR}/include/${header} COPYONLY)
+endforeach()
 
 add_library(maitre SHARED $<TARGET_OBJECTS:maitre_objects>)
 add_library(maitre::maitre ALIAS maitre)
@@ -73,6 +76,7 @@ install(FILES ${CMAKE_CURRENT_BINARY_DIR}/maitre.pc DESTINATION ${CMAKE_INSTALL_
 file(GLOB headers CONFIGURE_DEPENDS ${root}/client/include/*.h)
 install(FILES ${headers} ${root}/schemas/generated/maitred.h
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT development)
+install(DIRECTORY ${root}/schemas/generated/maitred DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT development)
 install(CODE "
   if(CMAKE_INSTALL_COMPONENT) # else everything is installed anyway
     foreach(part library development tools)

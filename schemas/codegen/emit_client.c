@@ -1,5 +1,5 @@
 /* maitred.h: every call that a program may make, with structs as C programmers like them. The library finds their
- * fields by the layouts at its end, so that a program goes on working when the schemas get new ones. */
+ * fields by the layouts at the end of each part, so that a program goes on working when the schemas get new ones. */
 #include <string.h>
 
 #include "schemas/codegen/model.h"
@@ -11,6 +11,7 @@ static const char top[] =
     " *\n"
     " * A program needs only this header. It includes <maitre.h>, which has the handle, errors, ids, dates and "
     "amounts.\n"
+    " * The calls of each service are in a part of their own, such as <maitred/reserve.h>.\n"
     " *\n"
     " * Each call has three functions. For reserve.Move, they are:\n"
     " *   maitred_reserve_move (client, &request, options, &reply)                     waits for the reply\n"
@@ -23,9 +24,9 @@ static const char top[] =
     " * Otherwise *reply is NULL after a failure, and on OK it is one allocation: release it with free ().\n"
     " * maitre_error () explains a failure. Compare its reason with a MAITRED_REASON_ constant.\n"
     " *\n"
-    " * Leave an optional field zero to omit it. Where zero is a valid value, has_x says that x is present. A text in "
-    "a\n"
-    " * reply is never NULL. For every enumeration X, maitred_X_name returns the name of a value, or \"unknown\".\n"
+    " * Leave an optional field zero to omit it. To send a zero or false, set its has_ flag. Leave the id of a new\n"
+    " * object zero to have it generated. In a reply, has_x says that x is present, and a text is never NULL.\n"
+    " * For every enumeration X, maitred_X_name returns the name of a value, or \"unknown\".\n"
     " *\n"
     " * Lists fetch their pages automatically: call maitred_orders_open (client, &request, options), then\n"
     " * maitred_orders_next (list, &row) until it returns false. maitre_list_close (&list) reports whether a page "
@@ -33,11 +34,10 @@ static const char top[] =
     " * A row is valid until the next one is fetched.\n"
     " */\n"
     "/* clang-format off */\n"
-    "#ifndef MAITRED_H\n#define MAITRED_H\n\n#include <maitre_typed.h>\n\n"
-    "#ifdef __cplusplus\nextern \"C\" {\n#endif\n";
+    "#ifndef MAITRED_H\n#define MAITRED_H\n\n";
 
 static const char calls[] =
-    "\n/* ---- calls */\n\n"
+    "\n"
     "#define MAITRED_CALL(name, method, request_type, reply_type) \\\n"
     "    MAITRE_WARN_UNUSED static inline enum maitre_status name (struct maitre *client, \\\n"
     "        const struct request_type *request, const struct maitre_call_options *options, struct reply_type **reply) "
@@ -81,7 +81,39 @@ static const char refusal[] =
     "    return maitre_typed_refusal (client, reply, &maitred_refusal_layout, refusal);\n"
     "}\n";
 
-static const char end[] = "\n#ifdef __cplusplus\n}\n#endif\n\n#endif\n";
+static const char common[] = "common";
+
+/* One header in maitred/. */
+struct part {
+    const char *name;
+    struct text types, layouts, functions;
+};
+
+/* Finds or adds a part. The array has room for all, and ends with a NULL name. */
+static struct part *part_named (struct part *parts, const char *name)
+{
+    while (parts->name != NULL && strcmp (parts->name, name) != 0)
+        parts++;
+    parts->name = name;
+    return parts;
+}
+
+static const char *service_of (const struct rule *method)
+{
+    return gen_copy (method->method.name, strcspn (method->method.name, "."));
+}
+
+/* Notes that the service uses a type, and so all that it consists of. A part thus depends only on the common one. */
+static void claim (const struct model *model, struct rule *rule, const char *service)
+{
+    if (rule == NULL)
+        return;
+    rule->part = rule->part == NULL || strcmp (rule->part, service) == 0 ? service : common;
+    for (size_t i = 0; rule->kind == RULE_MAP && i < rule->members_count; i++) {
+        claim (model, rule->members[i].shape.rule, service);
+        claim (model, (struct rule *) web_set (model, &rule->members[i]), service);
+    }
+}
 
 /* The C name of a member, which C++ must like, too. */
 static const char *field_name (const struct member *member)
@@ -214,11 +246,12 @@ static void add_name_function (const struct rule *rule, struct text *out)
     text_add (out, "    default: return \"unknown\";\n    }\n}\n");
 }
 
-static void add_enumeration (struct rule *rule, struct text *out)
+static void add_enumeration (struct rule *rule, struct part *parts)
 {
     if (rule == NULL || rule->emitted)
         return;
     const char *known = known_enumeration (rule);
+    struct text *out = &part_named (parts, rule->part)->types;
     rule->emitted = true;
     text_add (out, "\n");
     add_doc (out, "", rule->doc);
@@ -237,19 +270,21 @@ static void add_enumeration (struct rule *rule, struct text *out)
     add_name_function (rule, out);
 }
 
-/* The struct of a map, behind all that it consists of; its layout goes to *layouts. */
-static void add_struct (const struct model *model, struct rule *rule, struct text *out, struct text *layouts)
+/* The struct of a map and its layout, behind all that it consists of. */
+static void add_struct (const struct model *model, struct rule *rule, struct part *parts)
 {
+    struct part *part = part_named (parts, rule->part);
+    struct text *out = &part->types, *layouts = &part->layouts;
     if (rule->emitted)
         return;
     rule->emitted = true;
     for (size_t i = 0; i < rule->members_count; i++) {
         const struct member *member = &rule->members[i];
         if (member->shape.kind == SHAPE_MAP)
-            add_struct (model, member->shape.rule, out, layouts);
+            add_struct (model, member->shape.rule, parts);
         if (member->shape.kind == SHAPE_ENUM)
-            add_enumeration (member->shape.rule, out);
-        add_enumeration ((struct rule *) web_set (model, member), out);
+            add_enumeration (member->shape.rule, parts);
+        add_enumeration ((struct rule *) web_set (model, member), parts);
     }
     text_add (out, "\n");
     add_doc (out, "", rule->doc);
@@ -326,33 +361,77 @@ static void add_lists (const struct rule *rule, const char *names[ROWS_MAX], siz
     }
 }
 
-void emit_client_header (const struct model *model, const char *reasons, struct text *out)
+static const char *text_of (const struct text *text)
 {
-    struct text layouts = {0}, functions = {0};
+    return text->data == NULL ? "" : text->data;
+}
+
+static struct generated_file part_file (const char *name, const char *purpose, const char *body)
+{
+    struct generated_file file = {.name = gen_format ("maitred/%s.h", name)};
+    text_add (&file.text,
+        "/* %s Part of <maitred.h>. Generated by maitred_codegen: do not edit. */\n"
+        "/* clang-format off */\n#ifndef MAITRED_PART_%s_H\n#define MAITRED_PART_%s_H\n\n%s\n#endif\n",
+        purpose, name_upper (name), name_upper (name), body);
+    return file;
+}
+
+static struct generated_file service_file (const struct part *part)
+{
+    bool shared = strcmp (part->name, common) == 0;
+    return part_file (part->name,
+        shared ? "The types that several services use." : gen_format ("The calls %s.* and their types.", part->name),
+        gen_format ("%s\n\n#ifdef __cplusplus\nextern \"C\" {\n#endif\n%s"
+                    "\n/* ---- where the library finds the fields: nothing to read */\n\n%s"
+                    "\n/* ---- calls */\n%s\n#ifdef __cplusplus\n}\n#endif\n",
+            shared ? "#include <maitre_typed.h>\n\n#include \"reasons.h\"" : "#include \"common.h\"",
+            text_of (&part->types), text_of (&part->layouts), text_of (&part->functions)));
+}
+
+static void fill_parts (const struct model *model, struct part *parts)
+{
     const char *names[ROWS_MAX];
     size_t names_count = 0;
     for (size_t i = 0; i < model->rules_count; i++)
         model->rules[i]->emitted = false;
-    text_add (out, "%s\n%s", top, reasons);
     for (size_t i = 0; i < model->methods_count; i++) {
-        struct rule *rule = model->methods[i];
-        add_struct (model, rule->method.request, out, &layouts);
-        add_struct (model, rule->method.reply, out, &layouts);
-        text_add (&functions, "\n");
-        add_doc (&functions, "", doc_of (model, rule));
-        text_add (&functions, "MAITRED_CALL (maitred_%s, \"%s\", maitred_%s, maitred_%s)\n",
-            rule->name_c + strlen ("method_"), rule->method.name, rule->method.request->name_c,
-            rule->method.reply->name_c);
-        add_lists (rule, names, &names_count, &functions);
+        claim (model, model->methods[i]->method.request, service_of (model->methods[i]));
+        claim (model, model->methods[i]->method.reply, service_of (model->methods[i]));
     }
+    text_add (&part_named (parts, common)->functions, "%s", calls);
     struct rule *why = model_find (model, "refusal");
     if (why != NULL && why->kind == RULE_MAP) {
-        add_struct (model, why, out, &layouts);
-        text_add (&functions, "%s", refusal);
+        claim (model, why, common);
+        add_struct (model, why, parts);
+        text_add (&part_named (parts, common)->functions, "%s", refusal);
     }
-    text_add (out, "\n/* ---- where the library finds the fields: nothing to read */\n\n");
-    text_add_bytes (out, layouts.data == NULL ? "" : layouts.data, layouts.len);
-    text_add (out, "%s", calls);
-    text_add_bytes (out, functions.data == NULL ? "" : functions.data, functions.len);
-    text_add (out, "%s", end);
+    for (size_t i = 0; i < model->methods_count; i++) {
+        struct rule *rule = model->methods[i];
+        struct text *functions = &part_named (parts, service_of (rule))->functions;
+        add_struct (model, rule->method.request, parts);
+        add_struct (model, rule->method.reply, parts);
+        text_add (functions, "\n");
+        add_doc (functions, "", doc_of (model, rule));
+        text_add (functions, "MAITRED_CALL (maitred_%s, \"%s\", maitred_%s, maitred_%s)\n",
+            rule->name_c + strlen ("method_"), rule->method.name, rule->method.request->name_c,
+            rule->method.reply->name_c);
+        add_lists (rule, names, &names_count, functions);
+    }
+}
+
+struct generated_file *emit_client_headers (const struct model *model, const char *reasons)
+{
+    struct part *parts = gen_alloc ((model->methods_count + 2) * sizeof *parts);
+    struct generated_file *files = gen_alloc ((model->methods_count + 4) * sizeof *files), *file = files;
+    struct text whole = {0};
+    fill_parts (model, parts);
+    *file++ = part_file ("reasons", "The reason codes.", reasons);
+    for (const struct part *part = parts; part->name != NULL; part++)
+        *file++ = service_file (part);
+    text_add (&whole, "%s", top);
+    for (const struct generated_file *each = files; each < file; each++)
+        text_add (&whole, "#include \"%s\"\n", each->name);
+    text_add (&whole, "\n#endif\n");
+    *file = (struct generated_file){.name = "maitred.h", .text = whole};
+    return files;
 }

@@ -51,7 +51,7 @@ static const char *class_constant (const char *name)
     return gen_format ("METHOD_%s", name_upper (name));
 }
 
-static void add_method (const struct rule *rule, struct text *out)
+static void add_method (const struct model *model, const struct rule *rule, struct text *out)
 {
     const struct method_rule *method = &rule->method;
     text_add (out, "    {.name = \"%s\", .number = %llu, .class = %s,\n", method->name, wide (method->number),
@@ -65,6 +65,9 @@ static void add_method (const struct rule *rule, struct text *out)
             i + 1 == method->steps_count ? "}" : "");
     if (method->rules != 0)
         text_add (out, ", .rules = %llu", wide (method->rules));
+    const struct web_rule *creates = web_creation (model, rule);
+    if (creates != NULL)
+        text_add (out, ",\n     .new_id = \"%s\", .new_id_beside = \"%s\"", creates->made, creates->beside);
     text_add (out, "},\n");
 }
 
@@ -86,7 +89,7 @@ void emit_methods_source (const struct model *model, struct text *out)
     }
     text_add (out, "const struct method methods[METHOD_COUNT] = {\n");
     for (size_t i = 0; i < model->methods_count; i++)
-        add_method (model->methods[i], out);
+        add_method (model, model->methods[i], out);
     struct rule **sorted = gen_alloc (model->methods_count * sizeof *sorted);
     memcpy (sorted, model->methods, model->methods_count * sizeof *sorted);
     qsort (sorted, model->methods_count, sizeof *sorted, compare_names);

@@ -27,6 +27,8 @@ void emit_web_header (const struct model *model, struct text *out)
         text_add (out, "extern const struct web_route web_routes[WEB_ROUTE_COUNT];\n");
     if (model_find (model, "refusal") != NULL)
         text_add (out, "\n/* The body of what was refused. */\nextern const struct web_type *const web_refusal;\n");
+    if (model_find (model, "cluster-overview") != NULL)
+        text_add (out, "\n/* Computed by the gateway. */\nextern const struct web_type *const web_cluster_overview;\n");
     text_add (out, "\n#endif\n");
 }
 
@@ -103,13 +105,16 @@ static void add_route (const struct rule *rule, struct text *out)
 void emit_web_source (const struct model *model, struct text *out)
 {
     const struct rule **done = gen_alloc ((model->rules_count + 1) * sizeof (struct rule *));
-    const struct rule *refusal = model_find (model, "refusal");
+    const struct rule *exported[] = {model_find (model, "refusal"), model_find (model, "cluster-overview")};
     size_t count = 0;
     text_add (out, "%s#include \"schemas/generated/web.h\"\n\n#include \"schemas/generated/methods.h\"\n", banner ());
-    if (refusal != NULL) {
-        text_add (out, "#include \"schemas/generated/%s.h\"\n", refusal->source->stem);
-        add_type (model, refusal, done, &count, out);
-        text_add (out, "const struct web_type *const web_refusal = &refusal_web;\n");
+    for (size_t i = 0; i < sizeof exported / sizeof (struct rule *); i++) {
+        const struct rule *rule = exported[i];
+        if (rule == NULL)
+            continue;
+        text_add (out, "#include \"schemas/generated/%s.h\"\n", rule->source->stem);
+        add_type (model, rule, done, &count, out);
+        text_add (out, "const struct web_type *const web_%s = &%s_web;\n", rule->name_c, rule->name_c);
     }
     for (size_t i = 0; i < model->rules_count; i++) {
         if (model->rules[i]->kind != RULE_WEB)

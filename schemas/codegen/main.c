@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "schemas/codegen/model.h"
 
@@ -141,7 +142,7 @@ static void write_outputs (struct model *model, const char *reasons, struct outp
         put_file (output, gen_format ("%s.c", source->stem), &body);
     }
     struct text methods_header = {0}, methods_source = {0}, schema_header = {0}, schema_source = {0};
-    struct text web_header = {0}, web_source = {0}, client_header = {0};
+    struct text web_header = {0}, web_source = {0};
     emit_methods_header (model, &methods_header);
     emit_methods_source (model, &methods_source);
     emit_schema_header (model, &schema_header);
@@ -154,8 +155,11 @@ static void write_outputs (struct model *model, const char *reasons, struct outp
     emit_web_source (model, &web_source);
     put_file (output, "web.h", &web_header);
     put_file (output, "web.c", &web_source);
-    emit_client_header (model, reasons, &client_header);
-    put_file (output, "maitred.h", &client_header);
+    const char *parts = gen_format ("%s/maitred", output->folder);
+    if (!output->check && mkdir (parts, 0777) != 0 && errno != EEXIST)
+        gen_fail (parts, 0, "cannot write: %s", strerror (errno));
+    for (const struct generated_file *file = emit_client_headers (model, reasons); file->name != NULL; file++)
+        put_file (output, file->name, &file->text);
 }
 
 int main (int argc, char **argv)

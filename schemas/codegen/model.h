@@ -112,6 +112,7 @@ struct rule {
     int visiting; /* 1 while being resolved: meeting it again is a recursion */
     bool resolved;
     bool emitted;
+    const char *part;                      /* of maitred.h: the only service that uses it, or "common" */
     struct expression *type;               /* alias */
     struct member members[MAP_FIELDS_MAX]; /* map, enumeration */
     size_t members_count;
@@ -151,8 +152,16 @@ const char *web_form (const struct model *model, const struct rule *map, const s
 /* The enumeration whose bits a type like role-set holds, or NULL. */
 const struct rule *web_set (const struct model *model, const struct member *member);
 
+/* The route of the method that generates an id, or NULL. */
+const struct web_rule *web_creation (const struct model *model, const struct rule *method);
+
 /* The rule of that name, or NULL. */
 struct rule *model_find (const struct model *model, const char *name);
+
+struct generated_file {
+    const char *name;
+    struct text text;
+};
 
 /* The generated files, whole. */
 void emit_types_header (const struct model *model, const struct source *source, struct text *out);
@@ -161,8 +170,8 @@ void emit_methods_header (const struct model *model, struct text *out);
 void emit_methods_source (const struct model *model, struct text *out);
 void emit_web_header (const struct model *model, struct text *out);
 void emit_web_source (const struct model *model, struct text *out);
-/* For users of the library; after all others, because it marks the rules anew. */
-void emit_client_header (const struct model *model, const char *reasons, struct text *out);
+/* maitred.h and its parts, ended by a NULL name. Call it after all others, because it marks the rules anew. */
+struct generated_file *emit_client_headers (const struct model *model, const char *reasons);
 /* The `reasons` of that header, from the text of the Markdown page at `path`. */
 void emit_reasons (const char *path, const char *page, struct text *out);
 void emit_schema_header (const struct model *model, struct text *out);

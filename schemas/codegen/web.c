@@ -201,6 +201,16 @@ static const struct rule *find_method (const struct model *model, const struct r
     gen_fail (rule->source->path, rule->line, "there is no method '%s'", rule->web.method_name);
 }
 
+const struct web_rule *web_creation (const struct model *model, const struct rule *method)
+{
+    for (size_t i = 0; i < model->rules_count; i++) {
+        const struct web_rule *web = &model->rules[i]->web;
+        if (web->method == method && web->made != NULL)
+            return web;
+    }
+    return NULL;
+}
+
 /* Two paths are one to a caller when they differ in the names of fields alone. */
 static bool same_path (const char *a, const char *b)
 {

@@ -34,6 +34,8 @@ struct method {
     const char *route_path; /* "items.offer"; "" with ROUTE_NONE */
     uint8_t route_steps_count;
     uint8_t route_steps[METHOD_ROUTE_STEPS_MAX]; /* indices into fields, from the request inwards */
+    /* The id that a caller may leave out, and what decides its shard: `made` and `beside` of web.h. NULL: none. */
+    const char *new_id, *new_id_beside;
 };
 
 /* The placement hash that a decoded request of the method goes by: along route_path, the first element of each array.

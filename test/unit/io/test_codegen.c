@@ -59,7 +59,7 @@ static int close_folder (void **state)
 {
     (void) state;
     char command[256];
-    snprintf (command, sizeof command, "rm -f %s/* && rmdir %s", folder, folder);
+    snprintf (command, sizeof command, "rm -r %s", folder);
     return system (command);
 }
 
@@ -122,7 +122,7 @@ static void test_codegen__marks_stored_only_and_reply_only_fields (void **state)
     assert_non_null (strstr (output, "has_chip),\n     .only = CODEC_STORED_ONLY,\n"));
     assert_non_null (strstr (output, "has_age),\n     .rules = 3,\n     .only = CODEC_REPLY_ONLY,\n"));
     assert_non_null (strstr (output, "has_legs),\n     .min ="));
-    get ("maitred.h", output);
+    get ("maitred/pet.h", output);
     assert_non_null (strstr (output, " chip; /* stored only */\n"));
     assert_non_null (strstr (output, " age; /* in replies only: in years */\n"));
 }
@@ -154,7 +154,7 @@ static void test_codegen__makes_constants_from_the_page_of_reasons (void **state
                     "## Pets\n\n| Code | Meaning |\n|---|---|\n| NO_CAT, NO_DOG | Not ASLEEP. |\n\n"
                     "## Birds\n\n| Code | Meaning |\n|---|---|\n| NO_CAT | Again. |\n| FLOWN | Gone. |");
     assert_int_equal (run ("--reasons page.md", "one.cddl", output), 0);
-    get ("maitred.h", output);
+    get ("maitred/reasons.h", output);
     assert_non_null (strstr (output, "/* Pets */\n#define MAITRED_REASON_NO_CAT \"NO_CAT\"\n"
                                      "#define MAITRED_REASON_NO_DOG \"NO_DOG\"\n\n"
                                      "/* Birds */\n#define MAITRED_REASON_FLOWN \"FLOWN\"\n"));
@@ -162,7 +162,7 @@ static void test_codegen__makes_constants_from_the_page_of_reasons (void **state
     assert_int_equal (run ("--check --reasons page.md", "one.cddl", output), 0);
     put ("page.md", "| Code | Meaning |\n|---|---|\n| FLOWN | Gone. |\n");
     assert_int_equal (run ("--check --reasons page.md", "one.cddl", output), 1);
-    assert_non_null (strstr (output, "maitred.h"));
+    assert_non_null (strstr (output, "maitred/reasons.h"));
 
     static const char *const wrong[] = {"| flown | x |", "| NO CAT | x |", "| A, | x |", "|", "| A",
         "| A2345678901234567890123456789012345678901 | x |"};

@@ -1,6 +1,5 @@
 // A man page for every function of libmaitre, from the comments in its headers.
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { basename } from "node:path";
 import { matches } from "./markdown.ts";
 
 interface Entry {
@@ -62,8 +61,11 @@ function page({ header, comment, prototypes }: Entry, names: string[], types: Ma
 }
 
 export function writeManPages(folder: string) {
-  const paths = [...readdirSync("client/include").map(name => `client/include/${name}`), "schemas/generated/maitred.h"];
-  const headers = paths.map(path => ({ name: basename(path), source: readFileSync(path, "utf8") }));
+  const read = (folder: string) =>
+    readdirSync(folder).map(name => ({ name, source: readFileSync(`${folder}/${name}`, "utf8") }));
+  const parts = read("schemas/generated/maitred").map(({ source }) => source);
+  const whole = readFileSync("schemas/generated/maitred.h", "utf8") + parts.join("");
+  const headers = [...read("client/include"), { name: "maitred.h", source: whole }];
   const definitions = headers.flatMap(({ source }) => matches(source, /^(((?:struct|enum) \w+) \{\n[^]*?^\};)/gm));
   const types = new Map(definitions.map(([text = "", name = ""]) => [name, text]));
   let overview = '.TH LIBMAITRE 3 "" libmaitre\n.SH NAME\nlibmaitre \\- the C client library of maitred\n';
