@@ -4,7 +4,7 @@
  * header has what those calls share (client/manual/developers/c.md has an example):
  *
  *   maitre_new (NULL, &client, NULL)               create a handle for the cluster that the environment names
- *   maitre_id_provider, maitre_id_beside           generate the ids of new objects
+ *   maitre_retry                                   repeat a write until its outcome is known
  *   maitre_bucket_parse, maitre_money_format       convert dates and amounts from and to text
  *   maitre_error (client), maitre_failed_with      find out why the last call failed, and what to do next
  *   maitre_fd, maitre_process                      run calls in an event loop
@@ -35,7 +35,7 @@
  * Idempotency. Every write carries a request id. Until the deadline, the library retries a write with the same id
  * when a node replies UNAVAILABLE, a connection breaks or an attempt times out. A write therefore takes effect at
  * most once, and its outcome is known unless the error has `maybe_applied` set. In that case, send the same body
- * again with the request id from the error, or call maitred_call_outcome.
+ * again with the request id from the error, as maitre_retry does, or call maitred_call_outcome.
  *
  * Guarantees, each with a test in test/unit/io/test_client*.c:
  *  1. The callback of every started call runs exactly once, at the latest inside maitre_destroy.
@@ -137,10 +137,10 @@ struct maitre_error {
 
 struct maitre; /* an opaque handle */
 
-/* Connection options. Call maitre_options_init, which zeroes the struct and sets `size`, then set the members that
- * you need. The client file lists the cluster's nodes and their public keys. */
+/* Connection options. Write an initializer such as {.deadline_ms = 500}, or call maitre_options_init and then set the
+ * members that you need. The client file lists the cluster's nodes and their public keys. */
 struct maitre_options {
-    size_t size;              /* sizeof (struct maitre_options) */
+    size_t size;              /* 0, or sizeof (struct maitre_options) */
     const char *cluster_file; /* path of the client file; NULL: $MAITRE_CLUSTER */
     const char *endpoints;    /* "tcp://h:p,tcp://h:p", unencrypted, if no file; NULL: $MAITRE_ENDPOINTS */
     const char *token;        /* API key or access token; NULL: $MAITRE_TOKEN, or none */
@@ -201,7 +201,7 @@ MAITRE_API uint32_t maitre_nodes (const struct maitre *client, uint32_t *connect
 /* ---- generic calls, blocking and non-blocking */
 
 struct maitre_call_options {
-    size_t size;                 /* sizeof (struct maitre_call_options) */
+    size_t size;                 /* 0, or sizeof (struct maitre_call_options) */
     uint32_t deadline_ms;        /* at most 3600000; 0: the handle's default */
     uint32_t attempts_max;       /* 0: as many as the deadline allows */
     uint32_t node;               /* send only to this node (from 1); 0: the shard's leader, or any node */
@@ -219,6 +219,28 @@ static inline void maitre_call_options_init (struct maitre_call_options *options
     memset (options, 0, sizeof *options);
     options->size = sizeof *options;
 }
+
+/* The state of a loop with maitre_retry. Start with all zeros, or set timeout_ms and options. */
+struct maitre_retry_state {
+    uint32_t timeout_ms;                /* no retry starts later than this after the first failure; 0: 60000 */
+    bool unknown;                       /* after the loop: the write may or may not have been applied */
+    uint64_t until_us;                  /* internal */
+    struct maitre_call_options options; /* pass these to the call */
+};
+
+/* Repeats a blocking call until its outcome is known. The request must not change inside the loop:
+ *
+ *   struct maitre_retry_state retry = {0};
+ *   do
+ *       status = maitred_reserve_create (client, &request, &retry.options, &reply);
+ *   while (maitre_retry (client, &retry, status));
+ *
+ * After a lost answer, an outage or overload, it keeps the request id in retry->options, pauses, and returns true.
+ * It returns false after OK, a refusal, an error that waiting cannot cure, or the timeout. Then retry->unknown and the
+ * error's maybe_applied cover all attempts. If they are set, the same loop can be run again later. Otherwise the
+ * request id is cleared, and the state is ready for another request. */
+MAITRE_API MAITRE_WARN_UNUSED bool maitre_retry (
+    struct maitre *client, struct maitre_retry_state *retry, enum maitre_status status);
 
 /* The reply to a call. reason and message are never NULL. */
 struct maitre_reply {

@@ -462,8 +462,8 @@ enum maitre_status maitre_cluster_feed_open (
     if (out == NULL)
         return client_refuse (client, MAITRE_INVALID_ARGUMENT, "feed", "there is no place for the feed (NULL)");
     *out = NULL;
-    if (client == NULL || options == NULL || options->size < sizeof *options || options->limit > LIMIT_MAX ||
-        (options->kinds & ~CLIENT_EVENT_KINDS) != 0)
+    if (client == NULL || options == NULL || CLIENT_OPTIONS_SIZE (options) < sizeof *options ||
+        options->limit > LIMIT_MAX || (options->kinds & ~CLIENT_EVENT_KINDS) != 0)
         return client_refuse (client, MAITRE_INVALID_ARGUMENT, "options",
             "a feed needs a handle, and options with their size, a limit of at most 1000 and kinds of maitre_feed.h");
     struct maitre_cluster_feed *feed = calloc (1, sizeof *feed);

@@ -49,8 +49,9 @@ enum maitre_status maitre_feed_open (
     if (out == NULL)
         return client_refuse (client, MAITRE_INVALID_ARGUMENT, "feed", "there is no place for the feed (NULL)");
     *out = NULL;
-    if (options == NULL || options->size < sizeof *options || options->cursor.len > sizeof options->cursor.data ||
-        (options->kinds & ~CLIENT_EVENT_KINDS) != 0 || maitre_id_is_zero (&options->about) != (options->shard > 0))
+    if (options == NULL || CLIENT_OPTIONS_SIZE (options) < sizeof *options ||
+        options->cursor.len > sizeof options->cursor.data || (options->kinds & ~CLIENT_EVENT_KINDS) != 0 ||
+        maitre_id_is_zero (&options->about) != (options->shard > 0))
         return client_refuse (client, MAITRE_INVALID_ARGUMENT, "options",
             "a feed is about one thing or one shard; its options need their size, and kinds and a cursor as maitre.h "
             "has them");

@@ -124,7 +124,7 @@ static const char *program_of (const struct maitre_sandbox_options *options)
 
 static bool options_valid (const struct maitre_sandbox_options *options)
 {
-    if (options->size < sizeof *options)
+    if (CLIENT_OPTIONS_SIZE (options) < sizeof *options)
         return false;
     size_t count = 0;
     while (options->worker_options != NULL && options->worker_options[count] != NULL)

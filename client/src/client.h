@@ -430,6 +430,14 @@ struct client_request {
 };
 enum maitre_status client_typed_request (struct maitre *client, const char *method, const struct maitre_layout *layout,
     const void *request, struct client_request *out) WARN_UNUSED;
+/* Generates the id of the object that the request creates, if it is zero, and then the request id if that is zero. */
+enum maitre_status client_new_id (
+    struct maitre *client, const struct client_request *request, struct maitre_call_options *options) WARN_UNUSED;
+/* Whether a failure comes from before the log, and so says nothing about an earlier attempt. */
+bool client_answer_is_inconclusive (enum status status, struct bytes reason);
+/* The size of a program's options. An initializer leaves it 0, which stands for the struct of release 0.4.0: one that
+ * gains a member needs its former size here. */
+#define CLIENT_OPTIONS_SIZE(options) ((options)->size != 0 ? (options)->size : sizeof *(options))
 /* The body of the last failure, if it came from a node; else it is empty. */
 struct maitre_bytes client_refusal (const struct maitre *client);
 /* A decoded reply as the program knows it, in one block for it to free. NULL: no memory. */

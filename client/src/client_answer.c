@@ -37,22 +37,26 @@ static bool leaves_nothing (const struct call *call, const struct reply_header *
            is_word (header->reason, "BAD_CREDENTIALS");
 }
 
-/* An answer from before the log says nothing about an earlier attempt that may have been applied. */
-static bool leaves_unknown (const struct call *call, const struct reply_header *header)
+bool client_answer_is_inconclusive (enum status status, struct bytes reason)
 {
-    switch (header->status) {
+    switch (status) {
     case STATUS_UNAUTHENTICATED:
-        return call->unknown && !leaves_nothing (call, header);
     case STATUS_RESOURCE_EXHAUSTED:
     case STATUS_UNIMPLEMENTED:
     case STATUS_INTERNAL:
     case STATUS_DATA_LOSS:
-        return call->unknown;
+        return true;
     case STATUS_FAILED_PRECONDITION:
-        return call->unknown && is_word (header->reason, "REQUEST_TOO_OLD");
+        return is_word (reason, "REQUEST_TOO_OLD");
     default:
         return false;
     }
+}
+
+static bool leaves_unknown (const struct call *call, const struct reply_header *header)
+{
+    return call->unknown && client_answer_is_inconclusive ((enum status) header->status, header->reason) &&
+           !leaves_nothing (call, header);
 }
 
 static void learn (struct maitre *client, const struct client_node *node, const struct call *call,

@@ -7,15 +7,17 @@
 
 /* What the options had when the library came out: programs that were built against it know no token. */
 #define CALL_OPTIONS_SIZE_MIN offsetof (struct maitre_call_options, token)
+_Static_assert(sizeof (struct maitre_call_options) == offsetof (struct maitre_call_options, address) + sizeof (char *),
+    "CLIENT_OPTIONS_SIZE must keep the former size");
 
 struct maitre_call_options client_options (const struct maitre_call_options *options)
 {
     struct maitre_call_options all;
     maitre_call_options_init (&all);
     if (options != NULL) {
-        memcpy (&all, options, options->size < sizeof all ? options->size : sizeof all);
-        if (options->size >= CALL_OPTIONS_SIZE_MIN) /* else check_start refuses it */
-            all.size = sizeof all;
+        size_t size = CLIENT_OPTIONS_SIZE (options);
+        memcpy (&all, options, size < sizeof all ? size : sizeof all);
+        all.size = size >= CALL_OPTIONS_SIZE_MIN ? sizeof all : size; /* check_start refuses a smaller one */
     }
     return all;
 }
@@ -130,7 +132,8 @@ static enum status make_request_id (struct maitre *client, const struct call_sta
 
 /* Whether the caller was built with a header that has the field already. */
 #define KNOWS(options, field)                                                                                          \
-    ((options) != NULL && (options)->size >= offsetof (struct maitre_call_options, field) + sizeof (options)->field)
+    ((options) != NULL &&                                                                                              \
+        CLIENT_OPTIONS_SIZE (options) >= offsetof (struct maitre_call_options, field) + sizeof (options)->field)
 
 static enum status take_token (struct maitre *client, const struct maitre_call_options *options, struct call *call)
 {
@@ -150,9 +153,10 @@ static enum status check_start (struct maitre *client, const struct call_start *
     if (start->body.len > CLIENT_BODY_MAX)
         return client_error (&client->error, STATUS_INVALID_ARGUMENT, "TOO_LARGE",
             "the request has %zu bytes and a node takes %d; send less at once", start->body.len, CLIENT_BODY_MAX);
-    if (options != NULL && (options->size < CALL_OPTIONS_SIZE_MIN || options->deadline_ms > CLIENT_DEADLINE_MS_MAX))
+    if (options != NULL &&
+        (CLIENT_OPTIONS_SIZE (options) < CALL_OPTIONS_SIZE_MIN || options->deadline_ms > CLIENT_DEADLINE_MS_MAX))
         return client_error (&client->error, STATUS_INVALID_ARGUMENT, "BAD_OPTIONS",
-            "call options need their size, and a deadline_ms of at most %d", CLIENT_DEADLINE_MS_MAX);
+            "call options need their size or 0 in `size`, and a deadline_ms of at most %d", CLIENT_DEADLINE_MS_MAX);
     if (KNOWS (options, traceparent) && options->traceparent != NULL &&
         (strlen (options->traceparent) != CLIENT_TRACE_LEN || !codec_utf8_valid (bytes_text (options->traceparent))))
         return client_error (&client->error, STATUS_INVALID_ARGUMENT, "BAD_OPTIONS",

@@ -110,7 +110,7 @@ static bool has_word (const struct maitre_field *field)
 static bool is_given (const struct maitre_field *field, const uint8_t *from, const struct codec_field *known)
 {
     if (has_word (field))
-        return from[field->beside] != 0;
+        return from[field->beside] != 0 || is_set (from + field->offset, field->size);
     const char *text = known->kind == CODEC_TEXT ? pointer_at (from + field->offset) : NULL;
     if (text != NULL && *text == '\0' && known->min > 0)
         return false;
@@ -127,10 +127,6 @@ static bool field_in (const struct maitre_field *field, const uint8_t *from, con
     if (known->optional) {
         bool given = is_given (field, from, known);
         to[known->has_offset] = given;
-        if (!given && has_word (field) && is_set (at, field->size)) {
-            trouble->why = "is set, but nothing says that it is there: set its has_ as well";
-            return false;
-        }
         if (!given)
             return true;
     }
@@ -195,7 +191,10 @@ enum maitre_status maitre_typed_start (struct maitre *client, const char *method
     enum maitre_status status = client_typed_request (client, method, layout, request, &made);
     if (status != MAITRE_OK)
         return status;
-    status = client_invoke_start (client, made.method->number, made.value, options, answer, user, call);
+    struct maitre_call_options with_id = client_options (options);
+    status = client_new_id (client, &made, &with_id);
+    if (status == MAITRE_OK)
+        status = client_invoke_start (client, made.method->number, made.value, &with_id, answer, user, call);
     free (made.room);
     return status;
 }
@@ -364,7 +363,10 @@ enum maitre_status maitre_typed_call (struct maitre *client, const char *method,
     enum maitre_status status = client_typed_request (client, method, request_layout, request, &made);
     if (status != MAITRE_OK)
         return status;
-    status = client_invoke (client, made.method->number, made.value, options, &reply, NULL);
+    struct maitre_call_options with_id = client_options (options);
+    status = client_new_id (client, &made, &with_id);
+    if (status == MAITRE_OK)
+        status = client_invoke (client, made.method->number, made.value, &with_id, &reply, NULL);
     if (status == MAITRE_OK && result != NULL) {
         status = maitre_typed_result (reply, method, reply_layout, result);
         if (status != MAITRE_OK)

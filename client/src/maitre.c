@@ -119,7 +119,7 @@ static enum status take_options (
     static const struct maitre_options none = {.size = sizeof none};
     if (options == NULL)
         options = &none;
-    if (options->size < sizeof *options || options->outstanding_max > CLIENT_OUTSTANDING_MAX ||
+    if (CLIENT_OPTIONS_SIZE (options) < sizeof *options || options->outstanding_max > CLIENT_OUTSTANDING_MAX ||
         options->deadline_ms > CLIENT_DEADLINE_MS_MAX || options->attempt_ms > CLIENT_DEADLINE_MS_MAX ||
         options->backoff_max_ms > CLIENT_DEADLINE_MS_MAX || options->backoff_ms > CLIENT_DEADLINE_MS_MAX)
         return client_error (error, STATUS_INVALID_ARGUMENT, "BAD_OPTIONS",

@@ -36,6 +36,22 @@ shown() { block "client/manual/developers/$1" "$2" c >"$3.c" && compile "$3"; }
   done
 }
 
+@test "generated ids, implied flags, plain options and maitre_retry" {
+  "$BIN/maitre" sandbox -- library_api 3>&-
+}
+
+@test "the manual's search, quote and booking have 20 lines, and book once although an answer is lost" {
+  block client/manual/developers/c.md "Search, quote and book" c >excerpt
+  [[ $(cat "$ROOT/client/examples/book.c") == *"$(cat excerpt)"* ]]
+  [ "$(grep -cvx '[{}]' excerpt)" -le 20 ]
+  compile book "$ROOT/client/examples/book.c"
+  local book
+  book="./book $(date -d '+7 days' +%F) $(date -d '+9 days' +%F)"
+  PATH=$BIN:$PATH run -1 "$BIN/maitre" sandbox -- sh -c \
+    "maitre sandbox add-hotel Inn --rooms 2 && maitre sandbox lose-answer && $book && $book && $book" 3>&-
+  matches $'*confirmed: GBP 180.00\nconfirmed: GBP 180.00\nnothing is free' "$output"
+}
+
 @test "a waiting guest is shown as waiting: in a reply, in the feed and by the command line" {
   local hotel
   compile waiting "$ROOT/client/examples/waiting.c"
@@ -99,7 +115,7 @@ shown() { block "client/manual/developers/$1" "$2" c >"$3.c" && compile "$3"; }
     cc -Wall -Werror -I"$headers" week.c -L"$LD_LIBRARY_PATH" -lmaitre -o week
     same 7 "$(./week | grep -c 'Attic: 4 free')" "$headers"
   done
-  names() { grep -ohiE '\bmaitred?_[a-z0-9_]+' "$1"/*.h | sort -u; }
+  names() { grep -rohiE --include='*.h' '\bmaitred?_[a-z0-9_]+' "$1" | sort -u; }
   same "" "$(comm -23 <(names old) <(names "$prefix/include"))" "names that are gone"
 }
 

@@ -171,14 +171,6 @@ static void test_client_typed__calls_carry_what_is_given_and_nothing_else (void 
     free (done);
     assert_int_equal (maitred_catalog_put_offer (client, &put, NULL, NULL), MAITRE_OK);
 
-    /* A number that nobody says is there would be lost without a word. */
-    policy.has_cancel_fee_minor = false;
-    policy.cancel_fee_minor = 500;
-    assert_int_equal (maitred_catalog_put_offer (client, &put, NULL, &done), MAITRE_INVALID_ARGUMENT);
-    assert_null (done);
-    assert_string_equal (maitre_error (client)->refusal.field, "cancel_fee_minor");
-    assert_non_null (strstr (maitre_error (client)->message, "has_"));
-
     const struct maitred_catalog_get_request get = {.id = room};
     struct maitred_catalog_get_reply *found, *later = NULL;
     assert_int_equal (maitred_catalog_get (client, &get, NULL, &found), MAITRE_OK);
