@@ -177,8 +177,47 @@ static void fill_disks_and_clocks (const struct membership *membership, struct r
     }
 }
 
-static void answer_status (struct upkeep *upkeep, struct call *call, const struct status_request *request)
+/* What only a shard's leader knows of its replicas. */
+static void fill_progress (struct membership *membership, struct cluster_shard *row)
 {
+    struct core *core = membership->core;
+    uint32_t shard = (uint32_t) row->shard;
+    const struct route_shard *route = route_map_shard (&core->map, shard);
+    struct cluster_replica *replicas = row->replicas;
+    uint32_t leaving = placement_record_leaving (membership, shard);
+    for (uint32_t i = 0; i < route->replicas_count; i++) {
+        struct shard_progress progress = shard_progress_of (core->replicas[shard]->core, replicas[i].replica);
+        bool leaves = replicas[i].node == leaving;
+        replicas[i].has_phase = leaves || (!progress.votes && !route->replicas[i].learns);
+        replicas[i].phase = leaves ? REPLICA_PHASE_LEAVING : REPLICA_PHASE_JOINING;
+        replicas[i].has_lag = progress.has_lag;
+        replicas[i].lag = progress.lag < UINT32_MAX ? progress.lag : UINT32_MAX;
+    }
+}
+
+static struct node_observations fill_observations (struct engine *engine, struct rows *rows, bool for_operator)
+{
+    struct core *core = &engine->core;
+    struct shard_election *elections = take (core, OBSERVER_ELECTIONS, sizeof *elections);
+    uint64_t *unlinked = take (core, rows->nodes_count, sizeof *unlinked);
+    struct node_observations seen = {.elections = elections,
+        .elections_count = observer_elections (&engine->observer, core->now_ms, elections),
+        .elections_omitted = engine->observer.elections_count > OBSERVER_ELECTIONS,
+        .unlinked = unlinked,
+        .has_traffic = for_operator,
+        .traffic = observer_traffic (&engine->observer, core)};
+    for (uint32_t i = 0; i < rows->nodes_count; i++)
+        if (rows->nodes[i].node != core->config.node && !core->map.link_up[rows->nodes[i].node])
+            unlinked[seen.unlinked_count++] = rows->nodes[i].node;
+    for (uint32_t shard = 0; shard <= core->config.shards; shard++)
+        if (rows->shards[shard].role == SHARD_ROLE_LEADER)
+            fill_progress (&engine->membership, &rows->shards[shard]);
+    return seen;
+}
+
+static void answer_status (struct engine *engine, struct call *call, const struct status_request *request)
+{
+    struct upkeep *upkeep = &engine->upkeep;
     struct membership *membership = upkeep->membership;
     struct core *core = membership->core;
     struct rows rows = {.leaderless = 0};
@@ -205,6 +244,9 @@ static void answer_status (struct upkeep *upkeep, struct call *call, const struc
     };
     reply.stalled = fill_stalled (core, &reply.stalled_count);
     reply.has_stalled = reply.stalled_count > 0;
+    reply.has_observations = request->has_observations && request->observations;
+    if (reply.has_observations)
+        reply.observations = fill_observations (engine, &rows, for_operator);
     health_watch_fill_status (upkeep, request, for_operator, &reply);
     call_answer_value (membership->calls, call, &reply);
 }
@@ -350,8 +392,9 @@ void cluster_leader_changed (struct calls *calls, struct replica *replica)
     call_answer_value (calls, call, &reply);
 }
 
-bool cluster_answer (struct upkeep *upkeep, struct call *call, struct bytes body)
+bool cluster_answer (struct engine *engine, struct call *call, struct bytes body)
 {
+    struct upkeep *upkeep = &engine->upkeep;
     struct core *core = upkeep->core;
     struct calls *calls = upkeep->calls;
     struct membership *membership = upkeep->membership;
@@ -365,7 +408,7 @@ bool cluster_answer (struct upkeep *upkeep, struct call *call, struct bytes body
     }
     switch (call->method->number) {
     case METHOD_NUMBER_CLUSTER_STATUS:
-        answer_status (upkeep, call, request);
+        answer_status (engine, call, request);
         return true;
     case METHOD_NUMBER_CLUSTER_MEMBERS:
         answer_members (membership, call);

@@ -9,6 +9,7 @@
 #include <stdatomic.h>
 
 #include "node/engine/engine.h"
+#include "node/engine/observer.h"
 #include "node/engine/slow_calls.h"
 #include "node/identity/password_throttle.h"
 #include "node/upkeep/upkeep.h"
@@ -22,6 +23,7 @@ struct engine {
     struct membership membership;
     struct upkeep upkeep;
     struct slow_calls slow_calls;
+    struct observer observer;
 
     struct zap *zap;
     struct front *front;
@@ -50,7 +52,7 @@ struct engine {
 };
 
 /* cluster_calls.c */
-bool cluster_answer (struct upkeep *upkeep, struct call *call, struct bytes body);
+bool cluster_answer (struct engine *engine, struct call *call, struct bytes body);
 void cluster_leader_changed (struct calls *calls, struct replica *replica);
 
 /* diagnostics.c */

@@ -111,7 +111,7 @@ void local_answer (struct engine *engine, struct call *call, struct bytes body)
     default:
         break;
     }
-    if (!cluster_answer (&engine->upkeep, call, body))
+    if (!cluster_answer (engine, call, body))
         call_refuse (calls, call, STATUS_UNIMPLEMENTED, "NO_SUCH_METHOD",
             "this node cannot answer that yet; reflect.Schema lists what it knows", 0);
 }

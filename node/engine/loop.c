@@ -128,6 +128,7 @@ static void slow_tick (struct engine *engine)
     health_watch_tick (upkeep);
     note_ready (engine);
     note_refused_keys (engine);
+    observer_tick (&engine->observer, &engine->core);
     metrics_publish (engine);
 }
 

@@ -85,6 +85,7 @@ static void receive_raft (struct engine *engine, uint32_t node, struct bytes ite
     struct replica *replica = replica_of (core, message.shard);
     if (replica == NULL || message.to != replica->id || !speaks_for (core, node, message.shard, message.from))
         return; /* of a placement that is over */
+    observer_message (&engine->observer, replica, &message, core->now_ms);
     /* A full disk takes no entries: better a stalled follower than RocksDB at the wall. */
     if (core->disk_full && message.count > 0)
         return;

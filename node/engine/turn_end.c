@@ -240,8 +240,10 @@ static void end_turn (struct engine *engine, struct replica *replica)
     carry_out_sends (engine, replica, &effects);
     carry_out_persist (engine, replica, &effects);
     carry_out_snapshots (core, replica, &effects);
-    if (effects.leader_changed)
+    if (effects.leader_changed) {
         leader_changed (&engine->calls, replica, &effects);
+        observer_leader_changed (&engine->observer, core, replica);
+    }
     if (effects.applied_changed && replica->shard == 0)
         placement_record_applied (&engine->membership);
     carry_out_replies (upkeep, &effects);

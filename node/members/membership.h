@@ -174,6 +174,8 @@ bool peer_identity_load (struct membership *membership, struct node_error *error
 void peer_identity_judge (struct membership *membership); /* the record of replaced nodes has changed */
 
 /* placement_record.c */
+/* The node that is giving up its replica of the shard; 0: none. */
+uint32_t placement_record_leaving (const struct membership *membership, uint32_t shard);
 bool placement_record_load (struct membership *membership, struct node_error *error);
 void placement_record_close (struct membership *membership);
 /* Puts the record in force over the map of the written configuration. */

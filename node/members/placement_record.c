@@ -485,3 +485,11 @@ void placement_record_tick (struct membership *membership)
     placement->asked_ms = core->now_ms;
     ask (membership);
 }
+
+uint32_t placement_record_leaving (const struct membership *membership, uint32_t shard)
+{
+    struct placement_row row = {.count = 0};
+    if (membership->placement.record.has_rows)
+        placement_row_get (&membership->placement.record, membership->core->config.shards, shard, &row);
+    return row.leaves.node;
+}

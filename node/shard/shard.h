@@ -340,6 +340,13 @@ const struct raft_entry *shard_log_entry (const struct shard *self, uint64_t ind
 /* The term of an applied entry, or of the one before the log's first; 0 if the log does not reach back to it. */
 uint64_t shard_log_term (const struct shard *self, uint64_t index);
 
+/* What a leader knows of one replica, for display. */
+struct shard_progress {
+    bool votes, has_lag;
+    uint64_t lag; /* committed entries that it lacks */
+};
+struct shard_progress shard_progress_of (const struct shard *self, uint64_t replica);
+
 /* On a leader: how many of the other voters would be missed if one more failed: broken links, those that are being filled, and
  * those that lack more than so many entries, or have thousands yet to apply. 0 where it does not lead. */
 uint32_t shard_voters_behind (const struct shard *self, uint64_t entries);

@@ -77,3 +77,13 @@ void shard_mark_voters_behind (const struct shard *self, uint64_t entries, bool 
         if (members->members[i].node <= node_max && voter_is_behind (self, &members->members[i], entries))
             by_node[members->members[i].node] = true;
 }
+
+struct shard_progress shard_progress_of (const struct shard *self, uint64_t replica)
+{
+    const struct raft_member *member = raft_configuration_find (raft_configuration (self->raft), replica);
+    struct raft_peer_status peer = {.match = self->status.commit};
+    bool known = replica == self->replica || (raft_peer_status (self->raft, replica, &peer) && peer.match > 0);
+    return (struct shard_progress){.votes = member != NULL && (member->roles & (RAFT_VOTER | RAFT_VOTER_OLD)) != 0,
+        .has_lag = known,
+        .lag = peer.match < self->status.commit ? self->status.commit - peer.match : 0};
+}

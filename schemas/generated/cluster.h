@@ -23,6 +23,13 @@ enum shard_role {
 };
 extern const struct codec_enum shard_role_enum;
 
+/* joining: it is being filled, and does not vote yet; leaving: it is removed once its successor votes */
+enum replica_phase {
+    REPLICA_PHASE_JOINING = 1,
+    REPLICA_PHASE_LEAVING = 2,
+};
+extern const struct codec_enum replica_phase_enum;
+
 /* error: something does not work, or the next failure causes an outage; warning: it needs attention if it lasts */
 enum problem_severity {
     PROBLEM_SEVERITY_ERROR = 1,
@@ -98,8 +105,12 @@ extern const struct codec_type cluster_node_type;
 struct cluster_replica {
     uint64_t node;
     uint64_t replica;
+    bool has_phase;
+    uint64_t phase; /* enum replica_phase; only with `observations`, from the leader */
+    bool has_lag;
+    uint64_t lag; /* likewise: the committed log entries that it lacks, if it has answered this leader */
 };
-#define CLUSTER_REPLICA_ENCODED_MAX 15
+#define CLUSTER_REPLICA_ENCODED_MAX 23
 #define CLUSTER_REPLICA_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type cluster_replica_type;
 
@@ -127,7 +138,7 @@ struct cluster_shard {
     uint64_t settled_ms;
 };
 #define CLUSTER_SHARD_REPLICAS_COUNT_MAX 9
-#define CLUSTER_SHARD_ENCODED_MAX 214
+#define CLUSTER_SHARD_ENCODED_MAX 286
 #define CLUSTER_SHARD_ARENA_MAX (UINT64_C (0) \
     + 9 * sizeof (struct cluster_replica) + ARENA_ALIGNMENT)
 extern const struct codec_type cluster_shard_type;
@@ -158,13 +169,62 @@ struct cluster_problem {
 #define CLUSTER_PROBLEM_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type cluster_problem_type;
 
+/* An election that the answering node won or voted in. */
+struct shard_election {
+    uint64_t shard;
+    uint64_t term;
+    uint64_t leader;
+    uint64_t age_ms;
+    bool handover; /* the previous leader asked for it */
+    bool has_previous;
+    uint64_t previous; /* absent: the replica had known no leader since it started */
+    bool has_pause_ms;
+    uint64_t pause_ms; /* from the last contact with the previous leader until the new one was known */
+};
+#define SHARD_ELECTION_ENCODED_MAX 45
+#define SHARD_ELECTION_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type shard_election_type;
+
+/* The calls of a node's own clients in the last one to two seconds. */
+struct node_traffic {
+    uint64_t reads_per_s;
+    uint64_t writes_per_s;
+    uint64_t errors_per_s; /* unavailable, too late or too busy */
+    bool has_p50_us;
+    uint64_t p50_us; /* the median duration, rounded up to a histogram bucket; absent without calls */
+    bool has_p99_us;
+    uint64_t p99_us;
+};
+#define NODE_TRAFFIC_ENCODED_MAX 51
+#define NODE_TRAFFIC_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type node_traffic_type;
+
+struct node_observations {
+    struct shard_election *elections; /* 0..512; since the node started, newest first */
+    size_t elections_count;
+    bool elections_omitted; /* there were earlier ones */
+    uint64_t *unlinked; /* 0..256; the nodes to which it has no connection */
+    size_t unlinked_count;
+    bool has_traffic;
+    struct node_traffic traffic; /* for operators */
+};
+#define NODE_OBSERVATIONS_ELECTIONS_COUNT_MAX 512
+#define NODE_OBSERVATIONS_UNLINKED_COUNT_MAX 256
+#define NODE_OBSERVATIONS_ENCODED_MAX 23871
+#define NODE_OBSERVATIONS_ARENA_MAX (UINT64_C (0) \
+    + 512 * sizeof (struct shard_election) + ARENA_ALIGNMENT \
+    + 256 * sizeof (uint64_t) + ARENA_ALIGNMENT)
+extern const struct codec_type node_observations_type;
+
 struct status_request {
     bool has_shards;
     bool shards; /* include a row for every shard */
     bool has_caller_time_ms;
     uint64_t caller_time_ms; /* the caller's clock, to be compared with the cluster's */
+    bool has_observations;
+    bool observations; /* include recent elections, traffic and the replicas' lag */
 };
-#define STATUS_REQUEST_ENCODED_MAX 15
+#define STATUS_REQUEST_ENCODED_MAX 19
 #define STATUS_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type status_request_type;
 
@@ -194,18 +254,21 @@ struct status_reply {
     size_t problems_count;
     bool has_activity;
     struct activity_reply activity; /* the worker and the last backup, for operators; about a second old */
+    bool has_observations;
+    struct node_observations observations;
 };
 #define STATUS_REPLY_NODES_COUNT_MAX 256
 #define STATUS_REPLY_SHARDS_COUNT_MAX 4097
 #define STATUS_REPLY_STALLED_COUNT_MAX 4097
 #define STATUS_REPLY_PROBLEMS_COUNT_MAX 2048
-#define STATUS_REPLY_ENCODED_MAX 3508618
+#define STATUS_REPLY_ENCODED_MAX 3827476
 #define STATUS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 256 * sizeof (struct cluster_node) + ARENA_ALIGNMENT \
     + 4097 * sizeof (struct cluster_shard) + ARENA_ALIGNMENT \
     + 4097 * CLUSTER_SHARD_ARENA_MAX \
     + 4097 * sizeof (struct stalled_shard) + ARENA_ALIGNMENT \
-    + 2048 * sizeof (struct cluster_problem) + ARENA_ALIGNMENT)
+    + 2048 * sizeof (struct cluster_problem) + ARENA_ALIGNMENT \
+    + 1 * NODE_OBSERVATIONS_ARENA_MAX)
 extern const struct codec_type status_reply_type;
 
 struct diagnostics_reply {
@@ -252,7 +315,7 @@ struct ring_reply {
 };
 #define RING_REPLY_NODES_COUNT_MAX 256
 #define RING_REPLY_SHARDS_COUNT_MAX 4097
-#define RING_REPLY_ENCODED_MAX 1048301
+#define RING_REPLY_ENCODED_MAX 1343285
 #define RING_REPLY_ARENA_MAX (UINT64_C (0) \
     + 256 * sizeof (struct cluster_node) + ARENA_ALIGNMENT \
     + 4097 * sizeof (struct cluster_shard) + ARENA_ALIGNMENT \
@@ -288,7 +351,7 @@ struct where_reply {
     bool loses_quorum;
 };
 #define WHERE_REPLY_REPLICAS_COUNT_MAX 9
-#define WHERE_REPLY_ENCODED_MAX 247
+#define WHERE_REPLY_ENCODED_MAX 319
 #define WHERE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 9 * sizeof (struct cluster_replica) + ARENA_ALIGNMENT)
 extern const struct codec_type where_reply_type;

@@ -22,6 +22,7 @@
 #include "schemas/generated/menu.h"
 #include "schemas/generated/message.h"
 #include "schemas/generated/order.h"
+#include "schemas/generated/overview.h"
 #include "schemas/generated/pay.h"
 #include "schemas/generated/peer.h"
 #include "schemas/generated/person.h"
@@ -1290,9 +1291,12 @@ const char schema_text[] =
     "  ? &(free_bytes: 331) => uint .feature \"rules-3\",\n"
     "  ? &(clock_ahead_ms: 332) => int .feature \"rules-3\",\n"
     "}\n"
+    "replica-phase = &(joining: 1, leaving: 2)\n"
     "cluster-replica = {\n"
     "  &(node: 1) => 1..65535,\n"
     "  &(replica: 2) => uint,\n"
+    "  ? &(phase: 3) => replica-phase,\n"
+    "  ? &(lag: 4) => 0..4294967295,\n"
     "}\n"
     "cluster-shard = {\n"
     "  &(shard: 1) => 0..65535,\n"
@@ -1323,9 +1327,32 @@ const char schema_text[] =
     "  &(message: 5) => tstr .size (1..300),\n"
     "  &(advice: 6) => tstr .size (1..300),\n"
     "}\n"
+    "shard-election = {\n"
+    "  &(shard: 1) => 0..65535,\n"
+    "  &(term: 2) => uint,\n"
+    "  &(leader: 3) => 1..65535,\n"
+    "  &(age_ms: 4) => uint,\n"
+    "  &(handover: 5) => bool,\n"
+    "  ? &(previous: 6) => 1..65535,\n"
+    "  ? &(pause_ms: 7) => uint,\n"
+    "}\n"
+    "node-traffic = {\n"
+    "  &(reads_per_s: 1) => uint,\n"
+    "  &(writes_per_s: 2) => uint,\n"
+    "  &(errors_per_s: 3) => uint,\n"
+    "  ? &(p50_us: 4) => uint,\n"
+    "  ? &(p99_us: 5) => uint,\n"
+    "}\n"
+    "node-observations = {\n"
+    "  &(elections: 1) => [0*512 shard-election],\n"
+    "  &(elections_omitted: 2) => bool,\n"
+    "  &(unlinked: 3) => [0*256 node-number],\n"
+    "  ? &(traffic: 4) => node-traffic,\n"
+    "}\n"
     "status-request = {\n"
     "  ? &(shards: 1) => bool,\n"
     "  ? &(caller_time_ms: 400) => time-ms,\n"
+    "  ? &(observations: 460) => bool,\n"
     "}\n"
     "status-reply = {\n"
     "  &(cluster: 1) => bstr .size 16,\n"
@@ -1343,6 +1370,7 @@ const char schema_text[] =
     "  ? &(stalled: 13) => [0*4097 stalled-shard],\n"
     "  ? &(problems: 400) => [0*2048 cluster-problem],\n"
     "  ? &(activity: 401) => activity-reply,\n"
+    "  ? &(observations: 460) => node-observations,\n"
     "}\n"
     "diagnostics-reply = {\n"
     "  &(node: 1) => 1..65535,\n"
@@ -2494,6 +2522,54 @@ const char schema_text[] =
     "web-update-order = [ \"PATCH /v1/orders/{id}\", \"order.Update\", \"\", \"\" ]\n"
     "web-change-order = [ \"PUT /v1/orders/{id}/lines\", \"order.Change\", \"\", \"\" ]\n"
     "web-advance-order = [ \"POST /v1/orders/{id}/{event}\", \"order.Advance\", \"\", \"\" ]\n"
+    "; ---- overview.cddl\n"
+    "peer-belief = &(unlinked: 1, suspect: 2, dead: 3, left: 4, unknown: 5)\n"
+    "overview-doubt = {\n"
+    "  &(node: 1) => 1..65535,\n"
+    "  &(belief: 2) => peer-belief,\n"
+    "}\n"
+    "overview-node = {\n"
+    "  &(node: 1) => 1..65535,\n"
+    "  &(endpoint: 2) => tstr .size (0..96),\n"
+    "  &(answers: 3) => bool,\n"
+    "  &(leads: 4) => 0..4097,\n"
+    "  &(replicas: 5) => 0..4097,\n"
+    "  ? &(doubts: 6) => [0*256 overview-doubt],\n"
+    "  ? &(traffic: 7) => node-traffic,\n"
+    "  ? &(uptime_ms: 8) => uint,\n"
+    "}\n"
+    "leadership = &(led: 1, leaderless: 2, unknown: 3)\n"
+    "overview-replica = {\n"
+    "  &(node: 1) => 1..65535,\n"
+    "  ? &(role: 2) => shard-role,\n"
+    "  ? &(phase: 3) => replica-phase,\n"
+    "  ? &(lag: 4) => 0..4294967295,\n"
+    "}\n"
+    "overview-shard = {\n"
+    "  &(shard: 1) => 0..65535,\n"
+    "  &(state: 2) => leadership,\n"
+    "  ? &(leader: 3) => 1..65535,\n"
+    "  &(term: 4) => uint,\n"
+    "  &(replicas: 5) => [0*9 overview-replica],\n"
+    "}\n"
+    "overview-election = {\n"
+    "  &(age_ms: 1) => uint,\n"
+    "  ? &(previous: 2) => 1..65535,\n"
+    "  &(leaders: 3) => [0*256 node-number],\n"
+    "  &(shards: 4) => [0*4097 0..65535],\n"
+    "  &(handover: 5) => bool,\n"
+    "  ? &(pause_ms: 6) => uint,\n"
+    "}\n"
+    "overview-text = tstr .size (0..400)\n"
+    "cluster-overview = {\n"
+    "  &(summary: 1) => overview-text,\n"
+    "  &(notes: 2) => [0*4 overview-text],\n"
+    "  &(nodes: 3) => [0*256 overview-node],\n"
+    "  &(shards: 4) => [0*4097 overview-shard],\n"
+    "  &(elections: 5) => [0*64 overview-election],\n"
+    "  &(elections_omitted: 6) => bool,\n"
+    "  &(problems: 7) => [0*2048 cluster-problem],\n"
+    "}\n"
     "; ---- pay.cddl\n"
     "pay-way = &(wallet: 1, desk: 2, card: 3)\n"
     "pay-tender = &(cash: 1, terminal: 2, transfer: 3, imported: 4)\n"
@@ -4708,6 +4784,7 @@ const struct codec_type *const codec_types[] = {
     &claim_opening_request_type,
     &claim_short_name_request_type,
     &cluster_node_type,
+    &cluster_overview_type,
     &cluster_problem_type,
     &cluster_replica_type,
     &cluster_shard_type,
@@ -4878,6 +4955,8 @@ const struct codec_type *const codec_types[] = {
     &new_unit_type,
     &node_condition_type,
     &node_keys_type,
+    &node_observations_type,
+    &node_traffic_type,
     &note_backup_request_type,
     &note_moves_reply_type,
     &note_moves_request_type,
@@ -4917,6 +4996,11 @@ const struct codec_type *const codec_types[] = {
     &order_update_request_type,
     &outcome_reply_type,
     &outcome_request_type,
+    &overview_doubt_type,
+    &overview_election_type,
+    &overview_node_type,
+    &overview_replica_type,
+    &overview_shard_type,
     &patch_offer_request_type,
     &patch_provider_request_type,
     &pause_moves_reply_type,
@@ -5093,6 +5177,7 @@ const struct codec_type *const codec_types[] = {
     &set_role_request_type,
     &set_short_name_request_type,
     &set_signup_request_type,
+    &shard_election_type,
     &short_name_record_type,
     &short_name_state_type,
     &short_names_reply_type,
@@ -5201,7 +5286,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 573;
+const size_t codec_types_count = 582;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -24,6 +24,83 @@ static const struct web_field refusal_fields[] = {
 };
 static const struct web_type refusal_web = {&refusal_type, refusal_fields, "Body of every reply whose status is not OK."};
 const struct web_type *const web_refusal = &refusal_web;
+#include "schemas/generated/overview.h"
+
+static const struct web_field overview_doubt_fields[] = {
+    {.name = "node", .doc = "", .form = WEB_PLAIN},
+    {.name = "belief", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type overview_doubt_web = {&overview_doubt_type, overview_doubt_fields, ""};
+
+static const struct web_field node_traffic_fields[] = {
+    {.name = "reads_per_s", .doc = "", .form = WEB_PLAIN},
+    {.name = "writes_per_s", .doc = "", .form = WEB_PLAIN},
+    {.name = "errors_per_s", .doc = "unavailable, too late or too busy", .form = WEB_PLAIN},
+    {.name = "p50_us", .doc = "the median duration, rounded up to a histogram bucket; absent without calls", .form = WEB_PLAIN},
+    {.name = "p99_us", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type node_traffic_web = {&node_traffic_type, node_traffic_fields, "The calls of a node's own clients in the last one to two seconds."};
+
+static const struct web_field overview_node_fields[] = {
+    {.name = "node", .doc = "", .form = WEB_PLAIN},
+    {.name = "endpoint", .doc = "", .form = WEB_PLAIN},
+    {.name = "answers", .doc = "", .form = WEB_PLAIN},
+    {.name = "leads", .doc = "", .form = WEB_PLAIN},
+    {.name = "replicas", .doc = "", .form = WEB_PLAIN},
+    {.name = "doubts", .doc = "the nodes that it does not see as alive and connected; absent if it does not answer", .form = WEB_PLAIN, .type = &overview_doubt_web},
+    {.name = "traffic", .doc = "", .form = WEB_PLAIN, .type = &node_traffic_web},
+    {.name = "uptime_ms", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type overview_node_web = {&overview_node_type, overview_node_fields, ""};
+
+static const struct web_field overview_replica_fields[] = {
+    {.name = "node", .doc = "", .form = WEB_PLAIN},
+    {.name = "role", .doc = "as it says itself; absent if it does not answer", .form = WEB_PLAIN},
+    {.name = "phase", .doc = "", .form = WEB_PLAIN},
+    {.name = "lag", .doc = "committed log entries that it lacks; absent if no leader knows", .form = WEB_PLAIN},
+};
+static const struct web_type overview_replica_web = {&overview_replica_type, overview_replica_fields, ""};
+
+static const struct web_field overview_shard_fields[] = {
+    {.name = "shard", .doc = "", .form = WEB_PLAIN},
+    {.name = "state", .doc = "", .form = WEB_PLAIN},
+    {.name = "leader", .doc = "in the state unknown: the leader that a follower names", .form = WEB_PLAIN},
+    {.name = "term", .doc = "", .form = WEB_PLAIN},
+    {.name = "replicas", .doc = "", .form = WEB_PLAIN, .type = &overview_replica_web},
+};
+static const struct web_type overview_shard_web = {&overview_shard_type, overview_shard_fields, ""};
+
+static const struct web_field overview_election_fields[] = {
+    {.name = "age_ms", .doc = "since the last of them", .form = WEB_PLAIN},
+    {.name = "previous", .doc = "absent: the replicas had known no leader since they started", .form = WEB_PLAIN},
+    {.name = "leaders", .doc = "", .form = WEB_PLAIN},
+    {.name = "shards", .doc = "", .form = WEB_PLAIN},
+    {.name = "handover", .doc = "the previous leader asked for them", .form = WEB_PLAIN},
+    {.name = "pause_ms", .doc = "the longest time for which one of the shards had no leader", .form = WEB_PLAIN},
+};
+static const struct web_type overview_election_web = {&overview_election_type, overview_election_fields, "Elections that replaced the same leader at about the same time."};
+
+static const struct web_field cluster_problem_fields[] = {
+    {.name = "kind", .doc = "such as disk_full; client/manual/operators/monitoring.md lists the kinds, and later releases may add more", .form = WEB_PLAIN},
+    {.name = "severity", .doc = "", .form = WEB_PLAIN},
+    {.name = "node", .doc = "", .form = WEB_PLAIN},
+    {.name = "machine", .doc = "the host name or address of that node, or of the worker", .form = WEB_PLAIN},
+    {.name = "message", .doc = "", .form = WEB_PLAIN},
+    {.name = "advice", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type cluster_problem_web = {&cluster_problem_type, cluster_problem_fields, "Something that is wrong with the cluster, and what to do about it."};
+
+static const struct web_field cluster_overview_fields[] = {
+    {.name = "summary", .doc = "", .form = WEB_PLAIN},
+    {.name = "notes", .doc = "what cannot be known at present, and why", .form = WEB_PLAIN},
+    {.name = "nodes", .doc = "", .form = WEB_PLAIN, .type = &overview_node_web},
+    {.name = "shards", .doc = "", .form = WEB_PLAIN, .type = &overview_shard_web},
+    {.name = "elections", .doc = "newest first", .form = WEB_PLAIN, .type = &overview_election_web},
+    {.name = "elections_omitted", .doc = "there were earlier ones", .form = WEB_PLAIN},
+    {.name = "problems", .doc = "according to the node that reaches the most leaders", .form = WEB_PLAIN, .type = &cluster_problem_web},
+};
+static const struct web_type cluster_overview_web = {&cluster_overview_type, cluster_overview_fields, ""};
+const struct web_type *const web_cluster_overview = &cluster_overview_web;
 
 static const struct web_field address_validate_request_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -1196,6 +1273,7 @@ static const struct web_type outcome_reply_web = {&outcome_reply_type, outcome_r
 static const struct web_field status_request_fields[] = {
     {.name = "shards", .doc = "include a row for every shard", .form = WEB_PLAIN},
     {.name = "caller_time", .doc = "the caller's clock, to be compared with the cluster's", .form = WEB_TIME},
+    {.name = "observations", .doc = "include recent elections, traffic and the replicas' lag", .form = WEB_PLAIN},
 };
 static const struct web_type status_request_web = {&status_request_type, status_request_fields, ""};
 
@@ -1229,6 +1307,8 @@ static const struct web_type cluster_node_web = {&cluster_node_type, cluster_nod
 static const struct web_field cluster_replica_fields[] = {
     {.name = "node", .doc = "", .form = WEB_PLAIN},
     {.name = "replica", .doc = "", .form = WEB_PLAIN},
+    {.name = "phase", .doc = "only with `observations`, from the leader", .form = WEB_PLAIN},
+    {.name = "lag", .doc = "likewise: the committed log entries that it lacks, if it has answered this leader", .form = WEB_PLAIN},
 };
 static const struct web_type cluster_replica_web = {&cluster_replica_type, cluster_replica_fields, ""};
 
@@ -1256,15 +1336,24 @@ static const struct web_field stalled_shard_fields[] = {
 };
 static const struct web_type stalled_shard_web = {&stalled_shard_type, stalled_shard_fields, "A committed log entry that a replica cannot apply, because a check in a service fails. It is never skipped."};
 
-static const struct web_field cluster_problem_fields[] = {
-    {.name = "kind", .doc = "such as disk_full; client/manual/operators/monitoring.md lists the kinds, and later releases may add more", .form = WEB_PLAIN},
-    {.name = "severity", .doc = "", .form = WEB_PLAIN},
-    {.name = "node", .doc = "", .form = WEB_PLAIN},
-    {.name = "machine", .doc = "the host name or address of that node, or of the worker", .form = WEB_PLAIN},
-    {.name = "message", .doc = "", .form = WEB_PLAIN},
-    {.name = "advice", .doc = "", .form = WEB_PLAIN},
+static const struct web_field shard_election_fields[] = {
+    {.name = "shard", .doc = "", .form = WEB_PLAIN},
+    {.name = "term", .doc = "", .form = WEB_PLAIN},
+    {.name = "leader", .doc = "", .form = WEB_PLAIN},
+    {.name = "age_ms", .doc = "", .form = WEB_PLAIN},
+    {.name = "handover", .doc = "the previous leader asked for it", .form = WEB_PLAIN},
+    {.name = "previous", .doc = "absent: the replica had known no leader since it started", .form = WEB_PLAIN},
+    {.name = "pause_ms", .doc = "from the last contact with the previous leader until the new one was known", .form = WEB_PLAIN},
 };
-static const struct web_type cluster_problem_web = {&cluster_problem_type, cluster_problem_fields, "Something that is wrong with the cluster, and what to do about it."};
+static const struct web_type shard_election_web = {&shard_election_type, shard_election_fields, "An election that the answering node won or voted in."};
+
+static const struct web_field node_observations_fields[] = {
+    {.name = "elections", .doc = "since the node started, newest first", .form = WEB_PLAIN, .type = &shard_election_web},
+    {.name = "elections_omitted", .doc = "there were earlier ones", .form = WEB_PLAIN},
+    {.name = "unlinked", .doc = "the nodes to which it has no connection", .form = WEB_PLAIN},
+    {.name = "traffic", .doc = "for operators", .form = WEB_PLAIN, .type = &node_traffic_web},
+};
+static const struct web_type node_observations_web = {&node_observations_type, node_observations_fields, ""};
 
 static const struct web_field status_reply_fields[] = {
     {.name = "cluster", .doc = "", .form = WEB_PLAIN},
@@ -1282,6 +1371,7 @@ static const struct web_field status_reply_fields[] = {
     {.name = "stalled", .doc = "among the replicas of the answering node", .form = WEB_PLAIN, .type = &stalled_shard_web},
     {.name = "problems", .doc = "errors first", .form = WEB_PLAIN, .type = &cluster_problem_web},
     {.name = "activity", .doc = "the worker and the last backup, for operators; about a second old", .form = WEB_PLAIN, .type = &activity_reply_web},
+    {.name = "observations", .doc = "", .form = WEB_PLAIN, .type = &node_observations_web},
 };
 static const struct web_type status_reply_web = {&status_reply_type, status_reply_fields, ""};
 

@@ -10,4 +10,7 @@ extern const struct web_route web_routes[WEB_ROUTE_COUNT];
 /* The body of what was refused. */
 extern const struct web_type *const web_refusal;
 
+/* Computed by the gateway. */
+extern const struct web_type *const web_cluster_overview;
+
 #endif

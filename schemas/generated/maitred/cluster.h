@@ -50,6 +50,8 @@ struct maitred_status_request {
     bool shards; /* include a row for every shard */
     bool has_caller_time_ms;
     uint64_t caller_time_ms; /* the caller's clock, to be compared with the cluster's */
+    bool has_observations;
+    bool observations; /* include recent elections, traffic and the replicas' lag */
 };
 
 enum maitred_node_state {
@@ -105,9 +107,26 @@ struct maitred_cluster_node {
     int64_t clock_ahead_ms; /* how far its clock is ahead of the answering node's, less the network delay */
 };
 
+/* joining: it is being filled, and does not vote yet; leaving: it is removed once its successor votes */
+enum maitred_replica_phase {
+    MAITRED_REPLICA_PHASE_JOINING = 1,
+    MAITRED_REPLICA_PHASE_LEAVING = 2
+};
+static inline const char *maitred_replica_phase_name (enum maitred_replica_phase value)
+{
+    switch (value + 0LL) {
+    case 1: return "joining";
+    case 2: return "leaving";
+    default: return "unknown";
+    }
+}
+
 struct maitred_cluster_replica {
     uint32_t node;
     uint64_t replica;
+    enum maitred_replica_phase phase; /* optional; only with `observations`, from the leader */
+    bool has_lag;
+    uint32_t lag; /* likewise: the committed log entries that it lacks, if it has answered this leader */
 };
 
 enum maitred_shard_role {
@@ -182,6 +201,38 @@ struct maitred_cluster_problem {
     const char *advice;
 };
 
+/* An election that the answering node won or voted in. */
+struct maitred_shard_election {
+    uint32_t shard;
+    uint64_t term;
+    uint32_t leader;
+    uint64_t age_ms;
+    bool handover; /* the previous leader asked for it */
+    uint32_t previous; /* optional; absent: the replica had known no leader since it started */
+    bool has_pause_ms;
+    uint64_t pause_ms; /* from the last contact with the previous leader until the new one was known */
+};
+
+/* The calls of a node's own clients in the last one to two seconds. */
+struct maitred_node_traffic {
+    uint64_t reads_per_s;
+    uint64_t writes_per_s;
+    uint64_t errors_per_s; /* unavailable, too late or too busy */
+    bool has_p50_us;
+    uint64_t p50_us; /* the median duration, rounded up to a histogram bucket; absent without calls */
+    bool has_p99_us;
+    uint64_t p99_us;
+};
+
+struct maitred_node_observations {
+    const struct maitred_shard_election *elections; /* since the node started, newest first */
+    size_t elections_count;
+    bool elections_omitted; /* there were earlier ones */
+    const uint32_t *unlinked; /* the nodes to which it has no connection */
+    size_t unlinked_count;
+    const struct maitred_node_traffic *traffic; /* optional; for operators */
+};
+
 struct maitred_status_reply {
     struct maitre_id cluster;
     uint32_t node; /* the answering node */
@@ -203,6 +254,7 @@ struct maitred_status_reply {
     const struct maitred_cluster_problem *problems; /* optional; errors first */
     size_t problems_count;
     const struct maitred_activity_reply *activity; /* optional; the worker and the last backup, for operators; about a second old */
+    const struct maitred_node_observations *observations; /* optional */
 };
 
 struct maitred_members_request {
@@ -857,8 +909,9 @@ MAITRE_LAYOUT maitred_note_backup_request_layout = {sizeof (struct maitred_note_
 MAITRE_FIELDS maitred_status_request_fields[] = {
     {1, sizeof (bool), offsetof (struct maitred_status_request, shards), offsetof (struct maitred_status_request, has_shards), NULL},
     {400, sizeof (uint64_t), offsetof (struct maitred_status_request, caller_time_ms), offsetof (struct maitred_status_request, has_caller_time_ms), NULL},
+    {460, sizeof (bool), offsetof (struct maitred_status_request, observations), offsetof (struct maitred_status_request, has_observations), NULL},
 };
-MAITRE_LAYOUT maitred_status_request_layout = {sizeof (struct maitred_status_request), 2, maitred_status_request_fields};
+MAITRE_LAYOUT maitred_status_request_layout = {sizeof (struct maitred_status_request), 3, maitred_status_request_fields};
 MAITRE_FIELDS maitred_cluster_node_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_cluster_node, node), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_cluster_node, uuid), MAITRE_ALONE, NULL},
@@ -888,8 +941,10 @@ MAITRE_LAYOUT maitred_cluster_node_layout = {sizeof (struct maitred_cluster_node
 MAITRE_FIELDS maitred_cluster_replica_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_cluster_replica, node), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_cluster_replica, replica), MAITRE_ALONE, NULL},
+    {3, sizeof (enum maitred_replica_phase), offsetof (struct maitred_cluster_replica, phase), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_cluster_replica, lag), offsetof (struct maitred_cluster_replica, has_lag), NULL},
 };
-MAITRE_LAYOUT maitred_cluster_replica_layout = {sizeof (struct maitred_cluster_replica), 2, maitred_cluster_replica_fields};
+MAITRE_LAYOUT maitred_cluster_replica_layout = {sizeof (struct maitred_cluster_replica), 4, maitred_cluster_replica_fields};
 MAITRE_FIELDS maitred_cluster_shard_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_cluster_shard, shard), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_cluster_shard, leader), MAITRE_ALONE, NULL},
@@ -921,6 +976,31 @@ MAITRE_FIELDS maitred_cluster_problem_fields[] = {
     {6, sizeof (const char *), offsetof (struct maitred_cluster_problem, advice), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_cluster_problem_layout = {sizeof (struct maitred_cluster_problem), 6, maitred_cluster_problem_fields};
+MAITRE_FIELDS maitred_shard_election_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_shard_election, shard), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_shard_election, term), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_shard_election, leader), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_shard_election, age_ms), MAITRE_ALONE, NULL},
+    {5, sizeof (bool), offsetof (struct maitred_shard_election, handover), MAITRE_ALONE, NULL},
+    {6, sizeof (uint32_t), offsetof (struct maitred_shard_election, previous), MAITRE_ALONE, NULL},
+    {7, sizeof (uint64_t), offsetof (struct maitred_shard_election, pause_ms), offsetof (struct maitred_shard_election, has_pause_ms), NULL},
+};
+MAITRE_LAYOUT maitred_shard_election_layout = {sizeof (struct maitred_shard_election), 7, maitred_shard_election_fields};
+MAITRE_FIELDS maitred_node_traffic_fields[] = {
+    {1, sizeof (uint64_t), offsetof (struct maitred_node_traffic, reads_per_s), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_node_traffic, writes_per_s), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_node_traffic, errors_per_s), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_node_traffic, p50_us), offsetof (struct maitred_node_traffic, has_p50_us), NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_node_traffic, p99_us), offsetof (struct maitred_node_traffic, has_p99_us), NULL},
+};
+MAITRE_LAYOUT maitred_node_traffic_layout = {sizeof (struct maitred_node_traffic), 5, maitred_node_traffic_fields};
+MAITRE_FIELDS maitred_node_observations_fields[] = {
+    {1, sizeof (struct maitred_shard_election), offsetof (struct maitred_node_observations, elections), offsetof (struct maitred_node_observations, elections_count), &maitred_shard_election_layout},
+    {2, sizeof (bool), offsetof (struct maitred_node_observations, elections_omitted), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_node_observations, unlinked), offsetof (struct maitred_node_observations, unlinked_count), NULL},
+    {4, sizeof (struct maitred_node_traffic), offsetof (struct maitred_node_observations, traffic), MAITRE_POINTER, &maitred_node_traffic_layout},
+};
+MAITRE_LAYOUT maitred_node_observations_layout = {sizeof (struct maitred_node_observations), 4, maitred_node_observations_fields};
 MAITRE_FIELDS maitred_status_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_status_reply, cluster), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_status_reply, node), MAITRE_ALONE, NULL},
@@ -937,8 +1017,9 @@ MAITRE_FIELDS maitred_status_reply_fields[] = {
     {13, sizeof (struct maitred_stalled_shard), offsetof (struct maitred_status_reply, stalled), offsetof (struct maitred_status_reply, stalled_count), &maitred_stalled_shard_layout},
     {400, sizeof (struct maitred_cluster_problem), offsetof (struct maitred_status_reply, problems), offsetof (struct maitred_status_reply, problems_count), &maitred_cluster_problem_layout},
     {401, sizeof (struct maitred_activity_reply), offsetof (struct maitred_status_reply, activity), MAITRE_POINTER, &maitred_activity_reply_layout},
+    {460, sizeof (struct maitred_node_observations), offsetof (struct maitred_status_reply, observations), MAITRE_POINTER, &maitred_node_observations_layout},
 };
-MAITRE_LAYOUT maitred_status_reply_layout = {sizeof (struct maitred_status_reply), 15, maitred_status_reply_fields};
+MAITRE_LAYOUT maitred_status_reply_layout = {sizeof (struct maitred_status_reply), 16, maitred_status_reply_fields};
 MAITRE_FIELDS maitred_members_request_fields[] = {
     {0, 0, 0, MAITRE_ALONE, NULL},
 };
