@@ -78,8 +78,6 @@ void cluster_health_simplify (json_t *status)
         node_bytes_write (number_of (row, "free_bytes"), size);
         if (json_object_del (row, "free_bytes") == 0)
             json_object_set_new (row, "free", json_string (size));
-        json_object_del (row, "stored_bytes");
-        json_object_del (row, "clock_ahead_ms");
     }
     if (activity != NULL) {
         json_object_set_new (status, "worker", worker_text (activity));

@@ -1,12 +1,6 @@
 #include "client/cli/cluster/node_moves.h"
 
 #include <stdio.h>
-#include <stdlib.h>
-
-#include "client/cli/cluster/cluster_health.h"
-#include "client/cli/cluster/cluster_stalled.h"
-#include "client/cli/names/show.h"
-#include "client/cli/output/output.h"
 
 #define MINUTE_S 60
 
@@ -58,38 +52,4 @@ void node_moves_write (const struct cluster_node *node, char out[NODE_MOVES_SIZE
     if (!node->has_waits)
         write_left (node, text);
     fclose (text);
-}
-
-bool node_moves_show (const struct method *method, const json_t *reply)
-{
-    static const char *const in_words[] = {
-        "moves", "moves_done", "awaited", "bytes", "bytes_done", "bytes_per_s", "waits"};
-    json_t *row, *nodes = json_object_get (reply, "nodes");
-    size_t index;
-    if (method->number != METHOD_NUMBER_CLUSTER_MEMBERS && method->number != METHOD_NUMBER_CLUSTER_STATUS)
-        return false;
-    json_t *plain = json_deep_copy (reply);
-    json_array_foreach (json_object_get (plain, "nodes"), index, row)
-    {
-        for (size_t i = 0; i < sizeof in_words / sizeof *in_words; i++)
-            json_object_del (row, in_words[i]);
-    }
-    json_object_del (plain, "stalled");
-    cluster_health_simplify (plain);
-    cli_print_people (plain);
-    json_decref (plain);
-    json_array_foreach (nodes, index, row)
-    {
-        char text[NODE_MOVES_SIZE];
-        struct cluster_node *node =
-            json_object_get (row, "moves") == NULL ? NULL : show_struct (&cluster_node_type, row);
-        if (node == NULL)
-            continue;
-        node_moves_write (node, text);
-        text_print_line (stdout, text);
-        free (node);
-    }
-    cluster_health_print_problems (reply);
-    cluster_stalled_print (reply);
-    return true;
 }

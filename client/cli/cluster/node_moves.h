@@ -17,7 +17,4 @@ void node_bytes_write (uint64_t bytes, char out[NODE_BYTES_SIZE]);
 /* "node 4: 31 of 49 replicas, 2.0 of 3.1 GiB, 16.0 MiB/s, 1 min left", or what it waits for. */
 void node_moves_write (const struct cluster_node *node, char out[NODE_MOVES_SIZE]);
 
-/* Prints the nodes of an answer as a table, and below it what moves. False: it has none. */
-bool node_moves_show (const struct method *method, const json_t *reply);
-
 #endif

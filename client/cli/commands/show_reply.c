@@ -6,7 +6,7 @@
 #include "client/cli/bookings/bookings.h"
 #include "client/cli/catalog/catalog.h"
 #include "client/cli/calendars/calendars.h"
-#include "client/cli/cluster/node_moves.h"
+#include "client/cli/cluster/cluster_show.h"
 #include "client/cli/commands/show_reply.h"
 #include "client/cli/names/show.h"
 #include "client/cli/payments/payments.h"
@@ -48,6 +48,6 @@ bool show_reply (struct directory *directory, const struct method *method, const
         return true;
     if (show_invoices (directory, method, reply) || show_report (method, reply))
         return true;
-    return node_moves_show (method, reply) || show_payments (directory, method, reply) ||
+    return cluster_show (method, reply) || show_payments (directory, method, reply) ||
            show_bookings (directory, method, reply) || show_catalog (directory, method, request, reply);
 }
