@@ -12,6 +12,7 @@ endif()
 
 pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET GLOBAL jansson)
 maitred_folder(client formats formats zone generated runtime PkgConfig::JANSSON)
+maitred_folder(client overview generated runtime)
 
 foreach(room src import cli chaos examples)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${room}/CMakeLists.txt)

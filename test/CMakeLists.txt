@@ -54,6 +54,8 @@ foreach(source ${unit_io})
     maitred_test(${source} LIBS worker)
   elseif(source MATCHES "/test_client_(table|words)\\.c$") # how the command line reads and writes
     maitred_test(${source} LIBS cli_tables)
+  elseif(source MATCHES "/test_client_overview\\.c$")
+    maitred_test(${source} LIBS cli_top)
   elseif(source MATCHES "/test_import_[a-z_]+\\.c$")
     maitred_test(${source} LIBS import_plan import_sheet import_cells)
   elseif(source MATCHES "/test_wedding_schedule\\.c$")

@@ -1,4 +1,5 @@
 pkg_check_modules(LIBSODIUM REQUIRED IMPORTED_TARGET GLOBAL libsodium) # the client file's signature, digests of backups
+pkg_check_modules(NCURSES REQUIRED ncursesw) # not its compiler flags, which redefine feature macros
 find_library(CSV_LIBRARY csv REQUIRED)
 
 # One library for each folder, from the bottom to the top. README.md describes them.
@@ -20,6 +21,7 @@ maitred_folder(cli accounting cli_names)
 maitred_folder(cli accounts cli_requests)
 maitred_folder(cli messages cli_names cli_arguments)
 maitred_folder(cli cluster cli_names cli_arguments PkgConfig::IMPORT)
+maitred_folder(cli top cli_connection cli_arguments client_overview ${NCURSES_LINK_LIBRARIES})
 maitred_folder(cli backup cli_cluster backup_files Threads::Threads)
 maitred_folder(cli sandbox cli_names cli_arguments)
 maitred_folder(cli demo cli_cluster Threads::Threads)
@@ -32,7 +34,7 @@ add_executable(maitre-cli ${sources})
 set_target_properties(maitre-cli PROPERTIES OUTPUT_NAME maitre RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 target_link_libraries(maitre-cli PRIVATE
   cli_catalog cli_imports cli_bookings cli_units cli_calendars cli_payments cli_accounting cli_accounts cli_messages
-  cli_tasks cli_backup cli_sandbox cli_demo cli_bench cli_chaos cli_replay)
+  cli_tasks cli_top cli_backup cli_sandbox cli_demo cli_bench cli_chaos cli_replay)
 
 include(GNUInstallDirs)
 file(RELATIVE_PATH to_lib ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_LIBDIR})

@@ -16,6 +16,7 @@
 #include "client/cli/output/output.h"
 #include "client/cli/replay/replay.h"
 #include "client/cli/sandbox/sandbox.h"
+#include "client/cli/top/top.h"
 
 static int run_group (struct cli *cli);
 static int run_status (struct cli *cli);
@@ -25,6 +26,7 @@ static int run_node (struct cli *cli);
 
 const struct cli_command cli_commands[] = {
     {"status", "show the cluster's health (the same as cluster status)", run_status},
+    {"top", "watch nodes, shards and elections live", cli_top},
     {"auth", "users, roles and API keys", run_group},
     {"catalog", "providers, offers, prices, capacities", run_group},
     {"photo", "photos of providers and offers", run_group},
