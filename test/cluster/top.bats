@@ -2,7 +2,7 @@
 # maitre top in a real terminal and for scripts, and the tables of the cluster commands.
 load helpers
 
-setup_file() { cluster_new 3; }
+setup_file() { cluster_new 3 --faults; }
 teardown_file() { cluster_end; }
 setup() { cluster up 3>&-; }
 teardown() {
@@ -72,4 +72,16 @@ reports() { until_true 20 holds "$1" || { "$BIN/maitre" top; return 1; }; }
   until_true 20 lags
   cluster resume 3
   reports 'any(.elections[]; .handover and any(.leaders[]; . == 3)) and all(.shards[].replicas[]; .lag == 0)'
+}
+
+# bats test_tags=long
+@test "both sides of a partition are shown" {
+  local point
+  for point in receive.frame receive.gossip send.gossip.before; do maitre node fail 1 $point drop; done
+  open_top
+  sees '^ +1 .* 2, 3 (suspect|dead)$'
+  sees '^ +2 .* 1 dead$'
+  sees '^node +1( +!){9}$'
+  sees '^3 of 3 nodes answer. All 9 shards have a leader'
+  cluster kill 1
 }

@@ -295,6 +295,10 @@ void api_go_on (struct exchange *exchange)
         imports_go_on (exchange);
         return;
     }
+    if (cluster_overview_owns (exchange)) {
+        cluster_overview_go_on (exchange);
+        return;
+    }
     if (!limits_admit_token (exchange) || !route_input (exchange) || !related_input (exchange) ||
         !paging_input (exchange) || !collect_input (exchange))
         return;
@@ -319,12 +323,18 @@ void api_go_on (struct exchange *exchange)
     step (exchange);
 }
 
+static bool find_route (struct exchange *exchange)
+{
+    if (cluster_overview_owns (exchange))
+        return cluster_overview_route (exchange);
+    return imports_owns (exchange) ? imports_route (exchange) : route_find (exchange);
+}
+
 void api_begin (struct exchange *exchange)
 {
     exchange->context = (struct fields_context){.kinds = exchange->gateway->kinds};
     trace_take (exchange);
-    if (!limits_admit_address (exchange) || session_route (exchange) ||
-        !(imports_owns (exchange) ? imports_route (exchange) : route_find (exchange)))
+    if (!limits_admit_address (exchange) || session_route (exchange) || !find_route (exchange))
         return;
     /* Shared caches keep photos, so their responses must neither depend on a login nor renew its cookie. */
     if (exchange->method->number == METHOD_NUMBER_PHOTO_READ || session_open (exchange))

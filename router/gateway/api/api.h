@@ -95,6 +95,12 @@ void imports_go_on (struct exchange *exchange);
 /* Answers the imports that have ended. */
 void imports_collect (struct gateway *gateway);
 
+/* ---- cluster_overview.c: like the three functions for imports */
+
+bool cluster_overview_owns (const struct exchange *exchange);
+bool cluster_overview_route (struct exchange *exchange);
+void cluster_overview_go_on (struct exchange *exchange);
+
 /* ---- collect.c */
 
 /* False: the request was refused. */

@@ -344,6 +344,17 @@ static json_t *problem_schema (void)
     return schema;
 }
 
+/* The route of api/cluster_overview.c. */
+static void add_cluster_overview (json_t *paths, json_t *schemas)
+{
+    json_t *get = json_pack ("{s:s, s:s, s:[s], s:[]}", "operationId", "cluster_overview", "summary",
+        "Asks every node, and returns their beliefs, traffic, shards and recent elections. For operators.", "tags",
+        "cluster", "parameters");
+    responses_add_plain (get, json_pack ("{s:s}", "$ref", "#/components/schemas/ClusterOverview"));
+    add (paths, "/v1/cluster/overview", json_pack ("{s:o}", "get", get));
+    add_schemas (schemas, web_cluster_overview, true);
+}
+
 json_t *openapi_document (void)
 {
     json_t *paths = json_object (), *parts = json_loads (components, 0, NULL);
@@ -369,6 +380,8 @@ json_t *openapi_document (void)
         "security", "bearer", "paths", paths, "components", parts);
     openapi_add_conventions (responses_complete (document));
     openapi_add_imports (document);
+    if (document != NULL)
+        add_cluster_overview (paths, schemas);
     return document;
 }
 

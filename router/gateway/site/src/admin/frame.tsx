@@ -20,6 +20,7 @@ export function AdminPage({ title, children }: { title: string; children: Compon
     ["/admin/businesses", pending ? `New businesses (${pending})` : "New businesses"],
     ["/admin/problems", "Problems"],
     ["/admin/cluster", "Cluster"],
+    ["/admin/live", "Live view"],
   ];
   return (
     <div class="stack admin">
