@@ -207,7 +207,8 @@ static void describe (struct overview *overview)
     if (older > 0)
         add_note (view, "Nodes of an older release report no elections, lag or requests.");
     if (with_traffic + older < answering)
-        add_note (view, "Requests and latency need a valid token of an operator.");
+        add_note (view, with_traffic > 0 ? "Some nodes cannot verify tokens yet, so their requests are not shown."
+                                         : "Requests and latency need a valid token of an operator.");
 }
 
 const struct cluster_overview *overview_compute (struct overview *overview, uint64_t now_ms)
