@@ -107,6 +107,9 @@ static void identified (struct maitre *client, uint64_t call, const struct maitr
 void cluster_overview_go_on (struct exchange *exchange)
 {
     static const uint8_t empty_map[] = {0xa0};
-    if (limits_admit_token (exchange))
+    const char *query = strchr (exchange->uri, '?');
+    if (query != NULL && query[1] != '\0')
+        problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_REQUEST", NULL, "the overview takes no parameters");
+    else if (limits_admit_token (exchange))
         api_call (exchange, "auth.WhoAmI", bytes_of (empty_map, sizeof empty_map), exchange->token, NULL, identified);
 }

@@ -591,6 +591,8 @@ const routes = {
     check: (json) => assert.equal (json.nodes.length, 3) }),
   cluster_activity: async () => ({ path: "/v1/cluster/activity", token: admin, wrong: { path: "/v1/cluster/activity?node=1", field: "node" } }),
   cluster_members: async () => ({ path: "/v1/cluster/members", wrong: { path: "/v1/cluster/members?node=1", field: "node" } }),
+  cluster_overview: async () => ({ path: "/v1/cluster/overview", token: admin, nobody: 403, wrong: { path: "/v1/cluster/overview?node=1" },
+    check: (json) => assert.equal (json.nodes.length, 3) }),
   cluster_where: async () => ({ path: `/v1/cluster/where?id=${at.room}`, wrong: { path: "/v1/cluster/where?id=here", field: "id" } }),
   transfer_leader: async () => ({ path: "/v1/cluster/shards/1/leader", token: admin, body: {}, repeats: false, nobody: 403,
     wrong: { path: "/v1/cluster/shards/first/leader", field: "shard" } }),
