@@ -205,6 +205,8 @@ int nemesis_program (const struct child_setup *setup, uint64_t timeout_ms);
 
 /* Chooses what the options leave open, makes namespaces or listeners and rewrites the cluster's files. False: said why. */
 bool nemesis_network_open (struct nemesis *run);
+/* Puts a node behind the TCP proxy, if the run has one. */
+bool nemesis_network_attach (struct nemesis *run, uint32_t node);
 /* Starts the proxy. */
 bool nemesis_network_start (struct nemesis *run);
 void nemesis_link (struct nemesis *run, const char *command);

@@ -82,22 +82,21 @@ static bool rewrite (struct nemesis *run, const char *file, const char *line_sta
 static bool start_twin (struct nemesis *run, uint32_t number)
 {
     char name[64], line[64], config[NEMESIS_PATH], log[NEMESIS_PATH], data[NEMESIS_PATH], text[4096], out[4096];
-    bool own_nodes = run->options.network != NETWORK_NONE; /* as nemesis_space.c has written them */
-    snprintf (name, sizeof name, own_nodes ? "nodes-%u.conf" : "nodes.conf", number);
     snprintf (line, sizeof line, "node %u ", number);
-    if (!rewrite (run, name, line, "tcp://", "nodes-twin.conf"))
+    if (!rewrite (run, "nodes.conf", line, "tcp://", "nodes-twin.conf"))
         return false;
     snprintf (name, sizeof name, "node-%u.conf", number);
     if (!rewrite (run, name, "    endpoint = ", " = ", "twin.conf") ||
         !nemesis_path (config, run->cluster, "twin.conf") || !nemesis_path (log, run->cluster, "twin.log") ||
         !nemesis_path (data, run->cluster, "data-twin") || !nemesis_read_file (config, text, sizeof text))
         return false;
-    /* data and nodes are the only two names that change. */
+    /* data and nodes are the only two names that change. No proxy stands in front of its ports. */
     size_t used = 0;
     char *rest = NULL;
     for (char *at = strtok_r (text, "\n", &rest); at != NULL && used < sizeof out; at = strtok_r (NULL, "\n", &rest))
         used += (size_t) snprintf (out + used, sizeof out - used, "%s\n",
             strncmp (at, "data = ", 7) == 0         ? "data = data-twin"
+            : strncmp (at, "listen = ", 9) == 0     ? ""
             : strncmp (at, "    nodes = ", 12) == 0 ? "    nodes = nodes-twin.conf"
                                                     : at);
     if (used >= sizeof out || !nemesis_write_file (config, out) || !copy_tree (run, copy.path, data))

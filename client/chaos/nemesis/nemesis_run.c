@@ -50,7 +50,8 @@ bool nemesis_up (struct nemesis *run)
         return false;
     for (uint32_t node = 1; node <= run->options.nodes; node++)
         /* Every change of a leader is in the logs: that is what one looks for in them afterwards. */
-        if (!nemesis_configure (run, node, "level = info", "level = debug") || !nemesis_node_start (run, node))
+        if (!nemesis_configure (run, node, "level = info", "level = debug") || !nemesis_network_attach (run, node) ||
+            !nemesis_node_start (run, node))
             return false;
     if (!nemesis_nodes_ready (run, NEMESIS_READY_MS))
         return false;

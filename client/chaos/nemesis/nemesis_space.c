@@ -1,5 +1,5 @@
-/* Where the nodes live: a namespace with one TUN device each, or ports behind a TCP proxy. Either way the cluster's files are
- * rewritten so that every connection between two ends passes through the proxy.
+/* Where the nodes live: a namespace with one TUN device each, or ports behind a TCP proxy. Either way every
+ * connection between two ends passes through the proxy.
  */
 #include <arpa/inet.h>
 #include <errno.h>
@@ -119,46 +119,39 @@ static bool make_spaces (struct nemesis *run)
 
 /* ---- listeners, for streams */
 
-static uint16_t add_listener (struct proxy_setup *setup, uint32_t from, uint32_t to, unsigned target)
+bool nemesis_network_attach (struct nemesis *run, uint32_t node)
 {
-    struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr.s_addr = htonl (INADDR_LOOPBACK)};
-    socklen_t size = sizeof address;
-    int fd = socket (AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-    if (setup->listener_count == PROXY_LISTENERS_MAX || fd < 0 || bind (fd, (struct sockaddr *) &address, size) != 0 ||
-        listen (fd, 256) != 0 || getsockname (fd, (struct sockaddr *) &address, &size) != 0) {
-        nemesis_say ("error: the proxy has no port for %u -> %u: %s", from, to, strerror (errno));
-        if (fd >= 0)
-            close (fd);
-        return 0;
+    char lines[64];
+    if (run->options.network != NETWORK_PROXY)
+        return true;
+    if (!run->preloaded) {
+        nemesis_say ("error: the proxy needs %s/test/support/preload_chaos.so; build it", run->options.bin);
+        return false;
     }
-    setup->listeners[setup->listener_count++] =
-        (struct proxy_listener){.fd = fd, .from = (uint8_t) from, .to = (uint8_t) to, .target = (uint16_t) target};
-    return ntohs (address.sin_port);
+    snprintf (lines, sizeof lines, "listen %u", node);
+    nemesis_link (run, lines);
+    atomic_store (&run->nodes[node].chaos->source_address, PROXY_NODE_NETWORK + node);
+    snprintf (
+        lines, sizeof lines, "\nlisten = %s\ndata = ", inet_ntoa ((struct in_addr){htonl (PROXY_NODE_NETWORK + node)}));
+    return nemesis_configure (run, node, "\ndata = ", lines);
 }
 
 /* ---- the cluster's files */
 
-/* What one end reads instead of tcp://127.0.0.1:PORT of node `to`. False: no listener. */
-static bool endpoint_for (struct nemesis *run, uint32_t from, uint32_t to, const char *endpoint, char out[64])
+/* What stands for tcp://127.0.0.1:PORT of node `to` in the namespaces. */
+static bool endpoint_for (uint32_t to, const char *endpoint, char out[64])
 {
     unsigned port = 0;
     char address[32];
     if (sscanf (endpoint, "tcp://127.0.0.1:%u", &port) != 1)
         return false;
-    if (run->proxy_setup == NULL)
-        snprintf (out, 64, "%s", endpoint);
-    else if (run->proxy_setup->packets) {
-        nemesis_address (to, false, address);
-        snprintf (out, 64, "tcp://%s:%u", address, port);
-    } else if (from == to)
-        snprintf (out, 64, "%s", endpoint);
-    else
-        snprintf (out, 64, "tcp://127.0.0.1:%u", add_listener (run->proxy_setup, from, to, port));
-    return strcmp (out, "tcp://127.0.0.1:0") != 0;
+    nemesis_address (to, false, address);
+    snprintf (out, 64, "tcp://%s:%u", address, port);
+    return true;
 }
 
 /* One line: every word that is an endpoint is rewritten, the rest stays. */
-static bool rewrite_line (struct nemesis *run, uint32_t from, char *line, FILE *out)
+static bool rewrite_line (struct nemesis *run, char *line, FILE *out)
 {
     unsigned to = 0;
     bool is_node = sscanf (line, "node %u ", &to) == 1;
@@ -167,8 +160,8 @@ static bool rewrite_line (struct nemesis *run, uint32_t from, char *line, FILE *
     for (char *word = strtok_r (line, " ", &rest); word != NULL; word = strtok_r (NULL, " ", &rest), first = false) {
         char endpoint[64];
         const char *text = word;
-        if (is_node && strncmp (word, "tcp://", 6) == 0) {
-            fine = endpoint_for (run, from, to, word, endpoint) && fine;
+        if (is_node && run->options.network == NETWORK_NETNS && strncmp (word, "tcp://", 6) == 0) {
+            fine = endpoint_for (to, word, endpoint) && fine;
             text = endpoint;
         }
         fprintf (out, "%s%s", first ? "" : " ", text);
@@ -177,8 +170,8 @@ static bool rewrite_line (struct nemesis *run, uint32_t from, char *line, FILE *
     return fine;
 }
 
-/* FILE of the cluster as the end `from` is to see it, written to TO. */
-static bool rewrite (struct nemesis *run, uint32_t from, const char *file, const char *to)
+/* FILE of the cluster with the addresses of this network, written to TO. */
+static bool rewrite (struct nemesis *run, const char *file, const char *to)
 {
     char path[NEMESIS_PATH], target[NEMESIS_PATH], *text = malloc (FILE_MAX);
     bool fine = text != NULL && nemesis_path (path, run->cluster, file) && nemesis_path (target, run->cluster, to) &&
@@ -187,7 +180,7 @@ static bool rewrite (struct nemesis *run, uint32_t from, const char *file, const
     fine = out != NULL;
     char *rest = NULL;
     for (char *line = fine ? strtok_r (text, "\n", &rest) : NULL; line != NULL; line = strtok_r (NULL, "\n", &rest))
-        fine = rewrite_line (run, from, line, out) && fine;
+        fine = rewrite_line (run, line, out) && fine;
     if (out != NULL && fclose (out) != 0)
         fine = false;
     free (text);
@@ -198,13 +191,7 @@ static bool rewrite (struct nemesis *run, uint32_t from, const char *file, const
 
 static bool rewrite_all (struct nemesis *run)
 {
-    bool fine = rewrite (run, 0, "cluster.client", "client/chaos.client");
-    for (uint32_t node = 1; node <= run->options.nodes && fine; node++) {
-        char name[64], line[80];
-        snprintf (name, sizeof name, "nodes-%u.conf", node);
-        snprintf (line, sizeof line, "nodes = %s\n", name);
-        fine = rewrite (run, node, "nodes.conf", name) && nemesis_configure (run, node, "nodes = nodes.conf\n", line);
-    }
+    bool fine = rewrite (run, "cluster.client", "client/chaos.client") && rewrite (run, "nodes.conf", "nodes.conf");
     /* The clients' file is signed, and other endpoints stand in ours: maitre would refuse it beside the key. */
     char key[NEMESIS_PATH];
     return fine && nemesis_path (key, run->cluster, "cluster.public") && unlink (key) == 0;
@@ -237,11 +224,12 @@ bool nemesis_network_open (struct nemesis *run)
     if (!nemesis_path (folder, run->cluster, "client") || (mkdir (folder, 0700) != 0 && errno != EEXIST))
         return false;
     if (options->network == NETWORK_NONE)
-        return rewrite (run, 0, "cluster.client", "client/chaos.client");
+        return rewrite (run, "cluster.client", "client/chaos.client");
     run->proxy_setup = calloc (1, sizeof *run->proxy_setup);
     if (run->proxy_setup == NULL)
         return false;
     run->proxy_setup->ends = options->nodes + 1 + (options->families >> FAMILY_JOIN & 1); /* one for who joins */
+    run->proxy_setup->port = options->port;
     run->proxy_setup->seed = options->seed;
     if (options->network != NETWORK_PROXY) {
         bool made = make_spaces (run);
@@ -284,8 +272,6 @@ bool nemesis_network_start (struct nemesis *run)
         _exit (proxy_run (run->proxy_setup));
     }
     close (run->proxy_setup->control_fd);
-    for (uint32_t i = 0; i < run->proxy_setup->listener_count; i++)
-        close (run->proxy_setup->listeners[i].fd);
     for (uint32_t end = 0; run->proxy_setup->packets && end < run->proxy_setup->ends; end++)
         close (run->proxy_setup->devices[end]);
     return run->proxy > 0;

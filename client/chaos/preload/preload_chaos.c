@@ -5,6 +5,7 @@
 #include "client/chaos/preload/preload_chaos.h"
 
 #include <errno.h>
+#include <netinet/in.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
@@ -21,6 +22,7 @@ typedef ssize_t read_function (int fd, void *data, size_t len, off_t at);
 
 static sync_function *real_fsync, *real_fdatasync;
 static read_function *real_pread;
+static int (*real_connect) (int fd, __CONST_SOCKADDR_ARG address, socklen_t len);
 
 /* Others' constructors may read before ours ran. */
 static void prepare (void)
@@ -29,6 +31,7 @@ static void prepare (void)
         return;
     clock_shift_find (&real_fsync, "fsync");
     clock_shift_find (&real_fdatasync, "fdatasync");
+    clock_shift_find (&real_connect, "connect");
     clock_shift_find (&real_pread, "pread");
 }
 
@@ -57,6 +60,24 @@ int64_t clock_shift_ns (clockid_t clock, int64_t real_ns)
         return atomic_load_explicit (&chaos->suspended_ns, memory_order_relaxed);
     atomic_fetch_add_explicit (&chaos->clock_calls, 1, memory_order_relaxed);
     return error_ns (real_ns);
+}
+
+/* ---- the network */
+
+EXPORT int connect (int fd, __CONST_SOCKADDR_ARG address, socklen_t len)
+{
+    const struct sockaddr_in *to = address.__sockaddr_in__;
+    uint32_t source = chaos != NULL ? atomic_load (&chaos->source_address) : 0;
+    prepare ();
+    if (source != 0 && len >= sizeof *to && to->sin_family == AF_INET &&
+        to->sin_addr.s_addr == htonl (INADDR_LOOPBACK)) {
+        struct sockaddr_in from = {.sin_family = AF_INET, .sin_addr.s_addr = htonl (source)};
+        int on = 1;
+        setsockopt (fd, IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, &on, sizeof on);
+        if (bind (fd, (struct sockaddr *) &from, sizeof from) != 0)
+            return -1;
+    }
+    return real_connect (fd, address, len);
 }
 
 /* ---- the disk */

@@ -131,6 +131,14 @@ static const char *command_stats (const struct proxy *proxy, char *out, size_t s
     return out;
 }
 
+static const char *command_listen (struct proxy *proxy, char **rest)
+{
+    uint32_t node = 0, last = 0;
+    if (proxy->setup->packets || !parse_end (proxy, strtok_r (NULL, " \n", rest), &node, &last) || node == 0)
+        return "error: listen needs streams and a node";
+    return proxy_streams_listen (proxy, node) ? "ok" : "error: a port of that node is in use";
+}
+
 static void heal (struct proxy *proxy)
 {
     for (uint32_t i = 0; i < PROXY_ENDS; i++)
@@ -151,10 +159,12 @@ static const char *execute (struct proxy *proxy, char *command)
     const char *word = strtok_r (command, " ", &rest);
     if (word != NULL && strcmp (word, "link") == 0)
         return command_link (proxy, &rest);
+    if (word != NULL && strcmp (word, "listen") == 0)
+        return command_listen (proxy, &rest);
     if (word != NULL && strcmp (word, "stats") == 0)
         return command_stats (proxy, answer, sizeof answer);
     if (word == NULL || strcmp (word, "heal") != 0)
-        return "error: the commands are link, heal and stats";
+        return "error: the commands are link, listen, heal and stats";
     heal (proxy);
     return "ok";
 }

@@ -5,13 +5,16 @@
  *
  *   packets  each end is a network namespace with one TUN device; what comes out of one is put into another. Loss, delay,
  *            reordering (by jitter) and doubling are those of IP packets, TCP on both sides makes of them what it does.
- *   streams  for who may not make namespaces: a TCP proxy on loopback, one listener for each (from, to, port). TCP loses
- *            nothing, so a dropped direction is a stalled one, and a lost packet a pause of a retransmission (200 ms).
+ *   streams  for who may not make namespaces: a TCP proxy on loopback. It listens at the addresses that the nodes
+ *            advertise, so that no address which they tell each other leads around it, and knows a calling node by its
+ *            source address. TCP loses nothing, so a dropped direction is a stalled one, and a lost packet a pause of a
+ *            retransmission (200 ms).
  *
  * Ownership: proxy_run takes the descriptors of its description and ends with the process. Control is a SEQPACKET
  * socket in the file system (PROXY.sock of the run's folder): one command a line, one answer a message,
  *
  *   link FROM TO [drop 0|1] [loss PERMILLE] [delay US] [jitter US] [double PERMILLE] [rate BYTES_PER_S] [reset 0|1]
+ *   listen NODE     streams: accepts connections for that node from now on
  *   heal            all links as new; what was held back flows
  *   stats           counters of all links as one JSON object
  *
@@ -32,8 +35,8 @@
 #define PROXY_ENDS 10 /* the clients and up to nine nodes */
 #define PROXY_HELD_MAX 16384
 #define PROXY_BUFFER 262144
-#define PROXY_LISTENERS_MAX 320
-#define PROXY_MESSAGE_SIZE 16384 /* holds a full link command for every link */
+#define PROXY_NODE_NETWORK 0x7f4d0000U /* streams: node N listens on 127.77.0.N, and calls from there */
+#define PROXY_MESSAGE_SIZE 16384       /* holds a full link command for every link */
 
 struct proxy_link {
     bool drop, reset;
@@ -43,12 +46,6 @@ struct proxy_link {
     uint64_t passed, dropped, delayed, doubled, resets;
 };
 
-struct proxy_listener {
-    int fd;
-    uint8_t from, to;
-    uint16_t target; /* port on 127.0.0.1 */
-};
-
 /* What a proxy works on; all descriptors are non-blocking. */
 struct proxy_setup {
     uint32_t ends;
@@ -56,8 +53,7 @@ struct proxy_setup {
     int control_fd;          /* listening */
     bool packets;            /* which of the two below */
     int devices[PROXY_ENDS]; /* TUN descriptors */
-    struct proxy_listener listeners[PROXY_LISTENERS_MAX];
-    uint32_t listener_count;
+    uint32_t port;           /* the cluster's base port */
 };
 
 struct proxy; /* internal */
@@ -69,6 +65,8 @@ int proxy_run (const struct proxy_setup *setup);
 
 /* A listening control socket at path, which must not exist; -1 with errno. */
 int proxy_listen (const char *path);
+/* A socket with these flags that listens on 127.0.0.1; -1 with errno. */
+int proxy_listen_tcp (uint32_t port, int flags);
 /* One command, one answer (cut to size - 1 bytes). False: the proxy is gone, or refused (then answer says why). */
 bool proxy_command (const char *path, const char *command, char *answer, size_t size);
 
@@ -100,6 +98,7 @@ void proxy_packets_ready (struct proxy *proxy, uint32_t end, uint64_t now_us);
 uint64_t proxy_packets_due (struct proxy *proxy, uint64_t now_us);
 
 bool proxy_streams_open (struct proxy *proxy);
+bool proxy_streams_listen (struct proxy *proxy, uint32_t node);
 void proxy_streams_accept (struct proxy *proxy, uint32_t listener, uint64_t now_us);
 void proxy_streams_ready (struct proxy *proxy, uint32_t index, bool side_b, uint32_t events, uint64_t now_us);
 uint64_t proxy_streams_due (struct proxy *proxy, uint64_t now_us);

@@ -13,6 +13,7 @@
 #include "client/chaos/proxy/proxy.h"
 
 #define STREAMS_MAX 4096
+#define NODE_PORTS 3 /* for clients, peers and gossip, 100 apart */
 #define PIECE_MAX 16384
 #define RETRANSMIT_US 200000
 
@@ -38,7 +39,14 @@ struct stream {
     struct direction way[2]; /* 0: from fd[0] to fd[1] */
 };
 
+struct listener {
+    int fd;
+    uint8_t to;
+    uint16_t port;
+};
+
 struct proxy_streams {
+    struct listener listeners[PROXY_ENDS * NODE_PORTS];
     struct stream streams[STREAMS_MAX];
     uint32_t top; /* no used one at or above */
 };
@@ -51,11 +59,30 @@ static struct proxy_link *link_of (struct proxy *proxy, const struct stream *str
 bool proxy_streams_open (struct proxy *proxy)
 {
     proxy->streams = calloc (1, sizeof *proxy->streams);
-    if (proxy->streams == NULL)
-        return false;
-    for (uint32_t i = 0; i < proxy->setup->listener_count; i++)
-        if (!proxy_watch (proxy, proxy->setup->listeners[i].fd, EPOLLIN, PROXY_LISTENER, i))
+    return proxy->streams != NULL;
+}
+
+int proxy_listen_tcp (uint32_t port, int flags)
+{
+    struct sockaddr_in address = {
+        .sin_family = AF_INET, .sin_port = htons ((uint16_t) port), .sin_addr.s_addr = htonl (INADDR_LOOPBACK)};
+    int fd = socket (AF_INET, SOCK_STREAM | SOCK_CLOEXEC | flags, 0), on = 1;
+    if (fd < 0 || (setsockopt (fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) == 0 &&
+                      bind (fd, (struct sockaddr *) &address, sizeof address) == 0 && listen (fd, SOMAXCONN) == 0))
+        return fd;
+    close (fd);
+    return -1;
+}
+
+bool proxy_streams_listen (struct proxy *proxy, uint32_t node)
+{
+    for (uint32_t i = 0; i < NODE_PORTS; i++) {
+        uint32_t port = proxy->setup->port + 100 * i + node, index = node * NODE_PORTS + i;
+        int fd = proxy_listen_tcp (port, SOCK_NONBLOCK);
+        if (fd < 0 || !proxy_watch (proxy, fd, EPOLLIN, PROXY_LISTENER, index))
             return false;
+        proxy->streams->listeners[index] = (struct listener){.fd = fd, .to = (uint8_t) node, .port = (uint16_t) port};
+    }
     return true;
 }
 
@@ -97,17 +124,21 @@ static void rewatch (struct proxy *proxy, struct stream *stream, uint64_t now_us
 
 void proxy_streams_accept (struct proxy *proxy, uint32_t listener, uint64_t now_us)
 {
-    const struct proxy_listener *from = &proxy->setup->listeners[listener];
-    int caller = accept4 (from->fd, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
+    const struct listener *from = &proxy->streams->listeners[listener];
+    struct sockaddr_in source = {0};
+    socklen_t size = sizeof source;
+    int caller = accept4 (from->fd, (struct sockaddr *) &source, &size, SOCK_NONBLOCK | SOCK_CLOEXEC);
     if (caller < 0)
         return;
+    uint32_t node = ntohl (source.sin_addr.s_addr) - PROXY_NODE_NETWORK;
     struct proxy_streams *streams = proxy->streams;
     uint32_t index = 0;
     while (index < STREAMS_MAX && streams->streams[index].used)
         index++;
     int called = socket (AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0), on = 1;
-    struct sockaddr_in address = {
-        .sin_family = AF_INET, .sin_port = htons (from->target), .sin_addr.s_addr = htonl (INADDR_LOOPBACK)};
+    struct sockaddr_in address = {.sin_family = AF_INET,
+        .sin_port = htons (from->port),
+        .sin_addr.s_addr = htonl (PROXY_NODE_NETWORK + from->to)};
     if (index == STREAMS_MAX || called < 0 ||
         (connect (called, (struct sockaddr *) &address, sizeof address) != 0 && errno != EINPROGRESS)) {
         if (called >= 0)
@@ -118,7 +149,8 @@ void proxy_streams_accept (struct proxy *proxy, uint32_t listener, uint64_t now_
     setsockopt (caller, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
     setsockopt (called, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
     struct stream *stream = &streams->streams[index];
-    *stream = (struct stream){.used = true, .fd = {caller, called}, .end = {from->from, from->to}};
+    *stream = (struct stream){
+        .used = true, .fd = {caller, called}, .end = {node < PROXY_ENDS ? (uint8_t) node : 0, from->to}};
     if (index >= streams->top)
         streams->top = index + 1;
     if (!proxy_watch (proxy, caller, 0, PROXY_STREAM_A, index) ||
