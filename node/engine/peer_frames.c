@@ -172,7 +172,7 @@ void peer_frames_drain (struct engine *engine)
         enum status status = transport_receive (core->transport, &frame);
         if (status == STATUS_NOT_FOUND)
             return;
-        if (status == STATUS_OK && !failpoint (FAILPOINT_RECEIVE_FRAME))
+        if (status == STATUS_OK && !failpoint_from (FAILPOINT_RECEIVE_FRAME, frame.from))
             receive_frame (engine, &frame);
     }
     poller_again (&core->poller, WAIT_FRAMES);

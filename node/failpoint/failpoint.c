@@ -75,13 +75,14 @@ static bool act (enum failpoint_id id, const struct failpoint_setting *setting)
     return false;
 }
 
-bool failpoint_hit (enum failpoint_id id)
+bool failpoint_hit (enum failpoint_id id, uint64_t sender)
 {
     maitre_assert ((unsigned) id < FAILPOINT_COUNT);
     struct failpoint_setting now;
     pthread_mutex_lock (&lock);
     hits[id]++;
-    bool due = failpoint_setting_due (&settings[id]);
+    bool due = (settings[id].senders == 0 || failpoint_setting_names (&settings[id], sender)) &&
+               failpoint_setting_due (&settings[id]);
     now = settings[id];
     fired[id] += due;
     if (due && now.once)
@@ -120,6 +121,10 @@ static enum status set (struct bytes name, struct bytes text, char error[FAILPOI
             points[id].may == FAILPOINT_ERROR  ? "has no message to drop, it takes error"
             : points[id].may == FAILPOINT_DROP ? "loses a message, it takes drop"
                                                : "has nothing that could fail");
+        return STATUS_INVALID_ARGUMENT;
+    }
+    if (setting.senders != 0 && id != FAILPOINT_RECEIVE_FRAME && id != FAILPOINT_RECEIVE_GOSSIP) {
+        snprintf (error, FAILPOINT_ERROR_BYTES, "only receive.frame and receive.gossip take the condition from");
         return STATUS_INVALID_ARGUMENT;
     }
     pthread_mutex_lock (&lock);

@@ -12,7 +12,7 @@
  *   crash                  kill -9 itself                   after:N          not the first N times
  *   exit[:CODE]            _exit; 70                        every:N          each N-th time
  *   panic                  a failed assertion               chance:P[:SEED]  P in a hundred
- *   delay:MS               sleeps
+ *   delay:MS               sleeps                           from:N[+N ...]   at failpoint_from: these senders only
  *   error[:EIO|ENOSPC|...] the operation fails so
  *   drop                   the message is lost
  *
@@ -55,13 +55,20 @@ struct failpoint_row {
 
 extern atomic_bool failpoint_armed;
 
-/* The slow part of the two below; not to be called by others. */
-bool failpoint_hit (enum failpoint_id id);
+/* The slow part of the three below; not to be called by others. */
+bool failpoint_hit (enum failpoint_id id, uint64_t sender);
+
+/* Passes a point at which a message of that node arrives (0: of none). True: the caller drops it. */
+static inline bool failpoint_from (enum failpoint_id id, uint64_t sender)
+{
+    return __builtin_expect (atomic_load_explicit (&failpoint_armed, memory_order_relaxed), 0) &&
+           failpoint_hit (id, sender);
+}
 
 /* Passes the point. True: the caller fails as the operation would fail by itself; errno says how. */
 static inline bool failpoint (enum failpoint_id id)
 {
-    return __builtin_expect (atomic_load_explicit (&failpoint_armed, memory_order_relaxed), 0) && failpoint_hit (id);
+    return failpoint_from (id, 0);
 }
 
 /* The same where the caller has no way to fail. */

@@ -8,6 +8,8 @@
 #define WHY_BYTES 160
 #define EXIT_HALTED 70 /* as when the node halts by itself */
 #define DELAY_MS_MAX 60000
+#define SENDER_MAX 64
+#define DEFAULTS_BYTES 8 /* that formatting can add to a setting */
 
 struct word {
     const char *name;
@@ -107,6 +109,22 @@ static bool parse_action (struct bytes text, struct failpoint_setting *setting, 
     return false;
 }
 
+static bool parse_senders (struct bytes list, struct failpoint_setting *setting)
+{
+    do {
+        uint64_t sender = 0;
+        if (!number_of (cut (&list, '+'), 1, SENDER_MAX, &sender))
+            return false;
+        setting->senders |= UINT64_C (1) << (sender - 1);
+    } while (list.len > 0);
+    return true;
+}
+
+bool failpoint_setting_names (const struct failpoint_setting *setting, uint64_t sender)
+{
+    return sender >= 1 && sender <= SENDER_MAX && (setting->senders >> (sender - 1) & 1) != 0;
+}
+
 static bool parse_condition (struct bytes text, struct failpoint_setting *setting, char *why)
 {
     struct bytes argument = text, name = cut (&argument, ':');
@@ -118,6 +136,8 @@ static bool parse_condition (struct bytes text, struct failpoint_setting *settin
         return true;
     if (is (name, "every") && number_of (argument, 1, UINT32_MAX, &setting->every))
         return true;
+    if (is (name, "from") && parse_senders (argument, setting))
+        return true;
     struct bytes seed = argument, chance = cut (&seed, ':');
     setting->seed = 1;
     if (is (name, "chance") && number_of (chance, 1, 100, &setting->chance) &&
@@ -125,16 +145,21 @@ static bool parse_condition (struct bytes text, struct failpoint_setting *settin
         setting->random = setting->seed;
         return true;
     }
-    snprintf (why, WHY_BYTES, "the conditions are once, after:N, every:N and chance:PERCENT[:SEED]");
+    snprintf (why, WHY_BYTES, "the conditions are once, after:N, every:N, chance:PERCENT[:SEED] and from:NODE[+NODE]");
     return false;
 }
 
 bool failpoint_setting_parse (struct bytes text, struct failpoint_setting *setting, char *why)
 {
     *setting = (struct failpoint_setting){.action = FAILPOINT_ACTION_OFF};
+    bool fits = text.len + DEFAULTS_BYTES <= FAILPOINT_SETTING_BYTES_MAX;
     bool fine = parse_action (cut (&text, ','), setting, why);
     while (fine && text.len > 0)
         fine = parse_condition (cut (&text, ','), setting, why);
+    if (fine && setting->senders != 0 && !fits) {
+        snprintf (why, WHY_BYTES, "the setting is too long; name fewer nodes");
+        return false;
+    }
     return fine;
 }
 
@@ -162,6 +187,9 @@ void failpoint_setting_format (const struct failpoint_setting *setting, char out
         len = add (out, len, ",every:", setting->every);
     if (setting->chance > 0)
         len = add (out, add (out, len, ",chance:", setting->chance), ":", setting->seed);
+    for (uint64_t sender = 1, named = 0; sender <= SENDER_MAX; sender++)
+        if (failpoint_setting_names (setting, sender))
+            len = add (out, len, named++ == 0 ? ",from:" : "+", sender);
     if (setting->once)
         snprintf (out + len, FAILPOINT_SETTING_BYTES_MAX + 1 - len, ",once");
 }

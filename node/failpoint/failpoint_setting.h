@@ -27,6 +27,7 @@ struct failpoint_setting {
     uint64_t every;    /* 0 and 1: each */
     uint64_t chance;   /* in a hundred; 0: always */
     uint64_t seed;     /* of the chance */
+    uint64_t senders;  /* node N has the bit N - 1; 0: any */
     bool once;
     uint64_t passed; /* since it was set */
     uint64_t random; /* state of the chance */
@@ -37,6 +38,8 @@ bool failpoint_setting_parse (struct bytes text, struct failpoint_setting *setti
 
 /* The same words again; a parse of them gives the same setting from its beginning. */
 void failpoint_setting_format (const struct failpoint_setting *setting, char out[FAILPOINT_SETTING_BYTES_MAX + 1]);
+
+bool failpoint_setting_names (const struct failpoint_setting *setting, uint64_t sender);
 
 /* Counts one pass; true when the action is due. */
 bool failpoint_setting_due (struct failpoint_setting *setting);

@@ -121,7 +121,7 @@ void gossip_driver_drain (struct membership *membership)
         enum status status = transport_gossip_receive (core->transport, &bytes, &node);
         if (status == STATUS_NOT_FOUND)
             return;
-        if (failpoint (FAILPOINT_RECEIVE_GOSSIP) ||
+        if (failpoint_from (FAILPOINT_RECEIVE_GOSSIP, status == STATUS_OK ? node : 0) ||
             (status == STATUS_OK && introduction_receive (membership, node, bytes)))
             continue;
         arena_reset (&core->arena);
