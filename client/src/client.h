@@ -202,7 +202,8 @@ struct maitre {
     size_t refusal_len;
     struct maitre_trace trace[CLIENT_TRACE_MAX];
     uint64_t trace_count;
-    int trace_fd; /* of MAITRE_TRACE_FILE; -1: none */
+    int trace_fd;      /* of MAITRE_TRACE_FILE; -1: none */
+    bool trace_starts; /* MAITRE_TRACE_STARTS is set */
 };
 
 /* ---- client_guard.c */
@@ -412,6 +413,7 @@ void client_loop_touched (struct maitre *client);
 
 enum status client_trace_open (struct maitre *client, struct maitre_error *error);
 void client_trace_close (struct maitre *client);
+void client_trace_start (struct maitre *client, const struct call *call, struct bytes body);
 void client_trace_add (struct maitre *client, const struct call *call, const struct maitre_reply *reply);
 
 /* ---- client_invoke.c */

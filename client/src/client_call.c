@@ -220,6 +220,8 @@ enum status client_call_start (struct maitre *client, const struct call_start *s
         call->deadline_us += call->wait_us;
     if (!call->own)
         client->outstanding++;
+    if (client->trace_starts && !call->own)
+        client_trace_start (client, call, start->body);
     client_members_touch (client, now_us);
     if (number != NULL)
         *number = client_call_number (call);

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "client/src/client.h"
+#include "schemas/runtime/checksum.h"
 
 /* Words that stand in JSON without escapes. */
 static void plain (char *out, size_t size, const char *text)
@@ -22,6 +23,7 @@ enum status client_trace_open (struct maitre *client, struct maitre_error *error
     if (path == NULL || path[0] == '\0')
         return STATUS_OK;
     client->trace_fd = open (path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC | O_NONBLOCK | O_NOCTTY, 0600);
+    client->trace_starts = secure_getenv ("MAITRE_TRACE_STARTS") != NULL;
     if (client->trace_fd >= 0)
         return STATUS_OK;
     return client_error (error, STATUS_INVALID_ARGUMENT, "BAD_OPTIONS",
@@ -63,21 +65,72 @@ static void principal_of (const struct client_token *token, char text[MAITRE_ID_
 }
 
 /* One write for each line, so that several processes can share the file. A line that cannot be written is dropped. */
+static void write_line (const struct maitre *client, const char *line, int len)
+{
+    while (write (client->trace_fd, line, (size_t) len) < 0 && errno == EINTR)
+        continue;
+}
+
+/* The id that a request begins with, and a checksum of a write's other fields without their secrets. Both stay as they
+ * are if the request cannot be decoded. */
+static void summarise (const struct call *call, struct bytes body, struct maitre_id *object, uint64_t *content)
+{
+    const struct codec_type *type = call->method->request;
+    struct codec_print prints[64]; /* a type has a bit for each field */
+    size_t size = (size_t) type->arena_max + type->size + ARENA_ALIGNMENT + ARENA_ALIGNMENT, count = 0;
+    uint8_t *memory = type->field_count > 0 ? malloc (size + type->encoded_max) : NULL;
+    if (memory == NULL)
+        return;
+    struct arena arena;
+    arena_init (&arena, memory, size);
+    uint8_t *request = arena_alloc (&arena, type->size);
+    if (codec_decode (type, body, CODEC_LENIENT, &arena, request, NULL) != STATUS_OK ||
+        codec_fingerprint (type, request, memory + size, type->encoded_max, prints, sizeof prints / sizeof prints[0],
+            &count) != STATUS_OK)
+        count = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (prints[i].key == type->fields->key && type->fields->kind == CODEC_ID && !type->fields->array)
+            memcpy (object->b, request + type->fields->offset, sizeof object->b);
+        else if (call->write)
+            *content = checksum64 (*content + prints[i].key, bytes_of (&prints[i].hash, sizeof prints[i].hash));
+    }
+    free (memory);
+}
+
+void client_trace_start (struct maitre *client, const struct call *call, struct bytes body)
+{
+    char line[512], method[CLIENT_NAME_MAX + 1];
+    char id[MAITRE_ID_TEXT_SIZE], principal[MAITRE_ID_TEXT_SIZE], object_text[MAITRE_ID_TEXT_SIZE];
+    struct maitre_id request_id = client_id_out (&call->request_id), object = {0};
+    uint64_t content = 0;
+    if (call->method != NULL)
+        summarise (call, body, &object, &content);
+    plain (method, sizeof method, call->name);
+    maitre_id_format (&request_id, id);
+    maitre_id_format (&object, object_text);
+    principal_of (call->token, principal);
+    int len = snprintf (line, sizeof line,
+        "{\"began\":%" PRIu64 ",\"pid\":%ld,\"method\":\"%s\",\"request_id\":\"%s\",\"principal\":\"%s\","
+        "\"object\":\"%s\",\"content\":%" PRIu64 ",\"write\":%s,\"waits\":%s}\n",
+        call->started_us * 1000, (long) client->maker, method, id, principal, object_text, content >> 1,
+        call->write ? "true" : "false", call->wait_us > 0 ? "true" : "false");
+    write_line (client, line, len);
+}
+
 static void append (
     struct maitre *client, const struct call *call, const struct maitre_trace *entry, bool maybe_applied)
 {
-    char line[512], id[MAITRE_ID_TEXT_SIZE], principal[MAITRE_ID_TEXT_SIZE];
+    char line[640], id[MAITRE_ID_TEXT_SIZE], principal[MAITRE_ID_TEXT_SIZE];
     maitre_id_format (&entry->request_id, id);
     principal_of (call->token, principal);
     int len = snprintf (line, sizeof line,
         "{\"t\":%" PRIu64 ",\"pid\":%ld,\"method\":\"%s\",\"request_id\":\"%s\",\"principal\":\"%s\","
         "\"latency_us\":%" PRIu32 ",\"node\":%" PRIu32 ",\"attempts\":%" PRIu32 ",\"status\":\"%s\",\"reason\":\"%s\","
-        "\"write\":%s,\"maybe_applied\":%s}\n",
+        "\"write\":%s,\"maybe_applied\":%s,\"began\":%" PRIu64 "}\n",
         client_now_us () * 1000, (long) client->maker, entry->method, id, principal, entry->latency_us, entry->node,
         entry->attempts, maitre_status_name (entry->status), entry->reason, call->write ? "true" : "false",
-        maybe_applied ? "true" : "false");
-    while (write (client->trace_fd, line, (size_t) len) < 0 && errno == EINTR)
-        continue;
+        maybe_applied ? "true" : "false", call->started_us * 1000);
+    write_line (client, line, len);
 }
 
 void client_trace_add (struct maitre *client, const struct call *call, const struct maitre_reply *reply)
