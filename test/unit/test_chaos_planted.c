@@ -49,6 +49,7 @@ static void test_chaos_planted__what_is_right_passes (void **state)
             fail_msg ("seed %llu is right", (unsigned long long) seed);
         }
         assert_int_equal (report.entities_read, report.entities);
+        assert_int_equal (report.lost + report.double_sold, 0);
         unknown += report.by_end[HISTORY_UNKNOWN];
         refused += report.by_end[HISTORY_REFUSED];
         check_report_close (&report);
@@ -431,6 +432,7 @@ static void test_chaos_planted__every_bend_is_seen (void **state)
     for (size_t b = 0; b < sizeof bends / sizeof bends[0]; b++) {
         unsigned planted = 0;
         size_t told = 0;
+        uint64_t lost = 0, double_sold = 0;
         for (uint64_t seed = 1; seed <= SEEDS_MAX && planted < PLANTED; seed++) {
             struct history history;
             struct check_report report;
@@ -441,6 +443,8 @@ static void test_chaos_planted__every_bend_is_seen (void **state)
             if (judge (&story, &report, &history) != SEARCH_VIOLATION)
                 fail_msg ("%s: not seen, seed %llu", bends[b].name, (unsigned long long) seed);
             assert_true (report.violations_count > 0 && report.violations[0].headline[0] != '\0');
+            lost += report.lost;
+            double_sold += report.double_sold;
             told += report.violations[0].count;
             if (planted == 1)
                 print (&history, &report);
@@ -450,6 +454,10 @@ static void test_chaos_planted__every_bend_is_seen (void **state)
         print_message ("%s: %u planted, %u seen, told in %.1f operations\n", bends[b].name, planted, planted,
             (double) told / planted);
         assert_int_equal (planted, PLANTED);
+        if (bends[b].bend == bend_lost_booking)
+            assert_int_equal (lost, PLANTED);
+        if (bends[b].bend == bend_given_twice)
+            assert_true (double_sold >= PLANTED);
     }
 }
 

@@ -106,6 +106,8 @@ void check_history (struct history *history, const struct check_options *options
     else
         report->verdict = SEARCH_UNDECIDED;
     check_world_close (&world);
+    if (history->error[0] == '\0')
+        check_counts (history, report);
     if (check_sums (history, &violation)) {
         struct check_violation *to = next_violation (report);
         if (to != NULL)

@@ -8,6 +8,7 @@
  *   check_split.c     the history into parts that share no cell: each is judged by itself
  *   check_search.c    is there an order of a part that explains every answer?
  *   check_sums.c      the same promises counted up without any search: a second opinion
+ *   check_counts.c    how many bookings were acknowledged, lost and double-sold
  *   check_shrink.c    the fewest answers that contradict each other
  *   check_tell.c      those in words
  *   check.c           all of it in order
@@ -149,6 +150,7 @@ struct check_report {
     size_t violations_count, violations_total, undecided;
     bool incomplete; /* nothing is wrong with what is there, but the final reads are missing: no verdict on the rest */
     uint64_t by_end[4], parts, largest_part, states, entities, entities_read, resolved;
+    uint64_t bookings, lost, double_sold;
     double seconds;
 };
 struct check_options {
@@ -178,5 +180,7 @@ void check_tell (const struct history *history, uint32_t op, char *text, size_t 
 
 /* The first thing that does not add up, as a headline with its operations; false when all does. */
 bool check_sums (const struct history *history, struct check_violation *violation);
+/* Sets bookings, lost and double_sold. */
+void check_counts (const struct history *history, struct check_report *report);
 
 #endif

@@ -50,7 +50,7 @@ static void print_json (const struct history *history, const struct check_report
     printf ("{\"verdict\":\"%s\",\"operations\":%zu,\"ok\":%llu,\"refused\":%llu,\"failed\":%llu,\"unknown\":%llu,"
             "\"resolved\":%llu,\"parts\":%llu,\"largest_part\":%llu,\"undecided_parts\":%zu,\"states\":%llu,"
             "\"entities\":%llu,\"entities_read\":%llu,\"final\":%s,\"torn\":%s,\"seed\":%llu,\"seconds\":%.3f,"
-            "\"violations\":%zu,\"shown\":[",
+            "\"bookings\":%llu,\"lost\":%llu,\"double_sold\":%llu,\"violations\":%zu,\"shown\":[",
         report->incomplete ? "incomplete" : verdicts[report->verdict], history->ops_count,
         (unsigned long long) report->by_end[HISTORY_OK], (unsigned long long) report->by_end[HISTORY_REFUSED],
         (unsigned long long) report->by_end[HISTORY_FAILED], (unsigned long long) report->by_end[HISTORY_UNKNOWN],
@@ -58,7 +58,8 @@ static void print_json (const struct history *history, const struct check_report
         (unsigned long long) report->largest_part, report->undecided, (unsigned long long) report->states,
         (unsigned long long) report->entities, (unsigned long long) report->entities_read,
         history->final ? "true" : "false", history->torn ? "true" : "false", (unsigned long long) history->seed,
-        report->seconds, report->violations_total);
+        report->seconds, (unsigned long long) report->bookings, (unsigned long long) report->lost,
+        (unsigned long long) report->double_sold, report->violations_total);
     for (size_t i = 0; i < report->violations_count; i++) {
         const struct check_violation *violation = &report->violations[i];
         char text[2048];
