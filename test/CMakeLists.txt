@@ -1,5 +1,6 @@
 # unit/test_*.c link the pure rooms only; unit/io/test_*.c may use the rooms that touch disk, sockets and threads.
 if(NOT MAITRED_TESTS)
+  add_subdirectory(sim) # for maitre chaos run --simulate
   return()
 endif()
 pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka>=1.1.5)

@@ -14,23 +14,30 @@ add_library(simulator STATIC sim_base.c sim_run.c sim_node.c sim_turn.c sim_disk
   ${PROJECT_SOURCE_DIR}/node/store/folder/registry.c ${PROJECT_SOURCE_DIR}/node/store/log/crc32c.c
   ${PROJECT_SOURCE_DIR}/node/store/folder/small_file.c)
 target_link_libraries(simulator PUBLIC shard placement services tree raft gossip route ring failpoint generated runtime)
-add_executable(maitred_sim sim_main.c)
-target_link_libraries(maitred_sim PRIVATE simulator)
 
 # A chaos scenario in the simulator. The program stands beside the other programs of `maitre chaos`.
 file(GLOB scenario_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/scenario/*.c)
 add_library(simulator_scenario OBJECT ${scenario_sources})
 target_link_libraries(simulator_scenario PUBLIC simulator chaos_core)
-add_executable(chaos_simulate)
+function(scenario_program name)
+  add_executable(${name} ${ARGN})
+  target_link_libraries(${name} PRIVATE simulator_scenario)
+  set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/test/chaos)
+  add_dependencies(${name} chaos_report)
+endfunction()
+scenario_program(chaos_simulate)
+install(TARGETS chaos_simulate RUNTIME DESTINATION lib/maitred/testing/test/chaos COMPONENT testing)
+if(NOT MAITRED_TESTS)
+  return()
+endif()
+
 # For cluster/chaos_simulate.bats: these files replace those of the libraries, so that --plant SLOT_SOLD_TWICE works.
-add_executable(chaos_simulate_planted planted.c ${PROJECT_SOURCE_DIR}/schemas/runtime/planted.c
+scenario_program(chaos_simulate_planted planted.c ${PROJECT_SOURCE_DIR}/schemas/runtime/planted.c
   ${PROJECT_SOURCE_DIR}/node/services/inventory/stock/counter_plan.c)
 target_compile_definitions(chaos_simulate_planted PRIVATE MAITRED_PLANTED=1)
-foreach(program chaos_simulate chaos_simulate_planted)
-  target_link_libraries(${program} PRIVATE simulator_scenario)
-  set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/test/chaos)
-  add_dependencies(${program} chaos_report)
-endforeach()
+
+add_executable(maitred_sim sim_main.c)
+target_link_libraries(maitred_sim PRIVATE simulator)
 
 include(gossip.cmake)
 include(planted.cmake)
