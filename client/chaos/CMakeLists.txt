@@ -7,7 +7,7 @@ set(CMAKE_LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/test/support)
 file(GLOB core_sources CONFIGURE_DEPENDS history/*.c check/*.c script/*.c)
 list(FILTER core_sources EXCLUDE REGEX "/check_main\\.c$")
 add_library(chaos_core STATIC ${core_sources})
-target_link_libraries(chaos_core PUBLIC runtime Threads::Threads)
+target_link_libraries(chaos_core PUBLIC generated runtime Threads::Threads)
 
 add_executable(chaos_check check/check_main.c)
 target_link_libraries(chaos_check PRIVATE chaos_core)

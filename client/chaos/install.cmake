@@ -10,7 +10,7 @@ install(TARGETS power_cut RUNTIME DESTINATION ${testing}/tools COMPONENT testing
 
 file(RELATIVE_PATH to_bin ${CMAKE_INSTALL_PREFIX}/${testing} ${CMAKE_INSTALL_FULL_BINDIR})
 file(MAKE_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/links)
-foreach(program maitred maitre maitre-gateway)
+foreach(program maitred maitre maitre-gateway maitre-worker)
   file(CREATE_LINK ${to_bin}/${program} ${CMAKE_CURRENT_BINARY_DIR}/links/${program} SYMBOLIC)
 endforeach()
 install(DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/links/ DESTINATION ${testing} COMPONENT testing)

@@ -79,22 +79,27 @@ END
   maitre chaos check test-1/schedule.chaos
 }
 
-@test "what was not checked does not pass" {
-  scenario 1 <<'END'
+@test "an expectation with nothing to judge fails" {
+  scenario 9 <<'END'
 cluster 1 node, 1 shard
 load none
 run true
 at 1h kill 1
 expect nothing lost
+expect no duplicates
 expect no gap over 1s
+expect no failed writes
+expect at least 1 write
 END
-  matches 'unchecked: no write of the command was seen*' "$(finding 'nothing lost')"
-  matches 'unchecked: *' "$(finding 'no gap')"
+  for expectation in 'nothing lost' 'no duplicates' 'no gap' 'no failed writes'; do
+    matches 'failed: nothing to judge: no * of the command was seen*' "$(finding "$expectation")"
+  done
+  matches 'failed: 0 writes*' "$(finding 'at least')"
   matches 'unchecked: *line 4*the command ended*' "$(finding 'the faults happen')"
 }
 
 @test "a command that was stopped has not succeeded, and a misspelt provider is quoted" {
-  scenario 1 <<'END'
+  scenario 9 <<'END'
 cluster 1 node, 1 shard
 load none
 duration 1s
@@ -102,7 +107,7 @@ run sleep 1m
 at 0s kill the leader of "Old Mil"
 expect the command succeeds
 END
-  matches 'unchecked: *stopped by SIGTERM*' "$(finding 'the command succeeds')"
+  matches 'failed: nothing to judge: *stopped by SIGTERM*' "$(finding 'the command succeeds')"
   matches "unchecked: *line 5*named 'Old Mil'*Check the spelling*" "$(finding 'the faults happen')"
 }
 
@@ -112,11 +117,132 @@ END
 cluster 1 node, 1 shard
 load none
 $HOTEL
-run $BOOK; grep reserve.Create \$MAITRE_TRACE_FILE | sed -E 's/[0-9a-f]{8}(","principal)/00000000\\1/' >claim; cat claim >>\$MAITRE_TRACE_FILE; echo giving up; exit 3
+run $BOOK; grep reserve.Create \$MAITRE_TRACE_FILE | sed -E 's/[0-9a-f]{8}(","principal)/00000000\\1/' >claim; cat claim >>\$MAITRE_TRACE_FILE; printf '<&\377> giving up'; exit 3
 expect nothing lost
 END
   matches 'failed: the cluster has no record of 1 of*' "$(finding 'nothing lost')"
   matches 'failed: it exited with status 3*giving up' "$(finding 'the command succeeds')"
+  same 'nothing lost (line 6), the command succeeds' "$(/usr/bin/python3 -c 'import xml.etree.ElementTree as xml
+print(*(case.get("name") for case in xml.parse("test-1/junit.xml").findall(".//testcase[failure]")), sep=", ")')"
+}
+
+# guests FAULT BOOK: three guests are booked by the command BOOK, which has $guest and $attempt. The first attempt
+# for the second guest is ended as soon as it has been sent, and it gets no answer because of the fault.
+guests() {
+  cat >book.sh <<<"exec $2"
+  cat >guests.sh <<'END'
+export offer=$(curl -s --noproxy '*' $MAITRE_URL/v1/offers | jq -r '.offers[0].id') guest=1 attempt=1
+sent() { grep '"waits"' $MAITRE_TRACE_FILE | grep -v '"status"' | grep -c reserve.Create; }
+sh book.sh
+echo ready
+until [ -e hit ]; do sleep 0.01; done
+guest=2 sh book.sh &
+until [ $(sent) = 2 ]; do sleep 0.01; done
+sleep 0.2
+kill $!
+wait
+for guest in 2 3; do until attempt=2 sh book.sh; do sleep 0.1; done; done
+END
+  rm -rf hit test-1
+  scenario 9 <<END
+cluster 1 node, 1 shard, a gateway
+load none
+$HOTEL
+run sh guests.sh
+after output ready $1
+50ms after output ready run touch hit
+check maitre reserve list --provider Lakeside --all --csv --timeout 30000 | grep -c ,confirmed,
+expect no duplicates
+expect no failed writes
+END
+}
+POST='curl -sf --noproxy "*" $MAITRE_URL/v1/reservations -H "Authorization: Bearer $MAITRE_TOKEN" \
+  --json "{\"mode\":\"book\",\"items\":[{\"offer\":\"$offer\",\"from\":\"2050-05-0$guest\",\"to\":\"2050-05-09\"}]}"'
+
+@test "an HTTP client that gives up and retries under a new key has a failed write and a duplicate" {
+  guests 'pause 1 for 3s' "$POST"' -H "Idempotency-Key: $guest-$attempt"'
+  same 4 "$(cat test-1/check.log)" bookings
+  matches 'failed: 1 of*' "$(finding 'no duplicates')"
+  matches 'failed: *3 were acknowledged*1 had an unknown outcome*' "$(finding 'no failed writes')"
+}
+
+# bats test_tags=long
+@test "an HTTP client that keeps its key makes no duplicate, also behind a paused gateway" {
+  for target in 1 'the gateway'; do
+    guests "pause $target for 3s" "$POST"' -H "Idempotency-Key: $guest"'
+    same 3 "$(cat test-1/check.log)" bookings
+    matches 'passed: none of 3*unknown outcome' "$(finding 'no duplicates')"
+  done
+}
+
+# bats test_tags=long
+@test "a process that is killed during a call has a failed write, and its successor a duplicate" {
+  guests 'slow the disk of 1 by 2s for 4s' 'maitre reserve create Lakeside/Double:2050-05-0$guest:1 --mode book --timeout 60000'
+  same 4 "$(cat test-1/check.log)" bookings
+  matches 'failed: 1 of*' "$(finding 'no duplicates')"
+  matches 'failed: *1 had an unknown outcome*' "$(finding 'no failed writes')"
+}
+
+# bats test_tags=long
+@test "waiting for a read is a gap, and sleeping through the faults proves nothing" {
+  local common="cluster 1 node, 1 shard
+load none
+$HOTEL
+after output ready kill all nodes for 3s
+expect no gap over 1s
+expect no failed writes
+run $BOOK; echo ready; until grep -q '\"begin\"' \$MAITRE_CHAOS_DIR/nemesis.jsonl; do sleep 0.01; done"
+  scenario 9 <<<"$common; sleep 0.1; maitre catalog get Lakeside --timeout 60000; $BOOK"
+  matches 'failed: the longest wait*' "$(finding 'no gap')"
+  scenario 9 <<<"$common; sleep 2"
+  matches 'failed: nothing to judge*' "$(finding 'no gap')"
+  matches 'failed: nothing to judge*' "$(finding 'no failed writes')"
+}
+
+# bats test_tags=long
+@test "faults repeat, hit the gateway and the worker, and run commands" {
+  scenario 9 <<'END'
+cluster 3 nodes, 1 shard, a gateway, a worker --lease 1000
+load none
+setup cp $MAITRE_CHAOS_DIR/cluster/*.pid .
+run until [ -e done ] && [ $(grep -c 'begin.*random' $MAITRE_CHAOS_DIR/nemesis.jsonl) -ge 3 ]; do sleep 0.1; done
+every 1s pause a random node for 10ms
+at 0s kill the gateway for 100ms
+after recovery stop the worker for 100ms
+after recovery kill the leader of shard 0 for 1s
+after the election run touch done; echo no luck; exit 3
+check for name in gateway worker; do ! kill -0 $(cat $name.pid) && kill -0 $(cat $MAITRE_CHAOS_DIR/cluster/$name.pid) || exit 1; done
+END
+  matches 'passed: *' "$(finding 'the check succeeds')"
+  matches 'passed: *' "$(finding 'the cluster recovers')"
+  matches 'failed: on line 9, the command exited with status 3*no luck' "$(finding 'the faults happen')"
+  same "$(grep -c 'begin.*random' test-1/nemesis.jsonl)" "$(grep -c '^at .* pause [123] for' test-1/schedule.chaos)"
+  maitre chaos check test-1/schedule.chaos
+}
+
+# bats test_tags=long
+@test "a node is replaced by a new one, and a removal that is refused fails" {
+  scenario 9 <<'END'
+cluster 3 nodes, 2 shards
+load 4 clients, 50 calls/s
+at 0s remove 2
+after the previous fault add a node
+after the previous fault remove 1
+after recovery kill 4 for 100ms
+check test "$(maitre node list --json --timeout 30000 | jq -c '[.nodes[].node]')" = '[2,3,4]'
+END
+  matches 'failed: on line 3, node 2 was not removed: *' "$(finding 'the faults happen')"
+  same 1 "$(jq '[.expectations[] | select(.result != "passed")] | length' <<<"$output")"
+}
+
+# bats test_tags=long
+@test "nodes find no way around a long partition" {
+  scenario 0 <<'END'
+cluster 3 nodes, 1 shard
+load none
+at 0s partition 1 from the rest
+run sleep 2; ! maitre catalog put-provider hotel Minority --node 1 --timeout 20000
+END
 }
 
 @test "neither Ctrl-C nor kill -9 leaves a process or a file, even of a daemon" {
@@ -171,8 +297,8 @@ END
   manual_block '/* retry loop */' >loop.c
   compile
   scenario 9 < <(manual_block '# retry.chaos')
-  matches 'failed: *' "$(finding 'the check succeeds')"
-  matches 'passed: *of which 0 were retried*it made duplicates' "$(finding 'nothing lost')"
+  matches 'failed: *took effect*' "$(finding 'no duplicates')"
+  matches 'passed: *of which 0 were retried*look duplicated*' "$(finding 'nothing lost')"
   sed -i 's|.*/\* the mistake \*/|options.request_id = error->request_id;|' loop.c
   compile
   scenario 0 < <(manual_block '# retry.chaos')

@@ -45,6 +45,16 @@ between() { [ "$3" -ge "$1" ] && [ "$3" -le "$2" ] || { echo "$4: $3 is not from
   matches "*<strong>Passed</strong>*kill the leader of shard 1 (node $victim)*" "$(cat run/report.html)"
 }
 
+@test "a fault repeats on random nodes, and shard 0 is a target" {
+  simulate 0 "$SMALL" 'duration 4s' 'every 500ms pause a random node for 10ms' 'at 3.7s kill the leader of shard 0' 'expect no duplicates'
+  same 7 "$(grep -c '"begin".*random' run/nemesis.jsonl)"
+  between 2 3 "$(grep -o 'random node (node .)' run/nemesis.jsonl | sort -u | wc -l)" 'nodes that were hit'
+  same 3700 "$(first_ms leaders.jsonl '"shard":0,"leader":0')"
+  simulate 1 "$SMALL, a gateway" 'at 0s add a node' 'at 0s kill 4' 'at 0s kill the gateway' 'at 0s run true'
+  same 5 "$(grep -c 'not simulated' <<<"$stderr")"
+  grep -q 'failures="0" errors="1"' run/junit.xml
+}
+
 @test "maitre chaos runs an example in the simulator" {
   run -0 "$BIN/maitre" chaos run "$ROOT/client/chaos/scenarios/rolling-restart.chaos" --simulate --seed 5
   matches '*passed in the simulator, with seed 5*rolling-restart-1/report.html' "$output"

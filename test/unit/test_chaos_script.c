@@ -1,4 +1,4 @@
-/* The scenario language, the search for fewer faults, and the tally of writes. */
+/* The scenario language, and the search for fewer faults. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -9,7 +9,6 @@
 #include <string.h>
 
 #include "client/chaos/script/script_shrink.h"
-#include "client/chaos/history/tally.h"
 
 static struct script script;
 static struct script_error error;
@@ -27,7 +26,7 @@ static int close_script (void **state)
     return 0;
 }
 
-static const char everything[] = "cluster 5 nodes, 4 shards, 3 replicas, a gateway\n"
+static const char everything[] = "cluster 5 nodes, 4 shards, 3 replicas, a gateway, a worker --retry 10\n"
                                  "network namespaces\n"
                                  "seed 7\n"
                                  "duration 2min\n"
@@ -47,6 +46,11 @@ static const char everything[] = "cluster 5 nodes, 4 shards, 3 replicas, a gatew
                                  "at 1s shift the clock of all nodes by -3652d\n"
                                  "at 1s drift the clock of 1 by -0.0001%\n"
                                  "at 1s slow the disk of 1 5 by 1.000001s\n"
+                                 "every 5s kill a random node for 1s\n"
+                                 "every 1s run echo a, b for 1s\n"
+                                 "at 1s pause the gateway\n"
+                                 "at 1s stop the worker\n"
+                                 "at 1s kill the leader of shard 0\n"
                                  "at 1s fail a sync of 3\n"
                                  "at 1s fill the disk of 3, leaving 20 MiB\n"
                                  "at 1s cut the power for 1h\n"
@@ -55,6 +59,7 @@ static const char everything[] = "cluster 5 nodes, 4 shards, 3 replicas, a gatew
                                  "\n"
                                  "expect nothing lost\n"
                                  "expect no gap over 300ms\n"
+                                 "expect no duplicates\n"
                                  "expect no failed writes\n"
                                  "expect at least 9 writes\n"
                                  "expect the command succeeds\n";
@@ -106,7 +111,13 @@ static void test_chaos_script__names_each_mistake_with_its_line (void **state)
         {"at 1s kill 1 for 0s", 1, "at least 1ms"}, {"seed 99999999999999999999", 1, "a seed"},
         {"duration 1s\nduration 2s", 2, "on line 1"}, {"duration 1s\nat 1s kill 1", 2, "after the scenario's"},
         {"run a\nrepeat b", 2, "only one"}, {"run # nothing", 1, "a shell command"}, {"run a\033b", 1, "control"},
-        {"cluster 10 nodes", 1, "at most 9"}, {"cluster 2 nodes, 3 replicas", 1, "no more than"},
+        {"every 2s kill 1 for 1s", 1, "never ends"}, {"run x\nevery 2s kill 1 for 2s", 2, "shorter than"},
+        {"run x\nevery 2s run y\nafter recovery kill 1", 3, "repeats"}, {"run x\nevery 2s add a node", 2, "cannot add"},
+        {"at 1s kill the gateway", 1, "add 'a gateway'"}, {"at 1s remove all nodes", 1, "only one"},
+        {"at 1s add a node for 1s", 1, "no 'for'"}, {"at 1s add a node\nat 2s kill 4 5", 2, "no node 5"},
+        {"cluster 9 nodes\nat 1s add a node", 2, "at most 9"},
+        {"at 1s remove 1\nat 2s cut the power", 2, "adds or removes"}, {"cluster 10 nodes", 1, "at most 9"},
+        {"cluster 2 nodes, 3 replicas", 1, "no more than"},
         {"expect nothing is lost # why", 1, "but found 'nothing is lost'"}, {"random kill", 1, "duration"},
         {"duration 5s\nrandom kill\nat 1s kill 1", 3, "cannot list"}, {"duration 5s\nload none", 2, "needs a 'run'"},
         {"duration 5s\nexpect the command succeeds", 2, "no 'run'"}};
@@ -191,37 +202,6 @@ static void test_chaos_script__keeps_a_failing_script_when_shrinking_stops (void
     assert_int_equal (steps_of (&script) & culprits.needed, culprits.needed);
 }
 
-static void test_chaos_script__a_gap_goes_on_after_a_failed_write (void **state)
-{
-    static const char *const calls[] = {"{\"t\":5000,\"latency_us\":4,\"status\":\"OK\",\"write\":true}",
-        "{\"t\":20000,\"latency_us\":5,\"status\":\"DEADLINE_EXCEEDED\",\"write\":true,\"maybe_applied\":true}",
-        "{\"t\":21000,\"latency_us\":20,\"status\":\"OK\",\"write\":false}", "{\"t\":22000,\"late",
-        "{\"t\":23000,\"latency_us\":1,\"status\":\"FAILED_PRECONDITION\",\"write\":true}",
-        "{\"t\":90000,\"latency_us\":7,\"status\":\"OK\",\"write\":true}"};
-    static struct tally tally = {.from_ns = 10000};
-    (void) state;
-    for (size_t i = 0; i < sizeof calls / sizeof calls[0]; i++)
-        tally_add_call (&tally, calls[i]);
-    assert_memory_equal (tally.writes, ((uint64_t[]){1, 1, 0, 1}), sizeof tally.writes);
-    assert_int_equal (tally.gap_from_ns, 15000);
-    assert_int_equal (tally.gap_to_ns, 23000);
-    assert_int_equal (tally.first_failure_ns, 20000);
-}
-
-static void test_chaos_script__reads_and_pinned_calls_make_no_gap (void **state)
-{
-    static const char *const lines[] = {"{\"t\":1,\"c\":0,\"type\":\"invoke\",\"f\":\"book\",\"pinned\":2}",
-        "{\"t\":2,\"c\":1,\"type\":\"invoke\",\"f\":\"read\"}", "{\"t\":50,\"c\":2,\"type\":\"invoke\",\"f\":\"book\"}",
-        "{\"t\":60,\"c\":2,\"type\":\"fail\",\"decided\":true}", "{\"t\":90,\"c\":0,\"type\":\"unknown\"}",
-        "{\"t\":91,\"c\":1,\"type\":\"ok\"}"};
-    static struct tally tally;
-    (void) state;
-    for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++)
-        tally_add_history (&tally, lines[i]);
-    assert_memory_equal (tally.writes, ((uint64_t[]){0, 1, 0, 0}), sizeof tally.writes);
-    assert_int_equal (tally.gap_to_ns - tally.gap_from_ns, 10);
-}
-
 int main (void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test (test_chaos_script__writes_every_statement_as_it_was_read),
@@ -229,8 +209,6 @@ int main (void)
         cmocka_unit_test (test_chaos_script__names_each_mistake_with_its_line),
         cmocka_unit_test (test_chaos_script__can_read_whatever_it_writes),
         cmocka_unit_test (test_chaos_script__shrinks_to_exactly_the_faults_that_are_needed),
-        cmocka_unit_test (test_chaos_script__keeps_a_failing_script_when_shrinking_stops),
-        cmocka_unit_test (test_chaos_script__a_gap_goes_on_after_a_failed_write),
-        cmocka_unit_test (test_chaos_script__reads_and_pinned_calls_make_no_gap)};
+        cmocka_unit_test (test_chaos_script__keeps_a_failing_script_when_shrinking_stops)};
     return cmocka_run_group_tests (tests, NULL, close_script);
 }

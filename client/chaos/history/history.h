@@ -195,6 +195,10 @@ const char *json_read (struct bytes text, struct json_line *line);
 const struct json_field *json_find (const struct json_line *line, const char *key);
 /* A number that is a non-negative integer of at most 2^63. */
 bool json_u64 (const struct json_field *field, uint64_t *value);
+/* A member's text, which is empty if it is missing; whether that is `value`; its number, as json_u64 reads it. */
+struct bytes json_text_of (const struct json_line *line, const char *key);
+bool json_says (const struct json_line *line, const char *key, const char *value);
+bool json_number_of (const struct json_line *line, const char *key, uint64_t *value);
 
 /* The elements of an array one after another: *cursor starts as the array's text. False at its end. */
 struct json_cursor {

@@ -217,6 +217,23 @@ bool json_u64 (const struct json_field *field, uint64_t *value)
     return true;
 }
 
+struct bytes json_text_of (const struct json_line *line, const char *key)
+{
+    const struct json_field *field = json_find (line, key);
+    return field != NULL ? field->text : BYTES_LITERAL ("");
+}
+
+bool json_says (const struct json_line *line, const char *key, const char *value)
+{
+    return bytes_equal (json_text_of (line, key), bytes_text (value));
+}
+
+bool json_number_of (const struct json_line *line, const char *key, uint64_t *value)
+{
+    const struct json_field *field = json_find (line, key);
+    return field != NULL && json_u64 (field, value);
+}
+
 void json_open (struct json_cursor *cursor, struct bytes array)
 {
     maitre_assert (array.len >= 2 && array.data[0] == '[');

@@ -71,11 +71,12 @@ struct nemesis_node {
     enum node_state state;
     int space; /* descriptor of its network namespace, -1: ours */
     struct preload_chaos *chaos;
-    int owner;                                /* the family that holds it, -1: none */
-    bool may_halt;                            /* its disk was made to fail: exit 70 is right, at a start 7 */
-    bool may_refuse;                          /* its files were damaged: exit 6 is right */
-    bool stopping;                            /* it was sent SIGTERM: exit 0 is right */
-    uint64_t restart_ms;                      /* when to start it again after it halted; 0: not */
+    int owner;             /* the family that holds it, -1: none */
+    bool may_halt;         /* its disk was made to fail: exit 70 is right, at a start 7 */
+    bool may_refuse;       /* its files were damaged: exit 6 is right */
+    bool stopping;         /* it was sent SIGTERM: exit 0 is right */
+    bool leaving, removed; /* it is being removed, so it may exit; it has been, and never starts again */
+    uint64_t restart_ms;   /* when to start it again after it halted; 0: not */
     uint32_t starts, halts, refusals, deaths; /* deaths: that nothing asked for */
 };
 
@@ -102,6 +103,7 @@ struct nemesis_shard {
 struct nemesis_options {
     uint32_t nodes, seconds, clients, shards, replication, port, kills, pace;
     bool pinned;   /* the load sends some calls to a fixed node */
+    bool resizes;  /* nodes may be added and removed; `nodes` is then the highest number so far */
     bool scenario; /* the run comes from a scenario file */
     uint64_t seed;
     uint32_t families; /* bits */
@@ -133,10 +135,11 @@ struct nemesis {
     struct nemesis_fault *faults;                /* the active ones */
     struct nemesis_fault drawn[FAMILY_COUNT][2]; /* what each family's `on` has begun */
     struct nemesis_link_faults links[PROXY_ENDS][PROXY_ENDS];
-    uint32_t lines[FAMILY_COUNT]; /* the scenario's line that a family's notes belong to; 0: none */
-    uint32_t chosen;              /* the node whose disk a wipe must take; 0: it draws one */
-    struct script schedule;       /* the faults so far, counted from zero_ms */
+    uint32_t lines[FAMILY_COUNT + 1]; /* the scenario's line that a family's notes belong to; 0: none */
+    uint32_t chosen;                  /* the node whose disk a wipe must take; 0: it draws one */
+    struct script schedule;           /* the faults so far, counted from zero_ms */
     uint64_t zero_ms;
+    uint64_t faults_from_ms, faults_to_ms; /* the beginning of the first fault, and the end of the last */
     struct nemesis_shard shards[NEMESIS_SHARDS_MAX + 1];
     bool (*tick) (void *user); /* called by nemesis_tick, or NULL. False: the time for faults is over */
     void *tick_user;
@@ -198,6 +201,8 @@ struct child_setup {
 pid_t nemesis_spawn (const struct child_setup *setup);
 /* Exit code, 128 + signal, or -1: still running after timeout_ms (it then goes on). */
 int nemesis_wait (pid_t pid, uint64_t timeout_ms);
+/* Kills and reaps the child unless *pid is 0, which it is afterwards. */
+void nemesis_end (pid_t *pid);
 /* Spawns and waits; kills what takes longer. -1: it could not be started, took too long, or the run was interrupted. */
 int nemesis_program (const struct child_setup *setup, uint64_t timeout_ms);
 
@@ -221,6 +226,8 @@ void nemesis_enter (int space);
 /* ---- nemesis_node.c: the nodes */
 
 bool nemesis_cluster_create (struct nemesis *run);
+/* Prepares for a node whose configuration exists. */
+bool nemesis_node_init (struct nemesis *run, uint32_t node);
 /* Replaces a piece of text in the node's configuration. */
 bool nemesis_configure (struct nemesis *run, uint32_t node, const char *from, const char *to);
 bool nemesis_node_start (struct nemesis *run, uint32_t node);

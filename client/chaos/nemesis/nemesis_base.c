@@ -141,7 +141,7 @@ void nemesis_note (struct nemesis *run, const char *event, int family, const cha
         "{\"t\":%llu,\"time\":\"%s.%03ld\",\"event\":\"%s\",\"fault\":\"%s\",\"what\":", (unsigned long long) now_ns,
         time, wall.tv_nsec / 1000000, event, name);
     nemesis_put_json (run->journal, text);
-    if (family != FAMILY_COUNT && run->lines[family] != 0)
+    if (run->lines[family] != 0)
         fprintf (run->journal, ",\"line\":%u", run->lines[family]);
     fputs ("}\n", run->journal);
     fflush (run->journal);

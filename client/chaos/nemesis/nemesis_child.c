@@ -79,6 +79,13 @@ int nemesis_wait (pid_t pid, uint64_t timeout_ms)
     }
 }
 
+void nemesis_end (pid_t *pid)
+{
+    if (*pid > 0 && kill (*pid, SIGKILL) == 0)
+        nemesis_wait (*pid, NEMESIS_READY_MS);
+    *pid = 0;
+}
+
 int nemesis_program (const struct child_setup *setup, uint64_t timeout_ms)
 {
     pid_t pid = nemesis_spawn (setup);

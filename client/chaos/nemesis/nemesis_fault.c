@@ -40,6 +40,8 @@ void nemesis_schedule_start (struct nemesis *run)
 static void record_begin (struct nemesis *run, struct nemesis_fault *fault, uint64_t began_ms)
 {
     struct script_step step = {.delay_ms = began_ms - run->zero_ms, .fault = fault->fault};
+    if (run->faults_from_ms == 0)
+        run->faults_from_ms = began_ms;
     fault->recorded = script_add_step (&run->schedule, &step) ? run->schedule.steps_count : 0;
     if (fault->recorded == 0)
         nemesis_say ("warning: the schedule is full, so schedule.chaos will lack this fault");
@@ -47,7 +49,9 @@ static void record_begin (struct nemesis *run, struct nemesis_fault *fault, uint
 
 static void record_end (struct nemesis *run, struct nemesis_fault *fault)
 {
-    if (fault->recorded != 0 && fault->fault.kind != SCRIPT_WIPE) {
+    if (fault->recorded != 0)
+        run->faults_to_ms = nemesis_now_ms ();
+    if (fault->recorded != 0 && !script_ends_by_itself (&fault->fault)) {
         struct script_step *step = &run->schedule.steps[fault->recorded - 1];
         uint64_t lasted_ms = nemesis_now_ms () - run->zero_ms - step->delay_ms;
         step->duration_ms = lasted_ms > 0 ? lasted_ms : 1;
@@ -92,8 +96,11 @@ bool nemesis_schedule_save (struct nemesis *run, const struct script *script)
 
 static bool cuts (const struct nemesis_fault *fault, uint32_t from, uint32_t to)
 {
-    return (has (fault->nodes, from) && has (fault->others, to)) ||
-           (fault->fault.kind == SCRIPT_PARTITION && has (fault->nodes, to) && has (fault->others, from));
+    uint32_t others = fault->others;
+    if (fault->fault.other.kind == SCRIPT_REST) /* includes the nodes that are added meanwhile */
+        others |= ~(fault->nodes | SCRIPT_CLIENTS);
+    return (has (fault->nodes, from) && has (others, to)) ||
+           (fault->fault.kind == SCRIPT_PARTITION && has (fault->nodes, to) && has (others, from));
 }
 
 static int64_t larger (int64_t a, int64_t b)
@@ -240,7 +247,7 @@ static void end_on_node (struct nemesis *run, enum script_fault_kind kind, uint3
 bool nemesis_fault_begin (struct nemesis *run, struct nemesis_fault *fault)
 {
     uint64_t began_ms = nemesis_now_ms ();
-    bool effective = has (fault->nodes, 0); /* the clients alone can be one side of a partition */
+    bool effective = fault->fault.kind != SCRIPT_FILL_DISK;
     /* Nodes that are killed together die at the same moment; only then is each one waited for. */
     for (uint32_t node = 1; node <= run->options.nodes && fault->fault.kind == SCRIPT_KILL; node++)
         if (has (fault->nodes, node) && run->nodes[node].state != NODE_DOWN)

@@ -45,6 +45,13 @@ static bool map_chaos (struct nemesis *run, uint32_t node)
     return run->nodes[node].chaos != NULL;
 }
 
+bool nemesis_node_init (struct nemesis *run, uint32_t node)
+{
+    run->nodes[node].number = node;
+    run->nodes[node].owner = -1;
+    return map_chaos (run, node);
+}
+
 bool nemesis_cluster_create (struct nemesis *run)
 {
     const struct nemesis_options *options = &run->options;
@@ -65,12 +72,9 @@ bool nemesis_cluster_create (struct nemesis *run)
         return false;
     }
     run->token[strcspn (run->token, "\n")] = '\0';
-    for (uint32_t node = 1; node <= options->nodes; node++) {
-        run->nodes[node].number = node;
-        run->nodes[node].owner = -1;
-        if (!map_chaos (run, node))
+    for (uint32_t node = 1; node <= options->nodes; node++)
+        if (!nemesis_node_init (run, node))
             return false;
-    }
     return true;
 }
 
@@ -118,7 +122,7 @@ bool nemesis_node_start (struct nemesis *run, uint32_t node)
     struct nemesis_node *self = &run->nodes[node];
     char config[NEMESIS_PATH], log[NEMESIS_PATH], data[NEMESIS_PATH];
     bool power = (run->options.families >> FAMILY_POWER & 1) != 0;
-    if (self->state != NODE_DOWN)
+    if (self->state != NODE_DOWN || self->removed)
         return true;
     if (!file_of (run, node, ".conf", config) || !file_of (run, node, ".log", log) ||
         !nemesis_data_of (run, node, data))
@@ -201,6 +205,8 @@ static void died (struct nemesis *run, struct nemesis_node *self, int code)
         self->restart_ms = self->owner < 0 ? nemesis_now_ms () : 0;
         return;
     }
+    if (self->leaving && (code == 0 || code == REFUSED_FOLDER))
+        return;
     if ((code == HALTED || code == DISK_REFUSED) && self->may_halt && strcmp (line, "maitred: ") != 0) {
         self->halts++;
         atomic_store (&self->chaos->sync_fail, 0); /* a bad sector, not a dead disk: the node must come back */
@@ -304,7 +310,7 @@ bool nemesis_nodes_ready (struct nemesis *run, uint64_t timeout_ms)
     uint64_t end_ms = nemesis_now_ms () + timeout_ms;
     for (uint32_t node = 1; node <= run->options.nodes;) {
         nemesis_nodes_watch (run);
-        if (nemesis_node_ready (run, node)) {
+        if (run->nodes[node].removed || nemesis_node_ready (run, node)) {
             node++;
             continue;
         }

@@ -107,8 +107,8 @@ static bool judge_open (struct nemesis *run, struct judge *judge)
 static bool load_start (struct nemesis *run, struct judge *judge)
 {
     const char *const argv[] = {judge->load, "--workloads", run->options.workloads, "--clients", judge->clients,
-        "--seconds", judge->seconds, "--seed", judge->seed, "--reach", REACH_S, "--history", run->history, "--pace",
-        judge->pace, "--pinned", run->options.pinned ? "1" : "0", NULL};
+        "--seconds", judge->seconds, "--seed", judge->seed, "--reach", run->options.resizes ? "0" : REACH_S,
+        "--history", run->history, "--pace", judge->pace, "--pinned", run->options.pinned ? "1" : "0", NULL};
     struct child_setup setup = {
         .argv = argv, .space = run->client_space, .more = judge->environment, .out = judge->out, .err = judge->out};
     run->load = nemesis_spawn (&setup);

@@ -229,6 +229,8 @@ bool nemesis_network_open (struct nemesis *run)
     if (run->proxy_setup == NULL)
         return false;
     run->proxy_setup->ends = options->nodes + 1 + (options->families >> FAMILY_JOIN & 1); /* one for who joins */
+    if (options->resizes)
+        run->proxy_setup->ends = PROXY_ENDS;
     run->proxy_setup->port = options->port;
     run->proxy_setup->seed = options->seed;
     if (options->network != NETWORK_PROXY) {

@@ -7,6 +7,7 @@
  *   report_page.c       the page, with its verdict and tables
  *   report_chart.c      the timeline, as SVG
  *   report_violation.c  the operations around a violation
+ *   report_junit.c      the checks as JUnit XML
  *   report_html.c       escaping, and numbers for people
  *
  * A report owns everything that it points to. Not thread-safe. Times are CLOCK_MONOTONIC, as in all files of a run.
@@ -150,8 +151,10 @@ void report_destroy (struct report **report);
 uint64_t report_round_step (uint64_t least);
 void report_series_compute (const struct report *report, struct report_series *series);
 
-/* ---- report_page.c, report_chart.c, report_violation.c */
+/* ---- report_page.c, report_junit.c, report_chart.c, report_violation.c */
 
+enum report_result report_overall_result (const struct report *report);
+void report_junit_write (FILE *out, const struct report *report);
 void report_page_write (FILE *out, const struct report *report);
 void report_chart_faults (FILE *out, const struct report *report);
 void report_chart_throughput (FILE *out, const struct report *report, const struct report_series *series);

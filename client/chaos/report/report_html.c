@@ -1,4 +1,4 @@
-/* Text and numbers as HTML.
+/* Text and numbers as HTML. The text is valid XML too.
  */
 #include "schemas/runtime/codec.h"
 #include "client/chaos/report/report.h"
@@ -20,7 +20,8 @@ void report_html_text (FILE *out, const char *text)
     for (size_t written = 0; left > 0 && written < REPORT_TEXT_MAX; written++) {
         size_t len = character_length (text, left);
         unsigned char first = (unsigned char) text[0];
-        if (len == 0 || first == 0x7f || (first < ' ' && first != '\n' && first != '\t'))
+        bool noncharacter = strncmp (text, "\xef\xbf\xbe", 3) == 0 || strncmp (text, "\xef\xbf\xbf", 3) == 0;
+        if (len == 0 || noncharacter || first == 0x7f || (first < ' ' && first != '\n' && first != '\t'))
             fputs ("&#xfffd;", out);
         else if (strchr ("&<>\"'", first) != NULL)
             fprintf (out, "&#%u;", first);
@@ -31,7 +32,7 @@ void report_html_text (FILE *out, const char *text)
         left -= len;
     }
     if (left > 0)
-        fprintf (out, "&hellip; (%s more bytes)", report_count (left).text);
+        fprintf (out, "&#8230; (%s more bytes)", report_count (left).text);
 }
 
 void report_html_omitted (FILE *out, size_t shown, size_t total, const char *things, const char *file)

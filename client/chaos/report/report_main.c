@@ -16,20 +16,21 @@ static const char usage[] = "usage: chaos_report DIR\n"
                             "Writes DIR/report.html from the files of the chaos run in DIR: the verdict, the\n"
                             "faults, throughput and latency over time, the leaders, and the operations around\n"
                             "a violation. If a file is corrupt or missing, the report says that it is partial.\n"
+                            "Also writes the checks to DIR/junit.xml.\n"
                             "\n"
                             "Exit status: 0 written, whatever the run's verdict; 1 the report could not be\n"
                             "written; 2 usage error, or DIR is not the folder of a run.\n";
 
 /* An earlier report stays until the new one is complete. */
-static bool write_report (const struct report *report)
+static bool write_file (const struct report *report, const char *name, void (*put) (FILE *, const struct report *))
 {
     char path[REPORT_PATH_SIZE], temporary[REPORT_PATH_SIZE];
-    snprintf (path, sizeof path, "%s/report.html", report->dir);
-    snprintf (temporary, sizeof temporary, "%s/report.html.new", report->dir);
+    snprintf (path, sizeof path, "%s/%s", report->dir, name);
+    snprintf (temporary, sizeof temporary, "%s/%s.new", report->dir, name);
     FILE *out = fopen (temporary, "we");
     bool written = out != NULL;
     if (out != NULL) {
-        report_page_write (out, report);
+        put (out, report);
         written = ferror (out) == 0;
         written = fclose (out) == 0 && written && rename (temporary, path) == 0;
     }
@@ -59,7 +60,10 @@ int main (int argc, char **argv)
     if (report->files == 0)
         fprintf (stderr, "error: %s has no nemesis.jsonl or history.jsonl; give the folder of a chaos run\n", dir);
     else
-        code = write_report (report) ? WRITTEN : NOT_WRITTEN;
+        code = write_file (report, "report.html", report_page_write) &&
+                       write_file (report, "junit.xml", report_junit_write)
+                   ? WRITTEN
+                   : NOT_WRITTEN;
     for (size_t i = 0; code == WRITTEN && i < report->problems_count; i++)
         fprintf (stderr, "warning: the report is partial. %s\n", report->problems[i]);
     report_destroy (&report);

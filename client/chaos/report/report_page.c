@@ -72,7 +72,7 @@ static enum report_result checker_result (const struct report *report)
     return report->check.verdict == SEARCH_FINE && !report->check.incomplete ? REPORT_PASSED : REPORT_INCONCLUSIVE;
 }
 
-static enum report_result overall_result (const struct report *report)
+enum report_result report_overall_result (const struct report *report)
 {
     if (report->result == REPORT_FAILED || checker_result (report) == REPORT_FAILED || report->defects > 0 ||
         first_with (report, REPORT_FAILED) != NULL)
@@ -126,7 +126,7 @@ static void write_title (FILE *out, const struct report *report, const char *ver
 static void write_verdict (FILE *out, const struct report *report)
 {
     static const char *const words[] = {"", "Passed", "Failed", "Inconclusive"};
-    enum report_result result = overall_result (report);
+    enum report_result result = report_overall_result (report);
     write_title (out, report, words[result]);
     fprintf (out, "<div class=\"verdict %s\"><strong>%s</strong>\n<p>", result_classes[result], words[result]);
     write_reason (out, report, result);
@@ -226,7 +226,8 @@ static void write_faults (FILE *out, const struct report *report)
         fputs ("</details>\n", out);
     report_chart_faults (out, report);
     fprintf (out, "<p class=note>The charts are shaded while a fault is active.%s</p>\n",
-        overall_result (report) == REPORT_FAILED ? " Dashed red lines mark the failed checks that have a time." : "");
+        report_overall_result (report) == REPORT_FAILED ? " Dashed red lines mark the failed checks that have a time."
+                                                        : "");
 }
 
 static void write_series (FILE *out, const struct report *report, const struct report_series *series, const char *name)

@@ -4,6 +4,7 @@
 
 #include "schemas/runtime/assert.h"
 #include "client/chaos/history/history_reading.h"
+#include "client/chaos/history/trace.h"
 #include "client/chaos/report/report.h"
 
 #define TIME_MAX_NS (UINT64_MAX >> 1)
@@ -196,25 +197,13 @@ static void add_call (struct report *report, struct report_series *series, struc
     extend_to (report, call.period.end_ns);
 }
 
-static enum history_end call_end (const struct json_line *line)
-{
-    static const char *const failures[] = {
-        "UNAVAILABLE", "DEADLINE_EXCEEDED", "RESOURCE_EXHAUSTED", "CANCELLED", "INTERNAL", "UNKNOWN", "DATA_LOSS"};
-    if (report_json_is (line, "maybe_applied", "true"))
-        return HISTORY_UNKNOWN;
-    for (size_t i = 0; i < sizeof failures / sizeof failures[0]; i++)
-        if (report_json_is (line, "status", failures[i]))
-            return HISTORY_FAILED;
-    return report_json_is (line, "status", "OK") ? HISTORY_OK : HISTORY_REFUSED;
-}
-
 static bool take_call (struct report *report, const struct json_line *line)
 {
-    uint64_t end_ns = 0, latency_us = 0;
-    if (!report_json_u64 (line, "t", TIME_MAX_NS, &end_ns) ||
-        !report_json_u64 (line, "latency_us", end_ns / 1000, &latency_us) || json_find (line, "status") == NULL)
+    struct trace_call call;
+    if (!trace_parse (line, &call) || call.end_ns > TIME_MAX_NS)
         return false;
-    add_call (report, &report->own, (struct report_call){{end_ns - latency_us * 1000, end_ns}, call_end (line)});
+    if (call.ended)
+        add_call (report, &report->own, (struct report_call){{call.begin_ns, call.end_ns}, call.end});
     return true;
 }
 

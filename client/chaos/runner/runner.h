@@ -6,7 +6,9 @@
  *   runner_folder.c    a run's process and folder        runner_command.c   the user's commands
  *   runner_run.c       one run from start to end         runner_findings.c  expectations and implied checks
  *   runner_shrink.c    repeated runs with fewer faults   runner_result.c    the summary and result.json
- *   runner_providers.c the shards of named providers
+ *   runner_providers.c the shards of named providers     runner_services.c  the gateway and the worker
+ *   runner_members.c   adding and removing nodes         runner_play.c      the playground's keys, as steps
+ *   runner_screen.c    the playground's terminal
  *
  * Invariants
  *   1. No process outlives the run, however it ends. That includes everything that the user's commands started.
@@ -26,13 +28,24 @@
 #define RUNNER_DETAIL_SIZE 900
 #define RUNNER_ROLES_FILE "roles.chaos" /* the schedule with the leaders and followers that the scenario names */
 #define RUNNER_FINDINGS_MAX (SCRIPT_EXPECTATIONS_MAX + SCRIPT_COMMANDS_MAX + 8)
+#define RUNNER_GATEWAY_CALLS "gateway-calls.jsonl"
+
+struct runner;
+
+/* Somebody who adds and ends steps while the run is under way. */
+struct runner_driver {
+    uint32_t steps_max;
+    bool (*tick) (struct runner *runner); /* false: the time for faults is over */
+    void (*finish) (struct runner *runner);
+};
 
 struct runner_options {
     const char *file, *dir;
     const char *text; /* of the file */
     char bin[NEMESIS_PATH];
     bool json, keep, simulate, has_seed, has_shrink;
-    uint64_t seed, shrink_runs;
+    uint64_t seed, shrink_runs, nodes;
+    const struct runner_driver *driver; /* NULL: the file has all steps */
 };
 
 /* What a run tells the process that started it. */
@@ -47,6 +60,7 @@ struct runner_progress { /* shared with the keeper */
     _Atomic uint32_t runs, failures;
     _Atomic int first_code;                   /* of the first failure: the exit status, or 128 + signal */
     _Atomic uint64_t first_ns, first_log_end; /* when it ended, and the size of the log then */
+    _Atomic uint64_t last_ns;                 /* when its last run ended */
     _Atomic bool finish;                      /* a `repeat` starts no further run */
     _Atomic bool stopped;                     /* the SIGTERM at the end of the duration killed it */
     _Atomic bool done;
@@ -61,6 +75,27 @@ struct runner_command {
     bool terminated, timed_out;
 };
 
+/* ---- the gateway or the worker */
+
+struct runner_service {
+    pid_t pid;   /* 0: it is not running */
+    bool wanted; /* the scenario has it, and it has not ended by itself */
+    bool paused, stopping;
+};
+
+/* ---- the node that is being added or removed */
+
+enum runner_change_stage { CHANGE_INVITE, CHANGE_JOIN, CHANGE_FILL, CHANGE_REMOVE };
+
+struct runner_change {
+    struct runner_step *step; /* NULL: there is none */
+    enum runner_change_stage stage;
+    uint32_t node;
+    pid_t pid; /* of the stage's command; 0: none */
+    uint64_t again_ms;
+    char invitation[2048], answer[32768];
+};
+
 /* ---- steps */
 
 enum runner_step_state { STEP_WAITING, STEP_DUE, STEP_ACTIVE, STEP_ENDED, STEP_MISSED };
@@ -69,12 +104,16 @@ struct runner_step {
     const struct script_step *line;
     enum runner_step_state state;
     uint64_t due_ms, retry_ms, began_ms, ended_ms;
-    uint32_t shards[2]; /* of its target and of the other side; 0: none, or not known yet */
+    uint32_t shards[2]; /* of its target and of the other side; 0 for a provider: not known yet */
+    uint32_t times;     /* that its fault has begun */
     uint32_t recorded;  /* its position in the schedule, from 1 */
     bool printed;       /* its text has appeared in the command's output */
     struct nemesis_fault fault;
-    const char *obstacle; /* why it has not begun (static storage) */
-    const char *missing;  /* the provider that was not found, if that is the obstacle */
+    struct script_command shell; /* these two: for SCRIPT_COMMAND */
+    struct runner_command command;
+    char failure[RUNNER_DETAIL_SIZE]; /* of its command, or of its change of nodes; "": none */
+    const char *obstacle;             /* why it has not begun (static storage) */
+    const char *missing;              /* the provider that was not found, if that is the obstacle */
 };
 
 /* ---- findings */
@@ -93,6 +132,7 @@ struct runner_finding {
 struct runner_audit {
     bool complete;
     uint64_t kept, lost, unchecked, retried, unknown, unknown_applied, first_lost_ns;
+    uint64_t compared, uncompared, duplicates, first_duplicate_ns;
 };
 
 struct runner {
@@ -101,7 +141,10 @@ struct runner {
     struct nemesis nemesis;
     struct runner_step *steps;
     struct runner_command commands[SCRIPT_COMMANDS_MAX], *main; /* main: the `run` or `repeat`, or NULL */
-    pid_t gateway;
+    struct runner_service gateway, worker;
+    pid_t recorder;
+    char recorder_url[32];
+    struct runner_change change;
     struct {
         pid_t pid;         /* 0: none is under way */
         uint32_t position; /* two for each step: its target, and the other side */
@@ -151,10 +194,39 @@ bool runner_providers_open (struct runner *runner);
 void runner_providers_advance (struct runner *runner);
 void runner_providers_close (struct runner *runner);
 
+/* ---- runner_play.c */
+/* Makes the scenario that a playground begins with, which the caller must close, and sets the driver. False: no memory. */
+bool runner_play_open (struct runner_options *options, struct script *script);
+
+/* ---- runner_screen.c */
+/* Remembers the terminal's settings, before the run's process starts. False: there is no terminal. */
+bool runner_screen_init (void);
+/* Takes over the terminal at its first call, and keeps it up to date. Returns the key that was pressed, or 0. */
+char runner_screen_update (struct runner *runner, uint32_t selected, const char *message);
+/* Gives the terminal back, if this process or the run's has taken it. */
+void runner_screen_close (void);
+
+/* ---- runner_services.c */
+/* Starts those that the scenario has. False: it has said why not. */
+bool runner_services_open (struct runner *runner);
+/* Brings them into the state that the active faults ask for. */
+void runner_services_settle (struct runner *runner);
+bool runner_services_ready (const struct runner *runner);
+/* Waits until they are ready. If they are not in time, that is noted as broken. */
+void runner_services_await (struct runner *runner);
+void runner_services_close (struct runner *runner);
+
+/* ---- runner_members.c: one change at a time. It is over when change.step is NULL again */
+void runner_members_begin (struct runner *runner, struct runner_step *step);
+void runner_members_advance (struct runner *runner);
+void runner_members_abandon (struct runner *runner);
+
 /* ---- runner_steps.c */
 bool runner_steps_open (struct runner *runner);
 /* Begins and ends the faults that are due. Returns when the last step changed, or 0 if more is to come. */
 uint64_t runner_steps_advance (struct runner *runner);
+/* The active step of that kind that has hit the node, or NULL. */
+const struct runner_step *runner_steps_find (const struct runner *runner, uint32_t node, enum script_fault_kind kind);
 /* Ends the active faults, and leaves the schedule in the words of the scenario. */
 void runner_steps_finish (struct runner *runner);
 /* Saves schedule.chaos with the nodes that were hit, and RUNNER_ROLES_FILE if a leader or a follower was. */
@@ -169,6 +241,8 @@ bool runner_command_wait (struct runner *runner, struct runner_command *command,
 void runner_command_finish (struct runner *runner, struct runner_command *command);
 /* Kills it, and whatever it left running in the background. */
 void runner_command_close (struct runner_command *command);
+/* The same, and forgets its result. */
+void runner_command_reset (struct runner_command *command);
 /* How it first failed: the exit status and its last line of output. */
 void runner_command_failure (const struct runner_command *command, char *out, size_t size);
 

@@ -54,6 +54,7 @@ static void count_run (const struct runner_command *command, int code)
         progress->first_log_end = stat (command->log, &log) == 0 ? (uint64_t) log.st_size : 0;
     }
     progress->failures += code != 0 ? 1 : 0;
+    progress->last_ns = nemesis_now_ns ();
     progress->runs++;
     if (code != 0 && command->line->kind == SCRIPT_REPEAT)
         nemesis_sleep_ms (RETRY_AFTER_FAILURE_MS);
@@ -104,8 +105,11 @@ static void become_keeper (struct runner *runner, const struct runner_command *c
     prctl (PR_SET_NAME, "chaos_keeper");
     if (prctl (PR_SET_CHILD_SUBREAPER, 1) != 0 || prctl (PR_SET_PDEATHSIG, SIGTERM) != 0 || getppid () != parent)
         _exit (1);
-    if (command->line->kind != SCRIPT_CHECK)
+    if (command->line->kind != SCRIPT_CHECK && command->line->kind != SCRIPT_STEP) {
         setenv ("MAITRE_TRACE_FILE", runner->calls, 1);
+        if (runner->script->gateway)
+            setenv ("MAITRE_URL", runner->recorder_url, 1);
+    }
     umask (runner->user_mask);
     const char *const argv[] = {"/bin/sh", "-c", command->line->text, NULL};
     struct child_setup setup = {.argv = argv,
@@ -122,7 +126,8 @@ bool runner_command_start (struct runner *runner, struct runner_command *command
     static const char *const logs[] = {[SCRIPT_SETUP] = "setup.log",
         [SCRIPT_RUN] = "command.log",
         [SCRIPT_REPEAT] = "command.log",
-        [SCRIPT_CHECK] = "check.log"};
+        [SCRIPT_CHECK] = "check.log",
+        [SCRIPT_STEP] = "steps.log"};
     struct stat log;
     if (!nemesis_path (command->log, runner->nemesis.options.dir, logs[command->line->kind]))
         return false;
@@ -176,6 +181,14 @@ void runner_command_close (struct runner_command *command)
     kill (command->keeper, SIGTERM);
     nemesis_wait (command->keeper, FINISH_MS);
     command->keeper = 0;
+}
+
+void runner_command_reset (struct runner_command *command)
+{
+    runner_command_close (command);
+    if (command->progress != NULL)
+        munmap (command->progress, sizeof *command->progress);
+    *command = (struct runner_command){0};
 }
 
 /* The last line before the first failure, without anything that a terminal would interpret. */

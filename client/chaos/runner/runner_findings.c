@@ -6,7 +6,15 @@
 #include "client/chaos/runner/runner.h"
 
 /* The kinds of findings that are not expectations. */
-enum { KIND_HISTORY = SCRIPT_EXPECTATIONS_MAX, KIND_WRITES, KIND_COMMAND, KIND_CLUSTER, KIND_FAULTS, KIND_CHECK };
+enum {
+    KIND_HISTORY = SCRIPT_EXPECTATIONS_MAX,
+    KIND_WRITES,
+    KIND_COMMAND,
+    KIND_CLUSTER,
+    KIND_FAULTS,
+    KIND_EMPTY,
+    KIND_CHECK
+};
 _Static_assert(KIND_CHECK + SCRIPT_COMMANDS_MAX <= 64, "each kind has a bit");
 
 typedef unsigned long long count_t;
@@ -44,16 +52,28 @@ static count_t all_writes (const struct tally *tally)
            tally->writes[HISTORY_UNKNOWN];
 }
 
-/* False: there are none, so the finding cannot be checked. */
+/* An expectation fails then, but in a way of its own, which shrinking must not mistake for the real failure. */
+static void nothing_to_judge (struct runner_finding *finding, const char *why)
+{
+    finding->result = finding->line != 0 ? RUNNER_FAILED : RUNNER_UNCHECKED;
+    finding->kind = KIND_EMPTY;
+    describe (finding, "nothing to judge: %s", why);
+}
+
+static bool has_seen (const struct runner *runner, struct runner_finding *finding, count_t count, const char *none)
+{
+    if (count > 0)
+        return true;
+    nothing_to_judge (finding, none);
+    describe (finding, " of %s was seen", writer (runner));
+    if (runner->main != NULL)
+        describe (finding, "; only calls through libmaitre, maitre or $MAITRE_URL can be seen");
+    return false;
+}
+
 static bool has_writes (const struct runner *runner, struct runner_finding *finding)
 {
-    if (all_writes (&runner->tally) > 0)
-        return true;
-    finding->result = RUNNER_UNCHECKED;
-    describe (finding, "no write of %s was seen", writer (runner));
-    if (runner->main != NULL)
-        describe (finding, "; only calls through libmaitre, maitre or the scenario's gateway can be seen");
-    return false;
+    return has_seen (runner, finding, all_writes (&runner->tally), "no write");
 }
 
 static void find_history (const struct runner *runner, struct runner_finding *finding)
@@ -73,13 +93,15 @@ static void find_history (const struct runner *runner, struct runner_finding *fi
         finding->result = RUNNER_UNCHECKED;
         describe (finding, "the history could not be checked completely; see load.log, feed.log and verdict.txt");
     } else if (nemesis_json_number (verdict, "entities") == 0) {
-        finding->result = RUNNER_UNCHECKED;
-        describe (finding, "the load made no booking and no order");
+        nothing_to_judge (finding, "the load made no booking and no order");
     } else {
         describe (finding,
-            "the load's %llu calls are linearizable, including the final reads of its %llu bookings and orders",
+            "the load's %llu calls are linearizable, including the final reads of its %llu bookings and orders; "
+            "of %llu acknowledged bookings, %llu were lost and %llu double-sold",
             (count_t) nemesis_json_number (verdict, "operations"),
-            (count_t) nemesis_json_number (verdict, "entities_read"));
+            (count_t) nemesis_json_number (verdict, "entities_read"),
+            (count_t) nemesis_json_number (verdict, "bookings"), (count_t) nemesis_json_number (verdict, "lost"),
+            (count_t) nemesis_json_number (verdict, "double_sold"));
     }
 }
 
@@ -94,8 +116,8 @@ static void describe_unknown (const struct runner_audit *audit, struct runner_fi
     if (audit->unknown > 0)
         describe (finding, "; the cluster applied %llu of the other %llu", (count_t) audit->unknown_applied,
             (count_t) audit->unknown);
-    if (audit->unknown_applied > 0)
-        describe (finding, ". If the command sent those again under a new request id, it made duplicates");
+    if (audit->duplicates > 0)
+        describe (finding, ". Some look duplicated, which fails 'expect no duplicates'");
 }
 
 static void find_command_writes (const struct runner *runner, struct runner_finding *finding)
@@ -115,8 +137,7 @@ static void find_command_writes (const struct runner *runner, struct runner_find
         describe (finding, "the command's writes could not be looked up in the cluster");
         return;
     } else if (audit->kept == 0) {
-        finding->result = RUNNER_UNCHECKED;
-        describe (finding, "the command has no acknowledged write that can be looked up");
+        nothing_to_judge (finding, "the command has no acknowledged write that can be looked up");
     } else {
         describe (finding, "%llu writes that were acknowledged to the command were found again by their request ids",
             (count_t) audit->kept);
@@ -129,17 +150,45 @@ static void find_command_writes (const struct runner *runner, struct runner_find
     describe_unknown (audit, finding);
 }
 
+static void find_duplicates (const struct runner *runner, struct runner_finding *finding)
+{
+    const struct runner_audit *audit = &runner->audit;
+    count_t unknown = runner->tally.writes[HISTORY_UNKNOWN];
+    if (!has_writes (runner, finding))
+        return;
+    if (audit->duplicates > 0) {
+        finding->result = RUNNER_FAILED;
+        finding->from_ns = finding->to_ns = audit->first_duplicate_ns;
+        describe (finding,
+            "%llu of the command's writes took effect although it got no answer, and again when it sent the "
+            "same under a new request id or Idempotency-Key; audit.log lists them",
+            (count_t) audit->duplicates);
+    } else if (!audit->complete || audit->uncompared > 0) {
+        finding->result = RUNNER_UNCHECKED;
+        describe (finding, "not all of the command's writes could be looked up in the cluster");
+    } else if (audit->compared == 0) {
+        nothing_to_judge (finding, "the command has no applied write that can be looked up and compared");
+    } else {
+        describe (finding, "none of %llu applied writes repeats an unanswered one; %llu had an unknown outcome%s",
+            (count_t) audit->compared, unknown, unknown == 0 ? ", so the command's retries were not tested" : "");
+    }
+}
+
 static void find_gap (const struct runner *runner, struct runner_finding *finding, uint64_t limit_ms)
 {
     const struct tally *tally = &runner->tally;
-    if (!has_writes (runner, finding))
+    if (!has_seen (runner, finding, tally->calls, "no call"))
         return;
+    if (tally->calls_during_faults == 0 && tally->faults_to_ns > tally->faults_from_ns + limit_ms * 1000000) {
+        nothing_to_judge (finding, "the command made no call during the faults");
+        return;
+    }
     finding->from_ns = tally->gap_from_ns;
     finding->to_ns = tally->gap_to_ns;
     uint64_t gap_ns = tally->gap_to_ns - tally->gap_from_ns;
     finding->result = gap_ns > limit_ms * 1000000 ? RUNNER_FAILED : RUNNER_PASSED;
-    describe (finding, "the longest wait among %s's %llu writes was %.1f ms, from %.3f s", writer (runner),
-        all_writes (tally), (double) gap_ns / 1e6, seconds (runner, tally->gap_from_ns));
+    describe (finding, "the longest wait among %s's %llu calls was %.1f ms, from %.3f s", writer (runner),
+        (count_t) tally->calls, (double) gap_ns / 1e6, seconds (runner, tally->gap_from_ns));
 }
 
 static void find_failed_writes (const struct runner *runner, struct runner_finding *finding)
@@ -147,6 +196,10 @@ static void find_failed_writes (const struct runner *runner, struct runner_findi
     const struct tally *tally = &runner->tally;
     if (!has_writes (runner, finding))
         return;
+    if (tally->first_failure_ns == 0 && tally->last_write_ns < tally->faults_from_ns) {
+        nothing_to_judge (finding, "the command made its last write before the first fault");
+        return;
+    }
     describe (finding,
         "of %s's writes, %llu were acknowledged, %llu were refused, %llu failed and %llu had an unknown outcome",
         writer (runner), (count_t) tally->writes[HISTORY_OK], (count_t) tally->writes[HISTORY_REFUSED],
@@ -186,9 +239,8 @@ static void find_exit (
     } else if (repeats) {
         describe (finding, "all of its %u runs exited with status 0", progress->runs);
     } else if (progress->stopped) {
-        finding->result = RUNNER_UNCHECKED;
-        finding->optional = finding->line == 0;
-        describe (
+        finding->optional = true;
+        nothing_to_judge (
             finding, "it was still running after the duration and was stopped by SIGTERM, so it has no exit status");
     } else {
         describe (finding, "it exited with status 0%s", command->terminated ? " after it was sent SIGTERM" : "");
@@ -239,9 +291,16 @@ static void find_faults (const struct runner *runner, struct runner_finding *fin
 {
     const struct runner_step *first = NULL;
     uint32_t missed = 0, injected = count_injected (runner), lines = runner->nemesis.schedule.steps_count;
-    for (uint32_t i = 0; i < runner->script->steps_count; i++)
-        if (runner->steps[i].state != STEP_ENDED && missed++ == 0)
-            first = &runner->steps[i];
+    for (uint32_t i = 0; i < runner->script->steps_count; i++) {
+        const struct runner_step *step = &runner->steps[i];
+        if (step->failure[0] != '\0') {
+            finding->result = RUNNER_FAILED;
+            describe (finding, "on line %u, %s", step->line->line, step->failure);
+            return;
+        }
+        if ((step->times == 0 || step->state == STEP_MISSED) && missed++ == 0)
+            first = step;
+    }
     if (first != NULL || injected == 0)
         finding->result = RUNNER_UNCHECKED;
     describe (finding, "%u %s injected", injected, injected == 1 ? "fault was" : "faults were");
@@ -262,6 +321,9 @@ static void find_expected (struct runner *runner, uint32_t index)
     switch (expectation->kind) {
     case SCRIPT_NOTHING_LOST:
         (runner->main != NULL ? find_command_writes : find_history) (runner, finding);
+        break;
+    case SCRIPT_NO_DUPLICATES:
+        (runner->main != NULL ? find_duplicates : find_history) (runner, finding);
         break;
     case SCRIPT_NO_GAP:
         find_gap (runner, finding, expectation->limit);

@@ -89,13 +89,16 @@ static bool parse_value (struct runner_options *options, const char *name, const
         return parse_number (value, SHRINK_RUNS_MAX, &options->shrink_runs) ||
                misused ("--shrink needs a number of runs from 0 to 1000", "");
     }
+    if (strcmp (name, "--nodes") == 0)
+        return (parse_number (value, SCRIPT_NODES_MAX, &options->nodes) && options->nodes >= 3) ||
+               misused ("--nodes needs a number from 3 to 9", "");
     if (strcmp (name, "--dir") != 0)
         return misused ("there is no option ", name);
     options->dir = value;
     return value[0] != '\0' || misused ("--dir needs a folder", "");
 }
 
-static bool parse_options (struct runner_options *options, int argc, char **argv)
+static bool parse_options (struct runner_options *options, bool plays, int argc, char **argv)
 {
     for (int i = 0; i < argc; i++) {
         if (strcmp (argv[i], "--json") == 0) {
@@ -114,6 +117,11 @@ static bool parse_options (struct runner_options *options, int argc, char **argv
             options->file = argv[i];
         }
     }
+    if (plays)
+        return (options->file == NULL && !options->json && !options->simulate && !options->has_shrink) ||
+               misused ("play takes only --nodes, --dir, --seed and --keep", "");
+    if (options->nodes != 0)
+        return misused ("--nodes is for play; a scenario has a 'cluster' line", "");
     return options->file != NULL || misused ("name a scenario file", "");
 }
 
@@ -176,12 +184,7 @@ static int simulate (const struct runner_options *options)
     }
     if (options->json)
         argv[count++] = "--json";
-    if (!nemesis_path (program, options->bin, "test/chaos/chaos_simulate") || access (program, X_OK) != 0) {
-        runner_complain (
-            "maitre chaos", 0, "the simulator is not installed; use the maitre of a source build with tests");
-        return NEMESIS_FAILED;
-    }
-    if (!make_folder (options, folder))
+    if (!nemesis_path (program, options->bin, "test/chaos/chaos_simulate") || !make_folder (options, folder))
         return NEMESIS_FAILED;
     argv[3] = runner_shown (folder);
     execv (program, (char *const *) argv);
@@ -201,6 +204,7 @@ static int run (struct runner_options *options, struct script *script)
         return NEMESIS_FAILED;
     nemesis_say ("Starting a cluster of %u, with seed %llu.", script->nodes, (unsigned long long) script->seed);
     struct runner_outcome outcome = runner_supervise (options, script, folder, false);
+    runner_screen_close ();
     if (nemesis_interrupted) {
         nemesis_say ("Interrupted. The cluster and its folder have been removed.");
         return INTERRUPTED;
@@ -212,10 +216,23 @@ static int run (struct runner_options *options, struct script *script)
         fprintf (out, "Logs: %s\n", runner_shown (folder));
     if (script->random_families != 0 && outcome.code != NEMESIS_FAILED)
         fprintf (out, "The faults, as a scenario: %s/schedule.chaos\n", runner_shown (folder));
+    if (options->driver != NULL && outcome.code != NEMESIS_FAILED)
+        fprintf (out, "Replay: maitre chaos run %s/scenario.chaos\n", runner_shown (folder));
     fflush (out);
     if (outcome.code == NEMESIS_VIOLATION && options->shrink_runs > 0)
         runner_shrink (options, folder, outcome.failures);
     return nemesis_interrupted ? INTERRUPTED : (int) outcome.code;
+}
+
+static int play (struct runner_options *options, struct script *script)
+{
+    if (!runner_screen_init ()) {
+        misused ("play needs a terminal; in a script, use run", "");
+        return NEMESIS_USAGE;
+    }
+    int code = runner_play_open (options, script) ? run (options, script) : NEMESIS_FAILED;
+    script_close (script);
+    return code;
 }
 
 /* With the arguments after "maitre chaos". */
@@ -224,14 +241,17 @@ static int scenario_main (int argc, char **argv)
     static struct runner_options options;
     static struct script script;
     bool only_check = argc > 0 && strcmp (argv[0], "check") == 0;
-    if (argc == 0 || (!only_check && strcmp (argv[0], "run") != 0)) {
-        misused ("the verb must be run or check", "");
+    bool plays = argc > 0 && strcmp (argv[0], "play") == 0;
+    if (argc == 0 || (!only_check && !plays && strcmp (argv[0], "run") != 0)) {
+        misused ("the verb must be run, check or play", "");
         return NEMESIS_USAGE;
     }
-    if (!parse_options (&options, argc - 1, argv + 1))
+    if (!parse_options (&options, plays, argc - 1, argv + 1))
         return NEMESIS_USAGE;
     if (!find_programs (options.bin))
         return NEMESIS_FAILED;
+    if (plays)
+        return play (&options, &script);
     char *text = runner_load (options.file, &script);
     int code = NEMESIS_FINE;
     options.text = text;

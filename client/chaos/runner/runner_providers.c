@@ -1,7 +1,6 @@
 /* Finds the shards of the providers that the steps name. The user's command can create a provider at any time, so the
  * missing ones are looked up in the background, where that does not delay a fault.
  */
-#include <signal.h>
 #include <string.h>
 
 #include "client/chaos/runner/runner.h"
@@ -71,9 +70,5 @@ void runner_providers_advance (struct runner *runner)
 
 void runner_providers_close (struct runner *runner)
 {
-    if (runner->lookup.pid == 0)
-        return;
-    kill (runner->lookup.pid, SIGKILL);
-    nemesis_wait (runner->lookup.pid, NEMESIS_READY_MS);
-    runner->lookup.pid = 0;
+    nemesis_end (&runner->lookup.pid);
 }

@@ -11,9 +11,9 @@
 #include "client/chaos/runner/runner.h"
 
 #define AFTER_LAST_FAULT_MS 1000
+#define UNDER_WAY_NS UINT64_C (500000000) /* nemesis_recover has let the healthy cluster run for so long */
 #define AUDIT_MS 600000
 #define PORT_BLOCKS 108
-#define GATEWAY_PORT 100 /* above the base port */
 
 /* ---- what the machine must offer */
 
@@ -36,7 +36,9 @@ static void configure (struct nemesis *run, const struct runner_options *options
         .pinned = script->pinned,
         .scenario = true,
         .seed = script->seed,
-        .families = families,
+        .resizes = options->driver != NULL ||
+                   script_count_faults (script, SCRIPT_ADD) + script_count_faults (script, SCRIPT_REMOVE) > 0,
+        .families = families & ~(1U << FAMILY_COUNT),
         .network = script->network == SCRIPT_NETWORK_NAMESPACES ? NETWORK_NETNS : NETWORK_PROXY,
         .workloads = script->workloads[0] != '\0' ? script->workloads : NEMESIS_WORKLOADS};
     if (script->network == SCRIPT_NETWORK_DEFAULT && needs_namespaces (families))
@@ -103,7 +105,7 @@ static bool claim_ports (struct nemesis_options *options)
         options->port = 10000 + block / 4 * 800 + 50 + block % 4 * 10;
         int claim = bind_port (options->port, false);
         bool available = claim >= 0;
-        for (uint32_t k = 1; available && k < 4 * (options->nodes + 1); k++) {
+        for (uint32_t k = 1; available && k < 4 * (options->resizes ? PROXY_ENDS : options->nodes + 1); k++) {
             int fd = bind_port (options->port + k % 4 * 100 + k / 4, true);
             available = fd >= 0 && close (fd) == 0;
         }
@@ -129,68 +131,10 @@ static bool set_environment (const struct nemesis_options *options)
         unsetenv (others[i]);
     if (asprintf (&path, "%s:%s", options->bin, before != NULL ? before : "/usr/bin:/bin") < 0)
         return false;
-    bool set = setenv ("PATH", path, 1) == 0 && setenv ("MAITRE_CHAOS_DIR", options->dir, 1) == 0;
+    bool set = setenv ("PATH", path, 1) == 0 && setenv ("MAITRE_CHAOS_DIR", options->dir, 1) == 0 &&
+               setenv ("MAITRE_TRACE_STARTS", "1", 1) == 0;
     free (path);
     return set;
-}
-
-static bool make_gateway_key (struct nemesis *run, const char *key_path, const char *log)
-{
-    char program[NEMESIS_PATH], answer[4096];
-    const char *const argv[] = {
-        program, "auth", "api-key", "create", "gateway", "", "--scope", "gateway", "--json", NULL};
-    struct child_setup setup = {.argv = argv,
-        .space = run->client_space,
-        .more = nemesis_client_environment (run),
-        .out = key_path,
-        .err = log};
-    if (!nemesis_path (program, run->options.bin, "maitre") || nemesis_program (&setup, NEMESIS_READY_MS) != 0 ||
-        !nemesis_read_file (key_path, answer, sizeof answer))
-        return false;
-    char *token = strstr (answer, "v4.public.");
-    if (token != NULL)
-        token[strcspn (token, "\"")] = '\0';
-    return token != NULL && nemesis_write_file (key_path, token);
-}
-
-static bool start_gateway (struct runner *runner)
-{
-    struct nemesis *run = &runner->nemesis;
-    char program[NEMESIS_PATH], key[NEMESIS_PATH], log[NEMESIS_PATH], pid_file[NEMESIS_PATH], url[64];
-    snprintf (url, sizeof url, "http://127.0.0.1:%u", run->options.port + GATEWAY_PORT);
-    if (!nemesis_path (program, run->options.bin, "maitre-gateway") ||
-        !nemesis_path (key, run->cluster, "gateway.key") || !nemesis_path (log, run->cluster, "gateway.log") ||
-        !nemesis_path (pid_file, run->cluster, "gateway.pid"))
-        return false;
-    const char *const argv[] = {
-        program, "--listen", url + strlen ("http://"), "--key-file", key, "--pid-file", pid_file, NULL};
-    struct child_setup setup = {
-        .argv = argv, .space = run->client_space, .more = nemesis_client_environment (run), .out = log, .err = log};
-    if (make_gateway_key (run, key, log) && setenv ("MAITRE_TRACE_FILE", runner->calls, 1) == 0)
-        runner->gateway = nemesis_spawn (&setup);
-    unsetenv ("MAITRE_TRACE_FILE");
-    for (uint64_t end_ms = nemesis_now_ms () + NEMESIS_READY_MS; runner->gateway != 0 && nemesis_now_ms () < end_ms;) {
-        if (access (pid_file, F_OK) == 0)
-            return setenv ("MAITRE_URL", url, 1) == 0;
-        if (nemesis_wait (runner->gateway, RUNNER_TICK_MS) >= 0)
-            runner->gateway = 0;
-    }
-    nemesis_say ("error: the gateway did not start: see %s", log);
-    return false;
-}
-
-static void stop_gateway (struct runner *runner)
-{
-    if (runner->gateway == 0)
-        return;
-    int code = nemesis_wait (runner->gateway, 0);
-    if (code >= 0) {
-        nemesis_broken (&runner->nemesis, "the gateway ended by itself, exit %d: see cluster/gateway.log", code);
-    } else {
-        kill (runner->gateway, SIGKILL);
-        nemesis_wait (runner->gateway, NEMESIS_READY_MS);
-    }
-    runner->gateway = 0;
 }
 
 /* False: a setup command failed. The failure of a check is a finding. */
@@ -218,7 +162,12 @@ static bool run_commands (struct runner *runner, enum script_command_kind kind)
 static void count_line (char *line, void *user)
 {
     struct runner *runner = user;
-    (runner->main != NULL ? tally_add_call : tally_add_history) (&runner->tally, line);
+    struct json_line json;
+    struct trace_call call;
+    if (runner->main == NULL)
+        tally_add_history (&runner->tally, line);
+    else if (json_read (bytes_text (line), &json) == NULL && trace_parse (&json, &call) && call.ended)
+        tally_add_call (&runner->tally, &call);
 }
 
 static void count_writes (struct runner *runner)
@@ -244,6 +193,8 @@ static bool tick (void *user)
     }
     count_writes (runner);
     uint64_t last_ms = runner_steps_advance (runner);
+    if (runner->options->driver != NULL)
+        return runner->options->driver->tick (runner);
     return script->duration_ms != 0 || runs_once || last_ms == 0 || nemesis_now_ms () < last_ms + AFTER_LAST_FAULT_MS;
 }
 
@@ -273,6 +224,8 @@ static bool inject_faults (struct runner *runner)
         nemesis_random_faults (run);
     while (nemesis_tick (run))
         nemesis_sleep_ms (RUNNER_TICK_MS);
+    if (runner->options->driver != NULL)
+        runner->options->driver->finish (runner);
     runner_steps_finish (runner);
     runner->end_ns = nemesis_now_ns ();
     return runner_steps_save (runner) && run->over;
@@ -280,16 +233,53 @@ static bool inject_faults (struct runner *runner)
 
 /* ---- afterwards */
 
+/* Counts the command's calls again, now with those that never ended because their process did. A call that is still under
+ * way has only waited so far. */
+static void recount_calls (struct runner *runner, uint64_t healthy_ns)
+{
+    const struct nemesis *run = &runner->nemesis;
+    struct tally *tally = &runner->tally;
+    struct trace trace = {0};
+    uint64_t now_ns = nemesis_now_ns ();
+    *tally = (struct tally){.from_ns = tally->from_ns,
+        .faults_from_ns = run->faults_from_ms * 1000000,
+        .faults_to_ns = run->faults_to_ms * 1000000};
+    bool read = trace_load (&trace, runner->calls);
+    for (size_t i = 0; read && i < trace.count; i++) {
+        struct trace_call call = trace.calls[i];
+        if (!call.ended && call.begin_ns >= healthy_ns)
+            continue;
+        if (!call.ended && call.pid > 0 && call.pid <= INT32_MAX && kill ((pid_t) call.pid, 0) == 0)
+            call = (struct trace_call){.begin_ns = call.begin_ns, .end_ns = now_ns, .ended = true, .waits = call.waits};
+        tally_add_call (tally, &call);
+    }
+    tally_finish (tally, runner_command_done (runner->main) ? runner->main->progress->last_ns : now_ns);
+    trace_close (&trace);
+}
+
+/* The calls that SIGTERM interrupts have not failed, so they are counted before it. */
+static void finish_command (struct runner *runner)
+{
+    uint64_t healthy_ns = nemesis_now_ns () - UNDER_WAY_NS;
+    bool interrupts = runner->main->line->kind == SCRIPT_RUN && !runner_command_done (runner->main);
+    if (interrupts)
+        recount_calls (runner, healthy_ns);
+    runner_command_finish (runner, runner->main);
+    if (!interrupts)
+        recount_calls (runner, healthy_ns);
+}
+
 static void audit (struct runner *runner)
 {
     struct nemesis *run = &runner->nemesis;
     struct runner_audit *totals = &runner->audit;
-    char program[NEMESIS_PATH], out[NEMESIS_PATH], log[NEMESIS_PATH], since[24], answer[512];
+    char program[NEMESIS_PATH], out[NEMESIS_PATH], log[NEMESIS_PATH], gateway[NEMESIS_PATH], since[24], answer[512];
     snprintf (since, sizeof since, "%llu", (unsigned long long) runner->tally.from_ns);
-    const char *const argv[] = {program, runner->calls, since, NULL};
+    const char *const argv[] = {program, runner->calls, since, runner->script->gateway ? gateway : NULL, NULL};
     struct child_setup setup = {
         .argv = argv, .space = run->client_space, .more = nemesis_client_environment (run), .out = out, .err = log};
     if (!nemesis_path (program, run->options.bin, "test/chaos/chaos_audit") ||
+        !nemesis_path (gateway, run->options.dir, RUNNER_GATEWAY_CALLS) ||
         !nemesis_path (out, run->options.dir, "audit.json") || !nemesis_path (log, run->options.dir, "audit.log"))
         return;
     totals->complete = nemesis_program (&setup, AUDIT_MS) == 0;
@@ -302,21 +292,27 @@ static void audit (struct runner *runner)
     totals->unknown = nemesis_json_number (answer, "unknown");
     totals->unknown_applied = nemesis_json_number (answer, "unknown_applied");
     totals->first_lost_ns = nemesis_json_number (answer, "first_lost");
+    totals->compared = nemesis_json_number (answer, "compared");
+    totals->uncompared = nemesis_json_number (answer, "uncompared");
+    totals->duplicates = nemesis_json_number (answer, "duplicates");
+    totals->first_duplicate_ns = nemesis_json_number (answer, "first_duplicate");
 }
 
 static void check (struct runner *runner)
 {
     struct nemesis *run = &runner->nemesis;
     bool ready = nemesis_recover (run);
+    runner_services_await (runner);
     if (runner->main != NULL)
-        runner_command_finish (runner, runner->main);
+        finish_command (runner);
     bool complete = nemesis_load_finish (run, ready, &runner->verdict);
-    count_writes (runner);
+    if (runner->main == NULL)
+        count_writes (runner);
     if (ready && runner->main != NULL)
         audit (runner); /* before the checks, whose calls through the gateway are not the command's */
     if (ready)
         run_commands (runner, SCRIPT_CHECK);
-    stop_gateway (runner);
+    runner_services_close (runner);
     nemesis_judge (run, complete, &runner->verdict);
 }
 
@@ -348,9 +344,8 @@ struct runner_outcome runner_run (const struct runner_options *options, const st
     runner.script = script;
     if (!open_run (&runner, folder))
         return outcome;
-    bool prepared = nemesis_up (run) && nemesis_client_environment (run) != NULL &&
-                    (!script->gateway || start_gateway (&runner)) && run_commands (&runner, SCRIPT_SETUP) &&
-                    runner_steps_open (&runner);
+    bool prepared = nemesis_up (run) && nemesis_client_environment (run) != NULL && runner_services_open (&runner) &&
+                    run_commands (&runner, SCRIPT_SETUP) && runner_steps_open (&runner);
     if (prepared && nemesis_load_start (run) && inject_faults (&runner)) {
         check (&runner);
         runner_find (&runner);
@@ -358,7 +353,7 @@ struct runner_outcome runner_run (const struct runner_options *options, const st
     }
     for (uint32_t i = 0; i < script->commands_count; i++)
         runner_command_close (&runner.commands[i]);
-    stop_gateway (&runner);
+    runner_services_close (&runner);
     nemesis_close (run);
     free (runner.steps);
     return outcome;

@@ -7,6 +7,7 @@
 
 #define GIVE_UP_MS 30000
 #define RECOVERY_MS NEMESIS_READY_MS
+#define COMPLETE_MS 180000
 #define RETRY_MS 100 /* for what has to ask the nodes */
 #define OUTPUT_CHUNK 65536
 
@@ -18,7 +19,8 @@ static bool has (uint32_t set, uint32_t node)
 bool runner_steps_open (struct runner *runner)
 {
     const struct script *script = runner->script;
-    runner->steps = calloc (script->steps_count + 1, sizeof *runner->steps);
+    const struct runner_driver *driver = runner->options->driver;
+    runner->steps = calloc (driver != NULL ? driver->steps_max : script->steps_count + 1, sizeof *runner->steps);
     for (uint32_t i = 0; runner->steps != NULL && i < script->steps_count; i++) {
         const struct script_step *line = &script->steps[i];
         runner->steps[i] =
@@ -51,22 +53,24 @@ static void search_output (struct runner *runner)
 static bool has_recovered (struct nemesis *run)
 {
     for (uint32_t node = 1; node <= run->options.nodes; node++)
-        if (run->nodes[node].state != NODE_RUNNING || run->nodes[node].stopping)
+        if (!run->nodes[node].removed && (run->nodes[node].state != NODE_RUNNING || run->nodes[node].stopping))
             return false;
     for (uint32_t node = 1; node <= run->options.nodes; node++)
-        if (!nemesis_node_ready (run, node) || nemesis_metric (run, node, "replicas_behind") != 0)
+        if (!run->nodes[node].removed &&
+            (!nemesis_node_ready (run, node) || nemesis_metric (run, node, "replicas_behind") != 0))
             return false;
     return true;
 }
 
 static bool has_elected (const struct nemesis *run, const struct runner_step *previous)
 {
-    uint32_t only = previous->line->fault.target.kind == SCRIPT_LEADER ? previous->shards[0] : 0;
-    for (uint32_t number = 1; number <= run->options.shards; number++) {
+    bool any = previous->line->fault.target.kind != SCRIPT_LEADER;
+    for (uint32_t number = any ? 1 : 0; number <= run->options.shards; number++) {
         const struct nemesis_shard *shard = &run->shards[number];
         bool was_target = previous->fault.nodes == 0 ||
                           (shard->previous <= NEMESIS_NODES_MAX && has (previous->fault.nodes, shard->previous));
-        if ((only == 0 || only == number) && shard->leader != 0 && shard->since_ms > previous->began_ms && was_target)
+        if ((any || previous->shards[0] == number) && shard->leader != 0 && shard->since_ms > previous->began_ms &&
+            was_target)
             return true;
     }
     return false;
@@ -90,13 +94,14 @@ static const char *await_previous (struct runner *runner, struct runner_step *st
         return NULL;
     *deadline_ms = previous->ended_ms + RECOVERY_MS;
     step->retry_ms = nemesis_now_ms () + RETRY_MS;
-    return has_recovered (&runner->nemesis) ? NULL : "the nodes had not recovered";
+    return runner_services_ready (runner) && has_recovered (&runner->nemesis) ? NULL : "the nodes had not recovered";
 }
 
 static const char *await_event (struct runner *runner, struct runner_step *step, uint64_t *deadline_ms)
 {
     switch (step->line->event) {
     case SCRIPT_START:
+    case SCRIPT_EVERY:
         return NULL;
     case SCRIPT_WRITES:
         return runner->tally.writes[HISTORY_OK] >= step->line->writes ? NULL : "too few writes were acknowledged";
@@ -110,9 +115,16 @@ static const char *await_event (struct runner *runner, struct runner_step *step,
 
 /* ---- faults */
 
-static bool is_role (const struct script_target *target)
+static const char *choose_random (struct nemesis *run, uint32_t except, uint32_t *set)
 {
-    return target->kind == SCRIPT_LEADER || target->kind == SCRIPT_FOLLOWER;
+    uint32_t running[NEMESIS_NODES_MAX], count = 0;
+    for (uint32_t node = 1; node <= run->options.nodes; node++)
+        if (run->nodes[node].state == NODE_RUNNING && run->nodes[node].owner < 0 && !has (except, node))
+            running[count++] = node;
+    if (count == 0)
+        return "no node was running";
+    *set |= 1U << running[nemesis_draw (run, count)];
+    return NULL;
 }
 
 /* NULL: *set has the target's nodes. Otherwise why it has none at the moment. */
@@ -121,13 +133,18 @@ static const char *choose (struct runner *runner, struct runner_step *step, uint
     const struct nemesis *run = &runner->nemesis;
     const struct script_target *target = side == 0 ? &step->line->fault.target : &step->line->fault.other;
     uint32_t number = step->shards[side];
-    step->missing = is_role (target) && number == 0 ? target->provider : NULL;
+    step->missing = target->provider[0] != '\0' && number == 0 ? target->provider : NULL;
     *set = target->set;
     if (target->kind == SCRIPT_ALL || target->kind == SCRIPT_REST)
         *set |= nemesis_all_nodes (run);
-    if (!is_role (target))
+    for (uint32_t node = 1; node <= NEMESIS_NODES_MAX; node++)
+        if (side == 0 && has (target->set, node) && (node > run->options.nodes || run->nodes[node].removed))
+            return "the node was not in the cluster";
+    if (target->kind == SCRIPT_RANDOM)
+        return choose_random (&runner->nemesis, side == 0 ? step->line->fault.other.set : step->fault.nodes, set);
+    if (!script_is_role (target))
         return NULL;
-    if (number == 0)
+    if (step->missing != NULL)
         return "no single provider was found";
     const struct nemesis_shard *shard = &run->shards[number];
     if (shard->leader == 0 || shard->leader > run->options.nodes)
@@ -155,6 +172,8 @@ static const char *find_conflict (const struct runner *runner, const struct runn
     uint32_t damaging = 1U << FAMILY_FSYNC | 1U << FAMILY_BITFLIP | 1U << FAMILY_STALE | 1U << FAMILY_BADREAD;
     if (has (damaging, family) && nemesis_wipe_node () != 0)
         return "a wiped node was still being replaced";
+    if ((kind == SCRIPT_ADD || kind == SCRIPT_REMOVE) && runner->change.step != NULL)
+        return "another node was being added or removed";
     if (has_own_family (kind) && run->lines[family] != 0)
         return "another fault of the same kind was active";
     for (uint32_t node = 1; node <= run->options.nodes && (family == FAMILY_KILL || family == FAMILY_PAUSE); node++) {
@@ -172,7 +191,7 @@ static void note (struct runner *runner, const struct runner_step *step, const c
     char text[SCRIPT_LINE_SIZE], which[32] = "";
     uint32_t family = script_fault_family (fault), others_line = run->lines[family];
     script_write_fault (fault, text);
-    if (is_role (&fault->target))
+    if (script_is_role (&fault->target))
         snprintf (which, sizeof which, " (node %d)", __builtin_ctz (step->fault.nodes & ~SCRIPT_CLIENTS));
     run->lines[family] = step->line->line;
     nemesis_note (run, event, (int) family, "%s%s", text, which);
@@ -194,6 +213,39 @@ static bool begin_family (struct nemesis *run, const struct runner_step *step)
     return began;
 }
 
+static bool begin_command (struct runner *runner, struct runner_step *step)
+{
+    step->shell = (struct script_command){.line = step->line->line, .kind = SCRIPT_STEP};
+    memcpy (step->shell.text, step->line->fault.command, sizeof step->line->fault.command);
+    step->command.line = &step->shell;
+    return runner_command_start (runner, &step->command);
+}
+
+static void end_command (struct runner_step *step)
+{
+    static const char subject[] = "the command ";
+    if (step->failure[0] == '\0' && (!runner_command_done (&step->command) || step->command.progress->failures > 0)) {
+        memcpy (step->failure, subject, sizeof subject);
+        runner_command_failure (
+            &step->command, step->failure + strlen (subject), sizeof step->failure - strlen (subject));
+    }
+    runner_command_reset (&step->command);
+}
+
+/* Both sides are replaced, because the other side may list the node that turned out to be the leader. */
+static void save_nodes (struct runner *runner, const struct runner_step *step)
+{
+    struct script_fault *saved = &runner->nemesis.schedule.steps[step->recorded - 1].fault;
+    saved->target = (struct script_target){.set = step->fault.nodes};
+    saved->other = (struct script_target){.set = step->fault.others};
+}
+
+static bool hit_a_role (const struct runner_step *step)
+{
+    return step->recorded != 0 &&
+           (script_is_role (&step->line->fault.target) || script_is_role (&step->line->fault.other));
+}
+
 /* NULL: it has begun. Otherwise what is in its way. */
 static const char *begin (struct runner *runner, struct runner_step *step)
 {
@@ -213,6 +265,10 @@ static const char *begin (struct runner *runner, struct runner_step *step)
     step->began_ms = nemesis_now_ms ();
     if (has_own_family (fault->kind) && !begin_family (run, step))
         return "it needs healthy nodes that no other fault is using";
+    if (fault->kind == SCRIPT_COMMAND && !begin_command (runner, step))
+        return "its command could not be started";
+    if (fault->kind == SCRIPT_ADD || fault->kind == SCRIPT_REMOVE)
+        runner_members_begin (runner, step);
     if (!has_own_family (fault->kind)) {
         /* Noted first, because reaping a killed node can take longer than the failover that the report shows. */
         if (fault->kind != SCRIPT_FILL_DISK)
@@ -223,6 +279,12 @@ static const char *begin (struct runner *runner, struct runner_step *step)
             note (runner, step, "begin");
     }
     step->recorded = recorded <= run->schedule.steps_count ? recorded : 0;
+    step->times++;
+    if (step->line->event == SCRIPT_EVERY) { /* the schedule has a line of its own for each time */
+        if (hit_a_role (step))
+            save_nodes (runner, step);
+        step->recorded = 0;
+    }
     return NULL;
 }
 
@@ -230,6 +292,10 @@ static void end (struct runner *runner, struct runner_step *step)
 {
     struct nemesis *run = &runner->nemesis;
     uint32_t family = script_fault_family (&step->line->fault);
+    if (step->line->fault.kind == SCRIPT_COMMAND)
+        end_command (step);
+    if (runner->change.step == step)
+        runner_members_abandon (runner);
     if (has_own_family (step->line->fault.kind)) {
         nemesis_family_off (run, (int) family);
         if (family != FAMILY_WIPE || nemesis_wipe_node () == 0) /* the end of a wipe is noted when it is over */
@@ -253,9 +319,15 @@ static void advance (struct runner *runner, struct runner_step *step)
     uint64_t now_ms = nemesis_now_ms (), deadline_ms = UINT64_MAX;
     if (now_ms < step->retry_ms)
         return;
+    if (step->state == STEP_ENDED && line->event == SCRIPT_EVERY) {
+        step->state = STEP_DUE;
+        step->due_ms += ((step->began_ms - step->due_ms) / line->delay_ms + 1) * line->delay_ms;
+        step->due_ms = step->due_ms > now_ms ? step->due_ms : now_ms;
+    }
     if (step->state == STEP_WAITING && (step->obstacle = await_event (runner, step, &deadline_ms)) == NULL) {
         step->state = STEP_DUE;
-        step->due_ms = (line->event == SCRIPT_START ? runner->nemesis.zero_ms : now_ms) + line->delay_ms;
+        step->due_ms = (line->event == SCRIPT_START || line->event == SCRIPT_EVERY ? runner->nemesis.zero_ms : now_ms) +
+                       line->delay_ms;
         step->obstacle = "its time had not come";
     }
     if (step->state == STEP_DUE && now_ms >= step->due_ms) {
@@ -270,8 +342,13 @@ static void advance (struct runner *runner, struct runner_step *step)
     }
 }
 
-static bool is_over (const struct runner_step *step)
+static bool is_over (const struct runner *runner, const struct runner_step *step)
 {
+    enum script_fault_kind kind = step->line->fault.kind;
+    if (kind == SCRIPT_COMMAND)
+        return runner_command_done (&step->command);
+    if (kind == SCRIPT_ADD || kind == SCRIPT_REMOVE)
+        return runner->change.step != step;
     if (is_wipe (step))
         return nemesis_wipe_node () == 0;
     return step->line->duration_ms != 0 && nemesis_now_ms () >= step->began_ms + step->line->duration_ms;
@@ -282,29 +359,63 @@ uint64_t runner_steps_advance (struct runner *runner)
     uint64_t last_ms = runner->nemesis.zero_ms;
     bool more = false;
     runner_providers_advance (runner);
+    runner_members_advance (runner);
     /* Ends come first: a fault that ends at the moment when another begins does not overlap it. */
     for (uint32_t i = 0; i < runner->script->steps_count; i++)
-        if (runner->steps[i].state == STEP_ACTIVE && is_over (&runner->steps[i]))
+        if (runner->steps[i].state == STEP_ACTIVE && is_over (runner, &runner->steps[i]))
             end (runner, &runner->steps[i]);
     for (uint32_t i = 0; i < runner->script->steps_count; i++) {
         struct runner_step *step = &runner->steps[i];
         advance (runner, step);
-        bool endless = step->state == STEP_ACTIVE && step->line->duration_ms == 0 && !is_wipe (step);
+        bool endless = step->state == STEP_ACTIVE && step->line->duration_ms == 0 && !is_wipe (step) &&
+                       !script_ends_by_itself (&step->line->fault);
         uint64_t changed_ms = endless ? step->began_ms : step->ended_ms;
         more = more || changed_ms == 0;
         last_ms = changed_ms > last_ms ? changed_ms : last_ms;
     }
+    runner_services_settle (runner);
     return more ? 0 : last_ms;
+}
+
+const struct runner_step *runner_steps_find (const struct runner *runner, uint32_t node, enum script_fault_kind kind)
+{
+    for (const struct runner_step *step = runner->steps; step < runner->steps + runner->script->steps_count; step++)
+        if (step->state == STEP_ACTIVE && step->line->fault.kind == kind && has (step->fault.nodes, node))
+            return step;
+    return NULL;
+}
+
+/* Commands and changes of nodes may complete, after everything that could hold them up has ended. */
+static void end_all (struct runner *runner)
+{
+    struct runner_step *last = runner->steps + runner->script->steps_count;
+    for (struct runner_step *step = runner->steps; step < last; step++)
+        if (step->state == STEP_ACTIVE && script_fault_family (&step->line->fault) != FAMILY_COUNT)
+            end (runner, step);
+    runner_services_settle (runner);
+    uint64_t end_ms = nemesis_now_ms () + COMPLETE_MS;
+    for (struct runner_step *step = runner->steps; step < last; step++) {
+        if (step->state != STEP_ACTIVE)
+            continue;
+        for (; !is_over (runner, step) && nemesis_now_ms () < end_ms; nemesis_sleep_ms (RUNNER_TICK_MS)) {
+            nemesis_nodes_watch (&runner->nemesis);
+            runner_services_settle (runner);
+            runner_members_advance (runner);
+        }
+        end (runner, step);
+    }
 }
 
 void runner_steps_finish (struct runner *runner)
 {
     uint64_t duration_ms = runner->script->duration_ms;
     runner_providers_close (runner);
+    end_all (runner);
+    for (uint32_t i = 0; duration_ms != 0 && i < runner->nemesis.schedule.steps_count; i++)
+        if (runner->nemesis.schedule.steps[i].delay_ms >= duration_ms)
+            runner->nemesis.schedule.steps[i].delay_ms = duration_ms - 1;
     for (uint32_t i = 0; i < runner->script->steps_count; i++) {
         struct runner_step *step = &runner->steps[i];
-        if (step->state == STEP_ACTIVE)
-            end (runner, step);
         if (step->recorded == 0)
             continue;
         struct script_step *saved = &runner->nemesis.schedule.steps[step->recorded - 1];
@@ -314,13 +425,8 @@ void runner_steps_finish (struct runner *runner)
             continue;
         /* With a time instead of an event that refers to another step, each step can be removed by itself. */
         saved->event = SCRIPT_START;
-        saved->delay_ms = duration_ms != 0 && began_ms >= duration_ms ? duration_ms - 1 : began_ms;
+        saved->delay_ms = began_ms;
     }
-}
-
-static bool hit_a_role (const struct runner_step *step)
-{
-    return step->recorded != 0 && (is_role (&step->line->fault.target) || is_role (&step->line->fault.other));
 }
 
 bool runner_steps_save (struct runner *runner)
@@ -335,10 +441,7 @@ bool runner_steps_save (struct runner *runner)
         if (!hit_a_role (step))
             continue;
         has_roles = true;
-        /* Both sides are replaced, because the other side may list the node that turned out to be the leader. */
-        struct script_fault *saved = &run->schedule.steps[step->recorded - 1].fault;
-        saved->target = (struct script_target){.set = step->fault.nodes};
-        saved->other = (struct script_target){.set = step->fault.others};
+        save_nodes (runner, step);
     }
     return !has_roles || (nemesis_path (schedule, run->options.dir, "schedule.chaos") &&
                              nemesis_path (roles, run->options.dir, RUNNER_ROLES_FILE) &&

@@ -49,6 +49,29 @@ const struct script_command *script_main_command (const struct script *script)
     return NULL;
 }
 
+bool script_ends_by_itself (const struct script_fault *fault)
+{
+    return fault->kind == SCRIPT_WIPE || script_fault_family (fault) == SCRIPT_FAMILIES;
+}
+
+bool script_is_role (const struct script_target *target)
+{
+    return target->kind == SCRIPT_LEADER || target->kind == SCRIPT_FOLLOWER || target->kind == SCRIPT_RANDOM;
+}
+
+bool script_is_service (const struct script_target *target)
+{
+    return target->kind == SCRIPT_GATEWAY || target->kind == SCRIPT_WORKER;
+}
+
+uint32_t script_count_faults (const struct script *script, enum script_fault_kind kind)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < script->steps_count; i++)
+        count += script->steps[i].fault.kind == kind ? 1 : 0;
+    return count;
+}
+
 uint32_t script_fault_family (const struct script_fault *fault)
 {
     static const char *const names[] = {[SCRIPT_KILL] = "kill",
@@ -68,6 +91,8 @@ uint32_t script_fault_family (const struct script_fault *fault)
         [SCRIPT_WIPE] = "wipe"};
     if (fault->kind == SCRIPT_INJECT)
         return fault->family;
+    if (fault->kind >= sizeof names / sizeof names[0])
+        return SCRIPT_FAMILIES;
     uint32_t family = 0;
     while (family + 1 < SCRIPT_FAMILIES && strcmp (script_family_names[family], names[fault->kind]) != 0)
         family++;

@@ -19,6 +19,7 @@
 #define SCRIPT_COMMANDS_MAX 32
 #define SCRIPT_EXPECTATIONS_MAX 16
 #define SCRIPT_LINE_SIZE 1024
+#define SCRIPT_SHELL_SIZE 512
 #define SCRIPT_NAME_SIZE 121
 #define SCRIPT_TIME_MS_MAX UINT64_C (86400000)
 #define SCRIPT_CLIENTS 1U /* the bit of the clients in a set; node N has the bit 1 << N */
@@ -32,7 +33,10 @@ enum script_target_kind {
     SCRIPT_LEADER,   /* of `provider`, or of `shard` if that is "" */
     SCRIPT_FOLLOWER, /* a replica of that shard other than its leader */
     SCRIPT_ALL,      /* every node */
-    SCRIPT_REST      /* only as `other`: every node that is not in `target` */
+    SCRIPT_REST,     /* only as `other`: every node that is not in `target` */
+    SCRIPT_RANDOM,   /* one running node, drawn from the seed */
+    SCRIPT_GATEWAY,  /* this and the next: only for kill, stop and pause */
+    SCRIPT_WORKER
 };
 
 struct script_target {
@@ -58,6 +62,9 @@ enum script_fault_kind {
     SCRIPT_FILL_DISK, /* amount: MiB that are left */
     SCRIPT_POWER,     /* of all nodes */
     SCRIPT_WIPE,      /* one node; it has no duration, and ends when the node has been replaced */
+    SCRIPT_ADD,       /* a node, which gets the next number; it ends when that node has its replicas */
+    SCRIPT_REMOVE,    /* one node; it ends when the node has left */
+    SCRIPT_COMMAND,   /* `command`; it ends when that exits */
     SCRIPT_INJECT     /* one fault of `family`, whose details the nemesis draws from `seed` */
 };
 
@@ -67,10 +74,12 @@ struct script_fault {
     int64_t amount, spread, rate;
     uint32_t family;
     uint64_t seed;
+    char command[SCRIPT_SHELL_SIZE];
 };
 
 enum script_event {
     SCRIPT_START,    /* "at": the load and the command have been started */
+    SCRIPT_EVERY,    /* the same, and then again after each delay_ms */
     SCRIPT_WRITES,   /* `writes` writes were acknowledged: to the command if there is one, otherwise to the load */
     SCRIPT_OUTPUT,   /* the command has printed `text` */
     SCRIPT_PREVIOUS, /* the previous step's fault has ended */
@@ -93,6 +102,7 @@ enum script_expectation_kind {
     SCRIPT_NO_GAP, /* limit: milliseconds */
     SCRIPT_NO_FAILED_WRITES,
     SCRIPT_WRITES_AT_LEAST, /* limit: writes */
+    SCRIPT_NO_DUPLICATES,
     SCRIPT_COMMAND_SUCCEEDS
 };
 
@@ -102,7 +112,13 @@ struct script_expectation {
     uint64_t limit;
 };
 
-enum script_command_kind { SCRIPT_SETUP, SCRIPT_RUN, SCRIPT_REPEAT, SCRIPT_CHECK };
+enum script_command_kind {
+    SCRIPT_SETUP,
+    SCRIPT_RUN,
+    SCRIPT_REPEAT,
+    SCRIPT_CHECK,
+    SCRIPT_STEP /* never in `commands` */
+};
 
 struct script_command {
     uint32_t line;
@@ -114,7 +130,8 @@ enum script_network { SCRIPT_NETWORK_DEFAULT, SCRIPT_NETWORK_PROXY, SCRIPT_NETWO
 
 struct script {
     uint32_t nodes, shards, replicas;
-    bool gateway;
+    bool gateway, worker;
+    char worker_options[SCRIPT_SHELL_SIZE]; /* for /bin/sh */
     enum script_network network;
     uint32_t network_line;
     bool has_seed;
@@ -144,8 +161,15 @@ void script_close (struct script *script);
 bool script_add_step (struct script *script, const struct script_step *step);
 /* The `run` or `repeat` command, or NULL. */
 const struct script_command *script_main_command (const struct script *script);
-/* The index in script_family_names of the kind of fault that the nemesis needs for this one. */
+/* The index in script_family_names of the kind of fault that the nemesis needs for this one.
+ * SCRIPT_FAMILIES: it needs none. */
 uint32_t script_fault_family (const struct script_fault *fault);
+/* Such a fault has no `for`. */
+bool script_ends_by_itself (const struct script_fault *fault);
+/* Whether the target is one node, which is chosen when the fault begins. */
+bool script_is_role (const struct script_target *target);
+bool script_is_service (const struct script_target *target); /* the gateway or the worker */
+uint32_t script_count_faults (const struct script *script, enum script_fault_kind kind);
 
 /* Initialises *script, which the caller must close whatever the result. False: *error is the first mistake. */
 bool script_parse (struct script *script, const char *text, size_t len, struct script_error *error);

@@ -13,7 +13,7 @@ static bool parse_shard (struct script_words *words, struct script_target *targe
         return false;
     if (!script_take (words, "shard"))
         return script_name (words, "a provider's name, or 'shard' and a number", target->provider);
-    if (!script_number (words, "a shard", 1, 4096, &shard))
+    if (!script_number (words, "a shard", 0, 4096, &shard))
         return false;
     target->shard = (uint32_t) shard;
     return true;
@@ -29,7 +29,8 @@ static bool parse_list (struct script_words *words, struct script_target *target
     uint64_t node = 0;
     bool named = script_take (words, "nodes") || script_take (words, "node");
     if (!named && !script_at_digit (words))
-        return script_expected (words, "node numbers, 'all nodes', 'the leader of ...' or 'a follower of ...'");
+        return script_expected (
+            words, "node numbers, 'all nodes', 'a random node', 'the leader of ...' or 'a follower of ...'");
     for (;;) {
         if (!script_number (words, "a node", 1, SCRIPT_NODES_MAX, &node))
             return false;
@@ -51,6 +52,10 @@ static bool parse_nodes (struct script_words *words, struct script_target *targe
     if (script_take (words, "a follower")) {
         target->kind = SCRIPT_FOLLOWER;
         return parse_shard (words, target);
+    }
+    if (script_take (words, "a random node")) {
+        target->kind = SCRIPT_RANDOM;
+        return true;
     }
     if (!script_take (words, "all nodes") && !script_take (words, "all"))
         return parse_list (words, target);
@@ -102,7 +107,11 @@ static bool parse_links (struct script_words *words, const char *noun, struct sc
 
 static bool parse_process (struct script_words *words, struct script_fault *fault)
 {
-    return parse_nodes (words, &fault->target);
+    if (script_take (words, "the gateway"))
+        fault->target.kind = SCRIPT_GATEWAY;
+    else if (script_take (words, "the worker"))
+        fault->target.kind = SCRIPT_WORKER;
+    return script_is_service (&fault->target) || parse_nodes (words, &fault->target);
 }
 
 static bool parse_partition (struct script_words *words, struct script_fault *fault)
@@ -181,13 +190,29 @@ static bool parse_power (struct script_words *words, struct script_fault *fault)
     return script_need (words, "the power");
 }
 
-static bool parse_wipe (struct script_words *words, struct script_fault *fault)
+static bool parse_one_node (struct script_words *words, struct script_fault *fault)
 {
     const struct script_target *target = &fault->target;
-    if (!parse_of (words, "the disk of", &fault->target))
+    if (!parse_nodes (words, &fault->target))
         return false;
     return (target->kind != SCRIPT_ALL && (target->set & (target->set - 1)) == 0) ||
-           script_mistake (words, "only one disk can be wiped at a time");
+           script_mistake (words, "this fault takes only one node at a time");
+}
+
+static bool parse_wipe (struct script_words *words, struct script_fault *fault)
+{
+    return script_need (words, "the disk of") && parse_one_node (words, fault);
+}
+
+static bool parse_add (struct script_words *words, struct script_fault *fault)
+{
+    (void) fault;
+    return script_need (words, "a node");
+}
+
+static bool parse_run (struct script_words *words, struct script_fault *fault)
+{
+    return script_shell (words, fault->command, sizeof fault->command);
 }
 
 static bool parse_inject (struct script_words *words, struct script_fault *fault)
@@ -208,20 +233,26 @@ static bool parse_fault (struct script_words *words, struct script_fault *fault)
         {"reset", SCRIPT_RESET, parse_reset}, {"shift", SCRIPT_CLOCK_SHIFT, parse_shift},
         {"drift", SCRIPT_CLOCK_DRIFT, parse_drift}, {"slow", SCRIPT_SLOW_DISK, parse_slow},
         {"fail", SCRIPT_FAIL_SYNC, parse_fail}, {"fill", SCRIPT_FILL_DISK, parse_fill},
-        {"cut", SCRIPT_POWER, parse_power}, {"wipe", SCRIPT_WIPE, parse_wipe}, {"inject", SCRIPT_INJECT, parse_inject}};
+        {"cut", SCRIPT_POWER, parse_power}, {"wipe", SCRIPT_WIPE, parse_wipe}, {"add", SCRIPT_ADD, parse_add},
+        {"remove", SCRIPT_REMOVE, parse_one_node}, {"run", SCRIPT_COMMAND, parse_run},
+        {"inject", SCRIPT_INJECT, parse_inject}};
     for (size_t i = 0; i < sizeof verbs / sizeof verbs[0]; i++)
         if (script_take (words, verbs[i].verb)) {
             fault->kind = verbs[i].kind;
             return verbs[i].parse (words, fault);
         }
     return script_expected (words, "a fault (kill, stop, pause, partition, block, lose, delay, reset, shift, drift, "
-                                   "slow, fail, fill, cut, wipe or inject)");
+                                   "slow, fail, fill, cut, wipe, add, remove, run or inject)");
 }
 
 static bool parse_event (struct script_words *words, struct script_step *step)
 {
     if (script_take (words, "at"))
         return script_time_ms (words, true, &step->delay_ms);
+    if (script_take (words, "every")) {
+        step->event = SCRIPT_EVERY;
+        return script_time_ms (words, false, &step->delay_ms);
+    }
     if ((script_at_digit (words) && !script_time_ms (words, true, &step->delay_ms)) || !script_need (words, "after"))
         return false;
     if (script_at_digit (words)) {
@@ -259,7 +290,7 @@ bool script_parse_step (struct script_words *words, struct script_step *step)
                script_expected (words, named ? "'for' and a time (put a name with spaces in double quotes)"
                                              : "'for' and a time, or the end of the line");
     }
-    if (step->fault.kind == SCRIPT_WIPE)
-        return script_mistake (words, "a wipe has no 'for': it ends when the node has been replaced");
+    if (script_ends_by_itself (&step->fault))
+        return script_mistake (words, "this fault has no 'for': it ends when the replicas have been copied");
     return script_time_ms (words, false, &step->duration_ms);
 }

@@ -17,8 +17,15 @@ static bool parse_cluster (struct script_words *words, struct script *script)
             script->gateway = true;
             continue;
         }
+        if (script_take (words, "a worker") || script_take (words, "worker")) {
+            script->worker = true;
+            if (!script_at_end (words) && words->rest[0] == '-' &&
+                !script_shell (words, script->worker_options, sizeof script->worker_options))
+                return false;
+            continue;
+        }
         if (!script_at_digit (words))
-            return script_expected (words, "'N nodes', 'N shards', 'N replicas' or 'a gateway'");
+            return script_expected (words, "'N nodes', 'N shards', 'N replicas', 'a gateway' or 'a worker'");
         if (!script_number (words, "a number", 1, 4096, &count))
             return false;
         if (script_take (words, "nodes") || script_take (words, "node"))
@@ -131,6 +138,8 @@ static bool parse_expectation (struct script_words *words, struct script *script
     bool parsed = true;
     if (script_take (words, "nothing lost")) {
         expectation.kind = SCRIPT_NOTHING_LOST;
+    } else if (script_take (words, "no duplicates")) {
+        expectation.kind = SCRIPT_NO_DUPLICATES;
     } else if (script_take (words, "no gap over")) {
         expectation.kind = SCRIPT_NO_GAP;
         parsed = script_time_ms (words, false, &expectation.limit);
@@ -143,8 +152,8 @@ static bool parse_expectation (struct script_words *words, struct script *script
     } else if (script_take (words, "the command succeeds")) {
         expectation.kind = SCRIPT_COMMAND_SUCCEEDS;
     } else {
-        return script_expected_phrase (words,
-            "'nothing lost', 'no gap over TIME', 'no failed writes', 'at least N writes' or 'the command succeeds'");
+        return script_expected_phrase (words, "'nothing lost', 'no duplicates', 'no gap over TIME', "
+                                              "'no failed writes', 'at least N writes' or 'the command succeeds'");
     }
     if (script->expectations_count == SCRIPT_EXPECTATIONS_MAX)
         return script_mistake (words, "a scenario can have at most %d expectations", SCRIPT_EXPECTATIONS_MAX);
@@ -152,13 +161,9 @@ static bool parse_expectation (struct script_words *words, struct script *script
     return parsed;
 }
 
-/* The rest of the line belongs to the shell, including commas and comments. */
 static bool parse_command (struct script_words *words, struct script *script, enum script_command_kind kind)
 {
     const struct script_command *earlier = script_main_command (script);
-    const char *text = words->rest + strspn (words->rest, " \t");
-    if (script_at_end (words))
-        return script_expected (words, "a shell command");
     if (earlier != NULL && (kind == SCRIPT_RUN || kind == SCRIPT_REPEAT))
         return script_mistake (words, "there can be only one 'run' or 'repeat', and line %u has it", earlier->line);
     if (script->commands_count == SCRIPT_COMMANDS_MAX)
@@ -166,9 +171,7 @@ static bool parse_command (struct script_words *words, struct script *script, en
     struct script_command *command = &script->commands[script->commands_count++];
     command->line = words->line;
     command->kind = kind;
-    snprintf (command->text, sizeof command->text, "%s", text);
-    words->rest = "";
-    return true;
+    return script_shell (words, command->text, sizeof command->text);
 }
 
 static bool parse_statement (struct script_words *words, struct script *script, uint32_t lines[SETTINGS])
@@ -199,9 +202,10 @@ static bool parse_statement (struct script_words *words, struct script *script, 
         return parse_expectation (words, script);
     struct script_words ahead = *words;
     struct script_step step;
-    if (!script_take (&ahead, "at") && !script_take (&ahead, "after") && !script_at_digit (&ahead))
-        return script_expected (
-            words, "cluster, network, seed, duration, load, setup, run, repeat, check, at, after, random or expect");
+    if (!script_take (&ahead, "at") && !script_take (&ahead, "every") && !script_take (&ahead, "after") &&
+        !script_at_digit (&ahead))
+        return script_expected (words,
+            "cluster, network, seed, duration, load, setup, run, repeat, check, at, every, after, random or expect");
     return script_parse_step (words, &step) &&
            (script_add_step (script, &step) ||
                script_mistake (words, "a scenario can have at most %d faults", SCRIPT_STEPS_MAX));
@@ -227,11 +231,15 @@ static bool parse_line (
 
 /* ---- checks across lines */
 
-static bool check_target (struct script_words *words, const struct script *script, const struct script_target *target)
+static bool check_target (
+    struct script_words *words, const struct script *script, uint32_t nodes, const struct script_target *target)
 {
-    for (uint32_t node = script->nodes + 1; node <= SCRIPT_NODES_MAX; node++)
+    if (script_is_service (target) && !(target->kind == SCRIPT_GATEWAY ? script->gateway : script->worker))
+        return script_mistake (
+            words, "add 'a %s' to the 'cluster' line", target->kind == SCRIPT_GATEWAY ? "gateway" : "worker");
+    for (uint32_t node = nodes + 1; node <= SCRIPT_NODES_MAX; node++)
         if ((target->set >> node & 1) != 0)
-            return script_mistake (words, "there is no node %u: the cluster has %u", node, script->nodes);
+            return script_mistake (words, "there is no node %u: the cluster has %u", node, nodes);
     if (target->shard > script->shards)
         return script_mistake (words, "there is no shard %u: the cluster has %u", target->shard, script->shards);
     if (target->kind == SCRIPT_FOLLOWER && script->replicas == 1)
@@ -242,7 +250,34 @@ static bool check_target (struct script_words *words, const struct script *scrip
     return true;
 }
 
-static bool check_step (struct script_words *words, const struct script *script, uint32_t index)
+static bool check_every (struct script_words *words, const struct script *script, const struct script_step *step)
+{
+    const struct script_command *command = script_main_command (script);
+    if (step->fault.kind == SCRIPT_ADD || step->fault.kind == SCRIPT_REMOVE)
+        return script_mistake (words, "'every' cannot add or remove nodes; write a line for each");
+    if (!script_ends_by_itself (&step->fault) && (step->duration_ms == 0 || step->duration_ms >= step->delay_ms))
+        return script_mistake (words, "a fault that repeats needs a 'for' that is shorter than its interval");
+    return script->duration_ms != 0 || (command != NULL && command->kind == SCRIPT_RUN) ||
+           script_mistake (words, "'every' never ends, so the scenario needs a 'duration' or a 'run' command");
+}
+
+/* *nodes is the highest number that a node can get. */
+static bool check_members (struct script_words *words, const struct script *script, uint32_t *nodes)
+{
+    bool resizes = script_count_faults (script, SCRIPT_ADD) + script_count_faults (script, SCRIPT_REMOVE) > 0;
+    *nodes = script->nodes;
+    for (uint32_t i = 0; resizes && i < script->steps_count; i++) {
+        enum script_fault_kind kind = script->steps[i].fault.kind;
+        words->line = script->steps[i].line;
+        if (kind == SCRIPT_ADD && ++*nodes > SCRIPT_NODES_MAX)
+            return script_mistake (words, "a scenario can have at most %d nodes", SCRIPT_NODES_MAX);
+        if (kind == SCRIPT_FILL_DISK || kind == SCRIPT_POWER || kind == SCRIPT_WIPE || kind == SCRIPT_INJECT)
+            return script_mistake (words, "this fault cannot be in a scenario that adds or removes nodes");
+    }
+    return true;
+}
+
+static bool check_step (struct script_words *words, const struct script *script, uint32_t nodes, uint32_t index)
 {
     const struct script_step *step = &script->steps[index], *previous = index > 0 ? step - 1 : NULL;
     bool after_end = step->event == SCRIPT_PREVIOUS || step->event == SCRIPT_RECOVERY;
@@ -251,20 +286,28 @@ static bool check_step (struct script_words *words, const struct script *script,
         return script_mistake (words, "a scenario with 'random' (line %u) cannot list faults", script->random_line);
     if (previous == NULL && (after_end || step->event == SCRIPT_ELECTION))
         return script_mistake (words, "this event refers to the previous fault, but this is the first one");
-    if (previous != NULL && after_end && previous->duration_ms == 0 && previous->fault.kind != SCRIPT_WIPE)
+    if (previous != NULL && previous->event == SCRIPT_EVERY && (after_end || step->event == SCRIPT_ELECTION))
+        return script_mistake (words, "this event refers to the previous fault, but that one repeats");
+    if (step->event == SCRIPT_EVERY && !check_every (words, script, step))
+        return false;
+    if (previous != NULL && after_end && previous->duration_ms == 0 && !script_ends_by_itself (&previous->fault))
         return script_mistake (words, "the fault on line %u never ends: give it a 'for'", previous->line);
     if (step->event == SCRIPT_OUTPUT && script_main_command (script) == NULL)
         return script_mistake (words, "there is no 'run' or 'repeat' command that could print this");
     if (script->duration_ms != 0 && step->delay_ms >= script->duration_ms)
         return script_mistake (words, "this fault would begin after the scenario's duration");
-    return check_target (words, script, &step->fault.target) && check_target (words, script, &step->fault.other);
+    return check_target (words, script, nodes, &step->fault.target) &&
+           check_target (words, script, nodes, &step->fault.other);
 }
 
 static bool check_script (struct script_words *words, const struct script *script, const uint32_t lines[SETTINGS])
 {
     bool has_command = script_main_command (script) != NULL;
+    uint32_t nodes = 0;
+    if (!check_members (words, script, &nodes))
+        return false;
     for (uint32_t i = 0; i < script->steps_count; i++)
-        if (!check_step (words, script, i))
+        if (!check_step (words, script, nodes, i))
             return false;
     for (uint32_t i = 0; i < script->expectations_count; i++) {
         words->line = script->expectations[i].line;

@@ -192,6 +192,18 @@ bool script_name (struct script_words *words, const char *what, char out[SCRIPT_
     return true;
 }
 
+bool script_shell (struct script_words *words, char *out, size_t size)
+{
+    const char *text = words->rest + strspn (words->rest, " \t");
+    if (script_at_end (words))
+        return script_expected (words, "a shell command");
+    if (strlen (text) >= size)
+        return script_mistake (words, "the text for the shell can have at most %zu bytes here", size - 1);
+    memcpy (out, text, strlen (text) + 1);
+    words->rest = "";
+    return true;
+}
+
 bool script_family (struct script_words *words, uint32_t *family)
 {
     char list[256] = "one of";

@@ -41,6 +41,8 @@ bool script_time_ms (struct script_words *words, bool may_be_zero, uint64_t *ms)
 bool script_percent (struct script_words *words, bool may_be_negative, int64_t whole, int64_t *parts);
 /* One word, or any text in double quotes. */
 bool script_name (struct script_words *words, const char *what, char out[SCRIPT_NAME_SIZE]);
+/* The rest of the line, which belongs to the shell, including commas and comments. */
+bool script_shell (struct script_words *words, char *out, size_t size);
 /* A word of script_family_names. */
 bool script_family (struct script_words *words, uint32_t *family);
 

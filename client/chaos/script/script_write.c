@@ -54,7 +54,12 @@ static void put_target (char out[SCRIPT_LINE_SIZE], const char *before, const st
         else
             put (out, "%s%s%s", quote, name, quote);
     } else if (target->kind != SCRIPT_LISTED) {
-        put (out, " %s", target->kind == SCRIPT_ALL ? "all nodes" : "the rest");
+        static const char *const names[] = {[SCRIPT_ALL] = "all nodes",
+            [SCRIPT_REST] = "the rest",
+            [SCRIPT_RANDOM] = "a random node",
+            [SCRIPT_GATEWAY] = "the gateway",
+            [SCRIPT_WORKER] = "the worker"};
+        put (out, " %s", names[target->kind]);
     }
     for (uint32_t node = 1; node <= SCRIPT_NODES_MAX; node++)
         if ((target->set >> node & 1) != 0)
@@ -106,7 +111,8 @@ static void put_fault (char out[SCRIPT_LINE_SIZE], const struct script_fault *fa
         [SCRIPT_SLOW_DISK] = "slow the disk of",
         [SCRIPT_FAIL_SYNC] = "fail a sync of",
         [SCRIPT_FILL_DISK] = "fill the disk of",
-        [SCRIPT_WIPE] = "wipe the disk of"};
+        [SCRIPT_WIPE] = "wipe the disk of",
+        [SCRIPT_REMOVE] = "remove"};
     if (before_target[fault->kind] != NULL)
         put_target (out, before_target[fault->kind], &fault->target);
     switch (fault->kind) {
@@ -138,6 +144,12 @@ static void put_fault (char out[SCRIPT_LINE_SIZE], const struct script_fault *fa
     case SCRIPT_POWER:
         put (out, "cut the power");
         break;
+    case SCRIPT_ADD:
+        put (out, "add a node");
+        break;
+    case SCRIPT_COMMAND:
+        put (out, "run %s", fault->command);
+        break;
     case SCRIPT_INJECT:
         put (out, "inject %s", script_family_names[fault->family]);
         if (fault->seed != 0)
@@ -157,10 +169,13 @@ void script_write_fault (const struct script_fault *fault, char out[SCRIPT_LINE_
 void script_write_step (const struct script_step *step, char out[SCRIPT_LINE_SIZE])
 {
     static const char *const events[] = {[SCRIPT_START] = "",
+        [SCRIPT_EVERY] = "",
         [SCRIPT_PREVIOUS] = "after the previous fault ",
         [SCRIPT_RECOVERY] = "after recovery ",
         [SCRIPT_ELECTION] = "after the election "};
     snprintf (out, SCRIPT_LINE_SIZE, "%s", step->event == SCRIPT_START ? "at " : "");
+    if (step->event == SCRIPT_EVERY)
+        put (out, "every ");
     if (step->event == SCRIPT_START || step->delay_ms != 0) {
         put_time (out, (int64_t) step->delay_ms * 1000);
         put (out, " ");
@@ -184,6 +199,7 @@ void script_write_expectation (const struct script_expectation *expectation, cha
         [SCRIPT_NO_GAP] = "no gap over ",
         [SCRIPT_NO_FAILED_WRITES] = "no failed writes",
         [SCRIPT_WRITES_AT_LEAST] = "at least ",
+        [SCRIPT_NO_DUPLICATES] = "no duplicates",
         [SCRIPT_COMMAND_SUCCEEDS] = "the command succeeds"};
     snprintf (out, SCRIPT_LINE_SIZE, "%s", phrases[expectation->kind]);
     if (expectation->kind == SCRIPT_NO_GAP)
@@ -195,8 +211,9 @@ void script_write_expectation (const struct script_expectation *expectation, cha
 static void write_settings (FILE *file, const struct script *script)
 {
     char time[SCRIPT_LINE_SIZE] = "";
-    fprintf (file, "cluster %u nodes, %u shards, %u replicas%s\n", script->nodes, script->shards, script->replicas,
-        script->gateway ? ", a gateway" : "");
+    fprintf (file, "cluster %u nodes, %u shards, %u replicas%s%s%s%s\n", script->nodes, script->shards,
+        script->replicas, script->gateway ? ", a gateway" : "", script->worker ? ", a worker" : "",
+        script->worker_options[0] != '\0' ? " " : "", script->worker_options);
     if (script->network != SCRIPT_NETWORK_DEFAULT)
         fprintf (file, "network %s\n", script->network == SCRIPT_NETWORK_PROXY ? "proxy" : "namespaces");
     if (script->has_seed)

@@ -34,16 +34,27 @@ static uint32_t follower_of (const struct scenario *self, uint32_t shard)
     return 0;
 }
 
+static uint32_t random_node (struct sim *sim, uint32_t except)
+{
+    uint32_t running[SIM_NODES_MAX], count = 0;
+    for (uint32_t node = 1; node <= sim->nodes_count; node++)
+        if (sim->nodes[node].alive && sim->nodes[node].paused_until_us <= sim->time_us && !has (except, node))
+            running[count++] = node;
+    return count == 0 ? 0 : running[sim_between (sim, 0, count - 1)];
+}
+
 /* False: there is no such node at the moment. `first` is the other side, for "the rest". */
 static bool resolve (const struct scenario *self, const struct script_target *target, uint32_t first, uint32_t *set)
 {
     *set = target->set;
     if (target->kind == SCRIPT_ALL || target->kind == SCRIPT_REST)
         *set |= all_nodes (self->sim) & ~(target->kind == SCRIPT_REST ? first : 0);
-    if (target->kind != SCRIPT_LEADER && target->kind != SCRIPT_FOLLOWER)
+    if (!script_is_role (target))
         return true;
     uint32_t shard = scenario_shard (self, target);
     uint32_t node = target->kind == SCRIPT_LEADER ? self->leaders[shard] : follower_of (self, shard);
+    if (target->kind == SCRIPT_RANDOM)
+        node = random_node (self->sim, first);
     *set |= UINT32_C (1) << node;
     return node != 0;
 }
@@ -65,7 +76,8 @@ bool scenario_fault_begin (struct scenario *self, struct scenario_step *step)
 {
     const struct script_fault *fault = &step->script->fault;
     struct sim *sim = self->sim;
-    if (!resolve (self, &fault->target, 0, &step->nodes) || !resolve (self, &fault->other, step->nodes, &step->others))
+    if (!resolve (self, &fault->target, fault->other.set, &step->nodes) ||
+        !resolve (self, &fault->other, step->nodes, &step->others))
         return false;
     if (fault->kind == SCRIPT_WIPE && !begin_wipe (sim, step->nodes))
         return false;

@@ -101,7 +101,8 @@ static uint32_t families_needed (const struct scenario *self)
     for (uint32_t i = 0; i < self->script.steps_count; i++) {
         const struct script_fault *fault = &self->script.steps[i].fault;
         if (fault->kind == SCRIPT_CLOCK_SHIFT || fault->kind == SCRIPT_CLOCK_DRIFT) {
-            bool minority = is_one_node (&fault->target) && self->script.nodes >= 3 && clocks++ == 0;
+            bool minority = is_one_node (&fault->target) && self->script.nodes >= 3 && clocks++ == 0 &&
+                            self->script.steps[i].event != SCRIPT_EVERY;
             families |= minority ? SIM_CLOCK : SIM_CLOCKS;
         }
         families |= fault->kind == SCRIPT_FAIL_SYNC ? SIM_EIO : 0;
@@ -114,6 +115,10 @@ static uint32_t families_needed (const struct scenario *self)
 static const char *fault_obstacle (const struct scenario *self, const struct script_fault *fault)
 {
     bool loses_data = fault->kind == SCRIPT_WIPE || scenario_injects (fault, "bitflip");
+    if (script_fault_family (fault) == SCRIPT_FAMILIES || script_is_service (&fault->target))
+        return "this fault exists only on real nodes";
+    if ((fault->target.set | fault->other.set) >> self->script.nodes > 1)
+        return "it names a node that is added";
     if (fault->kind == SCRIPT_DELAY && fault->rate != 0)
         return "the simulated network has no bandwidth limit";
     if (fault->kind == SCRIPT_FILL_DISK && fault->amount >= FULL_DISK_MIB)
@@ -139,6 +144,10 @@ static void plan_steps (struct scenario *self)
         bool follows =
             step->event == SCRIPT_PREVIOUS || step->event == SCRIPT_RECOVERY || step->event == SCRIPT_ELECTION;
         const char *obstacle = fault_obstacle (self, &step->fault);
+        if (obstacle == NULL && step->event == SCRIPT_EVERY && self->script.duration_ms == 0)
+            obstacle = "without the command, `every` needs a duration";
+        if (obstacle == NULL && step->event == SCRIPT_EVERY && step->fault.kind == SCRIPT_WIPE)
+            obstacle = "a disk can be wiped only once";
         if (obstacle == NULL && step->event == SCRIPT_OUTPUT)
             obstacle = "it waits for a command's output";
         if (obstacle == NULL && follows && (i == 0 || self->steps[i - 1].state == SCENARIO_SKIPPED))
@@ -176,6 +185,8 @@ static void plan_load (struct scenario *self, const char *text)
     self->pace = script->pace == 0 || script->pace > PACE_MAX ? PACE_MAX : script->pace;
     if (script->gateway)
         say (self, line_of (text, "cluster"), "not simulated: the gateway");
+    if (script->worker)
+        say (self, line_of (text, "cluster"), "not simulated: the worker");
     if (self->clients_count != script->clients || self->pace != script->pace || script->pinned ||
         script->workloads[0] != '\0')
         say (self, line_of (text, "load"), "the simulator uses its own load: %u clients, %u calls/s",

@@ -76,6 +76,7 @@ static bool event_has_happened (const struct scenario *self, const struct scenar
 {
     switch (step->script->event) {
     case SCRIPT_START:
+    case SCRIPT_EVERY:
         return true;
     case SCRIPT_WRITES:
         return self->answered >= step->script->writes;
@@ -99,8 +100,7 @@ static void note_step (struct scenario *self, const struct scenario_step *step, 
     char what[SCRIPT_LINE_SIZE + 16];
     script_write_fault (fault, what);
     uint32_t nodes = step->nodes & ~SCRIPT_CLIENTS;
-    if (fault->target.kind == SCRIPT_LEADER || fault->target.kind == SCRIPT_FOLLOWER ||
-        scenario_injects (fault, "bitflip"))
+    if (script_is_role (&fault->target) || scenario_injects (fault, "bitflip"))
         snprintf (what + strlen (what), sizeof what - strlen (what), " (node %d)", __builtin_ctz (nodes));
     scenario_note (self, event, script_family_names[script_fault_family (fault)], step->script->line, what);
 }
@@ -118,6 +118,10 @@ static bool advance (struct scenario *self, struct scenario_step *step)
     if (step->state == SCENARIO_ACTIVE &&
         ((duration_us != 0 && now_us >= step->began_us + duration_us) || scenario_fault_is_over (self, step))) {
         end_step (self, step);
+        if (step->script->event == SCRIPT_EVERY) {
+            step->state = SCENARIO_WAITING;
+            step->due_us = step->began_us + step->script->delay_ms * 1000;
+        }
         return true;
     }
     if (step->state != SCENARIO_WAITING)

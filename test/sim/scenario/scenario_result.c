@@ -151,7 +151,14 @@ static void check_expectation (const struct scenario *self, const struct script_
         conclude (finding, UNCHECKED, "the run ended at the violation");
         return;
     }
+    if (answered + self->failed == 0 && expectation->kind != SCRIPT_COMMAND_SUCCEEDS) {
+        conclude (finding, FAILED, "nothing to judge: the load made no write");
+        return;
+    }
     switch (expectation->kind) {
+    case SCRIPT_NO_DUPLICATES:
+        conclude (finding, PASSED, "each request of the simulated load had one outcome, however often it was sent");
+        break;
     case SCRIPT_NOTHING_LOST:
         conclude (finding, PASSED, "every acknowledged write is on every replica");
         break;
