@@ -141,26 +141,29 @@ until [ $(sent) = 2 ]; do sleep 0.01; done
 sleep 0.2
 kill $!
 wait
+touch abandoned
 for guest in 2 3; do until attempt=2 sh book.sh; do sleep 0.1; done; done
 END
-  rm -rf hit test-1
+  rm -rf hit abandoned test-1
   scenario 9 <<END
 cluster 1 node, 1 shard, a gateway
 load none
 $HOTEL
 run sh guests.sh
 after output ready $1
-50ms after output ready run touch hit
+$([[ $1 == run* ]] || echo 50ms after output ready run touch hit)
 check maitre reserve list --provider Lakeside --all --csv --timeout 30000 | grep -c ,confirmed,
 expect no duplicates
 expect no failed writes
 END
 }
+# Pauses the node for exactly as long as that attempt lasts.
+HOLD='run node=$(pgrep -of "$MAITRE_CHAOS_DIR/cluster/node-1.conf"); kill -STOP $node; touch hit; until [ -e abandoned ]; do sleep 0.01; done; kill -CONT $node'
 POST='curl -sf --noproxy "*" $MAITRE_URL/v1/reservations -H "Authorization: Bearer $MAITRE_TOKEN" \
   --json "{\"mode\":\"book\",\"items\":[{\"offer\":\"$offer\",\"from\":\"2050-05-0$guest\",\"to\":\"2050-05-09\"}]}"'
 
 @test "an HTTP client that gives up and retries under a new key has a failed write and a duplicate" {
-  guests 'pause 1 for 3s' "$POST"' -H "Idempotency-Key: $guest-$attempt"'
+  guests "$HOLD" "$POST"' -H "Idempotency-Key: $guest-$attempt"'
   same 4 "$(cat test-1/check.log)" bookings
   matches 'failed: 1 of*' "$(finding 'no duplicates')"
   matches 'failed: *3 were acknowledged*1 had an unknown outcome*' "$(finding 'no failed writes')"
@@ -168,8 +171,8 @@ POST='curl -sf --noproxy "*" $MAITRE_URL/v1/reservations -H "Authorization: Bear
 
 # bats test_tags=long
 @test "an HTTP client that keeps its key makes no duplicate, also behind a paused gateway" {
-  for target in 1 'the gateway'; do
-    guests "pause $target for 3s" "$POST"' -H "Idempotency-Key: $guest"'
+  for fault in "$HOLD" 'pause the gateway for 5s'; do
+    guests "$fault" "$POST"' -H "Idempotency-Key: $guest"'
     same 3 "$(cat test-1/check.log)" bookings
     matches 'passed: none of 3*unknown outcome' "$(finding 'no duplicates')"
   done
@@ -236,12 +239,13 @@ END
 }
 
 # bats test_tags=long
-@test "nodes find no way around a long partition" {
+@test "a node that has restarted finds no way around a partition" {
   scenario 0 <<'END'
 cluster 3 nodes, 1 shard
 load none
-at 0s partition 1 from the rest
-run sleep 2; ! maitre catalog put-provider hotel Minority --node 1 --timeout 20000
+at 2s kill 1 for 100ms
+after recovery partition 1 from the rest
+run until grep -q 'begin.*partition' $MAITRE_CHAOS_DIR/nemesis.jsonl; do sleep 0.1; done; sleep 1; ! maitre catalog put-provider hotel Minority --node 1 --timeout 20000
 END
 }
 
