@@ -141,6 +141,20 @@ static void test_failpoint__a_seed_draws_the_same_passes (void **state)
     assert_true (first != other);
 }
 
+static void test_failpoint__from_drops_only_what_those_nodes_send (void **state)
+{
+    (void) state;
+    struct failpoint_row row;
+    allow ("receive.frame=drop,from:64+1");
+    for (uint64_t sender = 0; sender <= 65; sender++)
+        assert_int_equal (failpoint_from (FAILPOINT_RECEIVE_FRAME, sender), sender == 1 || sender == 64);
+    failpoint_row (FAILPOINT_RECEIVE_FRAME, &row);
+    assert_string_equal (row.setting, "drop,from:1+64");
+    assert_int_equal (set ("receive.frame", "drop,from:65"), STATUS_INVALID_ARGUMENT);
+    assert_int_equal (set ("receive.frame", "drop,from"), STATUS_INVALID_ARGUMENT);
+    assert_int_equal (set ("receive.raft", "drop,from:1"), STATUS_INVALID_ARGUMENT);
+}
+
 static void test_failpoint__prints_what_it_parses (void **state)
 {
     (void) state;
@@ -250,6 +264,7 @@ int main (void)
         cmocka_unit_test_teardown (test_failpoint__is_silent_until_faults_are_allowed, forbid),
         cmocka_unit_test_teardown (test_failpoint__has_sixty_points_with_names_of_their_own, forbid),
         cmocka_unit_test_teardown (test_failpoint__counts_what_passes_and_what_it_did, forbid),
+        cmocka_unit_test_teardown (test_failpoint__from_drops_only_what_those_nodes_send, forbid),
         cmocka_unit_test_teardown (test_failpoint__error_names_its_errno, forbid),
         cmocka_unit_test_teardown (test_failpoint__conditions_choose_the_passes, forbid),
         cmocka_unit_test_teardown (test_failpoint__a_seed_draws_the_same_passes, forbid),
