@@ -50,7 +50,8 @@ bool nemesis_up (struct nemesis *run)
         return false;
     for (uint32_t node = 1; node <= run->options.nodes; node++)
         /* Every change of a leader is in the logs: that is what one looks for in them afterwards. */
-        if (!nemesis_configure (run, node, "level = info", "level = debug") || !nemesis_node_start (run, node))
+        if (!nemesis_configure (run, node, "level = info", "level = debug") || !nemesis_network_attach (run, node) ||
+            !nemesis_node_start (run, node))
             return false;
     if (!nemesis_nodes_ready (run, NEMESIS_READY_MS))
         return false;
@@ -106,8 +107,8 @@ static bool judge_open (struct nemesis *run, struct judge *judge)
 static bool load_start (struct nemesis *run, struct judge *judge)
 {
     const char *const argv[] = {judge->load, "--workloads", run->options.workloads, "--clients", judge->clients,
-        "--seconds", judge->seconds, "--seed", judge->seed, "--reach", REACH_S, "--history", run->history, "--pace",
-        judge->pace, "--pinned", run->options.pinned ? "1" : "0", NULL};
+        "--seconds", judge->seconds, "--seed", judge->seed, "--reach", run->options.resizes ? "0" : REACH_S,
+        "--history", run->history, "--pace", judge->pace, "--pinned", run->options.pinned ? "1" : "0", NULL};
     struct child_setup setup = {
         .argv = argv, .space = run->client_space, .more = judge->environment, .out = judge->out, .err = judge->out};
     run->load = nemesis_spawn (&setup);
