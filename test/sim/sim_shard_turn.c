@@ -95,6 +95,8 @@ static void write_back (struct sim_shard *self, uint64_t now_ms)
             replica, (struct shard_event){.type = SHARD_EVENT_COMPACT, .compact_index = cut->index}, now_ms);
     }
     uint64_t applied = replica->machine.applied;
+    if (applied != self->core->applied) /* a snapshot's chunk has made it apply entries that `look` has not seen */
+        return;
     if (applied <= written || !shard_log_point (self->core, applied, &term, &members) || members.count == 0)
         return;
     replica->state_writing = true;
