@@ -1,6 +1,8 @@
 # unit/test_*.c link the pure rooms only; unit/io/test_*.c may use the rooms that touch disk, sockets and threads.
 if(NOT MAITRED_TESTS)
-  add_subdirectory(sim) # for maitre chaos run --simulate
+  if(NOT CMAKE_BUILD_TYPE STREQUAL "Quick") # the quickstart has no time for it
+    add_subdirectory(sim) # for maitre chaos run --simulate
+  endif()
   return()
 endif()
 pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka>=1.1.5)

@@ -216,7 +216,7 @@ static enum status to_array (
         return refuse (error, field->name, "must be an array");
     size_t count = json_array_size (json);
     if (count > field->count_max)
-        return refuse (error, field->name, field->expected);
+        return refuse (error, field->name, field->count_expected);
     uint8_t *elements = arena_alloc (arena, count * field->element_size);
     if (elements == NULL)
         return STATUS_RESOURCE_EXHAUSTED;

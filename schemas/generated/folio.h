@@ -45,7 +45,7 @@ extern const struct codec_type folio_line_type;
 /* What a change has replaced, or has put in its place. Fields that stayed the same are absent. */
 struct folio_values {
     bool has_stages;
-    uint64_t *stages; /* 0..16; enum reserve_stage; of a reservation: those of the provider's items, each once */
+    uint64_t *stages; /* 0..16; enum reserve_stage; of a reservation: that of each of the provider's items, or one if all are the same */
     size_t stages_count;
     bool has_order_state;
     uint64_t order_state; /* enum order_state */

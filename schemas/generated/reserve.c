@@ -1865,11 +1865,17 @@ static const struct codec_field reserve_line_fields[] = {
      .optional = true, .has_offset = offsetof (struct reserve_line, has_city_tax),
      .rules = 4,
      .min = UINT64_C (0), .max = UINT64_C (1)},
+    {.name = "sum", .key = 401, .kind = CODEC_UINT,
+     .expected = "must be 1..65535",
+     .offset = offsetof (struct reserve_line, sum), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct reserve_line, has_sum),
+     .rules = 4,
+     .min = UINT64_C (1), .max = UINT64_C (65535)},
 };
 const struct codec_type reserve_line_type = {
     .name = "reserve_line",
     .fields = reserve_line_fields,
-    .field_count = 23,
+    .field_count = 24,
     .size = sizeof (struct reserve_line),
     .depth = 1,
     .rules = 4,

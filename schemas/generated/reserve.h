@@ -370,16 +370,18 @@ struct reserve_line {
     bool has_mandatory;
     bool mandatory; /* of an extra */
     bool has_number;
-    uint64_t number; /* of a charge: names it in reserve.VoidCharge. Absent for the sum of further charges */
+    uint64_t number; /* of a charge: names it in reserve.VoidCharge. Absent for a sum of earlier charges */
     bool has_posted_ms;
     uint64_t posted_ms; /* of a charge */
     bool has_voided_ms;
     uint64_t voided_ms; /* of a charge that was voided; its amount is 0 */
     bool has_city_tax;
     bool city_tax; /* of an extra: it is not owed for nights that are not slept */
+    bool has_sum;
+    uint64_t sum; /* of a sum of earlier charges, and of each of these: the number of the first */
 };
 #define RESERVE_LINE_CHILDREN_COUNT_MAX 16
-#define RESERVE_LINE_ENCODED_MAX 293
+#define RESERVE_LINE_ENCODED_MAX 300
 #define RESERVE_LINE_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_line_type;
@@ -432,7 +434,7 @@ struct reservation_part {
 #define RESERVATION_PART_STAGES_COUNT_MAX 16
 #define RESERVATION_PART_FREED_COUNT_MAX 16
 #define RESERVATION_PART_LINES_COUNT_MAX 32
-#define RESERVATION_PART_ENCODED_MAX 22431
+#define RESERVATION_PART_ENCODED_MAX 22655
 #define RESERVATION_PART_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -600,7 +602,7 @@ struct reservation {
 #define RESERVATION_UNIT_MOVES_COUNT_MAX 16
 #define RESERVATION_STAYS_COUNT_MAX 16
 #define RESERVATION_COMMITMENTS_COUNT_MAX 256
-#define RESERVATION_ENCODED_MAX 413508
+#define RESERVATION_ENCODED_MAX 416420
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -876,7 +878,7 @@ struct reserve_quote_reply {
 #define RESERVE_QUOTE_REPLY_LINES_COUNT_MAX 192
 #define RESERVE_QUOTE_REPLY_TAXES_COUNT_MAX 192
 #define RESERVE_QUOTE_REPLY_CANCELLATION_COUNT_MAX 265
-#define RESERVE_QUOTE_REPLY_ENCODED_MAX 66713
+#define RESERVE_QUOTE_REPLY_ENCODED_MAX 68057
 #define RESERVE_QUOTE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 192 * sizeof (struct reserve_line) + ARENA_ALIGNMENT \
     + 192 * RESERVE_LINE_ARENA_MAX \
@@ -917,7 +919,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 413510
+#define RESERVE_GET_REPLY_ENCODED_MAX 416422
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -993,7 +995,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 413525693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 416437693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \
@@ -1031,7 +1033,7 @@ struct reserve_list_day_reply {
     uint64_t overdue_days; /* the number of earlier days that were searched for overdue guests */
 };
 #define RESERVE_LIST_DAY_REPLY_RESERVATIONS_COUNT_MAX 1000
-#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 413508667
+#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 416420667
 #define RESERVE_LIST_DAY_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX)

@@ -3837,6 +3837,7 @@ const char schema_text[] =
     "  ? &(posted_ms: 21) => time-ms,\n"
     "  ? &(voided_ms: 22) => time-ms,\n"
     "  ? &(city_tax: 400) => bool .feature \"rules-4\",\n"
+    "  ? &(sum: 401) => 1..65535 .feature \"rules-4\",\n"
     "}\n"
     "reserve-tax = {\n"
     "  &(tax_rate: 1) => tax-rate,\n"

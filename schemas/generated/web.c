@@ -1563,7 +1563,7 @@ static const struct web_field contact_fields[] = {
 static const struct web_type contact_web = {&contact_type, contact_fields, "Who is coming, and how to reach them. In a request, an empty text means that there is none."};
 
 static const struct web_field folio_values_fields[] = {
-    {.name = "stages", .doc = "of a reservation: those of the provider's items, each once", .form = WEB_PLAIN},
+    {.name = "stages", .doc = "of a reservation: that of each of the provider's items, or one if all are the same", .form = WEB_PLAIN},
     {.name = "order_state", .doc = "", .form = WEB_PLAIN},
     {.name = "items", .doc = "the provider's items", .form = WEB_PLAIN, .type = &reserve_item_web},
     {.name = "price_minor", .doc = "as in the provider's bill", .form = WEB_PLAIN},
@@ -2579,10 +2579,11 @@ static const struct web_field reserve_line_fields[] = {
     {.name = "per", .doc = "of an extra", .form = WEB_PLAIN},
     {.name = "included", .doc = "of an extra: the rate plan includes it, and its value was taken out of the item line before it", .form = WEB_PLAIN},
     {.name = "mandatory", .doc = "of an extra", .form = WEB_PLAIN},
-    {.name = "number", .doc = "of a charge: names it in reserve.VoidCharge. Absent for the sum of further charges", .form = WEB_PLAIN},
+    {.name = "number", .doc = "of a charge: names it in reserve.VoidCharge. Absent for a sum of earlier charges", .form = WEB_PLAIN},
     {.name = "posted_at", .doc = "of a charge", .form = WEB_TIME},
     {.name = "voided_at", .doc = "of a charge that was voided; its amount is 0", .form = WEB_TIME},
     {.name = "city_tax", .doc = "of an extra: it is not owed for nights that are not slept", .form = WEB_PLAIN},
+    {.name = "sum", .doc = "of a sum of earlier charges, and of each of these: the number of the first", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_line_web = {&reserve_line_type, reserve_line_fields, "One priced line. An item has several lines if its nights, hours, slots or units have different prices. Except for a discount and a voided charge, the amount is count x quantity x unit_price_minor. A line that is not charged by the night has the count 1 and the date of the arrival, or of the charge."};
 

@@ -215,25 +215,50 @@ static void test_folio__takes_a_thousand_charges (void **state)
                 .has_tax_rate = true,
                 .tax_rate = number % 3 * 700}));
         sum += number;
-        if (number % 180 == 0) {
+        if (number % 191 == 0) {
             struct invoice_reply invoice = issue_invoice ();
             invoiced += (uint64_t) invoice.total_minor;
-            assert_int_equal (invoice.number, number / 180); /* none has been credited */
+            assert_int_equal (invoice.number, number / 191); /* none has been credited */
             assert_int_equal (invoiced, sum);
             pay_at_desk ();
+        }
+        if (number == 191) { /* the lines are full, and all are invoiced */
+            struct reserve_item both[] = {stay (room, 1, 2), stay (room, 10, 1)};
+            struct reserve_move_request request = {.reservation = booking, .items = both, .items_count = 2};
+            OK (world_read (w, METHOD_NUMBER_RESERVE_QUOTE_MOVE, &alice, &request));
+            OK (world_call (w, METHOD_NUMBER_RESERVE_MOVE, &alice, &request));
+            sum += NIGHT;
         }
     }
     w->unchecked = false;
     assert_int_equal (due (), sum - invoiced);
-    OK (void_charge (950));
-    NOT_NOW (void_charge (950), "ALREADY_VOIDED");
+    struct pay_receipts_reply receipts;
+    OK (world_read (w, METHOD_NUMBER_PAY_RECEIPTS, &clerk, &(struct pay_receipts_request){.about = booking}));
+    world_reply (w, &pay_receipts_reply_type, &receipts);
+    assert_int_equal (receipts.receipts_count, 5);
+    OK (void_charge (400));
+    NOT_NOW (void_charge (400), "ALREADY_VOIDED");
     assert_refused (void_charge (1001), STATUS_NOT_FOUND, "NO_CHARGE");
-    assert_int_equal (issue_invoice ().total_minor, sum - invoiced - 950);
-    OK (void_charge (185));
-    OK (move (&alice, stay (room, 1, 3)));
-    assert_int_equal (due (), sum - invoiced - 950 - 185 + NIGHT);
+    uint64_t third_invoice = (383 + 573) * 191 / 2; /* had that charge, and is credited */
+    assert_int_equal (issue_invoice ().total_minor, sum - invoiced + third_invoice - 400);
+    assert_int_equal (due (), sum - invoiced - 400);
     OK (world_resolve (w, CANCEL, &alice, &booking));
-    assert_int_equal (owed (), sum - 2 * NIGHT - 950 - 185);
+    assert_int_equal (owed (), sum - 3 * NIGHT - 400);
+}
+
+static void test_fee__is_that_of_the_room_which_is_given_up (void **state)
+{
+    (void) state;
+    OK (book (&alice, stay (open_room (w, (struct sale_terms){STEPS (half)}), 1, 3)));
+    struct reserve_item rooms[] = {stay (room, 1, 3), stay (room, 1, 3), stay (room, 1, 3)};
+    struct reserve_move_request request = {.reservation = booking, .items = rooms, .items_count = 2};
+    OK (world_call (w, METHOD_NUMBER_RESERVE_MOVE, &alice, &request));
+    struct principal admin = world_admin ();
+    OK (world_call (w, METHOD_NUMBER_CATALOG_PATCH_OFFER, &admin,
+        &(struct patch_offer_request){.offer = room, .has_price_minor = true, .price_minor = NIGHT * 7 / 10}));
+    for (request.items_count = 3; request.items_count > 1; request.items_count--)
+        OK (world_call (w, METHOD_NUMBER_RESERVE_MOVE, &alice, &request));
+    assert_int_equal (fees (), 3 * NIGHT / 2);
 }
 
 /* ---- mistakes */
@@ -475,6 +500,7 @@ int main (void)
         TEST (test_waived__nights_that_come_back_drop_no_other_fee),
         TEST (test_fee__is_taxed_as_what_it_replaces),
         TEST (test_folio__takes_a_thousand_charges),
+        TEST (test_fee__is_that_of_the_room_which_is_given_up),
         TEST (test_city_tax__is_owed_only_for_nights_that_are_slept),
         TEST (test_discount__is_given_once_and_belongs_to_its_nights),
         TEST (test_report__of_a_past_night_stays_as_it_is),

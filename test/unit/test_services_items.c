@@ -112,6 +112,24 @@ static void each_room_checks_in_and_out_by_itself (void **state)
     assert_int_equal (party_of (3).nights_taken, 6);
 }
 
+static void a_later_item_goes_only_with_the_room_that_it_continues (void **state)
+{
+    (void) state;
+    struct reserve_item items[] = {item (1, 1), item (2, 1), item (3, 2), item (4, 1)};
+    items[2].first = today;
+    items[3].first = today + 1;
+    OK (change (items, 4));
+    assert_refused (attend_item (CHECK_IN, 4), STATUS_FAILED_PRECONDITION, "TOO_EARLY");
+    OK (attend (CHECK_IN, &desk, &group));
+    items[3].first = today + 10;
+    OK (change (items, 4));
+    assert_int_equal (party_of (4).stage, RESERVE_STAGE_CONFIRMED);
+    OK (attend_item (CHECK_OUT, 2));
+    assert_int_equal (party_of (3).stage, RESERVE_STAGE_CHECKED_IN);
+    OK (attend_item (CHECK_OUT, 1));
+    assert_int_equal (party_of (3).stage, RESERVE_STAGE_COMPLETED);
+}
+
 static uint64_t draw (uint64_t below)
 {
     static uint64_t random = 1;
@@ -163,6 +181,7 @@ int main (void)
     const struct CMUnitTest tests[] = {
         TEST (the_desk_chooses_which_of_equal_rooms_stays),
         TEST (each_room_checks_in_and_out_by_itself),
+        TEST (a_later_item_goes_only_with_the_room_that_it_continues),
         TEST (a_change_to_one_item_leaves_the_others_alone),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

@@ -346,7 +346,7 @@ static void test_services_promotion__charges_have_limits (void **state)
     assert_int_equal (pay_at_desk (&id).lines_count, RESERVATION_LINES_COUNT_MAX);
     assert_int_equal (move (&alice, &id, stay (11, 2)), STATUS_OK);
     assert_int_equal (world_call (w, POST, &staff, &charge), STATUS_OK);
-    assert_int_equal (get (&staff, &id).lines_count, RESERVATION_LINES_COUNT_MAX - 32 + 1);
+    assert_int_equal (get (&staff, &id).lines_count, RESERVATION_LINES_COUNT_MAX - 64 + 14 + 1);
 }
 
 int main (void)

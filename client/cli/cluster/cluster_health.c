@@ -83,6 +83,8 @@ void cluster_health_simplify (json_t *status)
         json_object_set_new (status, "worker", worker_text (activity));
         json_object_set_new (status, "last backup", backup_text (activity));
     }
+    if (json_array_size (json_object_get (status, "shards")) == 0)
+        json_object_del (status, "shards");
     json_object_del (status, "activity");
     json_object_del (status, "problems");
 }

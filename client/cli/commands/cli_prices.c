@@ -312,6 +312,20 @@ static bool has_items (const struct codec_type *type)
     return type == &reserve_create_request_type || type == &reserve_move_request_type;
 }
 
+/* "2,0,3". NULL after a complaint. */
+static json_t *read_numbers (const char *text)
+{
+    json_t *numbers = json_array ();
+    for (char *end; *text >= '0' && *text <= '9'; text = end + (*end == ',')) {
+        json_array_append_new (numbers, json_integer (strtoll (text, &end, 10)));
+        if (*end == '\0')
+            return numbers;
+    }
+    json_decref (numbers);
+    cli_complain (CLI_USAGE, "--numbers needs the number of each item, such as 1,3");
+    return NULL;
+}
+
 json_t *cli_prices_take (struct cli *cli, const struct codec_type *type, json_t *request)
 {
     static const char *const options[] = {"--rate-plan", "--adults", "--children", "--extras"};
@@ -321,6 +335,9 @@ json_t *cli_prices_take (struct cli *cli, const struct codec_type *type, json_t 
         const char *word = cli_take (cli, options[i], &bad);
         bad = bad || (word != NULL && !set_option (&reserve_item_type, choices, options[i] + 2, word, ""));
     }
+    const char *numbers = type == &reserve_move_request_type ? cli_take (cli, "--numbers", &bad) : NULL;
+    if (numbers != NULL)
+        bad = bad || json_object_set_new (choices, "numbers", read_numbers (numbers)) != 0;
     const char *option = charges ? "--price" : "--agreed-price";
     const char *price = charges || has_items (type) ? cli_take (cli, option, &bad) : NULL;
     if (price != NULL)
@@ -335,8 +352,13 @@ json_t *cli_prices_take (struct cli *cli, const struct codec_type *type, json_t 
 void cli_prices_give (json_t *choices, json_t *request)
 {
     json_t *items = json_object_get (request, "items");
-    for (size_t i = 0; i < json_array_size (items); i++)
-        json_object_update_missing (json_array_get (items, i), choices);
+    for (size_t i = 0; i < json_array_size (items); i++) {
+        json_t *item = json_array_get (items, i), *number = json_array_get (json_object_get (choices, "numbers"), i);
+        json_object_update_missing (item, choices);
+        json_object_del (item, "numbers");
+        if (json_integer_value (number) > 0)
+            json_object_set (item, "number", number);
+    }
 }
 
 void cli_prices_help (const struct codec_type *type)
@@ -349,4 +371,6 @@ void cli_prices_help (const struct codec_type *type)
                "  --extras                  CODE or CODE:QUANTITY, such as breakfast,parking:2\n"
                "  --agreed-price            for one room and night, such as \"GBP 80.00\" (staff)\n",
             stdout);
+    if (type == &reserve_move_request_type)
+        puts ("  --numbers                 the old items that they are, such as 1,3 (staff)");
 }

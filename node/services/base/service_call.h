@@ -59,7 +59,7 @@ struct service_call {
     struct service_meta *meta;          /* the frame's; NULL in a read */
     const struct id *order;             /* of a transaction over several shards: the lower one goes first; NULL: none */
     const struct units_wish *wish;      /* the tables that the host has named for a walk-in; otherwise NULL */
-    const struct reserve_line *charge;  /* that the call has added to a sum of charges, or voided there; or NULL */
+    const struct reserve_line *charge;  /* that the call has voided within a sum of charges; or NULL */
     struct offer_head *recent_head;     /* the last one loaded, shared by copies of the call; NULL: none is kept */
     struct freed_offers *freed;         /* shared by copies of the call; NULL in a read */
     uint64_t waiting_work;              /* spent on waiting lists so far: reserve/waiting.h */

@@ -107,9 +107,8 @@ static void post_money (struct folio_entry *entry, struct folio_line line)
 
 static bool continues (const struct folio_posting *old, const struct folio_posting *posting)
 {
-    if (folio_is_sum (&old->line, old->print))
-        return folio_is_sum (&posting->line, posting->print) && old->line.kind == posting->line.kind &&
-               old->line.tax_rate == posting->line.tax_rate;
+    if (folio_is_sum (&old->line))
+        return old->line.kind == posting->line.kind && old->line.tax_rate == posting->line.tax_rate;
     return old->print == posting->print;
 }
 
@@ -138,7 +137,7 @@ static void post_difference (struct folio_entry *entry, const struct folio *befo
 }
 
 /* The folio lists each charge, also where the reservation has only their sum. */
-static void post_charge (struct service_call *call, struct folio_entry *entry, const struct reserve_line *charge)
+static void reverse_charge (struct service_call *call, struct folio_entry *entry, const struct reserve_line *charge)
 {
     struct offer_head head = offer_head_of (call, &charge->offer);
     uint64_t day =
@@ -152,7 +151,7 @@ static void post_charge (struct service_call *call, struct folio_entry *entry, c
             .quantity = charge->quantity,
             .tax_rate = charge->tax_rate}};
     if (id_equal (&head.provider, &entry->provider))
-        post (entry, &posting, entry->currency, charge->has_voided_ms ? -amount : amount, charge->has_voided_ms);
+        post (entry, &posting, entry->currency, -amount, true);
 }
 
 static struct folio_values values_of (struct service_call *call, struct folio_booking booking, const struct bill *bill)
@@ -175,10 +174,10 @@ static struct folio_values values_of (struct service_call *call, struct folio_bo
         if (!reserve_has_item (items, i))
             continue;
         values.items[values.items_count++] = reserve_item_copy (booked->items, i);
-        if ((stages >> stage & 1) == 0)
-            values.stages[values.stages_count++] = stage;
+        values.stages[values.stages_count++] = stage;
         stages |= UINT32_C (1) << stage;
     }
+    values.stages_count = __builtin_popcount (stages) == 1 ? 1 : values.stages_count;
     return values;
 }
 
@@ -319,7 +318,7 @@ void journal_change (struct service_call *call, struct folio_booking before, str
         entry.has_contact_changed = entry.contact_changed =
             contact_changed && (after.order != NULL || entry.after.items_count > 0);
         if (call->charge != NULL)
-            post_charge (call, &entry, call->charge);
+            reverse_charge (call, &entry, call->charge);
         else
             post_difference (&entry, &was, &now);
         if (keep_differences (call, &entry.before, &entry.after) || entry.lines_count > 0 || entry.contact_changed)

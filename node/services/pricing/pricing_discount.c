@@ -217,7 +217,7 @@ static bool add_share (struct pricing_result *result, size_t first, struct reser
     return true;
 }
 
-/* Rounding the running sum makes the shares add up exactly. Rates of periods are themselves rounded. */
+/* Rounding the running sum makes the shares add up exactly. Rates of periods and limits are themselves rounded. */
 static bool add_shares (const struct priced *priced, size_t items_count, uint64_t total, struct pricing_result *result)
 {
     wide sum = weight_of_all (priced, &result->promotion, UINT64_MAX), seen = 0;
@@ -230,7 +230,8 @@ static bool add_shares (const struct priced *priced, size_t items_count, uint64_
                 continue;
             seen += weight_of (priced, i, &result->promotion, UINT64_MAX);
             uint64_t share =
-                (result->promotion.has_periods ? nearest_share (total, seen, sum) : (uint64_t) (total * seen / sum)) -
+                (result->promotion.has_periods || priced->limits != NULL ? nearest_share (total, seen, sum)
+                                                                         : (uint64_t) (total * seen / sum)) -
                 given;
             given += share;
             share = amount_min (share, (uint64_t) result->lines[i].amount_minor);

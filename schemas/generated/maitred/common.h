@@ -224,13 +224,14 @@ struct maitred_reserve_line {
     bool included; /* of an extra: the rate plan includes it, and its value was taken out of the item line before it */
     bool has_mandatory;
     bool mandatory; /* of an extra */
-    uint32_t number; /* optional; of a charge: names it in reserve.VoidCharge. Absent for the sum of further charges */
+    uint32_t number; /* optional; of a charge: names it in reserve.VoidCharge. Absent for a sum of earlier charges */
     bool has_posted_ms;
     uint64_t posted_ms; /* of a charge */
     bool has_voided_ms;
     uint64_t voided_ms; /* of a charge that was voided; its amount is 0 */
     bool has_city_tax;
     bool city_tax; /* of an extra: it is not owed for nights that are not slept */
+    uint32_t sum; /* optional; of a sum of earlier charges, and of each of these: the number of the first */
 };
 
 /* The part of a reservation that is in another shard, as it was when it was booked. In that shard it is a separate
@@ -1555,8 +1556,9 @@ MAITRE_FIELDS maitred_reserve_line_fields[] = {
     {21, sizeof (uint64_t), offsetof (struct maitred_reserve_line, posted_ms), offsetof (struct maitred_reserve_line, has_posted_ms), NULL},
     {22, sizeof (uint64_t), offsetof (struct maitred_reserve_line, voided_ms), offsetof (struct maitred_reserve_line, has_voided_ms), NULL},
     {400, sizeof (bool), offsetof (struct maitred_reserve_line, city_tax), offsetof (struct maitred_reserve_line, has_city_tax), NULL},
+    {401, sizeof (uint32_t), offsetof (struct maitred_reserve_line, sum), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_reserve_line_layout = {sizeof (struct maitred_reserve_line), 23, maitred_reserve_line_fields};
+MAITRE_LAYOUT maitred_reserve_line_layout = {sizeof (struct maitred_reserve_line), 24, maitred_reserve_line_fields};
 MAITRE_FIELDS maitred_reservation_part_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation_part, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_reservation_part, attempt), MAITRE_ALONE, NULL},

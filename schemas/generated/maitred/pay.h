@@ -286,7 +286,7 @@ struct maitred_pay_folio_request {
 
 /* What a change has replaced, or has put in its place. Fields that stayed the same are absent. */
 struct maitred_folio_values {
-    const enum maitred_reserve_stage *stages; /* optional; of a reservation: those of the provider's items, each once */
+    const enum maitred_reserve_stage *stages; /* optional; of a reservation: that of each of the provider's items, or one if all are the same */
     size_t stages_count;
     enum maitre_order_state order_state; /* optional */
     const struct maitred_reserve_item *items; /* optional; the provider's items */

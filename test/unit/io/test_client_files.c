@@ -61,7 +61,7 @@ static void test_client_files__says_what_is_missing (void **state)
     assert_int_equal (maitre_new (NULL, &client, &error), MAITRE_NOT_FOUND);
     assert_non_null (strstr (error.message, "/nonexistent/cluster.client"));
     unsetenv ("MAITRE_CLUSTER");
-    struct maitre_options options = {0}; /* no size */
+    struct maitre_options options = {.size = 1};
     assert_int_equal (maitre_new (&options, &client, &error), MAITRE_INVALID_ARGUMENT);
     maitre_options_init (&options);
     options.endpoints = "nonsense";

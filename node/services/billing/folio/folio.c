@@ -22,7 +22,13 @@ bool folio_load (struct service_call *call, const struct id *id, uint64_t kind, 
 void folio_open (
     struct service_call *call, struct folio_booking booking, const struct id *provider, struct folio *folio)
 {
-    struct folio_draft draft = {.call = call, .folio = folio, .zone = days_zone (call, provider)};
+    folio_open_in (call, booking, provider, days_zone (call, provider), folio);
+}
+
+void folio_open_in (struct service_call *call, struct folio_booking booking, const struct id *provider,
+    const struct time_zone *zone, struct folio *folio)
+{
+    struct folio_draft draft = {.call = call, .folio = folio, .zone = zone};
     *folio = (struct folio){.postings = service_alloc (call, FOLIO_LINES_MAX * sizeof *folio->postings)};
     if (booking.order != NULL)
         folio_draft_order (&draft, booking.order);

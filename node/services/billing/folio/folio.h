@@ -44,17 +44,21 @@ bool folio_load (struct service_call *call, const struct id *id, uint64_t kind, 
 void folio_open (
     struct service_call *call, struct folio_booking booking, const struct id *provider, struct folio *folio);
 
+/* The same, for a caller that has loaded the provider's zone. */
+void folio_open_in (struct service_call *call, struct folio_booking booking, const struct id *provider,
+    const struct time_zone *zone, struct folio *folio);
+
 /* Only the bill, which is quicker. */
 void folio_bill (struct service_call *call, struct folio_booking booking, const struct id *provider, struct bill *bill);
 
-#define FOLIO_FURTHER_CHARGES 1 /* their print */
-
-/* Fees, discounts and further charges are sums, which grow and shrink. Every other line is there or not. */
-static inline bool folio_is_sum (const struct invoice_line *line, uint64_t print)
+/* Fees and discounts are sums, which grow and shrink. Every other line is there or not. */
+static inline bool folio_is_sum (const struct invoice_line *line)
 {
-    return line->kind == INVOICE_LINE_KIND_FEE || line->kind == INVOICE_LINE_KIND_DISCOUNT ||
-           print == FOLIO_FURTHER_CHARGES;
+    return line->kind == INVOICE_LINE_KIND_FEE || line->kind == INVOICE_LINE_KIND_DISCOUNT;
 }
+
+/* The print that this charge, or sum of charges, has in a folio. */
+uint64_t folio_charge_print (const struct reserve_line *charge);
 
 /* Whether a document would show both lines alike. */
 bool folio_same_line (const struct invoice_line *a, const struct invoice_line *b);

@@ -15,6 +15,12 @@ uint64_t folio_print (uint64_t print, uint64_t number)
     return checksum64 (print, bytes_of (packed, sizeof packed));
 }
 
+uint64_t folio_print_line (uint64_t print, const struct invoice_line *line)
+{
+    print = folio_print (folio_print (folio_print (print, line->kind), line->quantity), line->tax_rate);
+    return folio_print (print, (uint64_t) line->amount_minor);
+}
+
 _Static_assert(RESERVE_PRICE_LINES_MAX < FOLIO_LINES_MAX, "the last line of a full folio is a fee");
 
 void folio_draft_add (struct folio_draft *draft, struct folio_posting posting)
@@ -31,9 +37,6 @@ void folio_draft_add (struct folio_draft *draft, struct folio_posting posting)
         folio->postings[folio->count - 1].line.amount_minor += line->amount_minor;
         return;
     }
-    posting.print = folio_print (folio_print (folio_print (posting.print, line->kind), line->quantity), line->tax_rate);
-    posting.print = folio_print (posting.print, (uint64_t) line->amount_minor);
-    if (posting.sold != NULL && reserve_line_is_sum (posting.sold))
-        posting.print = FOLIO_FURTHER_CHARGES;
+    posting.print = folio_print_line (posting.print, line);
     folio->postings[folio->count++] = posting;
 }

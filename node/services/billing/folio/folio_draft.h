@@ -21,6 +21,7 @@ uint64_t folio_day (const struct time_zone *zone, uint64_t time_s);
 
 /* Mixes a number into a print. A print must not depend on anything that changes without the booking, such as a zone. */
 uint64_t folio_print (uint64_t print, uint64_t number);
+uint64_t folio_print_line (uint64_t print, const struct invoice_line *line);
 
 void folio_draft_reservation (
     struct folio_draft *draft, const struct reservation *reservation, const struct id *provider);

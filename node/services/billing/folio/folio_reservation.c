@@ -60,22 +60,33 @@ static void set_days (const struct time_zone *zone, const struct offer_head *hea
 }
 
 /* `sold` is as much of the stored line as is owed. */
-static void add_sold (struct folio_draft *draft, const struct reservation *reservation, const struct offer_head *head,
-    const struct reserve_line *stored, const struct reserve_line *sold)
+static struct folio_posting posting_of (const struct reserve_line *stored, const struct reserve_line *sold)
 {
-    struct folio_posting posting = {
+    return (struct folio_posting){
         .line = {.kind = kind_of (sold),
             .name = sold->name,
             .quantity = sold->kind == RESERVE_LINE_KIND_DISCOUNT ? 1 : sold->count * sold->quantity,
             .amount_minor = sold->amount_minor,
             .tax_rate = sold->tax_rate},
-        .print = sold->number, /* a charge stays the same one when the stay moves */
+        .print = sold->sum << 16 | sold->number, /* a charge stays the same one when the stay moves */
         .discount_minor = sold->discount_minor,
         .offer = &stored->offer,
         .sold = stored};
+}
+
+uint64_t folio_charge_print (const struct reserve_line *charge)
+{
+    struct folio_posting posting = posting_of (charge, charge);
+    return folio_print_line (posting.print, &posting.line);
+}
+
+static void add_sold (struct folio_draft *draft, const struct reservation *reservation, const struct offer_head *head,
+    const struct reserve_line *stored, const struct reserve_line *sold)
+{
+    struct folio_posting posting = posting_of (stored, sold);
     if (draft->folio->postings != NULL) {
         set_days (draft->zone, head, sold, reservation->created_ms, &posting.line);
-        if (reserve_line_is_sum (sold))
+        if (sold->has_sum)
             posting.line.last_day = amount_max (posting.line.last_day, folio_day (draft->zone, sold->posted_ms / 1000));
         uint64_t print = checksum64 (checksum64 (0, id_bytes (&sold->offer)), sold->code);
         if (sold->kind != RESERVE_LINE_KIND_CHARGE)
@@ -249,8 +260,7 @@ void folio_draft_reservation (
         .open = is_open (reservation, items)};
     for (size_t i = 0; i < count; i++) {
         struct reserve_line line = lines[i];
-        if (line.has_voided_ms || (reserve_line_is_sum (&line) && line.amount_minor == 0) ||
-            (line.has_item && !reserve_has_item (items, line.item)))
+        if (line.has_voided_ms || (line.has_item && !reserve_has_item (items, line.item)))
             continue;
         struct offer_head head = offer_head_of (draft->call, &line.offer);
         if (!id_equal (&head.provider, provider))

@@ -34,15 +34,14 @@ static void remove_posting (struct folio *folio, size_t at)
     memmove (&folio->postings[at], &folio->postings[at + 1], (--folio->count - at) * sizeof *folio->postings);
 }
 
-/* A sum may have grown since it was invoiced. */
+/* A fee or a discount may have grown since it was invoiced. */
 static bool take_sum (struct folio *folio, const struct invoice_line *invoiced)
 {
     bool any_rate = invoiced->kind == INVOICE_LINE_KIND_FEE && folio->has_fee_tax_rate;
     int64_t left = invoiced->amount_minor;
     for (size_t i = folio->count; i-- > 0 && left != 0;) {
         struct invoice_line *line = &folio->postings[i].line;
-        if (line->kind != invoiced->kind || !folio_is_sum (line, folio->postings[i].print) ||
-            (line->tax_rate != invoiced->tax_rate && !any_rate))
+        if (line->kind != invoiced->kind || (line->tax_rate != invoiced->tax_rate && !any_rate))
             continue;
         int64_t taken = (left < line->amount_minor) == (left > 0) ? left : line->amount_minor;
         left -= taken;
@@ -68,6 +67,16 @@ static bool take_line (struct folio *folio, const struct invoice_line *invoiced,
     return true;
 }
 
+/* Charges that were summed after they were invoiced share the print of their sum, which the first of them takes. */
+static bool is_summed (const struct invoice *invoice, const struct invoice_covered *covered, size_t i)
+{
+    meter_charge (i);
+    for (size_t k = 0; k < i && invoice->lines[i].kind == INVOICE_LINE_KIND_CHARGE; k++)
+        if (covered->prints[k] == covered->prints[i])
+            return true;
+    return false;
+}
+
 bool invoice_coverage_match (struct service_call *call, struct folio *folio, const struct invoice_covered *covered)
 {
     size_t mark = call->arena->used;
@@ -80,9 +89,10 @@ bool invoice_coverage_match (struct service_call *call, struct folio *folio, con
     bool matches = true;
     for (size_t i = 0; i < invoice.lines_count && matches; i++) {
         const struct invoice_line *line = &invoice.lines[i];
-        uint64_t print = i < covered->prints_count ? covered->prints[i] : 0;
         if (i < covered->prints_count || line->kind == INVOICE_LINE_KIND_FEE) /* the others are goodwill */
-            matches = folio_is_sum (line, print) ? take_sum (&rest, line) : take_line (&rest, line, print);
+            matches = folio_is_sum (line)
+                          ? take_sum (&rest, line)
+                          : take_line (&rest, line, covered->prints[i]) || is_summed (&invoice, covered, i);
     }
     if (matches) {
         memcpy (folio->postings, rest.postings, rest.count * sizeof *rest.postings);

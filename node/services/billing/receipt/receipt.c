@@ -59,7 +59,26 @@ bool receipt_balance_after_refunds (struct service_call *call, const struct bill
     return true;
 }
 
+static void move_to_sums (struct receipt_book *book, struct bytes name)
+{
+    for (struct receipt_book_line *line = book->lines; name.len > 0 && line < book->lines + book->count; line++) {
+        int64_t surplus = line->stored.paid_minor - line->price_minor;
+        struct receipt_book_line *sum = surplus > 0 ? receipt_book_find (book, name, line->stored.tax_rate) : NULL;
+        int64_t room = sum != NULL ? sum->price_minor - sum->stored.paid_minor : 0,
+                moved = surplus < room ? surplus : room;
+        if (sum != NULL && moved > 0) {
+            line->stored.paid_minor -= moved;
+            sum->stored.paid_minor += moved;
+        }
+    }
+}
+
 void receipt_follow (struct service_call *call, const struct id *about)
+{
+    receipt_follow_sums (call, about, (struct bytes){0});
+}
+
+void receipt_follow_sums (struct service_call *call, const struct id *about, struct bytes name)
 {
     if (!bills_exist (call, about) || ids_is_shared (call, about))
         return;
@@ -68,8 +87,10 @@ void receipt_follow (struct service_call *call, const struct id *about)
     (void) bills_load (call, about, &bills);
     for (size_t i = 0, mark = call->arena->used; i < bills.bills_count; i++, call->arena->used = mark) {
         struct receipt_book book;
-        if (receipt_book_open (call, &bills.bills[i], NULL, &book))
-            correct_and_store (&book);
+        if (!receipt_book_open (call, &bills.bills[i], NULL, &book))
+            continue;
+        move_to_sums (&book, name);
+        correct_and_store (&book);
     }
     call->arena->used = start;
 }

@@ -26,6 +26,9 @@ uint64_t receipt_for_step (struct service_call *call, const struct payment *paym
 /* Corrects the receipts that the stored booking has outdated. */
 void receipt_follow (struct service_call *call, const struct id *about);
 
+/* Lines of the booking have been summed under this name. What was paid for them follows, without a document. */
+void receipt_follow_sums (struct service_call *call, const struct id *about, struct bytes name);
+
 /* The balance once the pending refunds are done. It writes nothing, and only sets the lines. False if no refund is pending. */
 bool receipt_balance_after_refunds (
     struct service_call *call, const struct bill *bill, struct receipt_balance *balance);
@@ -78,6 +81,9 @@ void receipt_book_store (struct receipt_book *book);
 
 /* Finds the line, or adds it with a copy of the name. */
 struct receipt_book_line *receipt_book_line (struct receipt_book *book, struct bytes name, uint64_t tax_rate);
+
+/* The same, but NULL if there is none. */
+struct receipt_book_line *receipt_book_find (const struct receipt_book *book, struct bytes name, uint64_t tax_rate);
 
 /* Moves the amounts of a stored document to the lines that it names, times `sign`. Returns their sum. */
 int64_t receipt_book_replay (struct receipt_book *book, uint64_t number, int sign);

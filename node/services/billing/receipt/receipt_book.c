@@ -14,7 +14,7 @@ _Static_assert(RECEIPT_BALANCE_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a balance 
 _Static_assert(INVOICE_LINES_COUNT_MAX + RECEIPT_LINES_COUNT_MAX <= RECEIPT_BALANCE_LINES_COUNT_MAX,
     "a book holds what is sold and a credit note beside its balance");
 
-static struct receipt_book_line *find (const struct receipt_book *book, struct bytes name, uint64_t tax_rate)
+struct receipt_book_line *receipt_book_find (const struct receipt_book *book, struct bytes name, uint64_t tax_rate)
 {
     for (size_t i = 0; i < book->count; i++)
         if (book->lines[i].stored.tax_rate == tax_rate && bytes_equal (book->lines[i].stored.name, name))
@@ -24,7 +24,7 @@ static struct receipt_book_line *find (const struct receipt_book *book, struct b
 
 struct receipt_book_line *receipt_book_line (struct receipt_book *book, struct bytes name, uint64_t tax_rate)
 {
-    struct receipt_book_line *line = find (book, name, tax_rate);
+    struct receipt_book_line *line = receipt_book_find (book, name, tax_rate);
     if (line != NULL)
         return line;
     maitre_assert (book->count < RECEIPT_BOOK_LINES_MAX);
@@ -120,9 +120,10 @@ static void release (struct receipt_book *book, size_t count, size_t mark)
 
 static struct receipt_book_line *line_within_limits (struct receipt_book *book, struct bytes name, uint64_t tax_rate)
 {
-    if (book->count < IMPORTED_NAMES_MAX || find (book, name, tax_rate) != NULL)
+    if (book->count < IMPORTED_NAMES_MAX || receipt_book_find (book, name, tax_rate) != NULL)
         return receipt_book_line (book, name, tax_rate);
-    bool fits = book->count < RECEIPT_BALANCE_LINES_COUNT_MAX || find (book, EARLIER_PAYMENT, tax_rate) != NULL;
+    bool fits =
+        book->count < RECEIPT_BALANCE_LINES_COUNT_MAX || receipt_book_find (book, EARLIER_PAYMENT, tax_rate) != NULL;
     return receipt_book_line (book, EARLIER_PAYMENT, fits ? tax_rate : 0);
 }
 

@@ -205,7 +205,8 @@ static void add_booking (struct report *report, void *argument, const struct res
     if (!has_rooms || report->too_large)
         return;
     struct folio folio;
-    folio_open (report->call, (struct folio_booking){.reservation = booking}, &report->query.provider, &folio);
+    folio_open_in (
+        report->call, (struct folio_booking){.reservation = booking}, &report->query.provider, report->zone, &folio);
     for (const struct folio_posting *posting = folio.postings; posting < folio.postings + folio.count; posting++)
         if (posting->line.kind == INVOICE_LINE_KIND_ITEM && find_type (hotel, posting->offer) != NULL)
             add_revenue (hotel, booking, posting->sold);

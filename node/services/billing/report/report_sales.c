@@ -28,7 +28,7 @@ static void add_order (struct report *report, const struct order *order)
 {
     const struct report_sales_request *request = report->call->request;
     struct folio folio;
-    folio_open (report->call, (struct folio_booking){.order = order}, &order->provider, &folio);
+    folio_open_in (report->call, (struct folio_booking){.order = order}, &order->provider, report->zone, &folio);
     report->too_large = report->too_large || (folio.count > 0 && folio.bill.owed_minor != order->total_minor);
     for (size_t i = 0; i < folio.count && !report->too_large; i++) {
         const struct invoice_line *line = &folio.postings[i].line;

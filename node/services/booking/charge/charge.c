@@ -2,8 +2,8 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/billing/billing.h"
-#include "node/services/booking/charge/charge_further.h"
 #include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/reserve/reserve_charges.h"
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/pricing/pricing.h"
@@ -33,18 +33,6 @@ static bool open_booking (
     booked->lines = lines;
     booked->has_lines = true;
     return !call->damaged;
-}
-
-/* The last of the further charges, if there are any, is the one that the call is about. */
-static void finish (
-    struct service_call *call, struct reservation *booked, const struct reserve_line *further, size_t count)
-{
-    for (size_t i = 0; i < count; i++)
-        charge_further_store (call, &booked->reservation, &further[i]);
-    call->charge = count > 0 ? &further[count - 1] : NULL;
-    reserve_store_update (call, booked);
-    call->charge = NULL;
-    reserve_answer (call, booked);
 }
 
 /* ---- PostCharge */
@@ -104,21 +92,17 @@ static bool check_currency (struct service_call *call, const struct reservation 
 }
 
 /* Adds the line under the next number. False after refusing. */
-static bool append (
-    struct service_call *call, struct reservation *booked, struct reserve_line *line, struct charge_further *further)
+static bool append (struct service_call *call, struct reservation *booked, struct reserve_line *line)
 {
-    uint64_t last = charge_further_last (call, &booked->reservation);
-    line->number = last + 1;
+    line->number = reserve_charges_last (call, &booked->reservation) + 1;
     for (size_t i = 0; i < booked->lines_count; i++)
         if (booked->lines[i].number >= line->number)
             line->number = booked->lines[i].number + 1;
-    bool has_line = last == 0 && booked->lines_count < RESERVE_PRICE_LINES_MAX;
-    if (has_line)
+    enum pricing_verdict verdict = PRICING_TOO_MANY;
+    if (booked->lines_count < RESERVE_PRICE_LINES_MAX && line->number <= UINT16_MAX) {
         booked->lines[booked->lines_count++] = *line;
-    enum pricing_verdict verdict =
-        line->number <= UINT16_MAX && (has_line || charge_further_add (call, booked, line, further))
-            ? pricing_check_limits (booked->lines, booked->lines_count)
-            : PRICING_TOO_MANY;
+        verdict = pricing_check_limits (booked->lines, booked->lines_count);
+    }
     if (verdict == PRICING_TOO_MANY) {
         struct refusal refusal = {
             .has_limit = true, .limit = line->number > UINT16_MAX ? UINT16_MAX : RESERVE_PRICE_LINES_MAX};
@@ -132,7 +116,7 @@ static bool append (
     return bill_check_total (call, fits ? booked->total_minor + booked->fee_minor : UINT64_MAX, "price_minor");
 }
 
-void charge_post_apply (struct service_call *call)
+static void post (struct service_call *call)
 {
     const struct reserve_post_charge_request *request = call->request;
     struct reservation booked;
@@ -154,9 +138,15 @@ void charge_post_apply (struct service_call *call)
         .has_number = true,
         .has_posted_ms = true,
         .posted_ms = call->time_ms};
-    struct charge_further *further = service_zero (call, sizeof *further);
-    if (describe (call, &line) && append (call, &booked, &line, further))
-        finish (call, &booked, further->list, further->count);
+    if (!describe (call, &line) || !append (call, &booked, &line))
+        return;
+    reserve_store_update (call, &booked);
+    reserve_answer (call, &booked);
+}
+
+void charge_post_apply (struct service_call *call)
+{
+    reserve_charges_with_room (call, &((const struct reserve_post_charge_request *) call->request)->reservation, post);
 }
 
 /* ---- VoidCharge */
@@ -165,17 +155,15 @@ void charge_void_apply (struct service_call *call)
 {
     const struct reserve_void_charge_request *request = call->request;
     struct reservation booked;
-    struct reserve_line further, *line = NULL, *sum = NULL;
+    struct reserve_line summed, *line = NULL;
     if (!open_booking (call, &request->reservation, request->has_version, request->version, &booked))
         return;
     for (size_t i = 0; i < booked.lines_count; i++)
         if (booked.lines[i].number == request->number && pricing_is_desk (call, &booked.lines[i].offer))
             line = &booked.lines[i];
-    if (line == NULL && charge_further_load (call, &booked.reservation, request->number, &further) &&
-        pricing_is_desk (call, &further.offer)) {
-        sum = charge_further_sum (call, &booked, &further); /* it has become a fee if its provider has left */
-        line = sum != NULL && sum->amount_minor >= further.amount_minor ? &further : NULL;
-    }
+    struct reserve_line *sum = reserve_charges_load (call, &booked, request->number, &summed);
+    if (sum != NULL && pricing_is_desk (call, &sum->offer))
+        line = &summed;
     if (line == NULL) {
         service_refuse_field (call, STATUS_NOT_FOUND, "NO_CHARGE",
             "the booking has no charge of yours with this number; check its lines", "number");
@@ -187,12 +175,16 @@ void charge_void_apply (struct service_call *call)
         return;
     }
     booked.total_minor -= (uint64_t) line->amount_minor;
-    if (sum != NULL) {
-        sum->amount_minor -= line->amount_minor;
-        sum->unit_price_minor = (uint64_t) sum->amount_minor;
-    }
     line->amount_minor = 0;
     line->has_voided_ms = true;
     line->voided_ms = call->time_ms;
-    finish (call, &booked, line, sum != NULL);
+    if (sum != NULL) {
+        sum->unit_price_minor -= line->unit_price_minor * line->quantity;
+        sum->amount_minor = (int64_t) sum->unit_price_minor;
+        reserve_charges_store (call, &booked.reservation, line);
+        call->charge = line;
+    }
+    reserve_store_update (call, &booked);
+    call->charge = NULL;
+    reserve_answer (call, &booked);
 }

@@ -250,16 +250,25 @@ bool reserve_may_cancel (struct service_call *call, const struct reservation *bo
 /* As reserve_refuse_state, for one of its stages. */
 void reserve_refuse_stage (struct service_call *call, const struct reservation *reservation, enum reserve_stage stage);
 
-/* True when the item begins too far ahead to reach this stage now (reserve_attend.c). */
-bool reserve_is_early (struct service_call *call, const struct reserve_item *item, const struct offer_head *head,
-    enum reserve_stage stage);
-
 /* False after refusing (BAD_REQUEST) a field of a reserve-attend-request that is not for this call (reserve_attend.c). */
 bool reserve_check_attend (struct service_call *call);
 
 /* False after refusing (STALE_VERSION) a caller who has read another version. */
 bool reserve_has_version (
     struct service_call *call, const struct reservation *reservation, bool has_version, uint64_t version);
+
+/* ---- parties: reserve_party.c */
+
+/* True when the item begins too far ahead to reach this stage now. */
+bool reserve_is_early (struct service_call *call, const struct reserve_item *item, const struct offer_head *head,
+    enum reserve_stage stage);
+
+/* True when item i continues a stay at its provider that is due, as the second room does after a change of rooms. */
+bool reserve_continues_stay (
+    struct service_call *call, const struct reservation *booked, size_t i, enum reserve_stage stage);
+
+/* The items that arrive and leave with item i: those that follow each other in a room, or all tables of a restaurant. */
+uint32_t reserve_party_of (struct service_call *call, const struct reservation *booked, size_t i);
 
 /* ---- what an early check-out has put on sale again: reserve_freed.c */
 

@@ -9,7 +9,6 @@
 #include "schemas/runtime/assert.h"
 
 #define BIT(stage) (1U << (stage))
-#define CHECK_IN_AHEAD_S ZONE_DAY_S /* who comes early, and what is let for less than a night */
 
 /* From which stages each can be reached; who did not come in time may still come. */
 static unsigned stages_before (enum reserve_stage stage)
@@ -19,54 +18,6 @@ static unsigned stages_before (enum reserve_stage stage)
     return stage == RESERVE_STAGE_COMPLETED ? BIT (RESERVE_STAGE_CHECKED_IN) : BIT (RESERVE_STAGE_CONFIRMED);
 }
 
-bool reserve_is_early (
-    struct service_call *call, const struct reserve_item *item, const struct offer_head *head, enum reserve_stage stage)
-{
-    uint32_t bucket_s = calendar_bucket_s (head);
-    if (bucket_s == 0)
-        return false;
-    /* A party that was seated early may also leave before its time begins. */
-    bool may_be_early =
-        stage == RESERVE_STAGE_CHECKED_IN || (stage == RESERVE_STAGE_COMPLETED && seating_is_table (head));
-    uint32_t ahead = bucket_s < ZONE_DAY_S && may_be_early ? CHECK_IN_AHEAD_S / bucket_s : 0;
-    return item->first > calendar_bucket (call, head, call->time_ms) + ahead;
-}
-
-/* The item's beginning and end in seconds. Nights count in the provider's calendar, which is near enough to tell
- * whether an hour lies within a stay. */
-static bool span_of (struct service_call *call, const struct reserve_item *item, struct offer_head *head,
-    uint64_t *begin_s, uint64_t *end_s)
-{
-    if (!offer_head_load (call, &item->offer, head))
-        return false;
-    *begin_s = calendar_start_s (head, item->first);
-    *end_s = calendar_start_s (head, item->first + reserve_item_count (item));
-    return calendar_bucket_s (head) > 0;
-}
-
-/* True when item i continues a stay at its provider that is due, as the second room does after a change of rooms. */
-static bool continues_stay (
-    struct service_call *call, const struct reservation *booked, size_t i, enum reserve_stage stage)
-{
-    struct offer_head own, head;
-    uint64_t arrival_s, begin_s, end_s;
-    if (!span_of (call, &booked->items[i], &own, &arrival_s, &end_s))
-        return false;
-    for (bool earlier = true; earlier;) {
-        earlier = false;
-        for (size_t k = 0; k < booked->items_count; k++) {
-            if (!span_of (call, &booked->items[k], &head, &begin_s, &end_s) ||
-                !id_equal (&head.provider, &own.provider) || begin_s >= arrival_s || end_s < arrival_s)
-                continue;
-            if (!reserve_is_early (call, &booked->items[k], &head, stage))
-                return true;
-            arrival_s = begin_s;
-            earlier = true;
-        }
-    }
-    return false;
-}
-
 /* A later stay waits for its own day. The nights after a gap go with the rest of their stay. */
 static bool is_due (struct service_call *call, const struct reservation *booked, size_t i, enum reserve_stage stage)
 {
@@ -74,7 +25,8 @@ static bool is_due (struct service_call *call, const struct reservation *booked,
     struct offer_head head = offer_head_of (call, &booked->items[i].offer);
     for (size_t k = 0; k < booked->items_count; k++)
         if ((k == i || (stay != NULL && stay == stay_of_item (booked, k))) &&
-            (!reserve_is_early (call, &booked->items[k], &head, stage) || continues_stay (call, booked, k, stage)))
+            (!reserve_is_early (call, &booked->items[k], &head, stage) ||
+                reserve_continues_stay (call, booked, k, stage)))
             return true;
     return false;
 }
@@ -88,15 +40,6 @@ static void refuse_early (struct service_call *call, const struct reserve_item *
 
 /* ---- which items a call is about */
 
-/* A room's consecutive items are one party's, and so are all tables at one restaurant. */
-static bool go_together (struct service_call *call, const struct reserve_item *a, const struct reserve_item *b)
-{
-    struct offer_head x = offer_head_of (call, &a->offer), y = offer_head_of (call, &b->offer);
-    if (seating_is_table (&x) && seating_is_table (&y))
-        return id_equal (&x.provider, &y.provider);
-    return id_equal (&a->offer, &b->offer) && (a->first == reserve_item_end (b) || b->first == reserve_item_end (a));
-}
-
 /* The caller's items, or the one that the request names with those that go with it. 0 after refusing. */
 static uint32_t choose_items (struct service_call *call, const struct reservation *booked)
 {
@@ -104,14 +47,10 @@ static uint32_t choose_items (struct service_call *call, const struct reservatio
     uint32_t own = 0, chosen = 0;
     for (size_t i = 0; i < booked->items_count; i++) {
         own |= pricing_is_desk (call, &booked->items[i].offer) ? BIT (i) : 0;
-        chosen |= !request->has_item || request->item == reserve_item_number (booked->items, i) ? own & BIT (i) : 0;
+        if (reserve_has_item (own, i) && request->item == reserve_item_number (booked->items, i))
+            chosen = reserve_party_of (call, booked, i);
     }
-    for (uint32_t seen = 0; seen != chosen && chosen != own;) {
-        size_t i = (size_t) __builtin_ctz (chosen & ~seen);
-        seen |= BIT (i);
-        for (size_t k = 0; k < booked->items_count; k++)
-            chosen |= go_together (call, &booked->items[i], &booked->items[k]) ? BIT (k) : 0;
-    }
+    chosen = request->has_item ? chosen : own;
     if (own == 0)
         service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
             "only the provider's owner and staff, and operators say who has come; ask at the desk", "reservation");
@@ -119,6 +58,18 @@ static uint32_t choose_items (struct service_call *call, const struct reservatio
         service_refuse_field (call, STATUS_NOT_FOUND, "NO_ITEM",
             "the booking has no item of yours with this number; read it again", "item");
     return chosen;
+}
+
+/* An item that is named does not arrive with the rest of its group. */
+static bool has_begun (
+    struct service_call *call, const struct reservation *booked, uint32_t items, enum reserve_stage stage)
+{
+    for (size_t i = 0; i < booked->items_count; i++) {
+        struct offer_head head = offer_head_of (call, &booked->items[i].offer);
+        if (reserve_has_item (items, i) && !reserve_is_early (call, &booked->items[i], &head, stage))
+            return true;
+    }
+    return false;
 }
 
 /* ---- new stages */
@@ -132,6 +83,7 @@ static bool bring_on (
     uint32_t chosen = choose_items (call, booked);
     if (chosen == 0)
         return false;
+    bool begun = has_begun (call, booked, chosen, stage);
     for (size_t i = 0; i < booked->items_count; i++) {
         stages[i] = reserve_item_stage (booked, i);
         if (!reserve_has_item (chosen, i))
@@ -139,7 +91,7 @@ static bool bring_on (
         last = i;
         if ((stages_before (stage) & BIT (stages[i])) == 0)
             continue;
-        if (!is_due (call, booked, i, stage)) {
+        if (!begun || !is_due (call, booked, i, stage)) {
             early = &booked->items[i];
             continue;
         }

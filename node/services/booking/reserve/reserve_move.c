@@ -2,6 +2,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/reserve/reserve_charges.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/booking/reserve/reserve_units.h"
@@ -214,7 +215,7 @@ static bool limit_hold (struct service_call *call, const struct reservation *old
     return hold_shorten (call, moved, limits.most_ms);
 }
 
-void reserve_move_apply (struct service_call *call)
+static void move (struct service_call *call)
 {
     const struct reserve_move_request *request = call->request;
     const struct reserve_item *items;
@@ -287,4 +288,9 @@ void reserve_move_apply (struct service_call *call)
     if (old.state == RESERVE_STATE_HELD)
         hold_add (call, &moved);
     reserve_answer_hold (call, &moved, cut);
+}
+
+void reserve_move_apply (struct service_call *call)
+{
+    reserve_charges_with_room (call, &((const struct reserve_move_request *) call->request)->reservation, move);
 }

@@ -39,6 +39,8 @@ void reserve_stages_keep (struct service_call *call, const struct reservation *b
     for (size_t i = 0; i < after->items_count; i++) {
         struct offer_head head = offer_head_of (call, &after->items[i].offer);
         uint64_t nearest = UINT64_MAX;
+        bool is_later = reserve_is_early (call, &after->items[i], &head, RESERVE_STAGE_CHECKED_IN) &&
+                        !reserve_continues_stay (call, after, i, RESERVE_STAGE_CHECKED_IN);
         stages[i] = RESERVE_STAGE_CONFIRMED;
         for (size_t k = 0; k < before->items_count; k++) {
             struct offer_head had = offer_head_of (call, &before->items[k].offer);
@@ -46,6 +48,8 @@ void reserve_stages_keep (struct service_call *call, const struct reservation *b
                            reserve_find_unextended (before, after, i) != k;
             bool is_other = reserve_item_number (before->items, k) != reserve_item_number (after->items, i);
             uint64_t distance = seconds_between (&head, &after->items[i], &had, &before->items[k]);
+            if (is_later && distance > 1) /* a separate later stay has its own check-in */
+                continue;
             distance = 2 * (2 * (2 * distance + reopens) + is_other) + !id_equal (&head.offer, &had.offer);
             if (id_equal (&head.provider, &had.provider) && distance < nearest) {
                 nearest = distance;

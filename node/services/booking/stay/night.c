@@ -1,6 +1,7 @@
 #include "node/services/booking/stay/night.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "node/services/pricing/pricing_discount.h"
 #include "schemas/runtime/assert.h"
@@ -171,7 +172,9 @@ static size_t choose_room (
 
 struct claim {
     const struct commitment *commitment;
-    uint64_t saved_micro; /* by the room that it would choose */
+    uint64_t open;
+    size_t room;          /* that it would choose, or SIZE_MAX */
+    uint64_t saved_micro; /* by that room */
 };
 
 static int compare_claims (const void *a, const void *b)
@@ -180,6 +183,27 @@ static int compare_claims (const void *a, const void *b)
     if (x->saved_micro != y->saved_micro)
         return x->saved_micro > y->saved_micro ? -1 : 1;
     return night_compare (x->commitment, y->commitment);
+}
+
+static struct claim claim_of (
+    const struct night_source *source, const uint64_t *spare, const struct commitment *commitment, uint64_t open)
+{
+    size_t r = choose_room (source, spare, commitment);
+    const struct night_room *room = r != SIZE_MAX ? &source->rooms[r] : NULL;
+    bool is_unchanged = source->repriced && room != NULL && room->own.price_minor == commitment->price_minor;
+    return (struct claim){commitment, open, r,
+        is_unchanged ? UINT64_MAX : rounded (commitment->charge_micro - night_fee_micro (commitment, room))};
+}
+
+/* The first claim has lost its room. With the next best, it queues again. */
+static void claim_again (const struct night_source *source, const uint64_t *spare, struct claim *queue, size_t count)
+{
+    struct claim claim = claim_of (source, spare, queue->commitment, queue->open);
+    size_t at = 0;
+    while (at + 1 < count && claim.room != SIZE_MAX && queue[at + 1].saved_micro > claim.saved_micro)
+        at++;
+    memmove (queue, queue + 1, at * sizeof *queue);
+    queue[at] = claim;
 }
 
 /* The commitment whose fee a room lowers most chooses first. */
@@ -191,24 +215,23 @@ static size_t match (
     size_t made = 0;
     for (size_t r = 0; r < source->count; r++)
         spare[r] = source->rooms[r].own.quantity;
-    for (size_t i = 0; i < count; i++) {
-        size_t r = choose_room (source, spare, &commitments[i]);
-        uint64_t fee = night_fee_micro (&commitments[i], r != SIZE_MAX ? &source->rooms[r] : NULL);
-        order[i] = (struct claim){&commitments[i], rounded (commitments[i].charge_micro - fee)};
-        if (source->repriced && r != SIZE_MAX && source->rooms[r].own.price_minor == commitments[i].price_minor)
-            order[i].saved_micro = UINT64_MAX;
-    }
-    qsort (order, count, sizeof *order, compare_claims);
     for (size_t i = 0; i < count; i++)
-        for (uint64_t open = order[i].commitment->quantity; open > 0; open -= pairs[made++].quantity) {
-            size_t r = choose_room (source, spare, order[i].commitment);
-            const struct night_room *room = r != SIZE_MAX ? &source->rooms[r] : NULL;
-            uint64_t fee = night_fee_micro (order[i].commitment, room);
-            pairs[made] = (struct night_pair){order[i].commitment, room,
-                room != NULL ? amount_min (open, spare[r]) : open, fee, order[i].commitment->charge_micro - fee};
-            if (room != NULL)
-                spare[r] -= pairs[made].quantity;
+        order[i] = claim_of (source, spare, &commitments[i], commitments[i].quantity);
+    qsort (order, count, sizeof *order, compare_claims);
+    for (struct claim *claim = order; claim < order + count; claim += claim->open == 0) {
+        const struct night_room *room = claim->room != SIZE_MAX ? &source->rooms[claim->room] : NULL;
+        if (room != NULL && spare[claim->room] == 0) {
+            claim_again (source, spare, claim, (size_t) (order + count - claim));
+            continue;
         }
+        uint64_t fee = night_fee_micro (claim->commitment, room),
+                 quantity = room != NULL ? amount_min (claim->open, spare[claim->room]) : claim->open;
+        pairs[made++] =
+            (struct night_pair){claim->commitment, room, quantity, fee, claim->commitment->charge_micro - fee};
+        claim->open -= quantity;
+        if (room != NULL)
+            spare[claim->room] -= quantity;
+    }
     for (size_t r = 0; r < source->count; r++)
         if (spare[r] > 0)
             pairs[made++] = (struct night_pair){.room = &source->rooms[r], .quantity = spare[r]};

@@ -49,12 +49,6 @@ uint32_t reserve_items_at (struct service_call *call, const struct reservation *
 
 #define RESERVE_PRICE_LINES_MAX RESERVATION_LINES_COUNT_MAX
 
-/* The sum of further charges: booking/charge/charge_further.h. */
-static inline bool reserve_line_is_sum (const struct reserve_line *line)
-{
-    return line->kind == RESERVE_LINE_KIND_CHARGE && !line->has_number;
-}
-
 /* Writes the lines of the items in this shard as they were sold, and returns their number. `lines` has room for
  * RESERVE_PRICE_LINES_MAX. Their amounts add up to the price of these items. Each line names an offer of the provider
  * to which it is owed. What a line earns is amount_minor less discount_minor; summed over all lines but the discount

@@ -28,7 +28,7 @@ static bool add_stay (struct unit_booking *needed, uint64_t *booked_ends, const 
     size_t at = 0;
     while (at < needed->stays_count &&
            (booked_ends[at] != item->begin || !id_equal (&needed->stays[at].offer, &item->offer) ||
-               (needed->stays[at].end < item->begin && item->taken > 0)))
+               needed->stays[at].left != item->left || (needed->stays[at].end < item->begin && item->taken > 0)))
         at++;
     if (at == UNITS_STAYS_MAX)
         return false;
@@ -71,7 +71,9 @@ static bool list_needed (struct units_change *change, const struct units_item *i
     for (size_t round = 0; round < count; round++) {
         size_t earliest = count;
         for (size_t i = 0; i < count; i++)
-            if ((done >> i & 1) == 0 && (earliest == count || items[i].begin < items[earliest].begin))
+            if ((done >> i & 1) == 0 &&
+                (earliest == count || items[i].begin < items[earliest].begin ||
+                    (items[i].begin == items[earliest].begin && items[i].number < items[earliest].number)))
                 earliest = i;
         done |= UINT32_C (1) << earliest;
         const struct units_item *item = &items[earliest];

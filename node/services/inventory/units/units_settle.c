@@ -46,7 +46,7 @@ static struct units_candidates *candidates_of (const struct units_stay *stay)
 
 /* ---- moving in */
 
-/* What last night's guest has made of the room. One room of a reservation cannot be checked out by itself, so while the
+/* What last night's guest has made of the room. A desk may check out only whole reservations, so while the
  * reservation goes on in other rooms, this one counts as left. */
 static enum condition condition_after (struct units_board *board, const struct id *reservation, uint32_t unit)
 {

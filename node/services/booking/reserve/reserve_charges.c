@@ -1,0 +1,129 @@
+#include "node/services/booking/reserve/reserve_charges.h"
+
+#include <string.h>
+
+#include "node/services/billing/invoice/invoice.h"
+#include "node/services/billing/receipt/receipt.h"
+#include "node/services/booking/stay/stay_upgrade.h"
+
+#define SUM_NAME BYTES_LITERAL ("Earlier charges")
+
+static struct key charge_key (const struct id *reservation, uint64_t number)
+{
+    struct key key = key_entity (TABLE_CHARGE, reservation);
+    key_u32 (&key, (uint32_t) number);
+    return key;
+}
+
+uint64_t reserve_charges_last (struct service_call *call, const struct id *reservation)
+{
+    return service_last_number (call, key_entity (TABLE_CHARGE, reservation));
+}
+
+struct reserve_line *reserve_charges_load (
+    struct service_call *call, const struct reservation *booked, uint64_t number, struct reserve_line *charge)
+{
+    struct key key = charge_key (&booked->reservation, number);
+    if (!service_load (call, &key, &reserve_line_type, charge))
+        return NULL;
+    for (size_t i = 0; i < booked->lines_count; i++)
+        if (booked->lines[i].sum == charge->sum)
+            return &booked->lines[i];
+    return NULL;
+}
+
+void reserve_charges_store (struct service_call *call, const struct id *reservation, const struct reserve_line *charge)
+{
+    struct key key = charge_key (reservation, charge->number);
+    service_store (call, &key, &reserve_line_type, charge);
+}
+
+/* ---- summing */
+
+/* The open invoice that has this line, or NULL. */
+static struct invoice_covered *invoice_of (const struct invoice_coverage *coverage, const struct reserve_line *line)
+{
+    uint64_t print = folio_charge_print (line);
+    for (size_t i = 0; i < coverage->invoices_count; i++) {
+        meter_charge (coverage->invoices[i].prints_count);
+        for (size_t k = 0; k < coverage->invoices[i].prints_count; k++)
+            if (coverage->invoices[i].prints[k] == print)
+                return &coverage->invoices[i];
+    }
+    return NULL;
+}
+
+static void add_to_sum (struct service_call *call, struct reservation *booked, const struct invoice_coverage *coverage,
+    struct reserve_line charge)
+{
+    struct invoice_covered *invoice = invoice_of (coverage, &charge);
+    struct reserve_line *sum = booked->lines, *end = sum + booked->lines_count;
+    while (sum < end && (!sum->has_sum || sum->tax_rate != charge.tax_rate || !id_equal (&sum->offer, &charge.offer) ||
+                            (!charge.has_voided_ms && invoice_of (coverage, sum) != invoice)))
+        sum++;
+    if (sum == end)
+        booked->lines[booked->lines_count++] = (struct reserve_line){.kind = RESERVE_LINE_KIND_CHARGE,
+            .name = SUM_NAME,
+            .offer = charge.offer,
+            .first = charge.first,
+            .count = 1,
+            .quantity = 1,
+            .tax_rate = charge.tax_rate,
+            .has_posted_ms = true,
+            .has_sum = true,
+            .sum = charge.number};
+    uint64_t sum_print = folio_charge_print (sum), charge_print = folio_charge_print (&charge);
+    sum->amount_minor += charge.amount_minor;
+    sum->unit_price_minor = (uint64_t) sum->amount_minor;
+    sum->posted_ms = charge.posted_ms;
+    for (size_t i = 0; invoice != NULL && i < invoice->prints_count; i++)
+        if (invoice->prints[i] == sum_print || invoice->prints[i] == charge_print)
+            invoice->prints[i] = folio_charge_print (sum);
+    charge.has_sum = true;
+    charge.sum = sum->sum;
+    reserve_charges_store (call, &booked->reservation, &charge);
+}
+
+static void sum_oldest (struct service_call *call, struct reservation *booked)
+{
+    struct key key = key_entity (TABLE_RESERVATION, &booked->reservation);
+    struct invoice_coverage coverage;
+    size_t count = booked->lines_count, summed = 0;
+    invoice_coverage_load (call, &booked->reservation, &coverage);
+    booked->lines_count = 0;
+    for (size_t i = 0; i < count; i++)
+        if (booked->lines[i].has_number && summed++ < RESERVE_CHARGES_SUMMED_MAX)
+            add_to_sum (call, booked, &coverage, booked->lines[i]);
+        else
+            booked->lines[booked->lines_count++] = booked->lines[i];
+    service_store (call, &key, &reservation_type, booked);
+    invoice_coverage_store (call, &booked->reservation, &coverage);
+    receipt_follow_sums (call, &booked->reservation, SUM_NAME);
+}
+
+/* Few charges are not what fills the lines. */
+static bool has_many_charges (const struct reservation *booked)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < booked->lines_count; i++)
+        count += booked->lines[i].has_number;
+    return count >= (booked->lines_count == RESERVE_PRICE_LINES_MAX ? 2 : RESERVE_CHARGES_SUMMED_MAX);
+}
+
+void reserve_charges_with_room (struct service_call *call, const struct id *reservation, service_apply *handler)
+{
+    const struct services_reply unanswered = *call->reply;
+    size_t mark = call->arena->used;
+    struct reservation booked;
+    handler (call);
+    if (!call->answered || call->reply->status == STATUS_OK || strcmp (call->reply->reason, "TOO_MANY_PRICES") != 0 ||
+        !reserve_load (call, reservation, &booked) || !has_many_charges (&booked))
+        return;
+    call->arena->used = mark;
+    if (reserve_load (call, reservation, &booked))
+        sum_oldest (call, &booked);
+    call->arena->used = mark;
+    call->answered = false;
+    *call->reply = unanswered;
+    handler (call);
+}
