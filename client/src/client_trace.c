@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "client/src/client.h"
+#include "schemas/generated/reserve.h"
 #include "schemas/runtime/checksum.h"
 
 /* Words that stand in JSON without escapes. */
@@ -71,6 +72,15 @@ static void write_line (const struct maitre *client, const char *line, int len)
         continue;
 }
 
+/* A booking is the same whether or not it spells out its defaults. */
+static void drop_defaults (const struct reserve_create_request *request)
+{
+    for (size_t i = 0; i < request->items_count; i++) {
+        request->items[i].has_count = request->items[i].count > 1;
+        request->items[i].has_quantity = request->items[i].quantity > 1;
+    }
+}
+
 /* The id that a request begins with, and a checksum of a write's other fields without their secrets. Both stay as they
  * are if the request cannot be decoded. */
 static void summarise (const struct call *call, struct bytes body, struct maitre_id *object, uint64_t *content)
@@ -84,9 +94,11 @@ static void summarise (const struct call *call, struct bytes body, struct maitre
     struct arena arena;
     arena_init (&arena, memory, size);
     uint8_t *request = arena_alloc (&arena, type->size);
-    if (codec_decode (type, body, CODEC_LENIENT, &arena, request, NULL) != STATUS_OK ||
-        codec_fingerprint (type, request, memory + size, type->encoded_max, prints, sizeof prints / sizeof prints[0],
-            &count) != STATUS_OK)
+    bool decoded = codec_decode (type, body, CODEC_LENIENT, &arena, request, NULL) == STATUS_OK;
+    if (decoded && type == &reserve_create_request_type)
+        drop_defaults ((void *) request);
+    if (!decoded || codec_fingerprint (type, request, memory + size, type->encoded_max, prints,
+                        sizeof prints / sizeof prints[0], &count) != STATUS_OK)
         count = 0;
     for (size_t i = 0; i < count; i++) {
         if (prints[i].key == type->fields->key && type->fields->kind == CODEC_ID && !type->fields->array)

@@ -98,6 +98,17 @@ END
   matches 'unchecked: *line 4*the command ended*' "$(finding 'the faults happen')"
 }
 
+@test "a command that never lost an answer has not shown that it makes no duplicates" {
+  scenario 9 <<END
+cluster 1 node, 1 shard
+load none
+$HOTEL
+run maitre reserve create Lakeside/Double:2050-05-01:1 --mode book --timeout 60000
+expect no duplicates
+END
+  matches 'failed: nothing to judge: no write had an unknown outcome*' "$(finding 'no duplicates')"
+}
+
 @test "a command that was stopped has not succeeded, and a misspelt provider is quoted" {
   scenario 9 <<'END'
 cluster 1 node, 1 shard

@@ -105,14 +105,16 @@ static void find_history (const struct runner *runner, struct runner_finding *fi
     }
 }
 
-static void describe_unknown (const struct runner_audit *audit, struct runner_finding *finding)
+static void describe_unknown (const struct runner *runner, struct runner_finding *finding)
 {
-    if (audit->retried + audit->unknown == 0)
+    const struct runner_audit *audit = &runner->audit;
+    if (runner->tally.writes[HISTORY_UNKNOWN] + audit->retried + audit->unknown == 0)
         return;
     describe (finding,
-        "; writes with an unknown outcome: %llu, of which %llu were retried under the same request id "
-        "until they were answered",
-        (count_t) (audit->retried + audit->unknown), (count_t) audit->retried);
+        "; attempts with an unknown outcome: %llu; distinct writes among them that were sent to the cluster: %llu, of "
+        "which %llu were retried under the same request id until they were answered",
+        (count_t) runner->tally.writes[HISTORY_UNKNOWN], (count_t) (audit->retried + audit->unknown),
+        (count_t) audit->retried);
     if (audit->unknown > 0)
         describe (finding, "; the cluster applied %llu of the other %llu", (count_t) audit->unknown_applied,
             (count_t) audit->unknown);
@@ -143,11 +145,12 @@ static void find_command_writes (const struct runner *runner, struct runner_find
             (count_t) audit->kept);
     }
     if (audit->unchecked > 0) {
-        snprintf (finding->text + strlen (finding->text), 40, " among those that were checked");
-        describe (finding, "; %llu others, such as logins and calls without a token, cannot be looked up",
+        if (audit->kept > 0)
+            snprintf (finding->text + strlen (finding->text), 40, " among those that were checked");
+        describe (finding, "; writes that cannot be looked up, such as logins and calls without a token: %llu",
             (count_t) audit->unchecked);
     }
-    describe_unknown (audit, finding);
+    describe_unknown (runner, finding);
 }
 
 static void find_duplicates (const struct runner *runner, struct runner_finding *finding)
@@ -168,9 +171,13 @@ static void find_duplicates (const struct runner *runner, struct runner_finding 
         describe (finding, "not all of the command's writes could be looked up in the cluster");
     } else if (audit->compared == 0) {
         nothing_to_judge (finding, "the command has no applied write that can be looked up and compared");
+    } else if (unknown == 0) {
+        nothing_to_judge (finding, "no write had an unknown outcome, so the command's retries were not tested; block "
+                                   "its answers for longer than its timeout");
     } else {
-        describe (finding, "none of %llu applied writes repeats an unanswered one; %llu had an unknown outcome%s",
-            (count_t) audit->compared, unknown, unknown == 0 ? ", so the command's retries were not tested" : "");
+        describe (finding,
+            "none of %llu applied writes repeats an unanswered one; %llu attempts had an unknown outcome",
+            (count_t) audit->compared, unknown);
     }
 }
 

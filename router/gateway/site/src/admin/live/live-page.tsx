@@ -41,7 +41,7 @@ function Placement({ overview }: { overview: Overview }) {
     <div class="live-columns">
       <Section
         title="Ring"
-        help="Each sector is a shard. Its outer band has the colour of its leader, or red without one, and the inner bands are its other replicas. Grey is unknown. A red line joins nodes that have lost contact."
+        help="Each sector is a shard, and shard 0 holds the accounts. The outer band has the colour of its leader, or red without one, and the inner bands are its other replicas. Grey is unknown. A red line joins nodes that have lost contact."
       >
         <Ring overview={overview} selected={selected} onSelect={select} />
       </Section>

@@ -7,7 +7,7 @@ export type Shard = Schemas["OverviewShard"];
 export type Election = Schemas["OverviewElection"];
 
 // Red and grey are left out, because they mark failures.
-const colours = ["#1f5fa8", "#a86a00", "#1c7c45", "#9b3fa8", "#00808f", "#4a3520", "#6f7a00", "#3b2a8c"];
+const colours = ["#1f5fa8", "#9b3fa8", "#00808f", "#4a3520", "#3b2a8c", "#6f7a00", "#a86a00", "#1c7c45"];
 export const colourOf = (node: number) => colours.at((node - 1) % colours.length);
 
 export const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? "" : "s"}`;
