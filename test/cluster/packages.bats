@@ -209,7 +209,7 @@ teardown() {
 }
 
 @test "a C program against the development files" {
-  on 2 'cd / && tar -c usr/include/maitre*.h usr/lib/libmaitre.so*' | tar -x -C "$BATS_TEST_TMPDIR"
+  on 2 'cd / && tar -c usr/include/maitre* usr/lib/libmaitre.so*' | tar -x -C "$BATS_TEST_TMPDIR"
   cc -std=c17 -I"$BATS_TEST_TMPDIR/usr/include" "$ROOT/client/examples/wedding.c" -L"$BATS_TEST_TMPDIR/usr/lib" -lmaitre \
     -o "$BATS_FILE_TMPDIR/machines/shared/wedding"
   matches '*libmaitre.so.0 => /lib/libmaitre.so.0*' "$(on 2 'ldd /mnt/shared/wedding')"
