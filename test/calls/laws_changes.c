@@ -80,6 +80,18 @@ static int64_t owed_if_booked_anew (const struct laws_booking *booking, struct l
     return owed;
 }
 
+/* One call joins tables of several offers for one party only, so two calls can seat what one cannot. */
+static bool joins_tables_twice (struct calls_world *world, const struct laws_items *items)
+{
+    uint64_t parties = 0;
+    for (const struct reserve_item *item = items->list; item < items->list + items->count; item++) {
+        const struct offer *offer = calls_load (world, TABLE_OFFER, &item->offer);
+        parties +=
+            offer->kind == OFFER_KIND_TABLE && item->people > offer->people * item->quantity ? item->quantity : 0;
+    }
+    return parties > 1;
+}
+
 void laws_try_detour (const struct laws_booking *booking)
 {
     struct calls_world *world = booking->world;
@@ -97,6 +109,8 @@ void laws_try_detour (const struct laws_booking *booking)
         int64_t anew = owed_if_booked_anew (booking, path[count - 1]);
         least = anew < least ? anew : least;
     }
+    if (least == REFUSED && joins_tables_twice (world, &path[count - 1]))
+        return;
     laws_expect (LAW_2, cancels ? "cancelling after a detour" : "the bill after a detour", least - LAWS_ROUNDING,
         detour, INT64_MAX);
 }
