@@ -56,14 +56,20 @@ void pricing_once_add (
     memcpy (entry->code, extra->code.data, extra->code.len);
 }
 
-/* A night in a cheap room must not buy the dearer extra of a suite, so another offer may not ask more for it. */
-static bool continues (
-    const struct pricing_once_entry *earlier, const struct pricing_once_entry *later, bool any_offer, bool over_gap)
+/* Whether `later` begins where `earlier` ends, or after a gap from there. Rooms that end together stand for each other. */
+static bool follows (const struct pricing_once *once, const struct pricing_once_entry *earlier,
+    const struct pricing_once_entry *later, bool over_gap)
 {
-    uint64_t end = earlier->item->first + pricing_nights (earlier->item);
-    bool after_gap = over_gap && (later->joined >> earlier->index & 1) != 0 && end < later->item->first;
-    if (end != later->item->first && (!after_gap || PLANTED (LAW_3_GAP_PAYS_AGAIN)))
-        return false;
+    uint64_t end = reserve_item_end (earlier->item);
+    for (size_t k = 0; over_gap && later->joined != 0 && end < later->item->first && k < once->count; k++)
+        if ((later->joined >> once->entries[k].index & 1) != 0 && reserve_item_end (once->entries[k].item) == end)
+            return !PLANTED (LAW_3_GAP_PAYS_AGAIN);
+    return end == later->item->first;
+}
+
+/* A night in a cheap room must not buy the dearer extra of a suite, so another offer may not ask more for it. */
+static bool continues (const struct pricing_once_entry *earlier, const struct pricing_once_entry *later, bool any_offer)
+{
     if (!any_offer)
         return is_extra (earlier, &later->item->offer, code_of (later), later->per);
     return id_equal (&earlier->provider, &later->provider) && earlier->kind == later->kind && earlier->bucket_s > 0 &&
@@ -79,7 +85,8 @@ static void carry (struct pricing_once *once, bool any_offer, bool over_gap)
         for (struct pricing_once_entry *later = once->entries; later < once->entries + once->count; later++) {
             next = later->item->first > first && later->item->first < next ? later->item->first : next;
             for (size_t k = 0; later->item->first == first && k < once->count && later->due > 0; k++)
-                if (continues (&once->entries[k], later, any_offer, over_gap))
+                if (once->entries[k].leaving > 0 && continues (&once->entries[k], later, any_offer) &&
+                    follows (once, &once->entries[k], later, over_gap))
                     later->due -= (uint32_t) pricing_take (&once->entries[k].leaving, later->due);
         }
     }
