@@ -146,7 +146,7 @@ static void test_sandbox__explains_why_it_does_not_start (void **state)
     (void) state;
     struct maitre_sandbox *sandbox;
     struct maitre_error error;
-    struct maitre_sandbox_options options = {0};
+    struct maitre_sandbox_options options = {.size = 1};
     assert_int_equal (maitre_sandbox_start (&options, &sandbox, &error), MAITRE_INVALID_ARGUMENT);
     maitre_sandbox_options_init (&options);
     options.program = "/nonexistent/maitre-sandbox";
