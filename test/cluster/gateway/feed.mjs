@@ -116,7 +116,8 @@ test ("stock events have dates and times, in pages and in streams", async () => 
     assert.deepEqual (heard.map (range), expected);
     assert.deepEqual ((await readAll (query, cursor, partner.token)).events.map (range), expected);
   }
-  const { events } = await read (`about=${hotels[1].provider}&oldest=true`, partner.token);
+  const about = `about=${hotels[1].provider}`, page = await read (`${about}&oldest=true`, partner.token);
+  const events = [...page.events, ...(await readAll (about, page.cursor, partner.token)).events];
   assert.ok (events.some (event => event.kind === "sold"), "sold is among the default kinds");
 });
 
