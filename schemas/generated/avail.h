@@ -120,8 +120,10 @@ struct avail_find_table_request {
     uint64_t day; /* instead of a time: list all times of this day */
     bool has_minutes;
     uint64_t minutes; /* the length of the stay; default: the party's turn time, or 90 */
+    bool has_reservation;
+    struct id reservation; /* a booking of the caller's that is to be changed: its own table counts as free */
 };
-#define AVAIL_FIND_TABLE_REQUEST_ENCODED_MAX 45
+#define AVAIL_FIND_TABLE_REQUEST_ENCODED_MAX 65
 #define AVAIL_FIND_TABLE_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type avail_find_table_request_type;
 
@@ -155,5 +157,58 @@ struct avail_find_table_reply {
     + 1400 * AVAIL_OPTION_ARENA_MAX \
     + 4 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type avail_find_table_reply_type;
+
+struct avail_grid_request {
+    struct id offer; /* sold by the hour or in timed slots */
+    bool has_day;
+    uint64_t day; /* the first business day; default: today */
+    bool has_days;
+    uint64_t days; /* default 1 */
+    bool has_minutes;
+    uint64_t minutes; /* the length of a booking; default: the shortest allowed. A session has its own */
+    bool has_people;
+    uint64_t people;
+    bool has_rate_plan;
+    struct bytes rate_plan; /* default: the cheapest of the standard rate and the plans of the caller's groups */
+    bool has_reservation;
+    struct id reservation; /* a booking of the caller's that is to be moved: its own time counts as free */
+};
+#define AVAIL_GRID_REQUEST_ENCODED_MAX 71
+#define AVAIL_GRID_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type avail_grid_request_type;
+
+struct grid_start {
+    uint64_t day; /* its business day */
+    uint64_t starts_ms;
+    bool has_option;
+    struct avail_option option; /* absent if the caller cannot book it */
+    bool has_reason;
+    struct bytes reason; /* without an option: the reason code that a booking would get */
+    bool has_units;
+    uint64_t *units; /* 0..100; with an option: the positions in `units` of those that can be chosen */
+    size_t units_count;
+};
+#define GRID_START_UNITS_COUNT_MAX 100
+#define GRID_START_ENCODED_MAX 683
+#define GRID_START_ARENA_MAX (UINT64_C (0) \
+    + 1 * AVAIL_OPTION_ARENA_MAX \
+    + 100 * sizeof (uint64_t) + ARENA_ALIGNMENT)
+extern const struct codec_type grid_start_type;
+
+struct avail_grid_reply {
+    uint64_t day;
+    struct bytes *units; /* 0..100; empty if the caller cannot choose a unit of this offer */
+    size_t units_count;
+    struct grid_start *starts; /* 0..720; every start within the opening hours, or every session, that is not past */
+    size_t starts_count;
+};
+#define AVAIL_GRID_REPLY_UNITS_COUNT_MAX 100
+#define AVAIL_GRID_REPLY_STARTS_COUNT_MAX 720
+#define AVAIL_GRID_REPLY_ENCODED_MAX 495974
+#define AVAIL_GRID_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 100 * sizeof (struct bytes) + ARENA_ALIGNMENT \
+    + 720 * sizeof (struct grid_start) + ARENA_ALIGNMENT \
+    + 720 * GRID_START_ARENA_MAX)
+extern const struct codec_type avail_grid_reply_type;
 
 #endif

@@ -5,7 +5,9 @@
 #include "schemas/runtime/codec.h"
 #include "schemas/generated/address.h"
 #include "schemas/generated/common.h"
+#include "schemas/generated/groups.h"
 #include "schemas/generated/pricing.h"
+#include "schemas/generated/schedule.h"
 #include "schemas/generated/terms.h"
 
 #define SLOT_MINUTES_MAX UINT64_C (30)
@@ -15,7 +17,6 @@
 #define SHORT_NAME_TEXT_LEN_MAX 64
 #define TELEPHONE_TEXT_LEN_MAX 40
 #define ORIGIN_TEXT_LEN_MAX 200
-#define WEEKDAY_SET_MAX UINT64_C (127)
 #define ALLERGEN_SET_MAX UINT64_C (16383)
 #define HANDOVER_SET_MAX UINT64_C (7)
 #define PORTION_COUNT_MAX UINT64_C (1000000)
@@ -77,17 +78,6 @@ enum provider_notify {
 };
 extern const struct codec_enum provider_notify_enum;
 
-enum weekday {
-    WEEKDAY_MONDAY = 1,
-    WEEKDAY_TUESDAY = 2,
-    WEEKDAY_WEDNESDAY = 4,
-    WEEKDAY_THURSDAY = 8,
-    WEEKDAY_FRIDAY = 16,
-    WEEKDAY_SATURDAY = 32,
-    WEEKDAY_SUNDAY = 64,
-};
-extern const struct codec_enum weekday_enum;
-
 /* The fourteen allergens that food businesses in the EU and the UK must declare. An empty set means that there are none. */
 enum allergen {
     ALLERGEN_CELERY = 1,
@@ -113,6 +103,13 @@ enum handover {
     HANDOVER_TABLE = 4,
 };
 extern const struct codec_enum handover_enum;
+
+/* What coming bookings of hours and slots keep when the time zone changes: 18:00 stays 18:00, or the same moment gets another local time. */
+enum zone_keep {
+    ZONE_KEEP_LOCAL_TIME = 1,
+    ZONE_KEEP_INSTANT = 2,
+};
+extern const struct codec_enum zone_keep_enum;
 
 enum catalog_what {
     CATALOG_WHAT_OFFERS = 1,
@@ -160,14 +157,6 @@ struct opening_time {
 #define OPENING_TIME_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type opening_time_type;
 
-struct opening_period {
-    uint64_t from_minute; /* since midnight */
-    uint64_t to_minute; /* a value above 1440 means after midnight on the following day */
-};
-#define OPENING_PERIOD_ENCODED_MAX 9
-#define OPENING_PERIOD_ARENA_MAX (UINT64_C (0))
-extern const struct codec_type opening_period_type;
-
 /* Days on which the weekly hours do not apply. Without minutes they are closed. A day with several exceptions is open in all their
  * periods, unless one of them closes it. */
 struct opening_exception {
@@ -212,6 +201,23 @@ struct turn_time {
 #define TURN_TIME_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type turn_time_type;
 
+/* Turn times and pacing for parties that arrive in a period, such as lunch. What it leaves out is as at other times. */
+struct seating_shift {
+    bool has_name;
+    struct bytes name;
+    struct weekly_period period;
+    bool has_turn_times;
+    struct turn_time *turn_times; /* 0..16 */
+    size_t turn_times_count;
+    bool has_pacing;
+    uint64_t pacing;
+};
+#define SEATING_SHIFT_TURN_TIMES_COUNT_MAX 16
+#define SEATING_SHIFT_ENCODED_MAX 219
+#define SEATING_SHIFT_ARENA_MAX (UINT64_C (0) \
+    + 16 * sizeof (struct turn_time) + ARENA_ALIGNMENT)
+extern const struct codec_type seating_shift_type;
+
 /* A restaurant's rules for all its tables. They bind customers, but not its staff. */
 struct seating {
     bool has_turn_times;
@@ -219,11 +225,17 @@ struct seating {
     size_t turn_times_count;
     bool has_pacing;
     uint64_t pacing; /* the most guests who arrive in one quarter hour; default: no limit */
+    bool has_shifts;
+    struct seating_shift *shifts; /* 0..16; if several include a time, the last one applies */
+    size_t shifts_count;
 };
 #define SEATING_TURN_TIMES_COUNT_MAX 16
-#define SEATING_ENCODED_MAX 151
+#define SEATING_SHIFTS_COUNT_MAX 16
+#define SEATING_ENCODED_MAX 3659
 #define SEATING_ARENA_MAX (UINT64_C (0) \
-    + 16 * sizeof (struct turn_time) + ARENA_ALIGNMENT)
+    + 16 * sizeof (struct turn_time) + ARENA_ALIGNMENT \
+    + 16 * sizeof (struct seating_shift) + ARENA_ALIGNMENT \
+    + 16 * SEATING_SHIFT_ARENA_MAX)
 extern const struct codec_type seating_type;
 
 /* A picture of a provider or an offer. Over HTTP, its file is at /v1/photos/{id}. */
@@ -315,7 +327,7 @@ struct provider {
 };
 #define PROVIDER_PHOTOS_COUNT_MAX 20
 #define PROVIDER_EMBED_ORIGINS_COUNT_MAX 10
-#define PROVIDER_ENCODED_MAX 24826
+#define PROVIDER_ENCODED_MAX 28334
 #define PROVIDER_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -381,8 +393,12 @@ struct offer_price {
     uint64_t last; /* inclusive; default: to the end */
     bool has_days;
     uint64_t days; /* default: every day of the week */
+    bool has_from_minute;
+    uint64_t from_minute; /* for hours and slots: only from this time of day, in minutes since midnight */
+    bool has_to_minute;
+    uint64_t to_minute; /* and until this one; a value above 1440 means after midnight on the following day */
 };
-#define OFFER_PRICE_ENCODED_MAX 26
+#define OFFER_PRICE_ENCODED_MAX 38
 #define OFFER_PRICE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type offer_price_type;
 
@@ -526,8 +542,18 @@ struct offer {
     struct photo *photos; /* 0..20; in replies only: the cover photo first */
     size_t photos_count;
     bool has_warnings;
-    struct offer_warning *warnings; /* 1..2; in replies only: present when the owner reads this one offer */
+    struct offer_warning *warnings; /* 1..3; in replies only: present when the owner reads this one offer */
     size_t warnings_count;
+    bool has_use;
+    struct resource_use use; /* the resources that it takes, its buffers and its sessions */
+    bool has_group_rules;
+    struct group_rule *group_rules; /* 0..8; how far ahead and how often customer groups may book */
+    size_t group_rules_count;
+    bool has_closures;
+    struct offer_closure *closures; /* 1..32; periods in which customers cannot book; catalog.Close changes them */
+    size_t closures_count;
+    bool has_party_price;
+    struct party_price party_price; /* for tables: what each guest of a large party pays */
 };
 #define OFFER_PRICES_COUNT_MAX 64
 #define OFFER_OPTIONS_COUNT_MAX 12
@@ -535,8 +561,10 @@ struct offer {
 #define OFFER_RATE_PLANS_COUNT_MAX 8
 #define OFFER_EXTRAS_COUNT_MAX 16
 #define OFFER_PHOTOS_COUNT_MAX 20
-#define OFFER_WARNINGS_COUNT_MAX 2
-#define OFFER_ENCODED_MAX 74474
+#define OFFER_WARNINGS_COUNT_MAX 3
+#define OFFER_GROUP_RULES_COUNT_MAX 8
+#define OFFER_CLOSURES_COUNT_MAX 32
+#define OFFER_ENCODED_MAX 84155
 #define OFFER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -548,7 +576,10 @@ struct offer {
     + 16 * sizeof (struct extra) + ARENA_ALIGNMENT \
     + 1 * SALE_TERMS_ARENA_MAX \
     + 20 * sizeof (struct photo) + ARENA_ALIGNMENT \
-    + 2 * sizeof (struct offer_warning) + ARENA_ALIGNMENT)
+    + 3 * sizeof (struct offer_warning) + ARENA_ALIGNMENT \
+    + 1 * RESOURCE_USE_ARENA_MAX \
+    + 8 * sizeof (struct group_rule) + ARENA_ALIGNMENT \
+    + 32 * sizeof (struct offer_closure) + ARENA_ALIGNMENT)
 extern const struct codec_type offer_type;
 
 struct put_provider_request {
@@ -566,7 +597,7 @@ struct put_provider_request {
     bool has_version;
     uint64_t version; /* the version to replace; 0 or absent: create a new one */
     bool has_zone;
-    struct time_zone zone; /* absent: unchanged. Changing it does not move any booking */
+    struct time_zone zone; /* absent: unchanged */
     bool has_opening;
     struct opening opening; /* absent: unchanged */
     bool has_delivery;
@@ -597,10 +628,12 @@ struct put_provider_request {
     bool has_embed_origins;
     struct bytes *embed_origins; /* 0..10; the sites that may show its booking form in a frame */
     size_t embed_origins_count;
+    bool has_bookings_keep;
+    uint64_t bookings_keep; /* enum zone_keep; required if the new zone gives coming bookings another local time */
 };
 #define PUT_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
 #define PUT_PROVIDER_REQUEST_EMBED_ORIGINS_COUNT_MAX 10
-#define PUT_PROVIDER_REQUEST_ENCODED_MAX 25226
+#define PUT_PROVIDER_REQUEST_ENCODED_MAX 28739
 #define PUT_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -677,6 +710,13 @@ struct put_offer_request {
     struct dish dish; /* section, allergens and daily stock */
     bool has_sale_days;
     uint64_t sale_days; /* customers can book only this many days, counted from today */
+    bool has_use;
+    struct resource_use use; /* the resources that it takes, its buffers and its sessions */
+    bool has_group_rules;
+    struct group_rule *group_rules; /* 0..8; how far ahead and how often customer groups may book */
+    size_t group_rules_count;
+    bool has_party_price;
+    struct party_price party_price; /* for tables: what each guest of a large party pays */
 };
 #define PUT_OFFER_REQUEST_PRICES_COUNT_MAX 64
 #define PUT_OFFER_REQUEST_OPTIONS_COUNT_MAX 12
@@ -684,7 +724,8 @@ struct put_offer_request {
 #define PUT_OFFER_REQUEST_CLEAR_COUNT_MAX 64
 #define PUT_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
 #define PUT_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
-#define PUT_OFFER_REQUEST_ENCODED_MAX 74207
+#define PUT_OFFER_REQUEST_GROUP_RULES_COUNT_MAX 8
+#define PUT_OFFER_REQUEST_ENCODED_MAX 78988
 #define PUT_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -695,7 +736,9 @@ struct put_offer_request {
     + 8 * RATE_PLAN_ARENA_MAX \
     + 1 * OCCUPANCY_ARENA_MAX \
     + 16 * sizeof (struct extra) + ARENA_ALIGNMENT \
-    + 1 * SALE_TERMS_ARENA_MAX)
+    + 1 * SALE_TERMS_ARENA_MAX \
+    + 1 * RESOURCE_USE_ARENA_MAX \
+    + 8 * sizeof (struct group_rule) + ARENA_ALIGNMENT)
 extern const struct codec_type put_offer_request_type;
 
 /* A provider that does not deliver yet needs both place and areas. */
@@ -732,7 +775,7 @@ struct patch_provider_request {
     bool has_version;
     uint64_t version; /* refuse with STALE_VERSION unless this is the current version */
     bool has_zone;
-    struct time_zone zone; /* changing it does not move any booking */
+    struct time_zone zone; /* see bookings_keep */
     bool has_opening;
     struct opening opening;
     bool has_delivery;
@@ -763,10 +806,12 @@ struct patch_provider_request {
     bool has_embed_origins;
     struct bytes *embed_origins; /* 0..10; the sites that may show its booking form in a frame */
     size_t embed_origins_count;
+    bool has_bookings_keep;
+    uint64_t bookings_keep; /* enum zone_keep; required if the new zone gives coming bookings another local time */
 };
 #define PATCH_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
 #define PATCH_PROVIDER_REQUEST_EMBED_ORIGINS_COUNT_MAX 10
-#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 25226
+#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 28739
 #define PATCH_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -842,6 +887,13 @@ struct patch_offer_request {
     struct dish dish; /* section, allergens and daily stock */
     bool has_sale_days;
     uint64_t sale_days; /* customers can book only this many days, counted from today */
+    bool has_use;
+    struct resource_use use; /* the resources that it takes, its buffers and its sessions */
+    bool has_group_rules;
+    struct group_rule *group_rules; /* 0..8; how far ahead and how often customer groups may book */
+    size_t group_rules_count;
+    bool has_party_price;
+    struct party_price party_price; /* for tables: what each guest of a large party pays */
 };
 #define PATCH_OFFER_REQUEST_PRICES_COUNT_MAX 64
 #define PATCH_OFFER_REQUEST_OPTIONS_COUNT_MAX 12
@@ -849,7 +901,8 @@ struct patch_offer_request {
 #define PATCH_OFFER_REQUEST_CLEAR_COUNT_MAX 64
 #define PATCH_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
 #define PATCH_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
-#define PATCH_OFFER_REQUEST_ENCODED_MAX 74207
+#define PATCH_OFFER_REQUEST_GROUP_RULES_COUNT_MAX 8
+#define PATCH_OFFER_REQUEST_ENCODED_MAX 78988
 #define PATCH_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -860,7 +913,9 @@ struct patch_offer_request {
     + 8 * RATE_PLAN_ARENA_MAX \
     + 1 * OCCUPANCY_ARENA_MAX \
     + 16 * sizeof (struct extra) + ARENA_ALIGNMENT \
-    + 1 * SALE_TERMS_ARENA_MAX)
+    + 1 * SALE_TERMS_ARENA_MAX \
+    + 1 * RESOURCE_USE_ARENA_MAX \
+    + 8 * sizeof (struct group_rule) + ARENA_ALIGNMENT)
 extern const struct codec_type patch_offer_request_type;
 
 /* Replaces the hours of some days. Give exactly one of closed, times and usual. */
@@ -927,7 +982,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 99303
+#define CATALOG_GET_REPLY_ENCODED_MAX 112492
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -978,7 +1033,7 @@ struct catalog_list_reply {
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 99300681
+#define CATALOG_LIST_REPLY_ENCODED_MAX 112489681
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \

@@ -30,8 +30,12 @@ struct contact {
     struct bytes email; /* the address for mails about the booking or order */
     bool has_language;
     struct bytes language; /* the language of those mails, as a tag such as "en-GB" */
+    bool has_venue;
+    struct bytes venue; /* where the provider is to come, such as the address of a wedding */
+    bool has_start_time;
+    struct bytes start_time; /* when the event begins, for a booking of whole days */
 };
-#define CONTACT_ENCODED_MAX 462
+#define CONTACT_ENCODED_MAX 712
 #define CONTACT_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type contact_type;
 

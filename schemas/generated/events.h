@@ -71,9 +71,11 @@ struct feed_event {
     bool new_email; /* with details_only: the reservation's contact has another e-mail address */
     bool has_alert;
     uint64_t alert; /* enum payment_alert; for payment events: why the provider should look at the payment */
+    bool has_with_series;
+    bool with_series; /* one call changed several bookings of a series, and this is not the earliest of them */
 };
 #define FEED_EVENT_PROVIDERS_COUNT_MAX 32
-#define FEED_EVENT_ENCODED_MAX 770
+#define FEED_EVENT_ENCODED_MAX 775
 #define FEED_EVENT_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct id) + ARENA_ALIGNMENT)
 extern const struct codec_type feed_event_type;
@@ -112,7 +114,7 @@ struct events_read_reply {
     bool more; /* with `visible`, or over HTTP without `about`: further events may be ready */
 };
 #define EVENTS_READ_REPLY_EVENTS_COUNT_MAX 1000
-#define EVENTS_READ_REPLY_ENCODED_MAX 770075
+#define EVENTS_READ_REPLY_ENCODED_MAX 775075
 #define EVENTS_READ_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct feed_event) + ARENA_ALIGNMENT \
     + 1000 * FEED_EVENT_ARENA_MAX)

@@ -48,5 +48,7 @@
 #include "maitred/address.h"
 #include "maitred/calendar.h"
 #include "maitred/photo.h"
+#include "maitred/series.h"
+#include "maitred/groups.h"
 
 #endif

@@ -701,6 +701,41 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "txn.Bills", .number = 286, .class = METHOD_READ,
      .request = &txn_follow_request_type, .reply = &txn_bills_reply_type,
      .route = ROUTE_ID, .route_path = "news.to", .route_steps_count = 2, .route_steps = {0, 0}, .rules = 4},
+    {.name = "avail.Grid", .number = 320, .class = METHOD_READ,
+     .request = &avail_grid_request_type, .reply = &avail_grid_reply_type,
+     .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.Close", .number = 321, .class = METHOD_WRITE,
+     .request = &closure_request_type, .reply = &closure_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.PreviewClose", .number = 322, .class = METHOD_READ,
+     .request = &closure_request_type, .reply = &closure_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "series.Create", .number = 323, .class = METHOD_WRITE,
+     .request = &series_create_request_type, .reply = &series_reply_type,
+     .route = ROUTE_ID, .route_path = "item.offer", .route_steps_count = 2, .route_steps = {1, 0}, .rules = 4,
+     .new_id = "series", .new_id_beside = "item.offer"},
+    {.name = "series.Quote", .number = 324, .class = METHOD_READ,
+     .request = &series_create_request_type, .reply = &series_reply_type,
+     .route = ROUTE_ID, .route_path = "item.offer", .route_steps_count = 2, .route_steps = {1, 0}, .rules = 4,
+     .new_id = "series", .new_id_beside = "item.offer"},
+    {.name = "series.Change", .number = 325, .class = METHOD_WRITE,
+     .request = &series_change_request_type, .reply = &series_reply_type,
+     .route = ROUTE_ID, .route_path = "reservation", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "series.QuoteChange", .number = 326, .class = METHOD_READ,
+     .request = &series_change_request_type, .reply = &series_reply_type,
+     .route = ROUTE_ID, .route_path = "reservation", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "series.Get", .number = 327, .class = METHOD_READ,
+     .request = &series_get_request_type, .reply = &series_reply_type,
+     .route = ROUTE_ID, .route_path = "series", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "groups.Add", .number = 328, .class = METHOD_WRITE,
+     .request = &groups_add_request_type, .reply = &groups_list_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "groups.Remove", .number = 329, .class = METHOD_WRITE,
+     .request = &groups_remove_request_type, .reply = &empty_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "groups.List", .number = 330, .class = METHOD_READ,
+     .request = &groups_list_request_type, .reply = &groups_list_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
 };
 
 /* Ascending names. */
@@ -738,6 +773,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     38, /* avail.Check */
     40, /* avail.FindCommon */
     42, /* avail.FindTable */
+    229, /* avail.Grid */
     39, /* avail.ListFree */
     41, /* avail.Search */
     172, /* calendar.Add */
@@ -759,6 +795,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     225, /* catalog.CheckLink */
     89, /* catalog.ClaimOpening */
     219, /* catalog.ClaimShortName */
+    230, /* catalog.Close */
     82, /* catalog.DecideApplication */
     168, /* catalog.DeletePromotion */
     216, /* catalog.FindShortName */
@@ -775,6 +812,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     208, /* catalog.PatchOffer */
     207, /* catalog.PatchProvider */
     218, /* catalog.PrepareShortName */
+    231, /* catalog.PreviewClose */
     25, /* catalog.PutOffer */
     167, /* catalog.PutPromotion */
     24, /* catalog.PutProvider */
@@ -820,6 +858,9 @@ static const uint16_t by_name[METHOD_COUNT] = {
     78, /* events.Places */
     76, /* events.Read */
     77, /* events.Tell */
+    237, /* groups.Add */
+    239, /* groups.List */
+    238, /* groups.Remove */
     121, /* health.Check */
     155, /* hook.Disable */
     160, /* hook.List */
@@ -905,6 +946,11 @@ static const uint16_t by_name[METHOD_COUNT] = {
     195, /* reserve.Update */
     171, /* reserve.VoidCharge */
     205, /* reserve.WaiveFee */
+    234, /* series.Change */
+    232, /* series.Create */
+    236, /* series.Get */
+    233, /* series.Quote */
+    235, /* series.QuoteChange */
     46, /* tables.Combinations */
     44, /* tables.Combine */
     48, /* tables.Covers */
@@ -1167,6 +1213,17 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [284] = 227,
     [285] = 228,
     [286] = 229,
+    [320] = 230,
+    [321] = 231,
+    [322] = 232,
+    [323] = 233,
+    [324] = 234,
+    [325] = 235,
+    [326] = 236,
+    [327] = 237,
+    [328] = 238,
+    [329] = 239,
+    [330] = 240,
 };
 
 const struct method *method_by_name (struct bytes name)

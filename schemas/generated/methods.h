@@ -15,6 +15,7 @@
 #include "schemas/generated/days.h"
 #include "schemas/generated/events.h"
 #include "schemas/generated/folio.h"
+#include "schemas/generated/groups.h"
 #include "schemas/generated/invoice.h"
 #include "schemas/generated/keyring.h"
 #include "schemas/generated/link.h"
@@ -29,6 +30,8 @@
 #include "schemas/generated/pricing.h"
 #include "schemas/generated/report.h"
 #include "schemas/generated/reserve.h"
+#include "schemas/generated/schedule.h"
+#include "schemas/generated/series.h"
 #include "schemas/generated/short_name.h"
 #include "schemas/generated/signup.h"
 #include "schemas/generated/tables.h"
@@ -266,12 +269,23 @@ enum method_number {
     METHOD_NUMBER_PAY_REVERSE = 284,
     METHOD_NUMBER_PAY_FOLIO = 285,
     METHOD_NUMBER_TXN_BILLS = 286,
+    METHOD_NUMBER_AVAIL_GRID = 320,
+    METHOD_NUMBER_CATALOG_CLOSE = 321,
+    METHOD_NUMBER_CATALOG_PREVIEW_CLOSE = 322,
+    METHOD_NUMBER_SERIES_CREATE = 323,
+    METHOD_NUMBER_SERIES_QUOTE = 324,
+    METHOD_NUMBER_SERIES_CHANGE = 325,
+    METHOD_NUMBER_SERIES_QUOTE_CHANGE = 326,
+    METHOD_NUMBER_SERIES_GET = 327,
+    METHOD_NUMBER_GROUPS_ADD = 328,
+    METHOD_NUMBER_GROUPS_REMOVE = 329,
+    METHOD_NUMBER_GROUPS_LIST = 330,
 };
 
-#define METHOD_NUMBER_MAX 286
+#define METHOD_NUMBER_MAX 330
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 229
+#define METHOD_COUNT 240
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

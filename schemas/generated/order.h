@@ -144,7 +144,7 @@ struct order {
 #define ORDER_LINES_COUNT_MAX 64
 #define ORDER_HISTORY_COUNT_MAX 24
 #define ORDER_METADATA_COUNT_MAX 20
-#define ORDER_ENCODED_MAX 155934
+#define ORDER_ENCODED_MAX 156184
 #define ORDER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX \
@@ -185,7 +185,7 @@ struct order_place_request {
 };
 #define ORDER_PLACE_REQUEST_LINES_COUNT_MAX 64
 #define ORDER_PLACE_REQUEST_METADATA_COUNT_MAX 20
-#define ORDER_PLACE_REQUEST_ENCODED_MAX 150134
+#define ORDER_PLACE_REQUEST_ENCODED_MAX 150634
 #define ORDER_PLACE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX \
@@ -332,7 +332,7 @@ struct order_update_request {
     size_t metadata_count;
 };
 #define ORDER_UPDATE_REQUEST_METADATA_COUNT_MAX 20
-#define ORDER_UPDATE_REQUEST_ENCODED_MAX 11454
+#define ORDER_UPDATE_REQUEST_ENCODED_MAX 11704
 #define ORDER_UPDATE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT)
 extern const struct codec_type order_update_request_type;
@@ -347,7 +347,7 @@ extern const struct codec_type order_get_request_type;
 struct order_get_reply {
     struct order order;
 };
-#define ORDER_GET_REPLY_ENCODED_MAX 155936
+#define ORDER_GET_REPLY_ENCODED_MAX 156186
 #define ORDER_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * ORDER_ARENA_MAX)
 extern const struct codec_type order_get_reply_type;
@@ -386,7 +386,7 @@ struct order_list_reply {
     struct bytes cursor; /* for a list of the caller's own data: pass it as `after`, and the next list queries only the relevant shards */
 };
 #define ORDER_LIST_REPLY_ORDERS_COUNT_MAX 1000
-#define ORDER_LIST_REPLY_ENCODED_MAX 155934677
+#define ORDER_LIST_REPLY_ENCODED_MAX 156184677
 #define ORDER_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct order) + ARENA_ALIGNMENT \
     + 1000 * ORDER_ARENA_MAX)
@@ -414,7 +414,7 @@ struct order_list_due_reply {
     struct bytes page_token;
 };
 #define ORDER_LIST_DUE_REPLY_ORDERS_COUNT_MAX 1000
-#define ORDER_LIST_DUE_REPLY_ENCODED_MAX 155934609
+#define ORDER_LIST_DUE_REPLY_ENCODED_MAX 156184609
 #define ORDER_LIST_DUE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct order) + ARENA_ALIGNMENT \
     + 1000 * ORDER_ARENA_MAX)

@@ -6,6 +6,7 @@
 #include "schemas/generated/auth.h"
 #include "schemas/generated/common.h"
 #include "schemas/generated/folio.h"
+#include "schemas/generated/groups.h"
 #include "schemas/generated/invoice.h"
 #include "schemas/generated/members.h"
 #include "schemas/generated/message.h"
@@ -67,7 +68,7 @@ struct export_row {
     bool has_contact_changes;
     struct contact_changes contact_changes; /* with a reservation or an order: the contacts that it had */
 };
-#define EXPORT_ROW_ENCODED_MAX 635401
+#define EXPORT_ROW_ENCODED_MAX 656937
 #define EXPORT_ROW_ARENA_MAX (UINT64_C (0) \
     + 1 * EXPORT_ACCOUNT_ARENA_MAX \
     + 1 * RESERVATION_ARENA_MAX \
@@ -99,17 +100,23 @@ struct export_reply {
     bool has_applications;
     struct application *applications; /* 1..1; the person's application to open a business */
     size_t applications_count;
+    bool has_groups;
+    struct group_customer *groups; /* 1..200; the customer groups that the person is in */
+    size_t groups_count;
 };
 #define EXPORT_REPLY_ROWS_COUNT_MAX 200
 #define EXPORT_REPLY_INVOICES_COUNT_MAX 200
 #define EXPORT_REPLY_APPLICATIONS_COUNT_MAX 1
-#define EXPORT_REPLY_ENCODED_MAX 140093390
+#define EXPORT_REPLY_GROUPS_COUNT_MAX 200
+#define EXPORT_REPLY_ENCODED_MAX 144501795
 #define EXPORT_REPLY_ARENA_MAX (UINT64_C (0) \
     + 200 * sizeof (struct export_row) + ARENA_ALIGNMENT \
     + 200 * EXPORT_ROW_ARENA_MAX \
     + 200 * sizeof (struct invoice) + ARENA_ALIGNMENT \
     + 200 * INVOICE_ARENA_MAX \
-    + 1 * sizeof (struct application) + ARENA_ALIGNMENT)
+    + 1 * sizeof (struct application) + ARENA_ALIGNMENT \
+    + 200 * sizeof (struct group_customer) + ARENA_ALIGNMENT \
+    + 200 * GROUP_CUSTOMER_ARENA_MAX)
 extern const struct codec_type export_reply_type;
 
 struct erase_request {
@@ -141,7 +148,7 @@ extern const struct codec_type get_contact_request_type;
 struct get_contact_reply {
     struct contact contact; /* from the profile; the name is the display name if the profile has none */
 };
-#define GET_CONTACT_REPLY_ENCODED_MAX 464
+#define GET_CONTACT_REPLY_ENCODED_MAX 714
 #define GET_CONTACT_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type get_contact_reply_type;
 

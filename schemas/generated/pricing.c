@@ -51,13 +51,20 @@ static const struct codec_field rate_plan_fields[] = {
      .offset = offsetof (struct rate_plan, terms), .element_size = sizeof (struct sale_terms),
      .optional = true, .has_offset = offsetof (struct rate_plan, has_terms),
      .type = &sale_terms_type},
+    {.name = "group", .key = 410, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..40 bytes",
+     .offset = offsetof (struct rate_plan, group), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct rate_plan, has_group),
+     .rules = 4,
+     .min = UINT64_C (1), .max = UINT64_C (40)},
 };
 const struct codec_type rate_plan_type = {
     .name = "rate_plan",
     .fields = rate_plan_fields,
-    .field_count = 8,
+    .field_count = 9,
     .size = sizeof (struct rate_plan),
     .depth = 3,
+    .rules = 4,
     .required = UINT64_C (0x3),
     .encoded_max = RATE_PLAN_ENCODED_MAX,
     .arena_max = RATE_PLAN_ARENA_MAX,
@@ -117,6 +124,27 @@ const struct codec_type occupancy_type = {
     .required = UINT64_C (0x1),
     .encoded_max = OCCUPANCY_ENCODED_MAX,
     .arena_max = OCCUPANCY_ARENA_MAX,
+};
+
+static const struct codec_field party_price_fields[] = {
+    {.name = "least_people", .key = 1, .kind = CODEC_UINT,
+     .expected = "must be 1..10000",
+     .offset = offsetof (struct party_price, least_people), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (1), .max = UINT64_C (10000)},
+    {.name = "person_minor", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be 1..1000000000",
+     .offset = offsetof (struct party_price, person_minor), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (1), .max = UINT64_C (1000000000)},
+};
+const struct codec_type party_price_type = {
+    .name = "party_price",
+    .fields = party_price_fields,
+    .field_count = 2,
+    .size = sizeof (struct party_price),
+    .depth = 1,
+    .required = UINT64_C (0x3),
+    .encoded_max = PARTY_PRICE_ENCODED_MAX,
+    .arena_max = PARTY_PRICE_ARENA_MAX,
 };
 
 static const struct codec_field extra_fields[] = {

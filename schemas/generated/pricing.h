@@ -37,9 +37,11 @@ struct rate_plan {
     size_t includes_count;
     bool has_terms;
     struct sale_terms terms; /* its deposit, cancellation steps and no-show fee, where they differ from the offer's */
+    bool has_group;
+    struct bytes group; /* only customers in this group may choose it; absent: anybody */
 };
 #define RATE_PLAN_INCLUDES_COUNT_MAX 4
-#define RATE_PLAN_ENCODED_MAX 844
+#define RATE_PLAN_ENCODED_MAX 889
 #define RATE_PLAN_ARENA_MAX (UINT64_C (0) \
     + 4 * sizeof (struct bytes) + ARENA_ALIGNMENT \
     + 1 * SALE_TERMS_ARENA_MAX)
@@ -70,6 +72,15 @@ struct occupancy {
 #define OCCUPANCY_ARENA_MAX (UINT64_C (0) \
     + 6 * sizeof (struct child_band) + ARENA_ALIGNMENT)
 extern const struct codec_type occupancy_type;
+
+/* A price for each guest of a large party, once for the booking. With a deposit of 100 %, it is a deposit for each person. */
+struct party_price {
+    uint64_t least_people; /* smaller parties do not pay it */
+    uint64_t person_minor;
+};
+#define PARTY_PRICE_ENCODED_MAX 11
+#define PARTY_PRICE_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type party_price_type;
 
 /* Something that is sold with an offer, such as breakfast, parking or a city tax. */
 struct extra {

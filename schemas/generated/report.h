@@ -93,8 +93,10 @@ struct report_covers_row {
     uint64_t parties_without_size; /* those of the parties that gave no number of guests, and add no covers */
     uint64_t no_shows; /* parties that did not come */
     uint64_t no_show_covers; /* their guests */
+    bool has_minutes;
+    uint64_t minutes; /* the time booked, times the quantity, without no-shows. A night or day counts as 24 hours */
 };
-#define REPORT_COVERS_ROW_ENCODED_MAX 198
+#define REPORT_COVERS_ROW_ENCODED_MAX 210
 #define REPORT_COVERS_ROW_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type report_covers_row_type;
 
@@ -166,7 +168,7 @@ struct report_covers_reply {
 };
 #define REPORT_COVERS_REPLY_DAYS_COUNT_MAX 1536
 #define REPORT_COVERS_REPLY_TOTALS_COUNT_MAX 1024
-#define REPORT_COVERS_REPLY_ENCODED_MAX 666895
+#define REPORT_COVERS_REPLY_ENCODED_MAX 697615
 #define REPORT_COVERS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1536 * sizeof (struct report_covers_row) + ARENA_ALIGNMENT \
     + 1024 * sizeof (struct report_covers_row) + ARENA_ALIGNMENT)

@@ -379,9 +379,11 @@ struct reserve_line {
     bool city_tax; /* of an extra: it is not owed for nights that are not slept */
     bool has_sum;
     uint64_t sum; /* of a sum of earlier charges, and of each of these: the number of the first */
+    bool has_party_minor;
+    uint64_t party_minor; /* of an item: the part of unit_price_minor that is the offer's party_price */
 };
 #define RESERVE_LINE_CHILDREN_COUNT_MAX 16
-#define RESERVE_LINE_ENCODED_MAX 300
+#define RESERVE_LINE_ENCODED_MAX 312
 #define RESERVE_LINE_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_line_type;
@@ -434,7 +436,7 @@ struct reservation_part {
 #define RESERVATION_PART_STAGES_COUNT_MAX 16
 #define RESERVATION_PART_FREED_COUNT_MAX 16
 #define RESERVATION_PART_LINES_COUNT_MAX 32
-#define RESERVATION_PART_ENCODED_MAX 22655
+#define RESERVATION_PART_ENCODED_MAX 23039
 #define RESERVATION_PART_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -580,6 +582,12 @@ struct reservation {
     bool alone; /* stored only: of a part: the customer has given up everything else in the booking */
     bool has_last_number;
     uint64_t last_number; /* stored only: the highest number of an item that it no longer has */
+    bool has_series;
+    struct id series; /* the series that it belongs to */
+    bool has_pay_later;
+    bool pay_later; /* a request that becomes a hold when it is approved, if it has a deposit */
+    bool has_replaces;
+    struct id replaces; /* it asks for other dates for this booking */
 };
 #define RESERVATION_ITEMS_COUNT_MAX 16
 #define RESERVATION_HISTORY_COUNT_MAX 16
@@ -602,7 +610,7 @@ struct reservation {
 #define RESERVATION_UNIT_MOVES_COUNT_MAX 16
 #define RESERVATION_STAYS_COUNT_MAX 16
 #define RESERVATION_COMMITMENTS_COUNT_MAX 256
-#define RESERVATION_ENCODED_MAX 416420
+#define RESERVATION_ENCODED_MAX 421706
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -666,10 +674,16 @@ struct reserve_create_request {
     bool imported; /* it comes from another system, and no mail is to be sent about it. Only the provider's staff set it, with the mode book */
     bool has_agreed_total_minor;
     uint64_t agreed_total_minor; /* the agreed price of all units and nights of the only item, without extras. Only the provider's staff set it, with the mode book */
+    bool has_unit;
+    struct bytes unit; /* the court or other unit to have, for one item with the quantity 1. Only the desk chooses rooms and tables */
+    bool has_pay_later;
+    bool pay_later; /* with the mode request: providers approve before their deposits are paid. It then becomes a hold, to be paid and confirmed */
+    bool has_replaces;
+    struct id replaces; /* with the mode request: the booking that is to move to these items. Once approved it becomes a hold, and reserve.Move of that booking takes it over */
 };
 #define RESERVE_CREATE_REQUEST_ITEMS_COUNT_MAX 16
 #define RESERVE_CREATE_REQUEST_METADATA_COUNT_MAX 20
-#define RESERVE_CREATE_REQUEST_ENCODED_MAX 21022
+#define RESERVE_CREATE_REQUEST_ENCODED_MAX 21591
 #define RESERVE_CREATE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -773,9 +787,11 @@ struct reserve_move_request {
     struct bytes promotion_code; /* adds a code of the first item's provider to a hold. A code that the reservation has stays */
     bool has_guests_wish;
     bool guests_wish; /* for the desk of one of several providers: the guest has asked for this, so the fee applies */
+    bool has_unit;
+    struct bytes unit; /* the court or other unit to have, for one item with the quantity 1. Only the desk chooses rooms and tables */
 };
 #define RESERVE_MOVE_REQUEST_ITEMS_COUNT_MAX 16
-#define RESERVE_MOVE_REQUEST_ENCODED_MAX 4759
+#define RESERVE_MOVE_REQUEST_ENCODED_MAX 4804
 #define RESERVE_MOVE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX)
@@ -792,7 +808,7 @@ struct reserve_update_request {
     size_t metadata_count;
 };
 #define RESERVE_UPDATE_REQUEST_METADATA_COUNT_MAX 20
-#define RESERVE_UPDATE_REQUEST_ENCODED_MAX 11454
+#define RESERVE_UPDATE_REQUEST_ENCODED_MAX 11704
 #define RESERVE_UPDATE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_update_request_type;
@@ -878,7 +894,7 @@ struct reserve_quote_reply {
 #define RESERVE_QUOTE_REPLY_LINES_COUNT_MAX 192
 #define RESERVE_QUOTE_REPLY_TAXES_COUNT_MAX 192
 #define RESERVE_QUOTE_REPLY_CANCELLATION_COUNT_MAX 265
-#define RESERVE_QUOTE_REPLY_ENCODED_MAX 68057
+#define RESERVE_QUOTE_REPLY_ENCODED_MAX 70361
 #define RESERVE_QUOTE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 192 * sizeof (struct reserve_line) + ARENA_ALIGNMENT \
     + 192 * RESERVE_LINE_ARENA_MAX \
@@ -919,7 +935,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 416422
+#define RESERVE_GET_REPLY_ENCODED_MAX 421708
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -995,7 +1011,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 416437693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 421723693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \
@@ -1033,7 +1049,7 @@ struct reserve_list_day_reply {
     uint64_t overdue_days; /* the number of earlier days that were searched for overdue guests */
 };
 #define RESERVE_LIST_DAY_REPLY_RESERVATIONS_COUNT_MAX 1000
-#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 416420667
+#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 421706667
 #define RESERVE_LIST_DAY_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX)

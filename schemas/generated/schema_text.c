@@ -14,6 +14,7 @@
 #include "schemas/generated/events.h"
 #include "schemas/generated/folio.h"
 #include "schemas/generated/gossip.h"
+#include "schemas/generated/groups.h"
 #include "schemas/generated/invoice.h"
 #include "schemas/generated/keyring.h"
 #include "schemas/generated/link.h"
@@ -32,6 +33,8 @@
 #include "schemas/generated/raft.h"
 #include "schemas/generated/report.h"
 #include "schemas/generated/reserve.h"
+#include "schemas/generated/schedule.h"
+#include "schemas/generated/series.h"
 #include "schemas/generated/shard.h"
 #include "schemas/generated/short_name.h"
 #include "schemas/generated/signup.h"
@@ -468,6 +471,7 @@ const char schema_text[] =
     "  ? &(at_ms: 3) => time-ms,\n"
     "  ? &(day: 4) => day-number,\n"
     "  ? &(minutes: 5) => 1..720,\n"
+    "  ? &(reservation: 410) => entity-id .feature \"rules-4\",\n"
     "}\n"
     "avail-obstacle = {\n"
     "  &(status: 1) => 1..16,\n"
@@ -481,10 +485,33 @@ const char schema_text[] =
     "  &(times: 4) => [0*1400 avail-option],\n"
     "  &(nearest_ms: 5) => [0*4 time-ms],\n"
     "}\n"
+    "avail-grid-request = {\n"
+    "  &(offer: 1) => own-id,\n"
+    "  ? &(day: 2) => day-number,\n"
+    "  ? &(days: 3) => 1..7,\n"
+    "  ? &(minutes: 4) => 1..1440,\n"
+    "  ? &(people: 5) => 1..10000,\n"
+    "  ? &(rate_plan: 6) => rate-plan-choice,\n"
+    "  ? &(reservation: 7) => entity-id,\n"
+    "}\n"
+    "grid-start = {\n"
+    "  &(day: 1) => day-number,\n"
+    "  &(starts_ms: 2) => time-ms,\n"
+    "  ? &(option: 3) => avail-option,\n"
+    "  ? &(reason: 4) => reason-text,\n"
+    "  ? &(units: 5) => [0*100 unit-number],\n"
+    "}\n"
+    "avail-grid-reply = {\n"
+    "  &(day: 1) => day-number,\n"
+    "  &(units: 2) => [0*100 unit-name],\n"
+    "  &(starts: 3) => [0*720 grid-start],\n"
+    "}\n"
+    "method-avail-grid = [ \"avail.Grid\", 320, avail-grid-request, avail-grid-reply, \"read\", \"id:offer\" ] .feature \"rules-4\"\n"
     "method-avail-search = [ \"avail.Search\", 51, avail-search-request, avail-search-reply, \"fanout\", \"none\" ] .feature \"rules-3\"\n"
     "method-avail-find-table = [ \"avail.FindTable\", 52, avail-find-table-request, avail-find-table-reply, \"read\", \"id:provider\" ] .feature \"rules-3\"\n"
     "web-search = [ \"GET /v1/search\", \"avail.Search\", \"\", \"results\" ]\n"
     "web-find-table = [ \"GET /v1/providers/{id}/tables\", \"avail.FindTable\", \"\", \"\" ]\n"
+    "web-get-grid = [ \"GET /v1/offers/{id}/grid\", \"avail.Grid\", \"\", \"\" ]\n"
     "; ---- backup.cddl\n"
     "snapshot-open-request = {\n"
     "  &(save: 1) => bstr .size 16,\n"
@@ -819,10 +846,6 @@ const char schema_text[] =
     "  &(from_minute: 2) => 0..1439,\n"
     "  &(to_minute: 3) => 1..2880,\n"
     "}\n"
-    "opening-period = {\n"
-    "  &(from_minute: 1) => 0..1439,\n"
-    "  &(to_minute: 2) => 1..2880,\n"
-    "}\n"
     "opening-exception = {\n"
     "  &(first_day: 1) => day-number,\n"
     "  ? &(last_day: 2) => day-number,\n"
@@ -839,9 +862,16 @@ const char schema_text[] =
     "  &(people: 1) => 1..10000,\n"
     "  &(minutes: 2) => 5..720,\n"
     "}\n"
+    "seating-shift = {\n"
+    "  ? &(name: 1) => tstr .size (1..40),\n"
+    "  &(period: 2) => weekly-period,\n"
+    "  ? &(turn_times: 3) => [0*16 turn-time],\n"
+    "  ? &(pacing: 4) => 1..10000,\n"
+    "}\n"
     "seating = {\n"
     "  ? &(turn_times: 1) => [0*16 turn-time],\n"
     "  ? &(pacing: 2) => 1..10000,\n"
+    "  ? &(shifts: 410) => [0*16 seating-shift] .feature \"rules-4\",\n"
     "}\n"
     "photo-format = &(jpeg: 1, png: 2, webp: 3)\n"
     "photo-size = 1..8388608\n"
@@ -908,13 +938,13 @@ const char schema_text[] =
     "  ? &(max_notice_days: 142) => 0..3660 .feature \"rules-3\",\n"
     "  ? &(opening_hours: 360) => bool .feature \"rules-3\",\n"
     "}\n"
-    "weekday = &(monday: 1, tuesday: 2, wednesday: 4, thursday: 8, friday: 16, saturday: 32, sunday: 64)\n"
-    "weekday-set = 1..127\n"
     "offer-price = {\n"
     "  &(price_minor: 1) => minor-units,\n"
     "  ? &(first: 2) => bucket-number,\n"
     "  ? &(last: 3) => bucket-number,\n"
     "  ? &(days: 4) => weekday-set,\n"
+    "  ? &(from_minute: 410) => 0..1439 .feature \"rules-4\",\n"
+    "  ? &(to_minute: 411) => 1..2880 .feature \"rules-4\",\n"
     "}\n"
     "allergen = &(celery: 1, gluten: 2, crustaceans: 4, eggs: 8, fish: 16, lupin: 32, milk: 64, molluscs: 128, mustard: 256, nuts: 512,\n"
     "  peanuts: 1024, sesame: 2048, soya: 4096, sulphites: 8192)\n"
@@ -999,9 +1029,14 @@ const char schema_text[] =
     "  ? &(sale_days: 165) => 1..3660 .feature \"rules-3\",\n"
     "  ? &(archived: 166) => offer-archive .feature \"rules-3\",\n"
     "  ? &(photos: 167) => [0*20 photo] .feature [\"rules-3\", \"reply-only\"],\n"
-    "  ? &(warnings: 360) => [1*2 offer-warning] .feature [\"rules-3\", \"reply-only\"],\n"
+    "  ? &(warnings: 360) => [1*3 offer-warning] .feature [\"rules-3\", \"reply-only\"],\n"
+    "  ? &(use: 410) => resource-use .feature \"rules-4\",\n"
+    "  ? &(group_rules: 411) => [0*8 group-rule] .feature \"rules-4\",\n"
+    "  ? &(closures: 412) => [1*32 offer-closure] .feature \"rules-4\",\n"
+    "  ? &(party_price: 413) => party-price .feature \"rules-4\",\n"
     "}\n"
     "field-path = tstr .size (1..80)\n"
+    "zone-keep = &(local_time: 1, instant: 2)\n"
     "put-provider-request = {\n"
     "  &(provider: 1) => own-id,\n"
     "  &(kind: 2) => provider-kind,\n"
@@ -1026,6 +1061,7 @@ const char schema_text[] =
     "  ? &(language: 262) => tstr .size (2..35) .feature \"rules-3\",\n"
     "  ? &(reminder_hours: 263) => 0..336 .feature \"rules-3\",\n"
     "  ? &(embed_origins: 330) => [0*10 origin-text] .feature \"rules-3\",\n"
+    "  ? &(bookings_keep: 410) => zone-keep .feature \"rules-4\",\n"
     "}\n"
     "put-reply = {\n"
     "  &(id: 1) => entity-id,\n"
@@ -1062,6 +1098,9 @@ const char schema_text[] =
     "  ? &(terms: 140) => sale-terms .feature \"rules-3\",\n"
     "  ? &(dish: 150) => dish .feature \"rules-3\",\n"
     "  ? &(sale_days: 165) => 1..3660 .feature \"rules-3\",\n"
+    "  ? &(use: 410) => resource-use .feature \"rules-4\",\n"
+    "  ? &(group_rules: 411) => [0*8 group-rule] .feature \"rules-4\",\n"
+    "  ? &(party_price: 413) => party-price .feature \"rules-4\",\n"
     "}\n"
     "patch-provider-request = {\n"
     "  &(provider: 1) => own-id,\n"
@@ -1087,6 +1126,7 @@ const char schema_text[] =
     "  ? &(language: 262) => tstr .size (2..35),\n"
     "  ? &(reminder_hours: 263) => 0..336,\n"
     "  ? &(embed_origins: 330) => [0*10 origin-text],\n"
+    "  ? &(bookings_keep: 410) => zone-keep .feature \"rules-4\",\n"
     "}\n"
     "delivery-patch = {\n"
     "  ? &(place: 1) => location,\n"
@@ -1123,6 +1163,9 @@ const char schema_text[] =
     "  ? &(terms: 140) => sale-terms,\n"
     "  ? &(dish: 150) => dish,\n"
     "  ? &(sale_days: 165) => 1..3660,\n"
+    "  ? &(use: 410) => resource-use .feature \"rules-4\",\n"
+    "  ? &(group_rules: 411) => [0*8 group-rule] .feature \"rules-4\",\n"
+    "  ? &(party_price: 413) => party-price .feature \"rules-4\",\n"
     "}\n"
     "set-hours-request = {\n"
     "  &(provider: 1) => own-id,\n"
@@ -1539,6 +1582,8 @@ const char schema_text[] =
     "  ? &(telephone: 2) => tstr .size (0..40),\n"
     "  ? &(email: 3) => tstr .size (0..254),\n"
     "  ? &(language: 4) => tstr .size (0..35),\n"
+    "  ? &(venue: 410) => tstr .size (0..200) .feature \"rules-4\",\n"
+    "  ? &(start_time: 411) => tstr .size (0..40) .feature \"rules-4\",\n"
     "}\n"
     "metadata-key = tstr .size (1..40)\n"
     "metadata-value = tstr .size (0..500)\n"
@@ -1685,6 +1730,7 @@ const char schema_text[] =
     "  ? &(same_items: 261) => bool .feature \"rules-3\",\n"
     "  ? &(new_email: 375) => bool .feature \"rules-3\",\n"
     "  ? &(alert: 376) => payment-alert .feature \"rules-3\",\n"
+    "  ? &(with_series: 410) => bool .feature \"rules-4\",\n"
     "}\n"
     "events-read-request = {\n"
     "  &(about: 1) => entity-id,\n"
@@ -1824,6 +1870,51 @@ const char schema_text[] =
     "  ? &(room_bytes: 12) => uint .feature \"rules-2\",\n"
     "  ? &(condition: 400) => node-condition .feature \"rules-3\",\n"
     "}\n"
+    "; ---- groups.cddl\n"
+    "group-name = tstr .size (1..40)\n"
+    "group-rule = {\n"
+    "  ? &(group: 1) => group-name,\n"
+    "  ? &(days_ahead: 2) => 0..3660,\n"
+    "  ? &(max_bookings: 3) => 0..1000,\n"
+    "}\n"
+    "group-membership = {\n"
+    "  &(group: 1) => group-name,\n"
+    "  ? &(last_day: 2) => day-number,\n"
+    "}\n"
+    "group-customer = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(customer: 2) => principal-id,\n"
+    "  &(login: 3) => login-text,\n"
+    "  &(groups: 4) => [1*8 group-membership],\n"
+    "}\n"
+    "groups-add-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(group: 2) => group-name,\n"
+    "  &(logins: 3) => [1*64 login-text],\n"
+    "  ? &(last_day: 4) => day-number,\n"
+    "  ? &(login_users: 5) => [1*64 principal-id],\n"
+    "}\n"
+    "groups-remove-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(group: 2) => group-name,\n"
+    "  &(customer: 3) => principal-id,\n"
+    "}\n"
+    "groups-list-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  ? &(group: 2) => group-name,\n"
+    "  ? &(page_size: 3) => page-size,\n"
+    "  ? &(page_token: 4) => page-token,\n"
+    "}\n"
+    "groups-list-reply = {\n"
+    "  &(customers: 1) => [0*1000 group-customer],\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "}\n"
+    "method-groups-add = [ \"groups.Add\", 328, groups-add-request, groups-list-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-groups-remove = [ \"groups.Remove\", 329, groups-remove-request, empty, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-groups-list = [ \"groups.List\", 330, groups-list-request, groups-list-reply, \"read\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "web-add-to-group = [ \"POST /v1/providers/{provider}/groups\", \"groups.Add\", \"\", \"\" ]\n"
+    "web-remove-from-group = [ \"POST /v1/providers/{provider}/groups/remove\", \"groups.Remove\", \"\", \"\" ]\n"
+    "web-list-groups = [ \"GET /v1/providers/{provider}/groups\", \"groups.List\", \"\", \"customers\" ]\n"
     "; ---- invoice.cddl\n"
     "invoice-kind = &(invoice: 1, credit_note: 2)\n"
     "invoice-line-kind = &(item: 1, extra: 2, charge: 3, discount: 4, delivery: 5, fee: 6)\n"
@@ -2988,6 +3079,7 @@ const char schema_text[] =
     "  ? &(page_token: 2) => page-token,\n"
     "  ? &(invoices: 180) => [1*200 invoice] .feature \"rules-3\",\n"
     "  ? &(applications: 375) => [1*1 application] .feature \"rules-3\",\n"
+    "  ? &(groups: 410) => [1*200 group-customer] .feature \"rules-4\",\n"
     "}\n"
     "erase-cursor = bstr .size (0..64)\n"
     "erase-request = {\n"
@@ -3279,6 +3371,7 @@ const char schema_text[] =
     "  ? &(adult_minor: 6) => minor-units,\n"
     "  ? &(includes: 7) => [0*4 price-code],\n"
     "  ? &(terms: 140) => sale-terms,\n"
+    "  ? &(group: 410) => group-name .feature \"rules-4\",\n"
     "}\n"
     "child-band = {\n"
     "  &(max_age: 1) => child-age,\n"
@@ -3289,6 +3382,10 @@ const char schema_text[] =
     "  ? &(extra_adult_minor: 2) => minor-units,\n"
     "  ? &(single_reduction_minor: 3) => minor-units,\n"
     "  ? &(children: 4) => [0*6 child-band],\n"
+    "}\n"
+    "party-price = {\n"
+    "  &(least_people: 1) => 1..10000,\n"
+    "  &(person_minor: 2) => 1..1000000000,\n"
     "}\n"
     "extra-basis = &(night: 1, person_night: 2, stay: 3, person: 4)\n"
     "extra = {\n"
@@ -3460,6 +3557,7 @@ const char schema_text[] =
     "  &(parties_without_size: 6) => uint,\n"
     "  &(no_shows: 7) => uint,\n"
     "  &(no_show_covers: 8) => uint,\n"
+    "  ? &(minutes: 410) => uint .feature \"rules-4\",\n"
     "}\n"
     "report-sales-row = {\n"
     "  ? &(day: 1) => day-number,\n"
@@ -3718,6 +3816,9 @@ const char schema_text[] =
     "  ? &(commitments: 401) => [1*256 commitment] .feature [\"rules-4\", \"stored-only\"],\n"
     "  ? &(alone: 402) => bool .feature [\"rules-4\", \"stored-only\"],\n"
     "  ? &(last_number: 403) => item-number .feature [\"rules-4\", \"stored-only\"],\n"
+    "  ? &(series: 410) => entity-id .feature \"rules-4\",\n"
+    "  ? &(pay_later: 411) => bool .feature \"rules-4\",\n"
+    "  ? &(replaces: 412) => entity-id .feature \"rules-4\",\n"
     "}\n"
     "reserve-create-request = {\n"
     "  &(reservation: 1) => own-id,\n"
@@ -3734,6 +3835,9 @@ const char schema_text[] =
     "  ? &(promotion_code: 120) => promotion-code .feature \"rules-3\",\n"
     "  ? &(imported: 275) => bool .feature \"rules-3\",\n"
     "  ? &(agreed_total_minor: 276) => minor-units .feature \"rules-3\",\n"
+    "  ? &(unit: 410) => unit-name .feature \"rules-4\",\n"
+    "  ? &(pay_later: 411) => bool .feature \"rules-4\",\n"
+    "  ? &(replaces: 412) => entity-id .feature \"rules-4\",\n"
     "}\n"
     "email-text = tstr .size (3..254)\n"
     "reserve-reply = {\n"
@@ -3782,6 +3886,7 @@ const char schema_text[] =
     "  ? &(expected_fee_minor: 66) => uint .feature \"rules-3\",\n"
     "  ? &(promotion_code: 120) => promotion-code .feature \"rules-3\",\n"
     "  ? &(guests_wish: 400) => bool .feature \"rules-4\",\n"
+    "  ? &(unit: 410) => unit-name .feature \"rules-4\",\n"
     "}\n"
     "reserve-update-request = {\n"
     "  &(reservation: 1) => own-id,\n"
@@ -3838,6 +3943,7 @@ const char schema_text[] =
     "  ? &(voided_ms: 22) => time-ms,\n"
     "  ? &(city_tax: 400) => bool .feature \"rules-4\",\n"
     "  ? &(sum: 401) => 1..65535 .feature \"rules-4\",\n"
+    "  ? &(party_minor: 410) => minor-units .feature \"rules-4\",\n"
     "}\n"
     "reserve-tax = {\n"
     "  &(tax_rate: 1) => tax-rate,\n"
@@ -3978,6 +4084,131 @@ const char schema_text[] =
     "web-undo-reservation = [ \"POST /v1/reservations/{id}/undo\", \"reserve.Undo\", \"\", \"\" ]\n"
     "web-reinstate-reservation = [ \"POST /v1/reservations/{id}/reinstate\", \"reserve.Reinstate\", \"\", \"\" ]\n"
     "web-no-show-reservation = [ \"POST /v1/reservations/{id}/no-show\", \"reserve.NoShow\", \"\", \"\" ]\n"
+    "; ---- schedule.cddl\n"
+    "weekday = &(monday: 1, tuesday: 2, wednesday: 4, thursday: 8, friday: 16, saturday: 32, sunday: 64)\n"
+    "weekday-set = 1..127\n"
+    "opening-period = {\n"
+    "  &(from_minute: 1) => 0..1439,\n"
+    "  &(to_minute: 2) => 1..2880,\n"
+    "}\n"
+    "weekly-period = {\n"
+    "  ? &(days: 1) => weekday-set,\n"
+    "  &(from_minute: 2) => 0..1439,\n"
+    "  &(to_minute: 3) => 1..2880,\n"
+    "  ? &(first_day: 4) => day-number,\n"
+    "  ? &(last_day: 5) => day-number,\n"
+    "}\n"
+    "resource-use = {\n"
+    "  ? &(resources: 1) => [0*64 unit-name],\n"
+    "  ? &(before_minutes: 2) => 0..2880,\n"
+    "  ? &(after_minutes: 3) => 0..2880,\n"
+    "  ? &(day_period: 4) => opening-period,\n"
+    "  ? &(sessions: 5) => [0*21 weekly-period],\n"
+    "}\n"
+    "resource-user = {\n"
+    "  &(offer: 1) => entity-id,\n"
+    "  &(use: 2) => resource-use,\n"
+    "}\n"
+    "resource-users = {\n"
+    "  &(users: 1) => [1*64 resource-user],\n"
+    "}\n"
+    "offer-closure = {\n"
+    "  &(starts_ms: 1) => time-ms,\n"
+    "  &(ends_ms: 2) => time-ms,\n"
+    "  ? &(reason: 3) => name-text,\n"
+    "}\n"
+    "closure-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(starts_ms: 2) => time-ms,\n"
+    "  &(ends_ms: 3) => time-ms,\n"
+    "  ? &(offers: 4) => [1*64 entity-id],\n"
+    "  ? &(reason: 5) => name-text,\n"
+    "  ? &(reopen: 6) => bool,\n"
+    "}\n"
+    "closure-outcome = &(cancelled: 1, shortened: 2, kept: 3)\n"
+    "closure-booking = {\n"
+    "  &(reservation: 1) => entity-id,\n"
+    "  &(reference: 2) => tstr .size 6,\n"
+    "  ? &(guest: 3) => tstr .size (0..120),\n"
+    "  &(offer: 4) => entity-id,\n"
+    "  &(first: 5) => bucket-number,\n"
+    "  &(count: 6) => 1..366,\n"
+    "  &(outcome: 7) => closure-outcome,\n"
+    "}\n"
+    "closure-reply = {\n"
+    "  &(bookings: 1) => [0*250 closure-booking],\n"
+    "  &(remaining: 2) => uint,\n"
+    "  &(kept: 3) => uint,\n"
+    "}\n"
+    "method-catalog-close = [ \"catalog.Close\", 321, closure-request, closure-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-catalog-preview-close = [ \"catalog.PreviewClose\", 322, closure-request, closure-reply, \"read\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "web-close = [ \"POST /v1/providers/{provider}/closures\", \"catalog.Close\", \"\", \"\" ]\n"
+    "web-preview-close = [ \"POST /v1/providers/{provider}/closures/preview\", \"catalog.PreviewClose\", \"\", \"\" ]\n"
+    "; ---- series.cddl\n"
+    "series-entry = {\n"
+    "  &(day: 1) => day-number,\n"
+    "  &(reservation: 2) => entity-id,\n"
+    "}\n"
+    "series-record = {\n"
+    "  &(every_weeks: 1) => 1..8,\n"
+    "  &(entries: 2) => [1*53 series-entry],\n"
+    "}\n"
+    "series-create-request = {\n"
+    "  &(series: 1) => own-id,\n"
+    "  &(item: 2) => reserve-item,\n"
+    "  &(last_day: 3) => day-number,\n"
+    "  ? &(every_weeks: 4) => 1..8,\n"
+    "  ? &(skip: 5) => [0*53 day-number],\n"
+    "  ? &(unit: 6) => unit-name,\n"
+    "  ? &(customer: 7) => principal-id,\n"
+    "  ? &(note: 8) => bstr .size (0..500),\n"
+    "  ? &(contact: 9) => contact,\n"
+    "  ? &(contact_defaults: 10) => contact,\n"
+    "  ? &(expected_total_minor: 11) => uint,\n"
+    "}\n"
+    "series-change-request = {\n"
+    "  &(reservation: 1) => own-id,\n"
+    "  ? &(item: 2) => reserve-item,\n"
+    "  ? &(cancel: 3) => bool,\n"
+    "  ? &(unit: 4) => unit-name,\n"
+    "  ? &(skip: 5) => [0*53 day-number],\n"
+    "  ? &(waive_fee: 6) => bool,\n"
+    "  ? &(expected_total_minor: 7) => uint,\n"
+    "  ? &(expected_fee_minor: 8) => uint,\n"
+    "}\n"
+    "series-get-request = {\n"
+    "  &(series: 1) => own-id,\n"
+    "}\n"
+    "series-date = {\n"
+    "  &(day: 1) => day-number,\n"
+    "  ? &(item: 2) => reserve-item,\n"
+    "  ? &(reservation: 3) => entity-id,\n"
+    "  ? &(stage: 4) => reserve-stage,\n"
+    "  ? &(total_minor: 5) => uint,\n"
+    "  ? &(fee_minor: 6) => uint,\n"
+    "  ? &(skipped: 7) => bool,\n"
+    "  ? &(obstacle: 8) => avail-obstacle,\n"
+    "}\n"
+    "series-reply = {\n"
+    "  &(series: 1) => own-id,\n"
+    "  &(every_weeks: 2) => 1..8,\n"
+    "  &(dates: 3) => [0*53 series-date],\n"
+    "  &(total_minor: 4) => uint,\n"
+    "  &(fee_minor: 5) => uint,\n"
+    "  &(currency: 6) => currency-text,\n"
+    "  &(decimals: 7) => 0..3,\n"
+    "  ? &(cursor: 40) => event-cursor,\n"
+    "}\n"
+    "method-series-create = [ \"series.Create\", 323, series-create-request, series-reply, \"write\", \"id:item.offer\" ] .feature \"rules-4\"\n"
+    "method-series-quote = [ \"series.Quote\", 324, series-create-request, series-reply, \"read\", \"id:item.offer\" ] .feature \"rules-4\"\n"
+    "method-series-change = [ \"series.Change\", 325, series-change-request, series-reply, \"write\", \"id:reservation\" ] .feature \"rules-4\"\n"
+    "method-series-quote-change = [ \"series.QuoteChange\", 326, series-change-request, series-reply, \"read\", \"id:reservation\" ] .feature \"rules-4\"\n"
+    "method-series-get = [ \"series.Get\", 327, series-get-request, series-reply, \"read\", \"id:series\" ] .feature \"rules-4\"\n"
+    "web-create-series = [ \"POST /v1/series\", \"series.Create\", \"series@item.offer\", \"\" ]\n"
+    "web-quote-series = [ \"POST /v1/series/quote\", \"series.Quote\", \"series@item.offer\", \"\" ]\n"
+    "web-get-series = [ \"GET /v1/series/{id}\", \"series.Get\", \"\", \"\" ]\n"
+    "web-change-series = [ \"POST /v1/reservations/{id}/series\", \"series.Change\", \"\", \"\" ]\n"
+    "web-quote-change-series = [ \"POST /v1/reservations/{id}/series/quote\", \"series.QuoteChange\", \"\", \"\" ]\n"
     "; ---- shard.cddl\n"
     "snapshot-member = {\n"
     "  &(replica: 1) => uint,\n"
@@ -4193,6 +4424,7 @@ const char schema_text[] =
     "  &(at_ms: 1) => time-ms,\n"
     "  &(arriving: 2) => uint,\n"
     "  &(seated: 3) => uint,\n"
+    "  ? &(pacing: 410) => 1..10000 .feature \"rules-4\",\n"
     "}\n"
     "tables-covers-reply = {\n"
     "  &(day: 1) => day-number,\n"
@@ -4256,6 +4488,8 @@ const char schema_text[] =
     "  ? &(confirms: 140) => bool .feature \"rules-3\",\n"
     "  ? &(reinstates: 400) => bool .feature \"rules-4\",\n"
     "  ? &(returns: 401) => bool .feature \"rules-4\",\n"
+    "  ? &(pay_later: 410) => bool .feature \"rules-4\",\n"
+    "  ? &(replaces: 411) => entity-id .feature \"rules-4\",\n"
     "}\n"
     "txn-prepare-reply = {\n"
     "  &(part: 1) => reservation-part,\n"
@@ -4735,6 +4969,8 @@ const struct codec_type *const codec_types[] = {
     &avail_find_common_request_type,
     &avail_find_table_reply_type,
     &avail_find_table_request_type,
+    &avail_grid_reply_type,
+    &avail_grid_request_type,
     &avail_list_free_reply_type,
     &avail_list_free_request_type,
     &avail_obstacle_type,
@@ -4791,6 +5027,9 @@ const struct codec_type *const codec_types[] = {
     &child_band_type,
     &claim_opening_request_type,
     &claim_short_name_request_type,
+    &closure_booking_type,
+    &closure_reply_type,
+    &closure_request_type,
     &cluster_node_type,
     &cluster_overview_type,
     &cluster_problem_type,
@@ -4871,6 +5110,14 @@ const struct codec_type *const codec_types[] = {
     &get_user_request_type,
     &gossip_message_type,
     &gossip_record_type,
+    &grid_start_type,
+    &group_customer_type,
+    &group_membership_type,
+    &group_rule_type,
+    &groups_add_request_type,
+    &groups_list_reply_type,
+    &groups_list_request_type,
+    &groups_remove_request_type,
     &health_reply_type,
     &health_request_type,
     &hook_type,
@@ -4972,6 +5219,7 @@ const struct codec_type *const codec_types[] = {
     &offer_type,
     &offer_archive_type,
     &offer_choice_type,
+    &offer_closure_type,
     &offer_day_type,
     &offer_day_row_type,
     &offer_days_page_type,
@@ -5009,6 +5257,7 @@ const struct codec_type *const codec_types[] = {
     &overview_node_type,
     &overview_replica_type,
     &overview_shard_type,
+    &party_price_type,
     &patch_offer_request_type,
     &patch_provider_request_type,
     &pause_moves_reply_type,
@@ -5164,6 +5413,9 @@ const struct codec_type *const codec_types[] = {
     &reserve_void_charge_request_type,
     &reserve_waive_fee_request_type,
     &reset_password_request_type,
+    &resource_use_type,
+    &resource_user_type,
+    &resource_users_type,
     &revoke_api_key_reply_type,
     &revoke_api_key_request_type,
     &revoke_sessions_reply_type,
@@ -5172,8 +5424,16 @@ const struct codec_type *const codec_types[] = {
     &ring_request_type,
     &sale_terms_type,
     &seating_type,
+    &seating_shift_type,
     &send_message_reply_type,
     &send_message_request_type,
+    &series_change_request_type,
+    &series_create_request_type,
+    &series_date_type,
+    &series_entry_type,
+    &series_get_request_type,
+    &series_record_type,
+    &series_reply_type,
     &session_record_type,
     &set_days_request_type,
     &set_down_reply_type,
@@ -5274,6 +5534,7 @@ const struct codec_type *const codec_types[] = {
     &user_record_type,
     &user_row_type,
     &wallet_hold_type,
+    &weekly_period_type,
     &where_reply_type,
     &where_request_type,
     &who_reply_type,
@@ -5294,7 +5555,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 582;
+const size_t codec_types_count = 609;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

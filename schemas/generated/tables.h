@@ -113,7 +113,7 @@ struct tables_seat_request {
     struct id customer; /* default: a new customer without an account */
 };
 #define TABLES_SEAT_REQUEST_TABLES_COUNT_MAX 8
-#define TABLES_SEAT_REQUEST_ENCODED_MAX 4964
+#define TABLES_SEAT_REQUEST_ENCODED_MAX 5214
 #define TABLES_SEAT_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 8 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type tables_seat_request_type;
@@ -131,8 +131,10 @@ struct covers_quarter {
     uint64_t at_ms; /* when the quarter hour begins */
     uint64_t arriving; /* the guests whose stay begins in it */
     uint64_t seated; /* the guests who have a table during some of it */
+    bool has_pacing;
+    uint64_t pacing; /* the limit for this quarter hour */
 };
-#define COVERS_QUARTER_ENCODED_MAX 31
+#define COVERS_QUARTER_ENCODED_MAX 37
 #define COVERS_QUARTER_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type covers_quarter_type;
 
@@ -146,7 +148,7 @@ struct tables_covers_reply {
     size_t quarters_count;
 };
 #define TABLES_COVERS_REPLY_QUARTERS_COUNT_MAX 200
-#define TABLES_COVERS_REPLY_ENCODED_MAX 6224
+#define TABLES_COVERS_REPLY_ENCODED_MAX 7424
 #define TABLES_COVERS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 200 * sizeof (struct covers_quarter) + ARENA_ALIGNMENT)
 extern const struct codec_type tables_covers_reply_type;

@@ -39,7 +39,7 @@ struct txn_news {
     bool has_alone;
     bool alone; /* for a part: as in a reservation */
 };
-#define TXN_NEWS_ENCODED_MAX 617
+#define TXN_NEWS_ENCODED_MAX 867
 #define TXN_NEWS_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type txn_news_type;
 
@@ -69,9 +69,13 @@ struct txn_prepare_request {
     bool reinstates; /* the present part is cancelled, and is to be confirmed again as it was */
     bool has_returns;
     bool returns; /* the present part has left the booking with a fee, and is to have these items */
+    bool has_pay_later;
+    bool pay_later; /* as in reserve.Create */
+    bool has_replaces;
+    struct id replaces; /* as in reserve.Create */
 };
 #define TXN_PREPARE_REQUEST_ITEMS_COUNT_MAX 16
-#define TXN_PREPARE_REQUEST_ENCODED_MAX 5432
+#define TXN_PREPARE_REQUEST_ENCODED_MAX 5706
 #define TXN_PREPARE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX)
@@ -80,7 +84,7 @@ extern const struct codec_type txn_prepare_request_type;
 struct txn_prepare_reply {
     struct reservation_part part;
 };
-#define TXN_PREPARE_REPLY_ENCODED_MAX 22657
+#define TXN_PREPARE_REPLY_ENCODED_MAX 23041
 #define TXN_PREPARE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_PART_ARENA_MAX)
 extern const struct codec_type txn_prepare_reply_type;
@@ -98,7 +102,7 @@ struct txn_prepared {
     bool reinstates; /* the present part is cancelled, and has no units */
 };
 #define TXN_PREPARED_TAKEN_COUNT_MAX 64
-#define TXN_PREPARED_ENCODED_MAX 435155
+#define TXN_PREPARED_ENCODED_MAX 440441
 #define TXN_PREPARED_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX \
     + 64 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
@@ -125,7 +129,7 @@ struct txn_votes {
     uint64_t version; /* of the whole that is changed, when they were asked */
 };
 #define TXN_VOTES_PARTS_COUNT_MAX 7
-#define TXN_VOTES_ENCODED_MAX 163249
+#define TXN_VOTES_ENCODED_MAX 165937
 #define TXN_VOTES_ARENA_MAX (UINT64_C (0) \
     + 7 * sizeof (struct reservation_part) + ARENA_ALIGNMENT \
     + 7 * RESERVATION_PART_ARENA_MAX)
@@ -138,7 +142,7 @@ struct txn_follow_request {
     struct reservation_part part; /* what the only news is about, as who tells it has it */
 };
 #define TXN_FOLLOW_REQUEST_NEWS_COUNT_MAX 64
-#define TXN_FOLLOW_REQUEST_ENCODED_MAX 62148
+#define TXN_FOLLOW_REQUEST_ENCODED_MAX 78532
 #define TXN_FOLLOW_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct txn_news) + ARENA_ALIGNMENT \
     + 1 * RESERVATION_PART_ARENA_MAX)
@@ -150,7 +154,7 @@ struct txn_follow_reply {
     size_t news_count;
 };
 #define TXN_FOLLOW_REPLY_NEWS_COUNT_MAX 64
-#define TXN_FOLLOW_REPLY_ENCODED_MAX 39492
+#define TXN_FOLLOW_REPLY_ENCODED_MAX 55492
 #define TXN_FOLLOW_REPLY_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct txn_news) + ARENA_ALIGNMENT)
 extern const struct codec_type txn_follow_reply_type;

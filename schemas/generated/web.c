@@ -499,6 +499,7 @@ static const struct web_field avail_find_table_request_fields[] = {
     {.name = "at", .doc = "the time of arrival; times up to three hours earlier or later are listed too", .form = WEB_TIME},
     {.name = "day", .doc = "instead of a time: list all times of this day", .form = WEB_DAY},
     {.name = "minutes", .doc = "the length of the stay; default: the party's turn time, or 90", .form = WEB_PLAIN},
+    {.name = "reservation", .doc = "a booking of the caller's that is to be changed: its own table counts as free", .form = WEB_PLAIN},
 };
 static const struct web_type avail_find_table_request_web = {&avail_find_table_request_type, avail_find_table_request_fields, ""};
 
@@ -517,6 +518,33 @@ static const struct web_field avail_find_table_reply_fields[] = {
     {.name = "nearest_at", .doc = "with an obstacle: the starts in `times` that are nearest to the requested time, earliest first", .form = WEB_TIME},
 };
 static const struct web_type avail_find_table_reply_web = {&avail_find_table_reply_type, avail_find_table_reply_fields, ""};
+
+static const struct web_field avail_grid_request_fields[] = {
+    {.name = "id", .doc = "sold by the hour or in timed slots", .form = WEB_PLAIN},
+    {.name = "day", .doc = "the first business day; default: today", .form = WEB_DAY},
+    {.name = "days", .doc = "default 1", .form = WEB_PLAIN},
+    {.name = "minutes", .doc = "the length of a booking; default: the shortest allowed. A session has its own", .form = WEB_PLAIN},
+    {.name = "people", .doc = "", .form = WEB_PLAIN},
+    {.name = "rate_plan", .doc = "default: the cheapest of the standard rate and the plans of the caller's groups", .form = WEB_PLAIN},
+    {.name = "reservation", .doc = "a booking of the caller's that is to be moved: its own time counts as free", .form = WEB_PLAIN},
+};
+static const struct web_type avail_grid_request_web = {&avail_grid_request_type, avail_grid_request_fields, ""};
+
+static const struct web_field grid_start_fields[] = {
+    {.name = "day", .doc = "its business day", .form = WEB_DAY},
+    {.name = "starts_at", .doc = "", .form = WEB_TIME},
+    {.name = "option", .doc = "absent if the caller cannot book it", .form = WEB_PLAIN, .type = &avail_option_web},
+    {.name = "reason", .doc = "without an option: the reason code that a booking would get", .form = WEB_PLAIN},
+    {.name = "units", .doc = "with an option: the positions in `units` of those that can be chosen", .form = WEB_PLAIN},
+};
+static const struct web_type grid_start_web = {&grid_start_type, grid_start_fields, ""};
+
+static const struct web_field avail_grid_reply_fields[] = {
+    {.name = "day", .doc = "", .form = WEB_DAY},
+    {.name = "units", .doc = "empty if the caller cannot choose a unit of this offer", .form = WEB_PLAIN},
+    {.name = "starts", .doc = "every start within the opening hours, or every session, that is not past", .form = WEB_PLAIN, .type = &grid_start_web},
+};
+static const struct web_type avail_grid_reply_web = {&avail_grid_reply_type, avail_grid_reply_fields, ""};
 
 static const struct web_type empty_web = {&empty_type, NULL, ""};
 
@@ -763,9 +791,27 @@ static const struct web_field turn_time_fields[] = {
 };
 static const struct web_type turn_time_web = {&turn_time_type, turn_time_fields, "How long a party keeps its table."};
 
+static const struct web_field weekly_period_fields[] = {
+    {.name = "days", .doc = "default: every day of the week", .form = WEB_SET, .set = &weekday_enum},
+    {.name = "from_minute", .doc = "since midnight", .form = WEB_PLAIN},
+    {.name = "to_minute", .doc = "a value above 1440 means after midnight on the following day", .form = WEB_PLAIN},
+    {.name = "first_day", .doc = "default: from the beginning", .form = WEB_DAY},
+    {.name = "last_day", .doc = "inclusive; default: without end", .form = WEB_DAY},
+};
+static const struct web_type weekly_period_web = {&weekly_period_type, weekly_period_fields, "A time that repeats every week, in the provider's time zone. It belongs to the day on which it begins."};
+
+static const struct web_field seating_shift_fields[] = {
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "period", .doc = "", .form = WEB_PLAIN, .type = &weekly_period_web},
+    {.name = "turn_times", .doc = "", .form = WEB_PLAIN, .type = &turn_time_web},
+    {.name = "pacing", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type seating_shift_web = {&seating_shift_type, seating_shift_fields, "Turn times and pacing for parties that arrive in a period, such as lunch. What it leaves out is as at other times."};
+
 static const struct web_field seating_fields[] = {
     {.name = "turn_times", .doc = "smallest party first; the last also applies to larger parties. Without any, a customer can book up to 12 hours", .form = WEB_PLAIN, .type = &turn_time_web},
     {.name = "pacing", .doc = "the most guests who arrive in one quarter hour; default: no limit", .form = WEB_PLAIN},
+    {.name = "shifts", .doc = "if several include a time, the last one applies", .form = WEB_PLAIN, .type = &seating_shift_web},
 };
 static const struct web_type seating_web = {&seating_type, seating_fields, "A restaurant's rules for all its tables. They bind customers, but not its staff."};
 
@@ -838,6 +884,8 @@ static const struct web_field offer_price_fields[] = {
     {.name = "from", .doc = "default: from the beginning", .form = WEB_FROM},
     {.name = "to", .doc = "inclusive; default: to the end", .form = WEB_TO_BY_LAST},
     {.name = "days", .doc = "default: every day of the week", .form = WEB_SET, .set = &weekday_enum},
+    {.name = "from_minute", .doc = "for hours and slots: only from this time of day, in minutes since midnight", .form = WEB_PLAIN},
+    {.name = "to_minute", .doc = "and until this one; a value above 1440 means after midnight on the following day", .form = WEB_PLAIN},
 };
 static const struct web_type offer_price_web = {&offer_price_type, offer_price_fields, "A price for certain days, such as a season or weekends. If several prices match a day, the last one applies."};
 
@@ -894,6 +942,7 @@ static const struct web_field rate_plan_fields[] = {
     {.name = "adult_minor", .doc = "for each adult", .form = WEB_PLAIN},
     {.name = "includes", .doc = "nightly extras that the price includes; their value is shown at their own VAT rate", .form = WEB_PLAIN},
     {.name = "terms", .doc = "its deposit, cancellation steps and no-show fee, where they differ from the offer's", .form = WEB_PLAIN, .type = &sale_terms_web},
+    {.name = "group", .doc = "only customers in this group may choose it; absent: anybody", .form = WEB_PLAIN},
 };
 static const struct web_type rate_plan_web = {&rate_plan_type, rate_plan_fields, "Another way to buy an offer, such as \"flexible with breakfast\". It shares the offer's stock. Its price for one unit and one night, hour or slot is the offer's price, plus the percentage of that, plus the amounts."};
 
@@ -956,6 +1005,41 @@ static const struct web_field offer_warning_fields[] = {
 };
 static const struct web_type offer_warning_web = {&offer_warning_type, offer_warning_fields, "A setting that is valid, but does not do what it seems to do."};
 
+static const struct web_field opening_period_fields[] = {
+    {.name = "from_minute", .doc = "since midnight", .form = WEB_PLAIN},
+    {.name = "to_minute", .doc = "a value above 1440 means after midnight on the following day", .form = WEB_PLAIN},
+};
+static const struct web_type opening_period_web = {&opening_period_type, opening_period_fields, ""};
+
+static const struct web_field resource_use_fields[] = {
+    {.name = "resources", .doc = "all of these: any names, or the names of another offer's rooms, courts or tables", .form = WEB_PLAIN},
+    {.name = "before_minutes", .doc = "the buffer before each booking", .form = WEB_PLAIN},
+    {.name = "after_minutes", .doc = "the buffer after it", .form = WEB_PLAIN},
+    {.name = "day_period", .doc = "for an offer by the night or day: the hours that it takes. Default: noon to noon for a room, otherwise the whole day", .form = WEB_PLAIN, .type = &opening_period_web},
+    {.name = "sessions", .doc = "for a class: customers book exactly one of these times, and the resources are kept for them", .form = WEB_PLAIN, .type = &weekly_period_web},
+};
+static const struct web_type resource_use_web = {&resource_use_type, resource_use_fields, "What a booking of an offer takes, and for how long. Offers that name the same resource share one calendar."};
+
+static const struct web_field group_rule_fields[] = {
+    {.name = "group", .doc = "absent: customers for whom no other rule gives a value", .form = WEB_PLAIN},
+    {.name = "days_ahead", .doc = "they book at most this many days ahead, in place of policy.max_notice_days", .form = WEB_PLAIN},
+    {.name = "max_bookings", .doc = "their coming bookings, over all the provider's offers that have such a limit; 0: they cannot book", .form = WEB_PLAIN},
+};
+static const struct web_type group_rule_web = {&group_rule_type, group_rule_fields, "What an offer allows a group. A customer has the most generous value of each field among the rules that apply."};
+
+static const struct web_field offer_closure_fields[] = {
+    {.name = "starts_at", .doc = "", .form = WEB_TIME},
+    {.name = "ends_at", .doc = "the first moment after it", .form = WEB_TIME},
+    {.name = "reason", .doc = "public", .form = WEB_PLAIN},
+};
+static const struct web_type offer_closure_web = {&offer_closure_type, offer_closure_fields, "A period in which customers cannot book an offer."};
+
+static const struct web_field party_price_fields[] = {
+    {.name = "least_people", .doc = "smaller parties do not pay it", .form = WEB_PLAIN},
+    {.name = "person_minor", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type party_price_web = {&party_price_type, party_price_fields, "A price for each guest of a large party, once for the booking. With a deposit of 100 %, it is a deposit for each person."};
+
 static const struct web_field offer_fields[] = {
     {.name = "id", .doc = "has the same placement hash as the provider's id", .form = WEB_PLAIN},
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -993,6 +1077,10 @@ static const struct web_field offer_fields[] = {
     {.name = "archived", .doc = "", .form = WEB_PLAIN, .type = &offer_archive_web},
     {.name = "photos", .doc = "in replies only: the cover photo first", .form = WEB_PLAIN, .type = &photo_web},
     {.name = "warnings", .doc = "in replies only: present when the owner reads this one offer", .form = WEB_PLAIN, .type = &offer_warning_web},
+    {.name = "use", .doc = "the resources that it takes, its buffers and its sessions", .form = WEB_PLAIN, .type = &resource_use_web},
+    {.name = "group_rules", .doc = "how far ahead and how often customer groups may book", .form = WEB_PLAIN, .type = &group_rule_web},
+    {.name = "closures", .doc = "periods in which customers cannot book; catalog.Close changes them", .form = WEB_PLAIN, .type = &offer_closure_web},
+    {.name = "party_price", .doc = "for tables: what each guest of a large party pays", .form = WEB_PLAIN, .type = &party_price_web},
 };
 static const struct web_type offer_web = {&offer_type, offer_fields, ""};
 
@@ -1024,7 +1112,7 @@ static const struct web_field put_provider_request_fields[] = {
     {.name = "address", .doc = "", .form = WEB_PLAIN},
     {.name = "owner", .doc = "", .form = WEB_PLAIN},
     {.name = "version", .doc = "the version to replace; 0 or absent: create a new one", .form = WEB_PLAIN},
-    {.name = "zone", .doc = "absent: unchanged. Changing it does not move any booking", .form = WEB_ZONE, .type = &time_zone_web},
+    {.name = "zone", .doc = "absent: unchanged", .form = WEB_ZONE, .type = &time_zone_web},
     {.name = "opening", .doc = "absent: unchanged", .form = WEB_PLAIN, .type = &opening_web},
     {.name = "delivery", .doc = "absent: unchanged", .form = WEB_PLAIN, .type = &delivery_web},
     {.name = "tax_number", .doc = "absent: unchanged", .form = WEB_PLAIN},
@@ -1039,6 +1127,7 @@ static const struct web_field put_provider_request_fields[] = {
     {.name = "language", .doc = "of notifications, and of mails to guests who name none; default: \"en\"", .form = WEB_PLAIN},
     {.name = "reminder_hours", .doc = "guests are reminded this long before a visit; 0: never; default: 24", .form = WEB_PLAIN},
     {.name = "embed_origins", .doc = "the sites that may show its booking form in a frame", .form = WEB_PLAIN},
+    {.name = "bookings_keep", .doc = "required if the new zone gives coming bookings another local time", .form = WEB_PLAIN},
 };
 static const struct web_type put_provider_request_web = {&put_provider_request_type, put_provider_request_fields, ""};
 
@@ -1065,7 +1154,7 @@ static const struct web_field patch_provider_request_fields[] = {
     {.name = "address", .doc = "", .form = WEB_PLAIN},
     {.name = "owner", .doc = "", .form = WEB_PLAIN},
     {.name = "version", .doc = "refuse with STALE_VERSION unless this is the current version", .form = WEB_PLAIN},
-    {.name = "zone", .doc = "changing it does not move any booking", .form = WEB_ZONE, .type = &time_zone_web},
+    {.name = "zone", .doc = "see bookings_keep", .form = WEB_ZONE, .type = &time_zone_web},
     {.name = "opening", .doc = "", .form = WEB_PLAIN, .type = &opening_web},
     {.name = "delivery", .doc = "", .form = WEB_PLAIN, .type = &delivery_patch_web},
     {.name = "tax_number", .doc = "", .form = WEB_PLAIN},
@@ -1080,14 +1169,9 @@ static const struct web_field patch_provider_request_fields[] = {
     {.name = "language", .doc = "of notifications, and of mails to guests who name none; default: \"en\"", .form = WEB_PLAIN},
     {.name = "reminder_hours", .doc = "guests are reminded this long before a visit; 0: never; default: 24", .form = WEB_PLAIN},
     {.name = "embed_origins", .doc = "the sites that may show its booking form in a frame", .form = WEB_PLAIN},
+    {.name = "bookings_keep", .doc = "required if the new zone gives coming bookings another local time", .form = WEB_PLAIN},
 };
 static const struct web_type patch_provider_request_web = {&patch_provider_request_type, patch_provider_request_fields, "Absent fields stay as they are."};
-
-static const struct web_field opening_period_fields[] = {
-    {.name = "from_minute", .doc = "since midnight", .form = WEB_PLAIN},
-    {.name = "to_minute", .doc = "a value above 1440 means after midnight on the following day", .form = WEB_PLAIN},
-};
-static const struct web_type opening_period_web = {&opening_period_type, opening_period_fields, ""};
 
 static const struct web_field set_hours_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -1129,6 +1213,9 @@ static const struct web_field put_offer_request_fields[] = {
     {.name = "terms", .doc = "its deposit, cancellation steps and no-show fee", .form = WEB_PLAIN, .type = &sale_terms_web},
     {.name = "dish", .doc = "section, allergens and daily stock", .form = WEB_PLAIN, .type = &dish_web},
     {.name = "sale_days", .doc = "customers can book only this many days, counted from today", .form = WEB_PLAIN},
+    {.name = "use", .doc = "the resources that it takes, its buffers and its sessions", .form = WEB_PLAIN, .type = &resource_use_web},
+    {.name = "group_rules", .doc = "how far ahead and how often customer groups may book", .form = WEB_PLAIN, .type = &group_rule_web},
+    {.name = "party_price", .doc = "for tables: what each guest of a large party pays", .form = WEB_PLAIN, .type = &party_price_web},
 };
 static const struct web_type put_offer_request_web = {&put_offer_request_type, put_offer_request_fields, ""};
 
@@ -1162,6 +1249,9 @@ static const struct web_field patch_offer_request_fields[] = {
     {.name = "terms", .doc = "its deposit, cancellation steps and no-show fee", .form = WEB_PLAIN, .type = &sale_terms_web},
     {.name = "dish", .doc = "section, allergens and daily stock", .form = WEB_PLAIN, .type = &dish_web},
     {.name = "sale_days", .doc = "customers can book only this many days, counted from today", .form = WEB_PLAIN},
+    {.name = "use", .doc = "the resources that it takes, its buffers and its sessions", .form = WEB_PLAIN, .type = &resource_use_web},
+    {.name = "group_rules", .doc = "how far ahead and how often customer groups may book", .form = WEB_PLAIN, .type = &group_rule_web},
+    {.name = "party_price", .doc = "for tables: what each guest of a large party pays", .form = WEB_PLAIN, .type = &party_price_web},
 };
 static const struct web_type patch_offer_request_web = {&patch_offer_request_type, patch_offer_request_fields, "Absent fields stay as they are."};
 
@@ -1537,6 +1627,7 @@ static const struct web_field feed_event_fields[] = {
     {.name = "same_items", .doc = "the reservation kept its stage, and its items, extras and price are as before", .form = WEB_PLAIN},
     {.name = "new_email", .doc = "with details_only: the reservation's contact has another e-mail address", .form = WEB_PLAIN},
     {.name = "alert", .doc = "for payment events: why the provider should look at the payment", .form = WEB_PLAIN},
+    {.name = "with_series", .doc = "one call changed several bookings of a series, and this is not the earliest of them", .form = WEB_PLAIN},
 };
 static const struct web_type feed_event_web = {&feed_event_type, feed_event_fields, ""};
 
@@ -1559,6 +1650,8 @@ static const struct web_field contact_fields[] = {
     {.name = "telephone", .doc = "", .form = WEB_PLAIN},
     {.name = "email", .doc = "the address for mails about the booking or order", .form = WEB_PLAIN},
     {.name = "language", .doc = "the language of those mails, as a tag such as \"en-GB\"", .form = WEB_PLAIN},
+    {.name = "venue", .doc = "where the provider is to come, such as the address of a wedding", .form = WEB_PLAIN},
+    {.name = "start_time", .doc = "when the event begins, for a booking of whole days", .form = WEB_PLAIN},
 };
 static const struct web_type contact_web = {&contact_type, contact_fields, "Who is coming, and how to reach them. In a request, an empty text means that there is none."};
 
@@ -1610,6 +1703,50 @@ static const struct web_field pay_folio_reply_fields[] = {
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
 };
 static const struct web_type pay_folio_reply_web = {&pay_folio_reply_type, pay_folio_reply_fields, ""};
+
+static const struct web_field groups_add_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "group", .doc = "", .form = WEB_PLAIN},
+    {.name = "logins", .doc = "those who are in the group already get the new last day", .form = WEB_PLAIN},
+    {.name = "last_day", .doc = "inclusive; default: without end", .form = WEB_DAY},
+    {.name = "login_users", .doc = "leave it out: the node sets it for logins that a deleted user had before", .form = WEB_PLAIN},
+};
+static const struct web_type groups_add_request_web = {&groups_add_request_type, groups_add_request_fields, ""};
+
+static const struct web_field group_membership_fields[] = {
+    {.name = "group", .doc = "", .form = WEB_PLAIN},
+    {.name = "last_day", .doc = "inclusive; absent: without end", .form = WEB_DAY},
+};
+static const struct web_type group_membership_web = {&group_membership_type, group_membership_fields, ""};
+
+static const struct web_field group_customer_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "customer", .doc = "", .form = WEB_PLAIN},
+    {.name = "login", .doc = "", .form = WEB_PLAIN},
+    {.name = "groups", .doc = "", .form = WEB_PLAIN, .type = &group_membership_web},
+};
+static const struct web_type group_customer_web = {&group_customer_type, group_customer_fields, ""};
+
+static const struct web_field groups_list_reply_fields[] = {
+    {.name = "customers", .doc = "", .form = WEB_PLAIN, .type = &group_customer_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type groups_list_reply_web = {&groups_list_reply_type, groups_list_reply_fields, ""};
+
+static const struct web_field groups_remove_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "group", .doc = "", .form = WEB_PLAIN},
+    {.name = "customer", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type groups_remove_request_web = {&groups_remove_request_type, groups_remove_request_fields, ""};
+
+static const struct web_field groups_list_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "group", .doc = "only the customers in this group", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type groups_list_request_web = {&groups_list_request_type, groups_list_request_fields, ""};
 
 static const struct web_field invoice_create_request_fields[] = {
     {.name = "about", .doc = "a reservation or an order", .form = WEB_PLAIN},
@@ -2584,6 +2721,7 @@ static const struct web_field reserve_line_fields[] = {
     {.name = "voided_at", .doc = "of a charge that was voided; its amount is 0", .form = WEB_TIME},
     {.name = "city_tax", .doc = "of an extra: it is not owed for nights that are not slept", .form = WEB_PLAIN},
     {.name = "sum", .doc = "of a sum of earlier charges, and of each of these: the number of the first", .form = WEB_PLAIN},
+    {.name = "party_minor", .doc = "of an item: the part of unit_price_minor that is the offer's party_price", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_line_web = {&reserve_line_type, reserve_line_fields, "One priced line. An item has several lines if its nights, hours, slots or units have different prices. Except for a discount and a voided charge, the amount is count x quantity x unit_price_minor. A line that is not charged by the night has the count 1 and the date of the arrival, or of the charge."};
 
@@ -2797,6 +2935,9 @@ static const struct web_field reservation_fields[] = {
     {.name = "commitments", .doc = "stored only: only those that do not follow from its stays", .form = WEB_PLAIN, .type = &commitment_web},
     {.name = "alone", .doc = "stored only: of a part: the customer has given up everything else in the booking", .form = WEB_PLAIN},
     {.name = "last_number", .doc = "stored only: the highest number of an item that it no longer has", .form = WEB_PLAIN},
+    {.name = "series", .doc = "the series that it belongs to", .form = WEB_PLAIN},
+    {.name = "pay_later", .doc = "a request that becomes a hold when it is approved, if it has a deposit", .form = WEB_PLAIN},
+    {.name = "replaces", .doc = "it asks for other dates for this booking", .form = WEB_PLAIN},
 };
 static const struct web_type reservation_web = {&reservation_type, reservation_fields, ""};
 
@@ -2844,6 +2985,7 @@ static const struct web_field export_reply_fields[] = {
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
     {.name = "invoices", .doc = "the person's invoices and credit notes", .form = WEB_PLAIN, .type = &invoice_web},
     {.name = "applications", .doc = "the person's application to open a business", .form = WEB_PLAIN, .type = &application_web},
+    {.name = "groups", .doc = "the customer groups that the person is in", .form = WEB_PLAIN, .type = &group_customer_web},
 };
 static const struct web_type export_reply_web = {&export_reply_type, export_reply_fields, ""};
 
@@ -2987,6 +3129,7 @@ static const struct web_field report_covers_row_fields[] = {
     {.name = "parties_without_size", .doc = "those of the parties that gave no number of guests, and add no covers", .form = WEB_PLAIN},
     {.name = "no_shows", .doc = "parties that did not come", .form = WEB_PLAIN},
     {.name = "no_show_covers", .doc = "their guests", .form = WEB_PLAIN},
+    {.name = "minutes", .doc = "the time booked, times the quantity, without no-shows. A night or day counts as 24 hours", .form = WEB_PLAIN},
 };
 static const struct web_type report_covers_row_web = {&report_covers_row_type, report_covers_row_fields, ""};
 
@@ -3077,6 +3220,9 @@ static const struct web_field reserve_create_request_fields[] = {
     {.name = "promotion_code", .doc = "a code of the first item's provider", .form = WEB_PLAIN},
     {.name = "imported", .doc = "it comes from another system, and no mail is to be sent about it. Only the provider's staff set it, with the mode book", .form = WEB_PLAIN},
     {.name = "agreed_total_minor", .doc = "the agreed price of all units and nights of the only item, without extras. Only the provider's staff set it, with the mode book", .form = WEB_PLAIN},
+    {.name = "unit", .doc = "the court or other unit to have, for one item with the quantity 1. Only the desk chooses rooms and tables", .form = WEB_PLAIN},
+    {.name = "pay_later", .doc = "with the mode request: providers approve before their deposits are paid. It then becomes a hold, to be paid and confirmed", .form = WEB_PLAIN},
+    {.name = "replaces", .doc = "with the mode request: the booking that is to move to these items. Once approved it becomes a hold, and reserve.Move of that booking takes it over", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_create_request_web = {&reserve_create_request_type, reserve_create_request_fields, ""};
 
@@ -3228,6 +3374,7 @@ static const struct web_field reserve_move_request_fields[] = {
     {.name = "expected_fee_minor", .doc = "the fee that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
     {.name = "promotion_code", .doc = "adds a code of the first item's provider to a hold. A code that the reservation has stays", .form = WEB_PLAIN},
     {.name = "guests_wish", .doc = "for the desk of one of several providers: the guest has asked for this, so the fee applies", .form = WEB_PLAIN},
+    {.name = "unit", .doc = "the court or other unit to have, for one item with the quantity 1. Only the desk chooses rooms and tables", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_move_request_web = {&reserve_move_request_type, reserve_move_request_fields, ""};
 
@@ -3274,6 +3421,90 @@ static const struct web_field reserve_attend_request_fields[] = {
     {.name = "item", .doc = "only the item with this number; default: all of the caller's items", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_attend_request_web = {&reserve_attend_request_type, reserve_attend_request_fields, ""};
+
+static const struct web_field closure_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "starts_at", .doc = "", .form = WEB_TIME},
+    {.name = "ends_at", .doc = "the first moment after the closure, at most 366 days later", .form = WEB_TIME},
+    {.name = "offers", .doc = "default: all offers with dates or times, except rooms and dishes", .form = WEB_PLAIN},
+    {.name = "reason", .doc = "shown to customers, such as \"Rain\"", .form = WEB_PLAIN},
+    {.name = "reopen", .doc = "open this period again instead. No booking is restored", .form = WEB_PLAIN},
+};
+static const struct web_type closure_request_web = {&closure_request_type, closure_request_fields, ""};
+
+static const struct web_field closure_booking_fields[] = {
+    {.name = "reservation", .doc = "", .form = WEB_PLAIN},
+    {.name = "reference", .doc = "", .form = WEB_PLAIN},
+    {.name = "guest", .doc = "the contact's name", .form = WEB_PLAIN},
+    {.name = "offer", .doc = "of its first item in the period", .form = WEB_PLAIN},
+    {.name = "from", .doc = "", .form = WEB_FROM},
+    {.name = "to", .doc = "", .form = WEB_TO_BY_COUNT},
+    {.name = "outcome", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type closure_booking_web = {&closure_booking_type, closure_booking_fields, ""};
+
+static const struct web_field closure_reply_fields[] = {
+    {.name = "bookings", .doc = "earliest first", .form = WEB_PLAIN, .type = &closure_booking_web},
+    {.name = "remaining", .doc = "further bookings to cancel or shorten: send the call again until it is 0", .form = WEB_PLAIN},
+    {.name = "kept", .doc = "all bookings in the period that are kept, also those that are not listed", .form = WEB_PLAIN},
+};
+static const struct web_type closure_reply_web = {&closure_reply_type, closure_reply_fields, ""};
+
+static const struct web_field series_create_request_fields[] = {
+    {.name = "id", .doc = "generated by the client, with the offer's placement hash", .form = WEB_PLAIN},
+    {.name = "item", .doc = "the first date. The others have the same weekday and local time", .form = WEB_PLAIN, .type = &reserve_item_web},
+    {.name = "last_day", .doc = "inclusive; a series has at most 53 dates", .form = WEB_DAY},
+    {.name = "every_weeks", .doc = "default 1", .form = WEB_PLAIN},
+    {.name = "skip", .doc = "the days to leave out", .form = WEB_DAY},
+    {.name = "unit", .doc = "the court or other unit to have on every date", .form = WEB_PLAIN},
+    {.name = "customer", .doc = "as in reserve.Create", .form = WEB_PLAIN},
+    {.name = "note", .doc = "", .form = WEB_PLAIN},
+    {.name = "contact", .doc = "", .form = WEB_PLAIN, .type = &contact_web},
+    {.name = "contact_defaults", .doc = "leave it out: the node sets it from the caller's profile", .form = WEB_PLAIN, .type = &contact_web},
+    {.name = "expected_total_minor", .doc = "the total of all dates that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
+};
+static const struct web_type series_create_request_web = {&series_create_request_type, series_create_request_fields, ""};
+
+static const struct web_field series_date_fields[] = {
+    {.name = "day", .doc = "", .form = WEB_DAY},
+    {.name = "item", .doc = "absent if the clocks skip its time", .form = WEB_PLAIN, .type = &reserve_item_web},
+    {.name = "reservation", .doc = "absent in the quote of a new series", .form = WEB_PLAIN},
+    {.name = "stage", .doc = "", .form = WEB_PLAIN},
+    {.name = "total_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "fee_minor", .doc = "for this change", .form = WEB_PLAIN},
+    {.name = "skipped", .doc = "", .form = WEB_PLAIN},
+    {.name = "obstacle", .doc = "in a quote: why this date has to be skipped", .form = WEB_PLAIN, .type = &avail_obstacle_web},
+};
+static const struct web_type series_date_web = {&series_date_type, series_date_fields, ""};
+
+static const struct web_field series_reply_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "every_weeks", .doc = "", .form = WEB_PLAIN},
+    {.name = "dates", .doc = "", .form = WEB_PLAIN, .type = &series_date_web},
+    {.name = "total_minor", .doc = "of the listed dates that are or would be booked", .form = WEB_PLAIN},
+    {.name = "fee_minor", .doc = "for this change", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals", .form = WEB_PLAIN},
+    {.name = "cursor", .doc = "the feed position after this change: a list that passes it as `after` includes the change", .form = WEB_TOKEN},
+};
+static const struct web_type series_reply_web = {&series_reply_type, series_reply_fields, ""};
+
+static const struct web_field series_get_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type series_get_request_web = {&series_get_request_type, series_get_request_fields, ""};
+
+static const struct web_field series_change_request_fields[] = {
+    {.name = "id", .doc = "the first booking to change. All later ones of its series follow", .form = WEB_PLAIN},
+    {.name = "item", .doc = "its new time. The later ones move by as many days, to the same local time", .form = WEB_PLAIN, .type = &reserve_item_web},
+    {.name = "cancel", .doc = "", .form = WEB_PLAIN},
+    {.name = "unit", .doc = "with item: the court or other unit to have", .form = WEB_PLAIN},
+    {.name = "skip", .doc = "the days, as the quote lists them, whose bookings stay as they are", .form = WEB_DAY},
+    {.name = "waive_fee", .doc = "only members of the provider may waive the fees", .form = WEB_PLAIN},
+    {.name = "expected_total_minor", .doc = "the total that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
+    {.name = "expected_fee_minor", .doc = "the same for the fees", .form = WEB_PLAIN},
+};
+static const struct web_type series_change_request_web = {&series_change_request_type, series_change_request_fields, "Give either item or cancel."};
 
 static const struct web_field set_short_name_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -3416,6 +3647,7 @@ static const struct web_field covers_quarter_fields[] = {
     {.name = "at", .doc = "when the quarter hour begins", .form = WEB_TIME},
     {.name = "arriving", .doc = "the guests whose stay begins in it", .form = WEB_PLAIN},
     {.name = "seated", .doc = "the guests who have a table during some of it", .form = WEB_PLAIN},
+    {.name = "pacing", .doc = "the limit for this quarter hour", .form = WEB_PLAIN},
 };
 static const struct web_type covers_quarter_web = {&covers_quarter_type, covers_quarter_fields, ""};
 
@@ -3813,6 +4045,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Finds the smallest free table for a party, and the other times that have one.",
      .method = METHOD_NUMBER_AVAIL_FIND_TABLE, .request = &avail_find_table_request_web, .reply = &avail_find_table_reply_web,
      .result = ""},
+    {.name = "get_grid", .verb = "GET", .path = "/v1/offers/{id}/grid",
+     .doc = "Returns the times of a day or a week at which the caller can book an offer, with their prices and free courts.",
+     .method = METHOD_NUMBER_AVAIL_GRID, .request = &avail_grid_request_web, .reply = &avail_grid_reply_web,
+     .result = ""},
     {.name = "cluster_activity", .verb = "GET", .path = "/v1/cluster/activity",
      .doc = "Returns whether a worker is active, and when the last backup ended. For operators.",
      .method = METHOD_NUMBER_CLUSTER_ACTIVITY, .request = &empty_web, .reply = &activity_reply_web,
@@ -3980,6 +4216,18 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Lists the changes of a reservation or an order: who made each, the old and new values, and the lines that it posted.",
      .method = METHOD_NUMBER_PAY_FOLIO, .request = &pay_folio_request_web, .reply = &pay_folio_reply_web,
      .result = "entries"},
+    {.name = "add_to_group", .verb = "POST", .path = "/v1/providers/{provider}/groups",
+     .doc = "Adds users to a customer group, or changes the day on which their membership ends.",
+     .method = METHOD_NUMBER_GROUPS_ADD, .request = &groups_add_request_web, .reply = &groups_list_reply_web,
+     .result = ""},
+    {.name = "remove_from_group", .verb = "POST", .path = "/v1/providers/{provider}/groups/remove",
+     .doc = "Removes a customer from a group. Their bookings stay.",
+     .method = METHOD_NUMBER_GROUPS_REMOVE, .request = &groups_remove_request_web, .reply = &empty_web,
+     .result = ""},
+    {.name = "list_groups", .verb = "GET", .path = "/v1/providers/{provider}/groups",
+     .doc = "Lists the customers in a provider's groups. A customer gets only their own entry.",
+     .method = METHOD_NUMBER_GROUPS_LIST, .request = &groups_list_request_web, .reply = &groups_list_reply_web,
+     .result = "customers"},
     {.name = "create_invoice", .verb = "POST", .path = "/v1/invoices",
      .doc = "Issues an invoice for everything in a booking or order that is not invoiced yet. For the provider's front desk.",
      .method = METHOD_NUMBER_INVOICE_CREATE, .request = &invoice_create_request_web, .reply = &invoice_reply_web,
@@ -4312,6 +4560,36 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "no_show_reservation", .verb = "POST", .path = "/v1/reservations/{id}/no-show",
      .doc = "Marks a guest as a no-show, which charges the no-show fee if there is one. The booking is kept, and a guest who arrives later can still be checked in.",
      .method = METHOD_NUMBER_RESERVE_NO_SHOW, .request = &reserve_attend_request_web, .reply = &reserve_reply_web,
+     .result = ""},
+    {.name = "close", .verb = "POST", .path = "/v1/providers/{provider}/closures",
+     .doc = "Closes offers for a period, and cancels their bookings without a fee. For the provider's front desk.",
+     .method = METHOD_NUMBER_CATALOG_CLOSE, .request = &closure_request_web, .reply = &closure_reply_web,
+     .result = ""},
+    {.name = "preview_close", .verb = "POST", .path = "/v1/providers/{provider}/closures/preview",
+     .doc = "Lists the bookings that a closure would affect.",
+     .method = METHOD_NUMBER_CATALOG_PREVIEW_CLOSE, .request = &closure_request_web, .reply = &closure_reply_web,
+     .result = ""},
+    {.name = "create_series", .verb = "POST", .path = "/v1/series",
+     .doc = "Books the same time every week. Either all dates are booked, apart from the skipped ones, or none.",
+     .method = METHOD_NUMBER_SERIES_CREATE, .request = &series_create_request_web, .reply = &series_reply_web,
+     .made = "series", .beside = "item.offer",
+     .result = ""},
+    {.name = "quote_series", .verb = "POST", .path = "/v1/series/quote",
+     .doc = "Returns the price of each date of a series, or why it cannot be booked.",
+     .method = METHOD_NUMBER_SERIES_QUOTE, .request = &series_create_request_web, .reply = &series_reply_web,
+     .made = "series", .beside = "item.offer",
+     .result = ""},
+    {.name = "get_series", .verb = "GET", .path = "/v1/series/{id}",
+     .doc = "Returns the bookings of a series.",
+     .method = METHOD_NUMBER_SERIES_GET, .request = &series_get_request_web, .reply = &series_reply_web,
+     .result = ""},
+    {.name = "change_series", .verb = "POST", .path = "/v1/reservations/{id}/series",
+     .doc = "Moves or cancels a booking and all later ones of its series.",
+     .method = METHOD_NUMBER_SERIES_CHANGE, .request = &series_change_request_web, .reply = &series_reply_web,
+     .result = ""},
+    {.name = "quote_change_series", .verb = "POST", .path = "/v1/reservations/{id}/series/quote",
+     .doc = "Returns the price and fee of that change for each date, or why it cannot be made.",
+     .method = METHOD_NUMBER_SERIES_QUOTE_CHANGE, .request = &series_change_request_web, .reply = &series_reply_web,
      .result = ""},
     {.name = "set_short_name", .verb = "PUT", .path = "/v1/providers/{id}/short-name",
      .doc = "Sets a provider's short name. Its earlier names keep leading to it until they are released.",

@@ -164,7 +164,7 @@ struct work_sweep_reply {
     uint64_t missed; /* of work.Missed: how many events were dropped unread */
 };
 #define WORK_SWEEP_REPLY_EVENTS_COUNT_MAX 100
-#define WORK_SWEEP_REPLY_ENCODED_MAX 77101
+#define WORK_SWEEP_REPLY_ENCODED_MAX 77601
 #define WORK_SWEEP_REPLY_ARENA_MAX (UINT64_C (0) \
     + 100 * sizeof (struct feed_event) + ARENA_ALIGNMENT \
     + 100 * FEED_EVENT_ARENA_MAX)

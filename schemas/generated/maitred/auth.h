@@ -137,6 +137,8 @@ struct maitred_export_reply {
     size_t invoices_count;
     const struct maitred_application *applications; /* optional; the person's application to open a business */
     size_t applications_count;
+    const struct maitred_group_customer *groups; /* optional; the customer groups that the person is in */
+    size_t groups_count;
 };
 
 struct maitred_erase_request {
@@ -534,8 +536,9 @@ MAITRE_FIELDS maitred_export_reply_fields[] = {
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_export_reply, page_token), MAITRE_ALONE, NULL},
     {180, sizeof (struct maitred_invoice), offsetof (struct maitred_export_reply, invoices), offsetof (struct maitred_export_reply, invoices_count), &maitred_invoice_layout},
     {375, sizeof (struct maitred_application), offsetof (struct maitred_export_reply, applications), offsetof (struct maitred_export_reply, applications_count), &maitred_application_layout},
+    {410, sizeof (struct maitred_group_customer), offsetof (struct maitred_export_reply, groups), offsetof (struct maitred_export_reply, groups_count), &maitred_group_customer_layout},
 };
-MAITRE_LAYOUT maitred_export_reply_layout = {sizeof (struct maitred_export_reply), 4, maitred_export_reply_fields};
+MAITRE_LAYOUT maitred_export_reply_layout = {sizeof (struct maitred_export_reply), 5, maitred_export_reply_fields};
 MAITRE_FIELDS maitred_erase_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_erase_request, about), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_erase_request, person), MAITRE_ALONE, NULL},
@@ -818,6 +821,7 @@ MAITRED_CALL (maitred_auth_export, "auth.Export", maitred_export_request, maitre
 MAITRED_LIST (maitred_rows, "auth.Export", 1, maitred_export_request, maitred_export_reply, struct maitred_export_row)
 MAITRED_LIST (maitred_invoices, "auth.Export", 180, maitred_export_request, maitred_export_reply, struct maitred_invoice)
 MAITRED_LIST (maitred_applications, "auth.Export", 375, maitred_export_request, maitred_export_reply, struct maitred_application)
+MAITRED_LIST (maitred_groups, "auth.Export", 410, maitred_export_request, maitred_export_reply, struct maitred_group_customer)
 
 /* who: administrators; touches: empties names, notes, addresses and messages of the person; bookings and their prices stay */
 MAITRED_CALL (maitred_auth_erase, "auth.Erase", maitred_erase_request, maitred_erase_reply)

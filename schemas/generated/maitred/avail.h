@@ -173,13 +173,7 @@ struct maitred_avail_find_table_request {
     bool has_day;
     uint32_t day; /* instead of a time: list all times of this day */
     uint32_t minutes; /* optional; the length of the stay; default: the party's turn time, or 90 */
-};
-
-/* Why there is no table at the requested time: the refusal that a booking would get. */
-struct maitred_avail_obstacle {
-    uint32_t status; /* the gRPC status code */
-    const char *reason;
-    const char *message;
+    struct maitre_id reservation; /* optional; a booking of the caller's that is to be changed: its own table counts as free */
 };
 
 struct maitred_avail_find_table_reply {
@@ -190,6 +184,34 @@ struct maitred_avail_find_table_reply {
     size_t times_count;
     const uint64_t *nearest_ms; /* with an obstacle: the starts in `times` that are nearest to the requested time, earliest first */
     size_t nearest_ms_count;
+};
+
+struct maitred_avail_grid_request {
+    struct maitre_id offer; /* sold by the hour or in timed slots */
+    bool has_day;
+    uint32_t day; /* the first business day; default: today */
+    uint32_t days; /* optional; default 1 */
+    uint32_t minutes; /* optional; the length of a booking; default: the shortest allowed. A session has its own */
+    uint32_t people; /* optional */
+    const char *rate_plan; /* optional; default: the cheapest of the standard rate and the plans of the caller's groups */
+    struct maitre_id reservation; /* optional; a booking of the caller's that is to be moved: its own time counts as free */
+};
+
+struct maitred_grid_start {
+    uint32_t day; /* its business day */
+    uint64_t starts_ms;
+    const struct maitred_avail_option *option; /* optional; absent if the caller cannot book it */
+    const char *reason; /* optional; without an option: the reason code that a booking would get */
+    const uint32_t *units; /* optional; with an option: the positions in `units` of those that can be chosen */
+    size_t units_count;
+};
+
+struct maitred_avail_grid_reply {
+    uint32_t day;
+    const char *const *units; /* empty if the caller cannot choose a unit of this offer */
+    size_t units_count;
+    const struct maitred_grid_start *starts; /* every start within the opening hours, or every session, that is not past */
+    size_t starts_count;
 };
 
 /* ---- where the library finds the fields: nothing to read */
@@ -312,14 +334,9 @@ MAITRE_FIELDS maitred_avail_find_table_request_fields[] = {
     {3, sizeof (uint64_t), offsetof (struct maitred_avail_find_table_request, at_ms), offsetof (struct maitred_avail_find_table_request, has_at_ms), NULL},
     {4, sizeof (uint32_t), offsetof (struct maitred_avail_find_table_request, day), offsetof (struct maitred_avail_find_table_request, has_day), NULL},
     {5, sizeof (uint32_t), offsetof (struct maitred_avail_find_table_request, minutes), MAITRE_ALONE, NULL},
+    {410, sizeof (struct maitre_id), offsetof (struct maitred_avail_find_table_request, reservation), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_avail_find_table_request_layout = {sizeof (struct maitred_avail_find_table_request), 5, maitred_avail_find_table_request_fields};
-MAITRE_FIELDS maitred_avail_obstacle_fields[] = {
-    {1, sizeof (uint32_t), offsetof (struct maitred_avail_obstacle, status), MAITRE_ALONE, NULL},
-    {2, sizeof (const char *), offsetof (struct maitred_avail_obstacle, reason), MAITRE_ALONE, NULL},
-    {3, sizeof (const char *), offsetof (struct maitred_avail_obstacle, message), MAITRE_ALONE, NULL},
-};
-MAITRE_LAYOUT maitred_avail_obstacle_layout = {sizeof (struct maitred_avail_obstacle), 3, maitred_avail_obstacle_fields};
+MAITRE_LAYOUT maitred_avail_find_table_request_layout = {sizeof (struct maitred_avail_find_table_request), 6, maitred_avail_find_table_request_fields};
 MAITRE_FIELDS maitred_avail_find_table_reply_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_avail_find_table_reply, minutes), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_avail_option), offsetof (struct maitred_avail_find_table_reply, table), MAITRE_POINTER, &maitred_avail_option_layout},
@@ -328,6 +345,30 @@ MAITRE_FIELDS maitred_avail_find_table_reply_fields[] = {
     {5, sizeof (uint64_t), offsetof (struct maitred_avail_find_table_reply, nearest_ms), offsetof (struct maitred_avail_find_table_reply, nearest_ms_count), NULL},
 };
 MAITRE_LAYOUT maitred_avail_find_table_reply_layout = {sizeof (struct maitred_avail_find_table_reply), 5, maitred_avail_find_table_reply_fields};
+MAITRE_FIELDS maitred_avail_grid_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_avail_grid_request, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_avail_grid_request, day), offsetof (struct maitred_avail_grid_request, has_day), NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_avail_grid_request, days), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_avail_grid_request, minutes), MAITRE_ALONE, NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_avail_grid_request, people), MAITRE_ALONE, NULL},
+    {6, sizeof (const char *), offsetof (struct maitred_avail_grid_request, rate_plan), MAITRE_ALONE, NULL},
+    {7, sizeof (struct maitre_id), offsetof (struct maitred_avail_grid_request, reservation), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_avail_grid_request_layout = {sizeof (struct maitred_avail_grid_request), 7, maitred_avail_grid_request_fields};
+MAITRE_FIELDS maitred_grid_start_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_grid_start, day), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_grid_start, starts_ms), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitred_avail_option), offsetof (struct maitred_grid_start, option), MAITRE_POINTER, &maitred_avail_option_layout},
+    {4, sizeof (const char *), offsetof (struct maitred_grid_start, reason), MAITRE_ALONE, NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_grid_start, units), offsetof (struct maitred_grid_start, units_count), NULL},
+};
+MAITRE_LAYOUT maitred_grid_start_layout = {sizeof (struct maitred_grid_start), 5, maitred_grid_start_fields};
+MAITRE_FIELDS maitred_avail_grid_reply_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_avail_grid_reply, day), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_avail_grid_reply, units), offsetof (struct maitred_avail_grid_reply, units_count), NULL},
+    {3, sizeof (struct maitred_grid_start), offsetof (struct maitred_avail_grid_reply, starts), offsetof (struct maitred_avail_grid_reply, starts_count), &maitred_grid_start_layout},
+};
+MAITRE_LAYOUT maitred_avail_grid_reply_layout = {sizeof (struct maitred_avail_grid_reply), 3, maitred_avail_grid_reply_fields};
 
 /* ---- calls */
 
@@ -353,6 +394,10 @@ MAITRED_LIST (maitred_results, "avail.Search", 1, maitred_avail_search_request, 
 /* Finds the smallest free table for a party, and the other times that have one.
  * who: anybody; touches: reads a provider's tables and their counts */
 MAITRED_CALL (maitred_avail_find_table, "avail.FindTable", maitred_avail_find_table_request, maitred_avail_find_table_reply)
+
+/* Returns the times of a day or a week at which the caller can book an offer, with their prices and free courts.
+ * who: anybody; touches: reads an offer's counts, units and prices */
+MAITRED_CALL (maitred_avail_grid, "avail.Grid", maitred_avail_grid_request, maitred_avail_grid_reply)
 
 #ifdef __cplusplus
 }

@@ -93,11 +93,33 @@ struct maitred_turn_time {
     uint32_t minutes; /* rounded up to whole slots */
 };
 
+/* A time that repeats every week, in the provider's time zone. It belongs to the day on which it begins. */
+struct maitred_weekly_period {
+    uint32_t days; /* optional; bits of maitred_weekday; default: every day of the week */
+    uint32_t from_minute; /* since midnight */
+    uint32_t to_minute; /* a value above 1440 means after midnight on the following day */
+    bool has_first_day;
+    uint32_t first_day; /* default: from the beginning */
+    bool has_last_day;
+    uint32_t last_day; /* inclusive; default: without end */
+};
+
+/* Turn times and pacing for parties that arrive in a period, such as lunch. What it leaves out is as at other times. */
+struct maitred_seating_shift {
+    const char *name; /* optional */
+    struct maitred_weekly_period period;
+    const struct maitred_turn_time *turn_times; /* optional */
+    size_t turn_times_count;
+    uint32_t pacing; /* optional */
+};
+
 /* A restaurant's rules for all its tables. They bind customers, but not its staff. */
 struct maitred_seating {
     const struct maitred_turn_time *turn_times; /* optional; smallest party first; the last also applies to larger parties. Without any, a customer can book up to 12 hours */
     size_t turn_times_count;
     uint32_t pacing; /* optional; the most guests who arrive in one quarter hour; default: no limit */
+    const struct maitred_seating_shift *shifts; /* optional; if several include a time, the last one applies */
+    size_t shifts_count;
 };
 
 /* How a provider's menu is arranged and how it takes orders. */
@@ -130,6 +152,20 @@ static inline const char *maitred_provider_notify_name (enum maitred_provider_no
     }
 }
 
+/* What coming bookings of hours and slots keep when the time zone changes: 18:00 stays 18:00, or the same moment gets another local time. */
+enum maitred_zone_keep {
+    MAITRED_ZONE_KEEP_LOCAL_TIME = 1,
+    MAITRED_ZONE_KEEP_INSTANT = 2
+};
+static inline const char *maitred_zone_keep_name (enum maitred_zone_keep value)
+{
+    switch (value + 0LL) {
+    case 1: return "local_time";
+    case 2: return "instant";
+    default: return "unknown";
+    }
+}
+
 struct maitred_put_provider_request {
     struct maitre_id provider;
     enum maitre_provider_kind kind;
@@ -140,7 +176,7 @@ struct maitred_put_provider_request {
     struct maitre_id owner; /* optional */
     bool has_version;
     uint64_t version; /* the version to replace; 0 or absent: create a new one */
-    const struct maitred_time_zone *zone; /* optional; absent: unchanged. Changing it does not move any booking */
+    const struct maitred_time_zone *zone; /* optional; absent: unchanged */
     const struct maitred_opening *opening; /* optional; absent: unchanged */
     const struct maitred_delivery *delivery; /* optional; absent: unchanged */
     const char *tax_number; /* optional; absent: unchanged */
@@ -159,6 +195,7 @@ struct maitred_put_provider_request {
     uint32_t reminder_hours; /* guests are reminded this long before a visit; 0: never; default: 24 */
     const char *const *embed_origins; /* optional; the sites that may show its booking form in a frame */
     size_t embed_origins_count;
+    enum maitred_zone_keep bookings_keep; /* optional; required if the new zone gives coming bookings another local time */
 };
 
 #define MAITRED_BUCKET_KIND_SLOT MAITRE_ENUM (maitre_bucket_kind, 1)
@@ -219,6 +256,9 @@ struct maitred_offer_price {
     bool has_last;
     uint32_t last; /* inclusive; default: to the end */
     uint32_t days; /* optional; bits of maitred_weekday; default: every day of the week */
+    bool has_from_minute;
+    uint32_t from_minute; /* for hours and slots: only from this time of day, in minutes since midnight */
+    uint32_t to_minute; /* optional; and until this one; a value above 1440 means after midnight on the following day */
 };
 
 /* Another way to buy an offer, such as "flexible with breakfast". It shares the offer's stock. Its price for one unit and
@@ -236,6 +276,7 @@ struct maitred_rate_plan {
     const char *const *includes; /* optional; nightly extras that the price includes; their value is shown at their own VAT rate */
     size_t includes_count;
     const struct maitred_sale_terms *terms; /* optional; its deposit, cancellation steps and no-show fee, where they differ from the offer's */
+    const char *group; /* optional; only customers in this group may choose it; absent: anybody */
 };
 
 /* The price of a child up to an age. */
@@ -284,6 +325,39 @@ struct maitred_dish {
     uint32_t sold_out_day; /* it is sold out on this business day */
 };
 
+struct maitred_opening_period {
+    uint32_t from_minute; /* since midnight */
+    uint32_t to_minute; /* a value above 1440 means after midnight on the following day */
+};
+
+/* What a booking of an offer takes, and for how long. Offers that name the same resource share one calendar. */
+struct maitred_resource_use {
+    const char *const *resources; /* optional; all of these: any names, or the names of another offer's rooms, courts or tables */
+    size_t resources_count;
+    bool has_before_minutes;
+    uint32_t before_minutes; /* the buffer before each booking */
+    bool has_after_minutes;
+    uint32_t after_minutes; /* the buffer after it */
+    const struct maitred_opening_period *day_period; /* optional; for an offer by the night or day: the hours that it takes. Default: noon to noon for a room, otherwise the whole day */
+    const struct maitred_weekly_period *sessions; /* optional; for a class: customers book exactly one of these times, and the resources are kept for them */
+    size_t sessions_count;
+};
+
+/* What an offer allows a group. A customer has the most generous value of each field among the rules that apply. */
+struct maitred_group_rule {
+    const char *group; /* optional; absent: customers for whom no other rule gives a value */
+    bool has_days_ahead;
+    uint32_t days_ahead; /* they book at most this many days ahead, in place of policy.max_notice_days */
+    bool has_max_bookings;
+    uint32_t max_bookings; /* their coming bookings, over all the provider's offers that have such a limit; 0: they cannot book */
+};
+
+/* A price for each guest of a large party, once for the booking. With a deposit of 100 %, it is a deposit for each person. */
+struct maitred_party_price {
+    uint32_t least_people; /* smaller parties do not pay it */
+    uint32_t person_minor;
+};
+
 struct maitred_put_offer_request {
     struct maitre_id offer;
     struct maitre_id provider;
@@ -323,6 +397,10 @@ struct maitred_put_offer_request {
     const struct maitred_sale_terms *terms; /* optional; its deposit, cancellation steps and no-show fee */
     const struct maitred_dish *dish; /* optional; section, allergens and daily stock */
     uint32_t sale_days; /* optional; customers can book only this many days, counted from today */
+    const struct maitred_resource_use *use; /* optional; the resources that it takes, its buffers and its sessions */
+    const struct maitred_group_rule *group_rules; /* optional; how far ahead and how often customer groups may book */
+    size_t group_rules_count;
+    const struct maitred_party_price *party_price; /* optional; for tables: what each guest of a large party pays */
 };
 
 struct maitred_set_offer_state_request {
@@ -401,6 +479,13 @@ struct maitred_offer_warning {
     const char *message;
 };
 
+/* A period in which customers cannot book an offer. */
+struct maitred_offer_closure {
+    uint64_t starts_ms;
+    uint64_t ends_ms; /* the first moment after it */
+    const char *reason; /* optional; public */
+};
+
 struct maitred_offer {
     struct maitre_id offer; /* has the same placement hash as the provider's id */
     struct maitre_id provider;
@@ -449,6 +534,12 @@ struct maitred_offer {
     size_t photos_count;
     const struct maitred_offer_warning *warnings; /* optional; in replies only: present when the owner reads this one offer */
     size_t warnings_count;
+    const struct maitred_resource_use *use; /* optional; the resources that it takes, its buffers and its sessions */
+    const struct maitred_group_rule *group_rules; /* optional; how far ahead and how often customer groups may book */
+    size_t group_rules_count;
+    const struct maitred_offer_closure *closures; /* optional; periods in which customers cannot book; catalog.Close changes them */
+    size_t closures_count;
+    const struct maitred_party_price *party_price; /* optional; for tables: what each guest of a large party pays */
 };
 
 struct maitred_catalog_get_reply {
@@ -568,11 +659,6 @@ struct maitred_missing_member {
 struct maitred_list_missing_members_reply {
     const struct maitred_missing_member *members;
     size_t members_count;
-};
-
-struct maitred_opening_period {
-    uint32_t from_minute; /* since midnight */
-    uint32_t to_minute; /* a value above 1440 means after midnight on the following day */
 };
 
 /* Replaces the hours of some days. Give exactly one of closed, times and usual. */
@@ -803,7 +889,7 @@ struct maitred_patch_provider_request {
     const char *address; /* optional */
     struct maitre_id owner; /* optional */
     uint64_t version; /* optional; refuse with STALE_VERSION unless this is the current version */
-    const struct maitred_time_zone *zone; /* optional; changing it does not move any booking */
+    const struct maitred_time_zone *zone; /* optional; see bookings_keep */
     const struct maitred_opening *opening; /* optional */
     const struct maitred_delivery_patch *delivery; /* optional */
     const char *tax_number; /* optional */
@@ -822,6 +908,7 @@ struct maitred_patch_provider_request {
     uint32_t reminder_hours; /* guests are reminded this long before a visit; 0: never; default: 24 */
     const char *const *embed_origins; /* optional; the sites that may show its booking form in a frame */
     size_t embed_origins_count;
+    enum maitred_zone_keep bookings_keep; /* optional; required if the new zone gives coming bookings another local time */
 };
 
 /* Absent fields stay as they are. */
@@ -867,6 +954,10 @@ struct maitred_patch_offer_request {
     const struct maitred_sale_terms *terms; /* optional; its deposit, cancellation steps and no-show fee */
     const struct maitred_dish *dish; /* optional; section, allergens and daily stock */
     uint32_t sale_days; /* optional; customers can book only this many days, counted from today */
+    const struct maitred_resource_use *use; /* optional; the resources that it takes, its buffers and its sessions */
+    const struct maitred_group_rule *group_rules; /* optional; how far ahead and how often customer groups may book */
+    size_t group_rules_count;
+    const struct maitred_party_price *party_price; /* optional; for tables: what each guest of a large party pays */
 };
 
 struct maitred_set_short_name_request {
@@ -932,6 +1023,50 @@ struct maitred_check_link_reply {
     const struct maitred_link_maker *maker; /* optional; absent: unknown, so the link works until it is replaced or removed */
 };
 
+struct maitred_closure_request {
+    struct maitre_id provider;
+    uint64_t starts_ms;
+    uint64_t ends_ms; /* the first moment after the closure, at most 366 days later */
+    const struct maitre_id *offers; /* optional; default: all offers with dates or times, except rooms and dishes */
+    size_t offers_count;
+    const char *reason; /* optional; shown to customers, such as "Rain" */
+    bool has_reopen;
+    bool reopen; /* open this period again instead. No booking is restored */
+};
+
+/* shortened: it keeps its other items. kept: the desk has to decide, for example because the guest has checked in */
+enum maitred_closure_outcome {
+    MAITRED_CLOSURE_OUTCOME_CANCELLED = 1,
+    MAITRED_CLOSURE_OUTCOME_SHORTENED = 2,
+    MAITRED_CLOSURE_OUTCOME_KEPT = 3
+};
+static inline const char *maitred_closure_outcome_name (enum maitred_closure_outcome value)
+{
+    switch (value + 0LL) {
+    case 1: return "cancelled";
+    case 2: return "shortened";
+    case 3: return "kept";
+    default: return "unknown";
+    }
+}
+
+struct maitred_closure_booking {
+    struct maitre_id reservation;
+    const char *reference;
+    const char *guest; /* optional; the contact's name */
+    struct maitre_id offer; /* of its first item in the period */
+    uint32_t first;
+    uint32_t count;
+    enum maitred_closure_outcome outcome;
+};
+
+struct maitred_closure_reply {
+    const struct maitred_closure_booking *bookings; /* earliest first */
+    size_t bookings_count;
+    uint64_t remaining; /* further bookings to cancel or shorten: send the call again until it is 0 */
+    uint64_t kept; /* all bookings in the period that are kept, also those that are not listed */
+};
+
 /* ---- where the library finds the fields: nothing to read */
 
 MAITRE_FIELDS maitred_zone_change_fields[] = {
@@ -981,11 +1116,27 @@ MAITRE_FIELDS maitred_turn_time_fields[] = {
     {2, sizeof (uint32_t), offsetof (struct maitred_turn_time, minutes), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_turn_time_layout = {sizeof (struct maitred_turn_time), 2, maitred_turn_time_fields};
+MAITRE_FIELDS maitred_weekly_period_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_weekly_period, days), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_weekly_period, from_minute), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_weekly_period, to_minute), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_weekly_period, first_day), offsetof (struct maitred_weekly_period, has_first_day), NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_weekly_period, last_day), offsetof (struct maitred_weekly_period, has_last_day), NULL},
+};
+MAITRE_LAYOUT maitred_weekly_period_layout = {sizeof (struct maitred_weekly_period), 5, maitred_weekly_period_fields};
+MAITRE_FIELDS maitred_seating_shift_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_seating_shift, name), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitred_weekly_period), offsetof (struct maitred_seating_shift, period), MAITRE_ALONE, &maitred_weekly_period_layout},
+    {3, sizeof (struct maitred_turn_time), offsetof (struct maitred_seating_shift, turn_times), offsetof (struct maitred_seating_shift, turn_times_count), &maitred_turn_time_layout},
+    {4, sizeof (uint32_t), offsetof (struct maitred_seating_shift, pacing), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_seating_shift_layout = {sizeof (struct maitred_seating_shift), 4, maitred_seating_shift_fields};
 MAITRE_FIELDS maitred_seating_fields[] = {
     {1, sizeof (struct maitred_turn_time), offsetof (struct maitred_seating, turn_times), offsetof (struct maitred_seating, turn_times_count), &maitred_turn_time_layout},
     {2, sizeof (uint32_t), offsetof (struct maitred_seating, pacing), MAITRE_ALONE, NULL},
+    {410, sizeof (struct maitred_seating_shift), offsetof (struct maitred_seating, shifts), offsetof (struct maitred_seating, shifts_count), &maitred_seating_shift_layout},
 };
-MAITRE_LAYOUT maitred_seating_layout = {sizeof (struct maitred_seating), 2, maitred_seating_fields};
+MAITRE_LAYOUT maitred_seating_layout = {sizeof (struct maitred_seating), 3, maitred_seating_fields};
 MAITRE_FIELDS maitred_menu_settings_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_menu_settings, sections), offsetof (struct maitred_menu_settings, sections_count), NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_menu_settings, handovers), MAITRE_ALONE, NULL},
@@ -1019,8 +1170,9 @@ MAITRE_FIELDS maitred_put_provider_request_fields[] = {
     {262, sizeof (const char *), offsetof (struct maitred_put_provider_request, language), MAITRE_ALONE, NULL},
     {263, sizeof (uint32_t), offsetof (struct maitred_put_provider_request, reminder_hours), offsetof (struct maitred_put_provider_request, has_reminder_hours), NULL},
     {330, sizeof (const char *), offsetof (struct maitred_put_provider_request, embed_origins), offsetof (struct maitred_put_provider_request, embed_origins_count), NULL},
+    {410, sizeof (enum maitred_zone_keep), offsetof (struct maitred_put_provider_request, bookings_keep), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_put_provider_request_layout = {sizeof (struct maitred_put_provider_request), 23, maitred_put_provider_request_fields};
+MAITRE_LAYOUT maitred_put_provider_request_layout = {sizeof (struct maitred_put_provider_request), 24, maitred_put_provider_request_fields};
 MAITRE_FIELDS maitred_policy_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_policy, customer_limit), offsetof (struct maitred_policy, has_customer_limit), NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_policy, hold_ttl_ms), MAITRE_ALONE, NULL},
@@ -1049,8 +1201,10 @@ MAITRE_FIELDS maitred_offer_price_fields[] = {
     {2, sizeof (uint32_t), offsetof (struct maitred_offer_price, first), offsetof (struct maitred_offer_price, has_first), NULL},
     {3, sizeof (uint32_t), offsetof (struct maitred_offer_price, last), offsetof (struct maitred_offer_price, has_last), NULL},
     {4, sizeof (uint32_t), offsetof (struct maitred_offer_price, days), MAITRE_ALONE, NULL},
+    {410, sizeof (uint32_t), offsetof (struct maitred_offer_price, from_minute), offsetof (struct maitred_offer_price, has_from_minute), NULL},
+    {411, sizeof (uint32_t), offsetof (struct maitred_offer_price, to_minute), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_offer_price_layout = {sizeof (struct maitred_offer_price), 4, maitred_offer_price_fields};
+MAITRE_LAYOUT maitred_offer_price_layout = {sizeof (struct maitred_offer_price), 6, maitred_offer_price_fields};
 MAITRE_FIELDS maitred_rate_plan_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_rate_plan, code), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_rate_plan, name), MAITRE_ALONE, NULL},
@@ -1060,8 +1214,9 @@ MAITRE_FIELDS maitred_rate_plan_fields[] = {
     {6, sizeof (uint64_t), offsetof (struct maitred_rate_plan, adult_minor), offsetof (struct maitred_rate_plan, has_adult_minor), NULL},
     {7, sizeof (const char *), offsetof (struct maitred_rate_plan, includes), offsetof (struct maitred_rate_plan, includes_count), NULL},
     {140, sizeof (struct maitred_sale_terms), offsetof (struct maitred_rate_plan, terms), MAITRE_POINTER, &maitred_sale_terms_layout},
+    {410, sizeof (const char *), offsetof (struct maitred_rate_plan, group), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_rate_plan_layout = {sizeof (struct maitred_rate_plan), 8, maitred_rate_plan_fields};
+MAITRE_LAYOUT maitred_rate_plan_layout = {sizeof (struct maitred_rate_plan), 9, maitred_rate_plan_fields};
 MAITRE_FIELDS maitred_child_band_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_child_band, max_age), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_child_band, price_minor), MAITRE_ALONE, NULL},
@@ -1093,6 +1248,30 @@ MAITRE_FIELDS maitred_dish_fields[] = {
     {5, sizeof (uint32_t), offsetof (struct maitred_dish, sold_out_day), offsetof (struct maitred_dish, has_sold_out_day), NULL},
 };
 MAITRE_LAYOUT maitred_dish_layout = {sizeof (struct maitred_dish), 5, maitred_dish_fields};
+MAITRE_FIELDS maitred_opening_period_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_opening_period, from_minute), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_opening_period, to_minute), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_opening_period_layout = {sizeof (struct maitred_opening_period), 2, maitred_opening_period_fields};
+MAITRE_FIELDS maitred_resource_use_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_resource_use, resources), offsetof (struct maitred_resource_use, resources_count), NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_resource_use, before_minutes), offsetof (struct maitred_resource_use, has_before_minutes), NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_resource_use, after_minutes), offsetof (struct maitred_resource_use, has_after_minutes), NULL},
+    {4, sizeof (struct maitred_opening_period), offsetof (struct maitred_resource_use, day_period), MAITRE_POINTER, &maitred_opening_period_layout},
+    {5, sizeof (struct maitred_weekly_period), offsetof (struct maitred_resource_use, sessions), offsetof (struct maitred_resource_use, sessions_count), &maitred_weekly_period_layout},
+};
+MAITRE_LAYOUT maitred_resource_use_layout = {sizeof (struct maitred_resource_use), 5, maitred_resource_use_fields};
+MAITRE_FIELDS maitred_group_rule_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_group_rule, group), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_group_rule, days_ahead), offsetof (struct maitred_group_rule, has_days_ahead), NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_group_rule, max_bookings), offsetof (struct maitred_group_rule, has_max_bookings), NULL},
+};
+MAITRE_LAYOUT maitred_group_rule_layout = {sizeof (struct maitred_group_rule), 3, maitred_group_rule_fields};
+MAITRE_FIELDS maitred_party_price_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_party_price, least_people), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_party_price, person_minor), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_party_price_layout = {sizeof (struct maitred_party_price), 2, maitred_party_price_fields};
 MAITRE_FIELDS maitred_put_offer_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_put_offer_request, offer), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_put_offer_request, provider), MAITRE_ALONE, NULL},
@@ -1123,8 +1302,11 @@ MAITRE_FIELDS maitred_put_offer_request_fields[] = {
     {140, sizeof (struct maitred_sale_terms), offsetof (struct maitred_put_offer_request, terms), MAITRE_POINTER, &maitred_sale_terms_layout},
     {150, sizeof (struct maitred_dish), offsetof (struct maitred_put_offer_request, dish), MAITRE_POINTER, &maitred_dish_layout},
     {165, sizeof (uint32_t), offsetof (struct maitred_put_offer_request, sale_days), MAITRE_ALONE, NULL},
+    {410, sizeof (struct maitred_resource_use), offsetof (struct maitred_put_offer_request, use), MAITRE_POINTER, &maitred_resource_use_layout},
+    {411, sizeof (struct maitred_group_rule), offsetof (struct maitred_put_offer_request, group_rules), offsetof (struct maitred_put_offer_request, group_rules_count), &maitred_group_rule_layout},
+    {413, sizeof (struct maitred_party_price), offsetof (struct maitred_put_offer_request, party_price), MAITRE_POINTER, &maitred_party_price_layout},
 };
-MAITRE_LAYOUT maitred_put_offer_request_layout = {sizeof (struct maitred_put_offer_request), 29, maitred_put_offer_request_fields};
+MAITRE_LAYOUT maitred_put_offer_request_layout = {sizeof (struct maitred_put_offer_request), 32, maitred_put_offer_request_fields};
 MAITRE_FIELDS maitred_set_offer_state_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_set_offer_state_request, offer), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_offer_state), offsetof (struct maitred_set_offer_state_request, state), MAITRE_ALONE, NULL},
@@ -1191,6 +1373,12 @@ MAITRE_FIELDS maitred_offer_warning_fields[] = {
     {2, sizeof (const char *), offsetof (struct maitred_offer_warning, message), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_offer_warning_layout = {sizeof (struct maitred_offer_warning), 2, maitred_offer_warning_fields};
+MAITRE_FIELDS maitred_offer_closure_fields[] = {
+    {1, sizeof (uint64_t), offsetof (struct maitred_offer_closure, starts_ms), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_offer_closure, ends_ms), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_offer_closure, reason), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_offer_closure_layout = {sizeof (struct maitred_offer_closure), 3, maitred_offer_closure_fields};
 MAITRE_FIELDS maitred_offer_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_offer, offer), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_offer, provider), MAITRE_ALONE, NULL},
@@ -1228,8 +1416,12 @@ MAITRE_FIELDS maitred_offer_fields[] = {
     {166, sizeof (struct maitred_offer_archive), offsetof (struct maitred_offer, archived), MAITRE_POINTER, &maitred_offer_archive_layout},
     {167, sizeof (struct maitred_photo), offsetof (struct maitred_offer, photos), offsetof (struct maitred_offer, photos_count), &maitred_photo_layout},
     {360, sizeof (struct maitred_offer_warning), offsetof (struct maitred_offer, warnings), offsetof (struct maitred_offer, warnings_count), &maitred_offer_warning_layout},
+    {410, sizeof (struct maitred_resource_use), offsetof (struct maitred_offer, use), MAITRE_POINTER, &maitred_resource_use_layout},
+    {411, sizeof (struct maitred_group_rule), offsetof (struct maitred_offer, group_rules), offsetof (struct maitred_offer, group_rules_count), &maitred_group_rule_layout},
+    {412, sizeof (struct maitred_offer_closure), offsetof (struct maitred_offer, closures), offsetof (struct maitred_offer, closures_count), &maitred_offer_closure_layout},
+    {413, sizeof (struct maitred_party_price), offsetof (struct maitred_offer, party_price), MAITRE_POINTER, &maitred_party_price_layout},
 };
-MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 36, maitred_offer_fields};
+MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 40, maitred_offer_fields};
 MAITRE_FIELDS maitred_catalog_get_reply_fields[] = {
     {1, sizeof (struct maitred_provider), offsetof (struct maitred_catalog_get_reply, provider), MAITRE_POINTER, &maitred_provider_layout},
     {2, sizeof (struct maitred_offer), offsetof (struct maitred_catalog_get_reply, offer), MAITRE_POINTER, &maitred_offer_layout},
@@ -1307,11 +1499,6 @@ MAITRE_FIELDS maitred_list_missing_members_reply_fields[] = {
     {1, sizeof (struct maitred_missing_member), offsetof (struct maitred_list_missing_members_reply, members), offsetof (struct maitred_list_missing_members_reply, members_count), &maitred_missing_member_layout},
 };
 MAITRE_LAYOUT maitred_list_missing_members_reply_layout = {sizeof (struct maitred_list_missing_members_reply), 1, maitred_list_missing_members_reply_fields};
-MAITRE_FIELDS maitred_opening_period_fields[] = {
-    {1, sizeof (uint32_t), offsetof (struct maitred_opening_period, from_minute), MAITRE_ALONE, NULL},
-    {2, sizeof (uint32_t), offsetof (struct maitred_opening_period, to_minute), MAITRE_ALONE, NULL},
-};
-MAITRE_LAYOUT maitred_opening_period_layout = {sizeof (struct maitred_opening_period), 2, maitred_opening_period_fields};
 MAITRE_FIELDS maitred_set_hours_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_set_hours_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_set_hours_request, first_day), MAITRE_ALONE, NULL},
@@ -1485,8 +1672,9 @@ MAITRE_FIELDS maitred_patch_provider_request_fields[] = {
     {262, sizeof (const char *), offsetof (struct maitred_patch_provider_request, language), MAITRE_ALONE, NULL},
     {263, sizeof (uint32_t), offsetof (struct maitred_patch_provider_request, reminder_hours), offsetof (struct maitred_patch_provider_request, has_reminder_hours), NULL},
     {330, sizeof (const char *), offsetof (struct maitred_patch_provider_request, embed_origins), offsetof (struct maitred_patch_provider_request, embed_origins_count), NULL},
+    {410, sizeof (enum maitred_zone_keep), offsetof (struct maitred_patch_provider_request, bookings_keep), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_patch_provider_request_layout = {sizeof (struct maitred_patch_provider_request), 23, maitred_patch_provider_request_fields};
+MAITRE_LAYOUT maitred_patch_provider_request_layout = {sizeof (struct maitred_patch_provider_request), 24, maitred_patch_provider_request_fields};
 MAITRE_FIELDS maitred_patch_offer_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_patch_offer_request, offer), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_patch_offer_request, provider), MAITRE_ALONE, NULL},
@@ -1517,8 +1705,11 @@ MAITRE_FIELDS maitred_patch_offer_request_fields[] = {
     {140, sizeof (struct maitred_sale_terms), offsetof (struct maitred_patch_offer_request, terms), MAITRE_POINTER, &maitred_sale_terms_layout},
     {150, sizeof (struct maitred_dish), offsetof (struct maitred_patch_offer_request, dish), MAITRE_POINTER, &maitred_dish_layout},
     {165, sizeof (uint32_t), offsetof (struct maitred_patch_offer_request, sale_days), MAITRE_ALONE, NULL},
+    {410, sizeof (struct maitred_resource_use), offsetof (struct maitred_patch_offer_request, use), MAITRE_POINTER, &maitred_resource_use_layout},
+    {411, sizeof (struct maitred_group_rule), offsetof (struct maitred_patch_offer_request, group_rules), offsetof (struct maitred_patch_offer_request, group_rules_count), &maitred_group_rule_layout},
+    {413, sizeof (struct maitred_party_price), offsetof (struct maitred_patch_offer_request, party_price), MAITRE_POINTER, &maitred_party_price_layout},
 };
-MAITRE_LAYOUT maitred_patch_offer_request_layout = {sizeof (struct maitred_patch_offer_request), 29, maitred_patch_offer_request_fields};
+MAITRE_LAYOUT maitred_patch_offer_request_layout = {sizeof (struct maitred_patch_offer_request), 32, maitred_patch_offer_request_fields};
 MAITRE_FIELDS maitred_set_short_name_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_set_short_name_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_set_short_name_request, short_name), MAITRE_ALONE, NULL},
@@ -1577,6 +1768,31 @@ MAITRE_FIELDS maitred_check_link_reply_fields[] = {
     {1, sizeof (struct maitred_link_maker), offsetof (struct maitred_check_link_reply, maker), MAITRE_POINTER, &maitred_link_maker_layout},
 };
 MAITRE_LAYOUT maitred_check_link_reply_layout = {sizeof (struct maitred_check_link_reply), 1, maitred_check_link_reply_fields};
+MAITRE_FIELDS maitred_closure_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_closure_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_closure_request, starts_ms), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_closure_request, ends_ms), MAITRE_ALONE, NULL},
+    {4, sizeof (struct maitre_id), offsetof (struct maitred_closure_request, offers), offsetof (struct maitred_closure_request, offers_count), NULL},
+    {5, sizeof (const char *), offsetof (struct maitred_closure_request, reason), MAITRE_ALONE, NULL},
+    {6, sizeof (bool), offsetof (struct maitred_closure_request, reopen), offsetof (struct maitred_closure_request, has_reopen), NULL},
+};
+MAITRE_LAYOUT maitred_closure_request_layout = {sizeof (struct maitred_closure_request), 6, maitred_closure_request_fields};
+MAITRE_FIELDS maitred_closure_booking_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_closure_booking, reservation), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_closure_booking, reference), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_closure_booking, guest), MAITRE_ALONE, NULL},
+    {4, sizeof (struct maitre_id), offsetof (struct maitred_closure_booking, offer), MAITRE_ALONE, NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_closure_booking, first), MAITRE_ALONE, NULL},
+    {6, sizeof (uint32_t), offsetof (struct maitred_closure_booking, count), MAITRE_ALONE, NULL},
+    {7, sizeof (enum maitred_closure_outcome), offsetof (struct maitred_closure_booking, outcome), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_closure_booking_layout = {sizeof (struct maitred_closure_booking), 7, maitred_closure_booking_fields};
+MAITRE_FIELDS maitred_closure_reply_fields[] = {
+    {1, sizeof (struct maitred_closure_booking), offsetof (struct maitred_closure_reply, bookings), offsetof (struct maitred_closure_reply, bookings_count), &maitred_closure_booking_layout},
+    {2, sizeof (uint64_t), offsetof (struct maitred_closure_reply, remaining), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_closure_reply, kept), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_closure_reply_layout = {sizeof (struct maitred_closure_reply), 3, maitred_closure_reply_fields};
 
 /* ---- calls */
 
@@ -1716,6 +1932,14 @@ MAITRED_CALL (maitred_catalog_restore_offer, "catalog.RestoreOffer", maitred_arc
 /* Checks that the maker of a webhook or of a calendar's export still has the right to it. If not, the answer is NO_LINK.
  * who: the provider's owner, operators; its desk for a calendar; touches: reads whether the link's maker still has the right to it */
 MAITRED_CALL (maitred_catalog_check_link, "catalog.CheckLink", maitred_check_link_request, maitred_check_link_reply)
+
+/* Closes offers for a period, and cancels their bookings without a fee. For the provider's front desk.
+ * who: the provider's desk, operators; touches: the closures of its offers, their bookings in that period */
+MAITRED_CALL (maitred_catalog_close, "catalog.Close", maitred_closure_request, maitred_closure_reply)
+
+/* Lists the bookings that a closure would affect.
+ * who: as catalog.Close; touches: nothing, it lists the bookings that catalog.Close would affect */
+MAITRED_CALL (maitred_catalog_preview_close, "catalog.PreviewClose", maitred_closure_request, maitred_closure_reply)
 
 #ifdef __cplusplus
 }

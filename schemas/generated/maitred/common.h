@@ -232,6 +232,8 @@ struct maitred_reserve_line {
     bool has_city_tax;
     bool city_tax; /* of an extra: it is not owed for nights that are not slept */
     uint32_t sum; /* optional; of a sum of earlier charges, and of each of these: the number of the first */
+    bool has_party_minor;
+    uint64_t party_minor; /* of an item: the part of unit_price_minor that is the offer's party_price */
 };
 
 /* The part of a reservation that is in another shard, as it was when it was booked. In that shard it is a separate
@@ -319,6 +321,8 @@ struct maitred_contact {
     const char *telephone; /* optional */
     const char *email; /* optional; the address for mails about the booking or order */
     const char *language; /* optional; the language of those mails, as a tag such as "en-GB" */
+    const char *venue; /* optional; where the provider is to come, such as the address of a wedding */
+    const char *start_time; /* optional; when the event begins, for a booking of whole days */
 };
 
 /* A key and a value that a program attaches to an object. Over HTTP, a list of them is one JSON object. */
@@ -596,6 +600,10 @@ struct maitred_reservation {
     bool has_alone;
     bool alone; /* stored only: of a part: the customer has given up everything else in the booking */
     uint32_t last_number; /* optional; stored only: the highest number of an item that it no longer has */
+    struct maitre_id series; /* optional; the series that it belongs to */
+    bool has_pay_later;
+    bool pay_later; /* a request that becomes a hold when it is approved, if it has a deposit */
+    struct maitre_id replaces; /* optional; it asks for other dates for this booking */
 };
 
 #define MAITRED_ORDER_STATE_PLACED MAITRE_ENUM (maitre_order_state, 1)
@@ -1175,6 +1183,20 @@ struct maitred_application {
     const char *answer; /* optional; from the operator who decided */
 };
 
+struct maitred_group_membership {
+    const char *group;
+    bool has_last_day;
+    uint32_t last_day; /* inclusive; absent: without end */
+};
+
+struct maitred_group_customer {
+    struct maitre_id provider;
+    struct maitre_id customer;
+    const char *login;
+    const struct maitred_group_membership *groups;
+    size_t groups_count;
+};
+
 /* From rules-2 on: member_key, an API key that acts by its memberships; gateway_key, one that is nobody, and says for which address it calls;
  * guest, who has no account, and proves by a key of his own who he is.
  * From rules-3 on: backup_key, an API key that only takes backups. */
@@ -1318,6 +1340,13 @@ static inline const char *maitred_reserve_mode_name (enum maitre_mode value)
     }
 }
 
+/* Why there is no table at the requested time: the refusal that a booking would get. */
+struct maitred_avail_obstacle {
+    uint32_t status; /* the gRPC status code */
+    const char *reason;
+    const char *message;
+};
+
 struct maitred_reserve_reply {
     struct maitre_id reservation;
     enum maitre_reserve_state state; /* coarse, for older programs: use the stage */
@@ -1419,6 +1448,8 @@ struct maitred_feed_event {
     bool has_new_email;
     bool new_email; /* with details_only: the reservation's contact has another e-mail address */
     enum maitred_payment_alert alert; /* optional; for payment events: why the provider should look at the payment */
+    bool has_with_series;
+    bool with_series; /* one call changed several bookings of a series, and this is not the earliest of them */
 };
 
 /* The right that a link came from: a membership of the provider, or the role operator or admin of an account or API key */
@@ -1557,8 +1588,9 @@ MAITRE_FIELDS maitred_reserve_line_fields[] = {
     {22, sizeof (uint64_t), offsetof (struct maitred_reserve_line, voided_ms), offsetof (struct maitred_reserve_line, has_voided_ms), NULL},
     {400, sizeof (bool), offsetof (struct maitred_reserve_line, city_tax), offsetof (struct maitred_reserve_line, has_city_tax), NULL},
     {401, sizeof (uint32_t), offsetof (struct maitred_reserve_line, sum), MAITRE_ALONE, NULL},
+    {410, sizeof (uint64_t), offsetof (struct maitred_reserve_line, party_minor), offsetof (struct maitred_reserve_line, has_party_minor), NULL},
 };
-MAITRE_LAYOUT maitred_reserve_line_layout = {sizeof (struct maitred_reserve_line), 24, maitred_reserve_line_fields};
+MAITRE_LAYOUT maitred_reserve_line_layout = {sizeof (struct maitred_reserve_line), 25, maitred_reserve_line_fields};
 MAITRE_FIELDS maitred_reservation_part_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation_part, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_reservation_part, attempt), MAITRE_ALONE, NULL},
@@ -1604,8 +1636,10 @@ MAITRE_FIELDS maitred_contact_fields[] = {
     {2, sizeof (const char *), offsetof (struct maitred_contact, telephone), MAITRE_ALONE, NULL},
     {3, sizeof (const char *), offsetof (struct maitred_contact, email), MAITRE_ALONE, NULL},
     {4, sizeof (const char *), offsetof (struct maitred_contact, language), MAITRE_ALONE, NULL},
+    {410, sizeof (const char *), offsetof (struct maitred_contact, venue), MAITRE_ALONE, NULL},
+    {411, sizeof (const char *), offsetof (struct maitred_contact, start_time), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_contact_layout = {sizeof (struct maitred_contact), 4, maitred_contact_fields};
+MAITRE_LAYOUT maitred_contact_layout = {sizeof (struct maitred_contact), 6, maitred_contact_fields};
 MAITRE_FIELDS maitred_metadata_entry_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_metadata_entry, key), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_metadata_entry, value), MAITRE_ALONE, NULL},
@@ -1790,8 +1824,11 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {401, sizeof (struct maitred_commitment), offsetof (struct maitred_reservation, commitments), offsetof (struct maitred_reservation, commitments_count), &maitred_commitment_layout},
     {402, sizeof (bool), offsetof (struct maitred_reservation, alone), offsetof (struct maitred_reservation, has_alone), NULL},
     {403, sizeof (uint32_t), offsetof (struct maitred_reservation, last_number), MAITRE_ALONE, NULL},
+    {410, sizeof (struct maitre_id), offsetof (struct maitred_reservation, series), MAITRE_ALONE, NULL},
+    {411, sizeof (bool), offsetof (struct maitred_reservation, pay_later), offsetof (struct maitred_reservation, has_pay_later), NULL},
+    {412, sizeof (struct maitre_id), offsetof (struct maitred_reservation, replaces), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 55, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 58, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},
@@ -2002,6 +2039,18 @@ MAITRE_FIELDS maitred_application_fields[] = {
     {8, sizeof (const char *), offsetof (struct maitred_application, answer), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_application_layout = {sizeof (struct maitred_application), 8, maitred_application_fields};
+MAITRE_FIELDS maitred_group_membership_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_group_membership, group), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_group_membership, last_day), offsetof (struct maitred_group_membership, has_last_day), NULL},
+};
+MAITRE_LAYOUT maitred_group_membership_layout = {sizeof (struct maitred_group_membership), 2, maitred_group_membership_fields};
+MAITRE_FIELDS maitred_group_customer_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_group_customer, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_group_customer, customer), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_group_customer, login), MAITRE_ALONE, NULL},
+    {4, sizeof (struct maitred_group_membership), offsetof (struct maitred_group_customer, groups), offsetof (struct maitred_group_customer, groups_count), &maitred_group_membership_layout},
+};
+MAITRE_LAYOUT maitred_group_customer_layout = {sizeof (struct maitred_group_customer), 4, maitred_group_customer_fields};
 MAITRE_FIELDS maitred_location_fields[] = {
     {1, sizeof (int64_t), offsetof (struct maitred_location, latitude_millionths), MAITRE_ALONE, NULL},
     {2, sizeof (int64_t), offsetof (struct maitred_location, longitude_millionths), MAITRE_ALONE, NULL},
@@ -2037,6 +2086,12 @@ MAITRE_FIELDS maitred_photo_fields[] = {
     {6, sizeof (const char *), offsetof (struct maitred_photo, caption), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_photo_layout = {sizeof (struct maitred_photo), 6, maitred_photo_fields};
+MAITRE_FIELDS maitred_avail_obstacle_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_avail_obstacle, status), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_avail_obstacle, reason), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_avail_obstacle, message), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_avail_obstacle_layout = {sizeof (struct maitred_avail_obstacle), 3, maitred_avail_obstacle_fields};
 MAITRE_FIELDS maitred_reserve_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_reply, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_reserve_state), offsetof (struct maitred_reserve_reply, state), MAITRE_ALONE, NULL},
@@ -2082,8 +2137,9 @@ MAITRE_FIELDS maitred_feed_event_fields[] = {
     {261, sizeof (bool), offsetof (struct maitred_feed_event, same_items), offsetof (struct maitred_feed_event, has_same_items), NULL},
     {375, sizeof (bool), offsetof (struct maitred_feed_event, new_email), offsetof (struct maitred_feed_event, has_new_email), NULL},
     {376, sizeof (enum maitred_payment_alert), offsetof (struct maitred_feed_event, alert), MAITRE_ALONE, NULL},
+    {410, sizeof (bool), offsetof (struct maitred_feed_event, with_series), offsetof (struct maitred_feed_event, has_with_series), NULL},
 };
-MAITRE_LAYOUT maitred_feed_event_layout = {sizeof (struct maitred_feed_event), 23, maitred_feed_event_fields};
+MAITRE_LAYOUT maitred_feed_event_layout = {sizeof (struct maitred_feed_event), 24, maitred_feed_event_fields};
 MAITRE_FIELDS maitred_link_maker_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_link_maker, who), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_link_right), offsetof (struct maitred_link_maker, right), MAITRE_ALONE, NULL},

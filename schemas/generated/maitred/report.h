@@ -58,6 +58,8 @@ struct maitred_report_covers_row {
     uint64_t parties_without_size; /* those of the parties that gave no number of guests, and add no covers */
     uint64_t no_shows; /* parties that did not come */
     uint64_t no_show_covers; /* their guests */
+    bool has_minutes;
+    uint64_t minutes; /* the time booked, times the quantity, without no-shows. A night or day counts as 24 hours */
 };
 
 struct maitred_report_covers_reply {
@@ -182,8 +184,9 @@ MAITRE_FIELDS maitred_report_covers_row_fields[] = {
     {6, sizeof (uint64_t), offsetof (struct maitred_report_covers_row, parties_without_size), MAITRE_ALONE, NULL},
     {7, sizeof (uint64_t), offsetof (struct maitred_report_covers_row, no_shows), MAITRE_ALONE, NULL},
     {8, sizeof (uint64_t), offsetof (struct maitred_report_covers_row, no_show_covers), MAITRE_ALONE, NULL},
+    {410, sizeof (uint64_t), offsetof (struct maitred_report_covers_row, minutes), offsetof (struct maitred_report_covers_row, has_minutes), NULL},
 };
-MAITRE_LAYOUT maitred_report_covers_row_layout = {sizeof (struct maitred_report_covers_row), 8, maitred_report_covers_row_fields};
+MAITRE_LAYOUT maitred_report_covers_row_layout = {sizeof (struct maitred_report_covers_row), 9, maitred_report_covers_row_fields};
 MAITRE_FIELDS maitred_report_covers_reply_fields[] = {
     {1, sizeof (struct maitred_report_covers_row), offsetof (struct maitred_report_covers_reply, days), offsetof (struct maitred_report_covers_reply, days_count), &maitred_report_covers_row_layout},
     {2, sizeof (struct maitred_report_covers_row), offsetof (struct maitred_report_covers_reply, totals), offsetof (struct maitred_report_covers_reply, totals_count), &maitred_report_covers_row_layout},

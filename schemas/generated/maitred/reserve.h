@@ -29,6 +29,10 @@ struct maitred_reserve_create_request {
     bool imported; /* it comes from another system, and no mail is to be sent about it. Only the provider's staff set it, with the mode book */
     bool has_agreed_total_minor;
     uint64_t agreed_total_minor; /* the agreed price of all units and nights of the only item, without extras. Only the provider's staff set it, with the mode book */
+    const char *unit; /* optional; the court or other unit to have, for one item with the quantity 1. Only the desk chooses rooms and tables */
+    bool has_pay_later;
+    bool pay_later; /* with the mode request: providers approve before their deposits are paid. It then becomes a hold, to be paid and confirmed */
+    struct maitre_id replaces; /* optional; with the mode request: the booking that is to move to these items. Once approved it becomes a hold, and reserve.Move of that booking takes it over */
 };
 
 struct maitred_reserve_confirm_request {
@@ -72,6 +76,7 @@ struct maitred_reserve_move_request {
     const char *promotion_code; /* optional; adds a code of the first item's provider to a hold. A code that the reservation has stays */
     bool has_guests_wish;
     bool guests_wish; /* for the desk of one of several providers: the guest has asked for this, so the fee applies */
+    const char *unit; /* optional; the court or other unit to have, for one item with the quantity 1. Only the desk chooses rooms and tables */
 };
 
 struct maitred_reserve_get_request {
@@ -305,8 +310,11 @@ MAITRE_FIELDS maitred_reserve_create_request_fields[] = {
     {120, sizeof (const char *), offsetof (struct maitred_reserve_create_request, promotion_code), MAITRE_ALONE, NULL},
     {275, sizeof (bool), offsetof (struct maitred_reserve_create_request, imported), offsetof (struct maitred_reserve_create_request, has_imported), NULL},
     {276, sizeof (uint64_t), offsetof (struct maitred_reserve_create_request, agreed_total_minor), offsetof (struct maitred_reserve_create_request, has_agreed_total_minor), NULL},
+    {410, sizeof (const char *), offsetof (struct maitred_reserve_create_request, unit), MAITRE_ALONE, NULL},
+    {411, sizeof (bool), offsetof (struct maitred_reserve_create_request, pay_later), offsetof (struct maitred_reserve_create_request, has_pay_later), NULL},
+    {412, sizeof (struct maitre_id), offsetof (struct maitred_reserve_create_request, replaces), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_reserve_create_request_layout = {sizeof (struct maitred_reserve_create_request), 14, maitred_reserve_create_request_fields};
+MAITRE_LAYOUT maitred_reserve_create_request_layout = {sizeof (struct maitred_reserve_create_request), 17, maitred_reserve_create_request_fields};
 MAITRE_FIELDS maitred_reserve_confirm_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_confirm_request, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_reserve_item), offsetof (struct maitred_reserve_confirm_request, items), offsetof (struct maitred_reserve_confirm_request, items_count), &maitred_reserve_item_layout},
@@ -335,8 +343,9 @@ MAITRE_FIELDS maitred_reserve_move_request_fields[] = {
     {66, sizeof (uint64_t), offsetof (struct maitred_reserve_move_request, expected_fee_minor), offsetof (struct maitred_reserve_move_request, has_expected_fee_minor), NULL},
     {120, sizeof (const char *), offsetof (struct maitred_reserve_move_request, promotion_code), MAITRE_ALONE, NULL},
     {400, sizeof (bool), offsetof (struct maitred_reserve_move_request, guests_wish), offsetof (struct maitred_reserve_move_request, has_guests_wish), NULL},
+    {410, sizeof (const char *), offsetof (struct maitred_reserve_move_request, unit), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_reserve_move_request_layout = {sizeof (struct maitred_reserve_move_request), 8, maitred_reserve_move_request_fields};
+MAITRE_LAYOUT maitred_reserve_move_request_layout = {sizeof (struct maitred_reserve_move_request), 9, maitred_reserve_move_request_fields};
 MAITRE_FIELDS maitred_reserve_get_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_get_request, reservation), MAITRE_ALONE, NULL},
 };

@@ -62,6 +62,7 @@ struct maitred_covers_quarter {
     uint64_t at_ms; /* when the quarter hour begins */
     uint64_t arriving; /* the guests whose stay begins in it */
     uint64_t seated; /* the guests who have a table during some of it */
+    uint32_t pacing; /* optional; the limit for this quarter hour */
 };
 
 /* Holds count. No-shows do not, and a party that has left is no longer seated. */
@@ -121,8 +122,9 @@ MAITRE_FIELDS maitred_covers_quarter_fields[] = {
     {1, sizeof (uint64_t), offsetof (struct maitred_covers_quarter, at_ms), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_covers_quarter, arriving), MAITRE_ALONE, NULL},
     {3, sizeof (uint64_t), offsetof (struct maitred_covers_quarter, seated), MAITRE_ALONE, NULL},
+    {410, sizeof (uint32_t), offsetof (struct maitred_covers_quarter, pacing), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_covers_quarter_layout = {sizeof (struct maitred_covers_quarter), 3, maitred_covers_quarter_fields};
+MAITRE_LAYOUT maitred_covers_quarter_layout = {sizeof (struct maitred_covers_quarter), 4, maitred_covers_quarter_fields};
 MAITRE_FIELDS maitred_tables_covers_reply_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_tables_covers_reply, day), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_tables_covers_reply, covers), MAITRE_ALONE, NULL},

@@ -66,6 +66,9 @@ struct maitred_txn_prepare_request {
     bool reinstates; /* the present part is cancelled, and is to be confirmed again as it was */
     bool has_returns;
     bool returns; /* the present part has left the booking with a fee, and is to have these items */
+    bool has_pay_later;
+    bool pay_later; /* as in reserve.Create */
+    struct maitre_id replaces; /* optional; as in reserve.Create */
 };
 
 struct maitred_txn_prepare_reply {
@@ -162,8 +165,10 @@ MAITRE_FIELDS maitred_txn_prepare_request_fields[] = {
     {140, sizeof (bool), offsetof (struct maitred_txn_prepare_request, confirms), offsetof (struct maitred_txn_prepare_request, has_confirms), NULL},
     {400, sizeof (bool), offsetof (struct maitred_txn_prepare_request, reinstates), offsetof (struct maitred_txn_prepare_request, has_reinstates), NULL},
     {401, sizeof (bool), offsetof (struct maitred_txn_prepare_request, returns), offsetof (struct maitred_txn_prepare_request, has_returns), NULL},
+    {410, sizeof (bool), offsetof (struct maitred_txn_prepare_request, pay_later), offsetof (struct maitred_txn_prepare_request, has_pay_later), NULL},
+    {411, sizeof (struct maitre_id), offsetof (struct maitred_txn_prepare_request, replaces), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_txn_prepare_request_layout = {sizeof (struct maitred_txn_prepare_request), 16, maitred_txn_prepare_request_fields};
+MAITRE_LAYOUT maitred_txn_prepare_request_layout = {sizeof (struct maitred_txn_prepare_request), 18, maitred_txn_prepare_request_fields};
 MAITRE_FIELDS maitred_txn_prepare_reply_fields[] = {
     {1, sizeof (struct maitred_reservation_part), offsetof (struct maitred_txn_prepare_reply, part), MAITRE_ALONE, &maitred_reservation_part_layout},
 };
