@@ -3,6 +3,7 @@
  *
  *   catalog.AddMembers            each login is a user's; otherwise whoever registers it later would be a member
  *                                 a login that a deleted user had before has another id now, which goes into login_users
+ *   groups.Add                    the same
  *   message.Start, AddPeople      the same; otherwise that person would read the messages
  *   auth.CreateApiKey             the id names nothing else; otherwise the key would act as that user or provider
  *   auth.DeleteUser               the account's application to open a business is deleted first, in the system shard
@@ -188,12 +189,14 @@ static void add_questions (struct lookup *lookup, const struct call *call, struc
         struct check_link_request link;
         struct calendar_export_request export;
         struct add_members_request members;
+        struct groups_add_request group;
         struct start_conversation_request start;
         struct add_people_request people;
         struct set_short_name_request set_name;
         struct release_short_name_request release_name;
         struct open_provider_request opening;
         struct reserve_create_request reservation;
+        struct series_create_request series;
         struct order_place_request order;
     } request;
     arena_reset (arena);
@@ -225,6 +228,14 @@ static void add_questions (struct lookup *lookup, const struct call *call, struc
     case METHOD_NUMBER_CATALOG_ADD_MEMBERS:
         for (size_t i = 0; i < request.members.members_count; i++)
             add_login (lookup, request.members.members[i].has_login, request.members.members[i].login);
+        break;
+    case METHOD_NUMBER_GROUPS_ADD:
+        for (size_t i = 0; i < request.group.logins_count; i++)
+            add_login (lookup, true, request.group.logins[i]);
+        break;
+    case METHOD_NUMBER_SERIES_CREATE:
+        add_customer (
+            lookup, call, request.series.has_customer ? request.series.customer : call->principal.id, core->rules);
         break;
     case METHOD_NUMBER_MESSAGE_START:
         for (size_t i = 0; i < request.start.people_count; i++)
@@ -270,10 +281,12 @@ static bool needs_lookup (const struct calls *calls, const struct call *call)
         return caller->kind == PRINCIPAL_KIND_USER && (caller->roles & ROLE_CUSTOMER) != 0 &&
                (caller->roles & (ROLE_STAFF | ROLE_OPERATOR | ROLE_ADMIN)) == 0;
     case METHOD_NUMBER_CATALOG_ADD_MEMBERS:
+    case METHOD_NUMBER_GROUPS_ADD:
     case METHOD_NUMBER_MESSAGE_START:
     case METHOD_NUMBER_MESSAGE_ADD_PEOPLE:
         return caller->kind != PRINCIPAL_KIND_ANONYMOUS && caller->kind != PRINCIPAL_KIND_GUEST;
     case METHOD_NUMBER_RESERVE_CREATE:
+    case METHOD_NUMBER_SERIES_CREATE:
     case METHOD_NUMBER_RESERVE_QUOTE:
     case METHOD_NUMBER_ORDER_PLACE:
         /* A key for all providers names a customer in every booking, and is trusted: it does not pay for a second shard. */
@@ -395,6 +408,7 @@ static uint8_t *add_profile (struct arena *arena, const struct call *call, const
 {
     union {
         struct reserve_create_request reservation;
+        struct series_create_request series;
         struct order_place_request order;
     } request;
     struct get_contact_reply reply;
@@ -410,6 +424,9 @@ static uint8_t *add_profile (struct arena *arena, const struct call *call, const
     if (call->method->number == METHOD_NUMBER_RESERVE_CREATE) {
         request.reservation.has_contact_defaults = true;
         request.reservation.contact_defaults = *contact;
+    } else if (call->method->number == METHOD_NUMBER_SERIES_CREATE) {
+        request.series.has_contact_defaults = true;
+        request.series.contact_defaults = *contact;
     } else {
         request.order.has_contact_defaults = true;
         request.order.contact_defaults = *contact;
@@ -427,6 +444,7 @@ static uint8_t *add_login_users (struct arena *arena, const struct call *call, s
 {
     union {
         struct add_members_request members;
+        struct groups_add_request group;
         struct start_conversation_request start;
         struct add_people_request people;
     } request;
@@ -439,6 +457,10 @@ static uint8_t *add_login_users (struct arena *arena, const struct call *call, s
         request.members.has_login_users = true;
         request.members.login_users = lookup->login_users;
         request.members.login_users_count = lookup->login_users_count;
+    } else if (call->method->number == METHOD_NUMBER_GROUPS_ADD) {
+        request.group.has_login_users = true;
+        request.group.login_users = lookup->login_users;
+        request.group.login_users_count = lookup->login_users_count;
     } else if (call->method->number == METHOD_NUMBER_MESSAGE_START) {
         request.start.has_login_users = true;
         request.start.login_users = lookup->login_users;

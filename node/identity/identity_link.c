@@ -45,6 +45,10 @@ static const struct id *find_booking (const struct method *method, const void *r
     case METHOD_NUMBER_RESERVE_MOVE:
     case METHOD_NUMBER_RESERVE_QUOTE_MOVE:
         return &((const struct reserve_move_request *) request)->reservation;
+    case METHOD_NUMBER_AVAIL_FIND_TABLE:
+        return &((const struct avail_find_table_request *) request)->reservation;
+    case METHOD_NUMBER_AVAIL_GRID:
+        return &((const struct avail_grid_request *) request)->reservation;
     case METHOD_NUMBER_ORDER_GET:
         return &((const struct order_get_request *) request)->order;
     case METHOD_NUMBER_ORDER_ADVANCE:

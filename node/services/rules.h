@@ -19,7 +19,8 @@
  *   - webhooks and calendars store their maker (base/link.h)
  *   - waiting lists are served, and existing stays get their first units, in steps
  *   - reservations store stays and commitments, and bookings a folio (client/manual/rules/money.md)
- *   - a part in another shard can be reinstated */
+ *   - a part in another shard can be reinstated
+ *   - resources, buffers, schedules, closures, series and customer groups */
 #define RULES_4 4
 
 #define RULES_NEWEST RULES_4

@@ -7,6 +7,7 @@
 #ifndef MAITRED_NODE_SERVICES_BASE_ITEM_H
 #define MAITRED_NODE_SERVICES_BASE_ITEM_H
 
+#include "node/services/base/amount.h"
 #include "schemas/generated/reserve.h"
 
 static inline uint32_t reserve_item_count (const struct reserve_item *item)
@@ -48,6 +49,20 @@ static inline struct reserve_item reserve_item_copy (const struct reserve_item *
     item.has_number = true;
     item.number = reserve_item_number (items, i);
     return item;
+}
+
+/* Of one of its items: the number of buckets, from the first on, that it still takes from the inventory. */
+static inline uint32_t reserve_item_taken (const struct reservation *reservation, const struct reserve_item *item)
+{
+    uint64_t end = reserve_item_end (item),
+             number = reserve_item_number (reservation->items, (size_t) (item - reservation->items));
+    for (size_t i = 0; i < reservation->freed_count; i++) {
+        const struct reserve_item *freed = &reservation->freed[i];
+        if (reserve_item_end (freed) > item->first && id_equal (&freed->offer, &item->offer) &&
+            (!freed->has_number || freed->number == number))
+            end = amount_min (end, freed->first);
+    }
+    return (uint32_t) amount_less (end, item->first);
 }
 
 #endif

@@ -44,20 +44,27 @@ enum table {
     TABLE_COUNTER_HOLD,         /* offer, expires u64, reservation   empty; the holds on one counter */
     TABLE_COUNTER_WAITING = 40, /* offer, came u64, reservation what he wants: counter_waiting.c */
     TABLE_COUNTER_FREED, /* offer                        empty, or who is asked next; it has room: reserve/waiting.c */
-    TABLE_CUSTOMER_HOLD = 44,   /* customer, reservation        empty; held or waiting: reserve_limit.h */
-    TABLE_GUEST_ITEM = 45,      /* offer, last bucket u32, reservation, item u32   packed: reserve_guest.c */
-    TABLE_ORDER = 48,           /* order                        order */
-    TABLE_CUSTOMER_ORDER,       /* customer, order              empty */
-    TABLE_PROVIDER_ORDER,       /* provider, order              empty */
-    TABLE_COURIER_ORDER,        /* courier, order               empty */
-    TABLE_ORDER_DUE,            /* accept by u64, order         empty; orders that expire unless accepted */
-    TABLE_GUEST_ORDER,          /* provider, order              empty; placed without an account */
-    TABLE_ORDER_NUMBER = 177,   /* provider, day u32, number u32   the order's id */
-    TABLE_ORDER_OPEN,           /* provider, due u64, order     empty; numbered orders that are not finished */
-    TABLE_DISH_DAY,             /* offer, day u32               portions taken of the daily stock, u64 */
-    TABLE_DISH_POSITION,        /* offer                        its section and position, packed: dish.h */
-    TABLE_ARRIVAL = 160,        /* provider, quarter hour u64, reservation, item u32   guests u64: seating.h */
-    TABLE_COMBINATIONS,         /* provider                     joined-list: units_join.h */
+    TABLE_CUSTOMER_HOLD = 44,  /* customer, reservation        empty; held or waiting: reserve_limit.h */
+    TABLE_GUEST_ITEM = 45,     /* offer, last bucket u32, reservation, item u32   packed: reserve_guest.c */
+    TABLE_ORDER = 48,          /* order                        order */
+    TABLE_CUSTOMER_ORDER,      /* customer, order              empty */
+    TABLE_PROVIDER_ORDER,      /* provider, order              empty */
+    TABLE_COURIER_ORDER,       /* courier, order               empty */
+    TABLE_ORDER_DUE,           /* accept by u64, order         empty; orders that expire unless accepted */
+    TABLE_GUEST_ORDER,         /* provider, order              empty; placed without an account */
+    TABLE_ORDER_NUMBER = 177,  /* provider, day u32, number u32   the order's id */
+    TABLE_ORDER_OPEN,          /* provider, due u64, order     empty; numbered orders that are not finished */
+    TABLE_DISH_DAY,            /* offer, day u32               portions taken of the daily stock, u64 */
+    TABLE_DISH_POSITION,       /* offer                        its section and position, packed: dish.h */
+    TABLE_ARRIVAL = 160,       /* provider, quarter hour u64, reservation, item u32   guests u64: seating.h */
+    TABLE_COMBINATIONS,        /* provider                     joined-list: units_join.h */
+    TABLE_RESOURCE_USERS = 56, /* provider                      resource-users: resource.h */
+    TABLE_RESOURCE_ITEM,       /* offer, last bucket u32, first bucket u32, reservation  empty */
+    TABLE_RESOURCE_BOOKING,    /* reservation                   its keys in TABLE_RESOURCE_ITEM */
+    TABLE_GROUP_CUSTOMER,      /* provider, customer            group-customer */
+    TABLE_SERIES,              /* series                        series-record */
+    TABLE_CHANGE_REQUEST,      /* booking, reservation          empty: reserve_change_request.h */
+
     TABLE_METADATA = 200,       /* object, party                metadata-record */
     TABLE_CONTACT_DAYS,         /* provider                     its contact_days, u32 */
     TABLE_CONTACT_DUE,          /* due u64, id, job u8          empty, or how far a scan is: contact_retention.c */

@@ -32,6 +32,7 @@
 struct service_meta; /* outcomes.h */
 struct offer_head;   /* stock/offer.h */
 struct units_wish;   /* units/units_join.h */
+struct usage;        /* stock/usage.h */
 struct reserve_line;
 
 /* The offers of which a command has freed some nights. Portals take the nights of further ones at their next fetch. */
@@ -62,6 +63,10 @@ struct service_call {
     const struct reserve_line *charge;  /* that the call has voided within a sum of charges; or NULL */
     struct offer_head *recent_head;     /* the last one loaded, shared by copies of the call; NULL: none is kept */
     struct freed_offers *freed;         /* shared by copies of the call; NULL in a read */
+    struct usage *usage;                /* the last one summed, in a read that asks many times; otherwise NULL */
+    const struct id *series;            /* that the call makes or changes; or NULL */
+    const struct id *follower;          /* a booking that changes together with an earlier one of its series; or NULL */
+    bool is_approved;                   /* the providers have approved what this move adds */
     uint64_t waiting_work;              /* spent on waiting lists so far: reserve/waiting.h */
     bool is_trial;                      /* its writes are discarded */
     bool for_portal; /* it books what a portal has sold already, so it does not wait for a waiting list */

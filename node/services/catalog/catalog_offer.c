@@ -7,7 +7,9 @@
 #include "node/services/base/rights.h"
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/catalog/catalog_seating.h"
+#include "node/services/catalog/catalog_use.h"
 #include "node/services/inventory/stock/calendar.h"
+#include "node/services/inventory/stock/price.h"
 #include "node/services/inventory/units/units.h"
 #include "node/services/pricing/pricing.h"
 #include "schemas/runtime/assert.h"
@@ -53,6 +55,11 @@ static void make_offer (struct service_call *call, const struct put_offer_reques
         .tax_rate = request->tax_rate,
         .has_terms = request->has_terms,
         .terms = request->terms,
+        .has_use = request->has_use,
+        .use = request->has_use ? request->use : (struct resource_use){0},
+        .has_group_rules = request->group_rules_count > 0,
+        .group_rules = request->group_rules,
+        .group_rules_count = request->group_rules_count,
         .version = (present != NULL ? present->version : 0) + 1,
         .updated_ms = call->time_ms,
     };
@@ -73,6 +80,11 @@ static void make_offer (struct service_call *call, const struct put_offer_reques
     offer->slot_minutes = request->has_slot_minutes ? request->slot_minutes : 0;
     bool same_range = same_kind && present->slot_minutes == offer->slot_minutes &&
                       present->first_bucket == offer->first_bucket && present->last_bucket == offer->last_bucket;
+    if (present != NULL && zone_bucket_s (offer->bucket_kind, offer->slot_minutes) > 0) {
+        offer->has_closures = present->has_closures;
+        offer->closures = present->closures;
+        offer->closures_count = present->closures_count;
+    }
     calendar_keep_past (call, offer, same_range ? present : NULL);
     maitre_assert (offer->version > (present != NULL ? present->version : 0));
 }
@@ -113,6 +125,16 @@ static bool check_prices (struct service_call *call, const struct put_offer_requ
     bool dated = zone_bucket_s (offer->bucket_kind, offer->slot_minutes) > 0;
     for (size_t i = 0; i < request->prices_count; i++) {
         const struct offer_price *price = &request->prices[i];
+        struct weekly_period period = price_period (price);
+        if ((price->has_from_minute || price->has_to_minute) &&
+            !(price->has_from_minute && schedule_is_valid (&period) && dated &&
+                offer->bucket_kind != BUCKET_KIND_NIGHT)) {
+            service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
+                "a price by the time of day is for hours and slots, and must end after it begins, within a day; "
+                "correct it",
+                "prices");
+            return false;
+        }
         if ((!price->has_first || !price->has_last || price->first <= price->last) && (!price->has_days || dated))
             continue;
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
@@ -304,6 +326,9 @@ void catalog_offer_replace (struct service_call *call, const struct put_offer_re
     struct catalog_seating seating = {0};
     if (!catalog_seating_plan_offer (call, &offer, exists ? &present : NULL, &seating))
         return;
+    struct catalog_use use = {0};
+    if (!catalog_use_plan (call, &offer, exists ? &present : NULL, &use))
+        return;
     struct contact_metadata metadata = {0};
     if (!plan_metadata (call, request, &metadata))
         return;
@@ -313,6 +338,7 @@ void catalog_offer_replace (struct service_call *call, const struct put_offer_re
     maitre_assert (!offer.has_quota || !id_equal (&offer.quota, &offer.offer));
     catalog_offer_store (call, &offer);
     catalog_seating_commit (call, &seating);
+    catalog_use_commit (call, &offer, &use);
     struct key key = key_pair (TABLE_PROVIDER_OFFER, &offer.provider, &offer.offer);
     if (!exists)
         service_mark (call, &key);

@@ -327,7 +327,7 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
         .has_members = exists && present.has_members,
         .members = exists ? present.members : 0,
     };
-    if (!put_mail (call, request, &provider))
+    if (!put_mail (call, request, &provider) || (exists && !catalog_zone_change (call, request, &present)))
         return;
     provider.has_zone = request->has_zone;
     provider.zone = request->zone;

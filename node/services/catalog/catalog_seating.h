@@ -6,15 +6,15 @@
 #define MAITRED_NODE_SERVICES_CATALOG_CATALOG_SEATING_H
 
 #include "node/services/catalog/catalog.h"
+#include "node/services/booking/lookup/reserve_lookup.h"
 
 #define CATALOG_SEATING_RESERVATIONS_MAX 20000 /* current and future reservations that one change counts again */
 
 /* What is left to do once the change is stored. It begins zeroed. */
 struct catalog_seating {
     struct id provider;
-    struct id *reservations; /* their arrivals are counted again */
-    size_t count;
-    bool wakes; /* the waiting lists try again */
+    struct reserve_ids coming; /* whose arrivals are counted again */
+    bool wakes;                /* the waiting lists try again */
 };
 
 /* Check a change. `present` is the stored record, or NULL. False after refusing. */

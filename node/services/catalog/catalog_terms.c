@@ -56,6 +56,11 @@ bool catalog_terms_check (struct service_call *call, const struct offer *offer)
     for (size_t i = 0; i < offer->rate_plans_count; i++)
         if (offer->rate_plans[i].has_terms && !check_terms (call, &offer->rate_plans[i].terms, dated, "rate_plans"))
             return false;
+    if (offer->has_group_rules && (!dated || offer->kind == OFFER_KIND_DISH)) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
+            "only what is booked by the night, hour or timed slot has rules for groups; leave them out", "group_rules");
+        return false;
+    }
     if (!offer->has_policy)
         return true;
     if (!dated && (policy->has_max_stay || policy->has_min_notice_minutes || policy->has_max_notice_days))

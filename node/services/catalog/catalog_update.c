@@ -87,6 +87,8 @@ static bool check_new_currency (
         field = "prices";
     else if (!given->has_options && has_option_price (whole))
         field = "options";
+    else if (!given->has_party_price && whole->has_party_price)
+        field = "party_price";
     else if (!(given->has_policy && given->policy.has_cancel_fee_minor) && whole->has_policy &&
              whole->policy.has_cancel_fee_minor && whole->policy.cancel_fee_minor > 0)
         field = "policy.cancel_fee_minor";

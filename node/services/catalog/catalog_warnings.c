@@ -2,6 +2,7 @@
 #include "node/services/catalog/catalog.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/inventory/resource/resource.h"
 
 static bool charges (const struct sale_terms *terms)
 {
@@ -17,7 +18,8 @@ static bool is_free (const struct offer *offer)
     for (size_t i = 0; i < offer->prices_count; i++)
         if (offer->prices[i].price_minor > 0)
             return false;
-    return offer->price_minor == 0 && !offer->has_set_days && !offer->has_occupancy && offer->extras_count == 0;
+    return offer->price_minor == 0 && !offer->has_set_days && !offer->has_occupancy && !offer->has_party_price &&
+           offer->extras_count == 0;
 }
 
 static bool has_idle_terms (const struct offer *offer)
@@ -38,6 +40,32 @@ static bool misses_opening_hours (struct service_call *call, const struct offer 
            catalog_provider_load (call, &offer->provider, &provider) && provider.opening.times_count > 0;
 }
 
+static bool is_booked_by_time (const struct offer_head *head)
+{
+    return calendar_bucket_s (head) > 0 && head->state != OFFER_STATE_CLOSED &&
+           (head->kind == OFFER_KIND_BAND || head->kind == OFFER_KIND_HALL);
+}
+
+static enum service_row find_sibling (struct service_call *call, void *argument, const struct id *id)
+{
+    const struct offer_head *own = argument, head = offer_head_of (call, id);
+    return is_booked_by_time (&head) && !id_equal (id, &own->offer) && !id_equal (&head.quota, &own->offer)
+               ? SERVICE_ROW_FULL
+               : SERVICE_ROW_SKIPPED;
+}
+
+/* An offer that names a resource has been thought about, even if no other takes it. */
+static bool shares_no_calendar (struct service_call *call, const struct offer *offer)
+{
+    struct key siblings = key_entity (TABLE_PROVIDER_OFFER, &offer->provider);
+    struct offer_head head;
+    offer_head_make (offer, &head);
+    return is_booked_by_time (&head) && !offer->has_quota && offer->use.resources_count == 0 &&
+           rights_may (call, &offer->provider, RIGHT_MANAGE) &&
+           resources_open (call, &head, &(struct resource_use){0}) == NULL &&
+           service_list (call, &(struct service_page){.limit = 1}, &siblings, false, find_sibling, &head).len > 0;
+}
+
 static void warn (struct offer *offer, const char *field, const char *message)
 {
     offer->has_warnings = true;
@@ -48,13 +76,18 @@ static void warn (struct offer *offer, const char *field, const char *message)
 void catalog_warnings_show (struct service_call *call, struct offer *offer)
 {
     bool idle_terms = has_idle_terms (offer), always_open = misses_opening_hours (call, offer);
-    if ((!idle_terms && !always_open) || !rights_may (call, &offer->provider, RIGHT_MANAGE))
+    bool apart = shares_no_calendar (call, offer);
+    if ((!idle_terms && !always_open && !apart) || !rights_may (call, &offer->provider, RIGHT_MANAGE))
         return;
     offer->warnings = service_alloc (call, OFFER_WARNINGS_COUNT_MAX * sizeof *offer->warnings);
     if (idle_terms)
         warn (offer, "terms",
             "this offer costs nothing, and a deposit or fee is never more than the price, so guests pay none; give "
             "the offer a price, or remove them");
+    if (apart)
+        warn (offer, "use",
+            "this offer shares no calendar with your others, so they can all be booked for the same time; give offers "
+            "of the same band or hall the same resource");
     if (always_open)
         warn (offer, "policy.opening_hours",
             "guests can book this offer outside your weekly opening hours; choose whether it follows the opening "

@@ -1,5 +1,6 @@
 /* services_check: one line per service, and the frame around them. */
 #include "node/services/pricing/promotion.h"
+#include "node/services/inventory/resource/resource.h"
 #include "node/services/services.h"
 
 #include "node/services/accounts/auth/auth.h"
@@ -30,9 +31,9 @@
 
 static service_recount *const parts[] = {outcomes_recount, outcomes_keys_recount, auth_recount, members_recount,
     catalog_recount, photo_recount, short_name_recount, signup_recount, contact_retention_recount, reserve_recount,
-    units_recount, portal_recount, tables_recount, promotion_recount, txn_recount, order_recount, money_recount,
-    pay_recount, invoice_recount, receipt_recount, message_recount, events_recount, places_recount, work_recount,
-    menu_recount, address_recount};
+    units_recount, resource_recount, portal_recount, tables_recount, promotion_recount, txn_recount, order_recount,
+    money_recount, pay_recount, invoice_recount, receipt_recount, message_recount, events_recount, places_recount,
+    work_recount, menu_recount, address_recount};
 
 bool services_check (
     const struct services_config *config, struct state *state, struct arena *arena, char *drift, size_t drift_size)

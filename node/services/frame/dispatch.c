@@ -2,6 +2,7 @@
 #include "node/services/frame/dispatch.h"
 
 #include "node/services/accounts/auth/auth.h"
+#include "node/services/accounts/group/group.h"
 #include "node/services/accounts/members/members.h"
 #include "node/services/accounts/person/person.h"
 #include "node/services/accounts/places/places.h"
@@ -12,8 +13,10 @@
 #include "node/services/billing/pay_calls/pay.h"
 #include "node/services/billing/report/report.h"
 #include "node/services/booking/charge/charge.h"
+#include "node/services/booking/closure/closure.h"
 #include "node/services/booking/quote/quote.h"
 #include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/series/series.h"
 #include "node/services/booking/txn/txn.h"
 #include "node/services/catalog/catalog.h"
 #include "node/services/catalog/photo/photo.h"
@@ -130,6 +133,17 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_AVAIL_SEARCH] = {.read = avail_search_read, .anonymous = true},
     [METHOD_NUMBER_AVAIL_FIND_TABLE] = {.read = avail_find_table_read, .anonymous = true},
 
+    [METHOD_NUMBER_AVAIL_GRID] = {.read = avail_grid_read, .anonymous = true},
+    [METHOD_NUMBER_CATALOG_CLOSE] = {.apply = closure_close},
+    [METHOD_NUMBER_CATALOG_PREVIEW_CLOSE] = {.read = closure_close},
+    [METHOD_NUMBER_SERIES_CREATE] = {.apply = series_create},
+    [METHOD_NUMBER_SERIES_QUOTE] = {.read = series_create},
+    [METHOD_NUMBER_SERIES_CHANGE] = {.apply = series_change},
+    [METHOD_NUMBER_SERIES_QUOTE_CHANGE] = {.read = series_change},
+    [METHOD_NUMBER_SERIES_GET] = {.read = series_get_read},
+    [METHOD_NUMBER_GROUPS_ADD] = {.apply = group_add_apply},
+    [METHOD_NUMBER_GROUPS_REMOVE] = {.apply = group_remove_apply},
+    [METHOD_NUMBER_GROUPS_LIST] = {.read = group_list_read},
     [METHOD_NUMBER_RESERVE_CREATE] = {.apply = reserve_create_apply, .prepare = reserve_create_prepare},
     [METHOD_NUMBER_RESERVE_CONFIRM] = {.apply = reserve_confirm_apply, .prepare = reserve_confirm_prepare},
     [METHOD_NUMBER_RESERVE_RELEASE] = {.apply = reserve_release_apply},

@@ -11,8 +11,8 @@ static bool same_price (const struct reserve_line *a, const struct reserve_line 
     return a->kind == b->kind && a->unit_price_minor == b->unit_price_minor && a->tax_rate == b->tax_rate &&
            a->has_base_price_minor == b->has_base_price_minor && a->base_price_minor == b->base_price_minor &&
            a->agreed == b->agreed && a->included == b->included && a->mandatory == b->mandatory &&
-           a->city_tax == b->city_tax && a->per == b->per && a->has_adults == b->has_adults && a->adults == b->adults &&
-           a->children_count == b->children_count &&
+           a->city_tax == b->city_tax && a->party_minor == b->party_minor && a->per == b->per &&
+           a->has_adults == b->has_adults && a->adults == b->adults && a->children_count == b->children_count &&
            (a->children_count == 0 ||
                memcmp (a->children, b->children, a->children_count * sizeof *a->children) == 0) &&
            bytes_equal (a->code, b->code) && bytes_equal (a->name, b->name);

@@ -183,6 +183,11 @@ bool pricing_offer_put (struct service_call *call, const struct put_offer_reques
     offer->extras_count = request->extras_count;
     keep_label (present, offer);
     keep_city_taxes (call, present, offer);
+    offer->has_party_price = request->has_party_price;
+    offer->party_price = request->party_price;
+    if (offer->has_party_price && offer->kind != OFFER_KIND_TABLE)
+        return refuse (call, "BAD_REQUEST", "only tables have a price for large parties; leave it out, or clear it",
+            "party_price");
     if (offer->kind == OFFER_KIND_DISH && (offer->has_rate_plans || offer->has_occupancy || offer->has_extras))
         return refuse (call, "BAD_REQUEST",
             "a dish has no rate plans, occupancy or extras, because orders do not use them; give it options instead",

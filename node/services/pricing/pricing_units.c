@@ -284,6 +284,7 @@ void pricing_units_add (struct pricing_work *work, struct pricing_stay *stay)
         stay->unchanged[night] = true;
         for (size_t g = 0; g < stay->groups_count; g++)
             add_group (work, stay, &tariff, &stay->groups[g], stay->item->first + night);
+        pricing_party_add (work, stay, night == 0);
         pricing_flush (work, stay->item->first + night);
     }
 }

@@ -53,6 +53,11 @@ struct pricing_stay {
     bool unchanged[COUNTER_RUN_BUCKETS_MAX]; /* of each night: all its units are kept as they were */
 };
 
+/* ---- pricing_party.c */
+
+/* Gives the drafts of a stay's first slot the price for the guests of a large party, and takes it out of the others. */
+void pricing_party_add (struct pricing_work *work, const struct pricing_stay *stay, bool is_first);
+
 /* ---- pricing_draft.c */
 
 /* Loads the item's offer into the arena. NULL on damage. */

@@ -147,13 +147,17 @@ bool contact_merge (struct contact *contact, const struct contact *change)
     merge_field (&contact->has_telephone, &contact->telephone, change->has_telephone, change->telephone);
     merge_field (&contact->has_email, &contact->email, change->has_email, change->email);
     merge_field (&contact->has_language, &contact->language, change->has_language, change->language);
-    return contact->has_name || contact->has_telephone || contact->has_email || contact->has_language;
+    merge_field (&contact->has_venue, &contact->venue, change->has_venue, change->venue);
+    merge_field (&contact->has_start_time, &contact->start_time, change->has_start_time, change->start_time);
+    return contact->has_name || contact->has_venue || contact->has_start_time || contact->has_telephone ||
+           contact->has_email || contact->has_language;
 }
 
 bool contact_equal (const struct contact *a, const struct contact *b)
 {
     return bytes_equal (a->name, b->name) && bytes_equal (a->telephone, b->telephone) &&
-           bytes_equal (a->email, b->email) && bytes_equal (a->language, b->language);
+           bytes_equal (a->email, b->email) && bytes_equal (a->language, b->language) &&
+           bytes_equal (a->venue, b->venue) && bytes_equal (a->start_time, b->start_time);
 }
 
 struct bytes contact_name_in_note (struct bytes note, struct bytes *rest)

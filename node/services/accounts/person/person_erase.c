@@ -101,6 +101,11 @@ static void end_membership (struct service_call *call, struct erasing *erasing, 
     struct key key = key_entity (TABLE_PROVIDER, id), row = key_pair (TABLE_MEMBER, id, &erasing->person);
     struct provider provider;
     struct member member;
+    struct key groups = key_pair (TABLE_GROUP_CUSTOMER, id, &erasing->person);
+    if (service_exists (call, &groups)) {
+        service_remove (call, &groups);
+        erasing->emptied++;
+    }
     if (!rights_load_member (call, id, &erasing->person, &member))
         return;
     if (!service_load (call, &key, &provider_type, &provider)) {

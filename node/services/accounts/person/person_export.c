@@ -5,6 +5,7 @@
 #include "node/services/accounts/auth/auth.h"
 #include "node/services/accounts/contact/contact.h"
 #include "node/services/accounts/contact/contact_metadata.h"
+#include "node/services/accounts/group/group.h"
 #include "node/services/accounts/signup/signup.h"
 #include "node/services/base/rights.h"
 #include "node/services/billing/billing.h"
@@ -21,6 +22,7 @@ struct export
     struct service_page page;
     struct person_place place;
     struct export_reply reply;
+    struct group_customer groups[EXPORT_REPLY_GROUPS_COUNT_MAX];
     size_t scanned; /* messages of one page */
 };
 
@@ -129,10 +131,21 @@ static enum service_row member_row (struct service_call *call, void *argument, c
     size_t before = call->arena->used;
     struct export_row *row = next_row (export);
     row->has_membership = rights_load_member (call, id, &export->person, &row->membership);
-    if (row->has_membership)
-        return moved (export, id, take (call, export, EXPORT_WHAT_MEMBERSHIP, before));
+    struct export_reply *reply = &export->reply;
+    struct group_customer customer = group_load (call, id, &export->person);
+    bool is_member = row->has_membership, is_listed = customer.groups_count > 0;
+    if ((is_listed && (reply->groups_count == EXPORT_REPLY_GROUPS_COUNT_MAX ||
+                          !service_page_room (
+                              &export->page, reply->rows_count + reply->groups_count, GROUP_CUSTOMER_ENCODED_MAX))) ||
+        (is_member && !take (call, export, EXPORT_WHAT_MEMBERSHIP, before)))
+        return SERVICE_ROW_FULL;
+    if (is_listed) {
+        reply->has_groups = true;
+        reply->groups = export->groups;
+        reply->groups[reply->groups_count++] = customer;
+    }
     (void) moved (export, id, true);
-    return SERVICE_ROW_SKIPPED;
+    return is_member || is_listed ? SERVICE_ROW_TAKEN : SERVICE_ROW_SKIPPED;
 }
 
 static enum service_row talk_row (struct service_call *call, void *argument, const struct id *id)
@@ -235,7 +248,7 @@ static bool read_invoices (struct service_call *call, struct export *export)
     struct invoice_ref ref = {export->place.after, export->place.number};
     reply->invoices = service_alloc (call, (EXPORT_REPLY_INVOICES_COUNT_MAX + 1) * sizeof *reply->invoices);
     while (invoice_next_of (call, &export->person, &ref)) {
-        size_t before = call->arena->used, count = reply->rows_count + reply->invoices_count;
+        size_t before = call->arena->used, count = reply->rows_count + reply->invoices_count + reply->groups_count;
         struct invoice *invoice = &reply->invoices[reply->invoices_count];
         if (!invoice_load (call, &ref, invoice)) {
             service_damage (call);

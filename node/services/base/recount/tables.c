@@ -20,6 +20,7 @@
 #include "schemas/generated/photo.h"
 #include "schemas/generated/placement.h"
 #include "schemas/generated/reserve.h"
+#include "schemas/generated/series.h"
 #include "schemas/generated/short_name.h"
 #include "schemas/generated/signup.h"
 #include "schemas/generated/tables.h"
@@ -55,6 +56,12 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_SHORT_NAME_STATE] = {1 + ID_SIZE, &short_name_state_type},
     [TABLE_COUNTER] = {1 + ID_SIZE + 4},
     [TABLE_USAGE] = {1 + 2 * ID_SIZE},
+    [TABLE_RESOURCE_USERS] = {1 + ID_SIZE, &resource_users_type},
+    [TABLE_RESOURCE_ITEM] = {1 + ID_SIZE + 4 + 4 + ID_SIZE},
+    [TABLE_RESOURCE_BOOKING] = {1 + ID_SIZE},
+    [TABLE_GROUP_CUSTOMER] = {1 + 2 * ID_SIZE, &group_customer_type},
+    [TABLE_SERIES] = {1 + ID_SIZE, &series_record_type},
+    [TABLE_CHANGE_REQUEST] = {1 + 2 * ID_SIZE},
     [TABLE_RESERVATION] = {1 + ID_SIZE, &reservation_type},
     [TABLE_CUSTOMER_RESERVATION] = {1 + 2 * ID_SIZE},
     [TABLE_PROVIDER_RESERVATION] = {1 + 2 * ID_SIZE},

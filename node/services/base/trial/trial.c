@@ -18,15 +18,20 @@ struct service_call *trial_begin (struct service_call *read, uint32_t method, co
     trial->method = method_by_number (method);
     trial->request = request;
     trial->reply = service_zero (read, sizeof *trial->reply);
-    trial->meta = service_zero (read, sizeof *trial->meta);
+    trial_allow_writes (trial);
+    return trial;
+}
+
+void trial_allow_writes (struct service_call *trial)
+{
+    trial->meta = service_zero (trial, sizeof *trial->meta);
     trial->index = 1; /* any index but 0 allows writes */
     trial->is_trial = true;
-    if (!outcomes_meta_load (read->state, trial->meta))
+    if (!outcomes_meta_load (trial->state, trial->meta))
         service_damage (trial);
     if (trial->meta->log_time_ms > trial->time_ms)
         trial->time_ms = trial->meta->log_time_ms;
     trial->meta->log_time_ms = trial->time_ms;
-    return trial;
 }
 
 bool trial_passed (struct service_call *read, const struct service_call *trial)

@@ -15,6 +15,9 @@
 /* Returns the call to pass to the handler of `method`. It has a reply of its own. */
 struct service_call *trial_begin (struct service_call *read, uint32_t method, const void *request);
 
+/* Makes a copy of a read, whose state discards writes, look like a command. */
+void trial_allow_writes (struct service_call *trial);
+
 /* True when the handler accepted the trial. Otherwise the read has been answered with the same refusal. */
 bool trial_passed (struct service_call *read, const struct service_call *trial);
 

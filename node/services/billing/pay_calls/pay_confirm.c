@@ -12,7 +12,7 @@ void pay_confirm_hold (struct service_call *call, struct payment *payment)
         return;
     /* Deposits in other shards are checked there, which only reserve.Confirm can ask for. */
     if (held.stage != RESERVE_STAGE_HELD || held.hold_expires_ms <= call->time_ms || held.has_whole ||
-        reserve_deposit_is_elsewhere (&held))
+        held.has_replaces || reserve_deposit_is_elsewhere (&held))
         return;
     if (!reserve_customer_has_paid (call, &held))
         return;

@@ -3,8 +3,9 @@
 
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/inventory/stock/calendar.h"
+#include "node/services/inventory/stock/hours.h"
 
-enum { PARTIES, COVERS, WITHOUT_SIZE, NO_SHOWS, NO_SHOW_COVERS };
+enum { PARTIES, COVERS, WITHOUT_SIZE, NO_SHOWS, NO_SHOW_COVERS, MINUTES };
 
 /* An item of a booking that the report is about. */
 struct sitting {
@@ -32,7 +33,7 @@ static size_t find_sittings (struct report *report, const struct reservation *bo
         sittings[count++] = (struct sitting){.item = item,
             .begin_s = begin_s,
             .end_s = begin_s + (uint64_t) reserve_item_count (item) * bucket_s,
-            .day = zone_on_clock (bucket_s) ? zone_day (report->zone, (int64_t) begin_s) : item->first,
+            .day = zone_on_clock (bucket_s) ? hours_business_day (&report->provider, begin_s * 1000) : item->first,
             .no_show = cancelled || reserve_item_stage (booking, i) == RESERVE_STAGE_NO_SHOW};
     }
     return count;
@@ -70,11 +71,15 @@ static void add_booking (struct report *report, void *argument, const struct res
             first = first && k >= i;
             guests += guests_of (sittings[k].item);
         }
-        if (!first || sitting->day < report->first_day || sitting->day > report->last_day)
+        if (sitting->day < report->first_day || sitting->day > report->last_day)
             continue;
-        sums[sitting->no_show ? NO_SHOWS : PARTIES] = 1;
-        sums[sitting->no_show ? NO_SHOW_COVERS : COVERS] = guests;
-        sums[WITHOUT_SIZE] = !sitting->no_show && guests == 0;
+        sums[sitting->no_show ? NO_SHOWS : PARTIES] = first;
+        sums[sitting->no_show ? NO_SHOW_COVERS : COVERS] = first ? guests : 0;
+        sums[WITHOUT_SIZE] = first && !sitting->no_show && guests == 0;
+        sums[MINUTES] =
+            sitting->no_show
+                ? 0
+                : (int64_t) ((sitting->end_s - sitting->begin_s) / 60 * reserve_item_quantity (sitting->item));
         struct report_group group =
             report_group_of (request->by_offer ? &sitting->item->offer : NULL, (struct bytes){0});
         report_add (report, sitting->day, &group, sums);
@@ -101,6 +106,8 @@ static struct report_covers_row *make_rows (const struct report *report, const s
             .parties = (uint64_t) cell->sums[PARTIES],
             .covers = (uint64_t) cell->sums[COVERS],
             .parties_without_size = (uint64_t) cell->sums[WITHOUT_SIZE],
+            .has_minutes = true,
+            .minutes = (uint64_t) cell->sums[MINUTES],
             .no_shows = (uint64_t) cell->sums[NO_SHOWS],
             .no_show_covers = (uint64_t) cell->sums[NO_SHOW_COVERS]};
     }

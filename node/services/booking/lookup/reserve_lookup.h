@@ -83,4 +83,14 @@ void reserve_walk_removed (
     struct service_call *call, struct reserve_walk *walk, const struct id *provider, uint64_t since_ms);
 bool reserve_walk_is_at_removed (const struct service_page *page);
 
+struct reserve_ids {
+    struct id *ids; /* in the arena */
+    size_t count, count_max;
+};
+
+/* Lists the provider's reservations, in any state, that may not be past. False after refusing a change of `field` with
+ * TOO_MANY or UPGRADE_PENDING. */
+bool reserve_lookup_coming (struct service_call *call, const struct id *provider, size_t count_max, const char *field,
+    struct reserve_ids *coming);
+
 #endif

@@ -2,7 +2,9 @@
  * continue it. */
 #include "node/services/booking/lookup/reserve_lookup.h"
 
+#include "node/services/base/amount.h"
 #include "schemas/runtime/assert.h"
+#include "schemas/zone/zone.h"
 
 #define BATCH_ROWS 64
 
@@ -141,4 +143,36 @@ void reserve_walk_removed (
 bool reserve_walk_is_at_removed (const struct service_page *page)
 {
     return page->cursor.len > ID_SIZE && page->cursor.data[0] == TABLE_RESERVATION_REMOVED;
+}
+
+static bool collect (void *argument, struct bytes key, struct bytes value)
+{
+    struct reserve_ids *list = argument;
+    (void) value;
+    if (key.len > ID_SIZE && key_read_id (key, key.len - ID_SIZE, &list->ids[list->count]))
+        list->count++;
+    return list->count <= list->count_max;
+}
+
+bool reserve_lookup_coming (struct service_call *call, const struct id *provider, size_t count_max, const char *field,
+    struct reserve_ids *coming)
+{
+    if (!reserve_lookup_is_complete (call->state)) {
+        service_refuse_field (call, STATUS_UNIMPLEMENTED, "UPGRADE_PENDING",
+            "the existing reservations are still being indexed after the upgrade; try again in a minute", field);
+        return false;
+    }
+    *coming = (struct reserve_ids){service_alloc (call, (count_max + 1) * sizeof *coming->ids), 0, count_max};
+    for (unsigned length_class = 0; length_class < RESERVE_LOOKUP_CLASSES && coming->count <= count_max;
+         length_class++) {
+        struct key from =
+            reserve_lookup_days_key (provider, length_class, amount_less (call->time_ms / 1000 / ZONE_DAY_S, 1));
+        struct key to = reserve_lookup_days_key (provider, length_class + 1, 0);
+        state_scan (call->state, key_of (&from), key_of (&to), false, collect, coming);
+    }
+    if (coming->count > count_max)
+        service_refuse (call, STATUS_INVALID_ARGUMENT, "TOO_MANY",
+            "the provider has too many future reservations to check them for this change; try again when it has fewer",
+            &(struct refusal){.has_field = true, .field = bytes_text (field), .has_limit = true, .limit = count_max});
+    return coming->count <= count_max;
 }

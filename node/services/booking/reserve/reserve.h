@@ -215,6 +215,9 @@ bool reserve_is_asked (const struct reservation *request);
 /* Sets the stage of each item, and the whole's by them and by its parts. */
 void reserve_answers_put (struct reservation *request, uint64_t *stages);
 
+/* After the last approval: true if the request is now stored as a hold, because its customer has to pay or to move a booking. */
+bool reserve_await_customer (struct service_call *call, struct reservation *approved, const struct id *actor);
+
 /* For a whole that hears from another shard: a part is approved, or is not to be had. */
 void reserve_heard_answer (struct service_call *call, struct reservation *request, const struct id *actor);
 void reserve_heard_no (struct service_call *call, struct reservation *request, const struct id *actor);

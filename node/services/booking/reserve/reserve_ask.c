@@ -2,6 +2,7 @@
  * where nobody does, that of the first item. All of it is held until the last one has approved, and over when one declines. */
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/reserve/reserve_deposit.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "schemas/runtime/assert.h"
 
@@ -56,6 +57,21 @@ void reserve_ask (struct service_call *call, const struct offer_head *heads, str
     reserve_answers_put (request, stages);
 }
 
+bool reserve_await_customer (struct service_call *call, struct reservation *approved, const struct id *actor)
+{
+    if (!approved->has_replaces && !(approved->pay_later && reserve_deposit_total (call, approved) > 0))
+        return false;
+    hold_remove (call, approved);
+    approved->hold_expires_ms += call->time_ms - approved->created_ms;
+    approved->stage = RESERVE_STAGE_HELD;
+    approved->has_stages = false;
+    approved->stages_count = 0;
+    reserve_enter (call, approved, RESERVE_STATE_HELD, actor);
+    reserve_store (call, approved);
+    hold_add (call, approved);
+    return true;
+}
+
 /* ---- a part has answered: the others are to hear what comes of it */
 
 void reserve_heard_answer (struct service_call *call, struct reservation *request, const struct id *actor)
@@ -68,7 +84,7 @@ void reserve_heard_answer (struct service_call *call, struct reservation *reques
     } else if (reserve_is_asked (request)) {
         reserve_enter (call, request, RESERVE_STATE_HELD, actor);
         reserve_store (call, request);
-    } else if (reserve_book_held (call, request, &booked, actor)) {
+    } else if (reserve_await_customer (call, &booked, actor) || reserve_book_held (call, request, &booked, actor)) {
         reserve_parts_pass_on (call, &booked);
     } else {
         service_damage (call); /* it has what it had */

@@ -146,6 +146,21 @@ static bool check_imported (
     return true;
 }
 
+/* False after refusing. A booking in another shard is checked when it is moved. */
+static bool check_request_fields (
+    struct service_call *call, const struct reserve_create_request *request, const struct id *customer)
+{
+    struct reservation booked;
+    if ((request->pay_later || request->has_replaces) && request->mode != RESERVE_MODE_REQUEST)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
+            "pay_later and replaces are for requests; use the mode request, or leave them out", "mode");
+    else if (request->has_replaces && service_is_local (call, &request->replaces) &&
+             !(reserve_load (call, &request->replaces, &booked) && id_equal (&booked.customer, customer)))
+        service_refuse_field (
+            call, STATUS_NOT_FOUND, "NO_RESERVATION", "the customer has no such reservation; check the id", "replaces");
+    return !call->answered;
+}
+
 /* Turns an agreed total into the item's agreed price and what the division leaves over. False after refusing. */
 static bool divide_agreed_total (struct service_call *call, const struct reserve_create_request *request,
     struct reserve_shares *shares, struct reserve_basket *basket)
@@ -177,7 +192,8 @@ void reserve_create_apply (struct service_call *call)
     if (!rights_may_buy (call) || !check_id (call, request) ||
         !reserve_parts_open (
             call, request->items, request->items_count, request->mode == RESERVE_MODE_WAITLIST, &shares) ||
-        !choose_customer (call, request, &shares, &customer) || !check_imported (call, request, &shares))
+        !choose_customer (call, request, &shares, &customer) || !check_imported (call, request, &shares) ||
+        !check_request_fields (call, request, &customer))
         return;
     struct reserve_basket *basket = service_zero (call, sizeof *basket);
     basket->asks = request->mode == RESERVE_MODE_REQUEST;
@@ -205,6 +221,12 @@ void reserve_create_apply (struct service_call *call)
         .guest = rights_is_guest (call),
         .has_imported = request->imported,
         .imported = request->imported,
+        .has_series = call->series != NULL,
+        .series = call->series != NULL ? *call->series : (struct id){{0}},
+        .has_pay_later = request->pay_later,
+        .pay_later = request->pay_later,
+        .has_replaces = request->has_replaces,
+        .replaces = request->replaces,
         .actor = call->principal.id,
         .stage = first_stage (call, request, basket, &shares, &customer),
     };
@@ -242,7 +264,8 @@ void reserve_create_apply (struct service_call *call)
     maitre_assert (reservation.version == 1);
     maitre_assert (reservation.history_count == 1);
     maitre_assert (id_hash (&reservation.reservation) == id_hash (&reservation.items[0].offer));
-    if (!waits && !reserve_units_check (call, &reservation))
+    if ((request->has_unit && !reserve_units_check_choice (call, &reservation)) ||
+        (!waits && !reserve_units_check (call, &reservation)))
         return;
     counter_plan_commit (plan);
     contact_metadata_commit (call, &metadata);

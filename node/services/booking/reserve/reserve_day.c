@@ -7,6 +7,7 @@
 #include "node/services/booking/reserve/reserve_find.h"
 #include "node/services/booking/reserve/reserve_units.h"
 #include "node/services/inventory/stock/calendar.h"
+#include "node/services/inventory/stock/hours.h"
 
 #define OVERDUE_DAYS 14 /* the most that the schema allows */
 #define ENTRIES_MAX                                                                                                    \
@@ -215,8 +216,8 @@ static bool open_day (struct service_call *call, struct desk_day *day)
         return false;
     *day = (struct desk_day){.provider = &request->provider,
         .list = request->has_list ? request->list : RESERVE_DAY_LIST_ARRIVALS,
-        .find = {.by_days = true, .zone = provider->has_zone ? &provider->zone : NULL}};
-    uint64_t today = zone_day (day->find.zone, (int64_t) (call->time_ms / 1000));
+        .find = {.by_days = true, .provider = *provider}};
+    uint64_t today = hours_today (provider, call->time_ms);
     day->reply.day = request->has_day ? request->day : today;
     day->is_today = day->reply.day == today;
     return true;

@@ -72,12 +72,15 @@ void reserve_decide_apply (struct service_call *call)
         reserve_give_back (call, &asked, RESERVE_STAGE_DECLINED);
         return;
     }
-    if (!is_paid (call, &asked))
+    if (!asked.pay_later && !asked.has_replaces && !is_paid (call, &asked))
         return;
     struct reservation approved = asked;
     reserve_answers_put (&approved, stages);
     if (!approved.has_whole && !reserve_is_asked (&approved)) {
-        reserve_confirm_held (call, &asked, &asked);
+        if (reserve_await_customer (call, &approved, &call->principal.id))
+            reserve_answer (call, &approved);
+        else
+            reserve_confirm_held (call, &asked, &asked);
         return;
     }
     reserve_enter (call, &approved, RESERVE_STATE_HELD, &call->principal.id);

@@ -4,6 +4,8 @@
 #include "node/services/accounts/contact/contact_find.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/inventory/stock/calendar.h"
+#include "node/services/inventory/stock/hours.h"
+#include "node/services/inventory/stock/schedule.h"
 #include "schemas/runtime/assert.h"
 
 static bool refuse_filter (struct service_call *call, const char *field, const char *message)
@@ -44,13 +46,13 @@ bool reserve_find_open (
     if (!find->by_days)
         return true;
     struct key key = key_entity (TABLE_PROVIDER, &request->provider);
-    if (request->has_provider && service_load (call, &key, &provider_type, &find->provider) && find->provider.has_zone)
-        find->zone = &find->provider.zone;
+    if (request->has_provider && !service_load (call, &key, &provider_type, &find->provider))
+        find->provider = (struct provider){0};
     if (range) {
         find->first_day = request->has_first_day ? request->first_day : 0;
         find->last_day = request->has_last_day ? request->last_day : DAY_NUMBER_MAX;
     } else {
-        find->first_day = request->has_day ? request->day : zone_day (find->zone, (int64_t) (call->time_ms / 1000));
+        find->first_day = request->has_day ? request->day : hours_today (&find->provider, call->time_ms);
         find->last_day = find->first_day;
     }
     return true;
@@ -78,9 +80,14 @@ static bool visit_of (struct service_call *call, const struct reserve_find *find
     uint64_t end = item->first + reserve_item_taken (row, item);
     *visit = (struct visit){head.provider, calendar_bucket_s (&head), item->first, end, item->first, end};
     if (zone_on_clock (visit->bucket_s)) {
-        visit->first_day = zone_day (find->zone, (int64_t) calendar_start_s (&head, item->first));
-        visit->last_day =
-            end > item->first ? zone_day (find->zone, (int64_t) calendar_start_s (&head, end) - 1) : visit->first_day;
+        visit->first_day = hours_business_day (&find->provider, calendar_start_s (&head, item->first) * 1000);
+        visit->last_day = end > item->first
+                              ? hours_business_day (&find->provider, calendar_start_s (&head, end) * 1000 - 1)
+                              : visit->first_day;
+        if (head.kind == OFFER_KIND_TABLE &&
+            hours_first_of_day (&find->provider, visit->last_day, 60, 0) * 60 >
+                schedule_time_s (find->provider.has_zone ? &find->provider.zone : NULL, visit->last_day, 0))
+            visit->last_day = visit->first_day; /* the last guests may sit beyond closing time */
     }
     return visit->bucket_s > 0 && (!find->request->has_provider || id_equal (&head.provider, &find->request->provider));
 }

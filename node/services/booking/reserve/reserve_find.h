@@ -14,7 +14,6 @@ struct reserve_find {
     const struct reserve_list_request *request;
     bool by_days;
     uint64_t first_day, last_day; /* with by_days: in the provider's calendar, both included */
-    const struct time_zone *zone;
     struct provider provider;
 };
 

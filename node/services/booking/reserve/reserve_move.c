@@ -2,6 +2,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/reserve/reserve_change_request.h"
 #include "node/services/booking/reserve/reserve_charges.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/booking/reserve/reserve_price.h"
@@ -274,7 +275,7 @@ static void move (struct service_call *call)
             request->has_expected_total_minor ? &request->expected_total_minor : NULL,
             request->has_expected_fee_minor ? &request->expected_fee_minor : NULL))
         return;
-    if (!reserve_units_check (call, &moved))
+    if ((request->has_unit && !reserve_units_check_choice (call, &moved)) || !reserve_units_check (call, &moved))
         return;
     maitre_assert (moved.state == old.state);
     maitre_assert (moved.prices_minor_count == moved.items_count);
@@ -290,7 +291,15 @@ static void move (struct service_call *call)
     reserve_answer_hold (call, &moved, cut);
 }
 
-void reserve_move_apply (struct service_call *call)
+static void move_with_room (struct service_call *call)
 {
     reserve_charges_with_room (call, &((const struct reserve_move_request *) call->request)->reservation, move);
+}
+
+void reserve_move_apply (struct service_call *call)
+{
+    const struct reserve_move_request *request = call->request;
+    reserve_change_request_run (call,
+        &(struct change_request_move){request->reservation, request->reservation, request->items, request->items_count},
+        move_with_room);
 }

@@ -165,6 +165,11 @@ void reserve_confirm_apply (struct service_call *call)
     if (!reserve_open_hold (call, &request->reservation, &held) ||
         !reserve_has_version (call, &held, request->has_version, request->version))
         return;
+    if (held.has_replaces) {
+        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "CHANGE_REQUEST",
+            "this holds other dates for an existing booking; move that booking to them", "reservation");
+        return;
+    }
     if (request->has_items && held.has_parts) {
         confirm_spread (call, &held);
         return;

@@ -16,6 +16,9 @@
 _Static_assert(RESERVATION_PRICES_MINOR_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX, "a price for each item");
 /* All parts together have no more items, and no more freed items, than the schema allows each of them. */
 #define IMPOSSIBLE_ITEMS (2 * (RESERVATION_PARTS_COUNT_MAX - 1) * RESERVATION_ITEMS_COUNT_MAX)
+/* No line has both the children of an item and the two times of a charge. */
+#define IMPOSSIBLE_LINE_BYTES                                                                                          \
+    (18 * (RESERVATION_LINES_COUNT_MAX + RESERVATION_PARTS_COUNT_MAX * RESERVATION_PART_LINES_COUNT_MAX))
 #define NEVER_STORED_BYTES                                                                                             \
     (RESERVATION_ASSIGNMENTS_COUNT_MAX * UNIT_ASSIGNMENT_ENCODED_MAX +                                                 \
         RESERVATION_UNIT_MOVES_COUNT_MAX * UNIT_MOVE_ENCODED_MAX +                                                     \
@@ -23,8 +26,9 @@ _Static_assert(RESERVATION_PRICES_MINOR_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX
         RESERVATION_SOLD_TERMS_COUNT_MAX * SOLD_TERMS_ENCODED_MAX +                                                    \
         RESERVATION_MOVE_FEES_COUNT_MAX * RESERVATION_FEE_ENCODED_MAX +                                                \
         RESERVATION_CANCELLATION_COUNT_MAX * RESERVE_CANCEL_PERIOD_ENCODED_MAX)
-_Static_assert(
-    RESERVATION_ENCODED_MAX - IMPOSSIBLE_ITEMS * RESERVE_ITEM_ENCODED_MAX - NEVER_STORED_BYTES <= STATE_VALUE_BYTES_MAX,
+_Static_assert(RESERVATION_ENCODED_MAX - IMPOSSIBLE_ITEMS * RESERVE_ITEM_ENCODED_MAX - IMPOSSIBLE_LINE_BYTES -
+                       NEVER_STORED_BYTES <=
+                   STATE_VALUE_BYTES_MAX,
     "a reservation is a value of the state");
 
 static void add_provider (const struct id *provider, struct feed_event *event)
@@ -67,6 +71,8 @@ static void publish (struct service_call *call, const struct reservation *before
         .customer = reservation->customer,
         .actor = reservation->history[reservation->history_count - 1].actor,
     };
+    event.has_with_series = event.with_series =
+        call->follower != NULL && id_equal (call->follower, &reservation->reservation);
     if (reservation->updates != before->updates) {
         event.has_details_only = event.details_only = true;
         event.reservation_stage = reservation->stage;
@@ -74,6 +80,9 @@ static void publish (struct service_call *call, const struct reservation *before
     }
     if (reservation->version > 1 && !call->damaged)
         reserve_event_compare (before, reservation, &event);
+    if (call->series != NULL ||
+        reserve_units_chosen_name (call, &reservation->reservation).len > 0) /* later dates, or the unit, may differ */
+        event.has_same_items = event.same_items = false;
     add_providers (call, reservation, &event);
     add_providers (call, before, &event);
     if (!call->damaged)
@@ -97,6 +106,10 @@ void reserve_store (struct service_call *call, const struct reservation *reserva
     if (reservation->has_promotion)
         promotion_follow (call, reservation);
     seating_pacing_store (call, reservation);
+    if (reservation->has_replaces) {
+        struct key key = key_pair (TABLE_CHANGE_REQUEST, &reservation->replaces, &reservation->reservation);
+        service_mark (call, &key);
+    }
     contact_retention_queue_reservation (call, reservation);
     reserve_lookup_store (call, reservation);
     if (reservation->version > 1 && !call->damaged)

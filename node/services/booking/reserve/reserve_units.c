@@ -1,6 +1,7 @@
 #include "node/services/booking/reserve/reserve_units.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/inventory/resource/resource.h"
 #include "node/services/inventory/units/units_join.h"
 #include "schemas/generated/txn.h"
 
@@ -18,13 +19,14 @@ bool reserve_units_concern (struct service_call *call, const struct reservation 
     return false;
 }
 
-/* Lists the items whose offers have units. */
+/* Lists the items whose offers have units or a `use`. */
 static size_t list_items (struct service_call *call, const struct reservation *reservation, struct units_item *out)
 {
     size_t count = 0;
     for (size_t i = 0; i < reservation->items_count; i++) {
         const struct reserve_item *item = &reservation->items[i];
-        if (!has_units (call, item))
+        struct offer_head head;
+        if (!offer_head_load (call, &item->offer, &head) || (head.features & (OFFER_HAS_UNITS | OFFER_HAS_USE)) == 0)
             continue;
         enum reserve_stage stage = reserve_item_stage (reservation, i);
         out[count++] = (struct units_item){.offer = item->offer,
@@ -35,7 +37,8 @@ static size_t list_items (struct service_call *call, const struct reservation *r
             .quantity = reserve_item_quantity (item),
             .people = item->has_people ? (uint32_t) item->people : 0,
             .arrived = stage == RESERVE_STAGE_CHECKED_IN || stage == RESERVE_STAGE_COMPLETED,
-            .left = stage == RESERVE_STAGE_COMPLETED};
+            .left = stage == RESERVE_STAGE_COMPLETED,
+            .has_use = (head.features & OFFER_HAS_USE) != 0};
     }
     return count;
 }
@@ -51,6 +54,51 @@ static bool names_items (struct service_call *call)
     return false;
 }
 
+bool reserve_units_may_choose (struct service_call *call, const struct offer_head *head)
+{
+    return head->kind != OFFER_KIND_TABLE &&
+           (head->kind != OFFER_KIND_ROOM || rights_may (call, &head->provider, RIGHT_BOOKINGS));
+}
+
+struct bytes reserve_units_chosen_name (const struct service_call *call, const struct id *reservation)
+{
+    const struct codec_type *type = call->method != NULL ? call->method->request : NULL;
+    const struct reserve_create_request *create = call->request;
+    const struct reserve_move_request *move = call->request;
+    if (type == &reserve_create_request_type && create->has_unit && id_equal (&create->reservation, reservation))
+        return create->unit;
+    return type == &reserve_move_request_type && move->has_unit && id_equal (&move->reservation, reservation)
+               ? move->unit
+               : (struct bytes){0};
+}
+
+/* Empty unless the caller has chosen a unit that the reservation can have. */
+static struct units_set choice_of (struct service_call *call, const struct reservation *reservation)
+{
+    struct bytes name = reserve_units_chosen_name (call, &reservation->reservation);
+    struct id offer;
+    uint32_t number;
+    if (name.len == 0 || reservation->items_count != 1 || reserve_item_quantity (reservation->items) != 1 ||
+        (reservation->stage > RESERVE_STAGE_CONFIRMED && reservation->stage != RESERVE_STAGE_REQUESTED))
+        return (struct units_set){0};
+    struct offer_head head = offer_head_of (call, &reservation->items->offer);
+    return reserve_units_may_choose (call, &head) && units_locate (call, &head.provider, name, &offer, &number) &&
+                   id_equal (&offer, &head.offer)
+               ? units_set_of (number)
+               : (struct units_set){0};
+}
+
+bool reserve_units_check_choice (struct service_call *call, const struct reservation *reservation)
+{
+    if (!reservation->has_parts && choice_of (call, reservation).count > 0)
+        return true;
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_UNIT",
+        "a unit of the booked offer can be chosen for a single stay that is not waiting or checked in, but no table, "
+        "and a room only by the desk; check its name, or leave it out",
+        "unit");
+    return false;
+}
+
 static void make_demand (struct service_call *call, const struct reservation *reservation, struct units_demand *demand)
 {
     demand->reservation = reservation->reservation;
@@ -61,6 +109,7 @@ static void make_demand (struct service_call *call, const struct reservation *re
     demand->is_chosen = names_items (call);
     demand->is_prepared = demand->is_adopted = false;
     demand->prepared_count = 0;
+    demand->choice = choice_of (call, reservation);
     demand->count = list_items (call, reservation, demand->items);
 }
 
@@ -77,7 +126,7 @@ bool reserve_units_fit (struct service_call *call, const struct reservation *res
     struct units_demand demand;
     make_demand (call, reservation, &demand);
     *problem = (struct units_problem){.verdict = UNITS_FITS};
-    return demand.count == 0 || units_check (call, &demand, problem);
+    return demand.count == 0 || (resource_items_check (call, &demand, problem) && units_check (call, &demand, problem));
 }
 
 bool reserve_units_check (struct service_call *call, const struct reservation *reservation)
@@ -106,7 +155,8 @@ bool reserve_units_check_prepared (
     make_demand (call, present, &demand);
     add_prepared (call, prepared, &demand);
     demand.reservation = prepared->reservation;
-    if (demand.prepared_count == 0 || units_check (call, &demand, &problem))
+    if (demand.prepared_count == 0 ||
+        (resource_items_check (call, &demand, &problem) && units_check (call, &demand, &problem)))
         return true;
     units_refuse (call, &problem);
     return false;
@@ -134,8 +184,7 @@ static bool may_have_lost_items (const struct service_call *call, const struct r
            call->index == 0; /* the recount */
 }
 
-/* What a stored reservation needs. False when it has nothing to do with units. */
-static bool stored_demand (
+bool reserve_units_demand (
     struct service_call *call, const struct reservation *reservation, struct units_demand *demand)
 {
     size_t mark = call->arena->used;
@@ -150,20 +199,25 @@ static bool stored_demand (
     if (reservation->state != RESERVE_STATE_HELD && reservation->state != RESERVE_STATE_CONFIRMED)
         demand->count = 0;
     key = key_entity (TABLE_UNIT_BOOKING, &reservation->reservation);
-    return concerns || (may_have_lost_items (call, reservation) && service_exists (call, &key));
+    struct key uses = key_entity (TABLE_RESOURCE_BOOKING, &reservation->reservation);
+    return concerns ||
+           (may_have_lost_items (call, reservation) && (service_exists (call, &key) || service_exists (call, &uses)));
 }
 
 void reserve_units_follow (struct service_call *call, const struct reservation *reservation)
 {
     struct units_demand demand;
-    if (stored_demand (call, reservation, &demand))
-        units_follow (call, &demand);
+    if (!reserve_units_demand (call, reservation, &demand))
+        return;
+    /* First, so that no overbooked stay gets a unit that these items take. */
+    resource_items_follow (call, &demand, true);
+    units_follow (call, &demand);
 }
 
 void reserve_units_adopt (struct service_call *call, const struct reservation *reservation)
 {
     struct units_demand demand;
-    if (!stored_demand (call, reservation, &demand))
+    if (!reserve_units_demand (call, reservation, &demand))
         return;
     demand.is_adopted = true;
     units_follow (call, &demand);
@@ -191,9 +245,11 @@ static bool may_await_adoption (struct service_call *call, const struct units_de
 void reserve_units_recount (struct service_call *call, const struct reservation *reservation, struct recount *recount)
 {
     struct units_demand demand;
-    if (stored_demand (call, reservation, &demand) && !units_are_current (call, &demand) &&
+    if (reserve_units_demand (call, reservation, &demand) && !units_are_current (call, &demand) &&
         !may_await_adoption (call, &demand))
         recount_drift (recount, "the stays of a reservation differ from its items", &reservation->reservation);
+    if (!resource_items_are_current (call, &demand))
+        recount_drift (recount, "the resources of a reservation differ from its items", &reservation->reservation);
 }
 
 /* ---- showing */
@@ -232,7 +288,7 @@ static void describe (struct service_call *call, const struct unit_booking *book
 }
 
 size_t reserve_units_assignments (
-    struct service_call *call, const struct id *reservation, struct unit_assignment **assignments)
+    struct service_call *call, const struct id *reservation, bool is_own, struct unit_assignment **assignments)
 {
     struct unit_booking booking;
     size_t count = 0;
@@ -242,7 +298,8 @@ size_t reserve_units_assignments (
     for (size_t i = 0; i < booking.stays_count && count < UNITS_STAYS_MAX; i++) {
         struct offer_head head;
         if (booking.stays[i].companion || !offer_head_load (call, &booking.stays[i].offer, &head) ||
-            !rights_may (call, &head.provider, RIGHT_BOOKINGS))
+            !(rights_may (call, &head.provider, RIGHT_BOOKINGS) ||
+                (is_own && booking.stays[i].locked && reserve_units_may_choose (call, &head))))
             continue;
         (*assignments)[count].stay = i + 1;
         describe (call, &booking, &booking.stays[i], &(*assignments)[count++]);
@@ -254,7 +311,7 @@ void reserve_units_show (struct service_call *call, struct reservation *reservat
 {
     if (!reserve_units_concern (call, reservation))
         return;
-    reservation->assignments_count =
-        reserve_units_assignments (call, &reservation->reservation, &reservation->assignments);
+    reservation->assignments_count = reserve_units_assignments (call, &reservation->reservation,
+        id_equal (&reservation->customer, &call->principal.id), &reservation->assignments);
     reservation->has_assignments = reservation->assignments_count > 0;
 }

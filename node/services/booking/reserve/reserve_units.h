@@ -45,11 +45,24 @@ void reserve_units_follow_prepared (struct service_call *call, const struct rese
 
 /* The stays of the providers whose desk the caller is. The list is in the arena. */
 size_t reserve_units_assignments (
-    struct service_call *call, const struct id *reservation, struct unit_assignment **assignments);
+    struct service_call *call, const struct id *reservation, bool is_own, struct unit_assignment **assignments);
 
 /* For a read: sets `assignments`. */
 void reserve_units_show (struct service_call *call, struct reservation *reservation);
 
 void reserve_units_recount (struct service_call *call, const struct reservation *reservation, struct recount *recount);
+
+/* What a stored reservation needs. False when it has nothing to do with units or resources. */
+bool reserve_units_demand (
+    struct service_call *call, const struct reservation *reservation, struct units_demand *demand);
+
+/* Whether the caller may choose among the offer's units. Customers see those of such an offer that are locked. */
+bool reserve_units_may_choose (struct service_call *call, const struct offer_head *head);
+
+/* The name of the unit that the call asks for; empty if there is none. */
+struct bytes reserve_units_chosen_name (const struct service_call *call, const struct id *reservation);
+
+/* False after refusing (BAD_UNIT) the `unit` of the call's request. */
+bool reserve_units_check_choice (struct service_call *call, const struct reservation *reservation);
 
 #endif

@@ -2,12 +2,15 @@
 
 #include <stdio.h>
 
+#include "node/services/accounts/group/group.h"
 #include "node/services/base/rights.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/booking/stay/chain.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/days.h"
 #include "node/services/inventory/stock/hours.h"
+#include "node/services/inventory/stock/schedule.h"
+#include "node/services/inventory/units/units_board.h"
 #include "schemas/runtime/assert.h"
 
 #define SEARCH_ROUNDS_MAX 1000 /* times that a free run turns out to be restricted */
@@ -15,14 +18,17 @@
 
 struct restrictions {
     struct days_reader *days;
-    struct policy policy;
+    struct offer_head head;
+    struct offer offer; /* only its policy, sessions, closures and group rules */
+    struct group_customer customer;
     const struct time_zone *zone;
     uint32_t bucket_s, phase_s;
     uint64_t now_ms, today;
     uint64_t last_set_day; /* only the policy applies after it */
 };
 
-struct restrictions *restriction_open (struct service_call *call, const struct offer_head *head)
+static struct restrictions *open_for (
+    struct service_call *call, const struct offer_head *head, const struct id *customer)
 {
     if ((head->features & OFFER_HAS_RESTRICTIONS) == 0 || rights_may (call, &head->provider, RIGHT_APPROVE))
         return NULL;
@@ -34,8 +40,10 @@ struct restrictions *restriction_open (struct service_call *call, const struct o
         service_damage (call); /* a head stands for an offer, and only one with dates has restrictions */
         return NULL;
     }
-    call->arena->used = mark; /* the offer's texts and lists are not needed */
-    *restrictions = (struct restrictions){.policy = offer.policy,
+    if (offer.use.sessions_count + offer.closures_count + offer.group_rules_count == 0)
+        call->arena->used = mark; /* the offer's texts and lists are not needed */
+    *restrictions = (struct restrictions){.head = *head,
+        .offer = offer,
         .bucket_s = calendar_bucket_s (head),
         .phase_s = calendar_phase_s (head),
         .now_ms = call->time_ms,
@@ -43,7 +51,14 @@ struct restrictions *restriction_open (struct service_call *call, const struct o
     restrictions->days = days_reader_new (call, &offer);
     restrictions->zone = days_zone (call, &head->provider);
     restrictions->today = zone_day (restrictions->zone, (int64_t) (call->time_ms / 1000));
+    if (offer.group_rules_count > 0)
+        restrictions->customer = group_load (call, &head->provider, customer);
     return restrictions;
+}
+
+struct restrictions *restriction_open (struct service_call *call, const struct offer_head *head)
+{
+    return open_for (call, head, &call->principal.id);
 }
 
 /* ---- one day */
@@ -61,12 +76,42 @@ static uint64_t day_of (const struct restrictions *restrictions, uint64_t bucket
 
 static struct offer_day values_at (struct restrictions *restrictions, uint64_t bucket)
 {
-    return days_effective (restrictions->days, &restrictions->policy, day_of (restrictions, bucket));
+    uint64_t day = day_of (restrictions, bucket);
+    struct policy policy = restrictions->offer.policy;
+    struct group_rule rule = group_rule_for (&restrictions->offer, &restrictions->customer, day);
+    if (rule.has_days_ahead) {
+        policy.has_max_notice_days = true;
+        policy.max_notice_days = rule.days_ahead;
+    }
+    return days_effective (restrictions->days, &policy, day);
+}
+
+static const struct offer_closure *closure_in (const struct restrictions *restrictions, uint64_t first, uint64_t count)
+{
+    if (restrictions->offer.closures_count == 0)
+        return NULL;
+    return schedule_closure (&restrictions->offer,
+        schedule_seconds (&restrictions->head, restrictions->zone, (struct range){first, first + count}));
 }
 
 static bool is_closed (struct restrictions *restrictions, uint64_t bucket)
 {
-    return days_get (restrictions->days, day_of (restrictions, bucket)).closed;
+    return days_get (restrictions->days, day_of (restrictions, bucket)).closed ||
+           closure_in (restrictions, bucket, 1) != NULL;
+}
+
+static struct range next_session (const struct restrictions *restrictions, uint64_t bucket)
+{
+    return schedule_next_session (&restrictions->offer.use, &restrictions->head, restrictions->zone, bucket);
+}
+
+/* With a count of 0, a session of any length will do. */
+static bool misses_session (const struct restrictions *restrictions, uint64_t first, uint64_t count)
+{
+    if (restrictions->offer.use.sessions_count == 0)
+        return false;
+    struct range session = next_session (restrictions, first);
+    return session.begin != first || (count > 0 && session.end != first + count);
 }
 
 /* The last moment at which a stay that begins in the bucket may be booked; UINT64_MAX: it needs no notice. */
@@ -90,8 +135,8 @@ bool restriction_allows_arrival (struct restrictions *restrictions, uint64_t buc
     if (restrictions == NULL)
         return true;
     struct offer_day day = values_at (restrictions, bucket);
-    return !day.closed && !day.closed_to_arrival && !is_too_far (restrictions, &day) &&
-           restrictions->now_ms <= booking_deadline_ms (restrictions, bucket);
+    return !is_closed (restrictions, bucket) && !misses_session (restrictions, bucket, 0) && !day.closed_to_arrival &&
+           !is_too_far (restrictions, &day) && restrictions->now_ms <= booking_deadline_ms (restrictions, bucket);
 }
 
 void restriction_describe (struct restrictions *restrictions, struct avail_row *row)
@@ -99,7 +144,11 @@ void restriction_describe (struct restrictions *restrictions, struct avail_row *
     if (restrictions == NULL)
         return;
     struct offer_day day = values_at (restrictions, row->bucket);
-    if (day.closed) {
+    if (restrictions->offer.use.sessions_count > 0 && !misses_session (restrictions, row->bucket, 0)) {
+        day.has_min_stay = day.has_max_stay = true;
+        day.min_stay = day.max_stay = next_session (restrictions, row->bucket).end - row->bucket;
+    }
+    if (is_closed (restrictions, row->bucket)) {
         row->has_closed = row->closed = true;
         row->free = 0;
     }
@@ -213,6 +262,19 @@ static void find_stays (const struct reserve_item *items, size_t count, const st
     chain_find (items, count, chain_items_of (items, count, offer), stays);
 }
 
+/* Whether the booking had the item's time before, with at least as many units. */
+static bool is_kept (const struct sale *sale)
+{
+    const struct reserve_item *item = &sale->items[sale->index];
+    for (size_t i = 0; sale->old != NULL && sale->added == SALE_ADDS_NOTHING && i < sale->old->items_count; i++) {
+        const struct reserve_item *old = &sale->old->items[i];
+        if (id_equal (&old->offer, &item->offer) && old->first == item->first &&
+            reserve_item_end (old) == reserve_item_end (item))
+            return true;
+    }
+    return false;
+}
+
 static struct restriction_verdict judge (struct restrictions *restrictions, const struct sale *sale)
 {
     const struct reserve_item *item = &sale->items[sale->index];
@@ -228,6 +290,8 @@ static struct restriction_verdict judge (struct restrictions *restrictions, cons
     for (uint64_t bucket = item->first; bucket - item->first < reserve_item_count (item); bucket++)
         if (is_closed (restrictions, bucket) && adds_units (&comparison, bucket))
             return (struct restriction_verdict){RESTRICTION_CLOSED, bucket, 0};
+    if (misses_session (restrictions, item->first, reserve_item_count (item)) && !is_kept (sale))
+        return (struct restriction_verdict){RESTRICTION_NO_SESSION, item->first, 0};
     for (size_t i = 0; i < comparison.after.count && verdict.kind == RESTRICTION_NONE; i++)
         if (comparison.after.list[i].first == item->first)
             verdict = judge_stay (&comparison, &comparison.after.list[i], sale->kind == SALE_WAITED);
@@ -237,7 +301,7 @@ static struct restriction_verdict judge (struct restrictions *restrictions, cons
 struct restriction_verdict restriction_judge (struct service_call *call, const struct sale *sale)
 {
     size_t mark = call->arena->used;
-    struct restrictions *restrictions = restriction_open (call, sale->head);
+    struct restrictions *restrictions = open_for (call, sale->head, sale->customer);
     struct restriction_verdict verdict = {0};
     if (restrictions != NULL)
         verdict = judge (restrictions, sale);
@@ -270,6 +334,8 @@ static const char *message_of (
     switch (verdict.kind) {
     case RESTRICTION_NO_ARRIVAL:
         return "no stay may begin on that day; arrive on another day, or ask the provider";
+    case RESTRICTION_NO_SESSION:
+        return "this is booked by the session, and there is none at exactly that time; choose one of its sessions";
     case RESTRICTION_MIN_NOTICE:
         return service_text (call, "this must be booked at least ", notice_text (call, verdict.limit),
             nights ? " before the end of the day of arrival" : " before it begins",
@@ -287,7 +353,8 @@ static const char *message_of (
     case RESTRICTION_CLOSED:
         break;
     }
-    return "the offer is closed on that day; choose other dates, or ask the provider";
+    return nights ? "the offer is closed on that day; choose other dates, or ask the provider"
+                  : "the offer is closed at that time; choose another, or ask the provider";
 }
 
 void restriction_refuse (struct service_call *call, const struct sale *sale)
@@ -302,6 +369,8 @@ void restriction_refuse (struct service_call *call, const struct sale *sale)
         .limit = verdict.limit};
     if (verdict.kind == RESTRICTION_NO_ARRIVAL)
         service_refuse (call, STATUS_FAILED_PRECONDITION, "NO_ARRIVAL", message, &refusal);
+    else if (verdict.kind == RESTRICTION_NO_SESSION)
+        service_refuse (call, STATUS_FAILED_PRECONDITION, "NO_SESSION", message, &refusal);
     else if (verdict.kind == RESTRICTION_MIN_NOTICE)
         service_refuse (call, STATUS_FAILED_PRECONDITION, "SHORT_NOTICE", message, &refusal);
     else if (verdict.kind == RESTRICTION_MAX_NOTICE)
@@ -332,6 +401,11 @@ static uint64_t next_candidate (struct restrictions *restrictions, uint64_t firs
         return day.day > restrictions->last_set_day ? UINT64_MAX : next_day (restrictions, first);
     if (day.closed_to_arrival)
         return next_day (restrictions, first);
+    if (misses_session (restrictions, first, count))
+        return amount_min (next_session (restrictions, first + 1).begin, next_day (restrictions, first));
+    const struct offer_closure *closure = closure_in (restrictions, first, count);
+    if (closure != NULL) /* the last bucket that it may touch */
+        return amount_max (first + 1, amount_less (closure->ends_ms / 1000 / restrictions->bucket_s, 1));
     uint64_t deadline_ms = booking_deadline_ms (restrictions, first);
     if (restrictions->now_ms > deadline_ms) {
         uint64_t bucket_ms = (uint64_t) restrictions->bucket_s * 1000, tomorrow = next_day (restrictions, first);
@@ -355,6 +429,19 @@ static uint64_t skip_restricted (struct restrictions *restrictions, uint64_t fir
     return first;
 }
 
+/* The bucket after the last one of the run that another offer has taken, or `first`. */
+static uint64_t skip_taken (struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count)
+{
+    uint32_t left[COUNTER_RUN_BUCKETS_MAX];
+    for (uint64_t i = 0; i < count; i++)
+        left[i] = 1;
+    if (first + count <= UINT32_MAX && first <= UINT32_MAX)
+        units_limit_by_rivals (call, head, first, count, left);
+    while (count > 0 && left[count - 1] > 0)
+        count--;
+    return first + count;
+}
+
 bool restriction_search (
     struct service_call *call, const struct restriction_query *query, uint32_t from, uint32_t *found)
 {
@@ -373,7 +460,7 @@ bool restriction_search (
             break;
         first = *found;
         for (size_t i = 0; i < query->heads_count; i++)
-            first = skip_restricted (all[i], first, query->count);
+            first = skip_taken (call, &query->heads[i], skip_restricted (all[i], first, query->count), query->count);
         agreed = first == *found;
     }
     call->arena->used = begin;

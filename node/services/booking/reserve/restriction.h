@@ -1,4 +1,4 @@
-/* Restrictions by date: closed, closed to arrival, minimum and maximum stay, minimum and maximum notice.
+/* Restrictions by date: closed, closed to arrival, sessions, minimum and maximum stay, minimum and maximum notice.
  *
  * Module: node/services/booking/reserve, pure; internal to the services. Ownership: restrictions live in the call's arena.
  *
@@ -17,6 +17,7 @@ enum restriction_kind {
     RESTRICTION_NONE,
     RESTRICTION_CLOSED,
     RESTRICTION_NO_ARRIVAL,
+    RESTRICTION_NO_SESSION,
     RESTRICTION_MIN_NOTICE,
     RESTRICTION_MAX_NOTICE,
     RESTRICTION_MIN_STAY,

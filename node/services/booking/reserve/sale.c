@@ -5,6 +5,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/booking/reserve/restriction.h"
+#include "node/services/booking/reserve/sale_group.h"
 #include "node/services/booking/stay/chain.h"
 #include "node/services/inventory/seating/seating.h"
 #include "node/services/inventory/stock/calendar.h"
@@ -31,6 +32,7 @@ enum rule {
     RULE_PAST,
     RULE_NOT_YET_ON_SALE,
     RULE_RESTRICTION,
+    RULE_GROUP,
     RULE_LENGTH,
     RULE_TURN_TIME,
     RULE_PEOPLE,
@@ -132,14 +134,15 @@ static enum rule broken_by_adding (struct service_call *call, const struct sale 
         return RULE_GUESTS;
     if (takes_quota_itself (call, sale))
         return RULE_QUOTA_ITSELF;
-    if (sale->kind == SALE_ORDER &&
-        ((needs_booking (head) && !is_seller (call, sale)) || units_offer_has_some (call, head)))
+    if (sale->kind == SALE_ORDER && ((needs_booking (head) && !is_seller (call, sale)) ||
+                                        units_offer_has_some (call, head) || (head->features & OFFER_HAS_USE) != 0))
         return RULE_BOOKING_ONLY;
     if (sale->kind != SALE_ORDER && dish_has_daily_stock (call, head))
         return RULE_ORDER_ONLY;
     if (adds_sold_out (call, sale))
         return RULE_SOLD_OUT_TODAY;
-    if (head->approval && sale->kind != SALE_REQUEST && (sale->kind == SALE_WAITED || !is_seller (call, sale)))
+    if (head->approval && sale->kind != SALE_REQUEST && !call->is_approved &&
+        (sale->kind == SALE_WAITED || !is_seller (call, sale)))
         return RULE_APPROVAL;
     if (quota_state (call, head) != OFFER_STATE_OPEN)
         return RULE_QUOTA_CLOSED;
@@ -309,6 +312,8 @@ static enum rule broken_rule (struct service_call *call, const struct sale *sale
     enum rule rule = sale->added != SALE_ADDS_NOTHING ? broken_by_adding (call, sale) : RULE_NONE;
     if (rule == RULE_NONE && restriction_judge (call, sale).kind != RESTRICTION_NONE)
         return RULE_RESTRICTION;
+    if (rule == RULE_NONE && (sale->head->features & OFFER_HAS_GROUPS) != 0 && !sale_group_allows (call, sale))
+        return RULE_GROUP;
     if (rule == RULE_NONE && sale->kind == SALE_WAITED && is_closed_by_date (call, sale))
         return RULE_HOURS;
     return rule != RULE_NONE || sale->kind == SALE_WAITED ? rule : broken_by_shape (call, sale);
@@ -423,6 +428,9 @@ static void refuse (struct service_call *call, const struct sale *sale, enum rul
         break;
     case RULE_RESTRICTION:
         restriction_refuse (call, sale);
+        break;
+    case RULE_GROUP:
+        sale_group_refuse (call, sale, refusal);
         break;
     case RULE_LENGTH:
         refusal.has_field = false;

@@ -6,6 +6,7 @@
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/booking/reserve/reserve_units.h"
 #include "node/services/booking/reserve/sale.h"
+#include "node/services/inventory/resource/resource.h"
 #include "node/services/inventory/seating/seating.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/units/units_join.h"
@@ -30,7 +31,8 @@ bool waiting_is_needed (struct service_call *call, const struct reserve_basket *
         return shortage.verdict == COUNTER_SOLD_OUT;
     struct reservation wanted = {.items = (struct reserve_item *) basket->items, .items_count = basket->count};
     struct units_problem problem;
-    return !reserve_units_fit (call, &wanted, &problem) && problem.verdict == UNITS_NONE_FREE;
+    return !reserve_units_fit (call, &wanted, &problem) &&
+           (problem.verdict == UNITS_NONE_FREE || problem.verdict == UNITS_RESOURCE_TAKEN);
 }
 
 static bool has_place (struct service_call *call, const struct id *offer)
@@ -318,12 +320,15 @@ uint64_t waiting_place (struct service_call *call, const struct reservation *wai
     return place;
 }
 
-/* A change of the provider's time zone can lift a restriction, and serves nobody. */
+/* Time, or a change of the provider, of a group or of a rival, can lift a restriction or limit, and serves nobody. */
 static bool has_restrictions (struct service_call *call, const struct reservation *waiting)
 {
     struct offer_head head;
     for (size_t i = 0; i < waiting->items_count; i++)
-        if (offer_head_load (call, &waiting->items[i].offer, &head) && (head.features & OFFER_HAS_RESTRICTIONS) != 0)
+        if (offer_head_load (call, &waiting->items[i].offer, &head) &&
+            ((head.features & (OFFER_HAS_RESTRICTIONS | OFFER_HAS_GROUPS)) != 0 ||
+                (head.customer_limit > 0 && calendar_bucket_s (&head) > 0) ||
+                resources_open (call, &head, NULL) != NULL))
             return true;
     return false;
 }

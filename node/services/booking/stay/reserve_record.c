@@ -61,19 +61,6 @@ struct bytes reserve_reference (struct service_call *call, const struct id *id)
     return bytes_of ((const uint8_t *) text, REFERENCE_LEN);
 }
 
-uint32_t reserve_item_taken (const struct reservation *reservation, const struct reserve_item *item)
-{
-    uint64_t end = reserve_item_end (item),
-             number = reserve_item_number (reservation->items, (size_t) (item - reservation->items));
-    for (size_t i = 0; i < reservation->freed_count; i++) {
-        const struct reserve_item *freed = &reservation->freed[i];
-        if (reserve_item_end (freed) > item->first && id_equal (&freed->offer, &item->offer) &&
-            (!freed->has_number || freed->number == number))
-            end = amount_min (end, freed->first);
-    }
-    return (uint32_t) amount_less (end, item->first);
-}
-
 uint64_t reserve_units_in (const struct reserve_item *items, size_t count, const struct id *offer, uint64_t bucket)
 {
     uint64_t units = 0;

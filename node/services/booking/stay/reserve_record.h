@@ -18,9 +18,6 @@ static inline bool reserve_stage_is_over (enum reserve_stage stage)
     return stage == RESERVE_STAGE_NO_SHOW || stage == RESERVE_STAGE_COMPLETED;
 }
 
-/* Of one of its items: the number of buckets, from the first on, that it still takes from the inventory. */
-uint32_t reserve_item_taken (const struct reservation *reservation, const struct reserve_item *item);
-
 /* Units of the offer in that bucket, over all items. */
 uint64_t reserve_units_in (const struct reserve_item *items, size_t count, const struct id *offer, uint64_t bucket);
 

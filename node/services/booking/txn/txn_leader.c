@@ -124,6 +124,9 @@ static bool read_call (struct service_call *call, struct txn_prepare_request *co
         common->customer = request->has_customer ? request->customer : call->principal.id;
         common->hold = request->mode != RESERVE_MODE_BOOK;
         common->has_asks = common->asks = request->mode == RESERVE_MODE_REQUEST;
+        common->has_pay_later = common->pay_later = request->pay_later;
+        common->has_replaces = request->has_replaces;
+        common->replaces = request->replaces;
         common->has_answer_ms = common->asks; /* a waiting list for what is free gives an ordinary hold */
         common->answer_ms = OFFER_ANSWER_TTL_MS_DEFAULT;
         if (request->mode == RESERVE_MODE_WAITLIST)

@@ -3,6 +3,7 @@
 
 #include "node/services/base/ids.h"
 #include "node/services/base/rights.h"
+#include "node/services/booking/reserve/reserve_change_request.h"
 #include "node/services/booking/reserve/reserve_deposit.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/booking/reserve/reserve_price.h"
@@ -102,6 +103,10 @@ static bool make (struct service_call *call, const struct txn_prepare_request *r
         .actor = call->principal.id,
         .has_guest = guest,
         .guest = guest,
+        .has_pay_later = request->pay_later,
+        .pay_later = request->pay_later,
+        .has_replaces = request->has_replaces,
+        .replaces = request->replaces,
         .has_whole = true,
         .whole = request->whole};
     *prepared = (struct txn_prepared){.attempt = request->attempt,
@@ -189,7 +194,7 @@ static void reinstate (
     vote (call, &prepared, &reply);
 }
 
-void txn_prepare_apply (struct service_call *call)
+static void prepare (struct service_call *call)
 {
     struct txn_prepare_request *request = service_clone (call, call->request, 1, 0, sizeof *request);
     struct reservation present;
@@ -239,4 +244,11 @@ void txn_prepare_apply (struct service_call *call)
     reply.part.fee_minor = fee_since (&present, &prepared.part);
     reply.part.has_fee_minor = reply.part.fee_minor > 0;
     vote (call, &prepared, &reply);
+}
+
+void txn_prepare_apply (struct service_call *call)
+{
+    const struct txn_prepare_request *request = call->request;
+    reserve_change_request_run (call,
+        &(struct change_request_move){request->whole, request->part, request->items, request->items_count}, prepare);
 }

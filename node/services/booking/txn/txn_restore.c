@@ -9,6 +9,7 @@
 #include "node/services/base/ids.h"
 #include "node/services/base/outcomes/outcomes.h"
 #include "node/services/booking/reserve/reserve_parts.h"
+#include "node/services/booking/reserve/reserve_units.h"
 
 #define ROWS_A_TIME 256
 
@@ -90,7 +91,9 @@ void txn_remake (struct service_call *call, const struct txn_news *news, const s
         reserve_stages_put (&part, taken->stages);
     const struct reservation described = part;
     reserve_freed_keep (call, &described, &part);
-    if (!reserve_plan_items (call, plan, &part, 1) || counter_plan_stock (plan, &shortage) != COUNTER_FITS)
+    struct units_problem problem;
+    if (!reserve_plan_items (call, plan, &part, 1) || counter_plan_stock (plan, &shortage) != COUNTER_FITS ||
+        (!reserve_units_fit (call, &part, &problem) && problem.verdict == UNITS_RESOURCE_TAKEN))
         return;
     counter_plan_commit (plan);
     part.state = 0;

@@ -6,6 +6,7 @@
 #include "node/services/inventory/stock/hours.h"
 #include "node/services/inventory/stock/price.h"
 #include "node/services/inventory/stock/sale_window.h"
+#include "node/services/inventory/stock/schedule.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/runtime/assert.h"
 
@@ -273,21 +274,6 @@ static bool search_common (struct service_call *call, const struct demands *dema
     return false;
 }
 
-/* The bucket that begins so many days after `first`, at the same time on the provider's clocks. False if there is none. */
-static bool postpone (
-    const struct offer_head *head, const struct time_zone *zone, uint64_t first, uint64_t days, uint64_t *bucket)
-{
-    int64_t times[2];
-    *bucket = first + days;
-    if (days == 0 || !zone_on_clock (calendar_bucket_s (head)))
-        return true;
-    int64_t local = zone_local (zone, (int64_t) calendar_start_s (head, first)) + (int64_t) days * ZONE_DAY_S;
-    if (zone_times (zone, local, times) == 0)
-        return false;
-    *bucket = calendar_slot_at (head, (uint64_t) times[0]);
-    return calendar_start_s (head, *bucket) == (uint64_t) times[0];
-}
-
 /* Each search goes on where the last one ended. Precondition: the reply has the earliest run. */
 static void list_postponements (struct service_call *call, const struct demands *demands, uint32_t quantity,
     uint32_t count, uint64_t end, struct avail_find_common_reply *reply)
@@ -300,7 +286,8 @@ static void list_postponements (struct service_call *call, const struct demands 
     uint32_t found = (uint32_t) reply->first;
     reply->postponements = service_alloc (call, request->within_days * sizeof *reply->postponements);
     for (uint64_t days = 0, bucket; days < request->within_days; days++) {
-        if (!postpone (head, has_zone ? &provider.zone : NULL, request->first, days, &bucket) || bucket < found)
+        if (!schedule_postpone (head, has_zone ? &provider.zone : NULL, request->first, days, &bucket) ||
+            bucket < found)
             continue;
         if (bucket > UINT32_MAX || bucket + count > end ||
             (bucket > found && !search_common (call, demands, quantity, (uint32_t) bucket, count, &found)))

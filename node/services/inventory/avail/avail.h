@@ -10,5 +10,6 @@ service_apply avail_list_free_read;
 service_apply avail_find_common_read;
 service_apply avail_search_read;
 service_apply avail_find_table_read;
+service_apply avail_grid_read;
 
 #endif

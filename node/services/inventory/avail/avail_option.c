@@ -1,6 +1,8 @@
 #include "node/services/inventory/avail/avail_option.h"
 
+#include "node/services/base/record_cache.h"
 #include "node/services/base/rights.h"
+#include "node/services/base/trial/draft.h"
 #include "node/services/billing/billing.h"
 #include "node/services/booking/reserve/reserve_limit.h"
 #include "node/services/booking/reserve/reserve_price.h"
@@ -10,6 +12,7 @@
 #include "node/services/inventory/seating/seating.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/dish.h"
+#include "node/services/inventory/stock/usage.h"
 #include "node/services/inventory/units/units_join.h"
 #include "schemas/runtime/assert.h"
 
@@ -60,6 +63,7 @@ void avail_units_left (
         avail_limit_by_counter (call, &quota, first, count, left);
     if (units_are_tables (head))
         units_tables_left (call, head, first, count, left);
+    units_limit_by_rivals (call, head, first, count, left);
 }
 
 uint32_t avail_units_throughout (
@@ -184,6 +188,52 @@ static bool make_option (struct service_call *call, const struct offer_head *hea
     option->free = bookable && option->free < quantity ? quantity : option->free;
     call->arena->used = mark;
     return bookable;
+}
+
+const char *avail_option_try (struct service_call *call, const struct offer_head *head, const struct reserve_item *item,
+    bool with_units, struct avail_option *option)
+{
+    size_t mark = call->arena->used;
+    struct trial trial;
+    *option = (struct avail_option){.item = *item, .currency = bytes_of (head->currency, sizeof head->currency)};
+    option->decimals = offer_decimals (option->currency);
+    (void) run_trial (call, head, option, with_units, &trial);
+    call->arena->used = mark;
+    return trial.reply.reason;
+}
+
+/* NULL after refusing. */
+static struct service_call *avail_without (struct service_call *call, const struct id *reservation)
+{
+    struct reservation own;
+    if (call->principal.kind == PRINCIPAL_KIND_ANONYMOUS || !reserve_load (call, reservation, &own) ||
+        reserve_part (call, &own, RIGHT_BOOKINGS).items == 0) {
+        service_refuse_field (call, STATUS_NOT_FOUND, "NO_RESERVATION",
+            "there is no such reservation of yours; check the id", "reservation");
+        return NULL;
+    }
+    struct service_call *draft = draft_begin (call);
+    size_t mark = call->arena->used;
+    if (own.state <= RESERVE_STATE_CONFIRMED)
+        reserve_end (draft, &own, own.state == RESERVE_STATE_HELD ? RESERVE_STAGE_RELEASED : RESERVE_STAGE_CANCELLED,
+            &call->principal.id);
+    call->arena->used = mark;
+    draft->index = 0;
+    return draft;
+}
+
+void avail_answer (struct service_call *call, const struct id *without, service_apply *handler)
+{
+    struct service_call *view = without != NULL ? avail_without (call, without) : call;
+    if (view == NULL)
+        return;
+    struct state *state = view->state;
+    view->state = record_cache_over (record_cache_new (call), state);
+    view->usage = service_zero (call, sizeof *view->usage);
+    handler (view);
+    view->state = state;
+    if (view != call)
+        draft_end (call, view);
 }
 
 /* ---- tables */

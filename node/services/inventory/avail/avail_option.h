@@ -42,6 +42,13 @@ void avail_item_lengthen (const struct offer_head *head, struct reserve_item *it
 bool avail_option_make (struct service_call *call, const struct offer_head *head, const struct reserve_item *item,
     struct avail_option *option);
 
+/* The same without counting what is free. Returns the reason code of the refusal, or NULL. */
+const char *avail_option_try (struct service_call *call, const struct offer_head *head, const struct reserve_item *item,
+    bool with_units, struct avail_option *option);
+
+/* Runs a read that tries many items. Unless `without` is NULL, it sees the state without that reservation of the caller's. */
+void avail_answer (struct service_call *call, const struct id *without, service_apply *handler);
+
 /* Adds the deposit, the no-show amount and the cancellation periods of the result's option, in the arena. */
 void avail_option_add_terms (struct service_call *call, struct avail_result *result);
 

@@ -106,8 +106,8 @@ struct reserve_item avail_search_item (const struct avail_search_request *reques
 }
 
 /* What the party would book of this offer. False if the provider's clocks skip the requested time. */
-static bool make_item (struct service_call *call, const struct avail_search_request *request,
-    const struct offer_head *head, const struct provider *provider, struct reserve_item *item)
+static bool make_item (const struct avail_search_request *request, const struct offer_head *head,
+    const struct provider *provider, struct reserve_item *item)
 {
     int64_t starts_s[2];
     *item = avail_search_item (request, head);
@@ -122,7 +122,8 @@ static bool make_item (struct service_call *call, const struct avail_search_requ
         avail_item_cover (head, start_ms, minutes, item);
         return true;
     }
-    struct seating_rules rules = seating_rules_for (call, &head->provider, seating_party (head, item));
+    struct seating_rules rules = seating_rules_of (
+        provider, seating_party (head, item), calendar_start_s (head, calendar_slot_at (head, start_ms / 1000)));
     bool by_turn_time = !request->has_minutes && rules.turn_minutes > 0;
     avail_item_seat (head, &rules, start_ms, by_turn_time ? rules.turn_minutes : minutes, item);
     if (!request->has_minutes)
@@ -179,7 +180,7 @@ bool avail_search_offer (struct service_call *call, struct avail_search *search,
         return false;
     if (search->request->has_text && !text_matches (call, search->request->text, &offer, &provider))
         return true;
-    if (!make_item (call, search->request, &head, &provider, &item))
+    if (!make_item (search->request, &head, &provider, &item))
         return true;
     search->offers_seen += offer.rate_plans_count; /* each is as much work as an offer */
     for (size_t i = 0; i <= offer.rate_plans_count; i++) {

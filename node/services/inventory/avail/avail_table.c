@@ -29,8 +29,7 @@ struct choice {
 
 struct finder {
     const struct avail_find_table_request *request;
-    struct seating_rules rules;
-    uint64_t minutes;
+    struct provider provider;
     uint64_t from_minute, to_minute; /* since 1970: the starts that are listed, without the last */
     struct choice *times;            /* one for each of these minutes */
     struct choice requested;
@@ -52,10 +51,21 @@ bool avail_table_seats (struct service_call *call, const struct offer_head *head
                                    : head->people == 0 || people <= head->people;
 }
 
+static struct seating_rules rules_at (const struct finder *finder, uint64_t start_s)
+{
+    return seating_rules_of (&finder->provider, finder->request->people, start_s);
+}
+
+static uint64_t minutes_of (const struct finder *finder, struct seating_rules rules)
+{
+    return finder->request->has_minutes ? finder->request->minutes : seating_stay_minutes (&rules);
+}
+
 static struct reserve_item item_at (const struct finder *finder, const struct offer_head *head, uint64_t start_ms)
 {
     struct reserve_item item = {.offer = head->offer, .has_people = true, .people = finder->request->people};
-    avail_item_seat (head, &finder->rules, start_ms, finder->minutes, &item);
+    struct seating_rules rules = rules_at (finder, calendar_start_s (head, calendar_slot_at (head, start_ms / 1000)));
+    avail_item_seat (head, &rules, start_ms, minutes_of (finder, rules), &item);
     if (!finder->request->has_minutes)
         avail_item_lengthen (head, &item);
     return item;
@@ -143,7 +153,6 @@ static void visit_offers (struct service_call *call, struct finder *finder)
 static bool open_window (struct service_call *call, struct finder *finder)
 {
     const struct avail_find_table_request *request = finder->request;
-    struct provider provider;
     if (request->has_at_ms == request->has_day) {
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
             "a search for a table needs either a time of arrival or a day; give exactly one of them", "day");
@@ -154,7 +163,7 @@ static bool open_window (struct service_call *call, struct finder *finder)
             call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST", "that time is too far ahead; check the year", "at_ms");
         return false;
     }
-    if (!catalog_provider_load (call, &request->provider, &provider)) {
+    if (!catalog_provider_load (call, &request->provider, &finder->provider)) {
         service_refuse_field (
             call, STATUS_NOT_FOUND, "NO_PROVIDER", "there is no such provider; check the id", "provider");
         return false;
@@ -165,8 +174,8 @@ static bool open_window (struct service_call *call, struct finder *finder)
         finder->to_minute = minute + AROUND_MINUTES + 1;
         return true;
     }
-    const struct time_zone *zone = provider.has_zone ? &provider.zone : NULL;
-    uint64_t from = zone_first_bucket (zone, request->day, 60), to = zone_first_bucket (zone, request->day + 1, 60);
+    uint64_t from = hours_first_of_day (&finder->provider, request->day, 60, 0),
+             to = hours_first_of_day (&finder->provider, request->day + 1, 60, 0);
     finder->from_minute = from;
     finder->to_minute = to < from ? from : to - from > WINDOW_MINUTES_MAX ? from + WINDOW_MINUTES_MAX : to;
     return true;
@@ -211,22 +220,22 @@ static struct avail_obstacle find_obstacle (struct service_call *call, const str
     return avail_option_obstacle (call, &finder->blamed, &item);
 }
 
-void avail_find_table_read (struct service_call *call)
+static void find_table (struct service_call *call)
 {
     const struct avail_find_table_request *request = call->request;
     struct finder finder = {.request = request};
     uint64_t nearest_ms[NEAREST_MAX];
     if (!open_window (call, &finder))
         return;
-    finder.rules = seating_rules_for (call, &request->provider, request->people);
-    finder.minutes = request->has_minutes ? request->minutes : seating_stay_minutes (&finder.rules);
     size_t window = finder.to_minute - finder.from_minute;
     finder.times = service_zero (call, (window + 1) * sizeof *finder.times);
     visit_offers (call, &finder);
     finder.is_second_pass = true;
     visit_offers (call, &finder);
 
-    struct avail_find_table_reply reply = {.minutes = finder.minutes,
+    struct avail_find_table_reply reply = {
+        .minutes = minutes_of (
+            &finder, rules_at (&finder, request->has_at_ms ? request->at_ms / 1000 : finder.from_minute * 60)),
         .has_table = finder.requested.size != 0,
         .table = finder.requested.option,
         .times = service_alloc (call, AVAIL_FIND_TABLE_REPLY_TIMES_COUNT_MAX * sizeof *reply.times),
@@ -241,4 +250,10 @@ void avail_find_table_read (struct service_call *call)
     }
     if (!call->damaged)
         service_reply_ok (call, &avail_find_table_reply_type, &reply);
+}
+
+void avail_find_table_read (struct service_call *call)
+{
+    const struct avail_find_table_request *request = call->request;
+    avail_answer (call, request->has_reservation ? &request->reservation : NULL, find_table);
 }

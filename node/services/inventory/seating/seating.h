@@ -32,11 +32,17 @@ static inline bool seating_is_table (const struct offer_head *head)
 /* The number of guests of an item. If it does not say, its tables count as full. */
 uint64_t seating_party (const struct offer_head *head, const struct reserve_item *item);
 
-/* The provider's pacing, and its turn time for a party of this size. Each is 0 if the provider has none. */
+/* The provider's pacing, and its turn time for a party of this size that arrives then. Each is 0 if the provider has none. */
 struct seating_rules {
     uint64_t pacing, turn_minutes;
 };
-struct seating_rules seating_rules_for (struct service_call *call, const struct id *provider, uint64_t people);
+struct seating_rules seating_rules_for (
+    struct service_call *call, const struct id *provider, uint64_t people, uint64_t arrival_s);
+struct seating_rules seating_rules_of (const struct provider *provider, uint64_t people, uint64_t arrival_s);
+
+/* Whether it has pacing at any time. */
+bool seating_has_pacing (const struct seating *seating);
+bool seating_is_paced (struct service_call *call, const struct id *provider);
 
 /* The length of a stay for which nobody names one. */
 static inline uint64_t seating_stay_minutes (const struct seating_rules *rules)

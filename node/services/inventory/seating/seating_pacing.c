@@ -103,7 +103,7 @@ static enum seating_pace find_excess (struct service_call *call, const struct re
         struct tally tally = {.call = call,
             .provider = head.provider,
             .quarter = quarter_of (&head, &items[i]),
-            .limit = seating_rules_for (call, &head.provider, 1).pacing,
+            .limit = seating_rules_for (call, &head.provider, 1, calendar_start_s (&head, items[i].first)).pacing,
             .besides = old != NULL ? &old->reservation : NULL};
         if (tally.limit == 0 || rights_may (call, &head.provider, RIGHT_APPROVE))
             continue;
@@ -194,7 +194,7 @@ void seating_wake_waiting (struct service_call *call, const struct id *provider)
 
 static bool is_paced (struct service_call *call, const struct offer_head *head)
 {
-    return seating_is_table (head) && seating_rules_for (call, &head->provider, 1).pacing > 0;
+    return seating_is_table (head) && seating_is_paced (call, &head->provider);
 }
 
 void seating_pacing_release (struct service_call *call, const struct reserve_item *items, size_t count)

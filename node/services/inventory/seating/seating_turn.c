@@ -1,6 +1,7 @@
 /* Turn times: how long a customer may keep a table. */
 #include "node/services/inventory/seating/seating.h"
 
+#include "node/services/inventory/stock/schedule.h"
 #include "schemas/runtime/assert.h"
 
 uint64_t seating_party (const struct offer_head *head, const struct reserve_item *item)
@@ -10,24 +11,69 @@ uint64_t seating_party (const struct offer_head *head, const struct reserve_item
     return (item->has_quantity ? item->quantity : 1) * (head->people > 0 ? head->people : 1);
 }
 
-struct seating_rules seating_rules_for (struct service_call *call, const struct id *provider, uint64_t people)
+/* 0 without turn times. */
+static uint64_t turn_minutes (const struct turn_time *times, size_t count, uint64_t people)
+{
+    for (size_t i = 0; i < count; i++)
+        if (people <= times[i].people || i + 1 == count)
+            return times[i].minutes;
+    return 0;
+}
+
+struct seating_rules seating_rules_of (const struct provider *provider, uint64_t people, uint64_t arrival_s)
+{
+    const struct seating *seating = &provider->seating;
+    struct seating_rules rules = {
+        seating->pacing, turn_minutes (seating->turn_times, seating->turn_times_count, people)};
+    for (size_t i = 0; i < seating->shifts_count; i++) {
+        const struct seating_shift *shift = &seating->shifts[i];
+        if (!schedule_includes (
+                &shift->period, schedule_minute (provider->has_zone ? &provider->zone : NULL, arrival_s)))
+            continue;
+        if (shift->has_pacing)
+            rules.pacing = shift->pacing;
+        if (shift->turn_times_count > 0)
+            rules.turn_minutes = turn_minutes (shift->turn_times, shift->turn_times_count, people);
+    }
+    return rules;
+}
+
+static void load_provider (struct service_call *call, const struct id *id, struct provider *provider)
+{
+    struct key key = key_entity (TABLE_PROVIDER, id);
+    if (service_load (call, &key, &provider_type, provider))
+        return;
+    service_damage (call); /* providers are never deleted */
+    *provider = (struct provider){0};
+}
+
+struct seating_rules seating_rules_for (
+    struct service_call *call, const struct id *provider, uint64_t people, uint64_t arrival_s)
 {
     size_t mark = call->arena->used;
-    struct key key = key_entity (TABLE_PROVIDER, provider);
-    struct seating_rules rules = {0};
     struct provider record;
-    if (!service_load (call, &key, &provider_type, &record)) {
-        service_damage (call); /* providers are never deleted */
-        return rules;
-    }
-    rules.pacing = record.seating.pacing;
-    for (size_t i = 0; i < record.seating.turn_times_count; i++) {
-        rules.turn_minutes = record.seating.turn_times[i].minutes;
-        if (people <= record.seating.turn_times[i].people)
-            break;
-    }
+    load_provider (call, provider, &record);
+    struct seating_rules rules = seating_rules_of (&record, people, arrival_s);
     call->arena->used = mark;
     return rules;
+}
+
+bool seating_has_pacing (const struct seating *seating)
+{
+    for (size_t i = 0; i < seating->shifts_count; i++)
+        if (seating->shifts[i].has_pacing)
+            return true;
+    return seating->has_pacing;
+}
+
+bool seating_is_paced (struct service_call *call, const struct id *provider)
+{
+    size_t mark = call->arena->used;
+    struct provider record;
+    load_provider (call, provider, &record);
+    bool paced = seating_has_pacing (&record.seating);
+    call->arena->used = mark;
+    return paced;
 }
 
 uint64_t seating_slots_max (const struct offer_head *head, const struct seating_rules *rules)
@@ -87,7 +133,7 @@ uint64_t seating_exceeded_minutes (
             id_equal (&head.provider, &own.provider))
             spans[spans_count++] = span_of (&head, &items[i]);
     struct span stay = whole_stay (spans, spans_count, span_of (&own, &items[index]));
-    struct seating_rules rules = seating_rules_for (call, &own.provider, stay.people);
+    struct seating_rules rules = seating_rules_for (call, &own.provider, stay.people, stay.begin_s);
     uint64_t limit_s = seating_slots_max (&own, &rules) * calendar_bucket_s (&own);
     return stay.end_s - stay.begin_s > limit_s ? limit_s / 60 : 0;
 }

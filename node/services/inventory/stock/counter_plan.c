@@ -1,6 +1,8 @@
 #include "node/services/inventory/stock/counter.h"
 
+#include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/counter_page.h"
+#include "node/services/inventory/stock/usage.h"
 #include "schemas/runtime/assert.h"
 
 #define ADDITIONS_MAX 128
@@ -204,6 +206,10 @@ static bool over_limit (
     if (limit == 0 || counter->usage_delta <= 0 || PLANTED (LIMIT_NOT_CHECKED))
         return false;
     int64_t usage = (int64_t) usage_load (plan, counter);
+    if (usage > 0 && usage + counter->usage_delta > (int64_t) limit && calendar_has_past (plan->call, &counter->head)) {
+        struct usage own = usage_of (plan->call, &plan->customer, &counter->head);
+        usage = own.is_partial ? (int64_t) own.coming_units : usage - (int64_t) own.past_units;
+    }
     if (usage + counter->usage_delta <= (int64_t) limit)
         return false;
     int64_t left = (int64_t) limit - usage + counter->usage_given;

@@ -10,14 +10,7 @@
 
 uint64_t dish_business_day (const struct provider *provider, uint64_t time_ms)
 {
-    struct hours hours;
-    hours_of_provider (provider, &hours);
-    int64_t local_s = zone_local (hours.zone, (int64_t) (time_ms / 1000));
-    if (local_s < ZONE_DAY_S)
-        return 0;
-    uint64_t day = (uint64_t) local_s / ZONE_DAY_S, minute = (uint64_t) local_s % ZONE_DAY_S / 60;
-    bool early = provider->has_menu && minute < provider->menu.day_start_minute;
-    return early || hours_is_after_midnight (&hours, time_ms) ? day - 1 : day;
+    return hours_business_day (provider, time_ms);
 }
 
 static void load_provider (struct service_call *call, const struct id *id, struct provider *provider)

@@ -1,6 +1,8 @@
 #include "node/services/inventory/stock/hours.h"
 
+#include "node/services/base/amount.h"
 #include "node/services/inventory/stock/calendar.h"
+#include "node/services/inventory/stock/schedule.h"
 #include "schemas/runtime/assert.h"
 
 #define PERIOD_WORK 2
@@ -20,7 +22,7 @@ void hours_of_provider (const struct provider *provider, struct hours *hours)
 
 static bool has_day (const struct opening_time *time, uint64_t day)
 {
-    return !time->has_days || (time->days & (WEEKDAY_MONDAY << (day + 3) % 7)) != 0; /* day 0 was a Thursday */
+    return schedule_begins_on (&(struct weekly_period){.has_days = time->has_days, .days = time->days}, day);
 }
 
 static uint64_t last_day_of (const struct opening_exception *exception)
@@ -68,13 +70,67 @@ static uint64_t next_change (const struct opening *opening, uint64_t day)
 
 /* ---- minutes on the provider's clocks, counted since 1970 */
 
-/* Lowers *first to the first open minute of a period from `now` on, if it has one. */
-static void consider_period (const struct hours *hours, uint64_t from, uint64_t to, uint64_t now, uint64_t *first)
+/* Minutes since the beginning of one day. */
+struct periods {
+    size_t count;
+    struct range list[OPENING_EXCEPTIONS_COUNT_MAX];
+};
+
+static bool is_small_hours (const struct opening_time *time)
 {
-    uint64_t early = hours->opening->last_orders_minutes, minute = now > from ? now : from;
-    early -= early > 0 && hours->includes_last_orders ? 1 : 0;
-    if (minute + early < to && minute < *first)
-        *first = minute;
+    return time->from_minute == 0 && time->to_minute <= DAY_MINUTES / 2;
+}
+
+/* Until which minute of the next day a weekly period goes on that is entered as two; 0 if this day has none. */
+static uint64_t goes_on_until (const struct opening *opening, uint64_t day)
+{
+    uint64_t until = 0;
+    bool reaches_midnight = false;
+    for (size_t i = 0; i < opening->times_count; i++) {
+        const struct opening_time *time = &opening->times[i];
+        reaches_midnight = reaches_midnight || (time->to_minute == DAY_MINUTES && has_day (time, day));
+        if (is_small_hours (time) && has_day (time, day + 1))
+            until = amount_max (until, time->to_minute);
+    }
+    return reaches_midnight ? until : 0;
+}
+
+static void periods_of (const struct opening *opening, uint64_t day, struct periods *periods)
+{
+    periods->count = 0;
+    meter_charge ((1 + opening->exceptions_count + opening->times_count) * PERIOD_WORK);
+    for (size_t i = 0; i < opening->exceptions_count; i++) {
+        const struct opening_exception *exception = &opening->exceptions[i];
+        if (!covers (exception, day))
+            continue;
+        periods->list[periods->count++] = (struct range){exception->from_minute, exception->to_minute};
+        if (!exception->has_from_minute) {
+            periods->count = 0;
+            return;
+        }
+    }
+    if (periods->count > 0)
+        return;
+    if (opening->times_count == 0)
+        periods->list[periods->count++] = (struct range){0, DAY_MINUTES};
+    for (size_t i = 0; i < opening->times_count; i++) {
+        const struct opening_time *time = &opening->times[i];
+        if (has_day (time, day) && !(is_small_hours (time) && goes_on_until (opening, day + 6) > 0))
+            periods->list[periods->count++] = (struct range){time->from_minute,
+                time->to_minute + (time->to_minute == DAY_MINUTES ? goes_on_until (opening, day) : 0)};
+    }
+}
+
+/* The latest end among the day's periods that begin by that minute; 0 if there is none. */
+static uint64_t latest_end (const struct opening *opening, uint64_t day, uint64_t begun_by)
+{
+    struct periods periods;
+    uint64_t end = 0;
+    periods_of (opening, day, &periods);
+    for (size_t i = 0; i < periods.count; i++)
+        if (periods.list[i].begin <= begun_by)
+            end = amount_max (end, periods.list[i].end);
+    return end;
 }
 
 /* The first open minute from `now` on among the periods that begin on this day; NEVER if there is none. */
@@ -82,23 +138,16 @@ static uint64_t first_minute_of_day (const struct hours *hours, uint64_t day, ui
 {
     const struct opening *opening = hours->opening;
     uint64_t first = NEVER, midnight = day * DAY_MINUTES;
-    meter_charge ((1 + opening->exceptions_count + opening->times_count) * PERIOD_WORK);
-    for (size_t i = 0; i < opening->exceptions_count; i++) {
-        const struct opening_exception *exception = &opening->exceptions[i];
-        if (!covers (exception, day))
-            continue;
-        if (!exception->has_from_minute)
-            return NEVER;
-        consider_period (hours, midnight + exception->from_minute, midnight + exception->to_minute, now, &first);
-    }
-    if (is_exception (opening, day))
-        return first;
-    if (opening->times_count == 0 && now < midnight + DAY_MINUTES)
-        return now > midnight ? now : midnight;
-    for (size_t i = 0; i < opening->times_count; i++) {
-        const struct opening_time *time = &opening->times[i];
-        if (has_day (time, day))
-            consider_period (hours, midnight + time->from_minute, midnight + time->to_minute, now, &first);
+    uint64_t early = opening->times_count > 0 || is_exception (opening, day)
+                         ? amount_less (opening->last_orders_minutes, hours->includes_last_orders)
+                         : 0;
+    struct periods periods;
+    periods_of (opening, day, &periods);
+    for (size_t i = 0; i < periods.count; i++) {
+        uint64_t minute = amount_max (amount_less (now, midnight), periods.list[i].begin), end = periods.list[i].end;
+        if (minute + early < end ||
+            (minute < end && end == DAY_MINUTES && minute + early < end + latest_end (opening, day + 1, 0)))
+            first = amount_min (first, midnight + minute);
     }
     return first;
 }
@@ -141,14 +190,31 @@ uint64_t hours_next_ms (const struct hours *hours, uint64_t time_ms)
     return time_ms + (minute - now) * MINUTE_MS; /* in the hour that spring leaves out */
 }
 
-bool hours_is_after_midnight (const struct hours *hours, uint64_t time_ms)
+static uint64_t day_start_minute (const struct provider *provider, uint64_t day)
 {
-    uint64_t now = local_minute (hours, time_ms / 1000), today = now / DAY_MINUTES;
-    if (hours->opening == NULL || today == 0)
-        return false;
-    struct opening until_closing = *hours->opening;
-    until_closing.last_orders_minutes = 0;
-    return first_minute_of_day (&(struct hours){.opening = &until_closing}, today - 1, now) != NEVER;
+    uint64_t closing = day > 0 ? latest_end (&provider->opening, day - 1, DAY_MINUTES) : 0;
+    return amount_max (provider->menu.day_start_minute, amount_less (closing, DAY_MINUTES));
+}
+
+uint64_t hours_business_day (const struct provider *provider, uint64_t time_ms)
+{
+    uint64_t minute = schedule_minute (provider->has_zone ? &provider->zone : NULL, time_ms / 1000),
+             day = minute / DAY_MINUTES;
+    return amount_less (day, minute % DAY_MINUTES < day_start_minute (provider, day));
+}
+
+uint64_t hours_today (const struct provider *provider, uint64_t time_ms)
+{
+    return provider->kind == PROVIDER_KIND_HOTEL
+               ? zone_day (provider->has_zone ? &provider->zone : NULL, (int64_t) (time_ms / 1000))
+               : hours_business_day (provider, time_ms);
+}
+
+uint64_t hours_first_of_day (const struct provider *provider, uint64_t day, uint32_t bucket_s, uint32_t phase_s)
+{
+    uint64_t begin_s =
+        schedule_time_s (provider->has_zone ? &provider->zone : NULL, day, day_start_minute (provider, day));
+    return (amount_less (begin_s, phase_s) + bucket_s - 1) / bucket_s;
 }
 
 void hours_open (struct service_call *call, const struct offer_head *head, struct hours *hours)

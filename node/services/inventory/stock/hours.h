@@ -24,8 +24,14 @@ void hours_of_provider (const struct provider *provider, struct hours *hours);
 /* The first time from then on at which it is open; UINT64_MAX: none. */
 uint64_t hours_next_ms (const struct hours *hours, uint64_t time_ms);
 
-/* True when that time is within a period that began on the day before, up to its closing time. */
-bool hours_is_after_midnight (const struct hours *hours, uint64_t time_ms);
+/* A business day begins at midnight, unless the hours of the day before go on or menu.day_start_minute is later. */
+uint64_t hours_business_day (const struct provider *provider, uint64_t time_ms);
+
+/* The day that the desk's lists show by default. A hotel's nights follow the calendar, however long its bar is open. */
+uint64_t hours_today (const struct provider *provider, uint64_t time_ms);
+
+/* The first hour or slot that begins on that business day or later. */
+uint64_t hours_first_of_day (const struct provider *provider, uint64_t day, uint32_t bucket_s, uint32_t phase_s);
 
 /* The hours that an offer is bound to: those of its provider, if its slots are so many minutes long. An offer that is sold
  * by the hour is bound by the exceptions only. The offer's policy.opening_hours overrides both. */

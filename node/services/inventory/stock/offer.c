@@ -36,6 +36,18 @@ static uint16_t terms_features (const struct offer *offer)
         uint16_t) ((has_terms ? OFFER_HAS_TERMS : 0) | (restricts || offer->has_set_days ? OFFER_HAS_RESTRICTIONS : 0));
 }
 
+static uint16_t schedule_features (const struct offer *offer)
+{
+    unsigned features = offer->has_use ? OFFER_HAS_USE : 0;
+    if (offer->use.sessions_count > 0 || offer->closures_count > 0 || offer->group_rules_count > 0)
+        features |= OFFER_HAS_RESTRICTIONS;
+    for (size_t i = 0; i < offer->rate_plans_count; i++)
+        features |= offer->rate_plans[i].has_group ? OFFER_HAS_GROUPS : 0;
+    for (size_t i = 0; i < offer->group_rules_count; i++)
+        features |= OFFER_HAS_GROUPS | (offer->group_rules[i].has_max_bookings ? OFFER_LIMITS_BOOKINGS : 0);
+    return (uint16_t) features;
+}
+
 void offer_head_make (const struct offer *offer, struct offer_head *head)
 {
     maitre_assert (offer->currency.len == sizeof head->currency);
@@ -60,7 +72,7 @@ void offer_head_make (const struct offer *offer, struct offer_head *head)
     };
     head->features |= (uint16_t) (offer->start_minute / 15 * OFFER_STARTS_15_LATER);
     head->features |= offer->has_units ? OFFER_HAS_UNITS : 0;
-    if (offer->rate_plans_count > 0 || offer->has_occupancy || offer->extras_count > 0)
+    if (offer->rate_plans_count > 0 || offer->has_occupancy || offer->extras_count > 0 || offer->has_party_price)
         head->features |= OFFER_HAS_PRICING;
     if (offer->has_original)
         head->features |= OFFER_IS_RELABELLED;
@@ -73,7 +85,7 @@ void offer_head_make (const struct offer *offer, struct offer_head *head)
         head->quota = offer->quota;
     if (offer->has_archived)
         head->features |= OFFER_IS_ARCHIVED;
-    head->features |= terms_features (offer);
+    head->features |= terms_features (offer) | schedule_features (offer);
     if (offer->policy.has_opening_hours)
         head->features |= offer->policy.opening_hours ? OFFER_FOLLOWS_HOURS : OFFER_IGNORES_HOURS;
     memcpy (head->currency, offer->currency.data, sizeof head->currency);

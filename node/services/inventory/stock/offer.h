@@ -24,15 +24,18 @@
 enum offer_feature {
     OFFER_HAS_UNITS = 1 << 0, /* named rooms or tables */
 
+    OFFER_HAS_USE = 1 << 1,         /* resources, buffers or sessions */
     OFFER_STARTS_15_LATER = 1 << 2, /* these two add up to the offer's start_minute */
     OFFER_STARTS_30_LATER = 1 << 3,
 
     OFFER_HAS_PRICING = 1 << 4,   /* rate plans, prices by occupancy or extras */
     OFFER_IS_RELABELLED = 1 << 5, /* its name or tax rate has changed, so its reservations store their lines */
 
+    OFFER_HAS_GROUPS = 1 << 6,       /* rules or rate plans for customer groups */
     OFFER_HAS_RESTRICTIONS = 1 << 7, /* restrictions, or prices by date */
     OFFER_HAS_TERMS = 1 << 8,        /* it or a rate plan has a deposit, cancellation steps or a no-show fee */
 
+    OFFER_LIMITS_BOOKINGS = 1 << 9,   /* one of its group rules has max_bookings */
     OFFER_HAS_DAILY_STOCK = 1 << 10,  /* a dish whose stock starts again every day */
     OFFER_HAS_SOLD_OUT_DAY = 1 << 11, /* a dish that is, or was, sold out for a day */
 

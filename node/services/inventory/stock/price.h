@@ -17,6 +17,14 @@ struct price_list {
     const struct time_zone *zone; /* whose weekdays they are; NULL: UTC's */
 };
 
+static inline struct weekly_period price_period (const struct offer_price *price)
+{
+    return (struct weekly_period){.has_days = price->has_days,
+        .days = price->days,
+        .from_minute = price->from_minute,
+        .to_minute = price->to_minute};
+}
+
 void price_list_open (struct service_call *call, const struct offer_head *head, struct price_list *list);
 
 /* Of one unit in that bucket. */

@@ -4,6 +4,7 @@
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/catalog/catalog.h"
 #include "node/services/inventory/seating/seating.h"
+#include "node/services/inventory/stock/hours.h"
 
 #define RESERVATIONS_MAX 50000 /* around the day, including cancelled ones */
 
@@ -56,16 +57,18 @@ static enum service_row add_reservation (struct service_call *call, void *argume
 static void open_day (struct service_call *call, const struct provider *provider, struct count *count)
 {
     const struct tables_covers_request *request = call->request;
-    const struct time_zone *zone = provider->has_zone ? &provider->zone : NULL;
     struct tables_covers_reply *reply = &count->reply;
-    reply->day = request->has_day ? request->day : zone_day (zone, (int64_t) (call->time_ms / 1000));
+    reply->day = request->has_day ? request->day : hours_business_day (provider, call->time_ms);
     reply->has_pacing = provider->seating.has_pacing;
     reply->pacing = provider->seating.pacing;
     reply->quarters = service_zero (call, TABLES_COVERS_REPLY_QUARTERS_COUNT_MAX * sizeof *reply->quarters);
-    count->first = zone_first_bucket (zone, reply->day, SEATING_QUARTER_S);
-    uint64_t end = zone_first_bucket (zone, reply->day + 1, SEATING_QUARTER_S);
-    for (uint64_t at = count->first; at < end && reply->quarters_count < TABLES_COVERS_REPLY_QUARTERS_COUNT_MAX; at++)
-        reply->quarters[reply->quarters_count++].at_ms = at * SEATING_QUARTER_S * 1000;
+    count->first = hours_first_of_day (provider, reply->day, SEATING_QUARTER_S, 0);
+    uint64_t end = hours_first_of_day (provider, reply->day + 1, SEATING_QUARTER_S, 0);
+    for (uint64_t at = count->first; at < end && reply->quarters_count < TABLES_COVERS_REPLY_QUARTERS_COUNT_MAX; at++) {
+        uint64_t pacing = seating_rules_of (provider, 1, at * SEATING_QUARTER_S).pacing;
+        reply->quarters[reply->quarters_count++] =
+            (struct covers_quarter){.at_ms = at * SEATING_QUARTER_S * 1000, .has_pacing = pacing > 0, .pacing = pacing};
+    }
 }
 
 void tables_covers_read (struct service_call *call)

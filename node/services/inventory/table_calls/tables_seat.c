@@ -19,7 +19,7 @@ struct offers {
 static struct reserve_item item_for (struct service_call *call, const struct offer_head *head)
 {
     const struct tables_seat_request *request = call->request;
-    struct seating_rules rules = seating_rules_for (call, &request->provider, request->people);
+    struct seating_rules rules = seating_rules_for (call, &request->provider, request->people, call->time_ms / 1000);
     struct reserve_item item = {.offer = head->offer, .has_people = true, .people = request->people};
     avail_item_cover (
         head, call->time_ms, request->has_minutes ? request->minutes : seating_stay_minutes (&rules), &item);

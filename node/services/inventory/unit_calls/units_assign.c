@@ -47,7 +47,7 @@ static bool refuse_no_stay (struct service_call *call)
 static void answer (struct service_call *call, const struct id *reservation, size_t moved)
 {
     struct units_assign_reply reply = {.reservation = *reservation, .moved = moved};
-    reply.assignments_count = reserve_units_assignments (call, reservation, &reply.assignments);
+    reply.assignments_count = reserve_units_assignments (call, reservation, false, &reply.assignments);
     service_reply_ok (call, &units_assign_reply_type, &reply);
 }
 

@@ -3,6 +3,7 @@
 
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/catalog/catalog.h"
+#include "node/services/inventory/resource/resource.h"
 #include "node/services/inventory/stock/calendar.h"
 
 #define UNASSIGNED_COUNTED_MAX 100000
@@ -208,6 +209,17 @@ void units_add_apply (struct service_call *call)
 
 /* ---- Update */
 
+/* False after refusing. Offers take a unit by its name. */
+static bool check_not_taken (struct service_call *call, const struct units_update_request *request)
+{
+    if (!resource_is_named (call, &request->provider, request->unit) &&
+        !resource_is_named (call, &request->provider, request->name))
+        return true;
+    service_refuse_field (call, STATUS_FAILED_PRECONDITION, "IN_USE",
+        "an offer takes a resource of the old or the new name; remove it from that offer first", "name");
+    return false;
+}
+
 void units_update_apply (struct service_call *call)
 {
     const struct units_update_request *request = call->request;
@@ -227,7 +239,7 @@ void units_update_apply (struct service_call *call)
     unit->walk_in = request->has_walk_in ? request->walk_in : unit->walk_in;
     normalise (unit);
     if (!check_size (call, unit, "least_people") ||
-        (renames && (!check_name (call, unit->name, "name") ||
+        (renames && (!check_name (call, unit->name, "name") || !check_not_taken (call, request) ||
                         !check_name_is_free (call, &request->provider, unit->name, "name"))))
         return;
     units_layout_load (call, &unit->offer, 0, &layout);

@@ -7,6 +7,7 @@
 #include "node/services/catalog/catalog.h"
 #include "node/services/inventory/avail/avail_option.h"
 #include "node/services/inventory/stock/calendar.h"
+#include "node/services/inventory/stock/hours.h"
 
 #define STAY_ROW_BYTES 250 /* the most that a row adds to the encoded reply; so are the next two */
 #define UNIT_ROW_BYTES 130
@@ -166,7 +167,7 @@ void units_list_read (struct service_call *call)
 
 struct plan {
     struct units_plan_reply reply;
-    const struct time_zone *zone;
+    const struct provider *record;
     uint64_t begin, end; /* the buckets of the present offer */
 };
 
@@ -351,8 +352,8 @@ static bool plan_offer (struct service_call *call, struct listing *list, const s
     uint32_t bucket_s = calendar_bucket_s (head), phase_s = calendar_phase_s (head);
     uint64_t day = plan->reply.day, end_day = day + plan->reply.days;
     struct unit unit;
-    plan->begin = zone_on_clock (bucket_s) ? zone_first_phased (plan->zone, day, bucket_s, phase_s) : day;
-    plan->end = zone_on_clock (bucket_s) ? zone_first_phased (plan->zone, end_day, bucket_s, phase_s) : end_day;
+    plan->begin = zone_on_clock (bucket_s) ? hours_first_of_day (plan->record, day, bucket_s, phase_s) : day;
+    plan->end = zone_on_clock (bucket_s) ? hours_first_of_day (plan->record, end_day, bucket_s, phase_s) : end_day;
     if (bucket_s == 0 || plan->begin >= plan->end || plan->end > BUCKET_NUMBER_MAX)
         return true; /* it has nothing on these days */
     if (plan->end - plan->begin > PLAN_OFFER_FREE_COUNT_MAX) {
@@ -383,10 +384,9 @@ void units_plan_read (struct service_call *call)
     if (!listing_open (call, &request->provider, request->has_offer ? &request->offer : NULL, &list) ||
         !catalog_provider_load (call, &request->provider, &provider))
         return;
-    plan.zone = provider.has_zone ? &provider.zone : NULL;
+    plan.record = &provider;
     if (list.page.cursor.len != POSITION_BYTES || list.at.day > DAY_NUMBER_MAX)
-        list.at.day =
-            (uint32_t) (request->has_day ? request->day : zone_day (plan.zone, (int64_t) (call->time_ms / 1000)));
+        list.at.day = (uint32_t) (request->has_day ? request->day : hours_today (&provider, call->time_ms));
     reply->day = list.at.day;
     reply->offers = service_alloc (call, UNITS_PLAN_REPLY_OFFERS_COUNT_MAX * sizeof *reply->offers);
     reply->units = service_alloc (call, list.page.limit * sizeof *reply->units);

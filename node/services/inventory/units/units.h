@@ -84,6 +84,10 @@ void units_store (struct service_call *call, uint32_t number, const struct unit 
 bool units_find (
     struct service_call *call, const struct id *provider, struct bytes name, struct unit *unit, uint32_t *number);
 
+/* The same without reading the unit. */
+bool units_locate (
+    struct service_call *call, const struct id *provider, struct bytes name, struct id *offer, uint32_t *number);
+
 struct units_spec units_spec_of (const struct unit *unit);
 
 /* An offer that never had units has an empty layout. `specs` has room for `spare` more. */
@@ -141,7 +145,7 @@ bool units_is_upgraded (const struct unit_stay *stay);
 
 /* ---- following a reservation: units_follow.c */
 
-/* An item of an offer that has units. */
+/* An item of an offer that has units or takes resources. */
 struct units_item {
     struct id offer;
     uint64_t number;
@@ -149,6 +153,7 @@ struct units_item {
     uint64_t taken; /* buckets from its beginning; fewer than all after an early check-out */
     uint32_t quantity, people;
     bool arrived, left;
+    bool has_use; /* OFFER_HAS_USE */
 };
 
 /* What a reservation needs. */
@@ -158,12 +163,20 @@ struct units_demand {
     bool is_direct; /* it is being booked in one step, as a walk-in is */
     bool is_part;   /* of a booking over several shards */
     bool is_prepared;
-    bool is_chosen;  /* the desk has said which item is which */
-    bool is_adopted; /* it was sold before this call gave its offer the first units */
+    bool is_chosen;          /* the desk has said which item is which */
+    bool is_adopted;         /* it was sold before this call gave its offer the first units */
+    struct units_set choice; /* the unit that the caller wants for its only stay; or empty */
     size_t count, prepared_count;
     struct units_item items[RESERVATION_ITEMS_COUNT_MAX];
     struct units_item prepared[RESERVATION_ITEMS_COUNT_MAX]; /* what it will have if another shard decides so */
 };
+
+/* The items that it is to have in the end. */
+static inline const struct units_item *units_demand_wanted (const struct units_demand *demand, size_t *count)
+{
+    *count = demand->is_prepared ? demand->prepared_count : demand->count;
+    return demand->is_prepared ? demand->prepared : demand->items;
+}
 
 enum units_verdict {
     UNITS_FITS,
@@ -172,6 +185,8 @@ enum units_verdict {
     UNITS_FIXED_IS_USED, /* the stay must keep its unit, which is not free */
     UNITS_UPGRADED,      /* only the provider may extend an upgraded stay */
     UNITS_TOO_MANY,
+    UNITS_RESOURCE_TAKEN, /* by another offer, or by a buffer */
+    UNITS_CHOICE_TAKEN,
     UNITS_OUTGROWN,   /* the stay must keep its room, which is too small for the larger party */
     UNITS_OCCUPIED,   /* a guest would move into a room whose last guest has not checked out */
     UNITS_REOCCUPIED, /* a check-out would be undone although the next guest is in the room */

@@ -1,5 +1,7 @@
 #include "node/services/inventory/units/units_board.h"
 
+#include "node/services/base/amount.h"
+#include "node/services/inventory/resource/resource.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 
@@ -28,6 +30,25 @@ void *units_change_alloc (struct units_change *change, size_t size)
     return service_zero (change->call, size);
 }
 
+/* Buffers lie around the stored stays, and the demand's own items count without theirs. Neither holds for a moved stay. */
+static void open_resources (struct units_board *board)
+{
+    const struct units_demand *demand = board->change->demand;
+    struct service_call *call = board->change->call;
+    size_t mark = call->arena->used;
+    board->moves_nobody = demand != NULL && demand->choice.count > 0;
+    board->resources = board->layout.count > 0 ? resources_open (call, &board->head, NULL) : NULL;
+    if (board->resources == NULL)
+        return;
+    board->change->bytes += call->arena->used - mark;
+    board->resources->demand = demand;
+    board->moves_nobody = board->moves_nobody || resource_use_separates (&board->resources->own.use);
+    for (size_t i = 0; demand != NULL && i < demand->count + demand->prepared_count; i++) {
+        const struct units_item *item = i < demand->count ? &demand->items[i] : &demand->prepared[i - demand->count];
+        board->moves_nobody = board->moves_nobody || (item->has_use && !id_equal (&item->offer, &board->head.offer));
+    }
+}
+
 struct units_board *units_board_of (struct units_change *change, const struct id *offer)
 {
     for (struct units_board *board = change->boards; board != NULL; board = board->next)
@@ -42,6 +63,7 @@ struct units_board *units_board_of (struct units_change *change, const struct id
     board->head.offer = *offer;
     units_layout_load (change->call, offer, 0, &board->layout);
     board->links = units_change_alloc (change, board->layout.count * sizeof (struct units_link *));
+    open_resources (board);
     return board;
 }
 
@@ -92,6 +114,29 @@ static struct units_page **cache_slot (const struct units_board *board, uint64_t
     return &board->change->pages[(number + (uint64_t) board->index * 13) % UNITS_CACHED_PAGES];
 }
 
+static uint32_t rivals_bits (const struct units_board *board, uint32_t unit, uint64_t page)
+{
+    bool taken[PAGE_BUCKETS] = {false};
+    uint32_t bits = 0;
+    resources_mark (board->resources, unit, (struct range){page * PAGE_BUCKETS, (page + 1) * PAGE_BUCKETS}, taken);
+    for (unsigned i = 0; i < PAGE_BUCKETS; i++)
+        bits |= (uint32_t) taken[i] << i;
+    return bits;
+}
+
+/* A stored stay keeps what it has, also where a session has been opened again since. */
+static void page_lend (struct units_board *board, struct units_page *page)
+{
+    uint32_t all = rivals_bits (board, RESOURCE_WHOLE, page->number);
+    if (page->lent == NULL)
+        page->lent = units_change_alloc (board->change, sizeof page->masks);
+    for (uint32_t unit = 0; unit < board->layout.count; unit++) {
+        page->lent[unit] = (all | rivals_bits (board, unit, page->number)) & ~page->masks[unit];
+        page->masks[unit] |= page->lent[unit];
+    }
+    board->change->steps += board->layout.count;
+}
+
 __attribute__ ((noinline)) static void page_load (struct units_board *board, uint32_t number, struct units_page *page)
 {
     struct service_call *call = board->change->call;
@@ -107,6 +152,8 @@ __attribute__ ((noinline)) static void page_load (struct units_board *board, uin
     for (size_t i = 0; i < count; i++)
         page->masks[i] = bytes_get_u32 (stored.data + 4 * i);
     memset (page->masks + count, 0, (board->layout.count - count) * sizeof *page->masks);
+    if (board->resources != NULL)
+        page_lend (board, page);
     for (const struct units_stay *stay = board->stays; stay != NULL; stay = stay->next)
         page_mark (page, stay, &stay->stored, false);
     size_t stays = 0;
@@ -122,8 +169,10 @@ static inline struct units_page *page_of (struct units_board *board, uint64_t nu
     struct units_page **slot = cache_slot (board, number);
     if (*slot != NULL && (*slot)->board == board && (*slot)->number == number)
         return *slot;
-    if (*slot == NULL)
+    if (*slot == NULL) {
         *slot = service_alloc (board->change->call, sizeof **slot);
+        (*slot)->lent = NULL;
+    }
     page_load (board, (uint32_t) number, *slot);
     return *slot;
 }
@@ -260,6 +309,17 @@ static bool is_at (const struct units_stay *stay, uint32_t unit, uint64_t bucket
     return false;
 }
 
+/* To the search, a rival is a block. It is not among the board's stays, so it is never written. */
+static struct units_stay *add_rival (struct units_board *board, uint32_t unit, uint64_t bucket)
+{
+    struct units_stay *stay = units_change_alloc (board->change, sizeof *stay);
+    stay->board = board;
+    stay->now = (struct units_occupant){
+        .begin = bucket, .end = bucket + 1, .flags = UNITS_FLAG_BLOCK, .units = units_set_of (unit)};
+    link_units (stay);
+    return stay;
+}
+
 struct units_stay *units_board_first (struct units_board *board, uint32_t unit, uint64_t begin, uint64_t end)
 {
     struct units_occupant stored;
@@ -273,6 +333,9 @@ struct units_stay *units_board_first (struct units_board *board, uint32_t unit, 
             move_to_front (&board->links[unit], link);
             return board->links[unit]->stay;
         }
+    if (board->resources != NULL &&
+        (page_of (board, bucket / PAGE_BUCKETS)->lent[unit] >> bucket % PAGE_BUCKETS & 1) != 0)
+        return add_rival (board, unit, bucket);
     if (units_occupant_next (board->change->call, &board->head.offer, unit, bucket, &stored) && stored.begin <= bucket)
         return units_board_add_stored (board, &stored);
     /* The bitmap and the rows disagree. A stand-in that cannot be moved ends the search. */
@@ -300,6 +363,26 @@ void units_board_note_room (struct units_board *board, uint64_t begin, uint64_t 
 {
     board->freed_begin = begin < board->freed_begin ? begin : board->freed_begin;
     board->freed_end = end > board->freed_end ? end : board->freed_end;
+}
+
+void units_limit_by_rivals (
+    struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, uint32_t *left)
+{
+    size_t mark = call->arena->used;
+    const struct resources *resources = resources_open (call, head, NULL);
+    if (resources == NULL)
+        return;
+    bool *taken = service_zero (call, count);
+    struct units_board *board =
+        units_offer_has_some (call, head) ? units_board_of (units_change_new (call), &head->offer) : NULL;
+    resources_mark (resources, RESOURCE_WHOLE, (struct range){first, first + count}, taken);
+    for (uint64_t i = 0; i < count; i++) {
+        uint32_t units = board != NULL ? head->overbooking : left[i];
+        for (uint32_t unit = 0; board != NULL && unit < board->layout.count && units < left[i]; unit++)
+            units += !board->layout.specs[unit].removed && units_board_is_free (board, unit, first + i, first + i + 1);
+        left[i] = taken[i] ? 0 : (uint32_t) amount_min (left[i], units);
+    }
+    call->arena->used = mark;
 }
 
 /* ---- writing */
@@ -338,10 +421,29 @@ static struct key row_key (const struct units_stay *stay, uint32_t unit)
     return units_period_key (TABLE_UNIT_OCCUPANT, &stay->board->head.offer, unit, stay->now.end - 1);
 }
 
+/* Tells the rivals, and takes their bits out of the bitmaps. */
+static void close_resources (struct units_board *board)
+{
+    struct range changed[2] = {{UINT64_MAX, 0}, {UINT64_MAX, 0}}; /* freed, and sold */
+    for (const struct units_stay *stay = board->stays; stay != NULL; stay = stay->next)
+        for (size_t sold = 0; sold < 2; sold++)
+            if (has_moved (stay) && (sold ? stay->now.units : stay->stored).count > 0)
+                changed[sold] = (struct range){
+                    amount_min (changed[sold].begin, stay->now.begin), amount_max (changed[sold].end, stay->now.end)};
+    for (size_t sold = 0; sold < 2; sold++)
+        resources_tell (board->resources, changed[sold], sold);
+    board->resources = NULL;
+    for (size_t i = 0; i < UNITS_CACHED_PAGES; i++)
+        if (board->change->pages[i] != NULL && board->change->pages[i]->board == board)
+            board->change->pages[i]->board = NULL;
+}
+
 void units_board_write (struct units_board *board)
 {
     struct service_call *call = board->change->call;
     uint8_t packed[UNITS_OCCUPANT_BYTES_MAX];
+    if (board->resources != NULL)
+        close_resources (board);
     for (uint64_t page = next_changed_page (board, 0); page != UINT64_MAX; page = next_changed_page (board, page + 1))
         write_page (board, page);
     for (const struct units_stay *stay = board->stays; stay != NULL; stay = stay->next)

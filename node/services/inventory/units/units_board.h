@@ -76,6 +76,8 @@ struct units_board {
     struct units_link **links; /* for each unit: the stays in memory that have been in it */
     struct units_candidates *candidates;
     struct joined_list *combinations; /* units_join.h */
+    struct resources *resources;      /* NULL: no other offer takes its units, and it has no buffers */
+    bool moves_nobody;                /* no stay makes way for another */
     bool knows_time;
     uint64_t now, past_before;       /* buckets; see units_board_time */
     uint64_t freed_begin, freed_end; /* where the change may have made room */
@@ -85,6 +87,8 @@ struct units_page {
     const struct units_board *board;
     uint32_t number;
     uint32_t masks[UNITS_MAX];
+    uint32_t
+        *lent; /* for a board with resources: the bits of `masks` that rivals and buffers take. They are not stored */
 };
 
 /* The stays of one reservation before and after the change. */
@@ -96,6 +100,7 @@ struct units_edit {
 
 struct units_change {
     struct service_call *call;
+    const struct units_demand *demand; /* that it follows, or NULL */
     struct units_board *boards;
     unsigned boards_count;
     struct units_page *pages[UNITS_CACHED_PAGES];
@@ -147,6 +152,10 @@ void units_board_lift (struct units_stay *stay);
 
 /* Precondition: the stay is lifted, and the units are free. */
 void units_board_put (struct units_stay *stay, const struct units_set *units);
+
+/* Lowers each of left[] to the number of units that rivals and stays leave, if the offer has rivals. */
+void units_limit_by_rivals (
+    struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, uint32_t *left);
 
 /* Notes that overbooked stays may fit in these buckets now. */
 void units_board_note_room (struct units_board *board, uint64_t begin, uint64_t end);

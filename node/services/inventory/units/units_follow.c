@@ -321,6 +321,20 @@ static void check_prepared_upgrades (
     }
 }
 
+/* The stay is locked to the unit that the caller has chosen. */
+static void take_choice (struct units_change *change, struct unit_stay *stay)
+{
+    const struct units_set *choice = &change->demand->choice;
+    if (!units_candidates_have (
+            units_candidates_of (units_board_of (change, &stay->offer), (uint32_t) stay->people, stay->walk_in),
+            choice))
+        note_problem (change, UNITS_CHOICE_TAKEN, stay);
+    stay->locked = true;
+    stay->places_count = 1;
+    stay->places->offer = stay->offer;
+    units_place_set (change->call, stay->places, choice);
+}
+
 /* Returns a change with one edit. Stays that continue keep their order, and so their numbers. */
 struct units_change *units_edit_for (struct service_call *call, const struct units_demand *demand)
 {
@@ -328,6 +342,7 @@ struct units_change *units_edit_for (struct service_call *call, const struct uni
     struct unit_booking stored = {0}, needed, prepared = {0};
     size_t successors[UNIT_BOOKING_STAYS_COUNT_MAX];
     bool continues[UNIT_BOOKING_STAYS_COUNT_MAX];
+    change->demand = demand;
     change->is_adoption = demand->is_adopted;
     if (!demand->is_new)
         units_booking_load (call, &demand->reservation, &stored);
@@ -353,6 +368,8 @@ struct units_change *units_edit_for (struct service_call *call, const struct uni
     for (size_t i = 0; i < needed.stays_count; i++)
         if (!continues[i])
             begin_stay (change, edit, demand, needed.stays[i]);
+    if (demand->choice.count > 0 && edit->after.stays_count == 1)
+        take_choice (change, edit->after.stays);
     units_join_carry (change, edit);
     return change;
 }
@@ -369,6 +386,8 @@ bool units_check (struct service_call *call, const struct units_demand *demand, 
     if (change->problem.verdict == UNITS_FITS && !is_idle (change) && units_change_solve (change))
         (void) units_settle (change, true);
     *problem = change->problem;
+    if (demand->choice.count > 0 && problem->verdict == UNITS_FIXED_IS_USED)
+        problem->verdict = UNITS_CHOICE_TAKEN;
     call->arena->used = mark;
     return problem->verdict == UNITS_FITS && !call->damaged;
 }
@@ -433,6 +452,8 @@ void units_refuse (struct service_call *call, const struct units_problem *proble
     switch (problem->verdict) {
     case UNITS_FITS:
         break;
+    case UNITS_RESOURCE_TAKEN:
+    case UNITS_CHOICE_TAKEN:
     case UNITS_NONE_FREE:
     case UNITS_FIXED_IS_USED:
         if (counter_in_doubt (call, &shortage))
@@ -440,7 +461,11 @@ void units_refuse (struct service_call *call, const struct units_problem *proble
         refusal.has_bucket = true;
         refusal.bucket = problem->bucket;
         service_refuse (call, STATUS_FAILED_PRECONDITION, "SOLD_OUT",
-            problem->verdict == UNITS_NONE_FREE
+            problem->verdict == UNITS_RESOURCE_TAKEN
+                ? "that time is taken, or too close to another booking; choose another time"
+            : problem->verdict == UNITS_CHOICE_TAKEN
+                ? "the chosen court or room is not available then; choose another one, or another time"
+            : problem->verdict == UNITS_NONE_FREE
                 ? "no single room or table is free for the whole stay; choose another time, or a shorter stay"
                 : "the stay must keep its room or table, which is not free for that time; the provider can unlock it "
                   "or assign another one",

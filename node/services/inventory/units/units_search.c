@@ -54,7 +54,7 @@ bool units_is_fixed (struct units_stay *stay)
 /* A stay that has begun may be in its unit although nobody has recorded a check-in, unless the units are new. */
 bool units_may_make_way (struct units_stay *other, const struct units_stay *stay)
 {
-    if (units_is_fixed (other))
+    if (other->board->moves_nobody || units_is_fixed (other))
         return false;
     if (other->board->change->is_adoption && other->now.begin >= stay->now.begin)
         return true;

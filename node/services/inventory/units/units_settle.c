@@ -6,6 +6,8 @@
 
 #define SEARCHES_MAX 32 /* rooms of one condition that are tried for one guest by moving other stays */
 
+#define LOOKED_BACK_MAX 32 /* blocks and absent guests behind which the last guest of a room is still found */
+
 /* The best comes first. */
 enum condition { CLEAN, DIRTY, OCCUPIED };
 
@@ -46,25 +48,51 @@ static struct units_candidates *candidates_of (const struct units_stay *stay)
 
 /* ---- moving in */
 
-/* What last night's guest has made of the room. A desk may check out only whole reservations, so while the
+/* What its last guest has made of the room. A desk may check out only whole reservations, so while the
  * reservation goes on in other rooms, this one counts as left. */
-static enum condition condition_after (struct units_board *board, const struct id *reservation, uint32_t unit)
+static enum condition condition_after (struct units_board *board, const struct units_occupant *guest, uint32_t unit)
 {
     struct service_call *call = board->change->call;
     struct unit_booking booking;
     struct offer_head head;
     bool is_due = false, goes_on = false;
-    units_booking_load (call, reservation, &booking);
+    units_booking_load (call, &guest->reservation, &booking);
     board->change->steps += booking.stays_count;
     for (size_t i = 0; i < booking.stays_count; i++) {
         const struct unit_stay *stay = &booking.stays[i];
         if (!stay->arrived || stay->left)
             continue;
-        is_due = is_due || (stay->end == board->now && is_in (stay, &board->head.offer, unit));
-        goes_on = goes_on || (stay->begin <= board->now && stay->end > board->now &&
+        is_due = is_due || (stay->end <= board->now && is_in (stay, &board->head.offer, unit));
+        goes_on = goes_on || (stay->begin <= board->now && stay->end > guest->end &&
                                  offer_head_load (call, &stay->offer, &head) && head.bucket_kind == BUCKET_KIND_NIGHT);
     }
     return !is_due ? CLEAN : goes_on ? DIRTY : OCCUPIED;
+}
+
+struct look_back {
+    struct units_occupant guest;
+    size_t seen;
+    bool found;
+};
+
+static bool find_arrived (void *argument, struct bytes key, struct bytes value)
+{
+    struct look_back *look = argument;
+    look->found = units_occupant_parse (key, value, &look->guest) && (look->guest.flags & UNITS_FLAG_ARRIVED) != 0;
+    return !look->found && ++look->seen < LOOKED_BACK_MAX;
+}
+
+/* A room is occupied until its last guest is checked out, however long ago their stay ended. */
+static enum condition condition_left (struct units_board *board, const struct id *besides, uint32_t unit)
+{
+    struct key from = units_unit_key (TABLE_UNIT_OCCUPANT, &board->head.offer, unit);
+    struct key to = units_period_key (TABLE_UNIT_OCCUPANT, &board->head.offer, unit, board->now);
+    struct look_back look = {0};
+    state_scan (board->change->call->state, key_of (&from), key_of (&to), true, find_arrived, &look);
+    if (!look.found || id_equal (&look.guest.reservation, besides))
+        return CLEAN;
+    enum condition condition = condition_after (board, &look.guest, unit);
+    return condition == DIRTY && look.guest.end < board->now ? CLEAN : condition;
 }
 
 /* Whether tonight's guest, of another reservation, has checked in to the room. */
@@ -91,16 +119,12 @@ static enum condition condition_of (const struct units_stay *stay, uint32_t unit
     struct units_board *board = stay->board;
     struct service_call *call = board->change->call;
     size_t mark = call->arena->used;
-    enum condition condition = CLEAN;
-    struct units_occupant last;
+
     struct unit record;
     board->change->steps++;
     if (stay->now.end == board->now) /* a guest who is due out needs no clean room */
         return is_taken_tonight (stay, unit) ? OCCUPIED : CLEAN;
-    if (board->now > 0 && units_occupant_next (call, &board->head.offer, unit, board->now - 1, &last) &&
-        last.end == board->now && (last.flags & UNITS_FLAG_ARRIVED) != 0 &&
-        !id_equal (&last.reservation, &stay->now.reservation))
-        condition = condition_after (board, &last.reservation, unit);
+    enum condition condition = condition_left (board, &stay->now.reservation, unit);
     if (condition == CLEAN && units_load (call, &board->head.offer, unit, &record) && record.dirty)
         condition = DIRTY;
     call->arena->used = mark;
@@ -182,21 +206,15 @@ static void move_in (struct units_stay *stay, bool may_move)
 
 /* ---- undoing a check-out */
 
-/* Whether a guest of another reservation is checked in to the room, for tonight or for last night. */
+/* Whether a guest of another reservation is checked in to the room. */
 static bool has_other_guest (struct units_board *board, const struct id *reservation, uint32_t unit)
 {
     struct service_call *call = board->change->call;
     size_t mark = call->arena->used;
     struct units_occupant other;
-    bool found = false;
-    for (uint64_t night = board->now > 0 ? board->now - 1 : 0; night <= board->now && !found; night++) {
-        if (!units_occupant_next (call, &board->head.offer, unit, night, &other) || other.begin > night ||
-            (other.flags & UNITS_FLAG_ARRIVED) == 0 || id_equal (&other.reservation, reservation))
-            continue;
-        if (other.end == board->now) {
-            found = condition_after (board, &other.reservation, unit) == OCCUPIED;
-            continue;
-        }
+    bool found = condition_left (board, reservation, unit) == OCCUPIED;
+    if (units_occupant_next (call, &board->head.offer, unit, board->now, &other) && other.begin <= board->now &&
+        (other.flags & UNITS_FLAG_ARRIVED) != 0 && !id_equal (&other.reservation, reservation)) {
         struct unit_booking booking;
         units_booking_load (call, &other.reservation, &booking);
         for (size_t i = 0; i < booking.stays_count; i++)

@@ -71,20 +71,26 @@ void units_store (struct service_call *call, uint32_t number, const struct unit 
     service_store (call, &key, &unit_type, unit);
 }
 
-bool units_find (
-    struct service_call *call, const struct id *provider, struct bytes name, struct unit *unit, uint32_t *number)
+bool units_locate (
+    struct service_call *call, const struct id *provider, struct bytes name, struct id *offer, uint32_t *number)
 {
     struct key key = units_name_key (provider, name);
     struct bytes stored;
-    struct id offer;
     if (!state_get (call->state, key_of (&key), &stored))
         return false;
-    if (stored.len != UNITS_NAME_BYTES || !key_read_id (stored, 0, &offer)) {
+    if (stored.len != UNITS_NAME_BYTES || !key_read_id (stored, 0, offer)) {
         service_damage (call);
         return false;
     }
     *number = bytes_get_u32 (stored.data + ID_SIZE);
-    return units_load (call, &offer, *number, unit);
+    return true;
+}
+
+bool units_find (
+    struct service_call *call, const struct id *provider, struct bytes name, struct unit *unit, uint32_t *number)
+{
+    struct id offer;
+    return units_locate (call, provider, name, &offer, number) && units_load (call, &offer, *number, unit);
 }
 
 /* ---- layouts */

@@ -1,0 +1,269 @@
+#include "node/services/booking/closure/closure.h"
+
+#include <stdlib.h>
+
+#include "node/services/base/rights.h"
+#include "node/services/base/trial/draft.h"
+#include "node/services/booking/lookup/reserve_lookup.h"
+#include "node/services/booking/reserve/reserve.h"
+#include "node/services/catalog/catalog.h"
+#include "node/services/inventory/stock/days.h"
+#include "node/services/inventory/stock/schedule.h"
+#include "node/services/inventory/unit_calls/unit_calls.h"
+
+#define OFFERS_MAX CLOSURE_REQUEST_OFFERS_COUNT_MAX
+#define CHANGED_MAX 100
+#define DAY_MS (ZONE_DAY_S * UINT64_C (1000))
+
+struct affected {
+    uint64_t start_s;
+    struct id reservation;
+};
+
+struct closing {
+    const struct closure_request *request;
+    const struct time_zone *zone;
+    struct id offers[OFFERS_MAX];
+    struct id series[CHANGED_MAX]; /* of each changed booking; zero: none */
+    size_t offers_count, count, changed;
+    struct affected affected[SERVICE_PAGE_SCANNED_MAX];
+    struct closure_reply reply;
+};
+
+/* ---- the offers */
+
+static bool is_among (const struct id *ids, size_t count, const struct id *id)
+{
+    for (size_t i = 0; i < count; i++)
+        if (id_equal (&ids[i], id))
+            return true;
+    return false;
+}
+
+static enum service_row add_offer (struct service_call *call, void *argument, const struct id *id)
+{
+    struct closing *closing = argument;
+    const struct closure_request *request = closing->request;
+    struct offer_head head = offer_head_of (call, id);
+    bool wanted = request->has_offers
+                      ? is_among (request->offers, request->offers_count, id)
+                      : head.kind != OFFER_KIND_ROOM && head.kind != OFFER_KIND_DISH && head.kind != OFFER_KIND_QUOTA;
+    if (!wanted || calendar_bucket_s (&head) == 0)
+        return SERVICE_ROW_SKIPPED;
+    if (closing->offers_count == OFFERS_MAX)
+        return SERVICE_ROW_FULL;
+    closing->offers[closing->offers_count++] = *id;
+    return SERVICE_ROW_SKIPPED;
+}
+
+/* Cuts the request's period out of the offer's closures, drops the past ones, and adds the new one. */
+static void change_closures (struct service_call *call, const struct closure_request *request, struct offer *offer)
+{
+    struct offer_closure *list = service_alloc (call, (2 * offer->closures_count + 1) * sizeof *list);
+    size_t count = 0;
+    for (size_t i = 0; i < 2 * offer->closures_count; i++) {
+        struct offer_closure piece = offer->closures[i / 2];
+        if (i % 2 == 0)
+            piece.ends_ms = amount_min (piece.ends_ms, request->starts_ms);
+        else
+            piece.starts_ms = amount_max (piece.starts_ms, request->ends_ms);
+        if (piece.ends_ms > amount_max (piece.starts_ms, call->time_ms))
+            list[count++] = piece;
+    }
+    if (!request->reopen)
+        list[count++] = (struct offer_closure){.starts_ms = request->starts_ms,
+            .ends_ms = request->ends_ms,
+            .has_reason = request->has_reason,
+            .reason = request->reason};
+    offer->has_closures = count > 0;
+    offer->closures = list;
+    offer->closures_count = count;
+}
+
+/* False after refusing. */
+static bool change_offers (struct service_call *call, const struct closing *closing, bool writes)
+{
+    for (size_t i = 0, mark = call->arena->used; i < closing->offers_count; i++, call->arena->used = mark) {
+        struct offer offer;
+        if (!catalog_offer_load (call, &closing->offers[i], &offer))
+            continue;
+        change_closures (call, closing->request, &offer);
+        if (offer.closures_count > OFFER_CLOSURES_COUNT_MAX) {
+            service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOO_MANY",
+                "an offer has at most 32 coming closures; open one again first", "offers");
+            return false;
+        }
+        catalog_offer_touch (call, &offer);
+        if (writes)
+            catalog_offer_store (call, &offer);
+    }
+    return true;
+}
+
+/* False after refusing. */
+static bool open_offers (struct service_call *call, struct closing *closing)
+{
+    const struct closure_request *request = closing->request;
+    struct key prefix = key_entity (TABLE_PROVIDER_OFFER, &request->provider);
+    if (request->starts_ms >= request->ends_ms || request->ends_ms - request->starts_ms > 366 * DAY_MS ||
+        request->ends_ms / DAY_MS >= DAY_NUMBER_MAX)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
+            "a closure must end after it begins, within 366 days; correct it", "ends_ms");
+    else if (service_list (call, &(struct service_page){.limit = 1}, &prefix, false, add_offer, closing).len > 0)
+        service_refuse_field (
+            call, STATUS_INVALID_ARGUMENT, "TOO_MANY", "at most 64 offers are closed at once; name them", "offers");
+    bool missing = closing->offers_count == 0;
+    for (size_t i = 0; i < request->offers_count; i++)
+        missing = missing || !is_among (closing->offers, closing->offers_count, &request->offers[i]);
+    if (missing && !call->answered)
+        service_refuse_field (call, STATUS_NOT_FOUND, "NO_OFFER",
+            "the provider has no such offer by the night, hour or timed slot; name the offers to close", "offers");
+    return !call->answered && change_offers (call, closing, false);
+}
+
+/* ---- the bookings */
+
+/* When the item begins; UINT64_MAX if the closure does not concern it. */
+static uint64_t start_within (
+    struct service_call *call, const struct closing *closing, const struct reservation *booked, size_t i)
+{
+    const struct reserve_item *item = &booked->items[i];
+    if (booked->state > RESERVE_STATE_CONFIRMED || reserve_stage_is_over (reserve_item_stage (booked, i)) ||
+        !is_among (closing->offers, closing->offers_count, &item->offer))
+        return UINT64_MAX;
+    struct offer_head head = offer_head_of (call, &item->offer);
+    struct range seconds =
+        schedule_seconds (&head, closing->zone, (struct range){item->first, reserve_item_end (item)});
+    return seconds.begin * 1000 < closing->request->ends_ms && closing->request->starts_ms < seconds.end * 1000
+               ? seconds.begin
+               : UINT64_MAX;
+}
+
+static enum service_row add_affected (struct service_call *call, void *argument, const struct id *id)
+{
+    struct closing *closing = argument;
+    struct affected affected = {UINT64_MAX, *id};
+    struct reservation booked;
+    for (size_t i = 0, count = reserve_load (call, id, &booked) ? booked.items_count : 0; i < count; i++)
+        affected.start_s = amount_min (affected.start_s, start_within (call, closing, &booked, i));
+    if (affected.start_s != UINT64_MAX)
+        closing->affected[closing->count++] = affected;
+    return SERVICE_ROW_SKIPPED;
+}
+
+static int compare_starts (const void *left, const void *right)
+{
+    const struct affected *a = left, *b = right;
+    return a->start_s != b->start_s ? (a->start_s > b->start_s) - (a->start_s < b->start_s)
+                                    : id_compare (&a->reservation, &b->reservation);
+}
+
+/* False after refusing. */
+static bool find_affected (struct service_call *call, struct closing *closing)
+{
+    const struct closure_request *request = closing->request;
+    struct reserve_walk walk = {.page = &(struct service_page){0}, .visit = add_affected, .argument = closing};
+    reserve_walk_days (call, &walk, &request->provider,
+        schedule_minute (closing->zone, request->starts_ms / 1000) / SCHEDULE_DAY_MINUTES,
+        schedule_minute (closing->zone, request->ends_ms / 1000) / SCHEDULE_DAY_MINUTES);
+    if (!reserve_lookup_is_complete (call->state))
+        service_refuse (call, STATUS_UNIMPLEMENTED, "UPGRADE_PENDING",
+            "the existing reservations are still being indexed after the upgrade; try again in a minute", NULL);
+    else if (walk.token.len > 0)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOO_MANY",
+            "there are too many bookings around this period; close it in shorter parts", "ends_ms");
+    qsort (closing->affected, closing->count, sizeof *closing->affected, compare_starts);
+    return !call->answered;
+}
+
+/* Fills the row, and lists the caller's items that remain. A request is answered as a whole. */
+static void plan_booking (struct service_call *call, const struct closing *closing, const struct reservation *booked,
+    struct closure_booking *row, struct reserve_move_request *rest)
+{
+    struct reserve_part part = reserve_part (call, booked, RIGHT_BOOKINGS);
+    bool kept = part.whole && booked->has_parts; /* the caller would cancel the other providers too */
+    for (size_t i = 0; i < booked->items_count; i++) {
+        const struct reserve_item *item = &booked->items[i];
+        if (start_within (call, closing, booked, i) == UINT64_MAX) {
+            if (reserve_has_item (part.items, i) && booked->stage != RESERVE_STAGE_REQUESTED)
+                rest->items[rest->items_count++] = reserve_item_copy (booked->items, i);
+            continue;
+        }
+        kept = kept || reserve_item_stage (booked, i) == RESERVE_STAGE_CHECKED_IN;
+        if (row->count == 0)
+            *row = (struct closure_booking){.reservation = booked->reservation,
+                .offer = item->offer,
+                .first = item->first,
+                .count = reserve_item_count (item)};
+    }
+    row->outcome = kept                    ? CLOSURE_OUTCOME_KEPT
+                   : rest->items_count > 0 ? CLOSURE_OUTCOME_SHORTENED
+                                           : CLOSURE_OUTCOME_CANCELLED;
+}
+
+static struct services_reply give_up (
+    struct service_call *call, const struct reservation *booked, const struct reserve_move_request *rest)
+{
+    if (rest->items_count > 0)
+        return draft_run (call, METHOD_NUMBER_RESERVE_MOVE, reserve_move_apply, rest);
+    if (booked->state == RESERVE_STATE_HELD)
+        return draft_run (call, METHOD_NUMBER_RESERVE_RELEASE, reserve_release_apply,
+            &(struct reserve_release_request){.reservation = booked->reservation});
+    return draft_run (call, METHOD_NUMBER_RESERVE_CANCEL, reserve_cancel_apply,
+        &(struct reserve_cancel_request){.reservation = booked->reservation, .has_waive_fee = true, .waive_fee = true});
+}
+
+static void close_booking (struct service_call *call, struct closing *closing, const struct id *id)
+{
+    struct closure_reply *reply = &closing->reply;
+    struct reserve_item items[RESERVATION_ITEMS_COUNT_MAX];
+    struct reserve_move_request rest = {.reservation = *id, .items = items, .has_waive_fee = true, .waive_fee = true};
+    struct closure_booking row = {0};
+    struct reservation booked;
+    uint8_t name[NAME_TEXT_LEN_MAX];
+    size_t mark = call->arena->used;
+    if (!reserve_load (call, id, &booked))
+        return;
+    plan_booking (call, closing, &booked, &row, &rest);
+    call->follower = booked.has_series && is_among (closing->series, closing->changed, &booked.series) ? id : NULL;
+    bool is_listed =
+        reply->bookings_count < CLOSURE_REPLY_BOOKINGS_COUNT_MAX && row.count > 0; /* a hold may have expired */
+    if (row.count > 0 && row.outcome != CLOSURE_OUTCOME_KEPT) {
+        if (call->index > 0 ? closing->changed == CHANGED_MAX : !is_listed) {
+            reply->remaining++;
+            is_listed = false;
+        } else if (call->index > 0 && give_up (call, &booked, &rest).status != STATUS_OK) {
+            row.outcome = CLOSURE_OUTCOME_KEPT;
+        } else if (call->index > 0) {
+            closing->series[closing->changed++] = booked.series;
+        }
+    }
+    reply->kept += row.outcome == CLOSURE_OUTCOME_KEPT;
+    row.has_guest = booked.contact.name.len > 0;
+    if (row.has_guest)
+        row.guest =
+            bytes_of (memcpy (name, booked.contact.name.data, booked.contact.name.len), booked.contact.name.len);
+    call->arena->used = mark;
+    if (!is_listed)
+        return;
+    row.guest = service_copy (call, row.guest);
+    row.reference = reserve_reference (call, booked.has_whole ? &booked.whole : id);
+    reply->bookings[reply->bookings_count++] = row;
+}
+
+void closure_close (struct service_call *call)
+{
+    struct closing *closing = service_zero (call, sizeof *closing);
+    const struct closure_request *request = closing->request = call->request;
+    if (!unit_calls_open_provider (call, &request->provider, RIGHT_BOOKINGS) || !open_offers (call, closing))
+        return;
+    closing->zone = days_zone (call, &request->provider);
+    if (!request->reopen && !find_affected (call, closing))
+        return;
+    if (call->index > 0)
+        (void) change_offers (call, closing, true);
+    closing->reply.bookings = service_alloc (call, CLOSURE_REPLY_BOOKINGS_COUNT_MAX * sizeof *closing->reply.bookings);
+    for (size_t i = 0; i < closing->count && !call->damaged; i++)
+        close_booking (call, closing, &closing->affected[i].reservation);
+    service_reply_ok (call, &closure_reply_type, &closing->reply);
+}

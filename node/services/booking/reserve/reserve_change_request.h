@@ -1,0 +1,25 @@
+/* A request for other dates: a reservation with `replaces`. Once approved, it lets that booking move to its items.
+ *
+ * Module: node/services/booking/reserve, pure; internal to the services.
+ *
+ * Invariants
+ *   1. It is never confirmed. The move releases it in the customer's name, in each shard together with taking its items.
+ *   2. Its approval lasts until the hold would have ended, also after that release: a move over several shards can fail
+ *      and be tried again.
+ */
+#ifndef MAITRED_NODE_SERVICES_BOOKING_RESERVE_RESERVE_CHANGE_REQUEST_H
+#define MAITRED_NODE_SERVICES_BOOKING_RESERVE_RESERVE_CHANGE_REQUEST_H
+
+#include "node/services/booking/reserve/reserve.h"
+
+struct change_request_move {
+    struct id whole, local; /* the booking, and its reservation in this shard */
+    const struct reserve_item *items;
+    size_t count;
+};
+
+/* Runs the handler of the move, with the approval and the stock of a request that covers it. */
+void reserve_change_request_run (
+    struct service_call *call, const struct change_request_move *move, service_apply *handler);
+
+#endif

@@ -1,0 +1,165 @@
+/* Whether what is booked already agrees with an offer's new resources, buffers or sessions. */
+#include "node/services/catalog/catalog_use.h"
+
+#include <stdlib.h>
+
+#include "node/services/base/trial/draft.h"
+#include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/reserve/reserve_units.h"
+
+#define SESSION_DAYS 400 /* for which sessions are compared */
+#define TIMES_MAX ((size_t) 2 * CATALOG_USE_RESERVATIONS_MAX)
+
+static enum service_row add_prepared (struct service_call *call, void *argument, const struct id *id)
+{
+    struct reserve_ids *list = argument;
+    (void) call;
+    list->ids[list->count++] = *id;
+    return SERVICE_ROW_SKIPPED;
+}
+
+bool catalog_clash_list (
+    struct service_call *call, const struct id *provider, const char *field, struct reserve_ids *coming)
+{
+    struct key prepared = key_table (TABLE_PREPARED);
+    if (!reserve_lookup_coming (call, provider, CATALOG_USE_RESERVATIONS_MAX, field, coming))
+        return false;
+    coming->ids = service_clone (call, coming->ids, coming->count, SERVICE_PAGE_SCANNED_MAX, sizeof *coming->ids);
+    (void) service_list (call, &(struct service_page){.limit = 1}, &prepared, false, add_prepared, coming);
+    return true;
+}
+
+void catalog_clash_demand (struct service_call *call, const struct id *reservation, struct units_demand *demand)
+{
+    size_t mark = call->arena->used;
+    struct reservation stored;
+    if (!reserve_load (call, reservation, &stored))
+        stored = (struct reservation){.reservation = *reservation, .has_whole = true};
+    (void) reserve_units_demand (call, &stored, demand);
+    call->arena->used = mark;
+}
+
+/* ---- the check */
+
+struct booked_time {
+    struct range buckets;
+    const struct id *reservation;
+};
+
+struct check {
+    struct resources *resources;
+    uint64_t now, clash;       /* buckets; the earliest clash so far, or UINT64_MAX */
+    struct booked_time *times; /* of the offer's items, if they have to be compared with each other */
+    size_t count;
+};
+
+static void check_buckets (struct check *check, uint32_t unit, struct range buckets)
+{
+    buckets = (struct range){amount_max (buckets.begin, check->now), amount_min (buckets.end, check->clash)};
+    uint64_t taken = resources_first_taken (check->resources, unit, buckets);
+    if (taken < buckets.end)
+        check->clash = taken;
+}
+
+static void check_stays (struct check *check, const struct id *reservation)
+{
+    struct unit_booking booking;
+    units_booking_load (check->resources->call, reservation, &booking);
+    for (size_t s = 0; s < booking.stays_count; s++)
+        for (size_t p = 0; p < booking.stays[s].places_count; p++) {
+            struct units_occupant stay = units_occupant_of (reservation, &booking.stays[s], p);
+            for (size_t i = 0; i <= stay.units.count &&
+                               id_equal (&booking.stays[s].places[p].offer, &check->resources->own.head.offer);
+                 i++)
+                check_buckets (check, i < stay.units.count ? stay.units.numbers[i] : RESOURCE_WHOLE,
+                    (struct range){stay.begin, stay.end});
+        }
+}
+
+static void check_reservation (struct service_call *call, struct check *check, const struct id *id)
+{
+    size_t mark = call->arena->used;
+    struct units_demand demand;
+    catalog_clash_demand (call, id, &demand);
+    check->resources->demand = &demand;
+    for (size_t i = 0; i < demand.count + demand.prepared_count; i++) {
+        const struct units_item *item = i < demand.count ? &demand.items[i] : &demand.prepared[i - demand.count];
+        struct range buckets = {item->begin, item->begin + item->taken};
+        if (!id_equal (&item->offer, &check->resources->own.head.offer) || item->taken == 0)
+            continue;
+        check_buckets (check, RESOURCE_WHOLE, buckets);
+        if (check->times != NULL && check->count++ < TIMES_MAX)
+            check->times[check->count - 1] = (struct booked_time){buckets, id};
+    }
+    check_stays (check, id);
+    check->resources->demand = NULL;
+    call->arena->used = mark;
+}
+
+static int compare_times (const void *left, const void *right)
+{
+    const struct booked_time *a = left, *b = right;
+    return (a->buckets.begin > b->buckets.begin) - (a->buckets.begin < b->buckets.begin);
+}
+
+/* The offer's own items may not be indexed yet. */
+static void check_distances (struct check *check)
+{
+    qsort (check->times, check->count, sizeof *check->times, compare_times);
+    for (size_t i = 1, latest = 0; i < check->count; i++) {
+        const struct booked_time *before = &check->times[latest], *time = &check->times[i];
+        if (time->buckets.end > check->now && !id_equal (before->reservation, time->reservation) &&
+            range_overlaps (resources_with_buffers (check->resources, before->buckets), time->buckets))
+            check->clash = amount_min (check->clash, time->buckets.begin);
+        latest = time->buckets.end > before->buckets.end ? i : latest;
+    }
+}
+
+static void check_sessions (struct service_call *call, struct check *check, const struct offer *offer)
+{
+    const struct time_zone *zone = check->resources->zone;
+    uint64_t today = schedule_day (&check->resources->own.head, zone, amount_max (check->now, offer->first_bucket));
+    for (size_t i = 0; i < offer->use.sessions_count; i++)
+        for (uint64_t day = 0; day < SESSION_DAYS; day++)
+            check_buckets (check, RESOURCE_WHOLE,
+                resource_session (call, offer, zone, i, amount_max (today, offer->use.sessions[i].first_day) + day));
+}
+
+bool catalog_clash_check (struct service_call *call, const struct offer *offer, const struct reserve_ids *coming)
+{
+    size_t mark = call->arena->used;
+    struct offer_head head;
+    offer_head_make (offer, &head);
+    struct service_call *draft = draft_begin (call); /* in which the offer has its new head */
+    draft->recent_head = NULL;
+    offer_head_store (draft, &head);
+    struct check check = {
+        .resources = resources_open (draft, &head, offer->has_use ? &offer->use : &(struct resource_use){0}),
+        .clash = UINT64_MAX};
+    if (check.resources != NULL) {
+        check.now = calendar_bucket (draft, &head, call->time_ms);
+        if (resource_use_separates (&check.resources->own.use) && offer->units == 0)
+            check.times = service_alloc (call, TIMES_MAX * sizeof *check.times);
+        for (size_t i = 0; i < coming->count; i++)
+            check_reservation (draft, &check, &coming->ids[i]);
+        if (check.times != NULL && check.count <= TIMES_MAX)
+            check_distances (&check);
+        check_sessions (draft, &check, offer);
+    }
+    call->damaged = draft->damaged;
+    call->arena->used = mark;
+    if (check.count > TIMES_MAX)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOO_MANY",
+            "the offer has too many future bookings to check them for this change; try again when it has fewer", "use");
+    else if (check.clash != UINT64_MAX)
+        service_refuse (call, STATUS_FAILED_PRECONDITION, "RESOURCE_CLASH",
+            "two bookings or sessions would then need the same resource at once, buffers included; move or cancel one "
+            "of them first",
+            &(struct refusal){.has_field = true,
+                .field = BYTES_LITERAL ("use"),
+                .has_offer = true,
+                .offer = offer->offer,
+                .has_bucket = true,
+                .bucket = check.clash});
+    return !call->answered && !call->damaged;
+}

@@ -1,0 +1,142 @@
+#include "node/services/catalog/catalog_use.h"
+
+#include "node/services/base/amount.h"
+#include "node/services/inventory/stock/days.h"
+
+static bool sessions_overlap (const struct weekly_period *a, const struct weekly_period *b)
+{
+    uint64_t first_day = amount_max (a->first_day, b->first_day);
+    for (uint64_t day = first_day; day <= first_day + 7; day++)
+        if (schedule_begins_on (a, day) && schedule_includes (b, day * SCHEDULE_DAY_MINUTES + a->from_minute))
+            return true;
+    return false;
+}
+
+static const char *sessions_problem (
+    struct service_call *call, const struct offer_head *head, const struct resource_use *use)
+{
+    const struct time_zone *zone = days_zone (call, &head->provider);
+    uint64_t slot_minutes = calendar_bucket_s (head) / 60;
+    uint64_t phase = schedule_minute (zone, calendar_start_s (head, calendar_slot_at (head, call->time_ms / 1000)));
+    for (size_t i = 0; i < use->sessions_count; i++) {
+        const struct weekly_period *session = &use->sessions[i];
+        if (!zone_on_clock (calendar_bucket_s (head)) || slot_minutes == 0)
+            return "only an offer by the hour or in timed slots has sessions; leave them out";
+        if (!schedule_is_valid (session))
+            return "a session must end after it begins, within a day; correct it";
+        if (session->from_minute % slot_minutes != phase % slot_minutes ||
+            session->to_minute % slot_minutes != phase % slot_minutes)
+            return "a session must begin and end with the offer's hours or slots; change its times, or sell shorter "
+                   "slots";
+        for (size_t k = 0; k < use->sessions_count; k++)
+            if (k != i && schedule_is_valid (&use->sessions[k]) && sessions_overlap (session, &use->sessions[k]))
+                return "two sessions overlap; correct one, or make it an offer of its own";
+    }
+    return NULL;
+}
+
+static const char *day_problem (const struct resource_side *side)
+{
+    struct opening_period period = resource_day_period (side);
+    uint64_t minutes = amount_less (period.to_minute, period.from_minute),
+             buffers = side->use.before_minutes + side->use.after_minutes;
+    if (side->head.bucket_kind != BUCKET_KIND_NIGHT)
+        return side->use.has_day_period
+                   ? "only an offer by the night or day has a day period; leave it out, or clear it"
+                   : NULL;
+    if (minutes == 0 || minutes > SCHEDULE_DAY_MINUTES)
+        return "the day period must end after it begins, within a day; correct it";
+    if (side->head.kind == OFFER_KIND_ROOM && minutes < SCHEDULE_DAY_MINUTES)
+        return "a guest keeps a room between two nights, so its day period lasts 24 hours; correct it";
+    if (buffers < SCHEDULE_DAY_MINUTES && minutes + buffers > SCHEDULE_DAY_MINUTES)
+        return "with this buffer, each booking would take the next day too; give the hours that a day takes, or a "
+               "buffer of whole days";
+    return NULL;
+}
+
+/* What is wrong with the offer's use by itself; NULL: nothing. */
+static const char *use_problem (struct service_call *call, const struct offer *offer)
+{
+    struct resource_side side = {.use = offer->use};
+    struct id owner;
+    uint32_t number;
+    offer_head_make (offer, &side.head);
+    if (calendar_bucket_s (&side.head) == 0 || offer->kind == OFFER_KIND_DISH || offer->kind == OFFER_KIND_QUOTA)
+        return "only what is booked by the night, hour or timed slot has resources and buffers; leave them out, or "
+               "clear them";
+    if (side.head.overbooking > 0)
+        return "an offer with resources or buffers cannot be overbooked; remove the overbooking";
+    if (resource_use_separates (&offer->use) && offer->capacity > 1 && offer->units == 0)
+        return "a buffer keeps one court or room free; name the offer's units first, or give it the capacity 1 or "
+               "sessions";
+    for (size_t i = 0; i < offer->use.resources_count; i++)
+        if (units_locate (call, &offer->provider, offer->use.resources[i], &owner, &number) &&
+            id_equal (&owner, &offer->offer))
+            return "a resource cannot contain itself, and this is one of the offer's own units; name it only in the "
+                   "other offers";
+    const char *problem = day_problem (&side);
+    return problem != NULL ? problem : sessions_problem (call, &side.head, &offer->use);
+}
+
+/* False after refusing. */
+static bool plan_users (struct service_call *call, const struct offer *offer, struct resource_users *users)
+{
+    struct resource_users old;
+    size_t names = 0;
+    resource_users_load (call, &offer->provider, &old);
+    *users = (struct resource_users){.users = service_alloc (call, (old.users_count + 1) * sizeof *users->users)};
+    for (size_t i = 0; i < old.users_count; i++)
+        if (!id_equal (&old.users[i].offer, &offer->offer))
+            users->users[users->users_count++] = old.users[i];
+    if (offer->has_use)
+        users->users[users->users_count++] = (struct resource_user){.offer = offer->offer, .use = offer->use};
+    for (size_t i = 0; i < users->users_count; i++)
+        names += users->users[i].use.resources_count;
+    if (users->users_count <= RESOURCE_USERS_USERS_COUNT_MAX && names <= RESOURCE_NAMES_MAX)
+        return true;
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOO_MANY",
+        "at most 64 offers of a provider have a use, with 512 resource names in all; clear it in an old offer", "use");
+    return false;
+}
+
+bool catalog_use_plan (
+    struct service_call *call, const struct offer *offer, const struct offer *present, struct catalog_use *plan)
+{
+    const char *problem = offer->has_use ? use_problem (call, offer) : NULL;
+    if (problem != NULL) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RESOURCE", problem, "use");
+        return false;
+    }
+    plan->changes = offer->has_use;
+    if (present != NULL) {
+        struct offer_head head;
+        offer_head_make (present, &head);
+        plan->before = resources_open (call, &head, NULL);
+        plan->changes = offer->has_use != present->has_use || (plan->before != NULL && offer->kind != present->kind) ||
+                        (offer->has_use && !bytes_equal (service_encode (call, &resource_use_type, &offer->use),
+                                               service_encode (call, &resource_use_type, &present->use)));
+    }
+    return !plan->changes ||
+           (plan_users (call, offer, &plan->users) &&
+               (present == NULL || catalog_clash_list (call, &offer->provider, "use", &plan->coming)) &&
+               catalog_clash_check (call, offer, &plan->coming));
+}
+
+void catalog_use_commit (struct service_call *call, const struct offer *offer, const struct catalog_use *plan)
+{
+    struct key key = key_entity (TABLE_RESOURCE_USERS, &offer->provider);
+    if (!plan->changes)
+        return;
+    if (plan->users.users_count > 0)
+        service_store (call, &key, &resource_users_type, &plan->users);
+    else
+        service_remove (call, &key);
+    for (size_t i = 0; i < plan->coming.count; i++) {
+        struct units_demand demand;
+        catalog_clash_demand (call, &plan->coming.ids[i], &demand);
+        resource_items_follow (call, &demand, false);
+    }
+    if (plan->before != NULL)
+        resources_tell (plan->before,
+            (struct range){plan->before->own.head.first, plan->before->own.head.last + UINT64_C (1)}, false);
+}

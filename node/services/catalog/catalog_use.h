@@ -1,0 +1,39 @@
+/* Changes of what an offer takes: its resources, buffers and sessions.
+ *
+ * Module: node/services/catalog, pure; internal to the services. Ownership: a plan lives in the arena of its call.
+ */
+#ifndef MAITRED_NODE_SERVICES_CATALOG_CATALOG_USE_H
+#define MAITRED_NODE_SERVICES_CATALOG_CATALOG_USE_H
+
+#include "node/services/booking/lookup/reserve_lookup.h"
+#include "node/services/inventory/resource/resource.h"
+
+#define CATALOG_USE_RESERVATIONS_MAX 5000
+
+struct catalog_use {
+    bool changes;
+    struct resource_users users; /* as they will be */
+    struct reserve_ids coming;
+    const struct resources *before; /* the rivals that it had, or NULL */
+};
+
+/* `present` is NULL for a new offer. False after refusing: BAD_RESOURCE, RESOURCE_CLASH or TOO_MANY. */
+bool catalog_use_plan (
+    struct service_call *call, const struct offer *offer, const struct offer *present, struct catalog_use *plan);
+
+/* After the offer has been stored. */
+void catalog_use_commit (struct service_call *call, const struct offer *offer, const struct catalog_use *plan);
+
+/* ---- catalog_clash.c */
+
+/* The provider's reservations that may not be past, followed by all prepared parts. False after refusing. */
+bool catalog_clash_list (
+    struct service_call *call, const struct id *provider, const char *field, struct reserve_ids *coming);
+
+/* What one of these needs. */
+void catalog_clash_demand (struct service_call *call, const struct id *reservation, struct units_demand *demand);
+
+/* False after refusing (RESOURCE_CLASH) an offer whose coming bookings or sessions overlap what its rivals use. */
+bool catalog_clash_check (struct service_call *call, const struct offer *offer, const struct reserve_ids *coming);
+
+#endif

@@ -1,0 +1,98 @@
+/* Resources: what several offers share, such as a band, half of a hall, or a named unit of one of them.
+ *
+ * Module: node/services/inventory/resource, pure; internal to the services. Ownership: everything lives in the call's arena.
+ *
+ * A resource has no calendar of its own. It is taken whenever an offer that takes it has a booking, so a sale looks at its
+ * offer's rivals. Their bookings are indexed by bucket, and become times only when they are compared. A change of buffers,
+ * resources or the time zone therefore rewrites nothing.
+ *
+ * Invariants
+ *   1. TABLE_RESOURCE_USERS repeats the `use` of each of a provider's offers that has one.
+ *   2. Each held, confirmed or prepared item of such an offer has a row in TABLE_RESOURCE_ITEM, unless it was past when
+ *      the offer got its `use`.
+ *   3. No sale adds a bucket that overlaps a rival's booking, block or session, buffers included.
+ */
+#ifndef MAITRED_NODE_SERVICES_INVENTORY_RESOURCE_RESOURCE_H
+#define MAITRED_NODE_SERVICES_INVENTORY_RESOURCE_RESOURCE_H
+
+#include "node/services/inventory/stock/schedule.h"
+#include "node/services/inventory/units/units.h"
+
+#define RESOURCE_NAMES_MAX 512         /* over all offers of a provider */
+#define RESOURCE_WHOLE UINT32_MAX      /* in place of a unit's number: the offer as a whole */
+#define RESOURCE_EACH (UINT32_MAX - 1) /* each unit is its own rival, because it has buffers */
+
+struct resource_side {
+    struct offer_head head;
+    struct resource_use use;
+};
+
+/* `own_unit` cannot be sold while the rival uses `unit`. */
+struct resource_rival {
+    struct resource_rival *next;
+    const struct resource_side *side;
+    uint32_t unit, own_unit;
+};
+
+/* The rivals of one offer. */
+struct resources {
+    struct service_call *call;
+    const struct time_zone *zone;
+    struct resource_side own;
+    struct resource_rival *rivals;
+    const struct units_demand *demand; /* counts in place of what its reservation has stored; or NULL */
+};
+
+/* ---- resource_rivals.c */
+
+void resource_users_load (struct service_call *call, const struct id *provider, struct resource_users *users);
+bool resource_use_names (const struct resource_use *use, struct bytes name);
+
+/* Whether an offer of the provider takes a resource of this name. */
+bool resource_is_named (struct service_call *call, const struct id *provider, struct bytes name);
+
+/* NULL if the offer has no rival. `use` replaces its stored one, unless it is NULL. */
+struct resources *resources_open (
+    struct service_call *call, const struct offer_head *head, const struct resource_use *use);
+
+/* Whether the offer's own bookings keep a distance from each other. */
+static inline bool resource_use_separates (const struct resource_use *use)
+{
+    return use->before_minutes + use->after_minutes > 0 && use->sessions_count == 0;
+}
+
+/* The minutes that one night or day takes. */
+struct opening_period resource_day_period (const struct resource_side *side);
+
+/* ---- resource_taken.c */
+
+/* Sets taken[i] where the rivals of this unit, or of the whole offer, prevent the sale of the i-th bucket. */
+void resources_mark (const struct resources *self, uint32_t unit, struct range buckets, bool *taken);
+
+/* The first of these buckets that it would mark, or their end. */
+uint64_t resources_first_taken (const struct resources *self, uint32_t unit, struct range buckets);
+
+/* The offer's own buckets that a booking of these keeps from other customers. */
+struct range resources_with_buffers (const struct resources *self, struct range buckets);
+
+/* Publishes that the rivals have less or more to sell, and in that case serves their waiting lists. */
+void resources_tell (const struct resources *self, struct range buckets, bool sold);
+
+/* The buckets of a session on that day; empty if it does not take place. */
+struct range resource_session (
+    struct service_call *call, const struct offer *offer, const struct time_zone *zone, size_t session, uint64_t day);
+
+/* ---- resource_items.c */
+
+/* Whether no rival is in the way of what the demand adds. Named units are checked on their boards. */
+bool resource_items_check (struct service_call *call, const struct units_demand *demand, struct units_problem *problem);
+
+/* Makes the reservation's rows those of the demand. With `tells`, the rivals hear of the difference. */
+void resource_items_follow (struct service_call *call, const struct units_demand *demand, bool tells);
+
+/* For the recount: whether the reservation has the rows that it must have, and no others for coming buckets. */
+bool resource_items_are_current (struct service_call *call, const struct units_demand *demand);
+
+service_recount resource_recount;
+
+#endif

@@ -1,0 +1,272 @@
+/* Translates what the rivals use into the buckets of one offer. */
+#include "node/services/inventory/resource/resource.h"
+
+#include "node/services/base/amount.h"
+#include "node/services/inventory/stock/counter_page.h"
+#include "node/services/inventory/stock/days.h"
+
+#define USE_WORK 10
+
+/* ---- buckets and seconds */
+
+static struct range seconds_of (const struct resources *self, const struct resource_side *side, struct range buckets)
+{
+    if (side->head.bucket_kind != BUCKET_KIND_NIGHT)
+        return schedule_seconds (&side->head, self->zone, buckets);
+    struct opening_period period = resource_day_period (side);
+    return (struct range){schedule_time_s (self->zone, buckets.begin, period.from_minute),
+        schedule_time_s (self->zone, buckets.end - 1, period.to_minute)};
+}
+
+/* The first day on which the clocks show that minute at this second or later. */
+static uint64_t first_day_from (const struct resources *self, uint64_t minute, uint64_t time_s)
+{
+    uint64_t day = amount_less (schedule_minute (self->zone, time_s), minute + 120) / SCHEDULE_DAY_MINUTES;
+    while (schedule_time_s (self->zone, day, minute) < time_s)
+        day++;
+    return day;
+}
+
+/* The buckets of `to` that cannot be used together with these of `from`. The days of `from` count as one period. */
+static struct range translate (const struct resources *self, const struct resource_side *from, struct range buckets,
+    const struct resource_side *to, bool buffered)
+{
+    struct range seconds = seconds_of (self, from, buckets), found;
+    if (buffered) {
+        seconds.begin = amount_less (seconds.begin, 60 * (from->use.before_minutes + to->use.after_minutes));
+        seconds.end += 60 * (from->use.after_minutes + to->use.before_minutes);
+    }
+    if (to->head.bucket_kind == BUCKET_KIND_NIGHT)
+        found = (struct range){first_day_from (self, resource_day_period (to).to_minute, seconds.begin + 1),
+            first_day_from (self, resource_day_period (to).from_minute, seconds.end)};
+    else
+        found = (struct range){calendar_slot_at (&to->head, seconds.begin),
+            calendar_slot_at (&to->head, amount_less (seconds.end, 1)) + 1};
+    found.end = amount_min (found.end, (uint64_t) BUCKET_NUMBER_MAX + 1);
+    return found;
+}
+
+struct range resources_with_buffers (const struct resources *self, struct range buckets)
+{
+    return translate (self, &self->own, buckets, &self->own, true);
+}
+
+static struct range common (struct range a, struct range b)
+{
+    return (struct range){amount_max (a.begin, b.begin), amount_min (a.end, b.end)};
+}
+
+/* ---- what one rival uses */
+
+struct survey {
+    const struct resources *self;
+    const struct resource_side *rival;
+    struct range own, theirs; /* the buckets that are asked about, and those of the rival that can matter */
+    bool *taken;
+};
+
+static void add_use (const struct survey *survey, struct range buckets, bool buffered)
+{
+    buckets = common (buckets, survey->theirs);
+    uint64_t step = survey->rival->head.bucket_kind == BUCKET_KIND_NIGHT ? 1 : buckets.end - buckets.begin;
+    for (uint64_t at = buckets.begin; at < buckets.end; at += step) {
+        struct range own = common (survey->own,
+            translate (survey->self, survey->rival, (struct range){at, at + step}, &survey->self->own, buffered));
+        meter_add (USE_WORK);
+        if (own.begin < own.end)
+            memset (survey->taken + (own.begin - survey->own.begin), true, own.end - own.begin);
+    }
+}
+
+static bool is_demand (const struct survey *survey, const uint8_t *reservation)
+{
+    const struct units_demand *demand = survey->self->demand;
+    return demand != NULL && memcmp (demand->reservation.b, reservation, ID_SIZE) == 0;
+}
+
+static bool add_item_row (void *argument, struct bytes key, struct bytes value)
+{
+    const uint8_t *numbers = key.data + 1 + ID_SIZE;
+    (void) value;
+    if (key.len == 1 + ID_SIZE + 8 + ID_SIZE && !is_demand (argument, numbers + 8))
+        add_use (argument, (struct range){bytes_get_u32 (numbers + 4), bytes_get_u32 (numbers) + UINT64_C (1)}, true);
+    return true;
+}
+
+static void add_items (struct survey *survey)
+{
+    const struct id *offer = &survey->rival->head.offer;
+    struct key from = units_unit_key (TABLE_RESOURCE_ITEM, offer, (uint32_t) survey->theirs.begin);
+    struct key to = units_unit_key (
+        TABLE_RESOURCE_ITEM, offer, (uint32_t) amount_min (survey->theirs.end + COUNTER_RUN_BUCKETS_MAX, UINT32_MAX));
+    key_after_prefix (&to);
+    state_scan (survey->self->call->state, key_of (&from), key_of (&to), false, add_item_row, survey);
+}
+
+static bool add_occupant_row (void *argument, struct bytes key, struct bytes value)
+{
+    const struct survey *survey = argument;
+    struct units_occupant occupant;
+    if (!units_occupant_parse (key, value, &occupant))
+        return false;
+    bool is_block = (occupant.flags & UNITS_FLAG_BLOCK) != 0;
+    if (is_block || !is_demand (survey, occupant.reservation.b))
+        add_use (survey, (struct range){occupant.begin, occupant.end}, !is_block);
+    return occupant.end < survey->theirs.end;
+}
+
+static void add_occupants (struct survey *survey, uint32_t unit)
+{
+    struct key from = units_period_key (TABLE_UNIT_OCCUPANT, &survey->rival->head.offer, unit, survey->theirs.begin);
+    struct key to = units_unit_key (TABLE_UNIT_OCCUPANT, &survey->rival->head.offer, unit + 1);
+    state_scan (survey->self->call->state, key_of (&from), key_of (&to), false, add_occupant_row, survey);
+}
+
+/* A portal also blocks nights of an offer that has no named units. */
+static void add_blocked (const struct survey *survey)
+{
+    struct counter_page page = {0};
+    for (uint64_t night = survey->theirs.begin; night < survey->theirs.end; night++) {
+        if (night == survey->theirs.begin || night % COUNTER_PAGE_BUCKETS == 0)
+            counter_page_load (
+                survey->self->call, &survey->rival->head.offer, (uint32_t) (night / COUNTER_PAGE_BUCKETS), &page);
+        if (page.blocked[night % COUNTER_PAGE_BUCKETS] > 0)
+            add_use (survey, (struct range){night, night + 1}, false);
+    }
+}
+
+struct range resource_session (
+    struct service_call *call, const struct offer *offer, const struct time_zone *zone, size_t session, uint64_t day)
+{
+    if (offer->state != OFFER_STATE_OPEN || !schedule_begins_on (&offer->use.sessions[session], day))
+        return (struct range){0};
+    size_t mark = call->arena->used;
+    struct offer_head head;
+    offer_head_make (offer, &head);
+    struct range buckets = schedule_buckets (&offer->use.sessions[session], &head, zone, day);
+    bool takes_place = buckets.begin < buckets.end &&
+                       offer_has_range (&head, buckets.begin, buckets.end - buckets.begin) &&
+                       schedule_closure (offer, schedule_seconds (&head, zone, buckets)) == NULL &&
+                       !days_get (days_reader_new (call, offer), day).closed;
+    call->arena->used = mark;
+    return takes_place ? buckets : (struct range){0};
+}
+
+static void add_sessions (const struct survey *survey)
+{
+    const struct resources *self = survey->self;
+    const struct offer_head *head = &survey->rival->head;
+    struct key key = key_entity (TABLE_OFFER, &head->offer);
+    struct offer offer;
+    if (!service_load (self->call, &key, &offer_type, &offer))
+        return;
+    uint64_t last_day = schedule_day (head, self->zone, survey->theirs.end);
+    for (uint64_t day = amount_less (schedule_day (head, self->zone, survey->theirs.begin), 1); day <= last_day; day++)
+        for (size_t i = 0; i < offer.use.sessions_count; i++)
+            add_use (survey, resource_session (self->call, &offer, self->zone, i, day), true);
+}
+
+static bool has_unit (const struct units_set *units, uint32_t unit)
+{
+    for (size_t i = 0; i < units->count; i++)
+        if (unit == RESOURCE_WHOLE || units->numbers[i] == unit)
+            return true;
+    return false;
+}
+
+/* The offer under which a stay was sold. A companion only keeps tables for another stay. */
+static const struct id *sold_offer (const struct unit_booking *booking, const struct unit_stay *stay)
+{
+    for (size_t i = 0; stay->companion && i < booking->stays_count; i++)
+        if (!booking->stays[i].companion && booking->stays[i].group == stay->group)
+            return &booking->stays[i].offer;
+    return &stay->offer;
+}
+
+/* The demand's other items, and the stored stays that these keep. */
+static void add_demand (const struct survey *survey, uint32_t unit)
+{
+    const struct units_demand *demand = survey->self->demand;
+    const struct id *rival = &survey->rival->head.offer;
+    struct unit_booking booking = {0};
+    size_t count;
+    const struct units_item *items = units_demand_wanted (demand, &count);
+    if (count > 1 && (survey->rival->head.features & OFFER_HAS_UNITS) != 0)
+        units_booking_load (survey->self->call, &demand->reservation, &booking);
+    for (size_t i = 0; count > 1 && i < count; i++) {
+        struct range wanted = {items[i].begin, items[i].begin + items[i].taken};
+        if (unit == RESOURCE_WHOLE && id_equal (&items[i].offer, rival))
+            add_use (survey, wanted, false);
+        for (size_t s = 0; s < booking.stays_count; s++)
+            for (size_t p = 0; p < booking.stays[s].places_count; p++) {
+                struct units_occupant kept = units_occupant_of (&demand->reservation, &booking.stays[s], p);
+                if (id_equal (&booking.stays[s].places[p].offer, rival) && has_unit (&kept.units, unit) &&
+                    id_equal (sold_offer (&booking, &booking.stays[s]), &items[i].offer))
+                    add_use (survey, common (wanted, (struct range){kept.begin, kept.end}), false);
+            }
+    }
+}
+
+static void add_whole (struct survey *survey)
+{
+    struct units_layout layout = {0};
+    add_items (survey);
+    if ((survey->rival->head.features & OFFER_HAS_UNITS) != 0) /* they may have upgraded guests, or be joined */
+        units_layout_load (survey->self->call, &survey->rival->head.offer, 0, &layout);
+    for (uint32_t unit = 0; unit < layout.count; unit++)
+        add_occupants (survey, unit);
+    if (survey->rival->head.bucket_kind == BUCKET_KIND_NIGHT)
+        add_blocked (survey);
+    if (survey->rival->use.sessions_count > 0)
+        add_sessions (survey);
+}
+
+void resources_mark (const struct resources *self, uint32_t unit, struct range buckets, bool *taken)
+{
+    size_t mark = self->call->arena->used;
+    for (const struct resource_rival *rival = self->rivals; rival != NULL && buckets.begin < buckets.end;
+         rival = rival->next) {
+        meter_charge (1);
+        if (rival->own_unit != unit && (rival->own_unit != RESOURCE_EACH || unit == RESOURCE_WHOLE))
+            continue;
+        struct survey survey = {
+            self, rival->side, buckets, translate (self, &self->own, buckets, rival->side, true), NULL};
+        survey.taken = taken;
+        if (survey.theirs.begin >= survey.theirs.end)
+            continue;
+        if (rival->unit == RESOURCE_WHOLE)
+            add_whole (&survey);
+        else
+            add_occupants (&survey, rival->unit == RESOURCE_EACH ? unit : rival->unit);
+        if (self->demand != NULL && rival->side != &self->own)
+            add_demand (&survey, rival->unit);
+        self->call->arena->used = mark;
+    }
+}
+
+uint64_t resources_first_taken (const struct resources *self, uint32_t unit, struct range buckets)
+{
+    size_t mark = self->call->arena->used;
+    bool *taken = service_zero (self->call, amount_less (buckets.end, buckets.begin));
+    uint64_t first = amount_min (buckets.begin, buckets.end);
+    resources_mark (self, unit, buckets, taken);
+    while (first < buckets.end && !taken[first - buckets.begin])
+        first++;
+    self->call->arena->used = mark;
+    return first;
+}
+
+void resources_tell (const struct resources *self, struct range buckets, bool sold)
+{
+    for (const struct resource_rival *rival = self->rivals; rival != NULL && buckets.begin < buckets.end;
+         rival = rival->next) {
+        if (rival->next != NULL && rival->next->side == rival->side)
+            continue;
+        struct range theirs = translate (self, &self->own, buckets, rival->side, true);
+        if (!sold)
+            counter_freed (self->call, &rival->side->head.offer);
+        if (theirs.begin < theirs.end)
+            counter_publish (
+                self->call, &rival->side->head, sold, (uint32_t) theirs.begin, (uint32_t) (theirs.end - 1));
+    }
+}
