@@ -31,6 +31,7 @@
  *      customers book within the sale window (calls_check_presentation.c).
  *  12. A read that runs in slices gives the same reply as one that does not (calls_check_slices.c).
  *  13. The ten laws of money hold, and the services agree with the model of their rules (laws.h).
+ *  14. No resource has two uses at one instant, buffers included (calls_venues.c).
  */
 #ifndef MAITRED_TEST_CALLS_CALLS_H
 #define MAITRED_TEST_CALLS_CALLS_H
@@ -50,6 +51,7 @@
 
 #define CALLS_SHARDS 3 /* user shards; shard 0 is the system shard */
 #define CALLS_PEOPLE 16
+#define CALLS_VENUES 5
 #define CALLS_KNOWN_MAX 2048
 #define CALLS_CHANGES_MAX 8192
 #define CALLS_FAVOURS_MAX 4096
@@ -101,9 +103,10 @@ struct calls_world {
     struct codec_random random;
     struct calls_shard shards[CALLS_SHARDS + 1];
     struct calls_person people[CALLS_PEOPLE];
-    struct arena step_arena;    /* reset before each step */
-    struct arena entry_arena;   /* reset before each log entry: changes, and the records that checks decode */
-    struct arena service_arena; /* reset before each use of the services */
+    struct arena step_arena;        /* reset before each step */
+    struct arena entry_arena;       /* reset before each log entry: changes, and the records that checks decode */
+    struct arena service_arena;     /* reset before each use of the services */
+    struct id venues[CALLS_VENUES]; /* offers that share resources; the first has the courts */
     uint64_t now_ms, attempts;
     unsigned weights[METHOD_COUNT], weights_sum;
     struct calls_known known[CALLS_KNOWN_MAX];
@@ -298,6 +301,14 @@ void calls_add_restaurant (struct calls_world *world, const struct calls_person 
 /* Usually gives a drawn request about tables real names and likely parties. */
 void calls_aim_at_tables (struct calls_world *world, const struct calls_call *call, struct calls_subject *subject);
 void calls_check_tables (struct calls_shard *shard, const struct calls_change *change);
+
+/* ---- calls_venues.c: resources, series and requests for other dates */
+
+void calls_add_venues (struct calls_world *world, const struct calls_person *caller);
+void calls_aim_at_venues (struct calls_world *world, const struct calls_call *call, struct calls_subject *subject);
+
+/* Once after each entry. */
+void calls_check_venues (struct calls_shard *shard);
 
 /* ---- calls_report.c: failures and coverage */
 

@@ -19,9 +19,15 @@ void calls_note_favours (struct calls_world *world, const struct calls_call *cal
     const struct codec_field *first = call->method->request->fields;
     const struct calls_person *caller = call->caller;
     if (call->method->class != METHOD_WRITE || first->kind != CODEC_ID || first->array ||
-        !calls_name_in (first->name, "reservation order"))
+        !calls_name_in (first->name, "reservation order series"))
         return;
     struct id booking = without_hash (*(const struct id *) ((uint8_t *) call->request + first->offset));
+    const struct reservation *date = call->method->number == METHOD_NUMBER_SERIES_CHANGE
+                                         ? calls_load (world, TABLE_RESERVATION,
+                                               &((const struct series_change_request *) call->request)->reservation)
+                                         : NULL;
+    if (date != NULL)
+        booking = without_hash (date->series);
     bool everywhere = calls_is_operator (caller) || caller->principal.kind == PRINCIPAL_KIND_API_KEY;
     for (size_t i = 0; i < world->known_count; i++) {
         const struct calls_known *known = &world->known[i];
@@ -163,7 +169,8 @@ static void check_reservation (struct calls_world *world, const struct calls_cha
     for (size_t i = 0; booking->state == RESERVE_STATE_CONFIRMED && i < booking->items_count; i++) {
         const struct reserve_item *item = &booking->items[i];
         const struct offer *offer = binding_offer (world, &item->offer, id, booking->created_ms);
-        if (offer == NULL)
+        if (offer == NULL ||
+            (booking->has_series && binding_offer (world, &item->offer, &booking->series, booking->created_ms) == NULL))
             continue;
         check_taken (offer, item->first, item->has_count ? item->count : 1, booking->created_ms, id);
         check_length (offer, run_length (booking, item), id);

@@ -39,7 +39,7 @@ unsigned calls_hint_weight (const struct method *method)
         return 5;
     if (calls_name_in (name, "auth.ForgotPassword auth.IssueReset"))
         return 8;
-    if (calls_name_in (name, "catalog.Apply"))
+    if (calls_name_in (name, "catalog.Apply catalog.PatchOffer series.Create series.Change avail.Grid"))
         return 6;
     if (calls_name_in (name, "catalog.SetDays"))
         return 10;
@@ -59,6 +59,8 @@ unsigned calls_hint_weight (const struct method *method)
 
 unsigned calls_hint_presence (const struct codec_field *field)
 {
+    if (field->rules == RULES_4 && calls_name_in (field->name, "from_minute to_minute reservation group"))
+        return 4;
     if (calls_name_in (field->name, "page_token cursor after quota options postcode unit_price_minor delivery_minor "
                                     "version slot_minutes people state owner zone amount_minor provider member person"))
         return 8;
@@ -67,7 +69,8 @@ unsigned calls_hint_presence (const struct codec_field *field)
         return 1; /* calls_draw_prices adds values that fit */
     if (calls_name_in (field->name, "sold_out_day paused_until_ms handovers choice number"))
         return 10;
-    if (calls_name_in (field->name, "imported agreed_total_minor"))
+    if (calls_name_in (field->name,
+            "imported agreed_total_minor use group_rules party_price unit pay_later replaces venue start_time shifts"))
         return 4;
     if (strcmp (field->name, "sale_days") == 0)
         return 12;
@@ -195,7 +198,7 @@ static const char *likely_text (struct calls_world *world, const char *name)
     if (calls_name_in (name, "login") && calls_chance (world, 50))
         world->latest_login = calls_chance (world, 90) ? world->people[calls_below (world, CALLS_PEOPLE)].name
                                                        : logins[calls_below (world, CALLS_COUNT (logins))];
-    if (calls_name_in (name, "login"))
+    if (calls_name_in (name, "login logins"))
         return world->latest_login;
     if (calls_name_in (name, "clear"))
         return removable[calls_below (world, CALLS_COUNT (removable))];

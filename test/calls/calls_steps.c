@@ -116,6 +116,7 @@ void calls_populate (struct calls_world *world)
     calls_add_terms (world, &world->people[OPERATOR]);
     calls_add_calendars (world, &world->people[OPERATOR]);
     calls_add_restaurant (world, &world->people[OPERATOR]);
+    calls_add_venues (world, &world->people[OPERATOR]);
 
     /* Each world stresses some calls and leaves others out, which reaches states that an even mix does not. */
     static const unsigned factors[] = {0, 1, 1, 1, 1, 2, 2, 5};
@@ -211,6 +212,7 @@ void calls_step (struct calls_world *world)
             calls_aim_at_units (world, &call, &subject);
             calls_aim_at_calendars (world, &call, &subject);
             calls_aim_at_tables (world, &call, &subject);
+            calls_aim_at_venues (world, &call, &subject);
         }
         /* Request ids are the caller's choice too, and become the ids of sessions. */
         call.request_id =

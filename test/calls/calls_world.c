@@ -300,6 +300,8 @@ void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_
         calls_check_presentation (shard, change);
         calls_check_rights (shard, change);
     }
+    if (world->savepoints == 0)
+        calls_check_venues (shard);
     world->changes_count = 0;
 }
 
