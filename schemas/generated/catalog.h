@@ -394,7 +394,7 @@ struct offer_price {
     bool has_days;
     uint64_t days; /* default: every day of the week */
     bool has_from_minute;
-    uint64_t from_minute; /* for hours and slots: only from this time of day, in minutes since midnight */
+    uint64_t from_minute; /* for hours and slots: only from this time of day, in minutes since midnight. An update that repeats the list without any times keeps them */
     bool has_to_minute;
     uint64_t to_minute; /* and until this one; a value above 1440 means after midnight on the following day */
 };

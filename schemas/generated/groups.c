@@ -124,6 +124,26 @@ const struct codec_type groups_add_request_type = {
     .arena_max = GROUPS_ADD_REQUEST_ARENA_MAX,
 };
 
+static const struct codec_field groups_add_reply_fields[] = {
+    {.name = "customers", .key = 1, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct groups_add_reply, customers), .element_size = sizeof (struct group_customer),
+     .array = true, .count_offset = offsetof (struct groups_add_reply, customers_count),
+     .count_min = 1, .count_max = 64,
+     .count_expected = "must have 1..64 elements",
+     .type = &group_customer_type},
+};
+const struct codec_type groups_add_reply_type = {
+    .name = "groups_add_reply",
+    .fields = groups_add_reply_fields,
+    .field_count = 1,
+    .size = sizeof (struct groups_add_reply),
+    .depth = 3,
+    .required = UINT64_C (0x1),
+    .encoded_max = GROUPS_ADD_REPLY_ENCODED_MAX,
+    .arena_max = GROUPS_ADD_REPLY_ARENA_MAX,
+};
+
 static const struct codec_field groups_remove_request_fields[] = {
     {.name = "provider", .key = 1, .kind = CODEC_ID,
      .expected = "must be an id of 16 bytes",

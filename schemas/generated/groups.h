@@ -60,6 +60,17 @@ struct groups_add_request {
     + 64 * sizeof (struct id) + ARENA_ALIGNMENT)
 extern const struct codec_type groups_add_request_type;
 
+struct groups_add_reply {
+    struct group_customer *customers; /* 1..64 */
+    size_t customers_count;
+};
+#define GROUPS_ADD_REPLY_CUSTOMERS_COUNT_MAX 64
+#define GROUPS_ADD_REPLY_ENCODED_MAX 32388
+#define GROUPS_ADD_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 64 * sizeof (struct group_customer) + ARENA_ALIGNMENT \
+    + 64 * GROUP_CUSTOMER_ARENA_MAX)
+extern const struct codec_type groups_add_reply_type;
+
 struct groups_remove_request {
     struct id provider;
     struct bytes group;

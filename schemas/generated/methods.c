@@ -728,7 +728,7 @@ const struct method methods[METHOD_COUNT] = {
      .request = &series_get_request_type, .reply = &series_reply_type,
      .route = ROUTE_ID, .route_path = "series", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
     {.name = "groups.Add", .number = 328, .class = METHOD_WRITE,
-     .request = &groups_add_request_type, .reply = &groups_list_reply_type,
+     .request = &groups_add_request_type, .reply = &groups_add_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
     {.name = "groups.Remove", .number = 329, .class = METHOD_WRITE,
      .request = &groups_remove_request_type, .reply = &empty_type,

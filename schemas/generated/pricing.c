@@ -52,11 +52,11 @@ static const struct codec_field rate_plan_fields[] = {
      .optional = true, .has_offset = offsetof (struct rate_plan, has_terms),
      .type = &sale_terms_type},
     {.name = "group", .key = 410, .kind = CODEC_TEXT,
-     .expected = "must be a text of 1..40 bytes",
+     .expected = "must be a text of 0..40 bytes",
      .offset = offsetof (struct rate_plan, group), .element_size = sizeof (struct bytes),
      .optional = true, .has_offset = offsetof (struct rate_plan, has_group),
      .rules = 4,
-     .min = UINT64_C (1), .max = UINT64_C (40)},
+     .min = UINT64_C (0), .max = UINT64_C (40)},
 };
 const struct codec_type rate_plan_type = {
     .name = "rate_plan",

@@ -38,7 +38,7 @@ struct rate_plan {
     bool has_terms;
     struct sale_terms terms; /* its deposit, cancellation steps and no-show fee, where they differ from the offer's */
     bool has_group;
-    struct bytes group; /* only customers in this group may choose it; absent: anybody */
+    struct bytes group; /* only customers in this group may choose it. In an update, empty: anybody; absent: as before */
 };
 #define RATE_PLAN_INCLUDES_COUNT_MAX 4
 #define RATE_PLAN_ENCODED_MAX 889

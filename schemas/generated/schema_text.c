@@ -1894,6 +1894,9 @@ const char schema_text[] =
     "  ? &(last_day: 4) => day-number,\n"
     "  ? &(login_users: 5) => [1*64 principal-id],\n"
     "}\n"
+    "groups-add-reply = {\n"
+    "  &(customers: 1) => [1*64 group-customer],\n"
+    "}\n"
     "groups-remove-request = {\n"
     "  &(provider: 1) => entity-id,\n"
     "  &(group: 2) => group-name,\n"
@@ -1909,7 +1912,7 @@ const char schema_text[] =
     "  &(customers: 1) => [0*1000 group-customer],\n"
     "  ? &(page_token: 2) => page-token,\n"
     "}\n"
-    "method-groups-add = [ \"groups.Add\", 328, groups-add-request, groups-list-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-groups-add = [ \"groups.Add\", 328, groups-add-request, groups-add-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
     "method-groups-remove = [ \"groups.Remove\", 329, groups-remove-request, empty, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
     "method-groups-list = [ \"groups.List\", 330, groups-list-request, groups-list-reply, \"read\", \"id:provider\" ] .feature \"rules-4\"\n"
     "web-add-to-group = [ \"POST /v1/providers/{provider}/groups\", \"groups.Add\", \"\", \"\" ]\n"
@@ -3371,7 +3374,7 @@ const char schema_text[] =
     "  ? &(adult_minor: 6) => minor-units,\n"
     "  ? &(includes: 7) => [0*4 price-code],\n"
     "  ? &(terms: 140) => sale-terms,\n"
-    "  ? &(group: 410) => group-name .feature \"rules-4\",\n"
+    "  ? &(group: 410) => tstr .size (0..40) .feature \"rules-4\",\n"
     "}\n"
     "child-band = {\n"
     "  &(max_age: 1) => child-age,\n"
@@ -5114,6 +5117,7 @@ const struct codec_type *const codec_types[] = {
     &group_customer_type,
     &group_membership_type,
     &group_rule_type,
+    &groups_add_reply_type,
     &groups_add_request_type,
     &groups_list_reply_type,
     &groups_list_request_type,
@@ -5555,7 +5559,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 609;
+const size_t codec_types_count = 610;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

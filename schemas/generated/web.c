@@ -884,7 +884,7 @@ static const struct web_field offer_price_fields[] = {
     {.name = "from", .doc = "default: from the beginning", .form = WEB_FROM},
     {.name = "to", .doc = "inclusive; default: to the end", .form = WEB_TO_BY_LAST},
     {.name = "days", .doc = "default: every day of the week", .form = WEB_SET, .set = &weekday_enum},
-    {.name = "from_minute", .doc = "for hours and slots: only from this time of day, in minutes since midnight", .form = WEB_PLAIN},
+    {.name = "from_minute", .doc = "for hours and slots: only from this time of day, in minutes since midnight. An update that repeats the list without any times keeps them", .form = WEB_PLAIN},
     {.name = "to_minute", .doc = "and until this one; a value above 1440 means after midnight on the following day", .form = WEB_PLAIN},
 };
 static const struct web_type offer_price_web = {&offer_price_type, offer_price_fields, "A price for certain days, such as a season or weekends. If several prices match a day, the last one applies."};
@@ -942,7 +942,7 @@ static const struct web_field rate_plan_fields[] = {
     {.name = "adult_minor", .doc = "for each adult", .form = WEB_PLAIN},
     {.name = "includes", .doc = "nightly extras that the price includes; their value is shown at their own VAT rate", .form = WEB_PLAIN},
     {.name = "terms", .doc = "its deposit, cancellation steps and no-show fee, where they differ from the offer's", .form = WEB_PLAIN, .type = &sale_terms_web},
-    {.name = "group", .doc = "only customers in this group may choose it; absent: anybody", .form = WEB_PLAIN},
+    {.name = "group", .doc = "only customers in this group may choose it. In an update, empty: anybody; absent: as before", .form = WEB_PLAIN},
 };
 static const struct web_type rate_plan_web = {&rate_plan_type, rate_plan_fields, "Another way to buy an offer, such as \"flexible with breakfast\". It shares the offer's stock. Its price for one unit and one night, hour or slot is the offer's price, plus the percentage of that, plus the amounts."};
 
@@ -1727,11 +1727,10 @@ static const struct web_field group_customer_fields[] = {
 };
 static const struct web_type group_customer_web = {&group_customer_type, group_customer_fields, ""};
 
-static const struct web_field groups_list_reply_fields[] = {
+static const struct web_field groups_add_reply_fields[] = {
     {.name = "customers", .doc = "", .form = WEB_PLAIN, .type = &group_customer_web},
-    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
 };
-static const struct web_type groups_list_reply_web = {&groups_list_reply_type, groups_list_reply_fields, ""};
+static const struct web_type groups_add_reply_web = {&groups_add_reply_type, groups_add_reply_fields, ""};
 
 static const struct web_field groups_remove_request_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -1747,6 +1746,12 @@ static const struct web_field groups_list_request_fields[] = {
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
 };
 static const struct web_type groups_list_request_web = {&groups_list_request_type, groups_list_request_fields, ""};
+
+static const struct web_field groups_list_reply_fields[] = {
+    {.name = "customers", .doc = "", .form = WEB_PLAIN, .type = &group_customer_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type groups_list_reply_web = {&groups_list_reply_type, groups_list_reply_fields, ""};
 
 static const struct web_field invoice_create_request_fields[] = {
     {.name = "about", .doc = "a reservation or an order", .form = WEB_PLAIN},
@@ -4218,7 +4223,7 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .result = "entries"},
     {.name = "add_to_group", .verb = "POST", .path = "/v1/providers/{provider}/groups",
      .doc = "Adds users to a customer group, or changes the day on which their membership ends.",
-     .method = METHOD_NUMBER_GROUPS_ADD, .request = &groups_add_request_web, .reply = &groups_list_reply_web,
+     .method = METHOD_NUMBER_GROUPS_ADD, .request = &groups_add_request_web, .reply = &groups_add_reply_web,
      .result = ""},
     {.name = "remove_from_group", .verb = "POST", .path = "/v1/providers/{provider}/groups/remove",
      .doc = "Removes a customer from a group. Their bookings stay.",

@@ -241,11 +241,12 @@ static void check_change (struct calls_world *world, const struct calls_call *ca
     if (before != NULL && before->state == RESERVE_STATE_CONFIRMED && calls_name_in (name, "reserve.Move"))
         check_past (world, call, before, after);
     if (before == NULL || !before->has_lines || waited || charges || before->items_count != after->items_count ||
-        after->has_whole || calls_name_in (name, "reserve.Move reserve.Confirm calendar.Sync"))
+        after->has_whole || calls_name_in (name, "reserve.Move reserve.Confirm calendar.Sync series.Change"))
         return;
-    /* Seating a party early, and undoing that, changes the times of its lines and nothing else. */
+    /* Seating a party early, undoing that, and a new time zone change the times of its lines and nothing else. */
     bool retimed =
-        calls_name_in (name, "reserve.CheckIn reserve.Undo") && (before->has_seated_early || after->has_seated_early);
+        calls_name_in (name, "catalog.PutProvider catalog.PatchProvider") ||
+        (calls_name_in (name, "reserve.CheckIn reserve.Undo") && (before->has_seated_early || after->has_seated_early));
     struct reserve_line expected[RESERVATION_LINES_COUNT_MAX];
     for (size_t i = 0; i < before->lines_count; i++) {
         expected[i] = before->lines[i];

@@ -17,6 +17,9 @@ static struct principal admin;
 static struct arena arena;
 static struct id provider_id, quota_id;
 
+/* Not stored, or not valid beside all other fields. test_services_schedule.c checks that an update keeps the latter. */
+#define SET_ELSEWHERE "bookings_keep use party_price "
+
 /* An offer or a provider with every field set. */
 struct subject {
     const struct codec_type *record, *put, *patch;
@@ -111,7 +114,8 @@ static void fill (const struct codec_type *type, uint8_t *value)
 {
     for (uint32_t i = 0; i < type->field_count; i++) {
         const struct codec_field *field = &type->fields[i];
-        if (is_one_of (field->name, " version clear "))
+        if (is_one_of (field->name, " version clear " SET_ELSEWHERE) ||
+            (type == &offer_price_type && field->rules == RULES_4))
             continue;
         if (strcmp (field->name, "includes") == 0)
             continue; /* an extra that a rate plan includes cannot be removed alone */
@@ -203,7 +207,7 @@ static void assert_complete (const struct codec_type *type, void *value)
 {
     for (uint32_t i = 0; i < type->field_count; i++) {
         const struct codec_field *field = &type->fields[i];
-        if (is_one_of (field->name, " short_name archived photos set_days "))
+        if (is_one_of (field->name, " short_name archived photos set_days closures " SET_ELSEWHERE))
             continue; /* calls of their own set these, and their tests check that an update keeps them */
         if (field->optional && !*presence (field, value) &&
             !is_one_of (field->name, " members original units warnings "))
@@ -211,9 +215,10 @@ static void assert_complete (const struct codec_type *type, void *value)
         if (field->kind == CODEC_MAP && !field->array)
             assert_complete (field->type, (uint8_t *) value + field->offset);
         /* An array is replaced as a whole, so older clients would drop a field that is added to its elements. Those of
-         * choices and extras are kept, which test_services_menu.c and test_services_folio.c check. */
+         * choices, extras, prices and rate plans are kept, which test_services_{menu,folio,schedule}.c check. */
         if (field->kind == CODEC_MAP && field->array && field->type != &offer_option_type &&
-            field->type != &extra_type && field->type->rules > field->rules)
+            field->type != &offer_price_type && field->type != &rate_plan_type && field->type != &extra_type &&
+            field->type->rules > field->rules)
             fail_msg (
                 "the elements of %s.%s have a newer field, which catalog_update.c must keep", type->name, field->name);
     }
@@ -280,7 +285,7 @@ static void test_services_catalog_update__each_field_is_kept_removed_and_set_alo
         struct subject subject = create (offer);
         for (uint32_t i = 0; i < subject.put->field_count; i++) {
             const struct codec_field *field = &subject.put->fields[i];
-            if (!field->optional || is_one_of (field->name, " version clear group "))
+            if (!field->optional || is_one_of (field->name, " version clear group " SET_ELSEWHERE))
                 continue;
             check_field (&subject, field->name, field->name);
             bool merges = field->kind == CODEC_MAP && !field->array && field->type != &time_zone_type;

@@ -169,6 +169,8 @@ static void test_lookup__hours_follow_a_new_time_zone (void **state)
         struct catalog_get_reply got;
         assert_int_equal (world_read (w, METHOD_NUMBER_CATALOG_GET, &admin, &get), STATUS_OK);
         world_reply (w, &catalog_get_reply_type, &got);
+        request.has_bookings_keep = true;
+        request.bookings_keep = ZONE_KEEP_INSTANT;
         request.has_version = true;
         request.version = got.provider.version;
         assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_PUT_PROVIDER, &admin, &request), STATUS_OK);

@@ -138,12 +138,41 @@ static void test_schedule__bookings_keep_their_local_time_in_a_new_zone (void **
     assert_int_equal (world_reservation (w, &ids[0]).items->first, six.first);
 }
 
+static void test_schedule__an_older_program_drops_no_new_field (void **state)
+{
+    (void) state;
+    struct id tables = venue (OFFER_KIND_TABLE, 30, 1);
+    struct offer_price peak = {
+        .price_minor = 900, .has_from_minute = true, .from_minute = 1020, .has_to_minute = true, .to_minute = 1320};
+    struct rate_plan plan = {.code = BYTES_LITERAL ("m"),
+        .name = BYTES_LITERAL ("Members"),
+        .has_group = true,
+        .group = BYTES_LITERAL ("Members")};
+    struct catalog_get_reply reply;
+    assert_ok (take (&tables, "T"));
+    assert_ok (PATCH (tables, .has_party_price = true, .party_price = {.least_people = 6, .person_minor = 1000}));
+    assert_ok (world_call (w, METHOD_NUMBER_CATALOG_CLOSE, &desk,
+        &(struct closure_request){.provider = hotel, .starts_ms = w->now_ms, .ends_ms = w->now_ms + DAY_MS}));
+    for (int i = 0; i < 2; i++) {
+        assert_ok (PATCH (tables, .has_prices = true, .prices = &peak, .prices_count = 1, .has_rate_plans = true,
+            .rate_plans = &plan, .rate_plans_count = 1));
+        peak = (struct offer_price){.price_minor = 950};
+        plan.has_group = false;
+    }
+    assert_ok (world_read (w, METHOD_NUMBER_CATALOG_GET, &alice, &(struct catalog_get_request){.id = tables}));
+    world_reply (w, &catalog_get_reply_type, &reply);
+    assert_true (reply.offer.has_use && reply.offer.has_party_price && reply.offer.has_closures &&
+                 reply.offer.rate_plans->has_group);
+    assert_true (reply.offer.prices->price_minor == 950 && reply.offer.prices->from_minute == 1020);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (test_schedule__##name, setup, teardown)
 
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         TEST (each_part_has_its_price),
+        TEST (an_older_program_drops_no_new_field),
         TEST (lunch_has_its_rules_and_the_small_hours_belong_to_the_evening),
         TEST (a_large_party_pays_once_for_each_guest),
         TEST (bookings_keep_their_local_time_in_a_new_zone),

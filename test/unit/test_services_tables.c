@@ -144,6 +144,8 @@ static void set_hours (void)
         .version = 1,
         .has_zone = true,
         .zone = {.name = BYTES_LITERAL ("Europe/Berlin"), .offset_s = 7200},
+        .has_bookings_keep = true,
+        .bookings_keep = ZONE_KEEP_INSTANT,
         .has_opening = true,
         .opening = {.has_times = true,
             .times = &evening,

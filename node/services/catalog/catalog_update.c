@@ -102,6 +102,22 @@ static bool check_new_currency (
     return field == NULL;
 }
 
+/* A program from before prices had times sends the list back without them. A peak price must not then last all day. */
+static void keep_price_times (struct service_call *call, const struct offer *present, struct put_offer_request *whole)
+{
+    struct offer_price *prices = service_clone (call, present->prices, present->prices_count, 0, sizeof *prices);
+    bool has_times = false;
+    for (size_t i = 0; i < whole->prices_count; i++) {
+        const struct offer_price *given = &whole->prices[i];
+        if (given->has_from_minute || given->has_to_minute || given->days != prices[i].days ||
+            given->first != prices[i].first || given->last != prices[i].last)
+            return;
+        prices[i].price_minor = given->price_minor;
+        has_times = has_times || prices[i].has_from_minute;
+    }
+    whole->prices = has_times ? prices : whole->prices;
+}
+
 static void update_offer (
     struct service_call *call, const struct offer *present, const struct patch_offer_request *given)
 {
@@ -111,8 +127,10 @@ static void update_offer (
         return;
     if (given->has_bucket_kind && given->bucket_kind != present->bucket_kind)
         merge_remove (&put_offer_request_type, &whole, BYTES_LITERAL ("slot_minutes"));
-    size_t kept_options = whole.options_count; /* none if `clear` names them */
+    size_t kept_options = whole.options_count, kept_prices = whole.prices_count; /* none if `clear` names them */
     merge_fields (&put_offer_request_type, &whole, &patch_offer_request_type, given);
+    if (given->has_prices && given->prices_count == kept_prices)
+        keep_price_times (call, present, &whole);
     if (given->has_options)
         whole.options = dish_keep_choices (call, given->options, given->options_count, present->options, kept_options);
     if (zone_bucket_s (whole.bucket_kind, whole.slot_minutes) !=

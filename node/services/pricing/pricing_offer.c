@@ -170,6 +170,19 @@ static void keep_city_taxes (struct service_call *call, const struct offer *pres
     }
 }
 
+/* The same for the groups of rate plans, which would otherwise be open to all. */
+static void keep_groups (struct service_call *call, const struct offer *present, struct offer *offer)
+{
+    offer->rate_plans = service_clone (call, offer->rate_plans, offer->rate_plans_count, 0, sizeof *offer->rate_plans);
+    for (size_t i = 0; i < offer->rate_plans_count; i++) {
+        struct rate_plan *plan = &offer->rate_plans[i];
+        const struct rate_plan *old = present != NULL ? pricing_find_plan (present, plan->code) : NULL;
+        if (!plan->has_group && old != NULL)
+            plan->group = old->group;
+        plan->has_group = plan->group.len > 0;
+    }
+}
+
 bool pricing_offer_put (struct service_call *call, const struct put_offer_request *request, const struct offer *present,
     struct offer *offer)
 {
@@ -183,6 +196,7 @@ bool pricing_offer_put (struct service_call *call, const struct put_offer_reques
     offer->extras_count = request->extras_count;
     keep_label (present, offer);
     keep_city_taxes (call, present, offer);
+    keep_groups (call, present, offer);
     offer->has_party_price = request->has_party_price;
     offer->party_price = request->party_price;
     if (offer->has_party_price && offer->kind != OFFER_KIND_TABLE)

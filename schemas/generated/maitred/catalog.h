@@ -257,7 +257,7 @@ struct maitred_offer_price {
     uint32_t last; /* inclusive; default: to the end */
     uint32_t days; /* optional; bits of maitred_weekday; default: every day of the week */
     bool has_from_minute;
-    uint32_t from_minute; /* for hours and slots: only from this time of day, in minutes since midnight */
+    uint32_t from_minute; /* for hours and slots: only from this time of day, in minutes since midnight. An update that repeats the list without any times keeps them */
     uint32_t to_minute; /* optional; and until this one; a value above 1440 means after midnight on the following day */
 };
 
@@ -276,7 +276,7 @@ struct maitred_rate_plan {
     const char *const *includes; /* optional; nightly extras that the price includes; their value is shown at their own VAT rate */
     size_t includes_count;
     const struct maitred_sale_terms *terms; /* optional; its deposit, cancellation steps and no-show fee, where they differ from the offer's */
-    const char *group; /* optional; only customers in this group may choose it; absent: anybody */
+    const char *group; /* optional; only customers in this group may choose it. In an update, empty: anybody; absent: as before */
 };
 
 /* The price of a child up to an age. */

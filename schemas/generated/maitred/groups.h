@@ -20,10 +20,9 @@ struct maitred_groups_add_request {
     size_t login_users_count;
 };
 
-struct maitred_groups_list_reply {
+struct maitred_groups_add_reply {
     const struct maitred_group_customer *customers;
     size_t customers_count;
-    struct maitre_bytes page_token; /* optional */
 };
 
 struct maitred_groups_remove_request {
@@ -40,6 +39,12 @@ struct maitred_groups_list_request {
     struct maitre_bytes page_token; /* optional */
 };
 
+struct maitred_groups_list_reply {
+    const struct maitred_group_customer *customers;
+    size_t customers_count;
+    struct maitre_bytes page_token; /* optional */
+};
+
 /* ---- where the library finds the fields: nothing to read */
 
 MAITRE_FIELDS maitred_groups_add_request_fields[] = {
@@ -50,11 +55,10 @@ MAITRE_FIELDS maitred_groups_add_request_fields[] = {
     {5, sizeof (struct maitre_id), offsetof (struct maitred_groups_add_request, login_users), offsetof (struct maitred_groups_add_request, login_users_count), NULL},
 };
 MAITRE_LAYOUT maitred_groups_add_request_layout = {sizeof (struct maitred_groups_add_request), 5, maitred_groups_add_request_fields};
-MAITRE_FIELDS maitred_groups_list_reply_fields[] = {
-    {1, sizeof (struct maitred_group_customer), offsetof (struct maitred_groups_list_reply, customers), offsetof (struct maitred_groups_list_reply, customers_count), &maitred_group_customer_layout},
-    {2, sizeof (struct maitre_bytes), offsetof (struct maitred_groups_list_reply, page_token), MAITRE_ALONE, NULL},
+MAITRE_FIELDS maitred_groups_add_reply_fields[] = {
+    {1, sizeof (struct maitred_group_customer), offsetof (struct maitred_groups_add_reply, customers), offsetof (struct maitred_groups_add_reply, customers_count), &maitred_group_customer_layout},
 };
-MAITRE_LAYOUT maitred_groups_list_reply_layout = {sizeof (struct maitred_groups_list_reply), 2, maitred_groups_list_reply_fields};
+MAITRE_LAYOUT maitred_groups_add_reply_layout = {sizeof (struct maitred_groups_add_reply), 1, maitred_groups_add_reply_fields};
 MAITRE_FIELDS maitred_groups_remove_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_groups_remove_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_groups_remove_request, group), MAITRE_ALONE, NULL},
@@ -68,12 +72,17 @@ MAITRE_FIELDS maitred_groups_list_request_fields[] = {
     {4, sizeof (struct maitre_bytes), offsetof (struct maitred_groups_list_request, page_token), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_groups_list_request_layout = {sizeof (struct maitred_groups_list_request), 4, maitred_groups_list_request_fields};
+MAITRE_FIELDS maitred_groups_list_reply_fields[] = {
+    {1, sizeof (struct maitred_group_customer), offsetof (struct maitred_groups_list_reply, customers), offsetof (struct maitred_groups_list_reply, customers_count), &maitred_group_customer_layout},
+    {2, sizeof (struct maitre_bytes), offsetof (struct maitred_groups_list_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_groups_list_reply_layout = {sizeof (struct maitred_groups_list_reply), 2, maitred_groups_list_reply_fields};
 
 /* ---- calls */
 
 /* Adds users to a customer group, or changes the day on which their membership ends.
  * who: the provider's desk, operators; touches: the groups of these customers */
-MAITRED_CALL (maitred_groups_add, "groups.Add", maitred_groups_add_request, maitred_groups_list_reply)
+MAITRED_CALL (maitred_groups_add, "groups.Add", maitred_groups_add_request, maitred_groups_add_reply)
 
 /* Removes a customer from a group. Their bookings stay.
  * who: the provider's desk, operators; touches: the groups of one customer, not their bookings */

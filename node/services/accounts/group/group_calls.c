@@ -62,7 +62,7 @@ static bool add (struct service_call *call, struct bytes given, struct group_cus
 void group_add_apply (struct service_call *call)
 {
     const struct groups_add_request *request = call->request;
-    struct groups_list_reply reply = {
+    struct groups_add_reply reply = {
         .customers = service_alloc (call, request->logins_count * sizeof *reply.customers)};
     if (!open_provider (call, &request->provider))
         return;
@@ -71,7 +71,7 @@ void group_add_apply (struct service_call *call)
             return;
     for (size_t i = 0; i < reply.customers_count; i++)
         store (call, &reply.customers[i]);
-    service_reply_ok (call, &groups_list_reply_type, &reply);
+    service_reply_ok (call, &groups_add_reply_type, &reply);
 }
 
 void group_remove_apply (struct service_call *call)

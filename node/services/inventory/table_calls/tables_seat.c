@@ -2,6 +2,7 @@
  * handlers of reserve.Create and reserve.CheckIn, which it runs in the same log entry. */
 #include "node/services/inventory/table_calls/table_calls.h"
 
+#include "node/services/base/trial/draft.h"
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/inventory/avail/avail_option.h"
@@ -98,18 +99,6 @@ static bool choose_named (struct service_call *call, struct reserve_item *item, 
     return !call->damaged;
 }
 
-/* Runs another method's handler on this call, which gets its answer. */
-static void run_as (struct service_call *call, uint32_t number, service_apply *apply, const void *request)
-{
-    const struct method *method = call->method;
-    const void *own = call->request;
-    call->method = method_by_number (number);
-    call->request = request;
-    apply (call);
-    call->method = method;
-    call->request = own;
-}
-
 /* A walk-in has no account, and must not appear among the host's own bookings. */
 static struct id new_customer (struct id reservation)
 {
@@ -120,7 +109,6 @@ static struct id new_customer (struct id reservation)
 void tables_seat_apply (struct service_call *call)
 {
     const struct tables_seat_request *request = call->request;
-    const struct services_reply unanswered = *call->reply;
     struct units_wish *wish = service_zero (call, sizeof *wish);
     struct reserve_item item = {0};
     if (!unit_calls_open_provider (call, &request->provider, RIGHT_BOOKINGS) ||
@@ -138,20 +126,21 @@ void tables_seat_apply (struct service_call *call)
         .contact = request->contact};
     wish->reservation = request->reservation;
     call->wish = request->has_tables ? wish : NULL;
-    run_as (call, METHOD_NUMBER_RESERVE_CREATE, reserve_create_apply, &create);
+    struct services_reply reply = draft_run (call, METHOD_NUMBER_RESERVE_CREATE, reserve_create_apply, &create);
     call->wish = NULL;
-    bool taken = call->answered && call->reply->status != STATUS_OK && strcmp (call->reply->reason, "SOLD_OUT") == 0;
-    if (call->damaged || (call->reply->status != STATUS_OK && !taken))
+    if (call->damaged)
         return;
-    *call->reply = unanswered;
-    call->answered = false;
-    if (taken) {
+    if (reply.status == STATUS_OK) {
+        reply = draft_run (call, METHOD_NUMBER_RESERVE_CHECK_IN, reserve_check_in_apply,
+            &(struct reserve_attend_request){.reservation = request->reservation});
+        maitre_assert (call->damaged || reply.status == STATUS_OK);
+        call->reply->body = reply.body;
+        call->answered = true;
+    } else if (strcmp (reply.reason, "SOLD_OUT") == 0) {
         service_refuse_field (call, STATUS_FAILED_PRECONDITION, "UNIT_TAKEN",
             "a table is taken, or its next party fits at no other; choose another table, or give fewer minutes",
             "tables");
-        return;
+    } else {
+        draft_refuse (call, &reply);
     }
-    const struct reserve_attend_request attend = {.reservation = request->reservation};
-    run_as (call, METHOD_NUMBER_RESERVE_CHECK_IN, reserve_check_in_apply, &attend);
-    maitre_assert (call->damaged || call->reply->status == STATUS_OK);
 }
