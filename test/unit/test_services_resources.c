@@ -46,6 +46,13 @@ static void test_resources__the_house_takes_its_rooms (void **state)
     assert_ok (move (&alice, &guest, &house, TUESDAY, 2));
     assert_refused (try_book (&rooms, TUESDAY + 1, 1, &id), REFUSED, "SOLD_OUT");
     assert_int_equal (world_bucket (w, &rooms, TUESDAY).free, 0);
+    struct report_occupancy_reply report;
+    assert_ok (PATCH (room, .has_kind = true, .kind = OFFER_KIND_OTHER));
+    assert_ok (PATCH (suite, .has_kind = true, .kind = OFFER_KIND_OTHER));
+    assert_ok (world_read (w, METHOD_NUMBER_REPORT_OCCUPANCY, &desk,
+        &(struct report_bookings_request){.provider = hotel, .first_day = TUESDAY, .last_day = TUESDAY}));
+    world_reply (w, &report_occupancy_reply_type, &report);
+    assert_true (report.totals->sold == 2 && report.totals->available == 2);
     assert_ok (try_book (&rooms, TUESDAY + 2, 1, &id));
     assert_ok (move (&alice, &guest, &rooms, TUESDAY, 2));
     assert_ok (block (&rooms, "B", TUESDAY + 5, 1));
@@ -74,6 +81,9 @@ static void test_resources__a_class_keeps_its_court (void **state)
     assert_refused (move (&alice, &id, &lesson, hour_at (TUESDAY, 18), 1), REFUSED, "NO_SESSION");
     assert_refused (try_book (&lesson, hour_at (TUESDAY, 18), 2, &id), REFUSED, "SOLD_OUT");
     assert_int_equal (w->refusal.next_free, hour_at (TUESDAY + 7, 18));
+    assert_refused (block (&courts, "1", half_at (TUESDAY, 0), 48), REFUSED, "UNIT_TAKEN");
+    assert_ok (block (&courts, "1", half_at (TUESDAY + 7, 0), 48));
+    assert_refused (try_book (&lesson, hour_at (TUESDAY + 7, 18), 2, &id), REFUSED, "SOLD_OUT");
 }
 
 static void test_resources__bad_settings_are_refused (void **state)

@@ -3,6 +3,7 @@
 
 #include "node/services/billing/folio/folio.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
+#include "node/services/inventory/resource/resource.h"
 #include "node/services/inventory/stock/price.h"
 #include "node/services/inventory/stock/supply.h"
 #include "node/services/pricing/pricing_discount.h"
@@ -15,6 +16,7 @@ enum { AVAILABLE, SOLD, NO_SHOWS, REVENUE };
 struct room_type {
     struct offer_head head;
     uint32_t closed_day; /* supply.h */
+    uint32_t takes;      /* the named rooms of other types that it is made of, as a whole house is */
 };
 
 struct hotel {
@@ -26,6 +28,17 @@ struct hotel {
 
 /* ---- the room types */
 
+static uint32_t rooms_taken (struct service_call *call, const struct offer_head *head)
+{
+    const struct resources *resources = resources_open (call, head, NULL);
+    uint32_t rooms = 0;
+    for (const struct resource_rival *rival = resources != NULL ? resources->rivals : NULL; rival != NULL;
+         rival = rival->next)
+        rooms += rival->unit < UNITS_MAX && rival->side->head.kind == head->kind &&
+                 rival->side->head.bucket_kind == BUCKET_KIND_NIGHT;
+    return rooms;
+}
+
 static enum service_row gather_type (struct service_call *call, void *argument, const struct id *id)
 {
     struct hotel *hotel = argument;
@@ -35,7 +48,8 @@ static enum service_row gather_type (struct service_call *call, void *argument, 
         return SERVICE_ROW_SKIPPED;
     if (hotel->count == REPORT_CELLS_MAX)
         return SERVICE_ROW_FULL;
-    hotel->types[hotel->count++] = (struct room_type){head, supply_closed_day (call, &head)};
+    hotel->types[hotel->count++] = (struct room_type){
+        head, supply_closed_day (call, &head), hotel->request->by_offer ? 0 : rooms_taken (call, &head)};
     return SERVICE_ROW_SKIPPED; /* the list takes its memory back */
 }
 
@@ -131,7 +145,7 @@ static void add_available (const struct hotel *hotel)
         const struct offer_head *head = &hotel->types[i].head;
         bool shares = !id_is_zero (&head->quota);
         /* If the quota is itself a room type, it has all these rooms. */
-        if (done[i] || (shares && !by_offer && find_type (hotel, &head->quota) != NULL))
+        if (done[i] || hotel->types[i].takes > 0 || (shares && !by_offer && find_type (hotel, &head->quota) != NULL))
             continue;
         struct rooms rooms = read_rooms (report, head, hotel->types[i].closed_day);
         if (shares && !by_offer)
@@ -165,7 +179,8 @@ static void add_nights (const struct hotel *hotel, const struct reservation *boo
         booking->state == RESERVE_STATE_CANCELLED || reserve_item_stage (booking, i) == RESERVE_STAGE_NO_SHOW;
     uint64_t end = no_show ? item->first + reserve_item_count (item) : slept_until (booking, i);
     int64_t sums[REPORT_SUMS] = {0};
-    sums[no_show ? NO_SHOWS : SOLD] = reserve_item_quantity (item);
+    sums[no_show ? NO_SHOWS : SOLD] =
+        (int64_t) (reserve_item_quantity (item) * amount_max (find_type (hotel, &item->offer)->takes, 1));
     for (uint64_t day = report->first_day; day <= report->last_day; day++)
         if (day >= item->first && day < end)
             add (hotel, day, &item->offer, booking->currency, sums);

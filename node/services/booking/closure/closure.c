@@ -247,7 +247,7 @@ static void close_booking (struct service_call *call, struct closing *closing, c
     if (!is_listed)
         return;
     row.guest = service_copy (call, row.guest);
-    row.reference = reserve_reference (call, booked.has_whole ? &booked.whole : id);
+    row.reference = reserve_reference (call, id);
     reply->bookings[reply->bookings_count++] = row;
 }
 

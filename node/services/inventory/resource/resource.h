@@ -40,6 +40,7 @@ struct resources {
     const struct time_zone *zone;
     struct resource_side own;
     struct resource_rival *rivals;
+    struct units_set blocked; /* a unit that is being blocked: no session that nobody has booked prevents that */
     const struct units_demand *demand; /* counts in place of what its reservation has stored; or NULL */
 };
 

@@ -217,8 +217,6 @@ static void add_whole (struct survey *survey)
         add_occupants (survey, unit);
     if (survey->rival->head.bucket_kind == BUCKET_KIND_NIGHT)
         add_blocked (survey);
-    if (survey->rival->use.sessions_count > 0)
-        add_sessions (survey);
 }
 
 void resources_mark (const struct resources *self, uint32_t unit, struct range buckets, bool *taken)
@@ -238,6 +236,9 @@ void resources_mark (const struct resources *self, uint32_t unit, struct range b
             add_whole (&survey);
         else
             add_occupants (&survey, rival->unit == RESOURCE_EACH ? unit : rival->unit);
+        if (rival->unit == RESOURCE_WHOLE && rival->side->use.sessions_count > 0 &&
+            (unit == RESOURCE_WHOLE || !has_unit (&self->blocked, unit)))
+            add_sessions (&survey);
         if (self->demand != NULL && rival->side != &self->own)
             add_demand (&survey, rival->unit);
         self->call->arena->used = mark;

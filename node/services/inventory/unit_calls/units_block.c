@@ -1,5 +1,6 @@
 /* units.Block and Unblock. A block is an occupant that cannot be moved, and lowers its offer's capacity. */
 #include "node/services/inventory/unit_calls/unit_calls.h"
+#include "node/services/inventory/resource/resource.h"
 
 static bool open_unit (
     struct service_call *call, const struct id *offer, struct bytes name, struct offer_head *head, uint32_t *number)
@@ -80,9 +81,13 @@ void units_block_apply (struct service_call *call)
     struct units_set unit = units_set_of (number);
     if (!check_period (call, board, number, block))
         return;
+    if (board->resources != NULL)
+        board->resources->blocked = unit;
     if (!units_place (add_block (board, block), &unit)) {
         unit_calls_refuse_taken (call, &change->problem,
-            "the unit has a stay then that is locked, has begun, or fits in no other unit; move that stay first");
+            board->resources != NULL
+                ? "a booking of this or another offer takes the unit then, buffers included; move that booking first"
+                : "the unit has a stay then that is locked, has begun, or fits in no other unit; move that stay first");
         return;
     }
     struct key key = block_key (block, number);
