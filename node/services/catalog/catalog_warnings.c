@@ -88,7 +88,7 @@ void catalog_warnings_show (struct service_call *call, struct offer *offer)
         warn (offer, "use",
             "this offer shares no calendar with your others, so they can all be booked for the same time; give offers "
             "of the same band or hall the same resource");
-    if (always_open)
+    if (always_open && offer->warnings_count < OFFER_WARNINGS_COUNT_MAX) /* released clients read two */
         warn (offer, "policy.opening_hours",
             "guests can book this offer outside your weekly opening hours; choose whether it follows the opening "
             "hours");

@@ -106,7 +106,7 @@ static struct report_covers_row *make_rows (const struct report *report, const s
             .parties = (uint64_t) cell->sums[PARTIES],
             .covers = (uint64_t) cell->sums[COVERS],
             .parties_without_size = (uint64_t) cell->sums[WITHOUT_SIZE],
-            .has_minutes = true,
+            .has_minutes = report->call->rules >= RULES_4,
             .minutes = (uint64_t) cell->sums[MINUTES],
             .no_shows = (uint64_t) cell->sums[NO_SHOWS],
             .no_show_covers = (uint64_t) cell->sums[NO_SHOW_COVERS]};

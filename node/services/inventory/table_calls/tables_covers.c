@@ -66,8 +66,9 @@ static void open_day (struct service_call *call, const struct provider *provider
     uint64_t end = hours_first_of_day (provider, reply->day + 1, SEATING_QUARTER_S, 0);
     for (uint64_t at = count->first; at < end && reply->quarters_count < TABLES_COVERS_REPLY_QUARTERS_COUNT_MAX; at++) {
         uint64_t pacing = seating_rules_of (provider, 1, at * SEATING_QUARTER_S).pacing;
-        reply->quarters[reply->quarters_count++] =
-            (struct covers_quarter){.at_ms = at * SEATING_QUARTER_S * 1000, .has_pacing = pacing > 0, .pacing = pacing};
+        reply->quarters[reply->quarters_count++] = (struct covers_quarter){.at_ms = at * SEATING_QUARTER_S * 1000,
+            .has_pacing = pacing > 0 && call->rules >= RULES_4,
+            .pacing = pacing};
     }
 }
 
