@@ -198,7 +198,8 @@ static bool is_admitted (struct exchange *exchange, const void *request)
 {
     const struct method *method = exchange->method;
     uint32_t hash;
-    return (method->number != METHOD_NUMBER_RESERVE_CREATE && method->number != METHOD_NUMBER_ORDER_PLACE) ||
+    return (method->number != METHOD_NUMBER_RESERVE_CREATE && method->number != METHOD_NUMBER_SERIES_CREATE &&
+               method->number != METHOD_NUMBER_ORDER_PLACE) ||
            exchange->gateway->draining || method_routing_hash (method, request, &hash) != STATUS_OK ||
            provider_queue_enter (&exchange->gateway->queue, &exchange->ticket, hash, gateway_now_us (), exchange);
 }

@@ -19,7 +19,8 @@
 
 static bool is_public (const struct method *method)
 {
-    if (method->number == METHOD_NUMBER_AVAIL_SEARCH || method->number == METHOD_NUMBER_AVAIL_FIND_TABLE)
+    if (method->number == METHOD_NUMBER_AVAIL_SEARCH || method->number == METHOD_NUMBER_AVAIL_FIND_TABLE ||
+        method->number == METHOD_NUMBER_AVAIL_GRID)
         return false; /* they apply the caller's own limits */
     return strncmp (method->name, "catalog.", 8) == 0 || strncmp (method->name, "avail.", 6) == 0;
 }

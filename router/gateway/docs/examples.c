@@ -8,6 +8,8 @@
 #define HOTEL "'0197f3c0a8005be1c0d2a4b6c8e0f213'"
 #define ROOM "'0197f3c0b7a05be1c0d20f1e2d3c4b5a'"
 #define SOUP "'0197f3c0c3585be1c0d2918273645546'"
+#define COURT "'0197f3c0c9105be1c0d2564738291a0b'"
+#define SERIES "'0197f3c4e2205be1c0d28899aabbccdd'"
 #define PHOTO "'0197f3c0d2005be1c0d2000000000042'"
 #define BOOKING "'0197f3c4d1105be1c0d2776655443322'"
 #define ORDER "'0197f3c5e0b05be1c0d2a1b2c3d4e5f6'"
@@ -22,6 +24,9 @@
 #define CALENDAR_KEY "'6b1f0c1e-58a3-4c0b-9d57-2f7a8e3c41d9'"
 #define HOOK "'0197f3c7a1205be1c0d2b1c2d3e4f506'"
 #define REQUEST "'0197f3c4d1115be1c0d2102030405060'"
+#define TUESDAY "{'offer': " COURT ", 'from': '2058-02-05T19:00Z', 'to': '2058-02-05T20:00Z'}"
+#define THURSDAY "{'offer': " COURT ", 'from': '2058-02-14T18:00Z', 'to': '2058-02-14T19:00Z'}"
+#define STORM "'starts_at': '2058-02-05T12:00Z', 'ends_at': '2058-02-06T00:00Z', 'offers': [" COURT "]"
 
 /* Every field of the call, wherever the route has it: path, query or body. ' stands for ". */
 static const struct {
@@ -132,6 +137,18 @@ static const struct {
     {"check_availability", "{'offer': " ROOM ", 'from': '2058-02-01', 'to': '2058-02-04'}"},
     {"list_free", "{'id': " ROOM ", 'from': '2058-02-01', 'limit': 14}"},
     {"find_common", "{'offers': [" ROOM "], 'from': '2058-02-01', 'to': '2058-02-04'}"},
+
+    {"get_grid", "{'id': " COURT ", 'day': '2058-02-04', 'days': 7, 'minutes': 60}"},
+    {"quote_series", "{'item': " TUESDAY ", 'last_day': '2058-02-26'}"},
+    {"create_series", "{'item': " TUESDAY ", 'last_day': '2058-02-26', 'skip': ['2058-02-19']}"},
+    {"get_series", "{'id': " SERIES "}"},
+    {"quote_change_series", "{'id': " BOOKING ", 'cancel': true}"},
+    {"change_series", "{'id': " BOOKING ", 'item': " THURSDAY "}"},
+    {"preview_close", "{'provider': " HOTEL ", " STORM "}"},
+    {"close", "{'provider': " HOTEL ", " STORM ", 'reason': 'Storm'}"},
+    {"add_to_group", "{'provider': " HOTEL ", 'group': 'Members', 'logins': ['bob'], 'last_day': '2058-12-31'}"},
+    {"list_groups", "{'provider': " HOTEL ", 'group': 'Members'}"},
+    {"remove_from_group", "{'provider': " HOTEL ", 'group': 'Members', 'customer': " BOB "}"},
 
     {"create_reservation",
         "{'mode': 'hold', 'items': [{'offer': " ROOM ", 'from': '2058-02-01', 'to': '2058-02-04'}]}"},

@@ -13,7 +13,7 @@ const everybody = "ncdrmoa", users = "cdrmoa", password = "open sesame";
 /** What a refusal for want of a right says; a thing that one may not see is not there. */
 const denials = ["NO_TOKEN", "ADMIN_ONLY", "OPERATORS_ONLY", "NOT_ALLOWED", "NOT_STAFF", "NOT_YOURS", "NOT_FOR_OTHERS", "NEEDS_APPROVAL",
   "WRONG_ROLE", "NO_RESERVATION", "NO_ORDER", "NO_CONVERSATION", "NO_TASK", "NO_HOOK", "NO_LINK", "NO_CALENDAR", "NO_BOOKING", "NO_PAYMENT",
-  "NO_INVOICE", "NOT_APPROVED"];
+  "NO_INVOICE", "NO_SERIES", "NOT_APPROVED"];
 
 /** Calls as `maitre call` does: the answer, or the reason of the refusal. */
 const call = (token, method, request = {}) => new Promise (resolve => {
@@ -41,7 +41,7 @@ const session = login => good ("", "auth.Login", { login, password });
 
 const tokens = { n: "" }, logins = {}, ids = {};
 let hotel, room, suite, soup, hook;
-let nightly;
+let nightly, court;
 
 async function open () {
   const roles = { c: 1, d: 1, r: 3, m: 1, o: 8, a: 16 };
@@ -61,6 +61,7 @@ async function open () {
   };
   [room, suite, soup] = [await sell (), await sell ({ policy: { approval: true } }), await sell ({ kind: "dish", bucket_kind: "pool", last_bucket: 0 })];
   nightly = await sell ({ bucket_kind: "night", first_bucket: 40000, last_bucket: 40100 });
+  court = await sell ({ kind: "sport", bucket_kind: "hour", first_bucket: 40000 * 24, last_bucket: 40100 * 24 });
   await good (admin, "catalog.AddMembers", { provider: hotel, members: [{ login: logins.m, role: "staff" }] });
   hook = beside (hotel);
   await good (admin, "hook.Put", { hook, provider: hotel, url: "https://example.com/" });
@@ -69,6 +70,10 @@ async function open () {
 const items = (offer = room) => [{ offer, first: 1 }];
 const book = more => ({ reservation: beside (hotel), mode: "book", items: items (), ...more });
 const booked = async (mode = "book") => (await good (tokens.c, "reserve.Create", book ({ mode }))).reservation;
+const weekly = more => ({ series: beside (hotel), item: { offer: court, first: 40000 * 24 }, last_day: 40007, ...more });
+const bookedWeekly = () => good (tokens.c, "series.Create", weekly ());
+const seriesEnd = async () => ({ reservation: (await bookedWeekly ()).dates[0].reservation, cancel: true });
+const closure = () => ({ provider: hotel, offers: [court], starts_ms: 40050 * 86400000, ends_ms: 40051 * 86400000 });
 /** A new offer with two named rooms, and a booking of c's in it. */
 const named = async () => {
   const offer = beside (hotel), unit = `r${serial++}`, spare = `r${serial++}`;
@@ -203,6 +208,21 @@ const walk = [
   ["avail.FindTable", everybody, () => ({ provider: hotel, people: 2, day: 22000 })],
   ["avail.ListFree", everybody, () => ({ offer: room })],
   ["avail.FindCommon", everybody, () => ({ offers: [room] })],
+  ["avail.Grid", everybody, () => ({ offer: court, day: 40000 })],
+  ["avail.Grid", "cmoa", async () => ({ offer: court, day: 40000, reservation: (await seriesEnd ()).reservation })],
+  ["catalog.PreviewClose", "moa", closure],
+  ["catalog.Close", "moa", closure],
+  ["groups.Add", "moa", () => ({ provider: hotel, group: "Members", logins: [logins.c] })],
+  ["groups.List", users, () => ({ provider: hotel })],
+  ["groups.List", "cmoa", () => ({ provider: hotel }), { sees: rows ("customers") }],
+  ["groups.Remove", "moa", () => ({ provider: hotel, group: "Members", customer: ids.c }), { fine: ["NO_MEMBER"] }],
+  ["series.Quote", users, () => weekly ()],
+  ["series.Quote", "moa", who => weekly ({ customer: ids[who === "c" ? "d" : "c"] }), { sees: ({ total_minor }) => total_minor > 0 }],
+  ["series.Create", users, () => weekly ()],
+  ["series.Create", "moa", who => weekly ({ customer: ids[who === "c" ? "d" : "c"] })],
+  ["series.Get", "cmoa", async () => ({ series: (await bookedWeekly ()).series })],
+  ["series.QuoteChange", "cmoa", seriesEnd],
+  ["series.Change", "cmoa", seriesEnd],
 
   ["reserve.Create", users, () => book ()],
   ["reserve.Create", "moa", who => book ({ customer: ids[who === "c" ? "d" : "c"] })],

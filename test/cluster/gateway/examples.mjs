@@ -107,6 +107,19 @@ test ("every example does what it says", async () => {
   for (const name of ["T1", "T2"])
     await good ("DELETE", `/v1/providers/${tables.provider}/units/${name}`, { token });
 
+  // A court, for a series and a closure.
+  const { json: court } = await good ("POST", "/v1/offers", { token, body: { provider: tables.provider, kind: "sport", name: "Court",
+    capacity: 1, price_minor: 1200, currency: "GBP", bucket_kind: "hour", from: "2058-01-01T00:00Z", to: "2059-01-01T00:00Z" } });
+  real.set (parameter_of ("get_grid", "id"), court.id);
+  assert.equal ((await send ("get_grid")).json.starts.length, 7 * 24);
+  assert.equal ((await send ("quote_series")).json.total_minor, 4800);
+  const { json: series } = await send ("create_series");
+  real.set (parameter_of ("get_series", "id"), series.id);
+  real.set (parameter_of ("get_reservation", "id"), series.dates[1].reservation);
+  for (const name of ["get_series", "quote_change_series", "change_series", "preview_close", "add_to_group", "list_groups", "remove_from_group"])
+    await send (name);
+  assert.equal ((await send ("close")).json.bookings.length, 1);
+
   // Named rooms, in an offer of their own.
   const double = real.get (parameter_of ("get_offer", "id"));
   real.set (parameter_of ("get_offer", "id"), (await send ("create_offer")).json.id);

@@ -7,6 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { calendarRoutes } from "./calendars.mjs";
 import { admin, call, good, hotel, key, password, person } from "./door.mjs";
 import { png } from "./pictures.mjs";
+import { scheduleRoutes } from "./schedules.mjs";
 
 /**
  * @typedef {object} Route
@@ -374,6 +375,7 @@ const routes = {
       wrong: { body: { unit, from: "1", to: "3" }, field: "reason" }, check: (json) => assert.equal (json.moved, 1) };
   },
   ...calendarRoutes,
+  ...scheduleRoutes,
   unblock_unit: async () => {
     const { id, names: [unit] } = await named ();
     await good ("POST", `/v1/offers/${id}/blocks`, { token: admin, body: { unit, from: "4", to: "6", reason: "Wobbles" } });
