@@ -98,7 +98,10 @@ static bool find_names (struct run *run, struct mail_about *about)
             return false;
         about->items_count = i + 1;
     }
-    return true;
+    if (about->next_date == NULL)
+        return true;
+    about->next_date->provider = about->provider;
+    return find_names (run, about->next_date);
 }
 
 static void free_names (struct mail_about *about)
@@ -227,7 +230,7 @@ static bool find_refund (struct run *run, struct mail_about *about)
             about->amount_minor +=
                 refunds_since (&bill->payments[i], reservation->history[reservation->history_count - 1].at_ms);
     free (bill);
-    return true;
+    return about->next_date == NULL || find_refund (run, about->next_date);
 }
 
 static enum task_end tell_guest (struct run *run, const struct maitred_task *task, struct mail_about *about)
@@ -239,7 +242,8 @@ static enum task_end tell_guest (struct run *run, const struct maitred_task *tas
     if (about->news == MAIL_CHANGED && was_approved (reservation))
         about->news = MAIL_BOOKED;
     /* A part of a booking over several shards: the guest is told of the whole. */
-    if (!maitre_id_is_zero (&reservation->whole) || (describes && mail_limit_is_repeat (limit, reservation)))
+    if (!maitre_id_is_zero (&reservation->whole) ||
+        (describes && about->next_date == NULL && mail_limit_is_repeat (limit, reservation)))
         return TASK_DONE;
     if (!find_reader (run, &reservation->customer, reservation->contact, reservation->email, &reader))
         return fail (run);
@@ -250,7 +254,8 @@ static enum task_end tell_guest (struct run *run, const struct maitred_task *tas
         return fail (run);
     enum task_end end = write_and_send (run, &reader, about);
     if (end == TASK_DONE && (describes || about->news == MAIL_CANCELLED))
-        mail_limit_note (limit, reservation);
+        for (const struct mail_about *date = about; date != NULL; date = date->next_date)
+            mail_limit_note (limit, date->reservation);
     return end;
 }
 
@@ -402,10 +407,13 @@ static enum task_end tell_reservation (struct run *run, const struct maitred_tas
     if (maitred_reserve_get (run->client, &request, NULL, &found) != MAITRE_OK)
         return fail (run);
     struct mail_about about = {.news = news, .reservation = &found->reservation};
-    if (found->reservation.items_count > 0 && !found->reservation.imported &&
-        mail_is_current (news, &found->reservation))
+    if (!mail_related_find (run, task, &about))
+        end = fail (run);
+    else if (about.reservation->items_count > 0 && !about.reservation->imported &&
+             mail_is_current (about.news, about.reservation))
         end = mail_is_notification (news) ? tell_business (run, task, &about) : tell_guest (run, task, &about);
     free_names (&about);
+    mail_related_free (&about);
     free (found);
     return end;
 }

@@ -309,6 +309,10 @@ bool postcode_check (struct run *run, const struct postcode_service *service);
 enum task_end webhook_run (struct run *run, const struct maitred_task *task);
 void webhook_hear (struct heard *heard);
 enum task_end mail_run (struct run *run, const struct maitred_task *task);
+/* Adds the dates of a series to a mail about a reservation. It may replace the reservation and the news, also by
+ * MAIL_NONE. False: the cluster did not answer. In either case, mail_related_free must follow. */
+bool mail_related_find (struct run *run, const struct maitred_task *task, struct mail_about *about);
+void mail_related_free (struct mail_about *about);
 void mail_hear (struct heard *heard);
 void mail_hear_reminder (struct heard *heard);
 bool mail_task_is_notification (const struct maitred_task *task);

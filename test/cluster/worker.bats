@@ -29,6 +29,10 @@ mjs() { BIN=$BIN node --test --test-reporter=tap "$BATS_TEST_DIRNAME/worker/$1.m
   mjs mail
 }
 
+@test "mail: series, closures, chosen courts and approved requests" {
+  mjs mail_schedules
+}
+
 @test "mail: notifications, reminders, password resets, and mails that fail" {
   mjs mail_business
 }

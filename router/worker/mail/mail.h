@@ -9,6 +9,8 @@
 #include <maitred.h>
 #include <stdio.h>
 
+#include "schemas/runtime/reference.h"
+
 #define MAIL_ITEMS_MAX 16
 #define MAIL_ADDRESS_SIZE 255
 #define MAIL_TASK_BYTES 5 /* of a task's data: its news, and a number of 32 bits */
@@ -33,6 +35,7 @@ enum mail_news {
     MAIL_CREDIT_NOTE = 'g',
     MAIL_REQUESTED = 'e',
     MAIL_UNANSWERED = 'u',
+    MAIL_APPROVED = 'h', /* the request has become a hold */
     MAIL_REMINDER = 'R',
     MAIL_RESET = 'P',         /* node/services/accounts/auth/auth_forgot.c makes this task */
     MAIL_CONFLICTS = 'K',     /* to the business; node/services/inventory/portal/portal_sync.c makes this task */
@@ -83,6 +86,10 @@ struct mail_about {
     struct maitred_catalog_get_reply *provider; /* NULL in a reset mail, which has the next two */
     const char *login;
     uint64_t link_ttl_ms;
+    char replaces[REFERENCE_LEN + 1]; /* the booking for which it asks for other dates; empty: none */
+    /* The next date of a series that the same call changed. It has its news, reservation and offers, and borrows `provider`. */
+    struct mail_about *next_date;
+    struct maitred_reserve_get_reply *date_reply; /* in a series, the memory of `reservation` */
 };
 
 static inline const struct maitred_provider *mail_item_provider (const struct mail_about *about, size_t i)
@@ -191,6 +198,15 @@ enum mail_word {
     MAIL_WORD_ANSWER_BY,      /* @ is the time */
     MAIL_WORD_FREE_UNTIL,     /* @ is the time */
     MAIL_WORD_ITEMS_MOVED,
+    MAIL_WORD_APPROVED,
+    MAIL_WORD_PAY_BY,  /* @ is the time */
+    MAIL_WORD_MOVE_BY, /* @ is the time */
+    MAIL_WORD_DEPOSIT,
+    MAIL_WORD_REPLACES,
+    MAIL_WORD_SERIES_DATES,
+    MAIL_WORD_CLOSED,
+    MAIL_WORD_VENUE,
+    MAIL_WORD_START_TIME,
     MAIL_WORD_GUESTS,
     MAIL_WORD_FEE,
     MAIL_WORD_DUE,

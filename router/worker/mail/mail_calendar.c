@@ -52,5 +52,13 @@ char *mail_calendar (const struct mail_about *about)
     for (size_t i = 0; i < about->items_count; i++)
         if (mail_shows_item (about, i))
             add_item (&file, about, i);
+    for (const struct mail_about *next = about->next_date; next != NULL; next = next->next_date) {
+        struct mail_about date = *next;
+        date.from = about->from;
+        date.language = about->language;
+        date.now_ms = about->now_ms;
+        for (size_t i = 0; i < date.items_count; i++)
+            add_item (&file, &date, i);
+    }
     return ics_file_close (&file);
 }

@@ -38,7 +38,7 @@ enum mail_news mail_reservation_news (const struct maitred_feed_event *event)
     bool is_new = event->version == 1 || (event->seq == 0 && previous == 0);
     if (event->new_email)
         return new_email_news (event);
-    if (event->same_items || event->details_only)
+    if (event->same_items || event->details_only || event->with_series)
         return MAIL_NONE;
     switch (event->reservation_stage != 0 ? (unsigned) event->reservation_stage : (unsigned) event->reservation_state) {
     case MAITRED_RESERVE_STAGE_CONFIRMED:
@@ -46,6 +46,8 @@ enum mail_news mail_reservation_news (const struct maitred_feed_event *event)
     case MAITRED_RESERVE_STAGE_REQUESTED:
         return is_new || (previous != 0 && previous != MAITRED_RESERVE_STAGE_REQUESTED) ? MAIL_REQUESTED : MAIL_NONE;
     case MAITRED_RESERVE_STAGE_HELD:
+        if (previous == MAITRED_RESERVE_STAGE_REQUESTED)
+            return MAIL_APPROVED;
         return previous == MAITRED_RESERVE_STAGE_WAITING || (previous == 0 && event->version > 1 && !by_guest)
                    ? MAIL_PLACE
                    : MAIL_NONE;
@@ -64,7 +66,13 @@ enum mail_news mail_reservation_news (const struct maitred_feed_event *event)
 
 bool mail_is_current (enum mail_news news, const struct maitred_reservation *reservation)
 {
+    bool is_approved = reservation->stage == MAITRED_RESERVE_STAGE_HELD &&
+                       (reservation->pay_later || !maitre_id_is_zero (&reservation->replaces));
     switch (news) {
+    case MAIL_NONE:
+        return false;
+    case MAIL_APPROVED:
+        return is_approved;
     case MAIL_BOOKED:
     case MAIL_CHANGED:
     case MAIL_REMINDER:
@@ -74,7 +82,7 @@ bool mail_is_current (enum mail_news news, const struct maitred_reservation *res
     case MAIL_REQUESTED:
     case MAIL_NOTIFY_REQUESTED:
     case MAIL_PLACE:
-        return reservation->state == MAITRE_HELD;
+        return reservation->state == MAITRE_HELD && !is_approved;
     default:
         return reservation->state != MAITRE_CONFIRMED;
     }

@@ -5,6 +5,7 @@
 #include <time.h>
 
 #include "router/worker/mail/mail.h"
+#include "schemas/zone/zone.h"
 
 void mail_one_line (const char *text, char *out, size_t size)
 {
@@ -131,6 +132,48 @@ static void put_extras (struct text *text, const struct maitred_reservation *res
     }
 }
 
+/* A court that is locked to the item. Guests learn their room or table when they arrive. */
+static void put_units (struct text *text, const struct mail_about *about, size_t i)
+{
+    enum maitre_offer_kind kind = about->offers[i]->offer->kind;
+    if (kind == MAITRED_OFFER_KIND_ROOM || kind == MAITRED_OFFER_KIND_TABLE)
+        return;
+    for (size_t k = 0; k < about->reservation->assignments_count; k++) {
+        const struct maitred_unit_assignment *stay = &about->reservation->assignments[k];
+        if (stay->locked && stay->units_count > 0 && stay->item == about->reservation->items[i].number)
+            put (text, " (%s)", stay->units[0]);
+    }
+}
+
+/* The reason of the closure for which the provider has given up the item. */
+static void put_closure (struct text *text, const struct mail_about *about, size_t i)
+{
+    const struct maitred_reserve_item *item = &about->reservation->items[i];
+    const struct maitred_offer *offer = about->offers[i]->offer;
+    uint32_t bucket_s = zone_bucket_s (offer->bucket_kind, offer->slot_minutes);
+    int64_t start_s = (int64_t) item->first * bucket_s + zone_phase_s (bucket_s, offer->start_minute);
+    int64_t end_s = start_s + (int64_t) (item->count > 0 ? item->count : 1) * bucket_s;
+    /* Days are counted in local time, and hours and slots in UTC. */
+    const struct maitred_time_zone *zone = bucket_s == ZONE_DAY_S ? mail_item_provider (about, i)->zone : NULL;
+    if (bucket_s == ZONE_DAY_S && offer->use != NULL && offer->use->day_period != NULL) {
+        start_s += (int64_t) offer->use->day_period->from_minute * 60;
+        end_s += (int64_t) offer->use->day_period->to_minute * 60 - ZONE_DAY_S;
+    } else if (bucket_s == ZONE_DAY_S && offer->kind == MAITRED_OFFER_KIND_ROOM) {
+        start_s += ZONE_DAY_S / 2;
+        end_s += ZONE_DAY_S / 2;
+    }
+    for (size_t k = 0; (about->news == MAIL_CANCELLED || about->news == MAIL_DECLINED) && k < offer->closures_count;
+         k++) {
+        const struct maitred_offer_closure *closure = &offer->closures[k];
+        if (closure->reason != NULL && local_s (zone, (int64_t) (closure->starts_ms / 1000)) < end_s &&
+            local_s (zone, (int64_t) (closure->ends_ms / 1000)) > start_s) {
+            put (text, "    ");
+            put_field (text, MAIL_WORD_CLOSED, closure->reason);
+            return;
+        }
+    }
+}
+
 static void put_item (struct text *text, const struct mail_about *about, size_t i)
 {
     const struct maitred_reserve_item *item = &about->reservation->items[i];
@@ -139,6 +182,7 @@ static void put_item (struct text *text, const struct mail_about *about, size_t 
     const struct maitred_provider *provider = mail_item_provider (about, i);
     bool elsewhere = provider != about->provider->provider;
     put (text, "  %s%s%s", elsewhere ? provider->name : "", elsewhere ? ": " : "", item_name (about, i));
+    put_units (text, about, i);
     if (quantity > 1)
         put (text, " x %u", quantity);
     if (offer->bucket_kind == MAITRE_BUCKET_NIGHT) {
@@ -158,6 +202,7 @@ static void put_item (struct text *text, const struct mail_about *about, size_t 
     if (item->people > 0)
         put (text, "    %s: %u\r\n", word (text, MAIL_WORD_GUESTS), item->people);
     put_extras (text, about->reservation, i);
+    put_closure (text, about, i);
 }
 
 static void put_line (struct text *text, const struct maitred_order_line *line)
@@ -213,6 +258,8 @@ static enum mail_word subject_of (enum mail_news news)
         return MAIL_WORD_REQUESTED;
     case MAIL_UNANSWERED:
         return MAIL_WORD_UNANSWERED;
+    case MAIL_APPROVED:
+        return MAIL_WORD_APPROVED;
     case MAIL_REMINDER:
         return MAIL_WORD_REMINDER;
     case MAIL_RESET:
@@ -253,6 +300,12 @@ static void put_next_step (struct text *text, const struct mail_about *about)
     const struct maitred_reservation *reservation = about->reservation;
     const struct maitred_reserve_cancel_period *first = reservation->cancellation;
     enum mail_news news = about->news;
+    bool replaces = !maitre_id_is_zero (&reservation->replaces);
+    put_field (text, MAIL_WORD_REPLACES, about->replaces);
+    if (news == MAIL_APPROVED && !replaces)
+        put_amount (text, MAIL_WORD_DEPOSIT, reservation->deposit_minor, reservation->currency);
+    if (news == MAIL_APPROVED)
+        put_deadline (text, about, replaces ? MAIL_WORD_MOVE_BY : MAIL_WORD_PAY_BY, reservation->hold_expires_ms);
     if (reservation->has_hold_expires_ms &&
         (news == MAIL_PLACE || news == MAIL_REQUESTED || news == MAIL_NOTIFY_REQUESTED))
         put_deadline (text, about,
@@ -281,6 +334,31 @@ static void put_reservation (struct text *text, const struct mail_about *about)
         put_money (text, about);
     put_field (text, MAIL_WORD_REFERENCE, about->reservation->reference);
     put_next_step (text, about);
+}
+
+/* Each date with its reference, and the amounts of all dates together. */
+static void put_series (struct text *text, const struct mail_about *about)
+{
+    struct maitred_reservation sum = {.state = about->reservation->state, .currency = about->reservation->currency};
+    struct mail_about all = {.reservation = &sum};
+    bool adds_up = true;
+    size_t count = 0;
+    for (const struct mail_about *date = about; date != NULL; date = date->next_date, count++) {
+        for (size_t i = 0; i < date->items_count; i++) {
+            adds_up = adds_up && mail_shows_item (date, i) && strcmp (date->reservation->currency, sum.currency) == 0;
+            if (!mail_shows_item (date, i))
+                continue;
+            put_item (text, date, i);
+            put (text, "    %s: %s\r\n", word (text, MAIL_WORD_REFERENCE), date->reservation->reference);
+        }
+        sum.total_minor += date->reservation->total_minor;
+        sum.fee_minor += date->reservation->fee_minor;
+        sum.due_minor += date->reservation->due_minor;
+        all.amount_minor += date->amount_minor;
+    }
+    put (text, "\r\n%s: %zu\r\n", word (text, MAIL_WORD_SERIES_DATES), count);
+    if (adds_up)
+        put_money (text, &all);
 }
 
 static void put_order (struct text *text, const struct mail_about *about)
@@ -363,8 +441,11 @@ static void put_customer (struct text *text, const struct mail_about *about)
     const char *name = about->receipt != NULL ? about->receipt->customer_name : contact != NULL ? contact->name : NULL;
     long before = ftell (text->out);
     put_field (text, MAIL_WORD_NAME, name);
-    if (contact != NULL && mail_is_notification (about->news))
+    if (contact != NULL && mail_is_notification (about->news)) {
         put_field (text, MAIL_WORD_TELEPHONE, contact->telephone);
+        put_field (text, MAIL_WORD_VENUE, contact->venue);
+        put_field (text, MAIL_WORD_START_TIME, contact->start_time);
+    }
     if (ftell (text->out) != before)
         put (text, "\r\n");
 }
@@ -397,6 +478,8 @@ static void put_sale (struct text *text, const struct mail_about *about, struct 
     }
     if (about->order != NULL)
         put_order (text, about);
+    else if (about->next_date != NULL)
+        put_series (text, about);
     else
         put_reservation (text, about);
     if (about->link != NULL) {

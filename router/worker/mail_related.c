@@ -1,0 +1,114 @@
+/* Reads the other bookings that decide what a mail says: the dates of a series that the same call changed, and the
+ * booking for which a hold asked for other dates. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "router/worker/mail/mail.h"
+#include "router/worker/worker.h"
+
+static bool read_booking (struct run *run, const struct maitre_id *id, struct maitred_reserve_get_reply **found)
+{
+    struct maitred_reserve_get_request request = {.reservation = *id};
+    return maitred_reserve_get (run->client, &request, NULL, found) == MAITRE_OK;
+}
+
+/* The state that a call at this time left it in; 0 if there was no such call. */
+static unsigned state_at (const struct maitred_reservation *reservation, uint64_t at_ms)
+{
+    for (size_t i = reservation->history_count; i-- > 0;)
+        if (reservation->history[i].at_ms == at_ms)
+            return reservation->history[i].state;
+    return 0;
+}
+
+/* Adds the dates that changed together with the mail's own booking, unless a later mail says what is true of them. */
+static bool add_dates (
+    struct run *run, const struct maitred_series_reply *series, uint64_t at_ms, struct mail_about *about)
+{
+    const struct maitred_reservation *own = about->reservation;
+    struct mail_about *last = NULL;
+    bool is_later = false;
+    for (size_t i = 0; i < series->dates_count; i++) {
+        struct maitred_reserve_get_reply *found = NULL;
+        is_later = is_later || maitre_id_equal (&series->dates[i].reservation, &own->reservation);
+        if (!is_later)
+            continue;
+        if (!read_booking (run, &series->dates[i].reservation, &found))
+            return false;
+        if (state_at (&found->reservation, at_ms) != state_at (own, at_ms) ||
+            !mail_is_current (about->news, &found->reservation)) {
+            free (found);
+            continue;
+        }
+        if (last != NULL)
+            last->next_date = calloc (1, sizeof *last);
+        last = last != NULL ? last->next_date : about;
+        if (last == NULL) {
+            free (found);
+            return false;
+        }
+        last->news = about->news;
+        last->date_reply = found;
+        last->reservation = &found->reservation;
+    }
+    return true;
+}
+
+static bool has_items_of (const struct maitred_reservation *booking, const struct maitred_reservation *hold)
+{
+    bool found = true;
+    for (size_t i = 0; found && i < hold->items_count; i++) {
+        found = false;
+        for (size_t k = 0; !found && k < booking->items_count; k++)
+            found = maitre_id_equal (&booking->items[k].offer, &hold->items[i].offer) &&
+                    booking->items[k].first == hold->items[i].first;
+    }
+    return found;
+}
+
+/* A move that takes the hold over has its own mail. Any other release declines the request, and cancels no booking. */
+static bool explain_release (struct run *run, uint64_t at_ms, struct mail_about *about)
+{
+    struct maitred_reserve_get_reply *found = NULL;
+    if (!read_booking (run, &about->reservation->replaces, &found))
+        return false;
+    bool moved = state_at (&found->reservation, at_ms) != 0 || has_items_of (&found->reservation, about->reservation);
+    about->news = moved ? MAIL_NONE : MAIL_DECLINED;
+    free (found);
+    return true;
+}
+
+bool mail_related_find (struct run *run, const struct maitred_task *task, struct mail_about *about)
+{
+    struct maitred_series_get_request request = {.series = about->reservation->series};
+    struct maitred_series_reply *series = NULL;
+    struct id task_id, replaces;
+    memcpy (task_id.b, task->task.b, sizeof task_id.b);
+    memcpy (replaces.b, about->reservation->replaces.b, sizeof replaces.b);
+    uint64_t at_ms = id_time_ms (&task_id); /* that of its event */
+    if (!id_is_zero (&replaces)) {
+        reference_write (&replaces, about->replaces);
+        return about->news != MAIL_CANCELLED || explain_release (run, at_ms, about);
+    }
+    if (maitre_id_is_zero (&request.series) || about->news == MAIL_REMINDER ||
+        state_at (about->reservation, at_ms) == 0)
+        return true;
+    bool answered =
+        maitred_series_get (run->client, &request, NULL, &series) == MAITRE_OK && add_dates (run, series, at_ms, about);
+    free (series);
+    return answered;
+}
+
+void mail_related_free (struct mail_about *about)
+{
+    free (about->date_reply);
+    for (struct mail_about *date = about->next_date, *next; date != NULL; date = next) {
+        next = date->next_date;
+        for (size_t i = 0; i < MAIL_ITEMS_MAX; i++) {
+            free (date->offers[i]);
+            free (date->others[i]);
+        }
+        free (date->date_reply);
+        free (date);
+    }
+}
