@@ -38,6 +38,8 @@ void worst_draw (struct calls_world *world, int64_t count);
 
 /* Measures the world's calls from now on, as those of this line of a script. */
 void worst_measure (struct calls_world *world, unsigned line, bool keep_writes);
+/* The processor time of the latest call. */
+uint64_t worst_measure_last_ns (void);
 /* Without a method: for the timers, and all methods that have no ceiling of their own. */
 void worst_measure_ceiling (const struct method *method, uint64_t work);
 /* False if a call failed, a method never ran, or the counted work of a call or a slice was too much. */

@@ -6,8 +6,11 @@
 #include "test/bench/worst/worst.h"
 
 #define SCRIPT_BYTES_MAX ((size_t) 256 * 1024)
+#define TIMED_CALLS_MAX 1000
 
-static bool any_refused;
+enum mode { MODE_DO, MODE_TRY, MODE_TIME };
+
+static bool any_refused, any_timed;
 
 static const struct method *parse_method (struct worst_parser *parser)
 {
@@ -32,8 +35,24 @@ static void *parse_request (struct worst_parser *parser, const struct codec_type
     return request;
 }
 
-static void run_calls (struct worst_parser *parser, bool keep_writes)
+static int compare_numbers (const void *left, const void *right)
 {
+    const uint64_t *a = left, *b = right;
+    return (*a > *b) - (*a < *b);
+}
+
+static void print_times (const struct method *method, uint64_t *times_ns, size_t count)
+{
+    qsort (times_ns, count, sizeof *times_ns, compare_numbers);
+    uint64_t median_ns = times_ns[count / 2];
+    printf ("{\"method\": \"%s\", \"median_cpu_ms\": %.2f, \"max_cpu_ms\": %.2f}\n", method->name,
+        (double) median_ns / METER_MS, (double) times_ns[count - 1] / METER_MS);
+    any_timed = true;
+}
+
+static void run_calls (struct worst_parser *parser, enum mode mode)
+{
+    static uint64_t times_ns[TIMED_CALLS_MAX];
     struct calls_world *world = parser->world;
     bool may_be_refused = worst_parse_accept (parser, "?");
     int64_t count = worst_parse_number (parser);
@@ -42,7 +61,9 @@ static void run_calls (struct worst_parser *parser, bool keep_writes)
         worst_parse_fail (parser, "unknown caller");
     const struct method *method = parse_method (parser);
     const char *fields = parser->at;
-    worst_measure (world, parser->line, keep_writes);
+    if (mode == MODE_TIME && (count < 1 || count > TIMED_CALLS_MAX))
+        worst_parse_fail (parser, "time takes 1 to 1000 calls");
+    worst_measure (world, parser->line, mode == MODE_DO);
     for (; parser->repetition < count; parser->repetition++) {
         arena_reset (&world->step_arena);
         arena_reset (&world->entry_arena);
@@ -51,6 +72,8 @@ static void run_calls (struct worst_parser *parser, bool keep_writes)
         struct calls_call call = {.method = method, .caller = caller};
         call.request = parse_request (parser, method->request);
         calls_send (world, &call);
+        if (mode == MODE_TIME)
+            times_ns[parser->repetition] = worst_measure_last_ns ();
         /* The generator sometimes loses a leader between the steps of a call. */
         if (call.reply.status == STATUS_OK || call.reply.status == STATUS_UNAVAILABLE || may_be_refused)
             continue;
@@ -59,6 +82,8 @@ static void run_calls (struct worst_parser *parser, bool keep_writes)
         any_refused = true;
         return;
     }
+    if (mode == MODE_TIME)
+        print_times (method, times_ns, (size_t) count);
 }
 
 static void run_drawn (struct worst_parser *parser)
@@ -92,9 +117,11 @@ static void run_statement (struct worst_parser *parser)
             worst_parse_define (name, worst_parse_number (parser));
         }
     } else if (worst_parse_accept (parser, "do")) {
-        run_calls (parser, true);
+        run_calls (parser, MODE_DO);
     } else if (worst_parse_accept (parser, "try")) {
-        run_calls (parser, false);
+        run_calls (parser, MODE_TRY);
+    } else if (worst_parse_accept (parser, "time ")) {
+        run_calls (parser, MODE_TIME);
     } else if (worst_parse_accept (parser, "draw ")) {
         run_drawn (parser);
     } else if (worst_parse_accept (parser, "wait ")) {
@@ -157,5 +184,5 @@ int main (int argc, char **argv)
     for (int i = 2; i < argc && fine; i++)
         fine = run_script (world, argv[i]);
     calls_world_destroy (&world);
-    return fine && worst_measure_report () && !any_refused ? 0 : 1;
+    return fine && (any_timed || worst_measure_report ()) && !any_refused ? 0 : 1;
 }

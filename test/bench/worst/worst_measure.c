@@ -43,6 +43,7 @@ struct run {
 static struct row rows[METHOD_COUNT + 1];
 static unsigned script_line;
 static bool keeps_writes;
+static uint64_t last_ns;
 static uint64_t default_ceiling = UINT64_MAX;
 
 static uint64_t thread_ns (void)
@@ -110,6 +111,7 @@ static void measure (const struct method *method, struct run *run, struct cost (
 {
     struct row *row = &rows[method != NULL ? method - methods : TIMERS];
     struct cost cost = once (run);
+    last_ns = cost.ns;
     /* A new record may be the machine's noise, so the better of two runs counts. */
     if (cost.ns > row->most.ns || cost.slice_ns > row->most.slice_ns || ratio_of (cost) > row->ratio) {
         uint64_t used = meter.used;
@@ -189,6 +191,11 @@ void worst_measure (struct calls_world *world, unsigned line, bool keep_writes)
     world->apply = measure_entry;
     script_line = line;
     keeps_writes = keep_writes;
+}
+
+uint64_t worst_measure_last_ns (void)
+{
+    return last_ns;
 }
 
 void worst_measure_ceiling (const struct method *method, uint64_t work)

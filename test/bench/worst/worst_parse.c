@@ -121,6 +121,14 @@ struct id worst_parse_id (struct worst_parser *self)
     const struct calls_person *person = worst_parse_person (self);
     if (person != NULL)
         return person->principal.id;
+    if (worst_parse_accept (self, "first:")) {
+        struct id id = worst_parse_id (self);
+        const struct series_record *series = calls_decode (self->world, &series_record_type,
+            calls_row (calls_shard_of (self->world, &id), key_entity (TABLE_SERIES, &id)));
+        if (series == NULL)
+            worst_parse_fail (self, "unknown series before");
+        return series->entries[0].reservation;
+    }
     uint32_t hash = placement_hash_group (bytes_text (worst_parse_accept (self, "far:") ? "distant" : WORST_GROUP));
     uint64_t number = (uint64_t) worst_parse_number (self);
     return id_make (ID_TIME_MS + number, hash, number * UINT64_C (0x9e3779b97f4a7c15));
