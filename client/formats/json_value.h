@@ -37,9 +37,6 @@ enum status json_value_enum (
  * offer turns into a number. NULL when the word does not fit; *error says why. */
 json_t *json_value_word (const struct codec_field *field, const char *word, struct json_value_error *error);
 
-/* "fri sat 18:00-01:00" as an opening time: json_opening.c. */
-json_t *json_opening_word (const char *word, struct json_value_error *error);
-
 /* Whether the field holds the number of a bucket. */
 bool json_value_is_bucket (const struct codec_field *field);
 

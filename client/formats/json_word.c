@@ -8,9 +8,11 @@
 
 #include "client/formats/date_show.h"
 #include "client/formats/json_value.h"
+#include "client/formats/period_text.h"
 #include "client/formats/word_set.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/common.h"
+#include "schemas/generated/reserve.h"
 #include "schemas/zone/zone_file.h"
 
 #define WORD_MAX 4600
@@ -229,6 +231,24 @@ static json_t *location_word (const struct codec_field *field, const char *word,
         "{s:I,s:I}", "latitude_millionths", millionths (latitude), "longitude_millionths", millionths (longitude));
 }
 
+static bool is_period (const struct codec_field *field)
+{
+    return field->type == &opening_time_type || field->type == &opening_period_type ||
+           field->type == &weekly_period_type;
+}
+
+/* "fri sat 18:00-01:00". The other periods have some of a weekly period's fields. */
+static json_t *period_word (const struct codec_field *field, const char *word, struct json_value_error *error)
+{
+    struct weekly_period period;
+    if (period_text_read (word, &period))
+        return json_value_from (&weekly_period_type, &period);
+    snprintf (error->text, sizeof error->text, "%s: %.80s is no %s; write %s18:00-23:00", field->name, word,
+        strcmp (field->name, "times") == 0 ? "opening time" : "period",
+        field->type != &opening_period_type ? "fri sat " : "");
+    return NULL;
+}
+
 /* "crm=4711". The value may contain any character. */
 static json_t *metadata_word (const struct codec_field *field, const char *word, struct json_value_error *error)
 {
@@ -249,8 +269,10 @@ json_t *json_value_word (const struct codec_field *field, const char *word, stru
             return json_boolean (word[0] == 't');
         return refuse (error, field->name, "must be true or false", word);
     case CODEC_MAP:
-        if (field->type == &opening_time_type || field->type == &opening_period_type)
-            return json_opening_word (word, error);
+        if (is_period (field))
+            return period_word (field, word, error);
+        if (field->type == &seating_shift_type)
+            return refuse (error, field->name, "are set with maitre catalog shift", "with this option");
         if (field->type == &location_type)
             return location_word (field, word, error);
         return (field->type == &time_zone_type ? zone_word : map_word) (field, word, error);
@@ -282,7 +304,8 @@ static void spell (const char *name, char out[64])
 bool json_value_is_open (const struct codec_field *field)
 {
     return field->kind == CODEC_MAP && !field->array && field->type != &time_zone_type &&
-           field->type != &terms_charge_type && field->type != &location_type;
+           field->type != &terms_charge_type && field->type != &location_type && field->type != &reserve_item_type &&
+           !is_period (field);
 }
 
 const struct codec_field *json_value_field (const struct codec_type *type, const char *name)

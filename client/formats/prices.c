@@ -4,6 +4,7 @@
 #include <strings.h>
 
 #include "schemas/formats/money.h"
+#include "client/formats/period_text.h"
 #include "client/formats/prices.h"
 
 static const char *skip (const char *text)
@@ -19,22 +20,6 @@ static bool take (const char **text, const char *word)
         return false;
     *text = skip (*text + len);
     return true;
-}
-
-/* "fri", "Friday": at least three letters. */
-static bool take_weekday (const char **text, uint64_t *days)
-{
-    size_t len = 0;
-    while (isalpha ((unsigned char) (*text)[len]))
-        len++;
-    for (size_t i = 0; len >= 3 && i < weekday_enum.count; i++) {
-        if (strncasecmp (*text, weekday_enum.values[i].name, len) != 0)
-            continue;
-        *days |= weekday_enum.values[i].value;
-        *text = skip (*text + len);
-        return true;
-    }
-    return false;
 }
 
 /* The bucket of a date or number; `last`: of a whole day the last one. NULL, or why there is none. */
@@ -94,8 +79,10 @@ static const char *read_price (char *text, const struct prices_terms *terms, str
     if (terms->currency[0] != '\0' && strcmp (currency, terms->currency) != 0)
         return "must be in the currency of the price";
     rest = skip (rest);
-    while (take_weekday (&rest, &price->days))
+    while (period_text_take_weekday (&rest, &price->days))
         price->has_days = true;
+    price->has_from_minute = price->has_to_minute =
+        period_text_take_times (&rest, &price->from_minute, &price->to_minute);
     return rest[0] != '\0' ? read_range (text + (rest - text), terms, price) : NULL;
 }
 
@@ -149,6 +136,10 @@ void prices_write (FILE *out, const struct prices_terms *terms, const struct off
         for (size_t k = 0; price->has_days && k < weekday_enum.count; k++)
             if ((price->days & weekday_enum.values[k].value) != 0)
                 fprintf (out, " %.3s", weekday_enum.values[k].name);
+        if (price->has_from_minute || price->has_to_minute) {
+            fputc (' ', out);
+            period_text_write_times (out, price->from_minute, price->has_to_minute ? price->to_minute : 1440);
+        }
         if (price->has_first) {
             fputs (price->has_last ? " " : " from ", out);
             write_bucket (out, terms, false, price->first);

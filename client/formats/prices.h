@@ -1,4 +1,4 @@
-/* Prices for some days, in words: "110.00 fri sat; 150.00 1 Jul 2027 to 31 Aug 2027".
+/* Prices for some days or times, in words: "110.00 fri sat 17:00-22:00; 150.00 1 Jul 2027 to 31 Aug 2027".
  *
  * Room: client/formats, pure. Of several that fit a day the last one counts.
  */

@@ -166,6 +166,14 @@ static void print_booking (struct directory *directory, const struct reservation
         print_stages (directory, reservation);
     if (reservation->has_place)
         printf ("  number %llu in the waiting list\n", (unsigned long long) reservation->place);
+    if (reservation->has_series)
+        puts ("  one date of a series; see maitre series get");
+    if (reservation->has_replaces)
+        printf ("  other dates for booking %s%s\n", booking_reference (&reservation->replaces, digits),
+            reservation->stage == RESERVE_STAGE_HELD ? "; take them with maitre reserve move" : "");
+    else if (reservation->pay_later && reservation->state == RESERVE_STATE_HELD)
+        puts (reservation->stage == RESERVE_STAGE_HELD ? "  approved: pay the deposit, then confirm it"
+                                                       : "  any deposit is due after the approval");
     printf ("  ref %s\n", booking_reference (&reservation->reservation, digits));
 }
 
@@ -255,6 +263,8 @@ static void print_details (const struct contact *contact, const struct metadata_
     print_note ("  telephone: ", contact->has_telephone, contact->telephone);
     print_note ("  mail: ", contact->has_email, contact->email);
     print_note ("  language: ", contact->has_language, contact->language);
+    print_note ("  venue: ", contact->has_venue, contact->venue);
+    print_note ("  start time: ", contact->has_start_time, contact->start_time);
     for (size_t i = 0; i < count; i++) {
         char title[METADATA_KEY_LEN_MAX + sizeof "  metadata: ="];
         snprintf (

@@ -50,6 +50,8 @@ static void add_line (
         line->included ? " (included)"
         : line->agreed ? " (agreed)"
                        : "");
+    if (line->party_minor > 0)
+        fputs (" (with the party price)", out);
     grid_end (grid);
     show_money (grid, line->unit_price_minor, currency);
     if (line->has_voided_ms)

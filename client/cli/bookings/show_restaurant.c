@@ -53,7 +53,8 @@ static bool show_covers (struct directory *directory, const json_t *request, con
         grid_add (&grid, date_format (zone_local (zone, (int64_t) (quarter->at_ms / 1000)), "%H:%M", text));
         grid_addf (&grid, "%llu", (unsigned long long) quarter->arriving);
         grid_addf (&grid, "%llu", (unsigned long long) quarter->seated);
-        grid_add (&grid, reply->has_pacing && quarter->arriving >= reply->pacing ? "pacing reached" : "");
+        uint64_t pacing = quarter->has_pacing ? quarter->pacing : reply->pacing;
+        grid_add (&grid, pacing > 0 && quarter->arriving >= pacing ? "pacing reached" : "");
     }
     show_table (&grid, NULL, "guests");
     free (asked);

@@ -11,9 +11,12 @@ const struct known *show_asked_offer (struct directory *directory, const json_t 
 void show_search (const json_t *reply);
 bool show_tables (struct directory *directory, const json_t *reply);
 
-/* Parts of a provider: its exceptions to the opening hours, and its turn times and pacing. */
+/* Parts of a provider: its exceptions to the opening hours, and its turn times, pacing and shifts. */
 void show_exceptions (const struct opening *opening);
 void show_seating (const struct seating *seating);
+
+/* An offer's resources, buffers, sessions, group rules and closures. */
+void show_use (struct directory *directory, const struct offer *offer);
 
 /* show_pricing.c: an offer's occupancy, rate plans and extras; the reply that has one promotion code, or a list. */
 void show_pricing (const struct offer *offer, const char *currency);

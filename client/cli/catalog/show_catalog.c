@@ -361,13 +361,16 @@ static void print_offer (struct directory *directory, const struct offer *offer)
     if (offer->prices_count > 0) {
         const struct prices_terms terms = {bucket_s,
             directory_zone (directory, directory_get (directory, &offer->provider)), code, offer_phase_s (offer)};
-        fputs ("other prices: ", stdout);
-        prices_write (stdout, &terms, offer->prices, offer->prices_count);
-        putchar ('\n');
+        fputs ("other prices: ", text_begin (&pieces));
+        prices_write (pieces.out, &terms, offer->prices, offer->prices_count);
+        line = text_end (&pieces);
+        text_print_line (stdout, line);
+        free (line);
     }
     if (offer->has_tax_rate)
         printf ("VAT: %g %%, included in the price\n", (double) offer->tax_rate / 100);
     show_pricing (offer, code);
+    show_use (directory, offer);
     if (offer->has_policy)
         print_policy (offer, code);
     show_menu_dish (offer);
@@ -470,6 +473,7 @@ bool show_catalog (struct directory *directory, const struct method *method, con
     case METHOD_NUMBER_MENU_SET_STOCK:
     case METHOD_NUMBER_MENU_PAUSE:
     case METHOD_NUMBER_CATALOG_PUT_PROVIDER:
+    case METHOD_NUMBER_CATALOG_PATCH_PROVIDER:
     case METHOD_NUMBER_CATALOG_OPEN_PROVIDER:
     case METHOD_NUMBER_CATALOG_SET_HOURS:
     case METHOD_NUMBER_CATALOG_PUT_OFFER:

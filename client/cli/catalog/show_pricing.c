@@ -35,6 +35,8 @@ static void print_plan (const struct rate_plan *plan, const char *currency)
     struct text_pieces pieces;
     FILE *out = text_begin (&pieces);
     fprintf (out, "rate plan %.*s: %.*s", TEXT (plan->code), TEXT (plan->name));
+    if (plan->has_group)
+        fprintf (out, ", for the group %.*s", TEXT (plan->group));
     if (plan->percent != 0)
         fprintf (out, ", %+lld %%", (long long) plan->percent);
     if (plan->amount_minor != 0)
@@ -72,6 +74,10 @@ static void print_extra (const struct extra *extra, bool nights, const char *cur
 
 void show_pricing (const struct offer *offer, const char *currency)
 {
+    char money[MONEY_TEXT_SIZE];
+    if (offer->has_party_price)
+        printf ("parties of %u or more: %s for each guest\n", (unsigned) offer->party_price.least_people,
+            money_show (offer->party_price.person_minor, currency, money));
     if (offer->has_occupancy)
         print_occupancy (&offer->occupancy, currency);
     for (size_t i = 0; i < offer->rate_plans_count; i++)

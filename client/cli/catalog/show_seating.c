@@ -1,6 +1,10 @@
 /* A provider's closed days, turn times and pacing, for people. */
+#include <stdlib.h>
+
 #include "client/cli/catalog/catalog.h"
 #include "client/formats/date_show.h"
+#include "client/formats/period_text.h"
+#include "client/formats/text.h"
 
 void show_exceptions (const struct opening *opening)
 {
@@ -18,17 +22,35 @@ void show_exceptions (const struct opening *opening)
     }
 }
 
-void show_seating (const struct seating *seating)
+static void print_rules (const char *indent, const struct turn_time *turn_times, size_t count, uint64_t pacing)
 {
-    for (size_t i = 0; i < seating->turn_times_count; i++) {
-        unsigned people = (unsigned) seating->turn_times[i].people;
+    for (size_t i = 0; i < count; i++) {
+        unsigned people = (unsigned) turn_times[i].people;
         printf (
-            "%s%u minutes for ", i == 0 ? "turn times: " : "            ", (unsigned) seating->turn_times[i].minutes);
-        if (i + 1 < seating->turn_times_count)
+            "%s%s%u minutes for ", indent, i == 0 ? "turn times: " : "            ", (unsigned) turn_times[i].minutes);
+        if (i + 1 < count)
             printf ("up to %u %s\n", people, people == 1 ? "guest" : "guests");
         else
             puts (i == 0 ? "every party" : "larger parties");
     }
-    if (seating->has_pacing)
-        printf ("pacing: at most %u guests in a quarter hour\n", (unsigned) seating->pacing);
+    if (pacing > 0)
+        printf ("%spacing: at most %u guests in a quarter hour\n", indent, (unsigned) pacing);
+}
+
+void show_seating (const struct seating *seating)
+{
+    print_rules ("", seating->turn_times, seating->turn_times_count, seating->pacing);
+    for (size_t i = 0; i < seating->shifts_count; i++) {
+        const struct seating_shift *shift = &seating->shifts[i];
+        struct text_pieces pieces;
+        fputs ("shift", text_begin (&pieces));
+        if (shift->has_name)
+            fprintf (pieces.out, " %.*s", (int) shift->name.len, (const char *) shift->name.data);
+        fputs (": ", pieces.out);
+        period_text_write (pieces.out, &shift->period);
+        char *line = text_end (&pieces);
+        text_print_line (stdout, line);
+        free (line);
+        print_rules ("  ", shift->turn_times, shift->turn_times_count, shift->pacing);
+    }
 }

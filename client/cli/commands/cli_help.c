@@ -34,8 +34,8 @@ static void print_spelled (const char *name)
 /* What a field takes, in the words of whoever types it. */
 static void print_expected (const struct codec_field *field)
 {
-    static const char *const named[] = {
-        "provider", "offer", "offers", "quota", "id", "reservation", "order", "customer", "key", "about"};
+    static const char *const named[] = {"provider", "offer", "offers", "quota", "id", "reservation", "order",
+        "customer", "key", "about", "replaces", "series"};
     if (json_value_is_bucket (field)) {
         fputs ("a date, an hour, or the number of a slot", stdout);
         return;
@@ -87,7 +87,8 @@ static void print_fields (const struct codec_type *request, const struct codec_t
 {
     for (uint32_t i = 0; i < type->field_count; i++) {
         const struct codec_field *field = &type->fields[i];
-        if (strcmp (field->name, "contact_defaults") == 0 || strcmp (field->name, "name_fence") == 0)
+        if (strcmp (field->name, "contact_defaults") == 0 || strcmp (field->name, "name_fence") == 0 ||
+            strcmp (field->name, "login_users") == 0)
             continue; /* the node sets it */
         if (strcmp (field->name, "page_token") == 0 && field->max == REPORT_TOKEN_LEN_MAX)
             continue; /* a report is always fetched whole */
@@ -107,7 +108,8 @@ static void print_fields (const struct codec_type *request, const struct codec_t
         } else if (field->kind == CODEC_BOOL) {
             fputs ("takes no value; add =false to turn it off", stdout);
         } else if (field->type == &offer_price_type) {
-            puts ("for certain days: \"110.00 fri sat; 150.00 1 Jul 2027 to 31 Aug 2027\"");
+            puts ("for certain days or times: \"110.00 fri sat; 24.00 mon 17:00-22:00; 150.00 1 Jul 2027 to 31 Aug "
+                  "2027\"");
             continue;
         } else if (field->type == &terms_charge_type) {
             fputs ("30%, \"1 night\" or \"GBP 20.00\"", stdout);
@@ -118,6 +120,10 @@ static void print_fields (const struct codec_type *request, const struct codec_t
             fputs ("an option to remove, without its dashes", stdout);
         } else if (field->type == &opening_period_type) {
             fputs ("opening hours such as 12:00-15:00", stdout);
+        } else if (field->type == &weekly_period_type) {
+            fputs ("a weekly time such as \"tue thu 18:00-19:00\"", stdout);
+        } else if (field->type == &seating_shift_type) {
+            fputs ("see maitre catalog shift", stdout);
         } else if (field->type == &reserve_item_type) {
             fputs ("offer:first:count:quantity:people", stdout);
         } else if (field->type == &rate_plan_type || field->type == &extra_type) {

@@ -1,4 +1,4 @@
-/* Rate plans, extras and prices by occupancy: the commands that set them, and the options that choose them. */
+/* The commands that change one part of an offer or provider, and the options that choose rate plans and extras. */
 #include <stdlib.h>
 
 #include "client/cli/arguments/arguments.h"
@@ -100,6 +100,10 @@ static bool set_option (
         return word[0] == '\0' || cli_complain (CLI_USAGE, "--terms takes only \"\", which removes them") == CLI_OK;
     } else if (field != NULL && field->array && word[0] == '\0') {
         value = json_array ();
+    } else if (field != NULL && field->optional && word[0] == '\0' && (field->kind != CODEC_TEXT || field->min > 0) &&
+               codec_field_by_name (type, bytes_text (field->name)) == field) {
+        json_object_del (object, field->name);
+        return true;
     } else {
         if (field != NULL)
             json_object_del (object, field->name);
@@ -112,11 +116,20 @@ static bool set_option (
 /* ---- the commands */
 
 struct part {
-    const char *field; /* of the offer */
+    const char *field; /* of the offer, or for shifts of the provider's seating */
     const struct codec_type *type;
-    bool has_code; /* the field is a list, whose elements have codes */
+    const char *key; /* if the field is a list: what names an element. The empty name means the one without it */
     const char *help;
 };
+
+static bool is_repeated (const struct cli *cli, int at)
+{
+    size_t len = strcspn (cli->argv[at], "=");
+    for (int i = 0; i < at; i++)
+        if (strcspn (cli->argv[i], "=") == len && strncmp (cli->argv[i], cli->argv[at], len) == 0)
+            return true;
+    return false;
+}
 
 /* Applies the options from argv[first] on. False after a complaint. */
 static bool set_options (
@@ -130,6 +143,8 @@ static bool set_options (
         size_t len = strcspn (word + 2, "=");
         snprintf (name, sizeof name, "%.*s", (int) len, word + 2);
         const struct codec_field *field = json_value_field (part->type, name);
+        if (part->type == &resource_use_type && is_repeated (cli, i)) /* a lost resource could be sold twice */
+            return cli_complain (CLI_USAGE, "give --%s once, with commas between its values", name) == CLI_OK;
         bool is_flag = field != NULL && field->kind == CODEC_BOOL;
         if (word[2 + len] != '=' && !is_flag && i + 1 == cli->argc)
             return cli_complain (CLI_USAGE, "%s needs a value; see --help", word) == CLI_OK;
@@ -140,7 +155,13 @@ static bool set_options (
     return true;
 }
 
-/* Puts the changed list of rate plans or extras into the request. False after a complaint. */
+static bool is_named (const struct part *part, const json_t *element, const char *name)
+{
+    const char *own = json_string_value (json_object_get (element, part->key));
+    return strcmp (own != NULL ? own : "", name) == 0;
+}
+
+/* Puts the changed list into the request. False after a complaint. */
 static bool change_list (
     const struct cli *cli, const struct part *part, bool removes, json_t *offer, json_t *request, const char *currency)
 {
@@ -149,14 +170,14 @@ static bool change_list (
     size_t at = 0;
     json_object_set_new (request, part->field, list != NULL ? json_incref (list) : json_array ());
     list = json_object_get (request, part->field);
-    while (at < json_array_size (list) &&
-           strcmp (json_string_value (json_object_get (json_array_get (list, at), "code")), code) != 0)
+    while (at < json_array_size (list) && !is_named (part, json_array_get (list, at), code))
         at++;
     if (removes)
         return json_array_remove (list, at) == 0 ||
-               cli_complain (CLI_USAGE, "%s has nothing with the code %s", cli->argv[0], code) == CLI_OK;
-    if (at == json_array_size (list) && json_array_append_new (list, json_pack ("{s:s}", "code", code)) != 0)
-        return cli_complain (CLI_USAGE, "the code must be UTF-8") == CLI_OK;
+               cli_complain (CLI_USAGE, "%s has nothing with the %s %s", cli->argv[0], part->key, code) == CLI_OK;
+    if (at == json_array_size (list) &&
+        json_array_append_new (list, code[0] != '\0' ? json_pack ("{s:s}", part->key, code) : json_object ()) != 0)
+        return cli_complain (CLI_USAGE, "the %s must be UTF-8", part->key) == CLI_OK;
     return set_options (cli, 2, part, json_array_get (list, at), currency);
 }
 
@@ -166,42 +187,50 @@ static bool change_map (
     json_t *map = json_object_get (offer, part->field);
     if (removes)
         return json_object_set_new (request, "clear", json_pack ("[s]", part->field)) == 0;
-    json_object_set_new (request, part->field, map != NULL ? json_incref (map) : json_object ());
-    return set_options (cli, 1, part, json_object_get (request, part->field), currency);
+    json_t *changed = map != NULL ? json_copy (map) : json_object (), *cleared = json_array ();
+    bool fine = set_options (cli, 1, part, changed, currency);
+    for (void *at = json_object_iter (map); at != NULL; at = json_object_iter_next (map, at))
+        if (json_object_get (changed, json_object_iter_key (at)) == NULL)
+            json_array_append_new (cleared, json_sprintf ("%s.%s", part->field, json_object_iter_key (at)));
+    if (json_array_size (cleared) > 0)
+        json_object_set (request, "clear", cleared);
+    json_decref (cleared);
+    json_object_set_new (request, part->field, changed);
+    return fine;
 }
 
-/* The offer that argv[0] names, as JSON; NULL after a complaint. */
-static json_t *read_offer (struct cli *cli, int *code)
+/* The reply of catalog.Get for what argv[0] names, as JSON; NULL after a complaint. */
+static json_t *read_named (struct cli *cli, enum directory_what what, int *code)
 {
     struct directory directory;
     const struct known *known = NULL;
     void *memory = NULL;
-    json_t *offer = NULL;
+    json_t *reply = NULL;
     struct maitre *client = cli_client (cli, 16, code);
     if (client == NULL)
         return NULL;
     directory_open (&directory, cli, client);
     *code = directory_go_home (&directory, false);
     if (*code == CLI_OK)
-        *code = directory_find (&directory, DIRECTORY_OFFER, cli->argv[0], &known);
+        *code = directory_find (&directory, what, cli->argv[0], &known);
     if (*code == CLI_OK) {
         const struct catalog_get_request request = {.id = known->id};
         if (cli_ask (client, METHOD_NUMBER_CATALOG_GET, &request, NULL, &memory) == MAITRE_OK)
-            offer = json_value_from (&offer_type, &((const struct catalog_get_reply *) memory)->offer);
+            reply = json_value_from (&catalog_get_reply_type, memory);
         else
             *code = cli_failed (cli, maitre_error (client));
     }
     free (memory);
     directory_close (&directory);
     maitre_destroy (&client);
-    return offer;
+    return reply;
 }
 
 /* The patch names the version that was read, so a colleague's change in between is not overwritten. */
-static int change_offer (struct cli *cli, const struct part *part)
+static int change_part (struct cli *cli, const struct part *part)
 {
     bool bad = false, removes = cli_take_flag (cli, "--remove");
-    int code = CLI_OK, words = part->has_code ? 2 : 1;
+    int code = CLI_OK, words = part->key != NULL ? 2 : 1;
     cli->provider = cli_take (cli, "--provider", &bad);
     if (cli->provider == NULL)
         cli->provider = getenv ("MAITRE_PROVIDER");
@@ -210,23 +239,33 @@ static int change_offer (struct cli *cli, const struct part *part)
         fputs (part->help, cli->help ? stdout : stderr);
         return cli->help ? CLI_OK : CLI_USAGE;
     }
-    json_t *offer = read_offer (cli, &code);
-    if (offer == NULL)
+    bool of_provider = part->type == &seating_shift_type;
+    json_t *reply = read_named (cli, of_provider ? DIRECTORY_PROVIDER : DIRECTORY_OFFER, &code);
+    if (reply == NULL)
         return code;
-    json_t *request = json_pack (
-        "{s:O,s:O}", "offer", json_object_get (offer, "offer"), "version", json_object_get (offer, "version"));
-    bool fine = (part->has_code ? change_list : change_map) (
-        cli, part, removes, offer, request, json_string_value (json_object_get (offer, "currency")));
-    json_decref (offer);
+    const char *name = of_provider ? "provider" : "offer";
+    uint32_t method = of_provider ? METHOD_NUMBER_CATALOG_PATCH_PROVIDER : METHOD_NUMBER_CATALOG_PATCH_OFFER;
+    json_t *stored = json_object_get (reply, name);
+    json_t *request =
+        json_pack ("{s:O,s:O}", name, json_object_get (stored, name), "version", json_object_get (stored, "version"));
+    json_t *changed = request;
+    if (of_provider) {
+        stored = json_object_get (stored, "seating");
+        changed = stored != NULL ? json_copy (stored) : json_object ();
+        json_object_set_new (request, "seating", changed);
+    }
+    bool fine = (part->key != NULL ? change_list : change_map) (cli, part, removes, stored, changed,
+        of_provider ? "" : json_string_value (json_object_get (stored, "currency")));
+    json_decref (reply);
     if (fine)
-        return cli_invoke (cli, method_by_number (METHOD_NUMBER_CATALOG_PATCH_OFFER), request, NULL);
+        return cli_invoke (cli, method_by_number (method), request, NULL);
     json_decref (request);
     return CLI_USAGE;
 }
 
 int cli_rate_plan (struct cli *cli)
 {
-    static const struct part part = {"rate_plans", &rate_plan_type, true,
+    static const struct part part = {"rate_plans", &rate_plan_type, "code",
         "maitre catalog rate-plan OFFER CODE [options]\n\n"
         "Adds a rate plan to an offer, or changes the given options of one.\n\n"
         "  --name TEXT         what guests read; needed for a new plan\n"
@@ -235,17 +274,18 @@ int cli_rate_plan (struct cli *cli)
         "  --amount AMOUNT     added for each room and night; -5.00 is a reduction\n"
         "  --adult AMOUNT      added for each adult and night\n"
         "  --includes CODES    nightly extras that the price includes\n"
+        "  --group NAME        only for this customer group; \"\" for anybody again\n"
         "  --deposit, --cancellation, --deadline-hour, --no-show\n"
         "                      the plan's own terms; see maitre catalog terms --help\n"
         "  --terms \"\"          give the plan the offer's terms again\n"
         "  --remove            stop selling the plan; bookings keep it\n\n"
         "Example: maitre catalog rate-plan Double saver --name Saver --percent -10\n"};
-    return change_offer (cli, &part);
+    return change_part (cli, &part);
 }
 
 int cli_extra (struct cli *cli)
 {
-    static const struct part part = {"extras", &extra_type, true,
+    static const struct part part = {"extras", &extra_type, "code",
         "maitre catalog extra OFFER CODE [options]\n\n"
         "Adds an extra to an offer, or changes the given options of one. A new extra\n"
         "needs --name, --price and --per.\n\n"
@@ -258,12 +298,12 @@ int cli_extra (struct cli *cli)
         "  --city-tax          it is not owed for nights that are not slept\n"
         "  --remove            stop selling the extra; bookings keep it\n\n"
         "Example: maitre catalog extra Double dog --name Dog --price 9.00 --per night\n"};
-    return change_offer (cli, &part);
+    return change_part (cli, &part);
 }
 
 int cli_occupancy (struct cli *cli)
 {
-    static const struct part part = {"occupancy", &occupancy_type, false,
+    static const struct part part = {"occupancy", &occupancy_type, NULL,
         "maitre catalog occupancy OFFER [options]\n\n"
         "Makes an offer's price depend on the guests. Amounts are for one night.\n\n"
         "  --base-adults N            the adults that the price includes; needed at first\n"
@@ -272,12 +312,12 @@ int cli_occupancy (struct cli *cli)
         "  --children BANDS           AGE:PRICE up to each age, such as 2:0,11:15.00\n"
         "  --remove                   charge the same for any guests again\n\n"
         "Example: maitre catalog occupancy Double --base-adults 2 --extra-adult 25.00\n"};
-    return change_offer (cli, &part);
+    return change_part (cli, &part);
 }
 
 int cli_terms (struct cli *cli)
 {
-    static const struct part part = {"terms", &sale_terms_type, false,
+    static const struct part part = {"terms", &sale_terms_type, NULL,
         "maitre catalog terms OFFER [options]\n\n"
         "Changes the given terms of an offer. A SUM is a percentage (30%), a number of\n"
         "nights (\"1 night\"), an amount for each room (\"GBP 20.00\"), or none.\n\n"
@@ -289,7 +329,64 @@ int cli_terms (struct cli *cli)
         "  --no-show SUM         what a guest who does not come owes\n"
         "  --remove              remove all terms; bookings keep theirs\n\n"
         "Example: maitre catalog terms Double --deposit 30% --no-show \"1 night\"\n"};
-    return change_offer (cli, &part);
+    return change_part (cli, &part);
+}
+
+int cli_use (struct cli *cli)
+{
+    static const struct part part = {"use", &resource_use_type, NULL,
+        "maitre catalog use OFFER [options]\n\n"
+        "Changes what a booking of an offer takes. Offers that name the same resource\n"
+        "share one calendar. Write no space after a comma. \"\" removes a setting.\n\n"
+        "  --resources A,B     any names, or those of another offer's rooms or courts\n"
+        "  --before-minutes N  the buffer before each booking\n"
+        "  --after-minutes N   the buffer after it\n"
+        "  --day-period TIMES  the hours that a night or day takes, such as 08:00-23:00\n"
+        "  --sessions A,B      the times of a class, such as \"tue thu 18:00-19:00\" or\n"
+        "                      \"sat 09:00-10:00 from 1 May 2027 until 31 Jul 2027\"\n"
+        "  --remove            remove all of these\n\n"
+        "Example: maitre catalog use Hall --resources East,West --after-minutes 30\n"};
+    return change_part (cli, &part);
+}
+
+int cli_group_rule (struct cli *cli)
+{
+    static const struct part part = {"group_rules", &group_rule_type, "group",
+        "maitre catalog group-rule OFFER GROUP [options]\n\n"
+        "Adds or changes an offer's rule for a customer group. The group \"\" has the\n"
+        "defaults for all customers. \"\" as a value removes that limit.\n\n"
+        "  --days-ahead N    they book at most this many days ahead\n"
+        "  --max-bookings N  their coming bookings; with 0, they cannot book\n"
+        "  --remove          remove the rule\n\n"
+        "Example: maitre catalog group-rule Tennis Members --days-ahead 14\n"};
+    return change_part (cli, &part);
+}
+
+int cli_party_price (struct cli *cli)
+{
+    static const struct part part = {"party_price", &party_price_type, NULL,
+        "maitre catalog party-price OFFER [options]\n\n"
+        "Makes each guest of a large party pay an amount, once. To take it as a deposit,\n"
+        "also run maitre catalog terms OFFER --deposit 100%.\n\n"
+        "  --least-people N  smaller parties do not pay it\n"
+        "  --person AMOUNT   for each guest\n"
+        "  --remove          stop charging it; bookings keep their price\n\n"
+        "Example: maitre catalog party-price Terrace --least-people 6 --person 10.00\n"};
+    return change_part (cli, &part);
+}
+
+int cli_shift (struct cli *cli)
+{
+    static const struct part part = {"shifts", &seating_shift_type, "name",
+        "maitre catalog shift PROVIDER NAME [options]\n\n"
+        "Adds a shift to a restaurant, or changes the given options of one. It applies\n"
+        "to parties that arrive in its period. \"\" removes a setting.\n\n"
+        "  --period TIMES     such as \"sat sun 12:00-15:00\"; needed for a new shift\n"
+        "  --turn-times LIST  PEOPLE:MINUTES up to each size, such as 2:60,6:90\n"
+        "  --pacing N         the most guests who arrive in a quarter hour\n"
+        "  --remove           remove the shift\n\n"
+        "Example: maitre catalog shift Bistro Lunch --period 12:00-15:00 --pacing 8\n"};
+    return change_part (cli, &part);
 }
 
 /* ---- the options of bookings */
@@ -309,7 +406,8 @@ static json_t *read_with_currency (struct cli *cli, const char *option, const ch
 
 static bool has_items (const struct codec_type *type)
 {
-    return type == &reserve_create_request_type || type == &reserve_move_request_type;
+    return type == &reserve_create_request_type || type == &reserve_move_request_type ||
+           type == &series_create_request_type || type == &series_change_request_type;
 }
 
 /* "2,0,3". NULL after a complaint. */
@@ -352,6 +450,8 @@ json_t *cli_prices_take (struct cli *cli, const struct codec_type *type, json_t 
 void cli_prices_give (json_t *choices, json_t *request)
 {
     json_t *items = json_object_get (request, "items");
+    if (json_object_get (request, "item") != NULL)
+        json_object_update_missing (json_object_get (request, "item"), choices);
     for (size_t i = 0; i < json_array_size (items); i++) {
         json_t *item = json_array_get (items, i), *number = json_array_get (json_object_get (choices, "numbers"), i);
         json_object_update_missing (item, choices);

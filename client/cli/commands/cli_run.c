@@ -38,7 +38,7 @@ static bool find_id (json_t *request, const char *path, struct maitre_id *id)
     snprintf (name, sizeof name, "%.*s", (int) len, path);
     json_t *value = json_object_get (request, name);
     if (path[len] == '.')
-        value = json_object_get (json_array_get (value, 0), path + len + 1);
+        value = json_object_get (json_is_array (value) ? json_array_get (value, 0) : value, path + len + 1);
     return json_is_string (value) && maitre_id_parse (json_string_value (value), id) == MAITRE_OK;
 }
 
@@ -110,7 +110,8 @@ static int check_expected_currency (struct directory *directory, json_t *request
     const char *expected = directory->cli->expected_currency;
     struct maitre_id id;
     void *memory;
-    bool has_items = find_id (request, "items.offer", &id) || find_id (request, "lines.offer", &id);
+    bool has_items = find_id (request, "items.offer", &id) || find_id (request, "item.offer", &id) ||
+                     find_id (request, "lines.offer", &id);
     if (!has_items && !find_id (request, "reservation", &id))
         return CLI_OK; /* the request is incomplete, and is refused for that */
     struct catalog_get_request offer = {.id = cli_id_in (&id)};
@@ -286,6 +287,11 @@ static bool fill_request (struct cli *cli, const struct verb *verb, json_t *requ
     }
     if (type == &put_offer_request_type)
         order_words_complete_dish (request);
+    if (type == &reserve_create_request_type && json_object_get (request, "mode") == NULL) {
+        bool asks =
+            json_is_true (json_object_get (request, "pay_later")) || json_object_get (request, "replaces") != NULL;
+        json_object_set_new (request, "mode", json_string (asks ? "request" : "book"));
+    }
     return true;
 }
 
@@ -388,8 +394,8 @@ int cli_verb (struct cli *cli, const char *group)
     bool from_stdin = cli_take_flag (cli, "--password-stdin");
     cli->all = cli->all || reports_has_method (method_by_number (verb->method));
     json_t *request = json_object ();
-    if (verb->method == METHOD_NUMBER_RESERVE_CREATE || verb->method == METHOD_NUMBER_RESERVE_QUOTE)
-        json_object_set_new (request, "mode", json_string ("book")); /* unless an option says otherwise */
+    if (strcmp (verb->group, "series") == 0 && strstr (verb->name, "cancel") != NULL)
+        json_object_set_new (request, "cancel", json_true ());
     if (verb->method == METHOD_NUMBER_UNITS_LOCK && strcmp (verb->name, "unlock") == 0)
         json_object_set_new (request, "unlock", json_true ());
     json_t *choices = cli_prices_take (cli, method_by_number (verb->method)->request, request);

@@ -8,6 +8,7 @@
 #include "client/cli/commands/cli_verbs.h"
 #include "client/cli/imports/imports.h"
 #include "client/cli/messages/message.h"
+#include "client/cli/schedules/schedules.h"
 
 /* words: fields in order; the last may end in "..." (all that follow). make: the id that is made when it is not given,
  * and after '<' the field (or the first element of the array before '.') that it is placed with. */
@@ -116,6 +117,18 @@ const struct verb verbs[] = {
         "show an offer's price and restrictions for each day", "maitre catalog days Double 2027-07-01 2027-07-14"},
     {"catalog", "terms", 0, "", NULL, "set a deposit, cancellation steps and a no-show fee",
         "maitre catalog terms Double --deposit 30% --cancellation '48 hours: 1 night'", cli_terms},
+    {"catalog", "use", 0, "", NULL, "set an offer's resources, buffers and sessions",
+        "maitre catalog use Hall --resources East,West --after-minutes 30", cli_use},
+    {"catalog", "group-rule", 0, "", NULL, "limit how far ahead and how often a group books",
+        "maitre catalog group-rule Tennis Members --days-ahead 14", cli_group_rule},
+    {"catalog", "party-price", 0, "", NULL, "set what each guest of a large party pays",
+        "maitre catalog party-price Terrace --least-people 6 --person 10.00", cli_party_price},
+    {"catalog", "shift", 0, "", NULL, "give a period its own turn times and pacing",
+        "maitre catalog shift Bistro Lunch --period 12:00-15:00 --pacing 8", cli_shift},
+    {"catalog", "close", 0, "", NULL, "close offers for a period, and cancel their bookings",
+        "maitre catalog close Riverside '2027-06-05 14:00' --reason Rain --yes", closure_close},
+    {"catalog", "reopen", 0, "", NULL, "open a closed period again",
+        "maitre catalog reopen Riverside '2027-06-05 17:00'", closure_reopen},
     {"catalog", "members", 0, "", NULL,
         "list a provider's members; --missing lists staff who act for it without being members",
         "maitre catalog members Seaview", cli_members},
@@ -146,6 +159,8 @@ const struct verb verbs[] = {
     {"avail", "tables", METHOD_NUMBER_AVAIL_FIND_TABLE, "provider day", NULL,
         "list the times of a day with a free table for a party",
         "maitre avail tables 'The Copper Pot' 2027-01-15 --people 3"},
+    {"avail", "grid", METHOD_NUMBER_AVAIL_GRID, "offer day", NULL,
+        "list a day's times with their prices and free courts", "maitre avail grid Tennis 2027-06-01 --minutes 60"},
     {"avail", "check", METHOD_NUMBER_AVAIL_CHECK, "queries...", NULL,
         "show availability: OFFER:FIRST:COUNT ..., or PROVIDER:FIRST:COUNT for all of a provider's offers",
         "maitre avail check Seaview:2026-07-01:7"},
@@ -259,6 +274,32 @@ const struct verb verbs[] = {
         "maitre reserve list --provider Seaview --state confirmed --all"},
     {"reserve", "day", METHOD_NUMBER_RESERVE_LIST_DAY, "provider day", NULL,
         "list a day's arrivals, departures or guests in the house", "maitre reserve day Seaview --list departures"},
+
+    {"series", "quote", METHOD_NUMBER_SERIES_QUOTE, "item last_day", "series<item.offer",
+        "show the price of each date, or why it cannot be booked",
+        "maitre series quote Tennis:2027-06-01T19 2027-08-31"},
+    {"series", "create", METHOD_NUMBER_SERIES_CREATE, "item last_day", "series<item.offer",
+        "book the same time every week: all dates, or none",
+        "maitre series create Tennis:2027-06-01T19 2027-08-31 --for 'Ann Daly'"},
+    {"series", "get", METHOD_NUMBER_SERIES_GET, "series", NULL,
+        "list the dates of the series that a booking belongs to", "maitre series get 'Ann Daly, 1 Jun 2027'"},
+    {"series", "quote-move", METHOD_NUMBER_SERIES_QUOTE_CHANGE, "reservation item", NULL,
+        "show the prices and fees of a move", "maitre series quote-move 'Ann Daly, 6 Jul 2027' Tennis:2027-07-08T18"},
+    {"series", "move", METHOD_NUMBER_SERIES_CHANGE, "reservation item", NULL,
+        "move a booking and all later ones of its series",
+        "maitre series move 'Ann Daly, 6 Jul 2027' Tennis:2027-07-08T18"},
+    {"series", "quote-cancel", METHOD_NUMBER_SERIES_QUOTE_CHANGE, "reservation", NULL,
+        "show the fees for cancelling now", "maitre series quote-cancel 'Ann Daly, 6 Jul 2027'"},
+    {"series", "cancel", METHOD_NUMBER_SERIES_CHANGE, "reservation", NULL,
+        "cancel a booking and all later ones of its series", "maitre series cancel 'Ann Daly, 6 Jul 2027'"},
+
+    {"groups", "add", METHOD_NUMBER_GROUPS_ADD, "provider group logins...", NULL,
+        "add users to a group, or change their last day",
+        "maitre groups add Riverside Members ann bob --last-day 2027-12-31"},
+    {"groups", "remove", METHOD_NUMBER_GROUPS_REMOVE, "provider group customer", NULL,
+        "remove a customer from a group; their bookings stay", "maitre groups remove Riverside Members bob"},
+    {"groups", "list", METHOD_NUMBER_GROUPS_LIST, "provider group", NULL, "list the customers of one group, or of all",
+        "maitre groups list Riverside Members --all"},
 
     {"menu", "show", METHOD_NUMBER_MENU_GET, "provider", NULL, "show the menu as a guest sees it, now or --at a time",
         "maitre menu show 'Bombay Garden' --at 19:30 --all"},

@@ -38,6 +38,10 @@ int cli_rate_plan (struct cli *cli);
 int cli_extra (struct cli *cli);
 int cli_occupancy (struct cli *cli);
 int cli_terms (struct cli *cli);
+int cli_use (struct cli *cli);
+int cli_group_rule (struct cli *cli);
+int cli_party_price (struct cli *cli);
+int cli_shift (struct cli *cli);
 
 /* Takes the options that apply to all items of a request of this type, and returns them; a charge's price goes into the
  * request. NULL after a complaint. */

@@ -33,6 +33,8 @@ const struct cli_command cli_commands[] = {
     {"avail", "check availability", run_group},
     {"tables", "a restaurant's combinations of tables, walk-ins and covers", run_group},
     {"reserve", "hold, book, confirm, move and cancel", run_group},
+    {"series", "book, move and cancel the same time every week", run_group},
+    {"groups", "customer groups, such as a club's members", run_group},
     {"calendar", "iCalendar feeds of booking portals, and for staff", run_group},
     {"units", "named rooms and tables: assign, lock, block and clean them", run_group},
     {"plan", "show the room or table plan (the same as units plan)", run_plan},

@@ -14,6 +14,7 @@
 #include "client/cli/names/show.h"
 #include "client/cli/output/output.h"
 #include "client/cli/requests/booking_find.h"
+#include "client/cli/schedules/schedules.h"
 #include "client/cli/units/units.h"
 #include "schemas/generated/avail.h"
 
@@ -470,7 +471,8 @@ int show_csv (struct directory *directory, const struct method *method, const js
         return cli_complain (CLI_USAGE, "--csv is for lists; leave it away, or take --json");
     const struct list *list = list_named (field);
     if (invoices_fill_csv (&grid, method, reply) || reports_fill_csv (&grid, method, reply) ||
-        units_fill_csv (&grid, directory, method, reply)) {
+        units_fill_csv (&grid, directory, method, reply) ||
+        show_schedules_fill (&grid, directory, method, request, reply)) {
         /* They have columns of their own. */
     } else if (strcmp (field, "buckets") == 0) {
         add_free (&grid, directory, show_asked_offer (directory, request), rows);

@@ -10,6 +10,7 @@
 #include "client/cli/commands/show_reply.h"
 #include "client/cli/names/show.h"
 #include "client/cli/payments/payments.h"
+#include "client/cli/schedules/schedules.h"
 #include "client/cli/tasks/show_tasks.h"
 #include "client/cli/units/units.h"
 
@@ -46,7 +47,8 @@ bool show_reply (struct directory *directory, const struct method *method, const
         return true;
     if (show_calendars (directory, method, reply) || show_tasks (directory, method, reply))
         return true;
-    if (show_invoices (directory, method, reply) || show_report (method, reply))
+    if (show_invoices (directory, method, reply) || show_report (method, reply) ||
+        show_schedules (directory, method, request, reply))
         return true;
     return cluster_show (method, reply) || show_payments (directory, method, reply) ||
            show_bookings (directory, method, reply) || show_catalog (directory, method, request, reply);

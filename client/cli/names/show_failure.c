@@ -97,8 +97,8 @@ static void print_details (
     struct directory *directory, const struct method *method, const char *reason, const struct maitre_refusal *refusal)
 {
     bool of_offer = refusal->has_offer && strcmp (reason, "CLOSED") == 0;
-    bool of_reservation = strncmp (method->name, "reserve.", 8) == 0 || method->number == METHOD_NUMBER_UNITS_ASSIGN ||
-                          method->number == METHOD_NUMBER_UNITS_LOCK;
+    bool of_reservation = strncmp (method->name, "reserve.", 8) == 0 || method->reply == &series_reply_type ||
+                          method->number == METHOD_NUMBER_UNITS_ASSIGN || method->number == METHOD_NUMBER_UNITS_LOCK;
     const struct codec_enum *states = of_offer                                   ? &offer_state_enum
                                       : of_reservation                           ? &reserve_state_enum
                                       : strncmp (method->name, "order.", 6) == 0 ? &order_state_enum
@@ -186,6 +186,10 @@ int show_failure (
         print_details (directory, method, error.reason, &error.refusal);
     if (method->number == METHOD_NUMBER_RESERVE_QUOTE && strcmp (error.reason, "NOT_PAID") == 0)
         fputs ("  to see the price, add --mode hold\n", stderr);
+    if (write && method->reply == &series_reply_type && error.refusal.has_bucket)
+        fputs ("  no date was changed; a quote lists all the dates to --skip\n", stderr);
+    if (strcmp (error.reason, "ZONE_SHIFTS_BOOKINGS") == 0)
+        fputs ("  add --bookings-keep local_time or --bookings-keep instant\n", stderr);
     maitre_id_format (&error.request_id, id);
     if (!write || maitre_id_is_zero (&error.request_id))
         return code;

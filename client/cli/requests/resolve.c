@@ -116,12 +116,29 @@ static int find_at_home (
     return code == CLI_OK ? directory_find (directory, what, name, known) : code;
 }
 
+/* A series is named by one of its bookings. */
+static int find_series (struct directory *directory, const char *name, struct id *found)
+{
+    struct reserve_get_request request;
+    void *memory;
+    int code = booking_find (directory, BOOKING_RESERVATION, name, &request.reservation);
+    if (code != CLI_OK)
+        return code;
+    if (cli_ask (directory->client, METHOD_NUMBER_RESERVE_GET, &request, NULL, &memory) != MAITRE_OK)
+        return cli_failed (directory->cli, maitre_error (directory->client));
+    *found = ((const struct reserve_get_reply *) memory)->reservation.series;
+    free (memory);
+    return id_is_zero (found) ? cli_complain (CLI_NOT_FOUND, "the booking %s is not part of a series", name) : CLI_OK;
+}
+
 /* The id that a name in this field means. */
 static int find_named (struct directory *directory, const char *field, const char *name, struct id *found)
 {
     const struct known *known = NULL;
     int code;
-    if (strcmp (field, "reservation") == 0 || strcmp (field, "order") == 0)
+    if (strcmp (field, "series") == 0)
+        return find_series (directory, name, found);
+    if (strcmp (field, "reservation") == 0 || strcmp (field, "replaces") == 0 || strcmp (field, "order") == 0)
         return booking_find (directory, field[0] == 'o' ? BOOKING_ORDER : BOOKING_RESERVATION, name, found);
     if (strcmp (field, "about") == 0)
         return booking_find (directory, BOOKING_ANY, name, found);
@@ -457,7 +474,7 @@ static int expand_queries (struct directory *directory, json_t *queries)
 /* An id that the request gives to something new is no name. */
 static bool is_new (const char *made, const char *field)
 {
-    static const char *const fresh[] = {"reservation", "order", "key", "payment"};
+    static const char *const fresh[] = {"reservation", "order", "key", "payment", "series"};
     for (size_t i = 0; made != NULL && i < sizeof fresh / sizeof *fresh; i++)
         if (strcmp (field, fresh[i]) == 0 && strncmp (made, field, strlen (field)) == 0)
             return true;

@@ -161,9 +161,10 @@ static bool read_price (struct job *job, struct offers_entry *entry)
         "is not a price");
 }
 
+/* A time of day limits a price as dates do. */
 static bool has_dates (const struct offer_price *price)
 {
-    return price->has_first || price->has_last;
+    return price->has_first || price->has_last || price->has_from_minute || price->has_to_minute;
 }
 
 /* Whether the last price would replace the offer's own on every day. An export may repeat such a price. */

@@ -34,7 +34,7 @@ static const char script[] = "(onhashchange = () => {\n"
 static const struct {
     const char *id, *title, *parts;
 } sections[] = {
-    {"bookings", "Bookings", " reservations "},
+    {"bookings", "Bookings", " reservations series "},
     {"offers", "Offers and availability", " search free offers "},
     {"providers", "Providers", " providers signup imports "},
     {"orders", "Orders", " quotes orders "},

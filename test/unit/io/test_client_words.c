@@ -204,6 +204,8 @@ static void test_client_prices__are_read_as_they_are_written (void **state)
     (void) state;
     static const char *const both[][2] = {{"110.00 fri sat; 150.00 1 Jul 2027 to 31 Aug 2027", NULL},
         {"GBP 110 Friday, Saturday; £150 from 2027-07-01", "110.00 fri sat; 150.00 from 1 Jul 2027"},
+        {"24 mon tue 17:00-1:30 from 2027-07-01; 9 0:00-24:00",
+            "24.00 mon tue 17:00-01:30 from 1 Jul 2027; 9.00 00:00-24:00"},
         {"95 until 31 Jan 2027;", "95.00 until 31 Jan 2027"},
         {"80 sun 1 Feb 2027 to 28 Feb 2027", "80.00 sun 1 Feb 2027 to 28 Feb 2027"}};
     static const char *const wrong[][2] = {{"free", "free: "}, {"EUR 90 fri", "EUR 90 fri: must be in the currency"},

@@ -1,0 +1,17 @@
+/* Closures, and the display of grids, series and customer groups. Thread safety: one thread. */
+#ifndef MAITRE_CLI_SCHEDULES_SCHEDULES_H
+#define MAITRE_CLI_SCHEDULES_SCHEDULES_H
+
+#include "client/cli/names/show.h"
+
+/* closure.c: `catalog close` and `catalog reopen`. */
+int closure_close (struct cli *cli);
+int closure_reopen (struct cli *cli);
+
+/* show_schedules.c: both return false if the reply is of another kind. The table is also what --csv prints. */
+bool show_schedules (
+    struct directory *directory, const struct method *method, const json_t *request, const json_t *reply);
+bool show_schedules_fill (struct grid *grid, struct directory *directory, const struct method *method,
+    const json_t *request, const json_t *reply);
+
+#endif
