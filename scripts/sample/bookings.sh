@@ -57,3 +57,5 @@ done
 step auth set-profile guest --name "Robin Hale" --telephone "01632 960199"
 step pay enter guest --amount "GBP 1500.00" --note "A welcome to the sample town"
 step reserve create "$double:$(day 24):2" --adults 2 --rate-plan bb --customer guest --name "Robin Hale"
+step series create "$court:$(day 2) 19:00:2" "$(day 23)" --unit A --rate-plan member --customer guest --name "Robin Hale"
+step series create "$hall/East half:$(day 3) 19:00:4" "$(day 38)" --name "Saltmouth Choir"

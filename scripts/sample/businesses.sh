@@ -46,16 +46,31 @@ step catalog promotion put "$hotel" WELCOME --percent 10
 
 band=$(provider harbour-quartet band "A piano, drums and a double bass on a stage" band "The Harbour Quartet" \
   --owner "$hotelier" --group fair --description "Jazz for weddings and long evenings." --telephone "+44 1632 960101") &&
-  offer "$band" band "An evening of music" --price-minor 85000 --capacity 1 "${nights[@]}" --customer-limit 2 >/dev/null &&
+  offer "$band" band "An evening of music" --price-minor 85000 --capacity 1 "${nights[@]}" --customer-limit 2 \
+    --resources Band >/dev/null &&
+  offer "$band" band "A whole wedding day" --price-minor 160000 --capacity 1 "${nights[@]}" --resources Band \
+    --approval --deposit 25% >/dev/null &&
   hall=$(provider corn-exchange hall "Rows of chairs under arched windows" conference_hall "Corn Exchange" \
-    --owner "$hotelier" --description "A hall for 120 people, by the hour." --address "Market Square, Saltmouth" \
+    --owner "$hotelier" --description "A hall for 120 people, whole or in halves." --address "Market Square, Saltmouth" \
     --telephone "+44 1632 960102" --times "mon tue wed thu fri sat sun 08:00-23:00") &&
   great_hall=$(offer "$hall" hall "Great hall" --price-minor 2250 --capacity 1 "${slots[@]}" --least-buckets 2) &&
   club=$(provider riverside-courts court "An indoor tennis court" sports_club "Riverside Courts" --owner "$hotelier" \
     --description "Tennis and badminton, indoors." --address "Mill Lane, Saltmouth" --telephone "+44 1632 960103" \
     --times "mon tue wed thu fri sat sun 07:00-22:00") &&
-  court=$(offer "$club" sport "Tennis court" --price-minor 900 --capacity 3 "${slots[@]}" --least-buckets 2 --guests) || exit 1
+  court=$(offer "$club" sport "Tennis court" --price-minor 900 --capacity 3 "${slots[@]}" --least-buckets 2 --guests \
+    --prices "12.00 mon tue wed thu fri 17:00-22:00") || exit 1
 step units add "$court" A B C
+step catalog rate-plan "$court" member --name "Members' price" --percent -50 --group Members
+step catalog group-rule "$court" Members --days-ahead 90
+step catalog group-rule "$court" "" --days-ahead 14
+step groups add "$club" Members guest
+offer "$club" sport "Beginners' class" --price-minor 400 --capacity 8 "${slots[@]}" --guests --resources C \
+  --sessions "wed sat 10:00-11:00" >/dev/null
+step catalog use "$great_hall" --resources "East half,West half" --after-minutes 60
+for half in "East half" "West half"; do
+  offer "$hall" hall "$half" --price-minor 1250 --capacity 1 "${slots[@]}" --least-buckets 2 --resources "$half" \
+    --after-minutes 30 >/dev/null
+done
 
 # It has no opening hours, so that visitors can order at any time of day.
 kitchen=$(provider copper-pot restaurant "Two laid tables under copper lamps" restaurant "The Copper Pot" \
@@ -67,6 +82,7 @@ for seats in 2 4 8; do
   id=$(offer "$kitchen" table "Table for $seats" --people "$seats" --capacity 3 --price-minor 0 "${slots[@]}" --guests) || exit 1
   step units add "$id" "${seats}1-${seats}3"
 done
+step catalog shift "$kitchen" Lunch --period 12:00-15:00 --turn-times 2:60,8:90
 step tables combine "$kitchen" 21 22
 dishes=()
 while IFS='|' read -r section name price allergens description picture options <&3; do
