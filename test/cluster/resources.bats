@@ -78,6 +78,8 @@ says() {
   says 'this is a quote' series quote-cancel "Cara Lee, $(on 16)"
   says 'cancelled' series cancel "Cara Lee, $(on 23)"
   says '19:00* confirmed *08:00* confirmed *08:00* cancelled' series get "Cara Lee, $(on 0)"
+  sell sport Tennis --offer Tennis --version "$(ask offer.version catalog get Tennis)" --capacity 2 --prices "15 tue"
+  says 'other prices: 15.00 tue version' catalog get Tennis
 }
 
 @test "a group has its own price and limits, and is in a person's export" {
@@ -95,6 +97,7 @@ says() {
   matches "*bob,Members,31 Dec $year*" "$(maitre groups list Havel --csv)"
   says 'no longer in the group' groups remove Havel Members bob
   says 'no customers' groups list Havel Members
+  says 'member: Member, -50 %' catalog rate-plan Squash member --group ""
 }
 
 @test "a closure asks first, and cancels more bookings than one call can" {

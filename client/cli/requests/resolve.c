@@ -269,6 +269,28 @@ static int number_date (const struct date *date, const char *text, const struct 
     return CLI_OK;
 }
 
+/* An update that repeats the prices without their times of day keeps those times, unless it clears the list. */
+static int clear_price_times (struct directory *directory, json_t *request)
+{
+    const char *digits = json_string_value (json_object_get (request, "offer"));
+    struct catalog_get_request get;
+    bool has_times = false;
+    void *memory;
+    if (json_integer_value (json_object_get (request, "version")) == 0 || digits == NULL ||
+        id_parse (bytes_text (digits), &get.id) != STATUS_OK)
+        return CLI_OK;
+    if (cli_ask (directory->client, METHOD_NUMBER_CATALOG_GET, &get, NULL, &memory) != MAITRE_OK)
+        return cli_failed (directory->cli, maitre_error (directory->client));
+    const struct offer *stored = &((const struct catalog_get_reply *) memory)->offer;
+    for (size_t i = 0; i < stored->prices_count; i++)
+        has_times = has_times || stored->prices[i].has_from_minute;
+    free (memory);
+    struct json_value_error error;
+    if (has_times && !json_value_set (&put_offer_request_type, request, "clear", "prices", &error))
+        return cli_complain (CLI_FAILED, "%s", error.text);
+    return CLI_OK;
+}
+
 /* The words of --prices, by what the new offer says of itself. */
 static int resolve_prices (struct directory *directory, json_t *request)
 {
@@ -292,7 +314,7 @@ static int resolve_prices (struct directory *directory, json_t *request)
     for (size_t i = 0; i < count; i++)
         json_array_append_new (array, json_value_from (&offer_price_type, &prices[i]));
     json_object_set_new (request, field, array);
-    return CLI_OK;
+    return clear_price_times (directory, request);
 }
 
 /* The words of --options, likewise. */

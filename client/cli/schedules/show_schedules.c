@@ -141,8 +141,9 @@ static const struct layout {
 
 static const struct layout *layout_of (const struct method *method)
 {
+    const struct codec_type *reply = method->reply == &groups_add_reply_type ? &groups_list_reply_type : method->reply;
     for (size_t i = 0; i < sizeof layouts / sizeof *layouts; i++)
-        if (layouts[i].reply == method->reply)
+        if (layouts[i].reply == reply)
             return &layouts[i];
     return NULL;
 }
