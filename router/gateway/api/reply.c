@@ -108,7 +108,7 @@ static void show_body (struct exchange *exchange, const struct maitre_reply *rep
         answer_header (exchange, MHD_HTTP_HEADER_ETAG, "%s", tag);
     if (link[0] != '\0')
         answer_header (exchange, MHD_HTTP_HEADER_LINK, "%s", link);
-    if (exchange->makes && id != NULL)
+    if (created && id != NULL)
         answer_header (exchange, MHD_HTTP_HEADER_LOCATION, "%s/%s", route->path, id);
     if (reply->replayed)
         answer_header (exchange, "Idempotency-Replayed", "true");
