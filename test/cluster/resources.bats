@@ -35,7 +35,7 @@ says() {
 
 @test "the manual's club opens, books a series and closes for rain" {
   block client/manual/developers/schedules.md "On the command line" sh >"$BATS_TEST_TMPDIR/script"
-  user_token ann
+  user_token ann >/dev/null
   matches '*closed: *Ann Daly*cancelled*' "$(PATH=$BIN:$PATH bash -eu "$BATS_TEST_TMPDIR/script")"
 }
 
@@ -134,6 +134,7 @@ says() {
   maitre pay create Eve desk
   maitre reserve confirm Eve
   says 'venue: The Barn start time: 19:30' reserve get Eve
+  unset MAITRE_PROVIDER # a customer finds names among their own bookings
   request=$(as "$eve" ask reservation reserve create "Evening:$(on 11)" --replaces Eve)
   says 'other dates for booking *; take them' reserve decide "$request" approve
   as "$eve" says 'confirmed' reserve move "Eve, $(on 4)" "Evening:$(on 11)"

@@ -9,6 +9,7 @@
 struct table {
     struct grid *grid;
     struct directory *directory;
+    const struct method *method;
     const json_t *request, *reply;
 };
 
@@ -76,6 +77,11 @@ static void add_start (const struct table *table, const void *row)
     grid_end (table->grid);
 }
 
+static bool is_quote (const struct method *method)
+{
+    return method->number == METHOD_NUMBER_SERIES_QUOTE || method->number == METHOD_NUMBER_SERIES_QUOTE_CHANGE;
+}
+
 static void add_date (const struct table *table, const void *row)
 {
     const struct series_date *date = row;
@@ -92,8 +98,8 @@ static void add_date (const struct table *table, const void *row)
         fputs ("skipped", out);
     else if (date->has_obstacle)
         fprintf (out, "%.*s", (int) date->obstacle.message.len, (const char *) date->obstacle.message.data);
-    else
-        fputs (date->has_stage ? codec_enum_name (&reserve_stage_enum, date->stage) : "available", out);
+    else if (date->has_stage)
+        fputs (is_quote (table->method) ? "possible" : codec_enum_name (&reserve_stage_enum, date->stage), out);
     if (date->fee_minor > 0)
         fprintf (out, ", fee %s", money_show (date->fee_minor, currency, money));
     grid_end (table->grid);
@@ -152,7 +158,7 @@ bool show_schedules_fill (struct grid *grid, struct directory *directory, const 
     const json_t *request, const json_t *reply)
 {
     const struct layout *layout = layout_of (method);
-    const struct table table = {grid, directory, request, reply};
+    const struct table table = {grid, directory, method, request, reply};
     if (layout == NULL)
         return false;
     const json_t *rows = json_object_get (reply, layout->list);
@@ -187,7 +193,7 @@ static void print_series_summary (const struct method *method, const json_t *rep
     }
     if (obstacles > 0)
         putchar ('\n');
-    if (method->number == METHOD_NUMBER_SERIES_QUOTE || method->number == METHOD_NUMBER_SERIES_QUOTE_CHANGE)
+    if (is_quote (method))
         puts ("this is a quote; nothing has changed");
 }
 
