@@ -116,12 +116,29 @@ static int find_at_home (
     return code == CLI_OK ? directory_find (directory, what, name, known) : code;
 }
 
+/* A series is named by one of its bookings. */
+static int find_series (struct directory *directory, const char *name, struct id *found)
+{
+    struct reserve_get_request request;
+    void *memory;
+    int code = booking_find (directory, BOOKING_RESERVATION, name, &request.reservation);
+    if (code != CLI_OK)
+        return code;
+    if (cli_ask (directory->client, METHOD_NUMBER_RESERVE_GET, &request, NULL, &memory) != MAITRE_OK)
+        return cli_failed (directory->cli, maitre_error (directory->client));
+    *found = ((const struct reserve_get_reply *) memory)->reservation.series;
+    free (memory);
+    return id_is_zero (found) ? cli_complain (CLI_NOT_FOUND, "the booking %s is not part of a series", name) : CLI_OK;
+}
+
 /* The id that a name in this field means. */
 static int find_named (struct directory *directory, const char *field, const char *name, struct id *found)
 {
     const struct known *known = NULL;
     int code;
-    if (strcmp (field, "reservation") == 0 || strcmp (field, "order") == 0)
+    if (strcmp (field, "series") == 0)
+        return find_series (directory, name, found);
+    if (strcmp (field, "reservation") == 0 || strcmp (field, "replaces") == 0 || strcmp (field, "order") == 0)
         return booking_find (directory, field[0] == 'o' ? BOOKING_ORDER : BOOKING_RESERVATION, name, found);
     if (strcmp (field, "about") == 0)
         return booking_find (directory, BOOKING_ANY, name, found);
@@ -252,6 +269,28 @@ static int number_date (const struct date *date, const char *text, const struct 
     return CLI_OK;
 }
 
+/* An update that repeats the prices without their times of day keeps those times, unless it clears the list. */
+static int clear_price_times (struct directory *directory, json_t *request)
+{
+    const char *digits = json_string_value (json_object_get (request, "offer"));
+    struct catalog_get_request get;
+    bool has_times = false;
+    void *memory;
+    if (json_integer_value (json_object_get (request, "version")) == 0 || digits == NULL ||
+        id_parse (bytes_text (digits), &get.id) != STATUS_OK)
+        return CLI_OK;
+    if (cli_ask (directory->client, METHOD_NUMBER_CATALOG_GET, &get, NULL, &memory) != MAITRE_OK)
+        return cli_failed (directory->cli, maitre_error (directory->client));
+    const struct offer *stored = &((const struct catalog_get_reply *) memory)->offer;
+    for (size_t i = 0; i < stored->prices_count; i++)
+        has_times = has_times || stored->prices[i].has_from_minute;
+    free (memory);
+    struct json_value_error error;
+    if (has_times && !json_value_set (&put_offer_request_type, request, "clear", "prices", &error))
+        return cli_complain (CLI_FAILED, "%s", error.text);
+    return CLI_OK;
+}
+
 /* The words of --prices, by what the new offer says of itself. */
 static int resolve_prices (struct directory *directory, json_t *request)
 {
@@ -275,7 +314,7 @@ static int resolve_prices (struct directory *directory, json_t *request)
     for (size_t i = 0; i < count; i++)
         json_array_append_new (array, json_value_from (&offer_price_type, &prices[i]));
     json_object_set_new (request, field, array);
-    return CLI_OK;
+    return clear_price_times (directory, request);
 }
 
 /* The words of --options, likewise. */
@@ -457,7 +496,7 @@ static int expand_queries (struct directory *directory, json_t *queries)
 /* An id that the request gives to something new is no name. */
 static bool is_new (const char *made, const char *field)
 {
-    static const char *const fresh[] = {"reservation", "order", "key", "payment"};
+    static const char *const fresh[] = {"reservation", "order", "key", "payment", "series"};
     for (size_t i = 0; made != NULL && i < sizeof fresh / sizeof *fresh; i++)
         if (strcmp (field, fresh[i]) == 0 && strncmp (made, field, strlen (field)) == 0)
             return true;
