@@ -208,11 +208,9 @@ task ("G10: book a court by the hour, and request a hall in half hours", async (
   await see (page, /19:00 – 20:00/);
   await follow (page, name);
   const court = card (page, "Court 1");
-  await press (court, "18:00");
   await court.getByLabel ("Duration").selectOption ("2 hours");
-  await see (court, "£30.00");
-  await press (court, "Select");
-  await follow (page, "Continue");
+  await press (court, "18:00 £30.00");
+  await press (court, "Continue");
   await fillContact (page);
   await press (page, "Book for £30.00");
   await seeHeading (page, CONFIRMED);
@@ -222,11 +220,12 @@ task ("G10: book a court by the hour, and request a hall in half hours", async (
 
   await page.goto (`${club.path}?from=${inDays (5)}`);
   await court.getByRole ("button", { name: "19:00 Taken" }).waitFor ();
-  await press (card (page, "Hall"), "10:30");
+  await press (card (page, "Hall"), "10:30 £30.00");
   assert.equal (await card (page, "Hall").getByRole ("button", { name: /^0?7:00/ }).count (), 0); // before it opens
-  await press (card (page, "Hall"), "Select");
+  await press (card (page, "Hall"), "Add another time");
   await checkPage (page, "guest-business-hours");
   await follow (page, "Continue");
+  await page.getByLabel ("Number of guests").fill ("20");
   await press (page, "Request for £30.00");
   await seeHeading (page, "Your request has been sent");
   await checkPage (page, "guest-booking-requested");

@@ -15,6 +15,9 @@ export async function readProvider(name: string): Promise<Provider> {
   return read("/v1/providers/{id}", { id: await readProviderId(name) });
 }
 
+/** A club, a hall, a band or the like. Its staff work with a diary, and have no guests who stay or dine. */
+export const isVenue = ({ kind }: Provider) => kind !== "hotel" && kind !== "restaurant";
+
 type Named = Pick<Provider, "id" | "short_name">;
 
 /** A public page of the business: businessUrl(provider, "/menu"). Inside the booking form, it stays below /embed. */

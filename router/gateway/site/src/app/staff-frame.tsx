@@ -1,7 +1,7 @@
 // The staff pages of one business: its tabs, and the event feed that keeps them current.
 import { useLocation } from "preact-iso/router";
 import { Live } from "@/api/live";
-import { businessUrl, ProviderContext, readProvider, readProviderId, staffUrl } from "@/api/provider";
+import { businessUrl, isVenue, ProviderContext, readProvider, readProviderId, staffUrl } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { readRole, RoleContext, type Role } from "@/api/role";
 import { useSession } from "@/api/session";
@@ -12,12 +12,14 @@ import { Loaded, Page, Tabs } from "@/ui/page";
 import { staffRoutes } from "./routes";
 import { Redirect, Routes, type PageProps } from "./routing";
 
-function tabsOf({ kind }: Provider, role: Role, trades: Trades): [path: string, text: string][] {
+function tabsOf(provider: Provider, role: Role, trades: Trades): [path: string, text: string][] {
+  const { kind } = provider;
   const desk = role === "owner" || role === "staff";
   const restaurant = kind === "restaurant";
   const tabs: [shown: boolean, path: string, text: string][] = [
+    [desk && isVenue(provider), "/diary", "Diary"],
     [desk && !restaurant, "/today", "Today"],
-    [desk && !restaurant, "/plan", kind === "hotel" ? "Room plan" : "Plan"],
+    [desk && !restaurant && kind !== "band", "/plan", kind === "hotel" ? "Room plan" : "Plan"],
     [desk && trades.tables, "/tables", "Tables"],
     [role === "kitchen" || (desk && trades.dishes), "/kitchen", "Kitchen"],
     [role === "kitchen" || (desk && trades.dishes), "/dishes", "Dishes"],
@@ -26,6 +28,7 @@ function tabsOf({ kind }: Provider, role: Role, trades: Trades): [path: string, 
     [desk, "/bookings", "Bookings"],
     [desk && kind === "hotel", "/housekeeping", "Housekeeping"],
     [desk && !restaurant, "/rates", "Rates"],
+    [desk && isVenue(provider) && kind !== "band", "/members", "Members"],
     [desk, "/messages", "Messages"],
     [desk, "/reports", "Reports"],
     [role === "staff" || (desk && restaurant), "/calendars", "Calendars"], // other owners have them in the settings

@@ -58,3 +58,12 @@ export const addDays = (day: string, days: number) =>
 export const daysBetween = (from: string, to: string) => Math.round((Date.parse(to) - Date.parse(from)) / DAY_MS);
 export const addMinutes = (time: string, minutes: number) =>
   new Date(Date.parse(time) + minutes * 60_000).toISOString().replace(".000", "");
+
+export const daysFrom = (first: string, length: number) => Array.from({ length }, (_, index) => addDays(first, index));
+/** Monday is 0. */
+export const weekdayOf = (day: string) => (new Date(day).getUTCDay() + 6) % 7;
+/** The first day of this day's month, or of one so many months later. */
+export const monthOf = (day: string, later = 0) =>
+  new Date(Date.UTC(Number(day.slice(0, 4)), Number(day.slice(5, 7)) - 1 + later)).toISOString().slice(0, 10);
+export const daysOfMonth = (day: string) => daysFrom(monthOf(day), daysBetween(monthOf(day), monthOf(day, 1)));
+export const formatMonth = (day: string) => formatAs(day, { month: "long", year: "numeric" });

@@ -8,6 +8,7 @@ export const ownerRoutes: Route[] = [
 
 /** Below /staff/PROVIDER. */
 export const ownerStaffRoutes: Route[] = [
+  route("/members", () => import("./members/members")),
   route("/settings", () => import("./settings/overview")),
   route("/settings/details", () => import("./settings/details")),
   route("/settings/photos", () => import("./photos/photos-page")),

@@ -34,7 +34,8 @@ const wordings: Partial<Record<string, (problem: Problem) => string>> = {
   SOLD_OUT: soldOut,
   TOO_SHORT: problem => t("The minimum length of a booking is {limit}. Choose a longer one.", limit(problem)),
   STAY_TOO_LONG: problem => t("The maximum length of a booking is {limit}. Choose a shorter one.", limit(problem)),
-  DAY_CLOSED: () => t("It is closed on one of these days. Choose other dates."),
+  DAY_CLOSED: problem =>
+    day(problem) ? t("It is closed on one of these days. Choose other dates.") : t("It is closed at that time."),
   NO_ARRIVAL: () => t("A stay cannot begin on that day. Choose another day of arrival."),
   SHORT_NOTICE: () => t("It is too late to book that online. Choose a later time, or contact the business."),
   TOO_FAR_AHEAD: problem => t("You can book at most {limit} days ahead.", limit(problem)),
@@ -54,6 +55,8 @@ const wordings: Partial<Record<string, (problem: Problem) => string>> = {
   NOT_PAID: () => t("This must be paid for first."),
   NOTHING_DUE: () => t("Nothing is due."),
   USER_LIMIT: () => t("You have reached the limit for one customer. Please contact the business."),
+  NOT_IN_GROUP: () => t("This is for members only. Log in with a member's account, or contact the business."),
+  NO_SESSION: () => t("There is no session at that time."),
   HOLD_LIMIT: () => t("You are holding too much at once. Confirm or give up another booking first."),
   WAITING_FULL: () => t("The waiting list is full."),
   CURRENCY_MIXED: () => t("These are sold in different currencies. Book them separately."),
@@ -81,4 +84,12 @@ export function explain(error: unknown): string {
   const text = wordings[problem.reason ?? ""]?.(problem);
   if (text) return problem.offer_name ? `${problem.offer_name}: ${text}` : text;
   return problem.detail.charAt(0).toUpperCase() + problem.detail.slice(1) + (/[.?!]$/.test(problem.detail) ? "" : ".");
+}
+
+/** Why a time in a grid or a series cannot be booked. Unlike a refusal, an obstacle names no limit. */
+export function explainObstacle({ reason, message }: { reason: string; message?: string }): string {
+  if (reason === "TOO_FAR_AHEAD" || reason === "NOT_YET_ON_SALE") return t("This day cannot be booked yet.");
+  if (reason === "TOO_SHORT" || reason === "STAY_TOO_LONG") return t("Choose another duration.");
+  const detail = message ?? t("This cannot be booked online. Please contact the business.");
+  return explain(new Refusal({ type: "", title: "", status: 409, reason, detail }));
 }

@@ -111,7 +111,7 @@ export function StageButtons({ booking, onTask, inRow = false }: Props) {
     ],
     held: [
       [
-        button("Confirm", confirmHold, "primary"),
+        !booking.replaces && button("Confirm", confirmHold, "primary"),
         task("Extend", "extend"),
         button("Release", () => release(`Release the hold of ${name}?`, "Release the hold")),
       ],

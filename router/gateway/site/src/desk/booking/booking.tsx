@@ -1,13 +1,22 @@
 // One booking at the desk.
 import { useState } from "preact/hooks";
 import { isRefusal } from "@/api/client";
-import { useProvider } from "@/api/provider";
+import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { PageProps } from "@/app/routing";
+import { SeriesCard } from "@/guest/series/series";
 import { Loaded, Page } from "@/ui/page";
 import { StageBadge } from "../bookings/table";
 import { Folio } from "../money/folio";
-import { lengthText, momentText, periodText, readBooking, stages, unitWord, type Booking } from "../shared/bookings";
+import {
+  bookedLengthText,
+  bookedPeriodText,
+  momentText,
+  readBooking,
+  stages,
+  unitWord,
+  type Booking,
+} from "../shared/bookings";
 import { StageButtons, TaskDialog, type Task } from "./actions";
 import { Charges } from "./charges";
 import { Guest } from "./guest";
@@ -19,6 +28,12 @@ function Notices({ booking }: { booking: Booking }) {
   const { stage, hold_expires_at, place, whole, own, items } = booking;
   const until = momentText(hold_expires_at, zone);
   const notices = [
+    booking.replaces &&
+      "The guest has asked to move an existing booking to this date. It moves once this is approved and the guest confirms it.",
+    stage === "held" &&
+      booking.pay_later &&
+      !booking.replaces &&
+      "The request is approved, and waits for the guest's deposit.",
     stage === "held" && `This hold ends on ${until}, unless it is confirmed or extended.`,
     stage === "requested" && `This request waits for your answer until ${until}.`,
     stage === "waiting" &&
@@ -86,7 +101,9 @@ export default function BookingPage({ id }: PageProps<"id">) {
           subtitle={
             <>
               <StageBadge booking={booking} />{" "}
-              {[booking.reference, periodText(booking, provider.zone), lengthText(booking)].filter(Boolean).join(" · ")}
+              {[booking.reference, bookedPeriodText(booking, provider.zone), bookedLengthText(booking)]
+                .filter(Boolean)
+                .join(" · ")}
             </>
           }
           actions={<StageButtons booking={booking} onTask={setTask} />}
@@ -96,6 +113,16 @@ export default function BookingPage({ id }: PageProps<"id">) {
             <div class="stack">
               <Stay booking={booking} />
               <Charges booking={booking} />
+              {booking.series && (
+                <SeriesCard
+                  id={booking.series}
+                  booking={booking}
+                  offers={booking.offers}
+                  zone={provider.zone}
+                  urlOf={other => staffUrl(provider, `/bookings/${other}`)}
+                  mayWaive
+                />
+              )}
             </div>
             <div class="stack">
               <Folio about={id} />

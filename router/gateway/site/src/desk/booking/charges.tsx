@@ -2,14 +2,16 @@
 import { useState } from "preact/hooks";
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
-import type { Schemas } from "@/api/types";
+import type { Offer, Schemas } from "@/api/types";
+import { minutesBetween } from "@/guest/shared/items";
 import { money } from "@/lib/money";
+import { periodNoun } from "@/owner/parts/words";
 import { ActionButton, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { MoneyField, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
 import { Badge, Table } from "@/ui/page";
 import { percent } from "../money/methods";
-import { lengthText, momentText, type Booking } from "../shared/bookings";
+import { count, lengthText, momentText, type Booking, type Period } from "../shared/bookings";
 import type { TaskProps } from "./check-out";
 
 type Line = Schemas["ReserveLine"];
@@ -91,6 +93,13 @@ function WaiveFees({ booking: { id, fee_minor, currency, version }, onClose }: T
   );
 }
 
+/** In the periods that the unit price is for: one hour of slots is "2 half hours". */
+function pricedLengthText({ from = "", to = "" }: Period, offer: Offer | undefined): string {
+  return offer?.slot_minutes
+    ? count(minutesBetween(from, to) / offer.slot_minutes, periodNoun(offer))
+    : lengthText({ from, to }, offer);
+}
+
 export function Charges({ booking }: { booking: Booking }) {
   const provider = useProvider();
   const [open, setOpen] = useState<"post" | "waive" | undefined>(undefined);
@@ -141,7 +150,9 @@ export function Charges({ booking }: { booking: Booking }) {
               </td>
               <td class="nowrap wide-only">{momentText(line.posted_at ?? line.from, provider.zone)}</td>
               <td class="number">
-                {[line.quantity, isPerNight(line) && lengthText(line)].filter(Boolean).join(" × ")}
+                {[line.quantity, isPerNight(line) && pricedLengthText(line, booking.offers[line.offer])]
+                  .filter(Boolean)
+                  .join(" × ")}
               </td>
               <td class="number wide-only">{line.kind !== "discount" && money(line.unit_price_minor, currency)}</td>
               <td class="number wide-only">{percent(line.tax_rate)}</td>

@@ -14,13 +14,22 @@ function EditGuest({ booking: { id, contact, metadata }, onClose }: TaskProps) {
     name: contact?.name ?? "",
     telephone: contact?.telephone ?? "",
     email: contact?.email ?? "",
+    venue: contact?.venue ?? "",
+    start_time: contact?.start_time ?? "",
     note: metadata?.desk_note ?? "",
   });
+  const { kind } = useProvider();
   const { draft, bind } = useDraft(before);
   // Only what was edited is sent: the desk of a joint booking may keep a note, but not change the contact.
   const edited = (name: keyof typeof before) => (draft[name] === before[name] ? undefined : draft[name].trim());
   const save = async () => {
-    const changes = { name: edited("name"), telephone: edited("telephone"), email: edited("email") };
+    const changes = {
+      name: edited("name"),
+      telephone: edited("telephone"),
+      email: edited("email"),
+      venue: edited("venue"),
+      start_time: edited("start_time"),
+    };
     const note = edited("note");
     const body = {
       contact: Object.values(changes).some(text => text !== undefined) ? changes : undefined,
@@ -35,6 +44,12 @@ function EditGuest({ booking: { id, contact, metadata }, onClose }: TaskProps) {
         <TextField label="Name" maxLength={120} autocomplete="off" {...bind("name")} />
         <TextField label="Telephone" type="tel" maxLength={40} autocomplete="off" {...bind("telephone")} />
         <TextField label="E-mail" type="email" autocomplete="off" {...bind("email")} />
+        {kind === "band" && (
+          <>
+            <TextField label="Venue" maxLength={200} {...bind("venue")} />
+            <TextField label="Start time" maxLength={40} {...bind("start_time")} />
+          </>
+        )}
         <TextField label="Desk note" hint="It is not shown to the guest." rows={3} maxLength={500} {...bind("note")} />
       </Form>
     </Dialog>
@@ -49,6 +64,8 @@ export function Guest({ booking }: { booking: Booking }) {
     ["Name", name],
     ["Telephone", telephone && <a href={`tel:${telephone.replace(/[^\d+]/g, "")}`}>{telephone}</a>],
     ["E-mail", email && <a href={`mailto:${encodeURIComponent(email).replace("%40", "@")}`}>{email}</a>],
+    ["Venue", booking.contact?.venue],
+    ["Start time", booking.contact?.start_time],
     ["Note", note],
     ["Desk note", metadata?.desk_note],
   ] as const;

@@ -1,7 +1,7 @@
 // What was booked, and in which rooms.
 import { useState } from "preact/hooks";
 import { write } from "@/api/client";
-import { useProvider } from "@/api/provider";
+import { isVenue, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Schemas } from "@/api/types";
 import { dayOf, daysBetween, isDay, today } from "@/lib/dates";
@@ -97,20 +97,23 @@ export function Stay({ booking }: { booking: Booking }) {
   const [assigning, setAssigning] = useState<Assignment | undefined>(undefined);
   const { id, own, offers, stage, assignments = [], cancellation } = booking;
   const word = unitWord(provider);
+  const title = isVenue(provider) ? "Booked" : "Stay";
   const movable = ["held", "requested", "confirmed", "checked_in"].includes(stage)
     ? presentAssignments(assignments)
     : [];
   const lock = ({ stay, locked }: Assignment) =>
     write("post", "/v1/reservations/{id}/lock", { id }, { stay, unlock: locked });
   return (
-    <section class="card stack" aria-label="Stay">
-      <h2>Stay</h2>
+    <section class="card stack" aria-label={title}>
+      <h2>{title}</h2>
       {own.map((item, index) => (
         <p key={index}>
           <strong>
             {item.quantity ?? 1} × {offers[item.offer]?.name}
           </strong>{" "}
-          {[periodText(item, provider.zone), ...detailsText(item, booking)].filter(Boolean).join(" · ")}
+          {[periodText(item, provider.zone, offers[item.offer]), ...detailsText(item, booking)]
+            .filter(Boolean)
+            .join(" · ")}
         </p>
       ))}
       {assignments.length > 0 && (
@@ -118,7 +121,7 @@ export function Stay({ booking }: { booking: Booking }) {
           {assignments.map((one, index) => (
             <li key={index} class="row">
               <strong>{one.units.length > 0 ? `${word} ${one.units.join(" + ")}` : "Unassigned"}</strong>
-              <span class="muted">{periodText(one, provider.zone)}</span>
+              <span class="muted">{periodText(one, provider.zone, offers[one.offer])}</span>
               {one.sold_offer && <Badge tone="info">Moved to {offers[one.offer]?.name}</Badge>}
               {one.locked && <Badge>Locked</Badge>}
               {one.dirty && <Badge tone="warning">Dirty</Badge>}

@@ -1,5 +1,5 @@
 // All bookings of a provider, filtered and paged by the server.
-import { useProvider } from "@/api/provider";
+import { isVenue, useProvider } from "@/api/provider";
 import { usePages } from "@/api/query";
 import { useQueryString } from "@/lib/address";
 import { useDebounced } from "@/lib/timers";
@@ -42,8 +42,8 @@ export default function Bookings() {
           options={[["", "Any"], ...Object.entries(stages).map(([stage, { name }]) => [stage, name] as const)]}
           {...bind("stage")}
         />
-        <TextField label="Staying from" type="date" {...bind("from")} />
-        <TextField label="Staying until" type="date" {...bind("to")} />
+        <TextField label={isVenue(provider) ? "From" : "Staying from"} type="date" {...bind("from")} />
+        <TextField label={isVenue(provider) ? "Until" : "Staying until"} type="date" {...bind("to")} />
       </div>
       <div class="stack" aria-busy={pages.loading}>
         <PagedList pages={pages} empty={isFiltered ? "No booking matches." : "There are no bookings yet."}>

@@ -7,7 +7,7 @@ import { useNavigate, withQuery } from "@/lib/address";
 import { addDays, today } from "@/lib/dates";
 import { useDebounced } from "@/lib/timers";
 import { explain } from "@/ui/refusals";
-import { periodText, readBookings, stages, unitsText } from "../shared/bookings";
+import { bookedPeriodText, readBookings, stages, unitsText } from "../shared/bookings";
 import "./desk-tools.css";
 
 const MATCHES_MAX = 8;
@@ -51,7 +51,12 @@ export function DeskTools() {
     ...(found ?? []).map(booking => ({
       url: staffUrl(provider, `/bookings/${booking.id}`),
       title: booking.name,
-      details: [periodText(booking, provider.zone), unitsText(booking), stages[booking.stage].name, booking.reference],
+      details: [
+        bookedPeriodText(booking, provider.zone),
+        unitsText(booking),
+        stages[booking.stage].name,
+        booking.reference,
+      ],
     })),
     {
       url: withQuery(staffUrl(provider, "/bookings"), { find: text.trim() }),

@@ -2,9 +2,19 @@
 import type { ComponentChildren } from "preact";
 import { staffUrl, useProvider } from "@/api/provider";
 import type { Provider } from "@/api/types";
+import { isDay } from "@/lib/dates";
 import { money } from "@/lib/money";
 import { Badge, Table } from "@/ui/page";
-import { guestCount, lengthText, momentText, stages, typesText, unitsText, unitWord } from "../shared/bookings";
+import {
+  bookedLengthText,
+  guestCount,
+  isByDay,
+  momentText,
+  stages,
+  typesText,
+  unitsText,
+  unitWord,
+} from "../shared/bookings";
 import type { Booking } from "../shared/bookings";
 import { csvAmount, csvMoment, saveCsv, type CsvColumn } from "../shared/export";
 import "../shared/desk.css";
@@ -36,7 +46,9 @@ interface Props {
 
 export function BookingTable({ label, bookings, remark, actions }: Props) {
   const provider = useProvider();
-  const nightly = bookings.every(({ from }) => !from?.includes("T"));
+  const nightly = bookings.every(
+    ({ from, own, offers }) => !from?.includes("T") && !own.every(item => isByDay(offers[item.offer])),
+  );
   const startClass = actions && nightly ? "wide-only" : undefined;
   return (
     <div class="desk-rows" onKeyDown={followArrowKeys}>
@@ -44,7 +56,7 @@ export function BookingTable({ label, bookings, remark, actions }: Props) {
         <thead>
           <tr>
             <th>Guest</th>
-            <th>{unitWord(provider)}</th>
+            <th>{provider.kind === "band" ? "Venue" : unitWord(provider)}</th>
             <th class="wide-only">Type</th>
             <th class={startClass}>{nightly ? "Arrival" : "Start"}</th>
             <th class="wide-only">Length</th>
@@ -67,14 +79,21 @@ export function BookingTable({ label, bookings, remark, actions }: Props) {
                 )}
               </th>
               <td class="desk-clip">
-                {unitsText(booking)}{" "}
+                {provider.kind === "band" ? booking.contact?.venue : unitsText(booking)}{" "}
                 {booking.stage === "confirmed" && booking.assignments?.some(one => one.dirty) && actions && (
                   <Badge tone="warning">Dirty</Badge>
                 )}
               </td>
               <td class="desk-clip wide-only">{typesText(booking)}</td>
-              <td class={startClass}>{momentText(booking.from, provider.zone)}</td>
-              <td class="wide-only">{lengthText(booking)}</td>
+              <td class={startClass}>
+                {[
+                  momentText(booking.from, provider.zone),
+                  !nightly && isDay(booking.from) && booking.contact?.start_time,
+                ]
+                  .filter(Boolean)
+                  .join(", ")}
+              </td>
+              <td class="wide-only">{bookedLengthText(booking)}</td>
               {nightly && <td class="wide-only">{momentText(booking.to, provider.zone)}</td>}
               <td class="number wide-only">{guestCount(booking)}</td>
               <td class="number">

@@ -2,33 +2,59 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { ask, isRefusal, write } from "@/api/client";
 import { newCustomerId } from "@/api/new-customer";
-import { staffUrl, useProvider } from "@/api/provider";
+import { isVenue, staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useSession } from "@/api/session";
 import type { Offer } from "@/api/types";
+import { NewSeries } from "@/guest/series/new-series";
+import { firstDayOf } from "@/guest/shared/items";
 import { useNavigate, useQueryString } from "@/lib/address";
 import { money } from "@/lib/money";
 import { useDebounced } from "@/lib/timers";
+import { readGroupCustomers } from "@/owner/members/groups";
 import { ErrorMessage, Form } from "@/ui/action";
+import { Dialog } from "@/ui/dialog";
 import { SelectField, TextField, useDraft } from "@/ui/fields";
 import { Empty, Loaded, Page } from "@/ui/page";
 import { explain } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { holdText, holdTimes } from "../booking/endings";
-import { lengthText, momentText, readBooking, stages, unitWord, type Booking, type Item } from "../shared/bookings";
+import {
+  byText,
+  lengthText,
+  momentText,
+  readBooking,
+  stages,
+  unitWord,
+  type Booking,
+  type Item,
+} from "../shared/bookings";
 import { isUsableDay } from "../shared/days";
 import { firstPeriod, ItemEditor } from "../shared/item-editor";
 import { useOffers } from "../shared/offers";
 import { CancellationTerms, currentQuote, Sum, type Quote } from "../shared/quote";
 
-function Price({ quote: { lines, total_minor, deposit_minor, cancellation, currency } }: { quote: Quote }) {
+function Price({
+  quote: { lines, total_minor, deposit_minor, cancellation, currency },
+  offers,
+}: {
+  quote: Quote;
+  offers: Offer[];
+}) {
   return (
     <>
       <dl class="folio-sums">
         {lines.map((line, index) => (
           <Sum
             key={index}
-            name={`${line.quantity} × ${line.name}${line.kind === "item" && line.from ? `, ${lengthText(line)}` : ""}`}
+            name={`${line.quantity} × ${line.name}${
+              line.kind === "item" && line.from
+                ? `, ${lengthText(
+                    line,
+                    offers.find(({ id }) => id === line.offer),
+                  )}`
+                : ""
+            }`}
             minor={line.amount_minor}
             currency={currency}
           />
@@ -56,11 +82,26 @@ function BookingForm({ offers, first, earlier }: Props) {
   const start = isUsableDay(from?.slice(0, 10)) && !Number.isNaN(Date.parse(from ?? "")) ? from : undefined;
   const [items, setItems] = useState<Item[]>([{ offer: first.id, ...firstPeriod(first, start, provider.zone) }]);
   const { name = "", telephone = "", email = "", language } = earlier?.contact ?? {};
-  const { draft, bind } = useDraft({ name, telephone, email, note: "", code: "", holdMs: 0 });
+  const { draft, bind } = useDraft({
+    name,
+    telephone,
+    email,
+    note: "",
+    code: "",
+    holdMs: 0,
+    venue: "",
+    start_time: "",
+    member: "",
+  });
+  const [repeating, setRepeating] = useState(false);
+  const { data: members = [] } = useQuery(
+    async () => (isVenue(provider) ? readGroupCustomers(provider.id) : []),
+    [provider.id],
+  );
   const [newId] = useState(newCustomerId);
   // A guest's link opens everything of its customer, so a booking made without an account lends its id to no other.
   const isSameGuest = earlier && !earlier.guest && earlier.customer !== user && draft.name === name;
-  const customer = isSameGuest ? earlier.customer : newId;
+  const customer = draft.member || (isSameGuest ? earlier.customer : newId);
   const fields = useRef<HTMLDivElement>(null);
   useEffect(() => fields.current?.querySelector("input")?.focus(), []);
 
@@ -74,13 +115,16 @@ function BookingForm({ offers, first, earlier }: Props) {
   const wantedUnit = items.length === 1 && items[0]?.offer === first.id ? unit : undefined;
   const word = unitWord(provider).toLowerCase();
 
+  const contact = {
+    name: draft.name.trim(),
+    telephone: draft.telephone.trim() || undefined,
+    email: draft.email.trim() || undefined,
+    language,
+    venue: draft.venue.trim() || undefined,
+    start_time: draft.start_time || undefined,
+  };
+  const repeatable = isVenue(provider) && items.length === 1 ? items.find(item => firstDayOf(item)) : undefined;
   const book = async () => {
-    const contact = {
-      name: draft.name.trim(),
-      telephone: draft.telephone.trim() || undefined,
-      email: draft.email.trim() || undefined,
-      language,
-    };
     const how = soldOut
       ? ({ mode: "waitlist" } as const)
       : ({ mode: draft.holdMs ? "hold" : "book", hold_ttl_ms: draft.holdMs || undefined } as const);
@@ -110,12 +154,40 @@ function BookingForm({ offers, first, earlier }: Props) {
         submit={soldOut ? "Put on the waiting list" : submit}
         disabled={!quote && !soldOut}
         class="card"
+        buttons={
+          repeatable && (
+            <button
+              type="button"
+              disabled={Boolean(draft.holdMs || code)}
+              onClick={event => event.currentTarget.form?.reportValidity() && setRepeating(true)}
+            >
+              Repeat weekly
+            </button>
+          )
+        }
       >
         <div class="columns" ref={fields}>
           <TextField label="Name" required maxLength={120} autocomplete="off" {...bind("name")} />
           <TextField label="Telephone" type="tel" maxLength={40} autocomplete="off" {...bind("telephone")} />
           <TextField label="E-mail" type="email" hint="For the confirmation." autocomplete="off" {...bind("email")} />
         </div>
+        {provider.kind === "band" && (
+          <div class="columns">
+            <TextField label="Venue" maxLength={200} {...bind("venue")} />
+            <TextField label="Start time" type="time" {...bind("start_time")} />
+          </div>
+        )}
+        {members.length > 0 && (
+          <SelectField
+            label="Member"
+            hint="The booking appears in their account. Choose their price as the rate plan."
+            options={[
+              ["", "Not a member"],
+              ...members.toSorted((a, b) => byText(a.login, b.login)).map(one => [one.customer, one.login] as const),
+            ]}
+            {...bind("member")}
+          />
+        )}
         <ItemEditor items={items} offers={offers} onChange={setItems} />
         <div class="columns">
           <TextField label="Note" maxLength={1000} autocomplete="off" {...bind("note")} />
@@ -132,8 +204,18 @@ function BookingForm({ offers, first, earlier }: Props) {
         {wantedUnit && <p>{`In ${word} ${wantedUnit}.`}</p>}
         <ErrorMessage error={query.error} />
         {soldOut?.next_free && <p>The same stay is free from {momentText(soldOut.next_free, provider.zone)}.</p>}
-        {query.error === undefined && query.data && <Price quote={query.data} />}
+        {query.error === undefined && query.data && <Price quote={query.data} offers={offers} />}
       </section>
+      {repeating && repeatable && (
+        <Dialog title={`Series for ${contact.name}`} onClose={() => setRepeating(false)}>
+          <NewSeries
+            wanted={{ item: repeatable, unit: wantedUnit, customer }}
+            details={{ contact, note: draft.note.trim() || undefined }}
+            zone={provider.zone}
+            onBooked={id => navigate(staffUrl(provider, `/bookings/${id}`), true)}
+          />
+        </Dialog>
+      )}
     </div>
   );
 }

@@ -88,14 +88,15 @@ export async function readOccupancy(span: Span, kind: Offer["kind"]): Promise<Re
     (rest = {}) =>
     () =>
       readFile("/v1/reports/{provider}/occupancy.csv", { ...span, kind, ...rest });
+  const nights = kind === "room" ? "Nights" : "Days";
   const columns: Column<Schemas["ReportOccupancyRow"]>[] = [
     ["Occupancy", "percent", row => row.occupancy],
     ["ADR", "money", row => row.adr_minor],
     ["RevPAR", "money", row => row.revpar_minor],
     ["Net revenue", "money", row => row.revenue_minor],
-    ["Nights sold", "count", row => row.sold],
-    ["Nights available", "count", row => row.available],
-    ["No-show nights", "count", row => row.no_shows],
+    [`${nights} sold`, "count", row => row.sold],
+    [`${nights} available`, "count", row => row.available],
+    [`No-show ${nights.toLowerCase()}`, "count", row => row.no_shows],
   ];
   return all.totals.map(total => {
     const days = alike(total, all.days);
@@ -138,7 +139,13 @@ export async function readCovers(span: Span, kind: Offer["kind"]): Promise<Repor
     (rest = {}) =>
     () =>
       readFile("/v1/reports/{provider}/covers.csv", { ...span, kind, ...rest });
+  const hours: Column<Schemas["ReportCoversRow"]> = [
+    "Hours used",
+    "count",
+    row => row.minutes && Number((row.minutes / 60).toFixed(2)),
+  ];
   const columns: Column<Schemas["ReportCoversRow"]>[] = [
+    ...(kind === "table" || kind === "band" ? [] : [hours]),
     [covers, "count", row => row.covers],
     [parties, "count", row => row.parties],
     ["No-shows", "count", row => row.no_shows],

@@ -1,6 +1,6 @@
 // Occupancy, covers, sales and takings for a range of days, as figures, charts and tables.
 import { read } from "@/api/client";
-import { staffUrl, useProvider } from "@/api/provider";
+import { isVenue, staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
 import { useQueryString, withQuery } from "@/lib/address";
@@ -37,6 +37,7 @@ const kindNames: Partial<Record<Offer["kind"], string>> = {
   hall: "Halls",
   band: "Engagements",
   seat: "Seats",
+  slot: "Classes and appointments",
 };
 
 /** The reports that suit what the provider sells. */
@@ -51,7 +52,7 @@ function choicesOf(offers: Offer[], hasDishes: boolean): Choice[] {
       name: kind === "room" ? "Occupancy" : `${nameOf(kind)}: occupancy`,
       load: (span: Span) => readOccupancy(span, kind),
     })),
-    ...kinds(false).map(kind => ({
+    ...[...new Set([...kinds(false), ...kinds(true).filter(kind => kind !== "room")])].map(kind => ({
       key: `covers-${kind}`,
       name: kind === "table" ? "Covers" : nameOf(kind),
       load: (span: Span) => readCovers(span, kind),
@@ -191,7 +192,10 @@ export default function Reports() {
       <Loaded query={offers}>
         {all => {
           const choices = choicesOf(all, hasDishes);
-          const choice = choices.find(({ key }) => key === query.report) ?? choices[0];
+          const choice =
+            choices.find(({ key }) => key === query.report) ??
+            choices.find(({ key }) => isVenue(provider) && key.startsWith("covers") && key !== "covers-slot") ??
+            choices[0];
           return (
             <>
               <Tabs

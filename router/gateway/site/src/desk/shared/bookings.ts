@@ -1,7 +1,7 @@
 // Reservations as one provider's desk reads and words them.
 import { read } from "@/api/client";
 import type { Offer, Params, Provider, Reservation, Schemas } from "@/api/types";
-import { daysBetween, formatClock, formatShortDay, isDay } from "@/lib/dates";
+import { addDays, daysBetween, formatClock, formatShortDay, isDay } from "@/lib/dates";
 import type { Tone } from "@/ui/page";
 
 export type Item = Schemas["ReserveItem"];
@@ -75,19 +75,24 @@ export const stages: Record<Stage, { name: string; tone?: Tone }> = {
 
 export const count = (number: number, word: string) => `${number} ${word}${number === 1 ? "" : "s"}`;
 
+const unitWords: Record<Provider["kind"], string> = {
+  hotel: "Room",
+  restaurant: "Table",
+  sports_club: "Court",
+  conference_hall: "Hall",
+  band: "Package",
+  other: "Unit",
+};
+
 /** What the provider's units are called. */
-export const unitWord = ({ kind }: Provider) =>
-  kind === "restaurant"
-    ? "Table"
-    : kind === "sports_club"
-      ? "Court"
-      : kind === "band" || kind === "other"
-        ? "Unit"
-        : "Room";
+export const unitWord = ({ kind }: Provider) => unitWords[kind];
+
+/** A hall or a band is booked for days, and has no nights and no day of departure. */
+export const isByDay = (offer: Offer | undefined) => offer?.bucket_kind === "night" && offer.kind !== "room";
 
 /** "3 nights", "2 hours" or "90 minutes" */
-export function lengthText({ from = "", to = "" }: Period): string {
-  if (isDay(from) && isDay(to)) return count(daysBetween(from, to), "night");
+export function lengthText({ from = "", to = "" }: Period, offer?: Offer): string {
+  if (isDay(from) && isDay(to)) return count(daysBetween(from, to), isByDay(offer) ? "day" : "night");
   if (!from.includes("T") || !to.includes("T")) return "";
   const minutes = (Date.parse(to) - Date.parse(from)) / 60_000;
   return minutes % 60 === 0 ? count(minutes / 60, "hour") : count(minutes, "minute");
@@ -101,10 +106,35 @@ export function momentText(value: string | undefined, zone?: string): string {
   return isDay(value) ? day : `${day}, ${formatClock(value, zone)}`;
 }
 
-export function periodText({ from, to }: Period, zone?: string): string {
+export function periodText({ from, to }: Period, zone?: string, offer?: Offer): string {
   if (!from || !to) return "";
+  if (isByDay(offer) && isDay(to)) return [...new Set([from, addDays(to, -1)])].map(day => momentText(day)).join(" – ");
   const isShort = from.includes("T") && Date.parse(to) - Date.parse(from) < 86_400_000;
   return `${momentText(from, zone)} – ${isShort ? formatClock(to, zone) : momentText(to, zone)}`;
+}
+
+/** The times that a booking takes, without the gaps between them. Items that touch or overlap are one period. */
+function periodsOf({ own, offers }: Booking) {
+  const periods: { from: string; to: string; offer?: Offer }[] = [];
+  for (const { from = "", to = "", offer } of own.toSorted((a, b) => byText(a.from ?? "", b.from ?? ""))) {
+    const last = periods.findLast(period => isDay(period.from) === isDay(from));
+    if (!last || byText(from, last.to) > 0) periods.push({ from, to, offer: offers[offer] });
+    else if (byText(to, last.to) > 0) last.to = to;
+  }
+  return periods;
+}
+
+/** "2 nights", "3 × 1 hour" or "1 day + 2 hours" */
+export function bookedLengthText(booking: Booking): string {
+  const lengths = periodsOf(booking)
+    .map(period => lengthText(period, period.offer))
+    .filter(Boolean);
+  return lengths.length > 1 && new Set(lengths).size === 1 ? `${lengths.length} × ${lengths[0]}` : lengths.join(" + ");
+}
+
+export function bookedPeriodText(booking: Booking, zone?: string): string {
+  const [first, ...later] = periodsOf(booking);
+  return periodText(first ?? {}, zone, first?.offer) + (later.length > 0 ? ` and ${later.length} more` : "");
 }
 
 /** "2 × Double, Suite" */
@@ -122,6 +152,7 @@ export const presentAssignments = (assignments: Reservation["assignments"] = [])
 export const unitsText = ({ assignments }: Pick<Reservation, "assignments">) =>
   presentAssignments(assignments)
     .map(({ units }) => units.join("+") || "unassigned")
+    .filter((name, index, all) => name === "unassigned" || all.indexOf(name) === index)
     .join(", ");
 
 /** The guests who arrive first. Later items are usually the same people in another room. */

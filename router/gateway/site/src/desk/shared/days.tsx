@@ -2,7 +2,7 @@
 import { useState } from "preact/hooks";
 import { useProvider } from "@/api/provider";
 import { useQueryString } from "@/lib/address";
-import { addDays, isDay, today } from "@/lib/dates";
+import { addDays, isDay, monthOf, today } from "@/lib/dates";
 import { useNow } from "@/lib/timers";
 import { TextField } from "@/ui/fields";
 
@@ -45,18 +45,19 @@ export function DayField({ value, min = FIRST_DAY, onChange, ...rest }: Props) {
   return <TextField {...rest} type="date" required min={min} max={LAST_DAY} value={shown} onChange={change} />;
 }
 
-/** Moves the day in the page's address by `step` days. */
-export function DayPicker({ step }: { step: number }) {
+/** Moves the day in the page's address by `step` days, or by a month. */
+export function DayPicker({ step }: { step: number | "month" }) {
   const [, setQuery] = useQueryString();
   const day = useDay();
+  const moved = (sign: number) => (step === "month" ? monthOf(day, sign) : addDays(day, sign * step));
   const go = (next: string | undefined) => setQuery({ day: next, page: undefined });
   return (
     <div class="row">
-      <button aria-label="Earlier" onClick={() => go(addDays(day, -step))}>
+      <button aria-label="Earlier" onClick={() => go(moved(-1))}>
         ‹
       </button>
       <DayField label="Date" hideLabel value={day} onChange={go} />
-      <button aria-label="Later" onClick={() => go(addDays(day, step))}>
+      <button aria-label="Later" onClick={() => go(moved(1))}>
         ›
       </button>
       <button onClick={() => go(undefined)}>Today</button>

@@ -3,10 +3,12 @@ import { read } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
-import { addDays, addMinutes, clockOf, dayOf, daysBetween, isDay, timeAt, today } from "@/lib/dates";
+import { hasSessions } from "@/guest/shared/items";
+import { addDays, addMinutes, clockOf, dayOf, isDay, timeAt, today } from "@/lib/dates";
 import { money } from "@/lib/money";
+import { periodNoun } from "@/owner/parts/words";
 import { Checkbox, MoneyField, NumberField, SelectField } from "@/ui/fields";
-import { unitWord, type Item, type Period } from "./bookings";
+import { isByDay, unitWord, type Item, type Period } from "./bookings";
 import { stepMinutes } from "./offers";
 import { PeriodFields } from "./period-fields";
 import "./desk.css";
@@ -123,12 +125,12 @@ function ItemFields({ item, offers, legend, onChange, onRemove }: FieldsProps) {
   };
   const offerText = (other: Offer) =>
     free && isAlike(other) ? `${other.name} (${free.get(other.id) ?? "none"} free)` : other.name;
-  const nights = isDay(item.from) && isDay(item.to) && daysBetween(item.from, item.to) > 0;
+
   return (
     <fieldset class="desk-item">
       <legend class={legend ? undefined : "visually-hidden"}>{legend ?? word}</legend>
       <div class="desk-fields">
-        <PeriodFields period={item} step={stepMinutes(offer)} onChange={change} />
+        <PeriodFields period={item} byDay={isByDay(offer)} step={stepMinutes(offer)} onChange={change} />
         <div class="desk-wide">
           <SelectField
             label={`${word} type`}
@@ -138,7 +140,7 @@ function ItemFields({ item, offers, legend, onChange, onRemove }: FieldsProps) {
           />
         </div>
         <NumberField
-          label={`${word}s`}
+          label={hasSessions(offer) ? "Places" : `${word}s`}
           min={1}
           required
           value={item.quantity ?? 1}
@@ -157,7 +159,7 @@ function ItemFields({ item, offers, legend, onChange, onRemove }: FieldsProps) {
         ) : null}
         <div class="desk-wide">
           <MoneyField
-            label={`Agreed price per ${nights ? "night" : offer.bucket_kind === "pool" ? "unit" : offer.bucket_kind}`}
+            label={`Agreed price per ${offer.bucket_kind === "pool" ? "unit" : periodNoun(offer)}`}
             currency={offer.currency}
             value={item.agreed_price_minor}
             onChange={agreed_price_minor => change({ agreed_price_minor })}

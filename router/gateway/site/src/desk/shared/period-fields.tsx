@@ -10,11 +10,19 @@ interface Props {
   step?: number;
   /** What the first day and the end of a period of nights are called. */
   labels?: [string, string];
+  /** A date and a number of days, in place of nights. */
+  byDay?: boolean;
   onChange: (period: Period) => void;
 }
 
 /** Nights, a time of day, or numbered slots: whichever the period is. A new start keeps the length. */
-export function PeriodFields({ period: { from, to }, step = 60, labels = ["Arrival", "Departure"], onChange }: Props) {
+export function PeriodFields({
+  period: { from, to },
+  step = 60,
+  labels = ["Arrival", "Departure"],
+  byDay,
+  onChange,
+}: Props) {
   const { zone } = useProvider();
   if (from === undefined || to === undefined) return null;
   if (/^\d+$/.test(from)) {
@@ -62,19 +70,25 @@ export function PeriodFields({ period: { from, to }, step = 60, labels = ["Arriv
   return (
     <>
       <div class="desk-wide">
-        <DayField label={labels[0]} value={from} onChange={day => onChange({ from: day, to: addDays(day, nights) })} />
+        <DayField
+          label={byDay ? "Date" : labels[0]}
+          value={from}
+          onChange={day => onChange({ from: day, to: addDays(day, nights) })}
+        />
       </div>
       <NumberField
-        label="Nights"
+        label={byDay ? "Days" : "Nights"}
         required
         min={1}
         max={3660}
         value={nights}
         onChange={(next = 0) => next >= 1 && next <= 3660 && onChange({ from, to: addDays(from, next) })}
       />
-      <div class="desk-wide">
-        <DayField label={labels[1]} min={addDays(from, 1)} value={to} onChange={day => onChange({ from, to: day })} />
-      </div>
+      {!byDay && (
+        <div class="desk-wide">
+          <DayField label={labels[1]} min={addDays(from, 1)} value={to} onChange={day => onChange({ from, to: day })} />
+        </div>
+      )}
     </>
   );
 }

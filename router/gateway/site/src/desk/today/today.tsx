@@ -1,7 +1,7 @@
 // The desk's day: arrivals, guests in the house, departures, and what waits for an answer.
 import { useEffect, useState } from "preact/hooks";
 import { readAll } from "@/api/client";
-import { staffUrl, useProvider } from "@/api/provider";
+import { isVenue, staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useQueryString, withQuery } from "@/lib/address";
 import { formatDay } from "@/lib/dates";
@@ -31,6 +31,12 @@ const lists = [
 type Key = (typeof lists)[number]["key"];
 const dayLists: Partial<Record<Key, DayList>> = { arrivals: "arrivals", house: "in_house", departures: "departures" };
 
+const venueWords: Partial<Record<Key, { name: string; empty: string }>> = {
+  arrivals: { name: "Starting", empty: "No booking starts on this day." },
+  house: { name: "In progress", empty: "No booking is in progress." },
+  departures: { name: "Ending", empty: "No booking ends on this day." },
+};
+
 function Pager({ page, rows }: { page: number; rows: number }) {
   const [, setQuery] = useQueryString();
   if (rows <= PAGE_ROWS) return null;
@@ -51,7 +57,7 @@ function Pager({ page, rows }: { page: number; rows: number }) {
 }
 
 /** Money that the desk still has to hand back, also for bookings that are in none of the lists. */
-function Refunds() {
+export function Refunds() {
   const provider = useProvider();
   const load = () => readAll("/v1/payments", { provider: provider.id, stuck: true }, page => page.payments);
   const payments = useQuery(load, [provider.id]).data?.filter(needsAttention);
@@ -74,7 +80,8 @@ export default function Today() {
   const [task, setTask] = useState<Task | undefined>(undefined);
   const day = useDay();
   const today = useToday();
-  const list = lists.find(({ key }) => key === query.list) ?? lists[0];
+  const worded = lists.map(one => ({ ...one, ...(isVenue(provider) && venueWords[one.key]) }));
+  const list = worded.find(({ key }) => key === query.list) ?? worded[0] ?? lists[0];
   const dayList = dayLists[list.key];
   const asked = Math.min(Math.max(1, Math.floor(Number(query.page)) || 1), PAGES_MAX);
   const offset = dayList ? (asked - 1) * PAGE_ROWS : 0;
@@ -103,15 +110,21 @@ export default function Today() {
   };
 
   const urlOf = (key: string) => withQuery(staffUrl(provider, "/today"), { list: key, day: query.day });
-  const tabs = lists.map(({ key, name }): [string, string] => [
+  const tabs = worded.map(({ key, name }): [string, string] => [
     urlOf(key),
     lengthOf(key) === undefined ? name : `${name} (${lengthOf(key)})`,
   ]);
-  const remark = ({ stage, from, to, hold_expires_at }: Booking) => {
+  const remark = ({ stage, from, to, hold_expires_at, replaces }: Booking) => {
     if (stage === "confirmed" && isBefore(from, today, provider.zone)) return <Badge tone="warning">Late</Badge>;
     if (stage === "checked_in" && isBefore(to, today, provider.zone)) return <Badge tone="warning">Overdue</Badge>;
     const expires = (stage === "held" || stage === "requested") && hold_expires_at;
-    return expires && <small>until {momentText(expires, provider.zone)}</small>;
+    return (
+      expires && (
+        <small>
+          {replaces && "change of date, "}until {momentText(expires, provider.zone)}
+        </small>
+      )
+    );
   };
   // An arrival that is checked in gets no "Check out" in the place where "Check in" has just been.
   const actions = (booking: Booking) =>

@@ -12,15 +12,17 @@ import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ActionButton } from "@/ui/action";
 import { Loaded, Page } from "@/ui/page";
-import { payLaterText, useBills, type Bill } from "../payment/bills";
+import { payAfterApprovalText, payLaterText, useBills, type Bill } from "../payment/bills";
 import { PayBills } from "../payment/pay";
+import { SeriesCard } from "../series/series";
 import { providerOf, providersOf, type Expanded } from "../shared/items";
 import { isNotYours, NoAccess } from "../shared/no-access";
 import { Amount, PriceLines } from "../shared/price-lines";
 import { Terms } from "../shared/terms";
-import { forgetCheckout } from "../shared/unfinished";
+import { bookingUrl, forgetCheckout } from "../shared/unfinished";
 import "./bookings.css";
 import { CancelButton } from "./cancel";
+import { ChangeRequest, PendingChanges } from "./change-request";
 import { Details } from "./details";
 import { MoveButton } from "./move";
 import { stageOf } from "./stage";
@@ -48,13 +50,15 @@ function Payment({ booking, expanded, bills }: Props) {
   return (
     <section class="card stack">
       <h2>{t("Price and payment")}</h2>
-      {!isOver && <PriceLines lines={lines} total={total} currency={currency} />}
+      {!isOver && <PriceLines zone={providers[0]?.zone} lines={lines} total={total} currency={currency} />}
       {fee > 0 && (
         <dl>
           <Amount label={t("Fees for cancelling or changing")} amount={money(fee, currency)} />
         </dl>
       )}
-      {first.length > 0 ? (
+      {booking.pay_later && stageOf(booking) === "requested" ? (
+        <p>{booking.deposit_minor ? payAfterApprovalText(booking.deposit_minor, currency) : t("Nothing is due.")}</p>
+      ) : first.length > 0 ? (
         <PayBills bills={first} required confirms={isHold} names={bills.length > 1 ? names : undefined} />
       ) : isHold ? (
         <ConfirmHold booking={booking} isPaid={isPaid} />
@@ -137,13 +141,26 @@ function BookingPage({ id }: { id: string }) {
           <Status booking={booking} />
           <div class={booking.state === "held" ? "with-side booking-unpaid" : "with-side"}>
             <div class="stack">
+              {stage === "confirmed" && <PendingChanges booking={booking} expanded={expanded} />}
               <Details booking={booking} expanded={expanded} />
+              {booking.series && (
+                <SeriesCard
+                  id={booking.series}
+                  booking={booking}
+                  offers={expanded.offers}
+                  zone={providersOf(booking.items, expanded)[0]?.zone}
+                  urlOf={bookingUrl}
+                />
+              )}
             </div>
             <div class="stack">
               <Loaded query={bills}>
                 {all => (
                   <>
-                    {stage !== "waiting" && <Payment booking={booking} expanded={expanded} bills={all} />}
+                    {booking.replaces && <ChangeRequest request={booking} id={booking.replaces} />}
+                    {stage !== "waiting" && !booking.replaces && (
+                      <Payment booking={booking} expanded={expanded} bills={all} />
+                    )}
                     <Actions booking={booking} expanded={expanded} bills={all} />
                   </>
                 )}

@@ -31,8 +31,18 @@ function Place({ provider, booking }: { provider: Provider; booking: Reservation
 
 export function Details({ booking, expanded }: { booking: Reservation; expanded: Expanded }) {
   const { items, stages, withdrawn = [], contact, note } = booking;
+  const unitsOf = ({ offer, from = "", to = "" }: Item) =>
+    booking.assignments
+      ?.filter(one => one.offer === offer && (one.from ?? "") < to && from < (one.to ?? ""))
+      .flatMap(one => one.units)
+      .join(", ");
   const summary = (item: Item) => (
-    <ItemSummary item={item} offer={expanded.offers?.[item.offer]} provider={providerOf(item, expanded)} />
+    <ItemSummary
+      item={item}
+      unit={unitsOf(item)}
+      offer={expanded.offers?.[item.offer]}
+      provider={providerOf(item, expanded)}
+    />
   );
   return (
     <>
@@ -55,6 +65,16 @@ export function Details({ booking, expanded }: { booking: Reservation; expanded:
             <h3>{t("Booked for {name}", { name: contact.name })}</h3>
             <p class="muted user-text">{dotted(contact.email, contact.telephone)}</p>
           </div>
+        )}
+        {contact?.venue && (
+          <p class="user-text">
+            {t("Venue")}: {contact.venue}
+          </p>
+        )}
+        {contact?.start_time && (
+          <p>
+            {t("Start time")}: {contact.start_time}
+          </p>
         )}
         {note && <p class="user-text">“{note}”</p>}
       </section>

@@ -1,21 +1,37 @@
 // Changing a booking's dates, guests or extras, with the new price in sight.
-import { ask, isRefusal, write } from "@/api/client";
+import { useState } from "preact/hooks";
+import { isRefusal, write } from "@/api/client";
 import { useQuery } from "@/api/query";
 import type { Reservation, Schemas } from "@/api/types";
+import { useNavigate } from "@/lib/address";
+import { addMinutes } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
-import { useStored } from "@/lib/storage";
+import { storage, useStored } from "@/lib/storage";
+import { TableTimes } from "@/restaurant/table/times";
 import { ErrorMessage, Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { Loaded } from "@/ui/page";
 import { toast } from "@/ui/toast";
 import type { Bill } from "../payment/bills";
 import { PayBill } from "../payment/pay";
+import { EventDays } from "../shared/free-days";
 import { ExtraFields, ItemFields } from "../shared/item-fields";
-import { providerOf, providersOf, type Expanded, type Item } from "../shared/items";
+import {
+  dotted,
+  minutesBetween,
+  partyText,
+  providerOf,
+  providersOf,
+  whenText,
+  type Expanded,
+  type Item,
+} from "../shared/items";
 import { Amount } from "../shared/price-lines";
-import { answerOf } from "../shared/quote";
 import { Terms } from "../shared/terms";
+import { bookingUrl } from "../shared/unfinished";
+import { UnitField } from "../times/unit-field";
+import { movableItems, quoteMove, requestFor, type MoveAnswer } from "./move-quote";
 
 interface Props {
   booking: Reservation;
@@ -23,9 +39,13 @@ interface Props {
   bills: Bill[];
 }
 
-// Only staff may send an agreed price. Nights that stay keep theirs anyway.
-const itemsOf = (booking: Reservation): Item[] =>
-  booking.items.map(item => ({ ...item, agreed_price_minor: undefined }));
+const storageName = ({ id }: Reservation) => `move:${id}`;
+
+/** Makes the booking's page open with the move to the dates of an approved request. */
+export function prepareMove(booking: Reservation, request: Reservation) {
+  const kept = movableItems(booking).filter(item => request.items.every(({ offer }) => offer !== item.offer));
+  storage.set(storageName(booking), JSON.stringify([...kept, ...movableItems(request)]));
+}
 
 type Price = Pick<Schemas["ReserveQuoteReply"], "total_minor" | "fee_minor" | "due_minor" | "currency">;
 
@@ -80,33 +100,100 @@ function Refused({ booking, refusal, bills }: Omit<Props, "expanded"> & { refusa
   );
 }
 
+function Outcome({
+  answer,
+  onTime,
+  ...props
+}: Props & { answer: MoveAnswer; onTime: (index: number, from: string) => void }) {
+  const { booking, expanded } = props;
+  const { items, quote, refusal, nearby } = answer;
+  const zone = providersOf(booking.items, expanded)[0]?.zone;
+  if (nearby)
+    return (
+      <>
+        <ErrorMessage error={refusal} />
+        <TableTimes
+          options={nearby.options}
+          chosen={undefined}
+          zone={zone}
+          onChoose={from => onTime(nearby.index, from)}
+        />
+      </>
+    );
+  if (quote && answer.isRequest)
+    return (
+      <p class="notice info" role="status">
+        {t("The new date costs {price} and needs approval. After that, you see any fee for the change and decide.", {
+          price: money(quote.total_minor, quote.currency),
+        })}
+      </p>
+    );
+  const isTable = booking.items.every(item => expanded.offers?.[item.offer]?.kind === "table");
+  return (
+    <>
+      {isTable &&
+        items.map((item, index) => (
+          <strong key={index}>{dotted(partyText(item), whenText(item, "table", zone))}</strong>
+        ))}
+      {quote ? (
+        <NewPrice booking={booking} expanded={expanded} quote={quote} />
+      ) : (
+        <Refused booking={booking} refusal={refusal} bills={props.bills} />
+      )}
+    </>
+  );
+}
+
 function MoveDialog(props: Props & { items: Item[]; setItems: (items: Item[] | null) => void }) {
   const { booking, expanded, items, setItems } = props;
   const { id, version } = booking;
-  const isChanged = JSON.stringify(items) !== JSON.stringify(itemsOf(booking));
+  const navigate = useNavigate();
+  const [unit, setUnit] = useState<string | undefined>(undefined);
+  const isChanged = unit !== undefined || JSON.stringify(items) !== JSON.stringify(movableItems(booking));
   const answer = useQuery(
-    async () => (isChanged ? answerOf(ask("/v1/reservations/{id}/move/quote", { id }, { items })) : null),
-    [id, items, isChanged, props.bills],
+    async () => (isChanged ? quoteMove(booking, expanded, items, unit) : null),
+    [id, items, unit, isChanged, props.bills],
     { keepPrevious: true },
   );
   const quote = answer.data?.quote;
+  const { items: quoted = items, isRequest } = answer.data ?? {};
+  const setTime = (index: number, from: string) =>
+    setItems(
+      items.map((item, at) =>
+        at === index ? { ...item, from, to: addMinutes(from, minutesBetween(item.from ?? "", item.to ?? "")) } : item,
+      ),
+    );
+  const request = async () => {
+    const details = { contact: booking.contact, expected_total_minor: quote?.total_minor };
+    const made = await write("post", "/v1/reservations", {}, { ...requestFor(booking, quoted), ...details });
+    setItems(null);
+    navigate(bookingUrl(made.id));
+  };
   const move = async () => {
     const expected = { expected_total_minor: quote?.total_minor, expected_fee_minor: quote?.fee_minor };
-    await write("post", "/v1/reservations/{id}/move", { id }, { items, version, ...expected });
+    await write("post", "/v1/reservations/{id}/move", { id }, { items: quoted, unit, version, ...expected });
     setItems(null);
     toast(t("Your booking has been changed."));
   };
   return (
     <Dialog title={t("Change booking")} onClose={() => setItems(null)}>
-      <Form onSubmit={move} submit={t("Confirm the change")} disabled={!quote || answer.loading}>
+      <Form
+        onSubmit={isRequest ? request : move}
+        submit={isRequest ? t("Request this date") : t("Confirm the change")}
+        disabled={!quote || answer.loading}
+      >
+        <EventDays items={items} expanded={expanded} onChange={setItems} />
         {items.map((item, index) => {
           const offer = expanded.offers?.[item.offer];
           const onChange = (next: Item) => setItems(items.with(index, next));
           return (
             offer && (
               <fieldset key={index}>
-                <legend>{offer.name}</legend>
+                <legend>{offer.kind === "table" ? providerOf(item, expanded)?.name : offer.name}</legend>
                 <ItemFields item={item} offer={offer} zone={providerOf(item, expanded)?.zone} onChange={onChange} />
+                {items.length === 1 && (item.quantity ?? 1) === 1 && (
+                  <UnitField booking={booking} offer={offer} value={unit} onChange={setUnit} />
+                )}
                 <ExtraFields item={item} offer={offer} onChange={onChange} />
                 {items.length > 1 && (
                   <button type="button" class="quiet small" onClick={() => setItems(items.toSpliced(index, 1))}>
@@ -120,8 +207,7 @@ function MoveDialog(props: Props & { items: Item[]; setItems: (items: Item[] | n
         <Loaded query={answer}>
           {data => {
             if (!data) return <p class="muted">{t("You will see the new price before you confirm.")}</p>;
-            if (data.quote) return <NewPrice booking={booking} expanded={expanded} quote={data.quote} />;
-            return <Refused booking={booking} refusal={data.refusal} bills={props.bills} />;
+            return <Outcome {...props} answer={data} onTime={setTime} />;
           }}
         </Loaded>
       </Form>
@@ -131,10 +217,10 @@ function MoveDialog(props: Props & { items: Item[]; setItems: (items: Item[] | n
 
 export function MoveButton(props: Props) {
   // It is stored so that the dialog is open again after a card payment.
-  const [items, setItems] = useStored<Item[] | null>(`move:${props.booking.id}`, null);
+  const [items, setItems] = useStored<Item[] | null>(storageName(props.booking), null);
   return (
     <>
-      <button onClick={() => setItems(itemsOf(props.booking))}>{t("Change booking")}</button>
+      <button onClick={() => setItems(movableItems(props.booking))}>{t("Change booking")}</button>
       {items && <MoveDialog {...props} items={items} setItems={setItems} />}
     </>
   );

@@ -12,6 +12,9 @@ import { stageOf } from "./stage";
 const EXTEND_BELOW_S = 300;
 
 export function titleOf(booking: Reservation): string {
+  if (stageOf(booking) === "held" && (booking.pay_later || booking.replaces))
+    return t("Your request has been approved");
+  if (stageOf(booking) === "released" && booking.replaces) return t("This request is closed");
   const wasWaiting = booking.history.some(({ stage }) => stage === "waiting");
   return {
     held: wasWaiting ? t("A place has become free") : t("We are holding your booking"),
@@ -67,6 +70,7 @@ export function Status({ booking }: { booking: Reservation }) {
         {t("When a place becomes free, we hold it for you and send you an e-mail.")}
       </p>
     );
+  if (booking.replaces) return null;
   if (stage === "expired" || stage === "declined" || stage === "released")
     return <p class="notice">{t("Nothing is booked. Anything that you have paid for it is returned to you.")}</p>;
   return null;

@@ -3,22 +3,26 @@ import { useProvider } from "@/api/provider";
 import type { Schemas } from "@/api/types";
 import { addDays, addMinutes, formatAs, formatClock, formatShortDay, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
+import { WEEKDAYS } from "@/lib/weekly";
 import { Telephone } from "../shared/item-summary";
 import { Amount } from "../shared/price-lines";
 
-const WEEKDAYS = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"] as const;
 const A_MONDAY = "2024-01-01";
 
 function hoursText(periods: { from_minute?: number; to_minute?: number }[]): string {
   const clock = (minute: number) => formatClock(addMinutes(A_MONDAY, minute));
-  const texts = periods.flatMap(({ from_minute, to_minute }) =>
-    from_minute === undefined || to_minute === undefined ? [] : `${clock(from_minute)} – ${clock(to_minute)}`,
-  );
+  const texts = periods
+    .toSorted((a, b) => (a.from_minute ?? 0) - (b.from_minute ?? 0))
+    .flatMap(({ from_minute, to_minute }) =>
+      from_minute === undefined || to_minute === undefined ? [] : `${clock(from_minute)} – ${clock(to_minute)}`,
+    );
   return texts.join("\n") || t("Closed");
 }
 
 function Hours({ opening: { times = [], exceptions = [] }, zone }: { opening: Schemas["Opening"]; zone?: string }) {
-  const coming = exceptions.filter(({ first_day, last_day = first_day }) => last_day >= today(zone));
+  const coming = exceptions
+    .filter(({ first_day, last_day = first_day }) => last_day >= today(zone))
+    .sort((a, b) => a.first_day.localeCompare(b.first_day) || (a.from_minute ?? 0) - (b.from_minute ?? 0));
   if (times.length === 0 && coming.length === 0) return null;
   return (
     <>

@@ -14,7 +14,7 @@ import { BasketBar } from "./basket-bar";
 import "./business.css";
 import { Gallery } from "./gallery";
 import { Stays } from "./stays";
-import { Times } from "./times";
+import { Times } from "../times/times";
 import { Undated } from "./undated";
 
 const BOOKED_HERE: Offer["kind"][] = ["room", "sport", "hall", "band", "slot", "seat", "other"];

@@ -42,7 +42,7 @@ export interface Price {
   cancellation?: Schemas["ReserveCancelPeriod"][];
 }
 
-function paymentText({ mode, deposit_minor: deposit = 0, total_minor: total, currency }: Price): string {
+export function paymentText({ mode, deposit_minor: deposit = 0, total_minor: total, currency }: Price): string {
   if (deposit === 0) return mode !== "hold" && total > 0 ? t("No prepayment") : "";
   return deposit < total ? t("Deposit of {amount}", { amount: money(deposit, currency) }) : t("Pay when you book");
 }

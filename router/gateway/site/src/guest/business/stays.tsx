@@ -4,12 +4,14 @@ import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer, Schemas } from "@/api/types";
 import { useQueryString } from "@/lib/address";
-import { today } from "@/lib/dates";
+import { addDays, daysBetween, formatDay, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { useDraft } from "@/ui/fields";
 import { Loaded } from "@/ui/page";
+import { toast } from "@/ui/toast";
 import type { Basket } from "../shared/basket";
-import { countedName, dotted, partyText, whenText, type Item } from "../shared/items";
+import { FreeDays } from "../shared/free-days";
+import { countedName, dotted, firstDayOf, partyText, postpone, whenText, type Item } from "../shared/items";
 import { partyOf, wishOf, wishQuery, type Wish } from "../shared/wish";
 import { DateFields, PartyFields } from "../shared/wish-fields";
 import { OfferCard, QuotedRate, Rate } from "./offer-card";
@@ -62,6 +64,30 @@ function Rates({ offer, results, basket }: { offer: Offer; results: Schemas["Ava
   );
 }
 
+/** What the guest has selected elsewhere for the same day, such as the hall for this band, moves along. */
+function Month({ offers, wish, basket }: { offers: Offer[]; wish: Wish; basket: Basket }) {
+  const { zone } = useProvider();
+  const [, change] = useQueryString();
+  const selected = basket.items.filter(item => firstDayOf(item, zone) === wish.from);
+  const along = selected.some(item => offers.every(({ id }) => id !== item.offer)) ? selected : [];
+  const choose = (from: string) => {
+    const days = daysBetween(wish.from, from);
+    change({ from, to: addDays(wish.to, days) });
+    if (along.length === 0 || days === 0) return;
+    basket.set(basket.items.map(item => (along.includes(item) ? postpone(item, days, zone) : item)));
+    toast(t("Your selection is now for {day}.", { day: formatDay(from) }));
+  };
+  return (
+    <FreeDays
+      day={wish.from}
+      allOf={along}
+      oneOf={offers.map(offer => wantedItem(offer, wish))}
+      zone={zone}
+      onChoose={choose}
+    />
+  );
+}
+
 export function Stays({ offers, basket }: { offers: Offer[]; basket: Basket }) {
   const { id: provider, zone = "UTC" } = useProvider();
   const [query] = useQueryString();
@@ -78,6 +104,7 @@ export function Stays({ offers, basket }: { offers: Offer[]; basket: Basket }) {
   return (
     <section class="stack">
       <h2>{nights ? t("Choose your room") : t("Choose a day")}</h2>
+      {!nights && <Month offers={offers} wish={wish} basket={basket} />}
       <WishForm key={JSON.stringify(wish)} wish={wish} nights={nights} />
       <p class="muted" role="status">
         {t("Total prices for {dates}", {

@@ -13,12 +13,13 @@ import { ErrorMessage, useAction } from "@/ui/action";
 import { TextField } from "@/ui/fields";
 import { Empty, Loaded, Page } from "@/ui/page";
 import { useBasket, type Basket } from "../shared/basket";
-import { providersOf, type Expanded, type Item } from "../shared/items";
+import { isForEvents, providersOf, type Expanded, type Item } from "../shared/items";
 import { answerOf, quoteItems, type Quote } from "../shared/quote";
 import { bookingUrl, rememberCheckout, Unfinished } from "../shared/unfinished";
 import { BasketItems } from "./basket-items";
 import "./checkout.css";
 import { ContactFields, useContact } from "./contact";
+import { useEventDetails } from "./event";
 import { dependsOnDay, FirstFree } from "./first-free";
 import { AccountLinks, PromotionCode, Summary } from "./summary";
 
@@ -56,23 +57,33 @@ function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded
   const items = prepaidFirst(basket.items, expanded);
   const promotion_code = query.code;
   const mode = query.wait ? "waitlist" : "book";
+  const unit = query.wait ? undefined : basket.unit;
+  const eventDetails = useEventDetails(items, expanded);
+  const pay_later = items.some(item => isForEvents(expanded.offers?.[item.offer])) || undefined;
   const answer = useQuery(
-    () => answerOf(quoteItems(items, { mode, promotion_code }, { guestKey })),
-    [items, mode, promotion_code, login],
+    () => answerOf(quoteItems(items, { mode, promotion_code, unit, pay_later }, { guestKey })),
+    [items, mode, promotion_code, unit, pay_later, login],
     { keepPrevious: true },
   );
   const { quote, refusal } = answer.data ?? {};
   const { busy, error, run } = useAction();
 
-  async function book({ mode, total_minor }: Quote) {
+  async function book({ mode, pay_later, total_minor }: Quote) {
     if (guestKey) rememberCheckout(guestKey);
     // The price of a place from the waiting list is set when it becomes free.
     const expected_total_minor = mode === "waitlist" ? undefined : total_minor;
-    const body = { mode, items, promotion_code, expected_total_minor, note: note.trim() || undefined };
-    const { id } = await write("post", "/v1/reservations", {}, { ...body, contact: form.contact }, { guestKey });
+    const body = { mode, items, unit, pay_later, promotion_code, expected_total_minor, note: note.trim() || undefined };
+    const { id } = await write(
+      "post",
+      "/v1/reservations",
+      {},
+      { ...body, contact: { ...form.contact, ...eventDetails.contact } },
+      { guestKey },
+    );
     navigate(bookingUrl(id, guestKey), true);
     basket.set([]);
     setNote("");
+    eventDetails.clear();
   }
   const submit = (event: Event) => {
     event.preventDefault();
@@ -88,6 +99,7 @@ function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded
             <h2>{t("Your details")}</h2>
             {!login && <AccountLinks optional />}
             <ContactFields form={form} />
+            {eventDetails.fields}
             <TextField label={t("Requests (optional)")} rows={2} maxLength={250} value={note} onChange={setNote} />
           </section>
         )}

@@ -1,6 +1,6 @@
 // Finds the first day from which a whole basket can be booked. The server judges each day.
 import { useEffect } from "preact/hooks";
-import { isRefusal, read } from "@/api/client";
+import { isRefusal } from "@/api/client";
 import { useAction, ErrorMessage } from "@/ui/action";
 import { useQueryString } from "@/lib/address";
 import { formatDay } from "@/lib/dates";
@@ -8,6 +8,7 @@ import { t } from "@/lib/i18n";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import type { Basket } from "../shared/basket";
+import { readPostponements } from "../shared/free-days";
 import { firstDayOf, postpone, providerOf, type Expanded, type Item } from "../shared/items";
 import { answerOf, quoteItems } from "../shared/quote";
 
@@ -18,19 +19,10 @@ const QUOTES_MAX = 10; // a day that is free for each item alone may still have 
 export const dependsOnDay = (refusal: unknown) =>
   isRefusal(refusal, "SOLD_OUT", "DAY_CLOSED", "NO_ARRIVAL", "SHUT", "SHORT_NOTICE", "PAST");
 
-/** By how many days an item can be postponed. Items that are alike need their units together. */
-async function readPostponements({ offer, from, to }: Item, items: Item[]): Promise<number[]> {
-  const quantity = items
-    .filter(other => other.offer === offer && other.from === from && other.to === to)
-    .reduce((sum, other) => sum + (other.quantity ?? 1), 0);
-  const found = await read("/v1/free", { offers: [offer], from, to, quantity, within_days: SEARCH_DAYS });
-  return found.postponements ?? [];
-}
-
 /** One request for each item, because their lengths and shards differ, and normally one quote. */
 async function findFirstFree(items: Item[], zoneOf: (item: Item) => string | undefined): Promise<Item[]> {
   const dated = items.filter(item => firstDayOf(item, zoneOf(item)));
-  const [own = [], ...others] = await Promise.all(dated.map(item => readPostponements(item, items)));
+  const [own = [], ...others] = await Promise.all(dated.map(item => readPostponements(item, items, SEARCH_DAYS)));
   const common = own.filter(days => others.every(theirs => theirs.includes(days)));
   for (const days of common.slice(0, QUOTES_MAX)) {
     const tried = items.map(item => postpone(item, days, zoneOf(item)));

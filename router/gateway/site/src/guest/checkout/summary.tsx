@@ -8,7 +8,7 @@ import { useQueryString } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { TextField } from "@/ui/fields";
-import { payLaterText } from "../payment/bills";
+import { payAfterApprovalText, payLaterText } from "../payment/bills";
 import { PriceLines } from "../shared/price-lines";
 import type { Quote } from "../shared/quote";
 import { Terms } from "../shared/terms";
@@ -26,8 +26,16 @@ export function Summary({ quote, providers }: { quote: Quote; providers: Provide
     );
   return (
     <>
-      <PriceLines lines={quote.lines} total={total} tax={quote.tax_minor} currency={currency} />
-      {prepay > 0 ? (
+      <PriceLines
+        zone={providers[0]?.zone}
+        lines={quote.lines}
+        total={total}
+        tax={quote.tax_minor}
+        currency={currency}
+      />
+      {quote.pay_later && (quote.deposit_minor || prepay) ? (
+        <p class="notice info">{payAfterApprovalText(quote.deposit_minor || prepay, currency)}</p>
+      ) : prepay > 0 ? (
         <p class="notice info">
           {t("You pay {amount} in the next step. We hold your booking meanwhile.", { amount: money(prepay, currency) })}
         </p>

@@ -4,6 +4,7 @@ import { read } from "@/api/client";
 import { useQuery, type Query } from "@/api/query";
 import type { Provider, Schemas } from "@/api/types";
 import { t } from "@/lib/i18n";
+import { money } from "@/lib/money";
 
 export type Payment = Schemas["Payment"];
 export type Bill = Omit<Schemas["Bill"], "payments"> & { payments: Payment[] };
@@ -14,6 +15,11 @@ export const payLaterText = (providers: Provider[]) =>
   providers.every(({ kind }) => kind === "hotel")
     ? t("You can pay at the hotel.")
     : t("You can pay the business directly.");
+
+export const payAfterApprovalText = (deposit: number, currency: string) =>
+  t("You pay nothing now. Once your request is approved, you confirm it by paying {amount}.", {
+    amount: money(deposit, currency),
+  });
 
 export async function readBills(about: string): Promise<Bill[]> {
   const whole = await read("/v1/bills/{about}", { about });

@@ -14,6 +14,7 @@ import { countedName, dotted, nightsText, partyText, whenText } from "../shared/
 import { TermsLine } from "../shared/terms";
 import { wholeNumber, wishQuery } from "../shared/wish";
 import { searchParams, type Criteria } from "./criteria";
+import { Hourly, useHourly } from "./hourly";
 
 type Result = Schemas["AvailResult"] & { business?: Provider; offer?: Offer };
 
@@ -116,6 +117,7 @@ export function Results({ criteria }: { criteria: Criteria }) {
     },
     [params],
   );
+  const hourly = useHourly(criteria);
   const currency = filter.currency ?? pages.data?.[0]?.option.currency;
   return (
     <section class="stack">
@@ -142,10 +144,14 @@ export function Results({ criteria }: { criteria: Criteria }) {
       <PagedList
         pages={pages}
         empty={
-          <>
-            <p>{t("Nothing is free for this search. Try other dates, or join a business's waiting list.")}</p>
-            <a href="/">{t("See all businesses")}</a>
-          </>
+          hourly.data?.length ? (
+            t("Nothing is on sale for the whole day, but you can book by the hour.")
+          ) : (
+            <>
+              <p>{t("Nothing is free for this search. Try other dates, or join a business's waiting list.")}</p>
+              <a href="/">{t("See all businesses")}</a>
+            </>
+          )
         }
       >
         {results =>
@@ -161,6 +167,7 @@ export function Results({ criteria }: { criteria: Criteria }) {
             ))
         }
       </PagedList>
+      <Hourly pages={hourly} day={criteria.from} />
     </section>
   );
 }

@@ -4,7 +4,7 @@ import { addMinutes, clockOf, dayOf, daysBetween, isDay, timeAt } from "@/lib/da
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Checkbox, NumberField, SelectField } from "@/ui/fields";
-import { isTime, lengthText, minutesBetween, postpone, stepOf, type Item } from "./items";
+import { hasSessions, isTime, lengthText, minutesBetween, postpone, stepOf, type Item } from "./items";
 import { partyOf } from "./wish";
 import { CountField, DateFields, DayField, PartyFields } from "./wish-fields";
 
@@ -15,8 +15,16 @@ interface Props {
   onChange: (item: Item) => void;
 }
 
-export function LengthField(props: { step: number; value: number; onChange: (minutes: number) => void }) {
-  const lengths = Array.from({ length: Math.floor(720 / props.step) }, (_, index) => (index + 1) * props.step);
+export function LengthField(props: {
+  step: number;
+  policy?: Offer["policy"];
+  value: number;
+  onChange: (minutes: number) => void;
+}) {
+  const { least_buckets: least = 1, max_stay: most = Math.max(least, 720 / props.step) } = props.policy ?? {};
+  const lengths = Array.from({ length: most - least + 1 }, (_, index) => (least + index) * props.step).filter(
+    minutes => minutes <= 1440,
+  );
   if (!lengths.includes(props.value)) lengths.push(props.value);
   return (
     <SelectField
@@ -48,12 +56,14 @@ function TimeFields({ item, offer, zone, onChange, from, to }: Props & { from: s
         options={clocks.map(one => [one, one] as const)}
         onChange={next => change(timeAt(day, next, zone), minutes)}
       />
-      {offer.kind !== "table" && <LengthField step={step} value={minutes} onChange={next => change(from, next)} />}
+      {offer.kind !== "table" && (
+        <LengthField step={step} policy={offer.policy} value={minutes} onChange={next => change(from, next)} />
+      )}
     </>
   );
 }
 
-export function ItemFields(props: Props) {
+export function ItemFields(props: Props & { withoutGuests?: boolean }) {
   const { item, offer, onChange } = props;
   const { from, to, children = [] } = item;
   const isRoom = offer.kind === "room";
@@ -66,7 +76,7 @@ export function ItemFields(props: Props) {
       {isTime(from) && to && <TimeFields {...props} from={from} to={to} />}
       {offer.capacity > 1 && offer.kind !== "table" && (
         <CountField
-          label={isRoom ? t("Rooms") : t("Quantity")}
+          label={isRoom ? t("Rooms") : hasSessions(offer) ? t("Places") : t("Quantity")}
           value={item.quantity ?? 1}
           max={Math.min(offer.capacity, 30)}
           onChange={quantity => onChange({ ...item, quantity })}
@@ -75,7 +85,8 @@ export function ItemFields(props: Props) {
       {isRoom || offer.occupancy ? (
         <PartyFields value={{ adults, children }} onChange={party => onChange({ ...item, ...partyOf(party) })} />
       ) : (
-        offer.people !== undefined && (
+        !props.withoutGuests &&
+        (offer.people ?? item.people) !== undefined && (
           <NumberField
             label={t("Guests")}
             min={1}

@@ -1,17 +1,27 @@
 import type { Offer, Provider } from "@/api/types";
 import { Photo } from "@/ui/page";
-import { countedName, dotted, partyText, whenText, type Item } from "./items";
+import { countedName, dotted, partyText, unitText, whenText, type Item } from "./items";
 import "./shared.css";
 
 /** What, where, when and for whom, beside a picture. */
-export function ItemSummary({ item, offer, provider }: { item: Item; offer?: Offer; provider?: Provider }) {
+export function ItemSummary({
+  item,
+  offer,
+  provider,
+  unit,
+}: {
+  item: Item;
+  unit?: string;
+  offer?: Offer;
+  provider?: Provider;
+}) {
   const photo = offer?.photos?.[0] ?? provider?.photos?.[0];
   const plan = offer?.rate_plans?.find(({ code }) => code === item.rate_plan);
   return (
     <div class="guest-item">
       {photo && <Photo photo={photo} />}
       <div>
-        <h3>{dotted(countedName(offer?.name ?? "", item.quantity), plan?.name)}</h3>
+        <h3>{dotted(countedName(offer?.name ?? "", item.quantity), unit && unitText(unit, offer), plan?.name)}</h3>
         {offer?.bucket_kind !== "pool" && <p>{whenText(item, offer?.kind, provider?.zone)}</p>}
         <p class="muted">{dotted(provider?.name, partyText(item))}</p>
       </div>

@@ -6,6 +6,7 @@ import {
   clockOf,
   dayOf,
   daysBetween,
+  formatAs,
   formatClock,
   formatDay,
   formatShortDay,
@@ -57,12 +58,27 @@ export const lengthText = (minutes: number) =>
     ? t("{count, plural, one {# hour} other {# hours}}", { count: minutes / 60 })
     : t("{count} minutes", { count: minutes });
 
+/** "Saturday, 00:15" is easily taken for Saturday night. Empty for any time but the small hours. */
+export function nightText(time: string, zone?: string): string {
+  if (clockOf(time, zone) >= "05:00") return "";
+  const weekday = (days: number) => formatAs(addDays(dayOf(time, zone), days), { weekday: "long" });
+  return t("The night from {evening} to {morning}", { evening: weekday(-1), morning: weekday(0) });
+}
+
+/** A court that is called "2" or "B" reads "Court 2". Any other name speaks for itself. */
+export const unitText = (name: string, offer: Offer | undefined) =>
+  offer?.kind === "sport" && /^[A-Z]?\d*$/.test(name) ? t("Court {name}", { name }) : name;
+
+export const hasSessions = (offer: Pick<Offer, "use">) => Boolean(offer.use?.sessions?.length);
+
+export const isForEvents = (offer: Offer | undefined) => offer?.kind === "hall" || offer?.kind === "band";
+
 export function whenText({ from, to }: Item, kind: Offer["kind"] | undefined, zone?: string): string {
   if (from === undefined || to === undefined) return "";
   if (isTime(from)) {
     const start = `${formatDay(from, zone)}, ${formatClock(from, zone)}`;
     if (minutesBetween(from, to) >= 1440) return `${start} – ${formatDay(to, zone)}, ${formatClock(to, zone)}`;
-    return `${start} – ${formatClock(to, zone)}`;
+    return dotted(`${start} – ${formatClock(to, zone)}`, kind === "table" && nightText(from, zone));
   }
   if (!isDay(from)) return t("Number {number}", { number: +to - +from > 1 ? `${from}–${+to - 1}` : from });
   const days = daysBetween(from, to);

@@ -1,8 +1,8 @@
 import type { Schemas } from "@/api/types";
-import { formatShortDay, isDay } from "@/lib/dates";
+import { dayOf, formatClock, formatShortDay, isDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
-import { countedName } from "./items";
+import { countedName, isTime } from "./items";
 import "./shared.css";
 
 export const Amount = ({ label, amount, total }: { label: string; amount: string; total?: boolean }) => (
@@ -14,11 +14,17 @@ export const Amount = ({ label, amount, total }: { label: string; amount: string
 
 type Line = Schemas["ReserveLine"];
 
-/** Nights at different prices are separate lines, which need their dates to be told apart. */
-function labelOf(line: Line, all: Line[]): string {
+/** Nights or hours at different prices are separate lines, which need their dates to be told apart. */
+function labelOf(line: Line, all: Line[], zone?: string): string {
+  if (line.party_minor && line.party_minor === line.unit_price_minor) return t("Deposit for your party");
   const name = countedName(line.name, line.quantity);
   if (line.included) return t("{name} (included)", { name });
   const isSplit = all.some(other => other.name === line.name && other.from !== line.from);
+  if (isSplit && isTime(line.from) && line.to) {
+    const day = dayOf(line.from, zone);
+    const isOneDay = all.every(other => !isTime(other.from) || dayOf(other.from, zone) === day);
+    return `${name}, ${isOneDay ? "" : `${formatShortDay(day)}, `}${formatClock(line.from, zone)} – ${formatClock(line.to, zone)}`;
+  }
   return isSplit && isDay(line.from) && line.to
     ? `${name}, ${formatShortDay(line.from)} – ${formatShortDay(line.to)}`
     : name;
@@ -32,13 +38,21 @@ function joinDiscounts(lines: Line[]): Line[] {
   return [...lines.filter(line => line.kind !== "discount"), ...joined];
 }
 
-export function PriceLines(props: { lines: Line[]; total: number; tax?: number; currency: string }) {
+export function PriceLines(props: {
+  lines: Line[];
+  total: number;
+  tax?: number;
+  zone: string | undefined;
+  currency: string;
+}) {
   const { total, tax = 0, currency } = props;
-  const lines = joinDiscounts(props.lines.filter(line => !line.voided_at));
+  // A party's deposit is on the first slot of its table, and the other slots cost nothing.
+  const hasDeposit = props.lines.some(line => line.party_minor);
+  const lines = joinDiscounts(props.lines.filter(line => !line.voided_at && !(hasDeposit && line.amount_minor === 0)));
   return (
     <dl class="stack tight">
       {lines.map((line, index) => (
-        <Amount key={index} label={labelOf(line, lines)} amount={money(line.amount_minor, currency)} />
+        <Amount key={index} label={labelOf(line, lines, props.zone)} amount={money(line.amount_minor, currency)} />
       ))}
       <Amount total label={t("Total")} amount={money(total, currency)} />
       {tax > 0 && <Amount label={t("Including VAT")} amount={money(tax, currency)} />}

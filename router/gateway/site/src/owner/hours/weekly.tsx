@@ -1,7 +1,8 @@
 // The weekly opening hours.
+import { useState } from "preact/hooks";
 import type { Schemas } from "@/api/types";
 import { TextField } from "@/ui/fields";
-import { WeekdaysField, type Weekday } from "../parts/fields";
+import { weekdays, WeekdaysField, type Weekday } from "../parts/fields";
 import { Rows } from "../parts/section";
 
 const DAY_MINUTES = 1440;
@@ -23,12 +24,12 @@ export function minutesOf({ opens, closes }: Period): Schemas["OpeningPeriod"] {
   return { from_minute, to_minute: to > from_minute ? to : to + DAY_MINUTES };
 }
 
+const firstWeekday = ({ days = weekdays }: { days?: Weekday[] }) => weekdays.findIndex(day => days.includes(day));
+
 export const periodsOf = (opening: Schemas["Opening"] | undefined): Period[] =>
-  (opening?.times ?? []).map(time => ({
-    days: time.days,
-    opens: clockText(time.from_minute),
-    closes: clockText(time.to_minute),
-  }));
+  (opening?.times ?? [])
+    .toSorted((a, b) => firstWeekday(a) - firstWeekday(b) || a.from_minute - b.from_minute)
+    .map(time => ({ days: time.days, opens: clockText(time.from_minute), closes: clockText(time.to_minute) }));
 
 export const timesOf = (periods: Period[]) => periods.map(period => ({ days: period.days, ...minutesOf(period) }));
 
@@ -51,6 +52,32 @@ export function WeeklyHours({ value = [], onChange }: { value?: Period[]; onChan
           </>
         )}
       </Rows>
+    </>
+  );
+}
+
+interface RangeProps {
+  value: Partial<Schemas["OpeningPeriod"]> | undefined;
+  required?: boolean;
+  /** Undefined unless both times are given. */
+  onChange: (range: Schemas["OpeningPeriod"] | undefined) => void;
+}
+
+/** Two times of day, of which either both or none are entered. */
+export function ClockRange({ value: { from_minute, to_minute } = {}, required, onChange }: RangeProps) {
+  const isSet = (from_minute ?? to_minute) !== undefined;
+  const [typed, setTyped] = useState(
+    isSet ? { opens: clockText(from_minute ?? 0), closes: clockText(to_minute ?? 0) } : { opens: "", closes: "" },
+  );
+  const change = (next: Period) => {
+    setTyped(next);
+    onChange(next.opens && next.closes ? minutesOf(next) : undefined);
+  };
+  const shared = { type: "time", required: required || Boolean(typed.opens || typed.closes) } as const;
+  return (
+    <>
+      <TextField label="Start time" {...shared} value={typed.opens} onChange={opens => change({ ...typed, opens })} />
+      <TextField label="End time" {...shared} value={typed.closes} onChange={closes => change({ ...typed, closes })} />
     </>
   );
 }

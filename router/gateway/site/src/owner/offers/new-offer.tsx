@@ -2,13 +2,15 @@
 import { useRef } from "preact/hooks";
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
-import type { Offer, Provider } from "@/api/types";
+import type { Offer, Provider, Schemas } from "@/api/types";
 import { Form } from "@/ui/action";
 import { CurrencyField, likelyCurrency } from "@/ui/currency";
-import { Checkbox, MoneyField, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
+import { Checkbox, MoneyField, NumberField, RadioGroup, SelectField, TextField, useDraft } from "@/ui/fields";
 import { VatField } from "../parts/fields";
 import { saveOffer } from "../parts/patch";
 import { capitalised, offerNoun, periodNoun, unitNoun } from "../parts/words";
+import { DayPeriodField, sharingOptions } from "../resources/fields";
+import { sellsOneThing, shareCalendar, type Sharing } from "../resources/sharing";
 import { longRange, unitNames } from "./offers";
 
 type Period = "night" | "slot" | "hour";
@@ -24,8 +26,8 @@ const defaults: Record<Provider["kind"], { kind: Offer["kind"]; period: Period; 
 
 const periods = [
   ["night", "Day"],
-  ["slot", "Half hour, within opening hours"],
-  ["hour", "Hour, at any time of day"],
+  ["slot", "Half hour"],
+  ["hour", "Hour"],
 ] as const;
 
 interface Draft {
@@ -38,19 +40,24 @@ interface Draft {
   capacity?: number;
   units: string;
   approval: boolean;
+  anyTime?: boolean;
+  sharing?: Sharing;
+  after_minutes?: number;
+  day_period?: Schemas["OpeningPeriod"];
 }
 
 interface Props {
-  /** Another offer of the business, from which the currency and the VAT rate are taken. */
-  like?: Offer;
+  /** The other offers of the business. The first gives the currency and the VAT rate. */
+  others: Offer[];
   /** Runs before the offer goes on sale. */
   prepare?: () => Promise<void>;
   onAdded: (id: string) => void;
 }
 
-export function NewOffer({ like, prepare, onAdded }: Props) {
+export function NewOffer({ others, prepare, onAdded }: Props) {
   const provider = useProvider();
   const { kind, ...usual } = defaults[provider.kind];
+  const [like] = others;
   const isTable = kind === "table";
   const { draft, bind } = useDraft<Draft>({
     name: "",
@@ -61,11 +68,19 @@ export function NewOffer({ like, prepare, onAdded }: Props) {
     capacity: 1,
     units: "",
     approval: kind === "band",
+    after_minutes: kind === "hall" ? like?.use?.after_minutes : undefined,
+    day_period: { from_minute: 8 * 60, to_minute: 23 * 60 },
   });
   const currency = like?.currency ?? draft.currency;
   const slot_minutes = draft.period !== "slot" ? undefined : isTable ? 15 : 30;
   const timing = { kind, bucket_kind: draft.period, slot_minutes };
   const created = useRef<string | undefined>(undefined);
+  const calendars = sharingOptions(
+    provider,
+    others.filter(({ id }) => id !== created.current),
+  );
+  const sharing = draft.sharing ?? calendars[0]?.[0] ?? "own";
+  const needsDayPeriod = draft.period === "night" && Boolean(draft.after_minutes);
 
   // It stays paused until it has its rooms. If their names are refused, the next attempt completes the same offer.
   const add = async () => {
@@ -73,8 +88,19 @@ export function NewOffer({ like, prepare, onAdded }: Props) {
     const names = usual.units ? unitNames(draft.units) : [];
     const name = isTable ? `Table for ${people}` : draft.name.trim();
     // A band plays elsewhere, and a table has the rule of last orders.
-    const opening_hours = draft.period === "night" || isTable || kind === "band" ? undefined : true;
-    const values = { name, currency, price_minor, tax_rate, people, policy: { guests: true, approval, opening_hours } };
+    const opening_hours = draft.period === "night" || isTable || kind === "band" ? undefined : !draft.anyTime;
+    const use = draft.after_minutes
+      ? { after_minutes: draft.after_minutes, day_period: needsDayPeriod ? draft.day_period : undefined }
+      : undefined;
+    const values = {
+      name,
+      currency,
+      price_minor,
+      tax_rate,
+      people,
+      use,
+      policy: { guests: true, approval, opening_hours },
+    };
     const range = longRange(draft.period === "night", provider.zone);
     const rest = { provider: provider.id, capacity, sale_days: isTable ? 180 : 730, state: "paused" } as const;
     if (created.current) await saveOffer(created.current, values);
@@ -82,6 +108,7 @@ export function NewOffer({ like, prepare, onAdded }: Props) {
     const id = created.current;
     if (names.length > 0)
       await write("post", "/v1/offers/{offer}/units", { offer: id }, { units: names.map(name => ({ name })) });
+    if (sellsOneThing(provider)) await shareCalendar(provider, id, name, sharing);
     await prepare?.();
     await write("put", "/v1/offers/{id}/state", { id }, { state: "open" });
     onAdded(id);
@@ -113,7 +140,32 @@ export function NewOffer({ like, prepare, onAdded }: Props) {
         )}
         {!like && <CurrencyField {...bind("currency")} />}
         {!isTable && <VatField {...bind("tax_rate")} />}
+        {kind === "hall" && (
+          <NumberField
+            label="Cleaning after (minutes)"
+            hint="Kept free after each booking."
+            max={2880}
+            {...bind("after_minutes")}
+          />
+        )}
       </div>
+      {needsDayPeriod && <DayPeriodField required {...bind("day_period")} />}
+      {sellsOneThing(provider) && calendars.length > 1 && (
+        <RadioGroup
+          label="What does it take?"
+          hint="Offers that take the same thing share one calendar, so it is never booked twice."
+          options={calendars}
+          value={sharing}
+          onChange={bind("sharing").onChange}
+        />
+      )}
+      {!isTable && draft.period !== "night" && (
+        <Checkbox
+          label="Guests can book at any time of day"
+          hint="Also outside your opening hours and on closed days."
+          {...bind("anyTime")}
+        />
+      )}
       {!isTable && <Checkbox label="I approve each booking myself" {...bind("approval")} />}
     </Form>
   );

@@ -5,13 +5,16 @@ import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
 import type { PageProps } from "@/app/routing";
+import { hasSessions } from "@/guest/shared/items";
 import { useQueryString } from "@/lib/address";
 import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { Loaded, NotFound, Tabs } from "@/ui/page";
+import { MemberRules } from "../members/member-rules";
 import { Section } from "../parts/section";
-import { capitalised, unitNoun } from "../parts/words";
+import { capitalised, hasDates, unitNoun } from "../parts/words";
 import { PhotoEditor } from "../photos/photos";
+import { CalendarTab } from "../resources/calendar-tab";
 import { SettingsPage } from "../settings/frame";
 import { Basics } from "./basics";
 import { Extras } from "./extras";
@@ -35,9 +38,11 @@ function tabsOf(offer: Offer): Tab[] {
   const tabs: Tab[] = [
     ["basics", "Basics", Basics],
     ["units", `${capitalised(unitNoun(offer))}s`, Units, offer.kind !== "table" && offer.kind !== "band"],
+    ["calendar", hasSessions(offer) ? "Sessions" : "Shared calendar", CalendarTab, booked && hasDates(offer)],
     ["photos", "Photos", Photos],
     ["prices", "Prices", Prices, booked],
     ["plans", "Rate plans", RatePlans, booked],
+    ["members", "Members' rules", MemberRules, booked && hasDates(offer)],
     ["extras", "Extras", Extras, booked],
     ["terms", "Deposit and cancellation", Terms, booked],
     ["rules", "Booking rules", Rules],
@@ -76,7 +81,14 @@ function Editor({ offer }: { offer: Offer }) {
       <Tabs label="Parts of the offer" tabs={tabs.map(([name, text]) => [urlOf(name), text])} current={urlOf(tab)} />
       {offer.warnings?.map(({ field, message }) => (
         <p key={field} class="notice warning" role="status">
-          {capitalised(message)}
+          {field === "use" ? (
+            <>
+              This offer can be booked at the same time as all your others. To prevent that,{" "}
+              <a href={urlOf("calendar")}>choose what it shares with them</a>
+            </>
+          ) : (
+            capitalised(message)
+          )}
           {field === "policy.opening_hours" && (
             <>
               {" "}

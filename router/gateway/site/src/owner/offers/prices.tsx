@@ -1,8 +1,10 @@
 // Prices that depend on the party or on the season.
 import { staffUrl, useProvider } from "@/api/provider";
 import type { Offer, Schemas } from "@/api/types";
+import { stepOf } from "@/guest/shared/items";
 import { addDays, dayOf } from "@/lib/dates";
 import { Checkbox, MoneyField, NumberField, TextField, useDraft } from "@/ui/fields";
+import { ClockRange } from "../hours/weekly";
 import { WeekdaysField, type Weekday } from "../parts/fields";
 import { pick, saveOffer } from "../parts/patch";
 import { FormSection, Rows } from "../parts/section";
@@ -64,6 +66,8 @@ interface Season {
   days?: Weekday[];
   from?: string;
   to?: string;
+  from_minute?: number;
+  to_minute?: number;
 }
 
 function Seasons({ offer }: { offer: Offer }) {
@@ -75,16 +79,20 @@ function Seasons({ offer }: { offer: Offer }) {
   const bound = (day: string, shift: number) => (day ? startOfDay(offer, addDays(day, shift), zone) : undefined);
   const lastDay = (to: string) =>
     offer.bucket_kind === "night" ? addDays(to, -1) : dayOf(new Date(Date.parse(to) - 1).toISOString(), zone);
+  const isTimed = stepOf(offer) !== undefined;
   const help = (
     <>
-      Standing prices, such as for weekends or the summer. If several match a day, the last one applies. A price set
-      under <a href={staffUrl(provider, "/rates")}>Rates</a> replaces them all.
+      {isTimed
+        ? "Prices for weekdays and times of day. Without times, a price applies all day. A booking pays each part at its own price."
+        : "Standing prices, such as for weekends or the summer."}{" "}
+      If several match, the last one applies. A price set under <a href={staffUrl(provider, "/rates")}>Rates</a>{" "}
+      replaces them all.
     </>
   );
   return (
-    <FormSection title="Weekend and season prices" help={help} onSave={save}>
+    <FormSection title={isTimed ? "Peak and off-peak prices" : "Weekend and season prices"} help={help} onSave={save}>
       <Rows<Season> noun="price" max={64} blank={{}} rows={draft.prices} onChange={bind("prices").onChange}>
-        {({ price_minor, days, from, to }, change) => (
+        {({ price_minor, days, from, to, ...times }, change) => (
           <>
             <MoneyField
               label={`Price per ${periodNoun(offer)}`}
@@ -93,6 +101,9 @@ function Seasons({ offer }: { offer: Offer }) {
               value={price_minor}
               onChange={price_minor => change({ price_minor })}
             />
+            {isTimed && (
+              <ClockRange value={times} onChange={range => change(pick(range, "from_minute", "to_minute"))} />
+            )}
             <DayField
               label="From (optional)"
               day={from && dayOf(from, zone)}
@@ -123,7 +134,7 @@ function DayField({ label, day = "", onChange }: { label: string; day?: string; 
 
 export const Prices = ({ offer }: { offer: Offer }) => (
   <>
-    <Occupancy offer={offer} />
     {hasDates(offer) && <Seasons offer={offer} />}
+    <Occupancy offer={offer} />
   </>
 );

@@ -1,7 +1,8 @@
 import type { Offer, Schemas } from "@/api/types";
 import { money } from "@/lib/money";
 import { Form } from "@/ui/action";
-import { Checkbox, MoneyField, NumberField, TextField, useDraft } from "@/ui/fields";
+import { Checkbox, MoneyField, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
+import { useGroupNames } from "../members/groups";
 import { saveOffer } from "../parts/patch";
 import { periodNoun, unitNoun } from "../parts/words";
 import { ItemList, type EditorProps } from "./item-list";
@@ -9,10 +10,11 @@ import { cancellationOf, orderedTerms, TermsFields } from "./terms-fields";
 
 type RatePlan = Schemas["RatePlan"];
 
-function describe(offer: Offer, { percent, amount_minor, adult_minor, includes = [], terms }: RatePlan): string {
+function describe(offer: Offer, { percent, amount_minor, adult_minor, includes = [], terms, group }: RatePlan): string {
   const signed = (value: number, text: string) => `${value < 0 ? "−" : "+"}${text}`;
   const amount = (minor: number) => signed(minor, money(Math.abs(minor), offer.currency));
   const parts = [
+    group && `only for ${group}`,
     percent && signed(percent, `${Math.abs(percent)}%`),
     amount_minor && `${amount(amount_minor)} per ${periodNoun(offer)}`,
     adult_minor && `${amount(adult_minor)} per adult`,
@@ -30,12 +32,21 @@ function PlanForm({ offer, item, onSave }: EditorProps<RatePlan> & { offer: Offe
   const { name = "", description, includes = [], terms = {} } = draft;
   const nightly = offer.extras?.filter(({ per }) => per.endsWith("night")) ?? [];
   const save = () => onSave({ ...draft, name, description: description || undefined, terms: orderedTerms(terms) });
+  const groups = useGroupNames().data ?? [];
   const period = periodNoun(offer);
   return (
     <Form onSubmit={save} submit="Save rate plan">
       <div class="columns">
         <TextField label="Name" required maxLength={120} placeholder="Bed and breakfast" {...bind("name")} />
         <TextField label="Description" maxLength={500} {...bind("description")} />
+        {groups.length > 0 && (
+          <SelectField
+            label="Who can book it"
+            options={[["", "Everybody"], ...groups.map(name => [name, name] as const)]}
+            value={draft.group}
+            onChange={group => change({ group: group || undefined })}
+          />
+        )}
       </div>
       <h3>Difference from the standard price</h3>
       <div class="owner-fields">

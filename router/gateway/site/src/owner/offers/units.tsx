@@ -4,6 +4,7 @@ import { readAll, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer, Schemas } from "@/api/types";
+import { hasSessions } from "@/guest/shared/items";
 import { addDays } from "@/lib/dates";
 import { ActionButton, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
@@ -87,6 +88,7 @@ export function Units({ offer }: { offer: Offer }) {
     change({ names: "" });
     toast(`${counted(units.length, noun)} added.${unassigned ? ` Bookings without a ${noun}: ${unassigned}.` : ""}`);
   };
+  if (hasSessions(offer) && !offer.units) return <Capacity offer={offer} />;
   const help = offer.units
     ? `Each booking gets one of these ${noun}s. Choose one to rename or remove it.`
     : `Name your ${noun}s to see them in the plan. Add all of them at once: their number becomes the number on sale.`;

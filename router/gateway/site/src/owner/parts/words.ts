@@ -24,7 +24,8 @@ const unitNouns: Partial<Record<Offer["kind"], string>> = {
   sport: "court",
   hall: "hall",
 };
-export const unitNoun = ({ kind }: Pick<Offer, "kind">) => unitNouns[kind] ?? "unit";
+export const unitNoun = ({ kind, use }: Pick<Offer, "kind" | "use">) =>
+  use?.sessions?.length ? "place" : (unitNouns[kind] ?? "unit");
 
 type Timing = Pick<Offer, "kind" | "bucket_kind" | "slot_minutes">;
 

@@ -1,10 +1,12 @@
-import { read, write } from "@/api/client";
+import { useState } from "preact/hooks";
+import { isRefusal, read, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { languages } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
-import { NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
+import { NumberField, RadioGroup, SelectField, TextField, useDraft } from "@/ui/fields";
+import { InputError } from "@/ui/refusals";
 import { ZoneField } from "../parts/fields";
 import { pick, saveProvider } from "../parts/patch";
 import { FormSection } from "../parts/section";
@@ -16,7 +18,24 @@ function About() {
   const provider = useProvider();
   const contact = useContactDraft(provider);
   const { draft, bind } = useDraft(pick(provider, "name", "kind", "zone", "tax_number"));
-  const save = () => saveProvider(provider.id, { ...contact.draft, ...draft, zone: draft.zone ?? "UTC" });
+  const { zone = "UTC" } = draft;
+  const [question, setQuestion] = useState<{ zone: string; keep?: "local_time" | "instant" } | undefined>(undefined);
+  const asked = question?.zone === zone ? question : undefined;
+  const save = async () => {
+    try {
+      await saveProvider(provider.id, {
+        ...contact.draft,
+        ...draft,
+        zone,
+        ...(asked?.keep && { bookings_keep: asked.keep }),
+      });
+      setQuestion(undefined);
+    } catch (error) {
+      if (asked || !isRefusal(error, "ZONE_SHIFTS_BOOKINGS")) throw error;
+      setQuestion({ zone });
+      throw new InputError("Nothing is saved yet. Choose what your coming bookings keep, and save again.");
+    }
+  };
   return (
     <FormSection title="Name and contact" help="Guests see this on your page, in mails and on receipts." onSave={save}>
       <div class="columns">
@@ -26,8 +45,20 @@ function About() {
       <ContactFields bind={contact.bind} />
       <div class="columns">
         <TextField label="VAT number" maxLength={40} {...bind("tax_number")} />
-        <ZoneField hint="Changing it does not move any booking." {...bind("zone")} />
+        <ZoneField {...bind("zone")} />
       </div>
+      {asked && (
+        <RadioGroup<"local_time" | "instant">
+          label="What do your coming bookings keep in the new time zone?"
+          required
+          options={[
+            ["local_time", "Their time on the clock: 18:00 stays 18:00. Choose this if the time zone was wrong."],
+            ["instant", "Their exact moment: they will show another time on the clock."],
+          ]}
+          value={asked.keep}
+          onChange={keep => setQuestion({ zone, keep })}
+        />
+      )}
     </FormSection>
   );
 }

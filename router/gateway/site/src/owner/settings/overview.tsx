@@ -6,6 +6,7 @@ import type { Provider } from "@/api/types";
 import { Badge, Loaded, Table } from "@/ui/page";
 import { readAnyOffer } from "../offers/offers";
 import { CopyField, Section } from "../parts/section";
+import { UnsharedNotice } from "../resources/unshared";
 import { SettingsPage } from "./frame";
 
 async function readChecklist(provider: Provider) {
@@ -41,6 +42,7 @@ export default function Overview() {
   const query = useQuery(() => readChecklist(provider), [provider.id, provider.version], { keepPrevious: true });
   return (
     <SettingsPage title="Settings">
+      <UnsharedNotice />
       <Section
         title="Your page"
         help="Guests book here. Print the address on cards and menus, or link to it."

@@ -97,7 +97,7 @@ export function OffersStep({ onNext }: StepProps) {
           <Section title={title} help={help}>
             {offers.length > 0 && <OfferTable offers={offers} name={offer => offer.name} />}
             {offers.length > 0 && <h3>Add more, or continue below</h3>}
-            <NewOffer key={added} like={offers[0]} prepare={prepare} onAdded={setAdded} />
+            <NewOffer key={added} others={offers} prepare={prepare} onAdded={setAdded} />
           </Section>
           <Continue done={offers.length > 0} onNext={onNext} />
         </>

@@ -1,5 +1,7 @@
+import type { Reservation } from "@/api/types";
 import { formatClock } from "@/lib/dates";
-import { Empty, Table } from "@/ui/page";
+import { money } from "@/lib/money";
+import { Badge, Empty, Table } from "@/ui/page";
 import { tablesText, type Party } from "./service";
 import { NextStep, SeatsBadge, StageBadge } from "./steps";
 
@@ -8,6 +10,13 @@ interface Props {
   zone: string | undefined;
   onOpen: (party: Party) => void;
 }
+
+const Deposit = ({ reservation: { total_minor, due_minor, currency } }: { reservation: Reservation }) => (
+  <Badge tone={due_minor ? "warning" : "success"}>
+    Deposit {money(total_minor, currency)}
+    {due_minor ? `, ${money(due_minor, currency)} unpaid` : ""}
+  </Badge>
+);
 
 export function PartyList({ parties, zone, onOpen }: Props) {
   if (parties.length === 0) return <Empty>No parties to show.</Empty>;
@@ -33,6 +42,7 @@ export function PartyList({ parties, zone, onOpen }: Props) {
                 {party.name}
                 {party.item.people && ` (${party.item.people})`}
               </button>
+              {party.hasDeposit && <Deposit reservation={party.reservation} />}
               {party.reservation.note && <small class="user-text">{party.reservation.note}</small>}
             </td>
             <td>

@@ -15,6 +15,8 @@ export interface Party {
   stage: Stage;
   from: string;
   to: string;
+  /** Its table costs nothing, so its total is the deposit of a large party. */
+  hasDeposit: boolean;
   /** Absent if its tables have no names. */
   assignment?: Schemas["UnitAssignment"];
 }
@@ -35,7 +37,10 @@ export const stageLooks: Partial<Record<Stage, [text: string, tone?: Tone]>> = {
   no_show: ["No-show", "danger"],
 };
 
-function partiesOf(reservation: Reservation, isTable: (offer: string) => boolean): Party[] {
+function partiesOf(reservation: Reservation, tables: Map<string, Offer>): Party[] {
+  const isTable = (offer: string) => tables.has(offer);
+  const isFree = ({ offer, extras }: Party["item"]) =>
+    tables.get(offer)?.price_minor === 0 && !tables.get(offer)?.prices?.length && !extras?.length;
   return reservation.items.flatMap((item, index) => {
     const stage = reservation.stages?.[index] ?? reservation.stage ?? reservation.state;
     const { from = "", to = "" } = item;
@@ -45,7 +50,8 @@ function partiesOf(reservation: Reservation, isTable: (offer: string) => boolean
       ?.filter(one => isTable(one.offer) && Date.parse(one.from ?? "") < Date.parse(to))
       .at(-1);
     const name = reservation.contact?.name || `Guest ${reservation.reference}`;
-    return [{ key: `${reservation.id}/${index}`, reservation, item, name, stage, from, to, assignment }];
+    const hasDeposit = reservation.items.every(isFree) && (reservation.prices_minor[index] ?? 0) > 0;
+    return [{ key: `${reservation.id}/${index}`, reservation, item, name, stage, from, to, hasDeposit, assignment }];
   });
 }
 
@@ -67,11 +73,11 @@ export async function readService(provider: string, day: string): Promise<Servic
   ]);
   // The bookings of an archived size of table are still expected.
   const offers = [...types, ...reservations.flatMap(page => Object.values(page.expanded?.offers ?? {}))];
-  const tables = new Set(offers.filter(offer => offer.kind === "table").map(offer => offer.id));
+  const tables = new Map(offers.filter(offer => offer.kind === "table").map(offer => [offer.id, offer]));
   const ofTables = <Row extends { offer: string }>(rows: Row[]) => rows.filter(row => tables.has(row.offer));
   const parties = reservations
     .flatMap(page => page.reservations)
-    .flatMap(reservation => partiesOf(reservation, offer => tables.has(offer)))
+    .flatMap(reservation => partiesOf(reservation, tables))
     .sort((a, b) => Date.parse(a.from) - Date.parse(b.from) || a.key.localeCompare(b.key));
   const units = ofTables(plan.units).sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
   return { types, parties, covers, units, stays: ofTables(plan.stays), blocks: ofTables(plan.blocks) };

@@ -1,10 +1,10 @@
 // /staff/PROVIDER/tables: the host's page. The day's parties in order of time, beside the timeline by table.
 import { useState } from "preact/hooks";
+import { read } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useQueryString } from "@/lib/address";
 import { addDays, formatDay, isDay, today } from "@/lib/dates";
-import { useNow } from "@/lib/timers";
 import { Checkbox, TextField } from "@/ui/fields";
 import { Empty, Loaded, Page } from "@/ui/page";
 import { matches } from "../menu/menu";
@@ -59,8 +59,11 @@ export default function TablesPage() {
   const provider = useProvider();
   const [query, setQuery] = useQueryString();
   const [opened, open] = useState<Opened>({});
-  useNow(60_000); // the day changes at midnight
-  const present = today(provider.zone);
+  // After midnight, the present business day can still be yesterday.
+  const current = useQuery(() => read("/v1/providers/{provider}/covers", { provider: provider.id }), [provider.id], {
+    refreshMs: 60_000,
+  });
+  const present = current.data?.day ?? today(provider.zone);
   const day = isDay(query.day) ? query.day : present;
   const service = useQuery(() => readService(provider.id, day), [provider.id, day]);
   const { data } = service;

@@ -2,7 +2,8 @@
 import { read, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
-import { clockOf, dayOf, formatClock, formatTime, isDay, timeAt } from "@/lib/dates";
+import { nightText } from "@/guest/shared/items";
+import { clockOf, formatClock, formatTime, isDay } from "@/lib/dates";
 import { money } from "@/lib/money";
 import { ErrorMessage, Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
@@ -10,7 +11,7 @@ import { NumberField, TextField, useDraft } from "@/ui/fields";
 import { toast } from "@/ui/toast";
 import { refusalOf } from "../menu/basket";
 import { newCustomerId } from "@/api/new-customer";
-import { nearest, TableTimes } from "../table/times";
+import { nearest, readArrival, TableTimes } from "../table/times";
 
 interface Draft {
   customer: string;
@@ -25,16 +26,20 @@ interface Draft {
 }
 
 export function TelephoneBooking({ day, onClose }: { day: string; onClose: () => void }) {
-  const { id, zone } = useProvider();
+  const provider = useProvider();
+  const { id, zone } = provider;
   const { draft, change, bind } = useDraft<Draft>({ customer: newCustomerId(), people: 2, day, time: "19:00" });
   const { people, minutes } = draft;
-  const at = isDay(draft.day) && draft.time ? timeAt(draft.day, draft.time, zone) : undefined;
   const found = useQuery(
-    async () => (people && at ? read("/v1/providers/{id}/tables", { id, people, at, minutes }) : undefined),
-    [id, people, at, minutes],
+    async () => {
+      if (!people || !isDay(draft.day) || !draft.time) return undefined;
+      const at = await readArrival(provider, draft.day, draft.time);
+      return { ...(await read("/v1/providers/{id}/tables", { id, people, at, minutes })), at };
+    },
+    [id, people, draft.day, draft.time, minutes],
     { keepPrevious: true },
   );
-  const { table, obstacle, times = [] } = found.data ?? {};
+  const { at, table, obstacle, times = [] } = found.data ?? {};
   const book = async () => {
     if (!table) return;
     const { customer, name, telephone, email, note } = draft;
@@ -65,13 +70,14 @@ export function TelephoneBooking({ day, onClose }: { day: string; onClose: () =>
           <TextField label="Day" type="date" required {...bind("day")} />
           <TextField label="Time" type="time" required {...bind("time")} />
         </div>
+        {at && nightText(at, zone) && <strong>{nightText(at, zone)}</strong>}
         <ErrorMessage error={obstacle ? refusalOf(obstacle.reason, obstacle.message) : found.error} />
         {at && times.length > 0 && (
           <TableTimes
             options={nearest(times, at, 6)}
             chosen={table}
             zone={zone}
-            onChoose={from => change({ day: dayOf(from, zone), time: clockOf(from, zone) })}
+            onChoose={from => change({ time: clockOf(from, zone) })}
           />
         )}
         <div class="floor-fields">

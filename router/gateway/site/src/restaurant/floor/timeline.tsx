@@ -1,7 +1,7 @@
 // Tables by quarter hours, with the covers of each quarter hour above them.
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Provider } from "@/api/types";
-import { clockOf, formatClock } from "@/lib/dates";
+import { clockOf, dayOf, formatClock } from "@/lib/dates";
 import { useNow } from "@/lib/timers";
 import { clockText } from "../table/times";
 import { seatsOf, stageLooks, type Party, type Service } from "./service";
@@ -10,11 +10,11 @@ import "./timeline.css";
 const QUARTER_MS = 15 * 60_000;
 
 /** Whole hours, from the first opening or guest to the last. */
-function shownQuarters({ covers: { quarters } }: Service, { opening, zone }: Provider) {
+function shownQuarters({ covers: { day, quarters } }: Service, { opening, zone }: Provider) {
   const periods = opening?.times?.length ? opening.times : [{ from_minute: 17 * 60, to_minute: 23 * 60 }];
   const isOpen = (clock: string) =>
     periods.some(period => clock >= clockText(period.from_minute) && clock < clockText(period.to_minute));
-  const used = quarters.map(({ at, seated }) => seated > 0 || isOpen(clockOf(at, zone)));
+  const used = quarters.map(({ at, seated }) => seated > 0 || dayOf(at, zone) > day || isOpen(clockOf(at, zone)));
   return quarters.slice(Math.floor(used.indexOf(true) / 4) * 4, Math.ceil((used.lastIndexOf(true) + 1) / 4) * 4);
 }
 
@@ -28,7 +28,7 @@ interface Props {
 
 export function Timeline({ service, provider, onOpen, onWalkIn }: Props) {
   const { zone } = provider;
-  const { pacing } = service.covers;
+
   const now = useNow(60_000);
   const nowLine = useRef<HTMLDivElement>(null);
   const region = useRef<HTMLDivElement>(null);
@@ -70,7 +70,9 @@ export function Timeline({ service, provider, onOpen, onWalkIn }: Props) {
         {quarters.map(quarter => (
           <li
             key={quarter.at}
-            class={name === "arriving" && pacing && quarter.arriving >= pacing ? "timeline-full" : undefined}
+            class={
+              name === "arriving" && quarter.pacing && quarter.arriving >= quarter.pacing ? "timeline-full" : undefined
+            }
             aria-hidden={quarter[name] === 0}
           >
             <span class="visually-hidden">{formatClock(quarter.at, zone)}: </span>

@@ -1,30 +1,97 @@
-// Turn times and pacing.
+// Turn times and pacing, in general and for shifts such as lunch.
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import type { Schemas } from "@/api/types";
+import { ClockRange } from "@/owner/hours/weekly";
+import { WeekdaysField } from "@/owner/parts/fields";
 import { Form } from "@/ui/action";
-import { NumberField, useDraft } from "@/ui/fields";
+import { NumberField, TextField, useDraft } from "@/ui/fields";
 import { toast } from "@/ui/toast";
 import { replaced, without } from "./rows";
 
-export function Seating() {
-  const { id, seating } = useProvider();
-  const { draft, change, bind } = useDraft<{ rows: Partial<Schemas["TurnTime"]>[]; pacing?: number }>({
-    rows: seating?.turn_times ?? [],
-    pacing: seating?.pacing,
-  });
-  const { rows } = draft;
-  const save = async () => {
-    const turn_times = rows
-      .map(({ people = 0, minutes = 0 }) => ({ people, minutes }))
-      .sort((a, b) => a.people - b.people);
-    await write("patch", "/v1/providers/{id}", { id }, { seating: { turn_times, pacing: draft.pacing ?? null } });
-    change({ rows: turn_times });
-    toast("Turn times and pacing are saved.");
-  };
+interface Rules {
+  turn_times?: Partial<Schemas["TurnTime"]>[];
+  pacing?: number;
+}
+type Shift = Rules & Pick<Schemas["SeatingShift"], "name" | "period">;
+
+const lunch: Shift = { name: "Lunch", period: { from_minute: 12 * 60, to_minute: 15 * 60 } };
+const dinner: Shift = { name: "Dinner", period: { from_minute: 18 * 60, to_minute: 23 * 60 } };
+
+const ordered = ({ turn_times = [] }: Rules) =>
+  turn_times.map(({ people = 0, minutes = 0 }) => ({ people, minutes })).sort((a, b) => a.people - b.people);
+
+function RuleFields({
+  rules: { turn_times: rows = [], pacing },
+  hint,
+  change,
+}: {
+  rules: Rules;
+  hint: string;
+  change: (changes: Rules) => void;
+}) {
   const add = () => {
     const { people = 0, minutes = 60 } = rows.at(-1) ?? {};
-    change({ rows: [...rows, { people: people + 2, minutes: minutes + 30 }] });
+    change({ turn_times: [...rows, { people: people + 2, minutes: minutes + 30 }] });
+  };
+  return (
+    <>
+      {rows.map((row, index) => (
+        <div class="editor-row" key={index} role="group" aria-label={`Turn time ${index + 1}`}>
+          <NumberField
+            label="Up to guests"
+            min={1}
+            max={10000}
+            required
+            value={row.people}
+            onChange={people => change({ turn_times: replaced(rows, index, { people }) })}
+          />
+          <NumberField
+            label="Minutes"
+            min={5}
+            max={720}
+            required
+            value={row.minutes}
+            onChange={minutes => change({ turn_times: replaced(rows, index, { minutes }) })}
+          />
+          <button type="button" class="quiet" onClick={() => change({ turn_times: without(rows, index) })}>
+            Remove
+          </button>
+        </div>
+      ))}
+      <div>
+        <button type="button" disabled={rows.length >= 16} onClick={add}>
+          Add turn time
+        </button>
+      </div>
+      <NumberField
+        label="Most guests who arrive in a quarter hour"
+        hint={hint}
+        min={1}
+        max={10000}
+        value={pacing}
+        onChange={next => change({ pacing: next })}
+      />
+    </>
+  );
+}
+
+export function Seating() {
+  const { id, seating } = useProvider();
+  const { draft, change } = useDraft<Rules & { shifts?: Shift[] }>(seating ?? {});
+  const { shifts = [], pacing = null } = draft;
+  const save = async () => {
+    const sorted = {
+      turn_times: ordered(draft),
+      shifts: shifts.map(shift => ({
+        ...shift,
+        name: shift.name || undefined,
+        turn_times: shift.turn_times?.length ? ordered(shift) : undefined,
+      })),
+    };
+    await write("patch", "/v1/providers/{id}", { id }, { seating: { ...sorted, pacing } });
+    change(sorted);
+    toast("Turn times and pacing are saved.");
   };
   return (
     <section class="card stack editor-card">
@@ -34,41 +101,45 @@ export function Seating() {
         is 90 minutes.
       </p>
       <Form onSubmit={save} submit="Save turn times and pacing">
-        {rows.map((row, index) => (
-          <div class="editor-row" key={index} role="group" aria-label={`Turn time ${index + 1}`}>
-            <NumberField
-              label="Up to guests"
-              min={1}
-              max={10000}
-              required
-              value={row.people}
-              onChange={people => change({ rows: replaced(rows, index, { people }) })}
-            />
-            <NumberField
-              label="Minutes"
-              min={5}
-              max={720}
-              required
-              value={row.minutes}
-              onChange={minutes => change({ rows: replaced(rows, index, { minutes }) })}
-            />
-            <button type="button" class="quiet" onClick={() => change({ rows: without(rows, index) })}>
-              Remove
-            </button>
-          </div>
-        ))}
+        <RuleFields rules={draft} hint="It limits online bookings, not your host. Empty: no limit." change={change} />
+        <h3>Shifts</h3>
+        <p class="muted">
+          Give lunch or dinner its own turn times and pacing. A party has those of the shift in which it arrives.
+        </p>
+        {shifts.map((shift, index) => {
+          const changeShift = (changes: Partial<Shift>) => change({ shifts: replaced(shifts, index, changes) });
+          return (
+            <div key={`${shifts.length} ${index}`} class="card stack" role="group" aria-label={`Shift ${index + 1}`}>
+              <div class="owner-row">
+                <TextField label="Shift" maxLength={40} value={shift.name} onChange={name => changeShift({ name })} />
+                <ClockRange
+                  required
+                  value={shift.period}
+                  onChange={range => changeShift({ period: { ...shift.period, ...range } })}
+                />
+                <WeekdaysField
+                  value={shift.period.days}
+                  onChange={days => changeShift({ period: { ...shift.period, days } })}
+                />
+                <button type="button" class="quiet" onClick={() => change({ shifts: without(shifts, index) })}>
+                  Remove shift
+                </button>
+              </div>
+              <RuleFields rules={shift} hint="Empty: as at other times." change={changeShift} />
+            </div>
+          );
+        })}
         <div>
-          <button type="button" disabled={rows.length >= 16} onClick={add}>
-            Add turn time
+          <button
+            type="button"
+            disabled={shifts.length >= 16}
+            onClick={() =>
+              change({ shifts: [...shifts, { ...(shifts.length > 0 ? dinner : lunch), turn_times: draft.turn_times }] })
+            }
+          >
+            Add shift
           </button>
         </div>
-        <NumberField
-          label="Most guests who arrive in a quarter hour"
-          hint="It limits online bookings, not your host. Empty: no limit."
-          min={1}
-          max={10000}
-          {...bind("pacing")}
-        />
       </Form>
     </section>
   );

@@ -28,9 +28,15 @@ export function NewTablesDialog({ types, onClose }: { types: Offer[]; onClose: (
   const made = useRef(new Map<number | undefined, string>());
   const addType = async () => {
     const [from, to] = [0, YEARS_ON_SALE * 365].map(days => timeAt(addDays(today(zone), days), "00:00", zone));
-    const { slot_minutes = draft.slot_minutes, start_minute, policy = { guests: true }, terms } = types[0] ?? {};
+    const {
+      slot_minutes = draft.slot_minutes,
+      start_minute,
+      policy = { guests: true },
+      terms,
+      party_price,
+    } = types[0] ?? {};
     const slots = { bucket_kind: "slot", slot_minutes, start_minute, from, to, capacity: 0 } as const;
-    const sale = { price_minor: 0, currency: currency.code, policy, terms };
+    const sale = { price_minor: 0, currency: currency.code, policy, terms, party_price };
     const { id } = await write(
       "post",
       "/v1/offers",

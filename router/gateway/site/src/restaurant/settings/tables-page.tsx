@@ -9,6 +9,7 @@ import { Badge, Empty, Loaded } from "@/ui/page";
 import { readTableTypes } from "../offers";
 import { ArchiveDialog } from "./archive";
 import { Combinations } from "./combinations";
+import { PartyDeposit } from "./party-deposit";
 import { Seating } from "./seating";
 import { NewTablesDialog, TypeDialog, UnitDialog } from "./table-forms";
 import "./settings.css";
@@ -81,6 +82,7 @@ export default function TableSettings() {
               ))}
               <Combinations />
               <Seating />
+              <PartyDeposit types={types} />
             </>
           )
         }

@@ -8,6 +8,7 @@ import { loginUrl, useSession } from "@/api/session";
 import type { Schemas } from "@/api/types";
 import { isEmbedded } from "@/app/embedded";
 import { ContactFields, useContact } from "@/guest/checkout/contact";
+import { nightText } from "@/guest/shared/items";
 import { useNavigate } from "@/lib/address";
 import { formatClock, formatTime } from "@/lib/dates";
 import { t } from "@/lib/i18n";
@@ -37,6 +38,8 @@ function termsOf(quote: Quote, zone: string | undefined): string[] {
     return index > 0 ? t("Cancelling later costs {fee}.", values) : t("Cancelling costs {fee}.", values);
   });
   if (terms.length === 0) terms.push(t("You cannot cancel this booking online."));
+  if (quote.lines.some(line => line.party_minor))
+    terms.unshift(t("A party of this size pays a deposit for each guest. The restaurant deducts it from your bill."));
   if (quote.prepay_minor > 0) terms.unshift(t("You pay {amount} now.", { amount: amount(quote.prepay_minor) }));
   if (quote.total_minor > 0) terms.unshift(`${t("Total")}: ${amount(quote.total_minor)}`);
   if (quote.no_show_minor)
@@ -80,6 +83,7 @@ export function TableCheckout({ item, mode }: Props) {
     <section class="card stack">
       <div class="stack tight">
         <h2>{t("Table for {people} on {time}", { people, time: formatTime(from, provider.zone) })}</h2>
+        {nightText(from, provider.zone) && <strong>{nightText(from, provider.zone)}</strong>}
         <p class="muted">
           {mode === "waitlist"
             ? t("If a table becomes free, we keep it for you and let you know.")

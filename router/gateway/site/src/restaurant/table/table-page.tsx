@@ -5,15 +5,13 @@ import { businessUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Schemas } from "@/api/types";
 import { useQueryString } from "@/lib/address";
-import { addDays, addMinutes, clockOf, dayOf, formatClock, isDay, timeAt, today } from "@/lib/dates";
+import { addDays, addMinutes, clockOf, formatClock, isDay, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { SelectField, TextField } from "@/ui/fields";
 import { Loaded, Page } from "@/ui/page";
-import { explain } from "@/ui/refusals";
-import { refusalOf } from "../menu/basket";
 import { readTableTypes } from "../offers";
 import { TableCheckout } from "./table-checkout";
-import { clockText, nearest, startOf, TableTimes } from "./times";
+import { clockText, nearest, noTableText, readArrival, startOf, TableTimes } from "./times";
 
 type Found = Schemas["AvailFindTableReply"];
 
@@ -23,14 +21,6 @@ const NEARBY_TIMES = 8;
 
 /** Dinner today, or tomorrow if it is too late for that. */
 const defaultDay = (zone?: string) => addDays(today(zone), clockOf(new Date().toISOString(), zone) < "19:00" ? 0 : 1);
-
-function obstacleText({ reason, message }: Schemas["AvailObstacle"], time: string): string {
-  if (reason === "SOLD_OUT") return t("No table is free at {time}.", { time });
-  if (reason === "TOO_SMALL") return t("A party of this size cannot book online. Please contact the restaurant.");
-  // The usual wording of these names a limit, which an obstacle does not have.
-  if (reason === "TOO_FAR_AHEAD" || reason === "NOT_YET_ON_SALE") return t("This day cannot be booked yet.");
-  return explain(refusalOf(reason, message));
-}
 
 function WaitingList({ people, from, minutes }: { people: number; from: string; minutes: number }) {
   const { id } = useProvider();
@@ -54,24 +44,25 @@ function WaitingList({ people, from, minutes }: { people: number; from: string; 
 interface ResultProps {
   found: Found;
   people: number;
+  day: string;
   at: string;
   stale: boolean;
 }
 
-function Result({ found, people, at, stale }: ResultProps) {
+function Result({ found, people, day, at, stale }: ResultProps) {
   const { zone, telephone } = useProvider();
   const [{ all }, setQuery] = useQueryString();
   const { obstacle, table } = found;
   // A time between two slots is no choice of a table yet.
   const chosen = table && startOf(table) === Date.parse(at) ? table : undefined;
-  const choose = (from: string) => setQuery({ day: dayOf(from, zone), time: clockOf(from, zone) });
+  const choose = (from: string) => setQuery({ day, time: clockOf(from, zone) });
   const options = all ? found.times : nearest(found.times, at, NEARBY_TIMES);
   const isFinal = obstacle?.reason === "TOO_SMALL";
   return (
     <div class="stack" inert={stale} aria-busy={stale}>
       {obstacle && (
         <p class="notice warning" role="status">
-          {obstacleText(obstacle, formatClock(at, zone))}{" "}
+          {noTableText(obstacle, formatClock(at, zone))}{" "}
           {isFinal && telephone && <a href={`tel:${telephone}`}>{telephone}</a>}
         </p>
       )}
@@ -101,16 +92,17 @@ export default function TablePage() {
   const people = /^[1-9]\d{0,2}$/.test(query.people ?? "") ? Number(query.people) : 2;
   const day = isDay(query.day) ? query.day : defaultDay(zone);
   const time = /^([01]\d|2[0-3]):[0-5]\d$/.exec(query.time ?? "")?.[0] ?? "19:00";
-  const at = timeAt(day, time, zone);
+
   const found = useQuery(
     async () => {
+      const at = await readArrival(provider, day, time);
       const [then, wholeDay] = await Promise.all([
         read("/v1/providers/{id}/tables", { id, people, at }),
         read("/v1/providers/{id}/tables", { id, people, day }),
       ]);
-      return { people, at, found: { ...then, times: wholeDay.times } };
+      return { people, day, at, found: { ...then, times: wholeDay.times } };
     },
-    [id, people, at],
+    [id, people, day, time],
     { keepPrevious: true, refreshMs: 30_000 },
   );
   return (

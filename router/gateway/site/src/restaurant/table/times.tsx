@@ -1,7 +1,11 @@
 // The times at which a party can have a table, as buttons.
-import type { Schemas } from "@/api/types";
-import { formatClock } from "@/lib/dates";
+import { read } from "@/api/client";
+import type { Provider, Schemas } from "@/api/types";
+import { minutesBetween, stepOf } from "@/guest/shared/items";
+import { addDays, formatClock, timeAt } from "@/lib/dates";
 import { t } from "@/lib/i18n";
+import { explainObstacle } from "@/ui/refusals";
+import { readTableTypes } from "../offers";
 import "./times.css";
 
 export type TableOption = Schemas["AvailOption"];
@@ -34,3 +38,21 @@ export const nearest = (options: TableOption[], time: string, count: number) =>
 
 export const clockText = (minute: number) =>
   [Math.floor(minute / 60), minute % 60].map(part => String(part).padStart(2, "0")).join(":");
+
+export function noTableText(obstacle: Schemas["AvailObstacle"], time: string): string {
+  if (obstacle.reason === "SOLD_OUT") return t("No table is free at {time}.", { time });
+  if (obstacle.reason === "TOO_SMALL")
+    return t("A party of this size cannot book online. Please contact the restaurant.");
+  return explainObstacle(obstacle);
+}
+
+/** The time at which the clocks show `clock` on a business day. The server says whether 00:15 is at that day's end. */
+export async function readArrival({ id, zone }: Provider, day: string, clock: string): Promise<string> {
+  const sameDate = timeAt(day, clock, zone);
+  if (clock >= "12:00") return sameDate;
+  const type = (await readTableTypes(id)).find(offer => offer.state === "open" && stepOf(offer));
+  if (!type) return sameDate;
+  const last = (await read("/v1/offers/{id}/grid", { id: type.id, day })).starts.at(-1);
+  const nextDate = timeAt(addDays(day, 1), clock, zone);
+  return last && minutesBetween(last.starts_at, nextDate) < (stepOf(type) ?? 0) ? nextDate : sameDate;
+}

@@ -1,0 +1,201 @@
+// Closing for rain or a holiday: who is affected, the cancellation of their bookings, and opening again.
+import { useState } from "preact/hooks";
+import { ask, write } from "@/api/client";
+import { staffUrl, useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import type { Offer, Provider, Schemas } from "@/api/types";
+import { dotted } from "@/guest/shared/items";
+import { addDays, clockOf, daysBetween, timeAt, today } from "@/lib/dates";
+import { ActionButton, Form } from "@/ui/action";
+import { Dialog } from "@/ui/dialog";
+import { Checkbox, TextField, useDraft } from "@/ui/fields";
+import { Loaded, Table } from "@/ui/page";
+import { InputError } from "@/ui/refusals";
+import { toast } from "@/ui/toast";
+import { count, periodText } from "../shared/bookings";
+import { DayField } from "../shared/days";
+
+type Affected = Schemas["ClosureReply"];
+
+const outcomes = { cancelled: "Is cancelled", shortened: "Loses this time", kept: "Stays: decide yourself" };
+
+export const closingTitle = ({ kind }: Provider) =>
+  kind === "sports_club" ? "Close courts" : kind === "band" ? "Take time off" : "Close for a time";
+
+const endedCount = ({ bookings }: Affected) => bookings.filter(({ outcome }) => outcome !== "kept").length;
+
+function AffectedList({ affected: { bookings, remaining, kept }, offers }: { affected: Affected; offers: Offer[] }) {
+  const provider = useProvider();
+  const unlisted = remaining + kept - bookings.filter(({ outcome }) => outcome === "kept").length;
+  if (bookings.length + unlisted === 0) return <p class="notice success">No booking is affected.</p>;
+  return (
+    <>
+      <Table label="Affected bookings">
+        <thead>
+          <tr>
+            <th>Guest</th>
+            <th>Booking</th>
+            <th>What happens</th>
+          </tr>
+        </thead>
+        <tbody>
+          {bookings.map(booking => {
+            const offer = offers.find(({ id }) => id === booking.offer);
+            return (
+              <tr key={booking.reservation}>
+                <th scope="row">
+                  <a href={staffUrl(provider, `/bookings/${booking.reservation}`)} target="_blank">
+                    {booking.guest || booking.reference}
+                  </a>
+                </th>
+                <td>{dotted(offer?.name, periodText(booking, provider.zone, offer))}</td>
+                <td>{outcomes[booking.outcome]}</td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </Table>
+      {unlisted > 0 && <p>And {count(unlisted, "more booking")}.</p>}
+      <p class="notice warning">
+        Nobody pays a fee. Online payments are refunded, and the diary lists what you have to hand back. Guests who gave
+        an e-mail address are notified.
+      </p>
+    </>
+  );
+}
+
+export function CloseDialog({ offers, day, onClose }: { offers: Offer[]; day: string; onClose: () => void }) {
+  const provider = useProvider();
+  const { zone } = provider;
+  const params = { provider: provider.id };
+  // What has been played today is not to be cancelled.
+  const [start] = useState(day === today(zone) ? clockOf(new Date().toISOString(), zone) : "");
+  const { draft, change, bind } = useDraft({
+    first: day,
+    start,
+    last: day,
+    end: "",
+    reason: "",
+    offers: offers.filter(offer => offer.kind !== "room").map(({ id }) => id),
+  });
+  const closure = {
+    starts_at: timeAt(draft.first, draft.start || "00:00", zone),
+    ends_at: draft.end ? timeAt(draft.last, draft.end, zone) : timeAt(addDays(draft.last, 1), "00:00", zone),
+    offers: draft.offers,
+  };
+  const preview = useQuery(async () => {
+    if (closure.offers.length === 0) throw new InputError("Choose what to close.");
+    if (closure.ends_at <= closure.starts_at) throw new InputError("The end must be after the start.");
+    return ask("/v1/providers/{provider}/closures/preview", params, closure);
+  }, [closure]);
+  const close = async () => {
+    let ended = 0;
+    let done: Affected;
+    do {
+      done = await write("post", "/v1/providers/{provider}/closures", params, {
+        ...closure,
+        reason: draft.reason.trim() || undefined,
+      });
+      ended += endedCount(done);
+    } while (done.remaining > 0 && endedCount(done) > 0);
+    const left = done.kept + done.remaining;
+    toast(
+      `Closed. ${count(ended, "booking")} cancelled.${left ? ` ${count(left, "booking")} left for you to decide.` : ""}`,
+      { danger: left > 0 },
+    );
+    onClose();
+  };
+  const ending = preview.data ? endedCount(preview.data) + preview.data.remaining : 0;
+  return (
+    <Dialog title={closingTitle(provider)} wide onClose={onClose}>
+      <Form
+        danger
+        onSubmit={close}
+        disabled={!preview.data}
+        submit={ending > 0 ? `Close and cancel ${count(ending, "booking")}` : "Close for this time"}
+      >
+        <TextField
+          label="Reason"
+          hint="Guests see it."
+          placeholder={provider.kind === "sports_club" ? "Rain" : "Holiday"}
+          maxLength={120}
+          {...bind("reason")}
+        />
+        <div class="columns">
+          <DayField
+            label="First day"
+            value={draft.first}
+            onChange={first =>
+              change({
+                first,
+                last: addDays(first, daysBetween(draft.first, draft.last)),
+                start: draft.start === start ? "" : draft.start,
+              })
+            }
+          />
+          <TextField label="From" hint="Empty: the start of the day." type="time" {...bind("start")} />
+          <DayField label="Last day" min={draft.first} {...bind("last")} />
+          <TextField label="Until" hint="Empty: midnight." type="time" {...bind("end")} />
+        </div>
+        {offers.length > 1 && (
+          <fieldset>
+            <legend>What is closed</legend>
+            <div class="row">
+              {offers.map(({ id, name }) => (
+                <Checkbox
+                  key={id}
+                  label={name}
+                  value={draft.offers.includes(id)}
+                  onChange={on =>
+                    change({ offers: on ? [...draft.offers, id] : draft.offers.filter(other => other !== id) })
+                  }
+                />
+              ))}
+            </div>
+          </fieldset>
+        )}
+        <Loaded query={preview}>{affected => <AffectedList affected={affected} offers={offers} />}</Loaded>
+      </Form>
+    </Dialog>
+  );
+}
+
+/** The coming closures, each once with all its offers. */
+export function Closures({ offers }: { offers: Offer[] }) {
+  const { id: provider, zone } = useProvider();
+  const closures = new Map<string, Schemas["OfferClosure"] & { closed: Offer[] }>();
+  for (const offer of offers)
+    for (const closure of offer.closures ?? []) {
+      const key = closure.starts_at + closure.ends_at;
+      if (Date.parse(closure.ends_at) > Date.now())
+        closures.set(key, { ...closure, closed: [...(closures.get(key)?.closed ?? []), offer] });
+    }
+  return (
+    <>
+      {[...closures]
+        .sort(([a], [b]) => a.localeCompare(b))
+        .map(([key, { starts_at, ends_at, reason, closed }]) => (
+          <p key={key} class="notice row between">
+            {dotted(
+              `Closed ${periodText({ from: starts_at, to: ends_at }, zone)}`,
+              reason,
+              closed.map(({ name }) => name).join(", "),
+            )}
+            <ActionButton
+              class="small no-print"
+              onClick={() =>
+                write(
+                  "post",
+                  "/v1/providers/{provider}/closures",
+                  { provider },
+                  { starts_at, ends_at, offers: closed.map(({ id }) => id), reopen: true },
+                )
+              }
+            >
+              Open again
+            </ActionButton>
+          </p>
+        ))}
+    </>
+  );
+}

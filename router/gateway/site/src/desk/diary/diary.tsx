@@ -1,0 +1,118 @@
+// /staff/PROVIDER/diary: the bookings of a club, a hall or a band by day, week and month.
+import { useState } from "preact/hooks";
+import { staffUrl, useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import type { Offer } from "@/api/types";
+import { useQueryString, withQuery } from "@/lib/address";
+import { addDays, daysFrom, daysOfMonth, formatDay, formatMonth, formatShortDay, today, weekdayOf } from "@/lib/dates";
+import { ConflictNotice } from "@/owner/calendars/conflicts";
+import { capitalised, hasDates } from "@/owner/parts/words";
+import { UnsharedNotice } from "@/owner/resources/unshared";
+import { Loaded, Page } from "@/ui/page";
+import { count, readBookings } from "../shared/bookings";
+import { DayPicker, useDay, useToday } from "../shared/days";
+import { stepMinutes, useOffers } from "../shared/offers";
+import { Refunds } from "../today/today";
+import { CloseDialog, closingTitle, Closures } from "./closures";
+import { DiaryDay } from "./day";
+import { entriesOn, EntryCard, readDiary, type Entry } from "./entries";
+import "./diary.css";
+
+const views = ["day", "week", "month"] as const;
+type View = (typeof views)[number];
+
+const ENTRIES_IN_MONTH = 3;
+
+function Days({ days, entries }: { days: string[]; entries: Entry[] }) {
+  const provider = useProvider();
+  const present = useToday();
+  const most = days.length > 7 ? ENTRIES_IN_MONTH : Infinity;
+  return (
+    <ol class="plain-list diary-days">
+      {days.map(day => {
+        const own = entriesOn(entries, day, provider.zone);
+        const url = withQuery(staffUrl(provider, "/diary"), { view: "day", day });
+        return (
+          <li key={day} style={{ "--weekday": weekdayOf(day) + 1 }} aria-current={day === present ? "date" : undefined}>
+            <a class="diary-date" href={url}>
+              {formatShortDay(day)}
+            </a>
+            {own.slice(0, most).map((entry, index) => (
+              <EntryCard key={index} entry={entry} />
+            ))}
+            {own.length > most && <a href={url}>{own.length - most} more</a>}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+function Requests() {
+  const provider = useProvider();
+  const { data = [] } = useQuery(
+    () => readBookings(provider.id, { state: "held", first_day: addDays(today(provider.zone), -1) }),
+    [provider.id],
+  );
+  const waiting = data.filter(({ stage }) => stage === "requested").length;
+  if (waiting === 0) return null;
+  return (
+    <p class="notice warning no-print">
+      <a href={staffUrl(provider, "/today?list=requests")}>{count(waiting, "request")} to answer</a>
+    </p>
+  );
+}
+
+function DiaryPage({ offers }: { offers: Offer[] }) {
+  const provider = useProvider();
+  const [query, setQuery] = useQueryString();
+  const [closing, setClosing] = useState(false);
+  const day = useDay();
+  const usual: View = !offers.some(stepMinutes) ? "month" : provider.kind === "sports_club" ? "day" : "week";
+  const view = views.find(one => one === query.view) ?? usual;
+  const monday = addDays(day, -weekdayOf(day));
+  const days = { day: [day], week: daysFrom(monday, 7), month: daysOfMonth(day) }[view];
+  const subtitle = {
+    day: formatDay(day),
+    week: `${formatShortDay(monday)} – ${formatDay(addDays(monday, 6))}`,
+    month: formatMonth(day),
+  }[view];
+  const diary = useQuery(
+    () => readDiary(provider, offers, days),
+    [days, offers.map(({ id, version }) => [id, version])],
+  );
+  const actions = (
+    <>
+      {views.map(one => (
+        <button key={one} aria-pressed={one === view} onClick={() => setQuery({ view: one })}>
+          {capitalised(one)}
+        </button>
+      ))}
+      <DayPicker step={view === "month" ? view : days.length} />
+      {offers.length > 0 && <button onClick={() => setClosing(true)}>{closingTitle(provider)}</button>}
+    </>
+  );
+  return (
+    <Page title="Diary" subtitle={subtitle} actions={actions}>
+      <ConflictNotice />
+      <UnsharedNotice />
+      <Requests />
+      <Refunds />
+      <Closures offers={offers} />
+      <Loaded query={diary}>
+        {({ entries, units }) =>
+          view === "day" ? (
+            <DiaryDay day={day} offers={offers} units={units} entries={entriesOn(entries, day, provider.zone)} />
+          ) : (
+            <Days days={days} entries={entries} />
+          )
+        }
+      </Loaded>
+      {closing && <CloseDialog offers={offers} day={day} onClose={() => setClosing(false)} />}
+    </Page>
+  );
+}
+
+export default function Diary() {
+  return <Loaded query={useOffers()}>{offers => <DiaryPage offers={offers.filter(hasDates)} />}</Loaded>;
+}

@@ -1,0 +1,117 @@
+// What a diary shows: bookings, the sessions of classes, and blocks.
+import { staffUrl, useProvider } from "@/api/provider";
+import type { Offer, Provider } from "@/api/types";
+import { clockText } from "@/guest/shared/item-fields";
+import { countedName, dotted, unitText } from "@/guest/shared/items";
+import { addDays, formatClock, isDay, timeAt } from "@/lib/dates";
+import { appliesOn } from "@/lib/weekly";
+import { hasDates } from "@/owner/parts/words";
+import { ms, overlaps, readPlan } from "../plan/model";
+import { count, readBookings, stages, type Booking } from "../shared/bookings";
+
+export interface Entry {
+  offer: Offer;
+  from: string;
+  to: string;
+  title: string;
+  details: string;
+  /** Its own units. What else it takes is in the offer's `use`. */
+  units: string[];
+  /** Absent for a session or a block. */
+  booking?: Booking;
+}
+
+function entriesOf(booking: Booking): Entry[] {
+  const { stage, contact, assignments = [] } = booking;
+  return booking.own.flatMap(item => {
+    const { from, to, people, quantity } = item;
+    const offer = booking.offers[item.offer];
+    if (!offer || !hasDates(offer) || !from || !to) return [];
+    const units = assignments
+      .filter(one => (one.sold_offer ?? one.offer) === offer.id && overlaps(one, item))
+      .flatMap(one => one.units);
+    const details = dotted(
+      units.map(unit => unitText(unit, offer)).join(", ") || countedName(offer.name, quantity),
+      offer.kind === "band" && contact?.venue,
+      people !== undefined && count(people, "guest"),
+      stage !== "confirmed" && stages[stage].name,
+    );
+    return [{ offer, from, to, title: booking.name, details, units, booking }];
+  });
+}
+
+function sessionsOn(day: string, offer: Offer, zone?: string): Entry[] {
+  if (offer.state !== "open") return [];
+  const at = (minute: number) => timeAt(addDays(day, Math.floor(minute / 1440)), clockText(minute), zone);
+  return (offer.use?.sessions ?? [])
+    .filter(session => appliesOn(session, day))
+    .map(session => ({
+      offer,
+      from: at(session.from_minute),
+      to: at(session.to_minute),
+      title: offer.name,
+      details: count(offer.capacity, "place"),
+      units: [],
+    }))
+    .filter(
+      entry =>
+        overlaps(entry, offer) &&
+        !offer.closures?.some(closure => overlaps(entry, { from: closure.starts_at, to: closure.ends_at })),
+    );
+}
+
+/** The entries in order of time. A single day also has its units and their blocks. */
+export async function readDiary({ id, zone }: Provider, offers: Offer[], days: string[]) {
+  const [first_day = ""] = days;
+  const range = { first_day, last_day: days.at(-1) };
+  const [confirmed, held, plan] = await Promise.all([
+    readBookings(id, { ...range, state: "confirmed" }),
+    readBookings(id, { ...range, state: "held" }),
+    days.length === 1 ? readPlan(id, first_day, 1) : undefined,
+  ]);
+  const blocks = offers.flatMap(offer =>
+    (plan?.blocks ?? [])
+      .filter(block => block.offer === offer.id)
+      .map(({ from = "", to = "", reason, unit }): Entry => ({
+        offer,
+        from,
+        to,
+        title: "Blocked",
+        details: reason,
+        units: [unit],
+      })),
+  );
+  const sessions = days.flatMap(day => offers.flatMap(offer => sessionsOn(day, offer, zone)));
+  const entries = [...blocks, ...sessions, ...[...confirmed, ...held].flatMap(entriesOf)];
+  return {
+    entries: entries.sort((a, b) => Number(isDay(b.from)) - Number(isDay(a.from)) || ms(a.from) - ms(b.from)),
+    units: plan?.units ?? [],
+  };
+}
+
+export const entriesOn = (entries: Entry[], day: string, zone?: string) => {
+  const whole = { from: timeAt(day, "00:00", zone), to: timeAt(addDays(day, 1), "00:00", zone) };
+  return entries.filter(entry => (isDay(entry.from) ? entry.from <= day && day < entry.to : overlaps(entry, whole)));
+};
+
+export function EntryCard({ entry: { from, to, title, details, booking } }: { entry: Entry }) {
+  const provider = useProvider();
+  const time = isDay(from)
+    ? booking?.contact?.start_time
+    : `${formatClock(from, provider.zone)}–${formatClock(to, provider.zone)}`;
+  const content = (
+    <>
+      {time} <strong>{title}</strong> <span>{details}</span>
+    </>
+  );
+  return booking ? (
+    <a
+      class={`notice diary-entry ${stages[booking.stage].tone ?? ""}`}
+      href={staffUrl(provider, `/bookings/${booking.id}`)}
+    >
+      {content}
+    </a>
+  ) : (
+    <p class="notice diary-entry">{content}</p>
+  );
+}

@@ -1,0 +1,69 @@
+// What a guest's change of a booking comes to: a move, a request for other dates, or a refusal.
+import { ask, isRefusal, read } from "@/api/client";
+import type { Reservation, Schemas } from "@/api/types";
+import { formatClock } from "@/lib/dates";
+import { t } from "@/lib/i18n";
+import { nearest, noTableText, type TableOption } from "@/restaurant/table/times";
+import { InputError } from "@/ui/refusals";
+import { isTime, type Expanded, type Item } from "../shared/items";
+import { answerOf, type Answer } from "../shared/quote";
+
+// Only staff may send an agreed price. Nights that stay keep theirs anyway.
+export const movableItems = (booking: Reservation): Item[] =>
+  booking.items.map(item => ({ ...item, agreed_price_minor: undefined }));
+
+export type MoveAnswer = Answer<Schemas["ReserveQuoteReply"]> & {
+  /** What to send. */
+  items: Item[];
+  /** The businesses must approve the items first. */
+  isRequest?: boolean;
+  /** If a party has no table: the position of its item, and the nearest times that have one. */
+  nearby?: { index: number; options: TableOption[] };
+};
+
+export const requestFor = ({ id }: Reservation, items: Item[]) =>
+  ({ mode: "request", items, replaces: id, pay_later: true }) as const;
+
+const isSameTime = (a: Item, b: Item) => a.offer === b.offer && a.from === b.from && a.to === b.to;
+
+export async function quoteMove(
+  booking: Reservation,
+  { offers, providers }: Expanded,
+  wanted: Item[],
+  unit?: string,
+): Promise<MoveAnswer> {
+  const { id } = booking;
+  const items = [...wanted];
+  // A party that changes gets the table and the turn time of a new booking.
+  for (const [index, item] of wanted.entries()) {
+    const { from: at, people } = item;
+    const offer = offers?.[item.offer];
+    if (offer?.kind !== "table" || !people || !isTime(at) || (item.quantity ?? 1) > 1) continue;
+    if (booking.items.some(old => isSameTime(old, item) && old.people === people)) continue;
+    const { table, obstacle, times } = await read("/v1/providers/{id}/tables", {
+      id: offer.provider,
+      people,
+      at,
+      reservation: id,
+    });
+    if (table) items[index] = table.item.offer === item.offer ? { ...item, ...table.item } : table.item;
+    else if (obstacle) {
+      const refusal = new InputError(noTableText(obstacle, formatClock(at, providers?.[offer.provider]?.zone)));
+      return { items, refusal, nearby: { index, options: nearest(times, at, 4) } };
+    }
+  }
+  const move = await answerOf(ask("/v1/reservations/{id}/move/quote", { id }, { items, unit }));
+  if (!isRefusal(move.refusal, "NEEDS_APPROVAL")) return { ...move, items };
+  // A request holds its items, so it leaves out the offers whose times stay.
+  const moved = items.filter(item => !booking.items.some(old => isSameTime(old, item)));
+  const asked = items.filter(item => moved.some(({ offer }) => offer === item.offer));
+  const overlapsBooking = ({ offer, from = "", to = "" }: Item) =>
+    booking.items.some(old => old.offer === offer && (old.from ?? "") < to && from < (old.to ?? ""));
+  if (asked.length === 0 || asked.some(overlapsBooking))
+    return { items, refusal: new InputError(t("Only the business can make this change. Please contact it.")) };
+  return {
+    ...(await answerOf(ask("/v1/reservations/quote", {}, requestFor(booking, asked)))),
+    items: asked,
+    isRequest: true,
+  };
+}

@@ -1,0 +1,59 @@
+// The dates of a quoted series. Those that clash are left out, and any other can be.
+import type { Schemas } from "@/api/types";
+import { formatDay } from "@/lib/dates";
+import { t } from "@/lib/i18n";
+import { money } from "@/lib/money";
+import { Checkbox } from "@/ui/fields";
+import { explainObstacle } from "@/ui/refusals";
+import { dotted, whenText } from "../shared/items";
+
+type Series = Schemas["SeriesReply"];
+
+export const skippedDays = ({ dates }: Series) =>
+  dates.filter(date => date.skipped || date.obstacle).map(date => date.day);
+export const includedCount = (series: Series | undefined) =>
+  series ? series.dates.length - skippedDays(series).length : 0;
+export const seriesDateText = ({ day, item }: Schemas["SeriesDate"], zone?: string) =>
+  item ? whenText(item, undefined, zone) : formatDay(day);
+
+interface Props {
+  series: Series;
+  zone: string | undefined;
+  skip: string[];
+  onSkip: (days: string[]) => void;
+}
+
+export function SeriesDates({ series: { dates, currency }, zone, skip, onSkip }: Props) {
+  const clashes = dates.filter(date => date.obstacle);
+  return (
+    <>
+      {clashes.length > 0 && (
+        <div class="notice warning stack tight" role="status">
+          <strong>
+            {t(
+              "{count, plural, one {# date is not possible and is left out:} other {# dates are not possible and are left out:}}",
+              { count: clashes.length },
+            )}
+          </strong>
+          {clashes.map(({ day, obstacle }) => (
+            <p key={day}>{dotted(formatDay(day), obstacle && explainObstacle(obstacle))}</p>
+          ))}
+        </div>
+      )}
+      <fieldset>
+        <legend>{t("Dates")}</legend>
+        {dates
+          .filter(date => !date.obstacle)
+          .map(date => (
+            <Checkbox
+              key={date.day}
+              label={seriesDateText(date, zone)}
+              hint={date.total_minor ? money(date.total_minor, currency) : undefined}
+              value={!skip.includes(date.day)}
+              onChange={on => onSkip(on ? skip.filter(day => day !== date.day) : [...skip, date.day])}
+            />
+          ))}
+      </fieldset>
+    </>
+  );
+}

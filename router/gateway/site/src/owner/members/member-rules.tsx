@@ -1,0 +1,105 @@
+// What an offer allows each customer group. A group's discount is a rate plan that only it can book.
+import { useState } from "preact/hooks";
+import { staffUrl, useProvider } from "@/api/provider";
+import type { Offer, Schemas } from "@/api/types";
+import { NumberField } from "@/ui/fields";
+import { Loaded } from "@/ui/page";
+import { pick, saveOffer } from "../parts/patch";
+import { FormSection } from "../parts/section";
+import { newCode } from "../parts/words";
+import { useGroupNames, USUAL_GROUP } from "./groups";
+
+type Rule = Schemas["GroupRule"] & { discount?: number };
+
+const planOf = (offer: Offer, group?: string) => offer.rate_plans?.find(plan => group && plan.group === group);
+
+function discountOf(offer: Offer, group?: string): number | undefined {
+  const percent = planOf(offer, group)?.percent ?? 0;
+  return percent < 0 ? -percent : undefined;
+}
+
+/** A plan that was nothing but the discount goes with it. */
+function plansWith(offer: Offer, rules: Rule[]): Schemas["RatePlan"][] {
+  let plans = offer.rate_plans ?? [];
+  for (const { group, discount } of rules) {
+    if (!group || (discount || undefined) === discountOf(offer, group)) continue;
+    const plan = planOf(offer, group) ?? { code: newCode(group, plans), name: group, group };
+    const isNeeded =
+      discount ||
+      plan.amount_minor ||
+      plan.adult_minor ||
+      plan.includes?.length ||
+      Object.keys(plan.terms ?? {}).length;
+    const changed = isNeeded ? [{ ...plan, percent: discount ? -discount : undefined }] : [];
+    plans = plans.includes(plan) ? plans.flatMap(other => (other === plan ? changed : other)) : [...plans, ...changed];
+  }
+  return plans;
+}
+
+function RulesForm({ offer, groups }: { offer: Offer; groups: string[] }) {
+  const provider = useProvider();
+  const [rules, setRules] = useState<Rule[]>(
+    [...groups, undefined].map(group => ({
+      group,
+      discount: discountOf(offer, group),
+      ...offer.group_rules?.find(rule => rule.group === group),
+    })),
+  );
+  const save = () =>
+    saveOffer(offer.id, {
+      version: offer.version,
+      rate_plans: plansWith(offer, rules),
+      group_rules: rules
+        .filter(rule => (rule.days_ahead ?? rule.max_bookings) !== undefined)
+        .map(rule => pick(rule, "group", "days_ahead", "max_bookings")),
+    });
+  const help = (
+    <>
+      They apply to those on your <a href={staffUrl(provider, "/members")}>list of members</a> once they log in. For a
+      fixed reduction or other terms, give the group a rate plan.
+    </>
+  );
+  return (
+    <FormSection title="Members' price and limits" help={help} onSave={save}>
+      {rules.map((rule, index) => {
+        const bind = (name: Exclude<keyof Rule, "group">) => ({
+          value: rule[name],
+          onChange: (value?: number) => setRules(rules.with(index, { ...rule, [name]: value })),
+        });
+        const empty = rule.group ? "Empty: as for everybody else." : "Empty: no limit.";
+        return (
+          <fieldset key={index}>
+            <legend>
+              <h3>{rule.group ?? "Everybody else"}</h3>
+            </legend>
+            <div class="owner-fields">
+              <NumberField label="Days ahead that they can book" hint={empty} max={3660} {...bind("days_ahead")} />
+              <NumberField
+                label="Most coming bookings"
+                hint={`${empty} With 0, they cannot book.`}
+                max={1000}
+                {...bind("max_bookings")}
+              />
+              {rule.group && (
+                <NumberField label="Discount (%)" hint="With 100, they pay nothing." max={100} {...bind("discount")} />
+              )}
+            </div>
+          </fieldset>
+        );
+      })}
+      {offer.policy?.guests && rules.some(rule => rule.max_bookings) && (
+        <p class="notice">
+          Bookings without an account cannot be counted for one person. To require an account, see Booking rules.
+        </p>
+      )}
+    </FormSection>
+  );
+}
+
+export function MemberRules({ offer }: { offer: Offer }) {
+  return (
+    <Loaded query={useGroupNames()}>
+      {groups => <RulesForm offer={offer} groups={groups.length > 0 ? groups : [USUAL_GROUP]} />}
+    </Loaded>
+  );
+}

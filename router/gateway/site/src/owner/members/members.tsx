@@ -1,0 +1,183 @@
+// /staff/PROVIDER/members: who is in which customer group, and until when.
+import { useState } from "preact/hooks";
+import { write } from "@/api/client";
+import { staffUrl, useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
+import { useRole } from "@/api/role";
+import type { Schemas } from "@/api/types";
+import { byText } from "@/desk/shared/bookings";
+import { useOffers } from "@/desk/shared/offers";
+import { useQueryString } from "@/lib/address";
+import { formatDay, today } from "@/lib/dates";
+import { matches } from "@/restaurant/menu/menu";
+import { ActionButton, Form } from "@/ui/action";
+import { confirm, Dialog } from "@/ui/dialog";
+import { SelectField, TextField, useDraft } from "@/ui/fields";
+import { Badge, Empty, Loaded, Page, Table } from "@/ui/page";
+import { InputError } from "@/ui/refusals";
+import { hasDates } from "../parts/words";
+import { readGroupCustomers, useGroupNames, USUAL_GROUP } from "./groups";
+import "../parts/parts.css";
+
+const LOGINS_PER_CALL = 64;
+
+type Membership = Schemas["GroupMembership"] & { customer: string; login: string };
+
+function MemberForm({ groups, member, onClose }: { groups: string[]; member?: Membership; onClose: () => void }) {
+  const provider = useProvider().id;
+  const { draft, bind } = useDraft({
+    logins: "",
+    group: member?.group ?? groups[0] ?? "",
+    newGroup: "",
+    last_day: member?.last_day,
+  });
+  const save = async () => {
+    const logins = member ? [member.login] : [...new Set(draft.logins.split(/[\s,;]+/).filter(Boolean))];
+    if (logins.length === 0) throw new InputError("Enter at least one login.");
+    const values = { group: draft.group || draft.newGroup.trim(), last_day: draft.last_day || undefined };
+    for (let at = 0; at < logins.length; at += LOGINS_PER_CALL)
+      await write(
+        "post",
+        "/v1/providers/{provider}/groups",
+        { provider },
+        { ...values, logins: logins.slice(at, at + LOGINS_PER_CALL) },
+      );
+    onClose();
+  };
+  return (
+    <Form onSubmit={save} submit="Save">
+      {!member && (
+        <>
+          <TextField
+            label="Logins"
+            hint={`One on each line. Members first create an account at ${location.origin}/register.`}
+            rows={4}
+            required
+            {...bind("logins")}
+          />
+          <SelectField
+            label="Group"
+            options={[...groups.map(name => [name, name] as const), ["", "A new group"]]}
+            {...bind("group")}
+          />
+          {!draft.group && (
+            <TextField label="Name of the group" required maxLength={40} placeholder="Juniors" {...bind("newGroup")} />
+          )}
+        </>
+      )}
+      <TextField label="Last day of membership" hint="Empty: it does not end." type="date" {...bind("last_day")} />
+    </Form>
+  );
+}
+
+function RuleLinks() {
+  const provider = useProvider();
+  const offers = useOffers().data?.filter(hasDates) ?? [];
+  if (offers.length === 0) return null;
+  return (
+    <p class="notice info row">
+      Set the members' price and how far ahead they book:{" "}
+      {offers.map(({ id, name }) => (
+        <a key={id} href={staffUrl(provider, `/settings/offers/${id}?tab=members`)}>
+          {name}
+        </a>
+      ))}
+    </p>
+  );
+}
+
+export default function Members() {
+  const { id: provider, zone } = useProvider();
+  const role = useRole();
+  const [{ find = "" }, setQuery] = useQueryString();
+  const [editing, setEditing] = useState<{ member?: Membership } | undefined>(undefined);
+  const groups = useGroupNames().data;
+  const query = useQuery(() => readGroupCustomers(provider), [provider]);
+  const members = (query.data ?? [])
+    .flatMap(({ customer, login, groups }) => groups.map(one => ({ ...one, customer, login })))
+    .filter(({ login, group }) => matches(find, login, group))
+    .sort((a, b) => byText(a.login, b.login));
+  const remove = async ({ login, group, customer }: Membership) => {
+    if (
+      await confirm({
+        title: `Remove ${login} from ${group}?`,
+        text: "Their bookings stay.",
+        button: "Remove member",
+        danger: true,
+      })
+    )
+      await write("post", "/v1/providers/{provider}/groups/remove", { provider }, { group, customer });
+  };
+  const close = () => setEditing(undefined);
+  const actions = (
+    <>
+      <TextField
+        label="Find a member"
+        placeholder="Find a member"
+        hideLabel
+        type="search"
+        value={find}
+        onChange={text => setQuery({ find: text })}
+      />
+      <button class="primary" disabled={!groups} onClick={() => setEditing({})}>
+        Add members
+      </button>
+    </>
+  );
+  return (
+    <Page title="Members" class="desk-page" actions={actions}>
+      {role === "owner" && <RuleLinks />}
+      <Loaded query={query}>
+        {() =>
+          members.length === 0 ? (
+            <Empty>{find ? "No member matches." : "There are no members yet."}</Empty>
+          ) : (
+            <Table label="Memberships">
+              <thead>
+                <tr>
+                  <th>Login</th>
+                  <th>Group</th>
+                  <th>Last day</th>
+                  <th class="owner-actions">Actions</th>
+                </tr>
+              </thead>
+              <tbody>
+                {members.map(member => (
+                  <tr key={member.customer + member.group}>
+                    <th scope="row">{member.login}</th>
+                    <td>{member.group}</td>
+                    <td>
+                      {member.last_day ? formatDay(member.last_day) : "No end"}{" "}
+                      {member.last_day && member.last_day < today(zone) && <Badge tone="warning">Ended</Badge>}
+                    </td>
+                    <td class="owner-actions">
+                      <ActionButton
+                        class="small"
+                        label={`Change last day: ${member.login}`}
+                        onClick={() => setEditing({ member })}
+                      >
+                        Change last day
+                      </ActionButton>
+                      <ActionButton
+                        class="small danger"
+                        label={`Remove ${member.login}`}
+                        onClick={() => remove(member)}
+                      >
+                        Remove
+                      </ActionButton>
+                    </td>
+                  </tr>
+                ))}
+              </tbody>
+            </Table>
+          )
+        }
+      </Loaded>
+      {editing && (
+        <Dialog title={editing.member?.login ?? "Add members"} onClose={close}>
+          <MemberForm groups={groups?.length ? groups : [USUAL_GROUP]} member={editing.member} onClose={close} />
+        </Dialog>
+      )}
+    </Page>
+  );
+}

@@ -1,0 +1,66 @@
+// An offer's resources, buffers and sessions.
+import { useState } from "preact/hooks";
+import type { Offer } from "@/api/types";
+import { NumberField, TextField, useDraft } from "@/ui/fields";
+import { pick, saveOffer } from "../parts/patch";
+import { FormSection } from "../parts/section";
+import { DayPeriodField, ResourcesField, SessionsField } from "./fields";
+
+export function CalendarTab({ offer }: { offer: Offer }) {
+  const { draft, change, bind } = useDraft(
+    pick(offer.use, "resources", "before_minutes", "after_minutes", "day_period", "sessions"),
+  );
+  const [typed, setTyped] = useState("");
+  const resources = [...new Set([...(draft.resources ?? []), typed.trim()])].filter(Boolean);
+  const add = () => {
+    change({ resources });
+    setTyped("");
+  };
+  const save = () => {
+    add();
+    const use = { ...draft, resources };
+    return saveOffer(offer.id, { use: Object.values(use).flat().some(Boolean) ? use : null });
+  };
+  return (
+    <FormSection
+      title="Shared calendar"
+      help="Offers that take the same hall, court or band are never booked at the same time. A whole hall takes both of its halves."
+      onSave={save}
+    >
+      <ResourcesField label="Each booking takes" offer={offer.id} {...bind("resources")} />
+      <div class="row end">
+        <TextField
+          label="Something else that it takes"
+          placeholder="East half"
+          maxLength={40}
+          value={typed}
+          onChange={setTyped}
+        />
+        <button type="button" disabled={!typed.trim()} onClick={add}>
+          Add to the list
+        </button>
+      </div>
+      <h3>Time between bookings</h3>
+      <div class="owner-fields">
+        <NumberField label="Setting up before (minutes)" max={2880} {...bind("before_minutes")} />
+        <NumberField
+          label="Cleaning after (minutes)"
+          hint="Guests do not pay for these times."
+          max={2880}
+          {...bind("after_minutes")}
+        />
+      </div>
+      {offer.bucket_kind === "night" ? (
+        <DayPeriodField required={Boolean(draft.before_minutes || draft.after_minutes)} {...bind("day_period")} />
+      ) : (
+        <>
+          <h3>Sessions of a class</h3>
+          <p class="muted">
+            With sessions, guests can book only these times, and what the offer takes is kept free for them.
+          </p>
+          <SessionsField {...bind("sessions")} />
+        </>
+      )}
+    </FormSection>
+  );
+}

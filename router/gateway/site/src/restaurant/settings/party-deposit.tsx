@@ -1,0 +1,66 @@
+// A deposit for each guest of a large party. It is set on every size of table, because small ones can be joined.
+import { useSession } from "@/api/session";
+import type { Offer, Schemas } from "@/api/types";
+import { saveOffer } from "@/owner/parts/patch";
+import { Form } from "@/ui/action";
+import { Checkbox, MoneyField, NumberField, useDraft } from "@/ui/fields";
+import { InputError } from "@/ui/refusals";
+import { toast } from "@/ui/toast";
+
+export function PartyDeposit({ types }: { types: Offer[] }) {
+  const { cards } = useSession();
+  const stored = types.find(type => type.party_price)?.party_price;
+  const { draft, bind } = useDraft<Partial<Schemas["PartyPrice"]> & { asked: boolean }>({
+    asked: stored !== undefined,
+    least_people: 6,
+    ...stored,
+  });
+  const save = async () => {
+    const { asked, least_people = 1, person_minor = 0 } = draft;
+    if (asked && person_minor === 0) throw new InputError("Enter a deposit above 0.");
+    for (const { id, party_price } of types) {
+      if (asked)
+        await saveOffer(id, {
+          party_price: { least_people, person_minor },
+          terms: { deposit: { kind: "percent", value: 100 } },
+        });
+      else if (party_price) await saveOffer(id, { party_price: null, terms: { deposit: null } });
+    }
+    toast("The deposit is saved.");
+  };
+  return (
+    <section class="card stack editor-card">
+      <h2>Deposit for large parties</h2>
+      <p class="muted">
+        Guests pay it when they book, and you deduct it from the bill for the meal. Unless your booking rules say
+        otherwise, it is refunded if they cancel, and you keep it if they do not come.
+      </p>
+      <Form onSubmit={save} submit="Save deposit">
+        <Checkbox label="Ask large parties for a deposit" {...bind("asked")} />
+        {draft.asked && (
+          <>
+            <div class="columns">
+              <NumberField label="For parties of at least" required min={1} max={10000} {...bind("least_people")} />
+              <MoneyField
+                label="Deposit per guest"
+                required
+                currency={types[0]?.currency ?? ""}
+                {...bind("person_minor")}
+              />
+            </div>
+            {types.some(type => type.price_minor > 0) && (
+              <p class="notice warning">
+                Some of your tables have a price. Parties of any size will pay that in advance too.
+              </p>
+            )}
+            {!cards && (
+              <p class="notice warning">
+                This site takes no card payments. Only guests with money in their wallet could pay the deposit online.
+              </p>
+            )}
+          </>
+        )}
+      </Form>
+    </section>
+  );
+}

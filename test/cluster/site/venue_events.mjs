@@ -1,0 +1,174 @@
+// Halls and bands: one calendar for several offers, and a wedding from the request to another date.
+import assert from "node:assert/strict";
+import { api, checkPage, settled, task, visit } from "./browser.mjs";
+import { book, card, fillContact, follow, inDays, offer, press, see, seeHeading, select, stay, storedBooking } from "./guest_town.mjs";
+import { enter, save } from "./owner_helpers.mjs";
+import { button, CONFIRMED, group, payFromWallet, slot, venue, withWallet } from "./venue.mjs";
+
+const wizard = ({ id, user }) => visit (`/setup/${id}?step=offers`, { user });
+const offersOf = async ({ id }) => Object.fromEntries ((await api ("GET", `/v1/offers?provider=${id}`)).offers.map (one => [one.name, one.id]));
+const gig = (band, name, more) => offer (band, name, { kind: "band", capacity: 1, people: undefined, price_minor: 50000, ...more });
+
+async function add (page, noun, values, takes) {
+  await enter (page, values);
+  if (takes) await page.getByRole ("radio", { name: takes }).check ();
+  await press (page, `Add ${noun}`);
+  await page.getByRole ("row", { name: new RegExp (`${values.Name}.*On sale`) }).waitFor ();
+  await settled (page);
+}
+
+/** In how many days it is the 10th of a later month. */
+const tenth = Array.from ({ length: 32 }, (_, index) => 30 + index).find (days => inDays (days).endsWith ("-10"));
+const date = (page, number) => button (group (page, "Free days"), new RegExp (` ${number} `));
+
+async function approve (desk) {
+  await follow (desk, "Diary");
+  await follow (desk, "1 request to answer");
+  await press (desk, "Approve: Ann Daly");
+  await see (desk, "No request waits");
+}
+
+task ("V7: one hall is sold by the day and by the hour, whole or in halves, with cleaning time", async () => {
+  const hall = await venue ("conference_hall"), owner = await wizard (hall);
+  await add (owner, "hall", { Name: "Great hall", "Booked by the": "Day", "Price per day": "900", "Cleaning after (minutes)": "60" });
+  await add (owner, "hall", { Name: "Hourly hall", "Booked by the": "Hour", "Price per hour": "100" });
+  for (const Name of ["East", "West"]) await add (owner, "hall", { Name, "Booked by the": "Hour", "Price per hour": "60" }, /part of .* hall/);
+  await checkPage (owner, "venue-wizard-hall");
+  const offers = await offersOf (hall);
+  await book ([slot (offers.East, 5, "12:00", "14:00")]);
+  await book ([stay (offers["Great hall"], 6)]);
+  const page = await hall.guest (`?from=${inDays (5)}`);
+  await see (card (page, "Great hall"), "Sold out");
+  for (const [name, start] of [["West", "12:00 £60.00"], ["East", "14:00 Taken"], ["East", "15:00 £60.00"], ["Hourly hall", "14:00 Taken"]])
+    await button (card (page, name), start).waitFor ();
+  await checkPage (page, "venue-hall");
+  await press (page, "Next day");
+  await button (card (page, "West"), "12:00 Taken").waitFor ();
+
+  await owner.goto (`/staff/${hall.id}/settings/offers/${offers.East}`);
+  await follow (owner, "Shared calendar");
+  await save (owner, "Shared calendar", { "Cleaning after (minutes)": "" });
+  await checkPage (owner, "venue-calendar");
+  await press (page, "Previous day");
+  await button (card (page, "East"), "14:00 £60.00").waitFor ();
+});
+
+task ("V7: the wizard puts a band's two packages on one calendar", async () => {
+  const band = await venue ("band"), owner = await wizard (band);
+  await add (owner, "offer", { Name: "Evening", "Price per day": "800" });
+  await add (owner, "offer", { Name: "All day", "Price per day": "1400" });
+  await book ([stay ((await offersOf (band)).Evening, 20)]);
+  await see (card (await band.guest (`?from=${inDays (20)}`), "All day"), "Sold out");
+});
+
+task ("V7: an owner is told that two packages share no calendar, and joins them", async () => {
+  const band = await venue ("band");
+  await book ([stay (await gig (band, "Evening"), 20)]);
+  await gig (band, "All day");
+  const owner = await band.staff ();
+  await follow (owner, "Calendar of Evening");
+  await see (owner, "can be booked at the same time as all your others");
+  await follow (owner, "Offers");
+  await press (owner, "Share one calendar");
+  await press (owner, "Share it");
+  await see (owner, "Your offers share one calendar.");
+  await button (owner, "Share one calendar").waitFor ({ state: "detached" });
+  await see (card (await band.guest (`?from=${inDays (20)}`), "All day"), "Sold out");
+});
+
+task ("V8: request a hall and a band for a free day, pay both deposits, and request another date", async () => {
+  const hall = await venue ("conference_hall"), band = await venue ("band");
+  const asked = { policy: { approval: true }, terms: { deposit: { kind: "percent", value: 20 } } };
+  const room = await offer (hall, "Great hall", { kind: "hall", capacity: 1, people: 120, price_minor: 90000, ...asked });
+  await book ([stay (room, tenth + 1)]);
+  await book ([stay (await gig (band, "Evening", asked), tenth + 2)]);
+  const page = await hall.guest (`?from=${inDays (tenth)}`, { user: await withWallet (50000) });
+  await select (page, "Great hall");
+  await follow (page, "Continue");
+  await follow (page, "Add another business");
+  await follow (page, band.name);
+  await date (page, 13).click ();
+  await see (page, "Your selection is now for");
+  await checkPage (page, "venue-month");
+  for (const taken of [11, 12]) assert.ok (await date (page, taken).isDisabled ());
+  await select (page, "Evening");
+  await follow (page, "Continue");
+  await fillContact (page);
+  await enter (page, { "Number of guests": "80", "Start time": "19:30" });
+  await see (page, "you confirm it by paying £280.00");
+  await checkPage (page, "venue-event-checkout");
+  await press (page, "Request for £1,400.00");
+  await seeHeading (page, "Your request has been sent");
+  const desks = [await hall.staff (), await band.staff ()];
+  for (const desk of desks) await approve (desk);
+  await seeHeading (page, "Your request has been approved");
+  await checkPage (page, "venue-event-approved");
+  for (const amount of ["£180.00", "£100.00"]) await payFromWallet (page, amount);
+  await seeHeading (page, CONFIRMED);
+
+  await press (page, "Change booking");
+  await date (page, 20).click ();
+  await checkPage (page, "venue-event-change");
+  await press (page, "Request this date");
+  await seeHeading (page, "Your request has been sent");
+  await follow (page, "View booking");
+  await follow (page, "View request");
+  for (const desk of desks) await approve (desk);
+  await press (page, "Move my booking to this date");
+  await press (page, "Confirm the change");
+  await see (page, "Your booking has been changed.");
+  const { items } = await storedBooking (page);
+  assert.deepEqual (items.map (item => [item.from, item.people]), [[inDays (tenth + 10), 80], [inDays (tenth + 10), undefined]]);
+  await see (page, "£720.00");
+  await desks[1].goto (`/staff/${band.id}/diary?day=${inDays (tenth)}`);
+  await desks[1].getByRole ("link", { name: `19:30 Ann Daly Evening · ${hall.name}` }).waitFor ();
+});
+
+task ("V8: a guest without an account requests another date", async () => {
+  const band = await venue ("band");
+  await gig (band, "Evening", { policy: { approval: true } });
+  const page = await band.guest (`?from=${inDays (tenth)}`), desk = await band.staff ();
+  await select (page, "Evening");
+  await follow (page, "Continue");
+  await fillContact (page);
+  await press (page, "Request for £500.00");
+  await approve (desk);
+  await press (page, "Change booking");
+  await date (page, 20).click ();
+  await press (page, "Request this date");
+  await approve (desk);
+  await press (page, "Move my booking to this date");
+  await press (page, "Confirm the change");
+  await see (page, "Your booking has been changed.");
+  assert.equal ((await storedBooking (page)).items[0].from, inDays (tenth + 10));
+});
+
+task ("V9: a band sees venue and start time, and no hotel's words", async () => {
+  const band = await venue ("band");
+  await gig (band, "Evening");
+  const desk = await band.staff ("/new");
+  const checkWords = async () => assert.doesNotMatch (await desk.getByRole ("main").innerText (), /night|room|arrival|departure|\bstay/i);
+  await enter (desk, { Name: "Ann Daly", Venue: "Town Hall", "Start time": "19:30", Date: inDays (tenth) });
+  await checkWords ();
+  await press (desk, "Book for £500.00");
+  await see (desk, "Town Hall");
+  await checkWords ();
+  await follow (desk, "Bookings");
+  await desk.getByRole ("row", { name: /Town Hall.*19:30 1 day/ }).waitFor ();
+  await checkWords ();
+  await follow (desk, "Diary");
+  await enter (desk, { Date: inDays (tenth) });
+  await desk.getByRole ("link", { name: "19:30 Ann Daly Evening · Town Hall" }).waitFor ();
+  await checkPage (desk, "venue-diary-band");
+});
+
+task ("a hall for any time of day is sold at night, and a search for whole days finds it", async () => {
+  const hall = await venue ("conference_hall");
+  await add (await wizard (hall), "hall", { Name: "Studio", "Booked by the": "Hour", "Price per hour": "40", "at any time of day": true });
+  const page = await hall.guest ();
+  await page.goto (`/search?kind=hall&from=${inDays (5)}&text=${hall.name}`);
+  await see (page, "From £40.00 for 1 hour");
+  await checkPage (page, "venue-search");
+  await follow (page, `${hall.name} · Studio`);
+  await button (page, "23:00 £40.00").waitFor ();
+});
