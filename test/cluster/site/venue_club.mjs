@@ -63,6 +63,9 @@ task ("V2: a booking that crosses into peak time pays each part at its price", a
   await press (page, "16:30, Court 1, £20.00");
   await bookChoice (page, "£20.00");
   await see (page, "Tennis, 17:00 – 17:30");
+  await save (owner, "Peak and off-peak prices", { "Start time": "", "End time": "" });
+  await page.goto (club.path + on (daysTo (5)));
+  await button (page, "10:00, Court 1, £24.00").waitFor ();
 });
 
 task ("V3: members pay less, book further ahead, and have at most two coming bookings", async () => {
@@ -102,6 +105,12 @@ task ("V3: members pay less, book further ahead, and have at most two coming boo
   await see (owner, "Ended");
   await page.goto (club.path + on (2));
   await button (page, "10:00, Court 1, £16.00").waitFor ();
+
+  await owner.goto (`/staff/${club.id}/settings/offers/${club.courts}?tab=plans`);
+  await press (owner, "Edit Members");
+  await enter (owner, { "Who can book it": "Everybody" });
+  await press (owner, "Save rate plan");
+  await see (owner, /^−50%$/);
 });
 
 task ("V4: book every Tuesday across a clock change, skip a clash, and change one date or all later ones", async () => {
@@ -130,6 +139,7 @@ task ("V4: book every Tuesday across a clock change, skip a clash, and change on
   await enter (page, { Time: "18:00" });
   await press (page, "Confirm the change");
   await see (page, "Your booking has been changed.");
+  await see (page, /^Tennis · Court 2.*18:00 – 19:00/);
   await page.getByText ("All dates (4)").click ();
   await checkPage (page, "venue-series");
   await section (page, "Series").getByRole ("link").nth (1).click ();
@@ -211,6 +221,9 @@ task ("V6: a class has eight places and takes a court", async () => {
   await see (owner, "5 × Beginners");
   assert.equal (await owner.getByRole ("link", { name: "Book Court 2 at 18:00" }).count (), 0);
   await checkPage (owner, "venue-diary-class");
+  await enter (owner, { Date: inDays (monday + 7) });
+  await owner.getByRole ("link", { name: "Add a participant" }).click ();
+  await button (owner, "Book for £10.00").waitFor ();
 });
 
 task ("V9: a club's diary by day, week and month, and the hours used", async () => {
@@ -228,7 +241,7 @@ task ("V9: a club's diary by day, week and month, and the hours used", async () 
     await checkPage (desk, `venue-diary-${view}`);
   }
   await follow (desk, "Bookings");
-  await desk.getByRole ("row", { name: /Ann Daly \d(, \d)? Tennis .* 3 × 1 hour/ }).waitFor ();
+  await desk.getByRole ("row", { name: /Ann Daly \d 3 × Tennis .* 3 × 1 hour/ }).waitFor ();
   await follow (desk, "Ann Daly");
   await desk.getByRole ("row", { name: /1 × 2 half hours £8\.00 .* £16\.00/ }).first ().waitFor ();
   await follow (desk, "Reports");

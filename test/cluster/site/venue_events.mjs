@@ -53,6 +53,18 @@ task ("V7: one hall is sold by the day and by the hour, whole or in halves, with
   await button (card (page, "East"), "14:00 £60.00").waitFor ();
 });
 
+task ("V7: a whole hall that is added after its halves takes both", async () => {
+  const hall = await venue ("conference_hall");
+  await gig (hall, "East", { kind: "hall" });
+  const owner = await wizard (hall), byDay = { "Booked by the": "Day", "Price per day": "400" };
+  await add (owner, "hall", { Name: "West", ...byDay }, "A separate space");
+  await add (owner, "hall", { Name: "Whole", ...byDay }, "All these spaces together");
+  const { East, West, Whole } = await offersOf (hall);
+  for (const item of [stay (East, 4), stay (West, 4), stay (Whole, 5)]) await book ([item]);
+  const page = await hall.guest (`?from=${inDays (5)}`);
+  for (const half of ["East", "West"]) await see (card (page, half), "Sold out");
+});
+
 task ("V7: the wizard puts a band's two packages on one calendar", async () => {
   const band = await venue ("band"), owner = await wizard (band);
   await add (owner, "offer", { Name: "Evening", "Price per day": "800" });

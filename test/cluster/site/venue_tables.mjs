@@ -77,6 +77,14 @@ task ("T2: Friday's 00:15 table belongs to Friday, for the guest, the host and t
   await bookTable (page);
   await see (page, "The night from Friday to Saturday");
   assert.equal (local ((await storedBooking (page)).items[0].from), `${saturday} 00:15`);
+  for (const [date, Time] of [[friday, "23:00"], [saturday, "00:15"]]) {
+    await press (page, "Change booking");
+    await enter (page, { Time });
+    await press (page, "Confirm the change");
+    await dialog (page).waitFor ({ state: "detached" });
+    assert.equal (local ((await storedBooking (page)).items[0].from), `${date} ${Time}`);
+    await page.reload ();
+  }
   const host = await house.staff (`/tables?day=${friday}`);
   await host.getByRole ("button", { name: /Ann Daly \(2\), 0?0:15/ }).waitFor ();
   await press (host, "Book a table");

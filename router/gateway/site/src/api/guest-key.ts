@@ -24,3 +24,6 @@ export function pageGuestKey(): string | undefined {
 export function withGuestKey(path: string, key = pageGuestKey()): string {
   return key ? `${path}#key=${key}` : path;
 }
+
+/** The key in a mail's link opens one booking and nothing else. */
+export const isMailLink = () => pageGuestKey()?.startsWith("guest.") === false;

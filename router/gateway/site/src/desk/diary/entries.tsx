@@ -2,7 +2,8 @@
 import { staffUrl, useProvider } from "@/api/provider";
 import type { Offer, Provider } from "@/api/types";
 import { clockText } from "@/guest/shared/item-fields";
-import { countedName, dotted, unitText } from "@/guest/shared/items";
+import { countedName, dotted, hasSessions, unitText } from "@/guest/shared/items";
+import { withQuery } from "@/lib/address";
 import { addDays, formatClock, isDay, timeAt } from "@/lib/dates";
 import { appliesOn } from "@/lib/weekly";
 import { hasDates } from "@/owner/parts/words";
@@ -94,7 +95,7 @@ export const entriesOn = (entries: Entry[], day: string, zone?: string) => {
   return entries.filter(entry => (isDay(entry.from) ? entry.from <= day && day < entry.to : overlaps(entry, whole)));
 };
 
-export function EntryCard({ entry: { from, to, title, details, booking } }: { entry: Entry }) {
+export function EntryCard({ entry: { offer, from, to, title, details, booking } }: { entry: Entry }) {
   const provider = useProvider();
   const time = isDay(from)
     ? booking?.contact?.start_time
@@ -104,6 +105,12 @@ export function EntryCard({ entry: { from, to, title, details, booking } }: { en
       {time} <strong>{title}</strong> <span>{details}</span>
     </>
   );
+  if (!booking && hasSessions(offer))
+    return (
+      <a class="notice diary-entry" href={withQuery(staffUrl(provider, "/new"), { offer: offer.id, from })}>
+        {content} Add a participant
+      </a>
+    );
   return booking ? (
     <a
       class={`notice diary-entry ${stages[booking.stage].tone ?? ""}`}

@@ -138,7 +138,7 @@ function BookingForm({ offers, first, earlier }: Props) {
         "post",
         "/v1/reservations/{id}/assign",
         { id: made.id },
-        { units: [wantedUnit], stay: 1, lock: false },
+        { units: [wantedUnit], stay: 1, lock: isVenue(provider) },
       ).catch((error: unknown) =>
         toast(`It is booked, but not in ${word} ${wantedUnit}. ${explain(error)}`, { danger: true }),
       );

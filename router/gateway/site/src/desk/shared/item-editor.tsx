@@ -3,7 +3,7 @@ import { read } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
-import { hasSessions } from "@/guest/shared/items";
+import { hasSessions, sessionMinutes } from "@/guest/shared/items";
 import { addDays, addMinutes, clockOf, dayOf, isDay, timeAt, today } from "@/lib/dates";
 import { money } from "@/lib/money";
 import { periodNoun } from "@/owner/parts/words";
@@ -24,7 +24,8 @@ export function firstPeriod(offer: Offer, near: string | undefined, zone?: strin
   if (!step) return offer.bucket_kind === "pool" ? {} : { from: "0", to: "1" };
   const nextHour = `${clockOf(addMinutes(new Date().toISOString(), 60), zone).slice(0, 2)}:00`;
   const from = near?.includes("T") ? near : timeAt(day, nextHour, zone);
-  return { from, to: addMinutes(from, Math.ceil((offer.kind === "table" ? 90 : 60) / step) * step) };
+  const session = sessionMinutes(offer, from, zone);
+  return { from, to: addMinutes(from, session ?? Math.ceil((offer.kind === "table" ? 90 : 60) / step) * step) };
 }
 
 /** How many of each offer are free throughout the period. Undefined if the search cannot tell. */

@@ -143,7 +143,7 @@ function BookingPage({ id }: { id: string }) {
             <div class="stack">
               {stage === "confirmed" && <PendingChanges booking={booking} expanded={expanded} />}
               <Details booking={booking} expanded={expanded} />
-              {booking.series && (
+              {booking.series && !pageGuestKey() && (
                 <SeriesCard
                   id={booking.series}
                   booking={booking}

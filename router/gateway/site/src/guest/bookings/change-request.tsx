@@ -1,5 +1,6 @@
 // A request for other dates is a reservation of its own. These notices connect it with the booking that it is for.
 import { read, readAll, recentWrites } from "@/api/client";
+import { isMailLink } from "@/api/guest-key";
 import { useQuery } from "@/api/query";
 import type { Reservation } from "@/api/types";
 import { useNavigate } from "@/lib/address";
@@ -27,12 +28,22 @@ export function ChangeRequest({ request, id }: { request: Reservation; id: strin
           )}
         </p>
       )}
-      {stageOf(request) === "held" && (
-        <ActionButton class="primary" onClick={accept}>
-          {t("Move my booking to this date")}
-        </ActionButton>
+      {isMailLink() ? (
+        request.state === "held" && (
+          <p>
+            {t("To confirm it, open your booking on the page where you asked for this date, or contact the business.")}
+          </p>
+        )
+      ) : (
+        <>
+          {stageOf(request) === "held" && (
+            <ActionButton class="primary" onClick={accept}>
+              {t("Move my booking to this date")}
+            </ActionButton>
+          )}
+          <a href={bookingUrl(id)}>{t("View booking")}</a>
+        </>
       )}
-      <a href={bookingUrl(id)}>{t("View booking")}</a>
     </section>
   );
 }
@@ -42,7 +53,7 @@ export function PendingChanges({ booking: { id }, expanded }: { booking: Reserva
   const needsApproval = Object.values(expanded.offers ?? {}).some(offer => offer?.policy?.approval);
   const { data = [] } = useQuery(
     async () =>
-      needsApproval
+      needsApproval && !isMailLink()
         ? readAll("/v1/reservations", { state: "held", after: recentWrites() }, page => page.reservations)
         : [],
     [id, needsApproval],

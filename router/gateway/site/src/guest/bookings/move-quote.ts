@@ -1,5 +1,6 @@
 // What a guest's change of a booking comes to: a move, a request for other dates, or a refusal.
 import { ask, isRefusal, read } from "@/api/client";
+import { isMailLink } from "@/api/guest-key";
 import type { Reservation, Schemas } from "@/api/types";
 import { formatClock } from "@/lib/dates";
 import { t } from "@/lib/i18n";
@@ -59,7 +60,7 @@ export async function quoteMove(
   const asked = items.filter(item => moved.some(({ offer }) => offer === item.offer));
   const overlapsBooking = ({ offer, from = "", to = "" }: Item) =>
     booking.items.some(old => old.offer === offer && (old.from ?? "") < to && from < (old.to ?? ""));
-  if (asked.length === 0 || asked.some(overlapsBooking))
+  if (isMailLink() || asked.length === 0 || asked.some(overlapsBooking))
     return { items, refusal: new InputError(t("Only the business can make this change. Please contact it.")) };
   return {
     ...(await answerOf(ask("/v1/reservations/quote", {}, requestFor(booking, asked)))),

@@ -30,7 +30,7 @@ import {
 import { Amount } from "../shared/price-lines";
 import { Terms } from "../shared/terms";
 import { bookingUrl } from "../shared/unfinished";
-import { UnitField } from "../times/unit-field";
+import { lockedUnit, UnitField } from "../times/unit-field";
 import { movableItems, quoteMove, requestFor, type MoveAnswer } from "./move-quote";
 
 interface Props {
@@ -148,8 +148,11 @@ function MoveDialog(props: Props & { items: Item[]; setItems: (items: Item[] | n
   const { booking, expanded, items, setItems } = props;
   const { id, version } = booking;
   const navigate = useNavigate();
-  const [unit, setUnit] = useState<string | undefined>(undefined);
-  const isChanged = unit !== undefined || JSON.stringify(items) !== JSON.stringify(movableItems(booking));
+  const presentUnit = lockedUnit(booking, expanded.offers);
+  const [chosenUnit, setUnit] = useState(presentUnit);
+  const isSingle = items.length === 1 && (items[0]?.quantity ?? 1) === 1;
+  const unit = isSingle ? chosenUnit : undefined;
+  const isChanged = unit !== presentUnit || JSON.stringify(items) !== JSON.stringify(movableItems(booking));
   const answer = useQuery(
     async () => (isChanged ? quoteMove(booking, expanded, items, unit) : null),
     [id, items, unit, isChanged, props.bills],
@@ -191,9 +194,7 @@ function MoveDialog(props: Props & { items: Item[]; setItems: (items: Item[] | n
               <fieldset key={index}>
                 <legend>{offer.kind === "table" ? providerOf(item, expanded)?.name : offer.name}</legend>
                 <ItemFields item={item} offer={offer} zone={providerOf(item, expanded)?.zone} onChange={onChange} />
-                {items.length === 1 && (item.quantity ?? 1) === 1 && (
-                  <UnitField booking={booking} offer={offer} value={unit} onChange={setUnit} />
-                )}
+                {isSingle && <UnitField offer={offer} value={unit} onChange={setUnit} />}
                 <ExtraFields item={item} offer={offer} onChange={onChange} />
                 {items.length > 1 && (
                   <button type="button" class="quiet small" onClick={() => setItems(items.toSpliced(index, 1))}>

@@ -14,7 +14,7 @@ import { StageBadge, stageOf } from "../bookings/stage";
 import { ItemFields } from "../shared/item-fields";
 import type { Expanded, Item } from "../shared/items";
 import { Amount } from "../shared/price-lines";
-import { UnitField } from "../times/unit-field";
+import { lockedUnit, UnitField } from "../times/unit-field";
 import { includedCount, SeriesDates, seriesDateText, skippedDays } from "./dates";
 
 interface Props {
@@ -38,9 +38,10 @@ function ChangeDialog({
   const offer = offers?.[present.offer];
   const { draft, change, bind } = useDraft<{ item: Item; unit?: string; skip: string[]; waive_fee?: boolean }>({
     item: { ...present, number: undefined, agreed_price_minor: mayWaive ? present.agreed_price_minor : undefined },
+    unit: lockedUnit(booking, offers),
     skip: [],
   });
-  const request = cancel ? { ...draft, item: undefined, cancel } : draft;
+  const request = cancel ? { ...draft, item: undefined, unit: undefined, cancel } : draft;
   const query = useQuery(() => ask("/v1/reservations/{id}/series/quote", { id }, request), [id, request], {
     keepPrevious: true,
   });
@@ -74,7 +75,7 @@ function ChangeDialog({
         {!cancel && offer && (
           <>
             <ItemFields item={draft.item} offer={offer} zone={zone} onChange={item => change({ item, skip: [] })} />
-            <UnitField booking={booking} offer={offer} {...bind("unit")} />
+            <UnitField offer={offer} {...bind("unit")} />
           </>
         )}
         <Loaded query={query}>

@@ -3,7 +3,10 @@ import type { Offer, Schemas } from "@/api/types";
 import { addMinutes, clockOf, dayOf, daysBetween, isDay, timeAt } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
+import { readOtherArrival } from "@/restaurant/table/times";
 import { Checkbox, NumberField, SelectField } from "@/ui/fields";
+import { explain } from "@/ui/refusals";
+import { toast } from "@/ui/toast";
 import { hasSessions, isTime, lengthText, minutesBetween, postpone, stepOf, type Item } from "./items";
 import { partyOf } from "./wish";
 import { CountField, DateFields, DayField, PartyFields } from "./wish-fields";
@@ -43,6 +46,13 @@ function TimeFields({ item, offer, zone, onChange, from, to }: Props & { from: s
   const [day, clock, minutes] = [dayOf(from, zone), clockOf(from, zone), minutesBetween(from, to)];
   const clocks = Array.from({ length: 1440 / step }, (_, index) => clockText((minuteOf(clock) % step) + index * step));
   const change = (start: string, length: number) => onChange({ ...item, from: start, to: addMinutes(start, length) });
+  const changeClock = (next: string) => {
+    if (offer.kind !== "table") return change(timeAt(day, next, zone), minutes);
+    readOtherArrival({ id: offer.provider, zone }, from, next).then(
+      start => change(start, minutes),
+      (error: unknown) => toast(explain(error), { danger: true }),
+    );
+  };
   return (
     <>
       <DayField
@@ -54,7 +64,7 @@ function TimeFields({ item, offer, zone, onChange, from, to }: Props & { from: s
         label={t("Time")}
         value={clock}
         options={clocks.map(one => [one, one] as const)}
-        onChange={next => change(timeAt(day, next, zone), minutes)}
+        onChange={changeClock}
       />
       {offer.kind !== "table" && (
         <LengthField step={step} policy={offer.policy} value={minutes} onChange={next => change(from, next)} />

@@ -14,6 +14,7 @@ import {
   timeAt,
 } from "@/lib/dates";
 import { t } from "@/lib/i18n";
+import { appliesOn } from "@/lib/weekly";
 
 export type Item = Schemas["ReserveItem"];
 
@@ -70,6 +71,15 @@ export const unitText = (name: string, offer: Offer | undefined) =>
   offer?.kind === "sport" && /^[A-Z]?\d*$/.test(name) ? t("Court {name}", { name }) : name;
 
 export const hasSessions = (offer: Pick<Offer, "use">) => Boolean(offer.use?.sessions?.length);
+
+/** The length of the session that begins at this time, if there is one. */
+export function sessionMinutes({ use }: Offer, from: string, zone?: string): number | undefined {
+  const day = dayOf(from, zone);
+  const session = use?.sessions?.find(
+    one => appliesOn(one, day) && clockOf(addMinutes(day, one.from_minute)) === clockOf(from, zone),
+  );
+  return session && session.to_minute - session.from_minute;
+}
 
 export const isForEvents = (offer: Offer | undefined) => offer?.kind === "hall" || offer?.kind === "band";
 

@@ -5,10 +5,9 @@ import { useQuery } from "@/api/query";
 import { useSession } from "@/api/session";
 import type { Offer, Schemas } from "@/api/types";
 import { useNavigate, useQueryString } from "@/lib/address";
-import { addMinutes, clockOf, dayOf } from "@/lib/dates";
+import { addMinutes } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
-import { appliesOn } from "@/lib/weekly";
 import { Dialog } from "@/ui/dialog";
 import { SelectField } from "@/ui/fields";
 import { Loaded } from "@/ui/page";
@@ -17,8 +16,7 @@ import { ContactFields, useContact } from "../checkout/contact";
 import { AccountLinks } from "../checkout/summary";
 import { NewSeries } from "../series/new-series";
 import type { Basket } from "../shared/basket";
-import { minuteOf } from "../shared/item-fields";
-import { dotted, hasSessions, unitText, whenText, type Item } from "../shared/items";
+import { dotted, hasSessions, sessionMinutes, unitText, whenText, type Item } from "../shared/items";
 import { quoteItems } from "../shared/quote";
 import { TermsLine } from "../shared/terms";
 import { bookingUrl } from "../shared/unfinished";
@@ -37,14 +35,7 @@ interface Props {
 
 /** The grid has no item for a time that is sold out, but the waiting list needs one. */
 function takenItem({ offer, start: { starts_at: from }, minutes }: Props, zone?: string): Item {
-  const session = offer.use?.sessions?.find(
-    one => appliesOn(one, dayOf(from, zone)) && one.from_minute === minuteOf(clockOf(from, zone)),
-  );
-  return {
-    offer: offer.id,
-    from,
-    to: addMinutes(from, session ? session.to_minute - session.from_minute : (minutes ?? 0)),
-  };
+  return { offer: offer.id, from, to: addMinutes(from, minutes ?? sessionMinutes(offer, from, zone) ?? 0) };
 }
 
 function Repeat({ item, unit }: { item: Item; unit: string | undefined }) {
@@ -81,8 +72,9 @@ function Bookable({
 }: Props & { option: Schemas["AvailOption"]; onClose: () => void }) {
   const provider = useProvider();
   const navigate = useNavigate();
-  const [{ unit, repeat }, change] = useQueryString();
+  const [{ unit: wantedUnit, repeat }, change] = useQueryString();
   const [quantity, setQuantity] = useState(1);
+  const unit = quantity === 1 && units.length > 1 ? wantedUnit : undefined;
   const item = { ...option.item, quantity };
   const quote = useQuery(() => quoteItems([item], { unit }), [item, unit], { keepPrevious: true });
   const choices = units.filter((name, index) => name === unit || start.units?.includes(index));

@@ -7,7 +7,7 @@ import { loginUrl, useSession } from "@/api/session";
 import type { Offer } from "@/api/types";
 import { isEmbedded } from "@/app/embedded";
 import { useQueryString } from "@/lib/address";
-import { addDays, daysBetween, isDay, today } from "@/lib/dates";
+import { addDays, daysBetween, formatAs, isDay, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { Loaded } from "@/ui/page";
 import { explainObstacle } from "@/ui/refusals";
@@ -66,7 +66,7 @@ function Starts({ offer, day, days, basket }: { offer: Offer; day: string; days:
   const minutes = isClass ? undefined : lengthFor(offer, wholeNumber(query.minutes, 5, 1440));
   const params = { id: offer.id, day, days: isClass ? 7 : days, minutes };
   const grid = useQuery(() => read("/v1/offers/{id}/grid", params), [params, login], { refreshMs: 30_000 });
-  const onChoose = ({ starts_at }: GridStart, unit?: string) =>
+  const onChoose = ({ starts_at, units: [firstFree = -1] = [] }: GridStart, unit = grid.data?.units[firstFree]) =>
     change({ from: day, offer: offer.id, at: starts_at, unit });
   const chosen = query.offer === offer.id ? grid.data?.starts.find(start => start.starts_at === query.at) : undefined;
   const Layout = isClass
@@ -143,6 +143,11 @@ export function Times({ offers, basket }: { offers: Offer[]; basket: Basket }) {
           ›
         </button>
       </div>
+      {days === 1 && (
+        <p class="muted" role="status">
+          {formatAs(day, { dateStyle: "full" })}
+        </p>
+      )}
       {hasMembers && !login && !isEmbedded && (
         <a href={loginUrl()}>{t("Are you a member? Log in to see your prices and times.")}</a>
       )}

@@ -4,36 +4,46 @@ import { useQuery } from "@/api/query";
 import type { Offer, Reservation } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { SelectField } from "@/ui/fields";
-import { stepOf, unitText } from "../shared/items";
+import { stepOf, unitText, type Expanded } from "../shared/items";
 
 export const unitLabel = (offer: Offer) => (offer.kind === "sport" ? t("Court") : t("Which one"));
 
+/** The court that a booking of one court is locked to. A move keeps it only if it is sent again. */
+export function lockedUnit({ items, assignments = [] }: Reservation, offers: Expanded["offers"]): string | undefined {
+  const [only] = assignments;
+  return items.length === 1 &&
+    assignments.length === 1 &&
+    only?.locked &&
+    !only.sold_offer &&
+    hasUnitChoice(offers?.[only.offer])
+    ? only.units[0]
+    : undefined;
+}
+
+const hasUnitChoice = (offer: Offer | undefined) =>
+  Boolean(offer?.units && stepOf(offer) && offer.kind !== "table" && offer.kind !== "room");
+
 interface Props {
-  booking: Reservation;
   offer: Offer;
-  /** Undefined leaves the choice as it is. */
+
   value: string | undefined;
   onChange: (unit: string | undefined) => void;
 }
 
-export function UnitField({ booking, offer, value, onChange }: Props) {
+export function UnitField({ offer, value, onChange }: Props) {
   const { id } = offer;
   const { data: units = [] } = useQuery(
-    async () =>
-      offer.units && stepOf(offer) && offer.kind !== "table" ? (await read("/v1/offers/{id}/grid", { id })).units : [],
+    async () => (hasUnitChoice(offer) ? (await read("/v1/offers/{id}/grid", { id })).units : []),
     [id],
   );
   if (units.length < 2) return null;
-  const present = booking.assignments?.find(({ locked }) => locked)?.units[0] ?? "";
+
   return (
     <SelectField
       label={unitLabel(offer)}
-      value={value ?? present}
-      options={[
-        ...(present ? [] : [["", t("Any")] as const]),
-        ...units.map(name => [name, unitText(name, offer)] as const),
-      ]}
-      onChange={next => onChange(next === present ? undefined : next)}
+      value={value ?? ""}
+      options={[["", t("Any")], ...units.map(name => [name, unitText(name, offer)] as const)]}
+      onChange={next => onChange(next || undefined)}
     />
   );
 }

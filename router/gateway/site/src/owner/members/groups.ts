@@ -17,6 +17,6 @@ export function useGroupNames() {
       ...customers.flatMap(customer => customer.groups),
       ...offers.flatMap(offer => [...(offer.rate_plans ?? []), ...(offer.group_rules ?? [])]),
     ];
-    return [...new Set(named.flatMap(({ group }) => group ?? []))].sort();
+    return [...new Set(named.flatMap(({ group }) => group || []))].sort();
   }, [provider.id]);
 }

@@ -70,6 +70,9 @@ interface Season {
   to_minute?: number;
 }
 
+// A price that is sent without times can keep those that are stored.
+const ALL_DAY = { from_minute: 0, to_minute: 1440 };
+
 function Seasons({ offer }: { offer: Offer }) {
   const provider = useProvider();
   const { zone } = provider;
@@ -91,7 +94,13 @@ function Seasons({ offer }: { offer: Offer }) {
   );
   return (
     <FormSection title={isTimed ? "Peak and off-peak prices" : "Weekend and season prices"} help={help} onSave={save}>
-      <Rows<Season> noun="price" max={64} blank={{}} rows={draft.prices} onChange={bind("prices").onChange}>
+      <Rows<Season>
+        noun="price"
+        max={64}
+        blank={isTimed ? ALL_DAY : {}}
+        rows={draft.prices}
+        onChange={bind("prices").onChange}
+      >
         {({ price_minor, days, from, to, ...times }, change) => (
           <>
             <MoneyField
@@ -102,7 +111,12 @@ function Seasons({ offer }: { offer: Offer }) {
               onChange={price_minor => change({ price_minor })}
             />
             {isTimed && (
-              <ClockRange value={times} onChange={range => change(pick(range, "from_minute", "to_minute"))} />
+              <ClockRange
+                value={
+                  times.from_minute === ALL_DAY.from_minute && times.to_minute === ALL_DAY.to_minute ? undefined : times
+                }
+                onChange={range => change(range ?? ALL_DAY)}
+              />
             )}
             <DayField
               label="From (optional)"

@@ -44,7 +44,7 @@ function PlanForm({ offer, item, onSave }: EditorProps<RatePlan> & { offer: Offe
             label="Who can book it"
             options={[["", "Everybody"], ...groups.map(name => [name, name] as const)]}
             value={draft.group}
-            onChange={group => change({ group: group || undefined })}
+            onChange={group => change({ group })}
           />
         )}
       </div>

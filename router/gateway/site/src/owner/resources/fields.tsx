@@ -40,13 +40,17 @@ export function ResourcesField({
               const users = offers.filter(
                 other => other.id !== offer && (other === type || resourcesOf(other).includes(name)),
               );
+              // A hall's name stands for the whole of it, so its parts are ticked with it.
+              const parts = users.filter(user => user.name === name).flatMap(resourcesOf);
               return (
                 <Checkbox
                   key={name}
                   label={unitText(name, type)}
                   hint={users.length > 0 ? `Also taken by ${users.map(user => user.name).join(", ")}` : undefined}
                   value={value.includes(name)}
-                  onChange={on => onChange(on ? [...value, name] : value.filter(other => other !== name))}
+                  onChange={on =>
+                    onChange(on ? [...new Set([...value, name, ...parts])] : value.filter(other => other !== name))
+                  }
                 />
               );
             })}
@@ -108,7 +112,13 @@ export function sharingOptions({ kind }: Provider, offers: Offer[]): [Sharing, s
   const distinct = others.filter(offer => others.find(other => calendarOf(other) === calendarOf(offer)) === offer);
   const each = (how: "same" | "part", text: string) =>
     distinct.map(({ id, name }): [Sharing, string] => [`${how} ${id}`, `${text} ${name}`]);
+  const together: [Sharing, string][] = distinct.length > 1 ? [["all", "All these spaces together"]] : [];
   return kind === "band"
     ? [...each("same", "The same musicians as"), ["own", "Other musicians, who can play on the same day"]]
-    : [...each("same", "The same space as"), ...each("part", "A half or other part of"), ["own", "A separate space"]];
+    : [
+        ...each("same", "The same space as"),
+        ...each("part", "A half or other part of"),
+        ...together,
+        ["own", "A separate space"],
+      ];
 }

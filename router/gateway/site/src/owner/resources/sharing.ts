@@ -1,8 +1,10 @@
 // Which offers share a calendar. They do so by naming the same resources.
 import { readAll } from "@/api/client";
 import type { Offer, Provider } from "@/api/types";
+import { isForEvents } from "@/guest/shared/items";
 import { readOffers } from "../offers/offers";
 import { saveOffer } from "../parts/patch";
+import { hasDates } from "../parts/words";
 
 const NAME_BYTES = 36; // leaves room for a number
 
@@ -30,22 +32,25 @@ export function newResourceName(wanted: string, taken: string[]): string {
 }
 
 /** How a new offer relates to the existing one with this id. */
-export type Sharing = "own" | `${"same" | "part"} ${string}`;
+export type Sharing = "own" | "all" | `${"same" | "part"} ${string}`;
 
 /** Gives a new offer its resources. A part is a new resource, which everything that takes the whole then takes too. */
 export async function shareCalendar(provider: Provider, id: string, name: string, sharing: Sharing) {
   const { offers, names } = await readResources(provider);
   const setResources = (offer: string, resources: string[]) => saveOffer(offer, { use: { resources } });
   const nameFor = (offerName: string) => newResourceName(provider.kind === "band" ? provider.name : offerName, names);
-  const other = offers.find(offer => sharing.endsWith(offer.id));
-  if (!other) return setResources(id, [nameFor(name)]);
-  if (resourcesOf(other).length === 0) {
+  const others = offers.filter(offer =>
+    sharing === "all" ? offer.id !== id && isForEvents(offer) && hasDates(offer) : sharing.endsWith(offer.id),
+  );
+  if (others.length === 0) return setResources(id, [nameFor(name)]);
+  for (const other of others.filter(offer => resourcesOf(offer).length === 0)) {
     other.use = { resources: [nameFor(other.name)] };
+    names.push(...resourcesOf(other));
     await setResources(other.id, resourcesOf(other));
   }
-  const whole = resourcesOf(other);
-  if (sharing.startsWith("same")) return setResources(id, whole);
-  const part = newResourceName(name, [...names, ...whole]);
+  const whole = [...new Set(others.flatMap(resourcesOf))];
+  if (!sharing.startsWith("part")) return setResources(id, whole);
+  const part = newResourceName(name, names);
   for (const offer of offers) {
     if (whole.every(resource => resourcesOf(offer).includes(resource)))
       await setResources(offer.id, [...resourcesOf(offer), part]);

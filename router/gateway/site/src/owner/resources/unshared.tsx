@@ -12,14 +12,10 @@ import { saveOffer } from "../parts/patch";
 import { hasDates } from "../parts/words";
 import { newResourceName, readResources, resourcesOf, sellsOneThing } from "./sharing";
 
-/** Only a single offer comes with its warnings, so those that name no resource of another are read again. */
+/** Only a single offer comes with its warnings. One that names a resource of its own is separate on purpose. */
 async function readUnshared(provider: Provider): Promise<Offer[]> {
   const all = await readOffers(provider);
-  const alone = all.filter(
-    offer =>
-      hasDates(offer) &&
-      !all.some(other => other !== offer && resourcesOf(other).some(name => resourcesOf(offer).includes(name))),
-  );
+  const alone = all.filter(offer => hasDates(offer) && resourcesOf(offer).length === 0);
   const offers = await Promise.all(alone.map(({ id }) => read("/v1/offers/{id}", { id })));
   return offers.filter(offer => offer.warnings?.some(({ field }) => field === "use"));
 }

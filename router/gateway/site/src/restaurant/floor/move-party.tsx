@@ -2,12 +2,13 @@
 import { useState } from "preact/hooks";
 import { ask, isRefusal, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
-import { addMinutes, clockOf, dayOf, timeAt } from "@/lib/dates";
+import { addMinutes, clockOf } from "@/lib/dates";
 import { money } from "@/lib/money";
 import { Form } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
 import { toast } from "@/ui/toast";
+import { readArrival, readOtherArrival } from "../table/times";
 import type { Party, Service } from "./service";
 import { TablePicker } from "./table-picker";
 
@@ -51,11 +52,12 @@ export function AssignTables({ party, service, onDone }: Props) {
   );
 }
 
-export function ChangeParty({ party, service: { types }, onDone }: Props) {
-  const { zone } = useProvider();
+export function ChangeParty({ party, service: { types, covers }, onDone }: Props) {
+  const provider = useProvider();
+  const { zone } = provider;
   const { item, reservation } = party;
   const { draft, change, bind } = useDraft({
-    day: dayOf(party.from, zone),
+    day: covers.day,
     time: clockOf(party.from, zone),
     minutes: ((Date.parse(party.to) - Date.parse(party.from)) / 60_000) as number | undefined,
     people: item.people,
@@ -69,7 +71,9 @@ export function ChangeParty({ party, service: { types }, onDone }: Props) {
   };
   const save = async () => {
     const { id, total_minor: before } = reservation;
-    const from = timeAt(draft.day, draft.time, zone);
+    const from = await (draft.day === covers.day
+      ? readOtherArrival(provider, party.from, draft.time)
+      : readArrival(provider, draft.day, draft.time));
     const moved = { ...item, offer: draft.offer, from, to: addMinutes(from, draft.minutes ?? 0), people: draft.people };
     const request = { items: reservation.items.map(one => (one === item ? moved : one)), version: reservation.version };
     const { total_minor, fee_minor, currency } = await ask("/v1/reservations/{id}/move/quote", { id }, request);

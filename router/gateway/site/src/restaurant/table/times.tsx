@@ -2,7 +2,7 @@
 import { read } from "@/api/client";
 import type { Provider, Schemas } from "@/api/types";
 import { minutesBetween, stepOf } from "@/guest/shared/items";
-import { addDays, formatClock, timeAt } from "@/lib/dates";
+import { addDays, clockOf, dayOf, formatClock, timeAt } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { explainObstacle } from "@/ui/refusals";
 import { readTableTypes } from "../offers";
@@ -47,7 +47,11 @@ export function noTableText(obstacle: Schemas["AvailObstacle"], time: string): s
 }
 
 /** The time at which the clocks show `clock` on a business day. The server says whether 00:15 is at that day's end. */
-export async function readArrival({ id, zone }: Provider, day: string, clock: string): Promise<string> {
+export async function readArrival(
+  { id, zone }: Pick<Provider, "id" | "zone">,
+  day: string,
+  clock: string,
+): Promise<string> {
   const sameDate = timeAt(day, clock, zone);
   if (clock >= "12:00") return sameDate;
   const type = (await readTableTypes(id)).find(offer => offer.state === "open" && stepOf(offer));
@@ -55,4 +59,13 @@ export async function readArrival({ id, zone }: Provider, day: string, clock: st
   const last = (await read("/v1/offers/{id}/grid", { id: type.id, day })).starts.at(-1);
   const nextDate = timeAt(addDays(day, 1), clock, zone);
   return last && minutesBetween(last.starts_at, nextDate) < (stepOf(type) ?? 0) ? nextDate : sameDate;
+}
+
+/** Another time on the same business day as `from`: from Friday at 23:00, 00:15 is that night. */
+export async function readOtherArrival(provider: Pick<Provider, "id" | "zone">, from: string, clock: string) {
+  const [date, present] = [dayOf(from, provider.zone), clockOf(from, provider.zone)];
+  if (present < "12:00" === clock < "12:00") return timeAt(date, clock, provider.zone);
+  const dayBefore = addDays(date, -1);
+  const isAfterMidnight = minutesBetween(await readArrival(provider, dayBefore, present), from) === 0;
+  return readArrival(provider, isAfterMidnight ? dayBefore : date, clock);
 }
