@@ -3,8 +3,11 @@ import type { Offer, Schemas } from "@/api/types";
 import { addMinutes, clockOf, dayOf, daysBetween, isDay, timeAt } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
+import { readOtherArrival } from "@/restaurant/table/times";
 import { Checkbox, NumberField, SelectField } from "@/ui/fields";
-import { isTime, lengthText, minutesBetween, postpone, stepOf, type Item } from "./items";
+import { explain } from "@/ui/refusals";
+import { toast } from "@/ui/toast";
+import { hasSessions, isTime, lengthText, minutesBetween, postpone, stepOf, type Item } from "./items";
 import { partyOf } from "./wish";
 import { CountField, DateFields, DayField, PartyFields } from "./wish-fields";
 
@@ -15,8 +18,16 @@ interface Props {
   onChange: (item: Item) => void;
 }
 
-export function LengthField(props: { step: number; value: number; onChange: (minutes: number) => void }) {
-  const lengths = Array.from({ length: Math.floor(720 / props.step) }, (_, index) => (index + 1) * props.step);
+export function LengthField(props: {
+  step: number;
+  policy?: Offer["policy"];
+  value: number;
+  onChange: (minutes: number) => void;
+}) {
+  const { least_buckets: least = 1, max_stay: most = Math.max(least, 720 / props.step) } = props.policy ?? {};
+  const lengths = Array.from({ length: most - least + 1 }, (_, index) => (least + index) * props.step).filter(
+    minutes => minutes <= 1440,
+  );
   if (!lengths.includes(props.value)) lengths.push(props.value);
   return (
     <SelectField
@@ -35,6 +46,13 @@ function TimeFields({ item, offer, zone, onChange, from, to }: Props & { from: s
   const [day, clock, minutes] = [dayOf(from, zone), clockOf(from, zone), minutesBetween(from, to)];
   const clocks = Array.from({ length: 1440 / step }, (_, index) => clockText((minuteOf(clock) % step) + index * step));
   const change = (start: string, length: number) => onChange({ ...item, from: start, to: addMinutes(start, length) });
+  const changeClock = (next: string) => {
+    if (offer.kind !== "table") return change(timeAt(day, next, zone), minutes);
+    readOtherArrival({ id: offer.provider, zone }, from, next).then(
+      start => change(start, minutes),
+      (error: unknown) => toast(explain(error), { danger: true }),
+    );
+  };
   return (
     <>
       <DayField
@@ -46,14 +64,16 @@ function TimeFields({ item, offer, zone, onChange, from, to }: Props & { from: s
         label={t("Time")}
         value={clock}
         options={clocks.map(one => [one, one] as const)}
-        onChange={next => change(timeAt(day, next, zone), minutes)}
+        onChange={changeClock}
       />
-      {offer.kind !== "table" && <LengthField step={step} value={minutes} onChange={next => change(from, next)} />}
+      {offer.kind !== "table" && (
+        <LengthField step={step} policy={offer.policy} value={minutes} onChange={next => change(from, next)} />
+      )}
     </>
   );
 }
 
-export function ItemFields(props: Props) {
+export function ItemFields(props: Props & { withoutGuests?: boolean }) {
   const { item, offer, onChange } = props;
   const { from, to, children = [] } = item;
   const isRoom = offer.kind === "room";
@@ -66,7 +86,7 @@ export function ItemFields(props: Props) {
       {isTime(from) && to && <TimeFields {...props} from={from} to={to} />}
       {offer.capacity > 1 && offer.kind !== "table" && (
         <CountField
-          label={isRoom ? t("Rooms") : t("Quantity")}
+          label={isRoom ? t("Rooms") : hasSessions(offer) ? t("Places") : t("Quantity")}
           value={item.quantity ?? 1}
           max={Math.min(offer.capacity, 30)}
           onChange={quantity => onChange({ ...item, quantity })}
@@ -75,7 +95,8 @@ export function ItemFields(props: Props) {
       {isRoom || offer.occupancy ? (
         <PartyFields value={{ adults, children }} onChange={party => onChange({ ...item, ...partyOf(party) })} />
       ) : (
-        offer.people !== undefined && (
+        !props.withoutGuests &&
+        (offer.people ?? item.people) !== undefined && (
           <NumberField
             label={t("Guests")}
             min={1}
