@@ -68,6 +68,35 @@ const struct codec_type postcode_record_type = {
     .arena_max = POSTCODE_RECORD_ARENA_MAX,
 };
 
+static const struct codec_field delivery_zone_fields[] = {
+    {.name = "prefixes", .key = 1, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..16 bytes",
+     .offset = offsetof (struct delivery_zone, prefixes), .element_size = sizeof (struct bytes),
+     .array = true, .count_offset = offsetof (struct delivery_zone, prefixes_count),
+     .count_min = 1, .count_max = 40,
+     .count_expected = "must have 1..40 elements",
+     .min = UINT64_C (1), .max = UINT64_C (16)},
+    {.name = "fee_minor", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be 0..1000000000000",
+     .offset = offsetof (struct delivery_zone, fee_minor), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (1000000000000)},
+    {.name = "minimum_minor", .key = 3, .kind = CODEC_UINT,
+     .expected = "must be 0..1000000000000",
+     .offset = offsetof (struct delivery_zone, minimum_minor), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct delivery_zone, has_minimum_minor),
+     .min = UINT64_C (0), .max = UINT64_C (1000000000000)},
+};
+const struct codec_type delivery_zone_type = {
+    .name = "delivery_zone",
+    .fields = delivery_zone_fields,
+    .field_count = 3,
+    .size = sizeof (struct delivery_zone),
+    .depth = 1,
+    .required = UINT64_C (0x3),
+    .encoded_max = DELIVERY_ZONE_ENCODED_MAX,
+    .arena_max = DELIVERY_ZONE_ARENA_MAX,
+};
+
 static const struct codec_field delivery_area_fields[] = {
     {.name = "within_m", .key = 1, .kind = CODEC_UINT,
      .expected = "must be 1..1000000",
@@ -172,13 +201,20 @@ static const struct codec_field address_reply_fields[] = {
      .offset = offsetof (struct address_reply, fee_minor), .element_size = sizeof (uint64_t),
      .optional = true, .has_offset = offsetof (struct address_reply, has_fee_minor),
      .min = UINT64_C (0), .max = UINT64_C (1000000000000)},
+    {.name = "minimum_minor", .key = 400, .kind = CODEC_UINT,
+     .expected = "must be 0..1000000000000",
+     .offset = offsetof (struct address_reply, minimum_minor), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct address_reply, has_minimum_minor),
+     .rules = 4,
+     .min = UINT64_C (0), .max = UINT64_C (1000000000000)},
 };
 const struct codec_type address_reply_type = {
     .name = "address_reply",
     .fields = address_reply_fields,
-    .field_count = 7,
+    .field_count = 8,
     .size = sizeof (struct address_reply),
     .depth = 2,
+    .rules = 4,
     .required = UINT64_C (0x7),
     .encoded_max = ADDRESS_REPLY_ENCODED_MAX,
     .arena_max = ADDRESS_REPLY_ARENA_MAX,

@@ -37,7 +37,21 @@ struct postcode_record {
 #define POSTCODE_RECORD_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type postcode_record_type;
 
-/* A delivery radius around the provider, in metres, and its delivery fee. */
+/* Where a provider delivers, in any country. The zone with the longest matching prefix applies. */
+struct delivery_zone {
+    struct bytes *prefixes; /* 1..40; how its postcodes begin, such as "101" or "SW1" */
+    size_t prefixes_count;
+    uint64_t fee_minor;
+    bool has_minimum_minor;
+    uint64_t minimum_minor; /* the least that a customer's lines must cost, before any discount */
+};
+#define DELIVERY_ZONE_PREFIXES_COUNT_MAX 40
+#define DELIVERY_ZONE_ENCODED_MAX 704
+#define DELIVERY_ZONE_ARENA_MAX (UINT64_C (0) \
+    + 40 * sizeof (struct bytes) + ARENA_ALIGNMENT)
+extern const struct codec_type delivery_zone_type;
+
+/* A delivery radius around the provider, in metres, and its delivery fee. For British postcodes that are in no delivery zone. */
 struct delivery_area {
     uint64_t within_m;
     uint64_t fee_minor;
@@ -79,8 +93,10 @@ struct address_reply {
     uint64_t distance_m; /* from the provider, if its location is set */
     bool has_fee_minor;
     uint64_t fee_minor; /* the delivery fee; absent: the provider does not deliver there */
+    bool has_minimum_minor;
+    uint64_t minimum_minor; /* the minimum order for this postcode */
 };
-#define ADDRESS_REPLY_ENCODED_MAX 188
+#define ADDRESS_REPLY_ENCODED_MAX 200
 #define ADDRESS_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type address_reply_type;
 

@@ -255,11 +255,19 @@ struct menu_settings {
     uint64_t paused_until_ms; /* the kitchen starts no customer's order before this time */
     bool has_guest_orders;
     uint64_t guest_orders; /* customers without an account may order, while fewer than this many of their orders wait to be accepted; absent: they may not */
+    bool has_delivery_zones;
+    struct delivery_zone *delivery_zones; /* 0..16; where it delivers, by postcode prefixes */
+    size_t delivery_zones_count;
+    bool has_orders_per_quarter;
+    uint64_t orders_per_quarter; /* customers cannot order for a quarter hour in which this many unfinished orders are due; absent: no limit */
 };
 #define MENU_SETTINGS_SECTIONS_COUNT_MAX 64
-#define MENU_SETTINGS_ENCODED_MAX 7836
+#define MENU_SETTINGS_DELIVERY_ZONES_COUNT_MAX 16
+#define MENU_SETTINGS_ENCODED_MAX 19107
 #define MENU_SETTINGS_ARENA_MAX (UINT64_C (0) \
-    + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT)
+    + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT \
+    + 16 * sizeof (struct delivery_zone) + ARENA_ALIGNMENT \
+    + 16 * DELIVERY_ZONE_ARENA_MAX)
 extern const struct codec_type menu_settings_type;
 
 struct provider {
@@ -315,7 +323,7 @@ struct provider {
 };
 #define PROVIDER_PHOTOS_COUNT_MAX 20
 #define PROVIDER_EMBED_ORIGINS_COUNT_MAX 10
-#define PROVIDER_ENCODED_MAX 24826
+#define PROVIDER_ENCODED_MAX 36097
 #define PROVIDER_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -399,8 +407,10 @@ struct dish {
     uint64_t daily_stock; /* the most portions in one business day; absent: only the capacity limits it */
     bool has_sold_out_day;
     uint64_t sold_out_day; /* it is sold out on this business day */
+    bool has_eat_in_tax_rate;
+    uint64_t eat_in_tax_rate; /* the VAT rate in an order for a table; default: the offer's tax_rate */
 };
-#define DISH_ENCODED_MAX 146
+#define DISH_ENCODED_MAX 151
 #define DISH_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type dish_type;
 
@@ -536,7 +546,7 @@ struct offer {
 #define OFFER_EXTRAS_COUNT_MAX 16
 #define OFFER_PHOTOS_COUNT_MAX 20
 #define OFFER_WARNINGS_COUNT_MAX 2
-#define OFFER_ENCODED_MAX 74474
+#define OFFER_ENCODED_MAX 74479
 #define OFFER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -600,7 +610,7 @@ struct put_provider_request {
 };
 #define PUT_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
 #define PUT_PROVIDER_REQUEST_EMBED_ORIGINS_COUNT_MAX 10
-#define PUT_PROVIDER_REQUEST_ENCODED_MAX 25226
+#define PUT_PROVIDER_REQUEST_ENCODED_MAX 36497
 #define PUT_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -684,7 +694,7 @@ struct put_offer_request {
 #define PUT_OFFER_REQUEST_CLEAR_COUNT_MAX 64
 #define PUT_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
 #define PUT_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
-#define PUT_OFFER_REQUEST_ENCODED_MAX 74207
+#define PUT_OFFER_REQUEST_ENCODED_MAX 74212
 #define PUT_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -766,7 +776,7 @@ struct patch_provider_request {
 };
 #define PATCH_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
 #define PATCH_PROVIDER_REQUEST_EMBED_ORIGINS_COUNT_MAX 10
-#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 25226
+#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 36497
 #define PATCH_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -849,7 +859,7 @@ struct patch_offer_request {
 #define PATCH_OFFER_REQUEST_CLEAR_COUNT_MAX 64
 #define PATCH_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
 #define PATCH_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
-#define PATCH_OFFER_REQUEST_ENCODED_MAX 74207
+#define PATCH_OFFER_REQUEST_ENCODED_MAX 74212
 #define PATCH_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -927,7 +937,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 99303
+#define CATALOG_GET_REPLY_ENCODED_MAX 110579
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -978,7 +988,7 @@ struct catalog_list_reply {
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 99300681
+#define CATALOG_LIST_REPLY_ENCODED_MAX 110576681
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \

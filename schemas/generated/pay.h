@@ -373,8 +373,12 @@ struct pay_refund_request {
     struct id payment;
     bool has_amount_minor;
     uint64_t amount_minor; /* default: everything that has not been refunded yet */
+    bool has_line;
+    uint64_t line; /* instead of an amount: refund this line of the order, counted from 1, and take it off the bill */
+    bool has_quantity;
+    uint64_t quantity; /* how many portions of that line; default 1 */
 };
-#define PAY_REFUND_REQUEST_ENCODED_MAX 29
+#define PAY_REFUND_REQUEST_ENCODED_MAX 42
 #define PAY_REFUND_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type pay_refund_request_type;
 

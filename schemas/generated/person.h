@@ -67,7 +67,7 @@ struct export_row {
     bool has_contact_changes;
     struct contact_changes contact_changes; /* with a reservation or an order: the contacts that it had */
 };
-#define EXPORT_ROW_ENCODED_MAX 635401
+#define EXPORT_ROW_ENCODED_MAX 637233
 #define EXPORT_ROW_ARENA_MAX (UINT64_C (0) \
     + 1 * EXPORT_ACCOUNT_ARENA_MAX \
     + 1 * RESERVATION_ARENA_MAX \
@@ -103,7 +103,7 @@ struct export_reply {
 #define EXPORT_REPLY_ROWS_COUNT_MAX 200
 #define EXPORT_REPLY_INVOICES_COUNT_MAX 200
 #define EXPORT_REPLY_APPLICATIONS_COUNT_MAX 1
-#define EXPORT_REPLY_ENCODED_MAX 140093390
+#define EXPORT_REPLY_ENCODED_MAX 140459790
 #define EXPORT_REPLY_ARENA_MAX (UINT64_C (0) \
     + 200 * sizeof (struct export_row) + ARENA_ALIGNMENT \
     + 200 * EXPORT_ROW_ARENA_MAX \

@@ -120,8 +120,10 @@ struct discount {
     uint64_t first_day; /* only nights, hours and slots from this day on are reduced */
     bool has_last_day;
     uint64_t last_day; /* and only up to this day, inclusive */
+    bool has_for_orders;
+    bool for_orders; /* it also reduces the lines of orders */
 };
-#define DISCOUNT_ENCODED_MAX 31
+#define DISCOUNT_ENCODED_MAX 34
 #define DISCOUNT_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type discount_type;
 
@@ -137,13 +139,13 @@ struct promotion {
     uint64_t ends_ms; /* the first moment at which it is no longer accepted */
     bool has_max_uses;
     uint64_t max_uses; /* absent: no limit */
-    uint64_t uses; /* the bookings, holds, requests and waiting-list entries that have it now */
+    uint64_t uses; /* the bookings, orders, holds, requests and waiting-list entries that have it now */
     uint64_t version;
     struct id serial; /* distinguishes it from a deleted promotion with the same code */
     bool has_decimals;
     uint64_t decimals; /* in replies only: the currency's number of decimals */
 };
-#define PROMOTION_ENCODED_MAX 267
+#define PROMOTION_ENCODED_MAX 270
 #define PROMOTION_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type promotion_type;
 
@@ -168,7 +170,7 @@ struct promotion_use {
     size_t periods_count;
 };
 #define PROMOTION_USE_PERIODS_COUNT_MAX 16
-#define PROMOTION_USE_ENCODED_MAX 495
+#define PROMOTION_USE_ENCODED_MAX 498
 #define PROMOTION_USE_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct discount_period) + ARENA_ALIGNMENT)
 extern const struct codec_type promotion_use_type;
@@ -188,14 +190,14 @@ struct put_promotion_request {
     bool has_version;
     uint64_t version; /* refuse unless this is the current version; 0: unless the code is new */
 };
-#define PUT_PROMOTION_REQUEST_ENCODED_MAX 237
+#define PUT_PROMOTION_REQUEST_ENCODED_MAX 240
 #define PUT_PROMOTION_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type put_promotion_request_type;
 
 struct put_promotion_reply {
     struct promotion promotion;
 };
-#define PUT_PROMOTION_REPLY_ENCODED_MAX 269
+#define PUT_PROMOTION_REPLY_ENCODED_MAX 272
 #define PUT_PROMOTION_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type put_promotion_reply_type;
 
@@ -225,7 +227,7 @@ struct list_promotions_reply {
     struct bytes page_token;
 };
 #define LIST_PROMOTIONS_REPLY_PROMOTIONS_COUNT_MAX 1000
-#define LIST_PROMOTIONS_REPLY_ENCODED_MAX 267609
+#define LIST_PROMOTIONS_REPLY_ENCODED_MAX 270609
 #define LIST_PROMOTIONS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct promotion) + ARENA_ALIGNMENT)
 extern const struct codec_type list_promotions_reply_type;

@@ -106,16 +106,20 @@ struct report_sales_row {
     bool has_name;
     struct bytes name; /* the dish's present name */
     uint64_t orders; /* accepted orders that were not cancelled; for a dish, those that include it */
-    uint64_t quantity; /* portions */
+    uint64_t quantity; /* portions, without those that were refunded */
     int64_t net_minor; /* their price without VAT */
     int64_t tax_minor;
-    int64_t amount_minor; /* their price including VAT */
+    int64_t amount_minor; /* their price including VAT, after discounts */
     bool has_delivery_minor;
     int64_t delivery_minor; /* delivery fees including VAT, which are not in the other amounts; absent for a dish */
     struct bytes currency;
     uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+    bool has_delivery_tax_minor;
+    int64_t delivery_tax_minor; /* the VAT in the delivery fees; absent for a dish */
+    bool has_tips_minor;
+    int64_t tips_minor; /* tips, which are not in the other amounts; absent for a dish */
 };
-#define REPORT_SALES_ROW_ENCODED_MAX 215
+#define REPORT_SALES_ROW_ENCODED_MAX 237
 #define REPORT_SALES_ROW_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type report_sales_row_type;
 
@@ -182,7 +186,7 @@ struct report_sales_reply {
 };
 #define REPORT_SALES_REPLY_DAYS_COUNT_MAX 1536
 #define REPORT_SALES_REPLY_TOTALS_COUNT_MAX 1024
-#define REPORT_SALES_REPLY_ENCODED_MAX 710415
+#define REPORT_SALES_REPLY_ENCODED_MAX 766735
 #define REPORT_SALES_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1536 * sizeof (struct report_sales_row) + ARENA_ALIGNMENT \
     + 1024 * sizeof (struct report_sales_row) + ARENA_ALIGNMENT)

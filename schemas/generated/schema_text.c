@@ -62,6 +62,11 @@ const char schema_text[] =
     "  ? &(place: 5) => location,\n"
     "  ? &(source: 6) => name-text,\n"
     "}\n"
+    "delivery-zone = {\n"
+    "  &(prefixes: 1) => [1*40 postcode-text],\n"
+    "  &(fee_minor: 2) => minor-units,\n"
+    "  ? &(minimum_minor: 3) => minor-units,\n"
+    "}\n"
     "delivery-area = {\n"
     "  &(within_m: 1) => 1..1000000,\n"
     "  &(fee_minor: 2) => minor-units,\n"
@@ -83,6 +88,7 @@ const char schema_text[] =
     "  ? &(source: 5) => name-text,\n"
     "  ? &(distance_m: 6) => uint,\n"
     "  ? &(fee_minor: 7) => minor-units,\n"
+    "  ? &(minimum_minor: 400) => minor-units .feature \"rules-4\",\n"
     "}\n"
     "address-report-request = {\n"
     "  &(provider: 1) => entity-id,\n"
@@ -929,6 +935,7 @@ const char schema_text[] =
     "  ? &(allergens: 3) => allergen-set,\n"
     "  ? &(daily_stock: 4) => portion-count,\n"
     "  ? &(sold_out_day: 5) => day-number,\n"
+    "  ? &(eat_in_tax_rate: 70) => tax-rate .feature \"rules-4\",\n"
     "}\n"
     "menu-settings = {\n"
     "  ? &(sections: 1) => [0*64 name-text],\n"
@@ -937,6 +944,8 @@ const char schema_text[] =
     "  ? &(day_start_minute: 4) => 0..720,\n"
     "  ? &(paused_until_ms: 5) => time-ms,\n"
     "  ? &(guest_orders: 6) => 1..1000,\n"
+    "  ? &(delivery_zones: 70) => [0*16 delivery-zone] .feature \"rules-4\",\n"
+    "  ? &(orders_per_quarter: 71) => 1..200 .feature \"rules-4\",\n"
     "}\n"
     "day-span = {\n"
     "  &(first_day: 1) => day-number,\n"
@@ -2341,6 +2350,8 @@ const char schema_text[] =
     "  ? &(stock_day: 152) => day-number .feature \"rules-3\",\n"
     "  ? &(quota_day: 153) => day-number .feature \"rules-3\",\n"
     "  ? &(tax_rate: 180) => tax-rate .feature \"rules-3\",\n"
+    "  ? &(discount_minor: 400) => minor-units .feature \"rules-4\",\n"
+    "  ? &(refunded: 401) => 1..100000 .feature \"rules-4\",\n"
     "}\n"
     "order-history = {\n"
     "  &(at_ms: 1) => time-ms,\n"
@@ -2383,6 +2394,11 @@ const char schema_text[] =
     "  ? &(wanted_ms: 154) => time-ms .feature \"rules-3\",\n"
     "  ? &(due_ms: 155) => time-ms .feature [\"rules-3\", \"reply-only\"],\n"
     "  ? &(guest: 360) => bool .feature \"rules-3\",\n"
+    "  ? &(tip_minor: 400) => minor-units .feature \"rules-4\",\n"
+    "  ? &(promotion: 401) => promotion-use .feature \"rules-4\",\n"
+    "  ? &(discount_minor: 402) => minor-units .feature \"rules-4\",\n"
+    "  ? &(refunded_minor: 403) => minor-units .feature \"rules-4\",\n"
+    "  ? &(minimum_minor: 404) => minor-units .feature \"rules-4\",\n"
     "}\n"
     "order-place-request = {\n"
     "  &(order: 1) => own-id,\n"
@@ -2400,6 +2416,8 @@ const char schema_text[] =
     "  ? &(handover: 150) => handover .feature \"rules-3\",\n"
     "  ? &(wanted_ms: 151) => time-ms .feature \"rules-3\",\n"
     "  ? &(table: 152) => table-text .feature \"rules-3\",\n"
+    "  ? &(tip_minor: 400) => minor-units .feature \"rules-4\",\n"
+    "  ? &(promotion_code: 401) => promotion-code .feature \"rules-4\",\n"
     "}\n"
     "order-quote-request = {\n"
     "  &(provider: 1) => entity-id,\n"
@@ -2408,6 +2426,8 @@ const char schema_text[] =
     "  ? &(postcode: 4) => postcode-text .feature \"rules-2\",\n"
     "  ? &(handover: 150) => handover .feature \"rules-3\",\n"
     "  ? &(wanted_ms: 151) => time-ms .feature \"rules-3\",\n"
+    "  ? &(tip_minor: 400) => minor-units .feature \"rules-4\",\n"
+    "  ? &(promotion_code: 401) => promotion-code .feature \"rules-4\",\n"
     "}\n"
     "order-quote-line = {\n"
     "  &(offer: 1) => entity-id,\n"
@@ -2435,6 +2455,9 @@ const char schema_text[] =
     "  ? &(reason: 67) => reason-text .feature \"rules-3\",\n"
     "  ? &(message: 68) => tstr .size (1..500) .feature \"rules-3\",\n"
     "  ? &(promised_ms: 150) => time-ms .feature \"rules-3\",\n"
+    "  ? &(tip_minor: 400) => minor-units .feature \"rules-4\",\n"
+    "  ? &(discount_minor: 402) => minor-units .feature \"rules-4\",\n"
+    "  ? &(minimum_minor: 404) => minor-units .feature \"rules-4\",\n"
     "}\n"
     "order-change-request = {\n"
     "  &(order: 1) => own-id,\n"
@@ -2738,6 +2761,8 @@ const char schema_text[] =
     "pay-refund-request = {\n"
     "  &(payment: 1) => own-id,\n"
     "  ? &(amount_minor: 2) => 1..1000000000000,\n"
+    "  ? &(line: 400) => 1..64 .feature \"rules-4\",\n"
+    "  ? &(quantity: 401) => 1..100000 .feature \"rules-4\",\n"
     "}\n"
     "pay-resolve-request = {\n"
     "  &(payment: 1) => own-id,\n"
@@ -3316,6 +3341,7 @@ const char schema_text[] =
     "  ? &(currency: 3) => currency-text,\n"
     "  ? &(first_day: 4) => day-number,\n"
     "  ? &(last_day: 5) => day-number,\n"
+    "  ? &(for_orders: 70) => bool .feature \"rules-4\",\n"
     "}\n"
     "promotion = {\n"
     "  &(provider: 1) => entity-id,\n"
@@ -3473,6 +3499,8 @@ const char schema_text[] =
     "  ? &(delivery_minor: 9) => int,\n"
     "  &(currency: 10) => currency-text,\n"
     "  &(decimals: 11) => 0..3,\n"
+    "  ? &(delivery_tax_minor: 70) => int .feature \"rules-4\",\n"
+    "  ? &(tips_minor: 71) => int .feature \"rules-4\",\n"
     "}\n"
     "report-takings-row = {\n"
     "  ? &(day: 1) => day-number,\n"
@@ -4817,6 +4845,7 @@ const struct codec_type *const codec_types[] = {
     &delivery_type,
     &delivery_area_type,
     &delivery_patch_type,
+    &delivery_zone_type,
     &diagnostics_reply_type,
     &disable_hook_request_type,
     &discount_type,
@@ -5294,7 +5323,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 582;
+const size_t codec_types_count = 583;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

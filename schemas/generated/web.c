@@ -122,6 +122,7 @@ static const struct web_field address_reply_fields[] = {
     {.name = "source", .doc = "", .form = WEB_PLAIN},
     {.name = "distance_m", .doc = "from the provider, if its location is set", .form = WEB_PLAIN},
     {.name = "fee_minor", .doc = "the delivery fee; absent: the provider does not deliver there", .form = WEB_PLAIN},
+    {.name = "minimum_minor", .doc = "the minimum order for this postcode", .form = WEB_PLAIN},
 };
 static const struct web_type address_reply_web = {&address_reply_type, address_reply_fields, ""};
 
@@ -748,7 +749,7 @@ static const struct web_field delivery_area_fields[] = {
     {.name = "within_m", .doc = "", .form = WEB_PLAIN},
     {.name = "fee_minor", .doc = "", .form = WEB_PLAIN},
 };
-static const struct web_type delivery_area_web = {&delivery_area_type, delivery_area_fields, "A delivery radius around the provider, in metres, and its delivery fee."};
+static const struct web_type delivery_area_web = {&delivery_area_type, delivery_area_fields, "A delivery radius around the provider, in metres, and its delivery fee. For British postcodes that are in no delivery zone."};
 
 static const struct web_field delivery_fields[] = {
     {.name = "place", .doc = "the provider's location", .form = WEB_PLAIN, .type = &location_web},
@@ -769,6 +770,13 @@ static const struct web_field seating_fields[] = {
 };
 static const struct web_type seating_web = {&seating_type, seating_fields, "A restaurant's rules for all its tables. They bind customers, but not its staff."};
 
+static const struct web_field delivery_zone_fields[] = {
+    {.name = "prefixes", .doc = "how its postcodes begin, such as \"101\" or \"SW1\"", .form = WEB_PLAIN},
+    {.name = "fee_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "minimum_minor", .doc = "the least that a customer's lines must cost, before any discount", .form = WEB_PLAIN},
+};
+static const struct web_type delivery_zone_web = {&delivery_zone_type, delivery_zone_fields, "Where a provider delivers, in any country. The zone with the longest matching prefix applies."};
+
 static const struct web_field menu_settings_fields[] = {
     {.name = "sections", .doc = "the order of the sections; others follow, in the order of their first dishes", .form = WEB_PLAIN},
     {.name = "handovers", .doc = "what customers may choose; default: all", .form = WEB_SET, .set = &handover_enum},
@@ -776,6 +784,8 @@ static const struct web_field menu_settings_fields[] = {
     {.name = "day_start_minute", .doc = "a business day begins no earlier than this many minutes after midnight; default 0", .form = WEB_PLAIN},
     {.name = "paused_until_at", .doc = "the kitchen starts no customer's order before this time", .form = WEB_TIME},
     {.name = "guest_orders", .doc = "customers without an account may order, while fewer than this many of their orders wait to be accepted; absent: they may not", .form = WEB_PLAIN},
+    {.name = "delivery_zones", .doc = "where it delivers, by postcode prefixes", .form = WEB_PLAIN, .type = &delivery_zone_web},
+    {.name = "orders_per_quarter", .doc = "customers cannot order for a quarter hour in which this many unfinished orders are due; absent: no limit", .form = WEB_PLAIN},
 };
 static const struct web_type menu_settings_web = {&menu_settings_type, menu_settings_fields, "How a provider's menu is arranged and how it takes orders."};
 
@@ -941,6 +951,7 @@ static const struct web_field dish_fields[] = {
     {.name = "allergens", .doc = "empty: none; absent: not stated", .form = WEB_SET, .set = &allergen_enum},
     {.name = "daily_stock", .doc = "the most portions in one business day; absent: only the capacity limits it", .form = WEB_PLAIN},
     {.name = "sold_out_day", .doc = "it is sold out on this business day", .form = WEB_DAY},
+    {.name = "eat_in_tax_rate", .doc = "the VAT rate in an order for a table; default: the offer's tax_rate", .form = WEB_PLAIN},
 };
 static const struct web_type dish_web = {&dish_type, dish_fields, "What a dish has besides the fields of every offer. A quota that dishes share can have daily stock and be sold out, too. For other kinds of offer, these two fields have no effect."};
 
@@ -1823,7 +1834,7 @@ static const struct web_field menu_get_reply_fields[] = {
     {.name = "day", .doc = "the business day whose stock is shown", .form = WEB_DAY},
     {.name = "last_day", .doc = "the last business day that customers can order for", .form = WEB_DAY},
     {.name = "open", .doc = "the kitchen takes a customer's order for this time", .form = WEB_PLAIN},
-    {.name = "reason", .doc = "why it does not: SHUT, PAST, TOO_SOON or TOO_FAR_AHEAD", .form = WEB_PLAIN},
+    {.name = "reason", .doc = "why it does not: SHUT, PAST, TOO_SOON, TOO_FAR_AHEAD or KITCHEN_FULL", .form = WEB_PLAIN},
     {.name = "opens_at", .doc = "if it takes no orders now: when it does again", .form = WEB_TIME},
     {.name = "promised_at", .doc = "the time that was chosen, or that an order for now would be promised for", .form = WEB_TIME},
     {.name = "times", .doc = "on the first page: the quarter hours that can be chosen on this business day", .form = WEB_TIME},
@@ -2036,6 +2047,8 @@ static const struct web_field order_line_fields[] = {
     {.name = "stock_day", .doc = "the business day whose daily stock of the dish it takes; ignored in requests", .form = WEB_DAY},
     {.name = "quota_day", .doc = "the same for the dish's quota", .form = WEB_DAY},
     {.name = "tax_rate", .doc = "the VAT rate at the time of ordering; ignored in requests", .form = WEB_PLAIN},
+    {.name = "discount_minor", .doc = "its share of the order's discount; ignored in requests", .form = WEB_PLAIN},
+    {.name = "refunded", .doc = "how many of its portions were refunded; ignored in requests", .form = WEB_PLAIN},
 };
 static const struct web_type order_line_web = {&order_line_type, order_line_fields, ""};
 
@@ -2046,6 +2059,8 @@ static const struct web_field order_quote_request_fields[] = {
     {.name = "postcode", .doc = "include the delivery fee for this postcode", .form = WEB_PLAIN},
     {.name = "handover", .doc = "default: delivery with a postcode, otherwise collection", .form = WEB_PLAIN},
     {.name = "wanted_at", .doc = "when it should be ready or delivered; default: as soon as possible", .form = WEB_TIME},
+    {.name = "tip_minor", .doc = "added to the total, without VAT", .form = WEB_PLAIN},
+    {.name = "promotion_code", .doc = "reduces the lines, but not the delivery fee or the tip", .form = WEB_PLAIN},
 };
 static const struct web_type order_quote_request_web = {&order_quote_request_type, order_quote_request_fields, ""};
 
@@ -2077,6 +2092,9 @@ static const struct web_field order_quote_reply_fields[] = {
     {.name = "reason", .doc = "the reason code with which placing or changing the order would be refused", .form = WEB_PLAIN},
     {.name = "message", .doc = "the message of that refusal", .form = WEB_PLAIN},
     {.name = "promised_at", .doc = "the time that a new order would be promised for", .form = WEB_TIME},
+    {.name = "tip_minor", .doc = "included in the total", .form = WEB_PLAIN},
+    {.name = "discount_minor", .doc = "what the promotion code takes off; deducted from the total", .form = WEB_PLAIN},
+    {.name = "minimum_minor", .doc = "the minimum order for this postcode", .form = WEB_PLAIN},
 };
 static const struct web_type order_quote_reply_web = {&order_quote_reply_type, order_quote_reply_fields, ""};
 
@@ -2096,6 +2114,8 @@ static const struct web_field order_place_request_fields[] = {
     {.name = "handover", .doc = "default: delivery with an address or postcode, table with a table, otherwise collection", .form = WEB_PLAIN},
     {.name = "wanted_at", .doc = "when it should be ready or delivered; default: as soon as possible", .form = WEB_TIME},
     {.name = "table", .doc = "the name or number of the table to which it is brought", .form = WEB_PLAIN},
+    {.name = "tip_minor", .doc = "added to the total, without VAT", .form = WEB_PLAIN},
+    {.name = "promotion_code", .doc = "reduces the lines, but not the delivery fee or the tip", .form = WEB_PLAIN},
 };
 static const struct web_type order_place_request_web = {&order_place_request_type, order_place_request_fields, ""};
 
@@ -2131,10 +2151,36 @@ static const struct web_field order_history_fields[] = {
     {.name = "state", .doc = "", .form = WEB_PLAIN},
     {.name = "actor", .doc = "", .form = WEB_PLAIN},
     {.name = "note", .doc = "", .form = WEB_PLAIN},
-    {.name = "total_minor", .doc = "the new total, if the lines were changed", .form = WEB_PLAIN},
+    {.name = "total_minor", .doc = "the new total, if the lines were changed or refunded", .form = WEB_PLAIN},
     {.name = "version", .doc = "the order's version after this change; default: the entry's position, from 1", .form = WEB_PLAIN},
 };
 static const struct web_type order_history_web = {&order_history_type, order_history_fields, ""};
+
+static const struct web_field discount_fields[] = {
+    {.name = "percent", .doc = "", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "once for the booking, and at most the price", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "required with an amount", .form = WEB_PLAIN},
+    {.name = "first_day", .doc = "only nights, hours and slots from this day on are reduced", .form = WEB_DAY},
+    {.name = "last_day", .doc = "and only up to this day, inclusive", .form = WEB_DAY},
+    {.name = "for_orders", .doc = "it also reduces the lines of orders", .form = WEB_PLAIN},
+};
+static const struct web_type discount_web = {&discount_type, discount_fields, "What a promotion code takes off: a percentage or an amount."};
+
+static const struct web_field discount_period_fields[] = {
+    {.name = "end_day", .doc = "", .form = WEB_PLAIN},
+    {.name = "rate", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type discount_period_web = {&discount_period_type, discount_period_fields, "The nights before `end_day` have this share of their price as discount, in billionths."};
+
+static const struct web_field promotion_use_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "code", .doc = "", .form = WEB_PLAIN},
+    {.name = "serial", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "discount", .doc = "", .form = WEB_PLAIN, .type = &discount_web},
+    {.name = "periods", .doc = "of an amount that was shared out again after some nights were past", .form = WEB_PLAIN, .type = &discount_period_web},
+};
+static const struct web_type promotion_use_web = {&promotion_use_type, promotion_use_fields, "A promotion as it was when a reservation took it."};
 
 static const struct web_field order_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -2169,6 +2215,11 @@ static const struct web_field order_fields[] = {
     {.name = "wanted_at", .doc = "the time that the customer chose; absent: as soon as possible", .form = WEB_TIME},
     {.name = "due_at", .doc = "in replies only: the promised time, or else the time of ordering", .form = WEB_TIME},
     {.name = "guest", .doc = "placed by a customer without an account", .form = WEB_PLAIN},
+    {.name = "tip_minor", .doc = "included in the total", .form = WEB_PLAIN},
+    {.name = "promotion", .doc = "the promotion code that it was placed with", .form = WEB_PLAIN, .type = &promotion_use_web},
+    {.name = "discount_minor", .doc = "what that code takes off the lines; deducted from the total", .form = WEB_PLAIN},
+    {.name = "refunded_minor", .doc = "what its refunded portions cost after the discount; deducted from the total", .form = WEB_PLAIN},
+    {.name = "minimum_minor", .doc = "the minimum order of its delivery zone at the time of ordering", .form = WEB_PLAIN},
 };
 static const struct web_type order_web = {&order_type, order_fields, ""};
 
@@ -2351,6 +2402,8 @@ static const struct web_type pay_cancel_request_web = {&pay_cancel_request_type,
 static const struct web_field pay_refund_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
     {.name = "amount_minor", .doc = "default: everything that has not been refunded yet", .form = WEB_PLAIN},
+    {.name = "line", .doc = "instead of an amount: refund this line of the order, counted from 1, and take it off the bill", .form = WEB_PLAIN},
+    {.name = "quantity", .doc = "how many portions of that line; default 1", .form = WEB_PLAIN},
 };
 static const struct web_type pay_refund_request_web = {&pay_refund_request_type, pay_refund_request_fields, ""};
 
@@ -2644,31 +2697,6 @@ static const struct web_field unit_assignment_fields[] = {
 };
 static const struct web_type unit_assignment_web = {&unit_assignment_type, unit_assignment_fields, "The room or table of one stay. An item for three rooms is three stays."};
 
-static const struct web_field discount_fields[] = {
-    {.name = "percent", .doc = "", .form = WEB_PLAIN},
-    {.name = "amount_minor", .doc = "once for the booking, and at most the price", .form = WEB_PLAIN},
-    {.name = "currency", .doc = "required with an amount", .form = WEB_PLAIN},
-    {.name = "first_day", .doc = "only nights, hours and slots from this day on are reduced", .form = WEB_DAY},
-    {.name = "last_day", .doc = "and only up to this day, inclusive", .form = WEB_DAY},
-};
-static const struct web_type discount_web = {&discount_type, discount_fields, "What a promotion code takes off: a percentage or an amount."};
-
-static const struct web_field discount_period_fields[] = {
-    {.name = "end_day", .doc = "", .form = WEB_PLAIN},
-    {.name = "rate", .doc = "", .form = WEB_PLAIN},
-};
-static const struct web_type discount_period_web = {&discount_period_type, discount_period_fields, "The nights before `end_day` have this share of their price as discount, in billionths."};
-
-static const struct web_field promotion_use_fields[] = {
-    {.name = "provider", .doc = "", .form = WEB_PLAIN},
-    {.name = "code", .doc = "", .form = WEB_PLAIN},
-    {.name = "serial", .doc = "", .form = WEB_PLAIN},
-    {.name = "name", .doc = "", .form = WEB_PLAIN},
-    {.name = "discount", .doc = "", .form = WEB_PLAIN, .type = &discount_web},
-    {.name = "periods", .doc = "of an amount that was shared out again after some nights were past", .form = WEB_PLAIN, .type = &discount_period_web},
-};
-static const struct web_type promotion_use_web = {&promotion_use_type, promotion_use_fields, "A promotion as it was when a reservation took it."};
-
 static const struct web_field fee_level_fields[] = {
     {.name = "from_at", .doc = "", .form = WEB_TIME},
     {.name = "fee_minor", .doc = "", .form = WEB_PLAIN},
@@ -2908,7 +2936,7 @@ static const struct web_field promotion_fields[] = {
     {.name = "starts_at", .doc = "the code is accepted from this time on", .form = WEB_TIME},
     {.name = "ends_at", .doc = "the first moment at which it is no longer accepted", .form = WEB_TIME},
     {.name = "max_uses", .doc = "absent: no limit", .form = WEB_PLAIN},
-    {.name = "uses", .doc = "the bookings, holds, requests and waiting-list entries that have it now", .form = WEB_PLAIN},
+    {.name = "uses", .doc = "the bookings, orders, holds, requests and waiting-list entries that have it now", .form = WEB_PLAIN},
     {.name = "version", .doc = "", .form = WEB_PLAIN},
     {.name = "serial", .doc = "distinguishes it from a deleted promotion with the same code", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "in replies only: the currency's number of decimals", .form = WEB_PLAIN},
@@ -3012,13 +3040,15 @@ static const struct web_field report_sales_row_fields[] = {
     {.name = "offer", .doc = "", .form = WEB_PLAIN},
     {.name = "name", .doc = "the dish's present name", .form = WEB_PLAIN},
     {.name = "orders", .doc = "accepted orders that were not cancelled; for a dish, those that include it", .form = WEB_PLAIN},
-    {.name = "quantity", .doc = "portions", .form = WEB_PLAIN},
+    {.name = "quantity", .doc = "portions, without those that were refunded", .form = WEB_PLAIN},
     {.name = "net_minor", .doc = "their price without VAT", .form = WEB_PLAIN},
     {.name = "tax_minor", .doc = "", .form = WEB_PLAIN},
-    {.name = "amount_minor", .doc = "their price including VAT", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "their price including VAT, after discounts", .form = WEB_PLAIN},
     {.name = "delivery_minor", .doc = "delivery fees including VAT, which are not in the other amounts; absent for a dish", .form = WEB_PLAIN},
     {.name = "currency", .doc = "", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
+    {.name = "delivery_tax_minor", .doc = "the VAT in the delivery fees; absent for a dish", .form = WEB_PLAIN},
+    {.name = "tips_minor", .doc = "tips, which are not in the other amounts; absent for a dish", .form = WEB_PLAIN},
 };
 static const struct web_type report_sales_row_web = {&report_sales_row_type, report_sales_row_fields, ""};
 
@@ -4136,7 +4166,7 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .method = METHOD_NUMBER_PAY_CANCEL, .request = &pay_cancel_request_web, .reply = &pay_reply_web,
      .result = ""},
     {.name = "refund_payment", .verb = "POST", .path = "/v1/payments/{id}/refund",
-     .doc = "Refunds a payment. For the provider's front desk.",
+     .doc = "Refunds a payment, or one dish of its order. For the provider's front desk.",
      .method = METHOD_NUMBER_PAY_REFUND, .request = &pay_refund_request_web, .reply = &pay_reply_web,
      .result = ""},
     {.name = "reverse_payment", .verb = "POST", .path = "/v1/payments/{id}/reverse",

@@ -26,7 +26,8 @@
  *      Mandatory extras are charged once for each unit and night or stay, only the desk makes the past cheaper, and no
  *      coming day has a negative price (the same file).
  *  10. No day sells more than its stock, an order keeps the allergens that it was sold with, and the menu agrees with
- *      a quote (calls_check_menus.c).
+ *      a quote (calls_check_menus.c). An order has the fee of its zone, the VAT of its handover and the discount of its
+ *      code; customers obey minimum orders and the kitchen's limit; a refund changes only its dish (calls_orders.c).
  *  11. A provider's short name is registered to it, only owners change photos, a photo's file never changes, and
  *      customers book within the sale window (calls_check_presentation.c).
  *  12. A read that runs in slices gives the same reply as one that does not (calls_check_slices.c).
@@ -113,6 +114,7 @@ struct calls_world {
     const char *latest_login;                        /* that a request named */
     size_t known_count, changes_count, favours_count;
     const struct calls_call *cause; /* the client's call that is being carried out; NULL during the shards' own work */
+    struct id takeaway_dishes[3];
     struct long_read *long_read;
     uint64_t reads;
     bool reliable;           /* no leader is lost during a call */
@@ -273,6 +275,14 @@ bool calls_is_only_customer (struct calls_world *world, const struct calls_perso
 bool calls_is_operator (const struct calls_person *person);
 /* The person's member role before the present entry; 0: none. */
 uint64_t calls_role_at (struct calls_world *world, const struct id *provider, const struct calls_person *person);
+
+/* ---- calls_orders.c */
+
+/* Gives one provider delivery zones, a limit of orders, a promotion code and dishes with two VAT rates. */
+void calls_add_takeaway (struct calls_world *world, const struct calls_person *caller);
+/* Often makes a drawn order one from that provider, and a drawn refund one of a dish. */
+void calls_aim_at_orders (struct calls_world *world, const struct calls_call *call, struct calls_subject *subject);
+void calls_check_orders (struct calls_shard *shard, const struct calls_change *change);
 
 /* ---- calls_units.c */
 

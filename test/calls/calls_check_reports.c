@@ -5,7 +5,7 @@
 #include "test/calls/calls.h"
 
 #define FACTS_MAX 65536
-#define MEASURES 5
+#define MEASURES 6
 #define DAYS_AROUND 12
 
 /* What one night, party, line or receipt adds to a report. */
@@ -165,23 +165,36 @@ static void note_order (struct checking *checking, const void *record)
         !id_equal (&order->provider, &checking->provider->provider))
         return;
     checking->too_large = checking->too_large || order->total_minor > MINOR_UNITS_MAX;
+    uint64_t day = order->has_day ? order->day : local_day (checking, order->created_ms / 1000);
+    struct fact sold[ORDER_LINES_COUNT_MAX];
+    size_t count = 0;
     for (size_t i = 0; i < order->lines_count && !checking->too_large; i++) {
         const struct order_line *line = &order->lines[i];
         const struct offer *dish = calls_load (checking->shard->world, TABLE_OFFER, &line->offer);
         uint64_t rate = line->has_tax_rate   ? line->tax_rate
                         : dish->has_original ? dish->original.tax_rate
                                              : dish->tax_rate;
-        int64_t amount = (int64_t) (line->unit_price_minor * line->quantity);
+        uint64_t left = line->quantity - line->refunded;
+        uint64_t discount = (line->discount_minor * left + line->quantity - 1) / line->quantity;
+        int64_t amount = (int64_t) (line->unit_price_minor * left - discount), before = 0;
         bool first = true;
-        for (size_t k = 0; k < i; k++)
-            first = first && checking->by_offer && !id_equal (&order->lines[k].offer, &line->offer);
-        note (
-            checking, (struct fact){.day = order->has_day ? order->day : local_day (checking, order->created_ms / 1000),
-                          .offer = line->offer,
-                          .currency = order->currency,
-                          .amounts = {first, (int64_t) line->quantity, amount, tax_in (amount, rate),
-                              first && !checking->by_offer ? (int64_t) order->delivery_minor : 0}});
+        if (left == 0)
+            continue;
+        for (size_t k = 0; k < count; k++) {
+            first = first && checking->by_offer && !id_equal (&sold[k].offer, &line->offer);
+            before += sold[k].tax_rate == rate ? sold[k].amounts[2] : 0;
+        }
+        sold[count] = (struct fact){.day = day,
+            .offer = line->offer,
+            .currency = order->currency,
+            .amounts = {first, (int64_t) left, amount, tax_in (before + amount, rate) - tax_in (before, rate)}};
+        note (checking, sold[count]);
+        sold[count++].tax_rate = rate;
     }
+    if (!checking->by_offer && !checking->too_large && order->delivery_minor + order->tip_minor > 0)
+        note (checking, (struct fact){.day = day,
+                            .currency = order->currency,
+                            .amounts = {[4] = (int64_t) order->delivery_minor, [5] = (int64_t) order->tip_minor}});
 }
 
 static void note_receipt (struct checking *checking, const void *record)
@@ -221,7 +234,7 @@ static const struct kind {
     {METHOD_NUMBER_REPORT_COVERS, TABLE_RESERVATION, &reservation_type, note_parties,
         {"parties", "covers", "parties_without_size", "no_shows", "no_show_covers"}},
     {METHOD_NUMBER_REPORT_SALES, TABLE_ORDER, &order_type, note_order,
-        {"orders", "quantity", "amount_minor", "tax_minor", "delivery_minor"}},
+        {"orders", "quantity", "amount_minor", "tax_minor", "delivery_minor", "tips_minor"}},
     {METHOD_NUMBER_REPORT_TAKINGS, TABLE_RECEIPT, &receipt_type, note_receipt,
         {"captured_minor", "refunded_minor", "tax_minor"}},
 };

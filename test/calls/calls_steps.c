@@ -114,6 +114,7 @@ void calls_populate (struct calls_world *world)
     }
     calls_add_units (world, &world->people[OPERATOR]);
     calls_add_terms (world, &world->people[OPERATOR]);
+    calls_add_takeaway (world, &world->people[OPERATOR]);
     calls_add_calendars (world, &world->people[OPERATOR]);
     calls_add_restaurant (world, &world->people[OPERATOR]);
 
@@ -208,6 +209,7 @@ void calls_step (struct calls_world *world)
     do {
         if (tries == 0 || call.reply.status == STATUS_FAILED_PRECONDITION) {
             call.request = calls_draw_request (world, call.method, &subject);
+            calls_aim_at_orders (world, &call, &subject);
             calls_aim_at_units (world, &call, &subject);
             calls_aim_at_calendars (world, &call, &subject);
             calls_aim_at_tables (world, &call, &subject);

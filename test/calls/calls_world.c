@@ -293,6 +293,7 @@ void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_
         calls_check_offers (shard, change);
         calls_check_units (shard, change);
         calls_check_menus (shard, change);
+        calls_check_orders (shard, change);
         calls_check_tables (shard, change);
         calls_check_terms (shard, change);
         calls_check_contacts (shard, change);

@@ -193,6 +193,8 @@ static bool check_opening (struct service_call *call, const struct put_provider_
 
 static bool check_delivery (struct service_call *call, const struct put_provider_request *request)
 {
+    if (request->has_menu && !delivery_zone_check (call, &request->menu))
+        return false;
     if (!request->has_delivery || delivery_is_valid (&request->delivery))
         return true;
     service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",

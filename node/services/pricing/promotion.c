@@ -71,9 +71,9 @@ static bool takes_use (struct service_call *call, const struct reservation *rese
            promotion_applies (call, reservation);
 }
 
-static struct key use_key (const struct reservation *reservation)
+struct key promotion_use_key (const struct promotion_use *use, const struct id *booking)
 {
-    return key_pair (TABLE_PROMOTION_USE, &reservation->promotion.serial, &reservation->reservation);
+    return key_pair (TABLE_PROMOTION_USE, &use->serial, booking);
 }
 
 /* False when it has been deleted. */
@@ -92,16 +92,21 @@ bool promotion_may_resume (struct service_call *call, const struct reservation *
 
 void promotion_follow (struct service_call *call, const struct reservation *reservation)
 {
-    struct key key = use_key (reservation);
+    promotion_set_use (call, &reservation->promotion, &reservation->reservation, takes_use (call, reservation));
+}
+
+void promotion_set_use (
+    struct service_call *call, const struct promotion_use *use, const struct id *booking, bool takes)
+{
+    struct key key = promotion_use_key (use, booking);
     struct promotion promotion;
-    bool takes = takes_use (call, reservation);
     if (takes == service_exists (call, &key))
         return;
     if (takes)
         service_mark (call, &key);
     else
         service_remove (call, &key);
-    if (!load_used (call, &reservation->promotion, &promotion))
+    if (!load_used (call, use, &promotion))
         return;
     if (!takes && promotion.uses == 0) {
         service_damage (call);
@@ -119,7 +124,7 @@ void promotion_recount_use (struct service_call *call, const struct reservation 
 {
     if (!takes_use (call, reservation))
         return;
-    struct key key = use_key (reservation);
+    struct key key = promotion_use_key (&reservation->promotion, &reservation->reservation);
     recount_index (recount, &key);
 }
 

@@ -4,7 +4,8 @@
  *
  * Invariants
  *   1. A reservation uses its code while it is confirmed, held, requested or waiting, and has an item of that provider.
- *      Exactly those reservations have a row in TABLE_PROMOTION_USE, and a promotion's `uses` counts its rows.
+ *      An order uses its code unless it is declined, cancelled or expired.
+ *      Exactly those have a row in TABLE_PROMOTION_USE, and a promotion's `uses` counts its rows.
  *   2. `uses` never exceeds `max_uses`. The code is in its provider's shard, so one log entry checks and takes a use.
  *   3. Only the provider's side can list its codes. To others, a code that is not accepted now looks like none.
  */
@@ -43,6 +44,11 @@ bool promotion_may_resume (struct service_call *call, const struct reservation *
 
 /* For whoever stores a reservation with a code: takes or returns its use (invariant 1). */
 void promotion_follow (struct service_call *call, const struct reservation *reservation);
+
+/* The same for any reservation or order. */
+void promotion_set_use (
+    struct service_call *call, const struct promotion_use *use, const struct id *booking, bool takes);
+struct key promotion_use_key (const struct promotion_use *use, const struct id *booking);
 
 void promotion_recount_use (struct service_call *call, const struct reservation *reservation, struct recount *recount);
 service_recount promotion_recount;

@@ -40,6 +40,8 @@ struct maitred_address_reply {
     uint64_t distance_m; /* from the provider, if its location is set */
     bool has_fee_minor;
     uint64_t fee_minor; /* the delivery fee; absent: the provider does not deliver there */
+    bool has_minimum_minor;
+    uint64_t minimum_minor; /* the minimum order for this postcode */
 };
 
 struct maitred_address_report_request {
@@ -65,8 +67,9 @@ MAITRE_FIELDS maitred_address_reply_fields[] = {
     {5, sizeof (const char *), offsetof (struct maitred_address_reply, source), MAITRE_ALONE, NULL},
     {6, sizeof (uint64_t), offsetof (struct maitred_address_reply, distance_m), offsetof (struct maitred_address_reply, has_distance_m), NULL},
     {7, sizeof (uint64_t), offsetof (struct maitred_address_reply, fee_minor), offsetof (struct maitred_address_reply, has_fee_minor), NULL},
+    {400, sizeof (uint64_t), offsetof (struct maitred_address_reply, minimum_minor), offsetof (struct maitred_address_reply, has_minimum_minor), NULL},
 };
-MAITRE_LAYOUT maitred_address_reply_layout = {sizeof (struct maitred_address_reply), 7, maitred_address_reply_fields};
+MAITRE_LAYOUT maitred_address_reply_layout = {sizeof (struct maitred_address_reply), 8, maitred_address_reply_fields};
 MAITRE_FIELDS maitred_address_report_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_address_report_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_address_report_request, postcode), MAITRE_ALONE, NULL},

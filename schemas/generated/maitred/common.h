@@ -354,6 +354,8 @@ struct maitred_discount {
     uint32_t first_day; /* only nights, hours and slots from this day on are reduced */
     bool has_last_day;
     uint32_t last_day; /* and only up to this day, inclusive */
+    bool has_for_orders;
+    bool for_orders; /* it also reduces the lines of orders */
 };
 
 /* The nights before `end_day` have this share of their price as discount, in billionths. */
@@ -687,6 +689,9 @@ struct maitred_order_line {
     uint32_t quota_day; /* the same for the dish's quota */
     bool has_tax_rate;
     uint32_t tax_rate; /* the VAT rate at the time of ordering; ignored in requests */
+    bool has_discount_minor;
+    uint64_t discount_minor; /* its share of the order's discount; ignored in requests */
+    uint32_t refunded; /* optional; how many of its portions were refunded; ignored in requests */
 };
 
 struct maitred_order_history {
@@ -695,7 +700,7 @@ struct maitred_order_history {
     struct maitre_id actor;
     const char *note; /* optional */
     bool has_total_minor;
-    uint64_t total_minor; /* the new total, if the lines were changed */
+    uint64_t total_minor; /* the new total, if the lines were changed or refunded */
     bool has_version;
     uint64_t version; /* the order's version after this change; default: the entry's position, from 1 */
 };
@@ -762,6 +767,15 @@ struct maitred_order {
     uint64_t due_ms; /* in replies only: the promised time, or else the time of ordering */
     bool has_guest;
     bool guest; /* placed by a customer without an account */
+    bool has_tip_minor;
+    uint64_t tip_minor; /* included in the total */
+    const struct maitred_promotion_use *promotion; /* optional; the promotion code that it was placed with */
+    bool has_discount_minor;
+    uint64_t discount_minor; /* what that code takes off the lines; deducted from the total */
+    bool has_refunded_minor;
+    uint64_t refunded_minor; /* what its refunded portions cost after the discount; deducted from the total */
+    bool has_minimum_minor;
+    uint64_t minimum_minor; /* the minimum order of its delivery zone at the time of ordering */
 };
 
 enum maitred_member_role {
@@ -1630,8 +1644,9 @@ MAITRE_FIELDS maitred_discount_fields[] = {
     {3, sizeof (const char *), offsetof (struct maitred_discount, currency), MAITRE_ALONE, NULL},
     {4, sizeof (uint32_t), offsetof (struct maitred_discount, first_day), offsetof (struct maitred_discount, has_first_day), NULL},
     {5, sizeof (uint32_t), offsetof (struct maitred_discount, last_day), offsetof (struct maitred_discount, has_last_day), NULL},
+    {70, sizeof (bool), offsetof (struct maitred_discount, for_orders), offsetof (struct maitred_discount, has_for_orders), NULL},
 };
-MAITRE_LAYOUT maitred_discount_layout = {sizeof (struct maitred_discount), 5, maitred_discount_fields};
+MAITRE_LAYOUT maitred_discount_layout = {sizeof (struct maitred_discount), 6, maitred_discount_fields};
 MAITRE_FIELDS maitred_discount_period_fields[] = {
     {1, sizeof (uint64_t), offsetof (struct maitred_discount_period, end_day), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_discount_period, rate), MAITRE_ALONE, NULL},
@@ -1804,8 +1819,10 @@ MAITRE_FIELDS maitred_order_line_fields[] = {
     {152, sizeof (uint32_t), offsetof (struct maitred_order_line, stock_day), offsetof (struct maitred_order_line, has_stock_day), NULL},
     {153, sizeof (uint32_t), offsetof (struct maitred_order_line, quota_day), offsetof (struct maitred_order_line, has_quota_day), NULL},
     {180, sizeof (uint32_t), offsetof (struct maitred_order_line, tax_rate), offsetof (struct maitred_order_line, has_tax_rate), NULL},
+    {400, sizeof (uint64_t), offsetof (struct maitred_order_line, discount_minor), offsetof (struct maitred_order_line, has_discount_minor), NULL},
+    {401, sizeof (uint32_t), offsetof (struct maitred_order_line, refunded), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_order_line_layout = {sizeof (struct maitred_order_line), 11, maitred_order_line_fields};
+MAITRE_LAYOUT maitred_order_line_layout = {sizeof (struct maitred_order_line), 13, maitred_order_line_fields};
 MAITRE_FIELDS maitred_order_history_fields[] = {
     {1, sizeof (uint64_t), offsetof (struct maitred_order_history, at_ms), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_order_state), offsetof (struct maitred_order_history, state), MAITRE_ALONE, NULL},
@@ -1848,8 +1865,13 @@ MAITRE_FIELDS maitred_order_fields[] = {
     {154, sizeof (uint64_t), offsetof (struct maitred_order, wanted_ms), offsetof (struct maitred_order, has_wanted_ms), NULL},
     {155, sizeof (uint64_t), offsetof (struct maitred_order, due_ms), offsetof (struct maitred_order, has_due_ms), NULL},
     {360, sizeof (bool), offsetof (struct maitred_order, guest), offsetof (struct maitred_order, has_guest), NULL},
+    {400, sizeof (uint64_t), offsetof (struct maitred_order, tip_minor), offsetof (struct maitred_order, has_tip_minor), NULL},
+    {401, sizeof (struct maitred_promotion_use), offsetof (struct maitred_order, promotion), MAITRE_POINTER, &maitred_promotion_use_layout},
+    {402, sizeof (uint64_t), offsetof (struct maitred_order, discount_minor), offsetof (struct maitred_order, has_discount_minor), NULL},
+    {403, sizeof (uint64_t), offsetof (struct maitred_order, refunded_minor), offsetof (struct maitred_order, has_refunded_minor), NULL},
+    {404, sizeof (uint64_t), offsetof (struct maitred_order, minimum_minor), offsetof (struct maitred_order, has_minimum_minor), NULL},
 };
-MAITRE_LAYOUT maitred_order_layout = {sizeof (struct maitred_order), 32, maitred_order_fields};
+MAITRE_LAYOUT maitred_order_layout = {sizeof (struct maitred_order), 37, maitred_order_fields};
 MAITRE_FIELDS maitred_member_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_member, provider), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_member, member), MAITRE_ALONE, NULL},

@@ -51,7 +51,7 @@ struct maitred_menu_get_reply {
     uint32_t day; /* the business day whose stock is shown */
     uint32_t last_day; /* the last business day that customers can order for */
     bool open; /* the kitchen takes a customer's order for this time */
-    const char *reason; /* optional; why it does not: SHUT, PAST, TOO_SOON or TOO_FAR_AHEAD */
+    const char *reason; /* optional; why it does not: SHUT, PAST, TOO_SOON, TOO_FAR_AHEAD or KITCHEN_FULL */
     bool has_opens_ms;
     uint64_t opens_ms; /* if it takes no orders now: when it does again */
     bool has_promised_ms;

@@ -18,6 +18,9 @@ struct maitred_order_quote_request {
     enum maitred_handover handover; /* optional; default: delivery with a postcode, otherwise collection */
     bool has_wanted_ms;
     uint64_t wanted_ms; /* when it should be ready or delivered; default: as soon as possible */
+    bool has_tip_minor;
+    uint64_t tip_minor; /* added to the total, without VAT */
+    const char *promotion_code; /* optional; reduces the lines, but not the delivery fee or the tip */
 };
 
 struct maitred_order_quote_line {
@@ -58,6 +61,12 @@ struct maitred_order_quote_reply {
     const char *message; /* optional; the message of that refusal */
     bool has_promised_ms;
     uint64_t promised_ms; /* the time that a new order would be promised for */
+    bool has_tip_minor;
+    uint64_t tip_minor; /* included in the total */
+    bool has_discount_minor;
+    uint64_t discount_minor; /* what the promotion code takes off; deducted from the total */
+    bool has_minimum_minor;
+    uint64_t minimum_minor; /* the minimum order for this postcode */
 };
 
 struct maitred_order_place_request {
@@ -81,6 +90,9 @@ struct maitred_order_place_request {
     bool has_wanted_ms;
     uint64_t wanted_ms; /* when it should be ready or delivered; default: as soon as possible */
     const char *table; /* optional; the name or number of the table to which it is brought */
+    bool has_tip_minor;
+    uint64_t tip_minor; /* added to the total, without VAT */
+    const char *promotion_code; /* optional; reduces the lines, but not the delivery fee or the tip */
 };
 
 struct maitred_order_reply {
@@ -219,8 +231,10 @@ MAITRE_FIELDS maitred_order_quote_request_fields[] = {
     {4, sizeof (const char *), offsetof (struct maitred_order_quote_request, postcode), MAITRE_ALONE, NULL},
     {150, sizeof (enum maitred_handover), offsetof (struct maitred_order_quote_request, handover), MAITRE_ALONE, NULL},
     {151, sizeof (uint64_t), offsetof (struct maitred_order_quote_request, wanted_ms), offsetof (struct maitred_order_quote_request, has_wanted_ms), NULL},
+    {400, sizeof (uint64_t), offsetof (struct maitred_order_quote_request, tip_minor), offsetof (struct maitred_order_quote_request, has_tip_minor), NULL},
+    {401, sizeof (const char *), offsetof (struct maitred_order_quote_request, promotion_code), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_order_quote_request_layout = {sizeof (struct maitred_order_quote_request), 6, maitred_order_quote_request_fields};
+MAITRE_LAYOUT maitred_order_quote_request_layout = {sizeof (struct maitred_order_quote_request), 8, maitred_order_quote_request_fields};
 MAITRE_FIELDS maitred_order_quote_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_quote_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_quote_line, quantity), MAITRE_ALONE, NULL},
@@ -248,8 +262,11 @@ MAITRE_FIELDS maitred_order_quote_reply_fields[] = {
     {67, sizeof (const char *), offsetof (struct maitred_order_quote_reply, reason), MAITRE_ALONE, NULL},
     {68, sizeof (const char *), offsetof (struct maitred_order_quote_reply, message), MAITRE_ALONE, NULL},
     {150, sizeof (uint64_t), offsetof (struct maitred_order_quote_reply, promised_ms), offsetof (struct maitred_order_quote_reply, has_promised_ms), NULL},
+    {400, sizeof (uint64_t), offsetof (struct maitred_order_quote_reply, tip_minor), offsetof (struct maitred_order_quote_reply, has_tip_minor), NULL},
+    {402, sizeof (uint64_t), offsetof (struct maitred_order_quote_reply, discount_minor), offsetof (struct maitred_order_quote_reply, has_discount_minor), NULL},
+    {404, sizeof (uint64_t), offsetof (struct maitred_order_quote_reply, minimum_minor), offsetof (struct maitred_order_quote_reply, has_minimum_minor), NULL},
 };
-MAITRE_LAYOUT maitred_order_quote_reply_layout = {sizeof (struct maitred_order_quote_reply), 12, maitred_order_quote_reply_fields};
+MAITRE_LAYOUT maitred_order_quote_reply_layout = {sizeof (struct maitred_order_quote_reply), 15, maitred_order_quote_reply_fields};
 MAITRE_FIELDS maitred_order_place_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_place_request, order), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_order_place_request, provider), MAITRE_ALONE, NULL},
@@ -266,8 +283,10 @@ MAITRE_FIELDS maitred_order_place_request_fields[] = {
     {150, sizeof (enum maitred_handover), offsetof (struct maitred_order_place_request, handover), MAITRE_ALONE, NULL},
     {151, sizeof (uint64_t), offsetof (struct maitred_order_place_request, wanted_ms), offsetof (struct maitred_order_place_request, has_wanted_ms), NULL},
     {152, sizeof (const char *), offsetof (struct maitred_order_place_request, table), MAITRE_ALONE, NULL},
+    {400, sizeof (uint64_t), offsetof (struct maitred_order_place_request, tip_minor), offsetof (struct maitred_order_place_request, has_tip_minor), NULL},
+    {401, sizeof (const char *), offsetof (struct maitred_order_place_request, promotion_code), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_order_place_request_layout = {sizeof (struct maitred_order_place_request), 15, maitred_order_place_request_fields};
+MAITRE_LAYOUT maitred_order_place_request_layout = {sizeof (struct maitred_order_place_request), 17, maitred_order_place_request_fields};
 MAITRE_FIELDS maitred_order_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_reply, order), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_order_state), offsetof (struct maitred_order_reply, state), MAITRE_ALONE, NULL},

@@ -104,6 +104,8 @@ struct maitred_pay_cancel_request {
 struct maitred_pay_refund_request {
     struct maitre_id payment;
     uint64_t amount_minor; /* optional; default: everything that has not been refunded yet */
+    uint32_t line; /* optional; instead of an amount: refund this line of the order, counted from 1, and take it off the bill */
+    uint32_t quantity; /* optional; how many portions of that line; default 1 */
 };
 
 struct maitred_pay_resolve_request {
@@ -444,8 +446,10 @@ MAITRE_LAYOUT maitred_pay_cancel_request_layout = {sizeof (struct maitred_pay_ca
 MAITRE_FIELDS maitred_pay_refund_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_refund_request, payment), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_pay_refund_request, amount_minor), MAITRE_ALONE, NULL},
+    {400, sizeof (uint32_t), offsetof (struct maitred_pay_refund_request, line), MAITRE_ALONE, NULL},
+    {401, sizeof (uint32_t), offsetof (struct maitred_pay_refund_request, quantity), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_pay_refund_request_layout = {sizeof (struct maitred_pay_refund_request), 2, maitred_pay_refund_request_fields};
+MAITRE_LAYOUT maitred_pay_refund_request_layout = {sizeof (struct maitred_pay_refund_request), 4, maitred_pay_refund_request_fields};
 MAITRE_FIELDS maitred_pay_resolve_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_resolve_request, payment), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_pay_resolve_request, step), MAITRE_ALONE, NULL},
@@ -670,8 +674,8 @@ MAITRED_CALL (maitred_pay_create, "pay.Create", maitred_pay_create_request, mait
  * who: whoever made it, the customer, the provider's desk, operators; touches: the payment */
 MAITRED_CALL (maitred_pay_cancel, "pay.Cancel", maitred_pay_cancel_request, maitred_pay_reply)
 
-/* Refunds a payment. For the provider's front desk.
- * who: the provider's desk, operators; touches: the payment */
+/* Refunds a payment, or one dish of its order. For the provider's front desk.
+ * who: the provider's desk, operators; touches: the payment; with a line, its order */
 MAITRED_CALL (maitred_pay_refund, "pay.Refund", maitred_pay_refund_request, maitred_pay_reply)
 
 /* Retries a stuck payment step, or records that it was settled manually. For the provider's front desk.

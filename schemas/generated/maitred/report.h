@@ -85,14 +85,18 @@ struct maitred_report_sales_row {
     struct maitre_id offer; /* optional */
     const char *name; /* optional; the dish's present name */
     uint64_t orders; /* accepted orders that were not cancelled; for a dish, those that include it */
-    uint64_t quantity; /* portions */
+    uint64_t quantity; /* portions, without those that were refunded */
     int64_t net_minor; /* their price without VAT */
     int64_t tax_minor;
-    int64_t amount_minor; /* their price including VAT */
+    int64_t amount_minor; /* their price including VAT, after discounts */
     bool has_delivery_minor;
     int64_t delivery_minor; /* delivery fees including VAT, which are not in the other amounts; absent for a dish */
     const char *currency;
     uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+    bool has_delivery_tax_minor;
+    int64_t delivery_tax_minor; /* the VAT in the delivery fees; absent for a dish */
+    bool has_tips_minor;
+    int64_t tips_minor; /* tips, which are not in the other amounts; absent for a dish */
 };
 
 struct maitred_report_sales_reply {
@@ -211,8 +215,10 @@ MAITRE_FIELDS maitred_report_sales_row_fields[] = {
     {9, sizeof (int64_t), offsetof (struct maitred_report_sales_row, delivery_minor), offsetof (struct maitred_report_sales_row, has_delivery_minor), NULL},
     {10, sizeof (const char *), offsetof (struct maitred_report_sales_row, currency), MAITRE_ALONE, NULL},
     {11, sizeof (uint32_t), offsetof (struct maitred_report_sales_row, decimals), MAITRE_ALONE, NULL},
+    {70, sizeof (int64_t), offsetof (struct maitred_report_sales_row, delivery_tax_minor), offsetof (struct maitred_report_sales_row, has_delivery_tax_minor), NULL},
+    {71, sizeof (int64_t), offsetof (struct maitred_report_sales_row, tips_minor), offsetof (struct maitred_report_sales_row, has_tips_minor), NULL},
 };
-MAITRE_LAYOUT maitred_report_sales_row_layout = {sizeof (struct maitred_report_sales_row), 11, maitred_report_sales_row_fields};
+MAITRE_LAYOUT maitred_report_sales_row_layout = {sizeof (struct maitred_report_sales_row), 13, maitred_report_sales_row_fields};
 MAITRE_FIELDS maitred_report_sales_reply_fields[] = {
     {1, sizeof (struct maitred_report_sales_row), offsetof (struct maitred_report_sales_reply, days), offsetof (struct maitred_report_sales_reply, days_count), &maitred_report_sales_row_layout},
     {2, sizeof (struct maitred_report_sales_row), offsetof (struct maitred_report_sales_reply, totals), offsetof (struct maitred_report_sales_reply, totals_count), &maitred_report_sales_row_layout},

@@ -27,7 +27,7 @@ struct folio_posting {
     struct invoice_line line;
     uint64_t print;                  /* the same as long as the same thing is sold at the same price */
     uint64_t discount_minor;         /* its share of the discount lines */
-    const struct id *offer;          /* NULL for a fee or a delivery */
+    const struct id *offer;          /* NULL for a fee, and for all of an order but its dishes */
     const struct reserve_line *sold; /* the line of a reservation that it comes from, or NULL */
 };
 
@@ -82,6 +82,15 @@ size_t reserve_payees (struct service_call *call, const struct reservation *rese
 uint64_t folio_saved_by_no_show (struct service_call *call, const struct reservation *reservation);
 
 /* ---- orders */
+
+/* Whether it was declined or cancelled, or has expired. */
+bool folio_order_is_void (const struct order *order);
+
+/* The price of its lines, before any discount or refund. */
+uint64_t folio_order_lines_minor (const struct order *order);
+
+/* The part of a line's discount that belongs to its refunded portions. */
+uint64_t folio_order_refunded_discount (const struct order_line *line);
 
 /* What it costs and what is owed by now. */
 void order_owes (const struct order *order, struct bill *bill);

@@ -1,4 +1,4 @@
-/* An order's folio: its dishes and its delivery fee, once it is accepted. */
+/* An order's folio: its dishes, discount, delivery fee and tip, once it is accepted. */
 #include "node/services/billing/folio/folio_draft.h"
 
 #include <string.h>
@@ -8,19 +8,31 @@
 #define OPTION_SEPARATOR " + "
 #define MORE_OPTIONS " + ..."
 
-_Static_assert(2 * ORDER_LINES_COUNT_MAX < FOLIO_LINES_MAX, "an order's lines, and a delivery fee at each rate");
+_Static_assert(3 * ORDER_LINES_COUNT_MAX + 1 < FOLIO_LINES_MAX, "the lines, a discount and a fee at each rate, a tip");
 _Static_assert(NAME_TEXT_LEN_MAX + sizeof MORE_OPTIONS <= INVOICE_LINE_NAME_LEN_MAX, "a name is never cut");
 
-static bool order_is_sold (const struct order *order)
+bool folio_order_is_void (const struct order *order)
 {
-    return order->state != ORDER_STATE_PLACED && order->state != ORDER_STATE_DECLINED &&
-           order->state != ORDER_STATE_CANCELLED && order->state != ORDER_STATE_EXPIRED;
+    return order->state == ORDER_STATE_DECLINED || order->state == ORDER_STATE_CANCELLED ||
+           order->state == ORDER_STATE_EXPIRED;
+}
+
+uint64_t folio_order_lines_minor (const struct order *order)
+{
+    uint64_t sum = 0;
+    for (size_t i = 0; i < order->lines_count; i++)
+        sum += order->lines[i].unit_price_minor * order->lines[i].quantity;
+    return sum;
+}
+
+uint64_t folio_order_refunded_discount (const struct order_line *line)
+{
+    return amount_share (line->discount_minor, line->refunded, line->quantity);
 }
 
 void order_owes (const struct order *order, struct bill *bill)
 {
-    bool ended = order->state == ORDER_STATE_DECLINED || order->state == ORDER_STATE_CANCELLED ||
-                 order->state == ORDER_STATE_EXPIRED;
+    bool ended = folio_order_is_void (order);
     bool cooks = order->state == ORDER_STATE_ACCEPTED || order->state == ORDER_STATE_PREPARING ||
                  order->state == ORDER_STATE_READY || order->state == ORDER_STATE_IN_TRANSIT;
     uint64_t price = order->total_minor < MINOR_UNITS_MAX ? order->total_minor : MINOR_UNITS_MAX;
@@ -79,55 +91,93 @@ static struct bytes dish_name (struct service_call *call, const struct order_lin
     return bytes_of (name, len);
 }
 
-/* The delivery fee is taxed in proportion to the basket, so it has a line for each of the basket's rates. */
-static void add_delivery (struct folio_draft *draft, uint64_t delivery_minor)
+/* The order's lines by ascending VAT rate. */
+struct basket {
+    struct subtotal {
+        uint64_t tax_rate;
+        uint64_t price_minor;    /* as ordered, so that a refund does not move the VAT of the delivery fee */
+        uint64_t discount_minor; /* of the portions that are not refunded */
+    } rates[ORDER_LINES_COUNT_MAX];
+    size_t count;
+    uint64_t day;
+};
+
+static struct subtotal *subtotal_at (struct basket *basket, uint64_t tax_rate)
 {
-    const struct folio basket = *draft->folio;
-    uint64_t total = (uint64_t) draft->positive_minor, before = 0, shared = 0;
-    for (uint64_t rate = 0, next; rate != UINT64_MAX; rate = next) {
-        struct folio_posting posting = {.line = basket.postings[0].line, .print = rate};
-        bool occurs = false;
-        next = UINT64_MAX;
-        for (size_t i = 0; i < basket.count; i++) {
-            const struct invoice_line *line = &basket.postings[i].line;
-            occurs = occurs || line->tax_rate == rate;
-            before += line->tax_rate == rate ? (uint64_t) line->amount_minor : 0;
-            next = line->tax_rate > rate ? amount_min (next, line->tax_rate) : next;
-        }
-        uint64_t until = total > 0 ? amount_share (delivery_minor, before, total) : delivery_minor;
-        if (!occurs || until == shared)
-            continue;
-        posting.line.kind = INVOICE_LINE_KIND_DELIVERY;
-        posting.line.name = BYTES_LITERAL ("Delivery");
-        posting.line.quantity = 1;
-        posting.line.amount_minor = (int64_t) (until - shared);
-        posting.line.tax_rate = rate;
+    size_t at = 0;
+    while (at < basket->count && basket->rates[at].tax_rate < tax_rate)
+        at++;
+    struct subtotal *subtotal = &basket->rates[at];
+    if (at == basket->count || subtotal->tax_rate != tax_rate) {
+        memmove (subtotal + 1, subtotal, (basket->count++ - at) * sizeof *subtotal);
+        *subtotal = (struct subtotal){.tax_rate = tax_rate};
+    }
+    return subtotal;
+}
+
+static void add_dish (struct folio_draft *draft, struct basket *basket, const struct order_line *sold)
+{
+    uint64_t quantity = sold->quantity - sold->refunded;
+    struct folio_posting posting = {.line = {.kind = INVOICE_LINE_KIND_ITEM,
+                                        .name = dish_name (draft->call, sold),
+                                        .first_day = basket->day,
+                                        .last_day = basket->day,
+                                        .quantity = quantity,
+                                        .amount_minor = (int64_t) (sold->unit_price_minor * quantity),
+                                        .tax_rate = order_line_tax_rate (draft->call, sold)},
+        .print = checksum64 (0, id_bytes (&sold->offer)),
+        .discount_minor = sold->discount_minor - folio_order_refunded_discount (sold),
+        .offer = &sold->offer};
+    for (size_t k = 0; k < sold->options_count; k++)
+        posting.print = checksum64 (posting.print, sold->options[k]);
+    if (quantity > 0)
         folio_draft_add (draft, posting);
+    struct subtotal *subtotal = subtotal_at (basket, posting.line.tax_rate);
+    subtotal->price_minor += sold->unit_price_minor * sold->quantity;
+    subtotal->discount_minor += posting.discount_minor;
+}
+
+static void add_amount (struct folio_draft *draft, const struct basket *basket, struct invoice_line line)
+{
+    line.first_day = line.last_day = basket->day;
+    line.quantity = 1;
+    if (line.amount_minor != 0)
+        folio_draft_add (draft, (struct folio_posting){.line = line, .print = line.tax_rate});
+}
+
+/* The delivery fee is taxed in proportion to the basket, so it has a line for each of the basket's rates. */
+static void add_delivery (struct folio_draft *draft, const struct basket *basket, const struct order *order)
+{
+    uint64_t total = folio_order_lines_minor (order), before = 0, shared = 0;
+    for (size_t i = 0; i < basket->count; i++) {
+        before += basket->rates[i].price_minor;
+        uint64_t until = total > 0 ? amount_share (order->delivery_minor, before, total) : order->delivery_minor;
+        add_amount (draft, basket,
+            (struct invoice_line){.kind = INVOICE_LINE_KIND_DELIVERY,
+                .name = BYTES_LITERAL ("Delivery"),
+                .amount_minor = (int64_t) (until - shared),
+                .tax_rate = basket->rates[i].tax_rate});
         shared = until;
     }
 }
 
 void folio_draft_order (struct folio_draft *draft, const struct order *order)
 {
-    uint64_t day = order->has_day ? order->day : folio_day (draft->zone, order->created_ms / 1000);
+    struct basket basket = {.day = order->has_day ? order->day : folio_day (draft->zone, order->created_ms / 1000)};
     order_owes (order, &draft->folio->bill);
-    if (!order_is_sold (order))
+    if (order->state == ORDER_STATE_PLACED || folio_order_is_void (order))
         return;
-    for (size_t i = 0; i < order->lines_count; i++) {
-        const struct order_line *sold = &order->lines[i];
-        struct folio_posting posting = {.line = {.kind = INVOICE_LINE_KIND_ITEM,
-                                            .name = dish_name (draft->call, sold),
-                                            .first_day = day,
-                                            .last_day = day,
-                                            .quantity = sold->quantity,
-                                            .amount_minor = (int64_t) (sold->unit_price_minor * sold->quantity),
-                                            .tax_rate = order_line_tax_rate (draft->call, sold)},
-            .print = checksum64 (0, id_bytes (&sold->offer)),
-            .offer = &sold->offer};
-        for (size_t k = 0; k < sold->options_count; k++)
-            posting.print = checksum64 (posting.print, sold->options[k]);
-        folio_draft_add (draft, posting);
-    }
-    if (order->has_delivery_minor)
-        add_delivery (draft, order->delivery_minor);
+    for (size_t i = 0; i < order->lines_count; i++)
+        add_dish (draft, &basket, &order->lines[i]);
+    for (size_t i = 0; i < basket.count; i++)
+        add_amount (draft, &basket,
+            (struct invoice_line){.kind = INVOICE_LINE_KIND_DISCOUNT,
+                .name = order->promotion.name,
+                .amount_minor = -(int64_t) basket.rates[i].discount_minor,
+                .tax_rate = basket.rates[i].tax_rate});
+    add_delivery (draft, &basket, order);
+    add_amount (draft, &basket,
+        (struct invoice_line){.kind = INVOICE_LINE_KIND_EXTRA,
+            .name = BYTES_LITERAL ("Tip"),
+            .amount_minor = (int64_t) order->tip_minor});
 }

@@ -4,6 +4,7 @@
 #include "node/services/billing/invoice/invoice.h"
 #include "node/services/booking/reserve/reserve_deposit.h"
 #include "node/services/booking/reserve/reserve_parts.h"
+#include "node/services/ordering/order/order.h"
 #include "schemas/runtime/assert.h"
 
 static void refuse_state (struct service_call *call, const struct payment *payment, enum status status,
@@ -56,6 +57,39 @@ void pay_cancel_apply (struct service_call *call)
     pay_answer (call, &payment);
 }
 
+/* The dish leaves the folio, so the credit note, the invoices and the reports follow as after any change. What this
+ * payment does not cover is refunded from the order's other payments. */
+static void refund_dish (struct service_call *call, struct payment *payment, struct pay_about *about)
+{
+    const struct pay_refund_request *request = call->request;
+    struct order *order = &about->order;
+    struct bill bill;
+    if (about->kind != BILL_KIND_ORDER || !request->has_line || request->has_amount_minor) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
+            "a refund is for an amount, or for portions of one line of an order; give one of the two", "line");
+        return;
+    }
+    pay_about_bill (call, about, &payment->provider, &bill);
+    uint64_t total_minor = order->total_minor, left = payment->captured_minor - payment->refunded_minor;
+    if (!bill_check_id (call, &about->id, "payment") || !bill_check_total (call, total_minor, "line") ||
+        !order_refund (call, order, request->line, request->has_quantity ? request->quantity : 1))
+        return;
+    uint64_t amount_minor = total_minor - order->total_minor;
+    if (bill_unpaid (call, &bill) > 0)
+        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "NOT_PAID",
+            "the order is not paid in full; take the rest first, or refund an amount", "line");
+    else if (amount_minor == 0 || left == 0 || amount_minor + bill.given_minor > bill.owed_minor)
+        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "TOO_MUCH",
+            "this dish was free, or less than its price is left to refund; refund an amount instead", "line");
+    if (call->answered)
+        return;
+    payment_begin (call, payment, PAY_STEP_KIND_REFUND, amount_min (amount_minor, left));
+    payment_store (call, payment, NULL);
+    order_store (call, order);
+    if (!call->damaged)
+        pay_answer (call, payment);
+}
+
 void pay_refund_apply (struct service_call *call)
 {
     const struct pay_refund_request *request = call->request;
@@ -71,6 +105,10 @@ void pay_refund_apply (struct service_call *call)
     }
     if (!is_idle (call, &payment))
         return;
+    if (request->has_line || request->has_quantity) {
+        refund_dish (call, &payment, &about);
+        return;
+    }
     uint64_t amount_minor = request->has_amount_minor ? request->amount_minor : left;
     if (amount_minor > left || left == 0) {
         struct refusal refusal = {

@@ -25,7 +25,7 @@
 #define REPORT_CELLS_MAX 1024  /* of one window, and of the totals */
 #define REPORT_STEPS_BEGIN 500 /* a step is a record that is read, or a row that is returned */
 #define REPORT_STEPS_MAX 2500
-#define REPORT_SUMS 5
+#define REPORT_SUMS 7
 
 service_apply report_occupancy_read;
 service_apply report_covers_read;

@@ -8,7 +8,7 @@
 
 _Static_assert(TABLE_ORDER_NUMBER < TABLE_ORDER_TIME, "one position serves both indexes, which are read in this order");
 
-enum { ORDERS, QUANTITY, AMOUNT, TAX, DELIVERY };
+enum { ORDERS, QUANTITY, AMOUNT, TAX, DELIVERY, DELIVERY_TAX, TIPS };
 
 struct batch {
     struct key keys[BATCH_ROWS];
@@ -22,6 +22,23 @@ static bool is_first_of_dish (const struct folio *folio, size_t i)
         if (id_equal (folio->postings[k].offer, folio->postings[i].offer))
             return false;
     return true;
+}
+
+static int64_t price_of (const struct folio_posting *posting)
+{
+    return posting->line.kind == INVOICE_LINE_KIND_DISCOUNT
+               ? 0
+               : posting->line.amount_minor - (int64_t) posting->discount_minor;
+}
+
+/* What the line adds to the order's VAT at its rate, which is rounded once, as on the receipts. */
+static int64_t tax_of (const struct folio *folio, size_t i)
+{
+    uint64_t rate = folio->postings[i].line.tax_rate;
+    int64_t before = 0;
+    for (size_t k = 0; k < i; k++)
+        before += folio->postings[k].line.tax_rate == rate ? price_of (&folio->postings[k]) : 0;
+    return price_tax_signed (before + price_of (&folio->postings[i]), rate) - price_tax_signed (before, rate);
 }
 
 static void add_order (struct report *report, const struct order *order)
@@ -38,10 +55,13 @@ static void add_order (struct report *report, const struct order *order)
             report_add (report, report->first_day, &group,
                 (int64_t[REPORT_SUMS]){[ORDERS] = request->by_offer ? is_first_of_dish (&folio, i) : i == 0,
                     [QUANTITY] = (int64_t) line->quantity,
-                    [AMOUNT] = line->amount_minor,
-                    [TAX] = price_tax_signed (line->amount_minor, line->tax_rate)});
-        else if (!request->by_offer)
-            report_add (report, report->first_day, &group, (int64_t[REPORT_SUMS]){[DELIVERY] = line->amount_minor});
+                    [AMOUNT] = price_of (&folio.postings[i]),
+                    [TAX] = tax_of (&folio, i)});
+        else if (!request->by_offer && line->kind == INVOICE_LINE_KIND_DELIVERY)
+            report_add (report, report->first_day, &group,
+                (int64_t[REPORT_SUMS]){[DELIVERY] = line->amount_minor, [DELIVERY_TAX] = tax_of (&folio, i)});
+        else if (!request->by_offer && line->kind == INVOICE_LINE_KIND_EXTRA)
+            report_add (report, report->first_day, &group, (int64_t[REPORT_SUMS]){[TIPS] = line->amount_minor});
     }
 }
 
@@ -124,6 +144,10 @@ static struct report_sales_row *make_rows (const struct report *report, const st
             .amount_minor = cell->sums[AMOUNT],
             .has_delivery_minor = name.len == 0,
             .delivery_minor = cell->sums[DELIVERY],
+            .has_delivery_tax_minor = name.len == 0 && report->call->rules >= RULES_4,
+            .delivery_tax_minor = cell->sums[DELIVERY_TAX],
+            .has_tips_minor = name.len == 0 && report->call->rules >= RULES_4,
+            .tips_minor = cell->sums[TIPS],
             .currency = currency,
             .decimals = offer_decimals (currency)};
     }

@@ -11,7 +11,8 @@
 
 #define HEAD_BYTES (8 + 4 + 4 + 2 + 1)
 #define CELL_KEY_BYTES (4 + ID_SIZE + 3 + 1 + 2)
-#define CELL_BYTES (CELL_KEY_BYTES + REPORT_SUMS * 8)
+#define SUM_BYTES 7 /* enough for SUM_MAX */
+#define CELL_BYTES (CELL_KEY_BYTES + REPORT_SUMS * SUM_BYTES)
 #define SUM_MAX ((INT64_C (1) << 53) - 1) /* JavaScript reads larger numbers inexactly */
 
 _Static_assert(HEAD_BYTES + KEY_BYTES_MAX + 2 * REPORT_CELLS_MAX * CELL_BYTES <= REPORT_TOKEN_LEN_MAX, "a token fits");
@@ -71,12 +72,26 @@ static uint64_t checksum_of (const struct report *report, struct bytes rest)
     return checksum64 (checksum64 (report->call->method->number, bytes_of (request, sizeof request)), rest);
 }
 
+static void write_sum (int64_t sum, uint8_t out[SUM_BYTES])
+{
+    uint8_t packed[8];
+    bytes_put_u64 (packed, (uint64_t) (sum * 256));
+    memcpy (out, packed, SUM_BYTES);
+}
+
+static int64_t read_sum (const uint8_t in[SUM_BYTES])
+{
+    uint8_t packed[8] = {0};
+    memcpy (packed, in, SUM_BYTES);
+    return (int64_t) bytes_get_u64 (packed) / 256;
+}
+
 static uint8_t *write_cells (const struct report_cells *cells, uint8_t *out)
 {
     for (size_t i = 0; i < cells->count; i++, out += CELL_BYTES) {
         pack_key (&cells->cells[i], out);
         for (size_t k = 0; k < REPORT_SUMS; k++)
-            bytes_put_u64 (out + CELL_KEY_BYTES + 8 * k, (uint64_t) cells->cells[i].sums[k]);
+            write_sum (cells->cells[i].sums[k], out + CELL_KEY_BYTES + SUM_BYTES * k);
     }
     return out;
 }
@@ -103,7 +118,7 @@ static bool read_cell (const uint8_t *in, uint64_t first_day, uint64_t last_day,
     memcpy (cell->group.currency, in + 4, 3);
     memcpy (cell->group.offer.b, in + 7, ID_SIZE);
     for (size_t k = 0; k < REPORT_SUMS; k++)
-        cell->sums[k] = (int64_t) bytes_get_u64 (in + CELL_KEY_BYTES + 8 * k);
+        cell->sums[k] = read_sum (in + CELL_KEY_BYTES + SUM_BYTES * k);
     return cell->day >= first_day && cell->day <= last_day && cell->group.tax_rate <= TAX_RATE_MAX &&
            (cell->group.way == 0 || codec_enum_name (&pay_way_enum, cell->group.way) != NULL ||
                (cell->group.way > REPORT_WAY_TENDER &&

@@ -68,13 +68,37 @@ static void answer (struct service_call *call, const struct provider *provider, 
     service_reply_ok (call, &address_reply_type, &reply);
 }
 
+/* False if the postcode has to be looked up instead. */
+static bool validate_by_zone (struct service_call *call, const struct provider *provider, struct address_reply *reply)
+{
+    const struct address_validate_request *request = call->request;
+    struct bytes postcode = delivery_zone_postcode (call, request->postcode);
+    const struct delivery_zone *zone = delivery_zone_find (provider, postcode);
+    *reply = (struct address_reply){.postcode = postcode.len > 0 ? postcode : request->postcode,
+        .verdict = postcode.len > 0 ? ADDRESS_VERDICT_VALID : ADDRESS_VERDICT_INVALID,
+        .has_source = true,
+        .source = BYTES_LITERAL ("its form")};
+    if (zone != NULL) {
+        reply->has_fee_minor = true;
+        reply->fee_minor = zone->fee_minor;
+        reply->has_minimum_minor = zone->has_minimum_minor;
+        reply->minimum_minor = zone->minimum_minor;
+    }
+    return delivery_is_by_zone (provider, zone);
+}
+
 void address_validate_prepare (struct service_call *call, struct services_prepare *prepare, struct bytes *logged_body)
 {
     const struct address_validate_request *request = call->request;
     struct postcode_record record;
     char postcode[POSTCODE_SIZE];
+    struct key key = key_entity (TABLE_PROVIDER, &request->provider);
+    struct provider provider;
+    struct address_reply reply;
     (void) prepare;
     (void) logged_body;
+    if (service_load (call, &key, &provider_type, &provider) && validate_by_zone (call, &provider, &reply))
+        return;
     if (postcode_read (request->postcode, postcode) &&
         !(address_load (call, postcode, &record) && is_fresh (call, &record)))
         work_check_share (call, &request->provider, TASK_KIND_POSTCODE, 1);
@@ -86,8 +110,13 @@ void address_validate_apply (struct service_call *call)
     struct provider provider;
     struct postcode_record record;
     char postcode[POSTCODE_SIZE];
+    struct address_reply reply;
     if (!open_provider (call, &request->provider, &provider))
         return;
+    if (validate_by_zone (call, &provider, &reply)) {
+        service_reply_ok (call, &address_reply_type, &reply);
+        return;
+    }
     if (!postcode_read (request->postcode, postcode)) {
         record = (struct postcode_record){.postcode = request->postcode,
             .verdict = ADDRESS_VERDICT_INVALID,

@@ -33,21 +33,24 @@ static void refuse (struct service_call *call, enum status status, const char *r
     service_refuse_field (call, status, reason, message, "postcode");
 }
 
-bool address_deliver (struct service_call *call, const struct id *provider, struct bytes text, struct bytes *postcode,
-    uint64_t *fee_minor)
+bool delivery_has_areas (const struct provider *provider)
 {
-    struct key key = key_entity (TABLE_PROVIDER, provider);
-    struct provider row;
+    return provider->menu.delivery_zones_count > 0 || provider->delivery.areas_count > 0;
+}
+
+bool delivery_is_by_zone (const struct provider *provider, const struct delivery_zone *zone)
+{
+    return zone != NULL || (provider->menu.delivery_zones_count > 0 && provider->delivery.areas_count == 0);
+}
+
+static bool deliver_by_distance (struct service_call *call, const struct provider *row, struct bytes text,
+    struct bytes *postcode, uint64_t *fee_minor)
+{
     struct postcode_record known;
     char *read = service_alloc (call, POSTCODE_SIZE);
-    if (!service_load (call, &key, &provider_type, &row)) {
-        service_refuse_field (
-            call, STATUS_NOT_FOUND, "NO_PROVIDER", "there is no such provider; check the id", "provider");
-        return false;
-    }
     bool is_postcode = postcode_read (text, read), found = is_postcode && address_load (call, read, &known);
     *postcode = is_postcode ? bytes_text (read) : text;
-    if (!row.has_delivery)
+    if (!row->has_delivery)
         refuse (call, STATUS_FAILED_PRECONDITION, "NOT_DELIVERED",
             "the provider does not say where it brings orders; leave the postcode out and collect it");
     else if (!is_postcode || (found && !known.asked && known.verdict == ADDRESS_VERDICT_INVALID))
@@ -56,11 +59,32 @@ bool address_deliver (struct service_call *call, const struct id *provider, stru
         refuse (call, STATUS_FAILED_PRECONDITION, "NOT_LOOKED_UP",
             "nobody has looked up this postcode yet; have it validated, then try again");
     else if (!known.has_place ||
-             (known.verdict != ADDRESS_VERDICT_VALID && !(row.delivery.has_unverified && row.delivery.unverified)))
+             (known.verdict != ADDRESS_VERDICT_VALID && !(row->delivery.has_unverified && row->delivery.unverified)))
         refuse (call, STATUS_FAILED_PRECONDITION, "UNVERIFIED",
             "nobody could confirm this postcode, and the provider wants that; ask it, or try again later");
-    else if (!delivery_fee (&row.delivery, place_distance_m (&row.delivery.place, &known.place), fee_minor))
+    else if (!delivery_fee (&row->delivery, place_distance_m (&row->delivery.place, &known.place), fee_minor))
         refuse (call, STATUS_FAILED_PRECONDITION, "TOO_FAR",
             "the provider does not bring orders so far; leave the postcode out and collect it");
     return !call->answered;
+}
+
+bool address_deliver (
+    struct service_call *call, const struct provider *provider, struct bytes text, struct order *order)
+{
+    order->has_postcode = order->has_delivery_minor = true;
+    order->postcode = delivery_zone_postcode (call, text);
+    const struct delivery_zone *zone = delivery_zone_find (provider, order->postcode);
+    if (!delivery_is_by_zone (provider, zone))
+        return deliver_by_distance (call, provider, text, &order->postcode, &order->delivery_minor);
+    if (zone != NULL) {
+        order->delivery_minor = zone->fee_minor;
+        order->has_minimum_minor = zone->has_minimum_minor;
+        order->minimum_minor = zone->minimum_minor;
+    } else if (order->postcode.len == 0) {
+        refuse (call, STATUS_INVALID_ARGUMENT, "BAD_POSTCODE", "there is no such postcode; check how it is spelled");
+    } else {
+        refuse (call, STATUS_FAILED_PRECONDITION, "TOO_FAR",
+            "the provider does not deliver to this postcode; leave the postcode out and collect the order");
+    }
+    return zone != NULL;
 }

@@ -6,8 +6,7 @@
 #include "node/services/inventory/stock/price.h"
 #include "node/services/ordering/order/order.h"
 
-#define STEP_MS UINT64_C (900000) /* between the times that a guest can choose */
-#define STEPS_MAX 800             /* more than three days of steps and of openings between them */
+#define STEPS_MAX 800 /* more than three days of steps and of openings between them */
 #define CURSOR_BYTES (4 + 4 + ID_SIZE)
 
 /* ---- times */
@@ -22,12 +21,13 @@ static void list_times (
     uint64_t before_ms = day > 0 ? (day - 1) * ZONE_DAY_S * 1000 : 0; /* no zone is a day ahead of UTC */
     uint64_t from_ms = before_ms > call->time_ms ? before_ms : call->time_ms;
     for (unsigned step = 0; step < STEPS_MAX && reply->times_count < MENU_GET_REPLY_TIMES_COUNT_MAX; step++) {
-        uint64_t wanted_ms = (from_ms + kitchen->ready_ms + STEP_MS - 1) / STEP_MS * STEP_MS;
+        uint64_t wanted_ms = (from_ms + kitchen->ready_ms + ORDER_QUARTER_MS - 1) / ORDER_QUARTER_MS * ORDER_QUARTER_MS;
         struct order_timing timing = order_timing_of (call, kitchen, &wanted_ms);
         uint64_t opens_ms = order_timing_opens (kitchen, &timing);
         if (timing.day > day || opens_ms == UINT64_MAX)
             return;
-        if (timing.day == day && opens_ms == timing.start_ms)
+        if (timing.day == day && opens_ms == timing.start_ms &&
+            !order_board_is_full (call, &kitchen->provider, wanted_ms))
             reply->times[reply->times_count++] = wanted_ms;
         from_ms = opens_ms == timing.start_ms ? opens_ms + 1 : opens_ms;
     }

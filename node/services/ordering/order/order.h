@@ -33,6 +33,7 @@
  *   5. An order with a number has one row in TABLE_ORDER_NUMBER, and one in TABLE_ORDER_OPEN until it is finished.
  *   6. While keeps_stock is set, a line with a stock_day or quota_day stands for its quantity in TABLE_DISH_DAY.
  *   7. An order that was placed without an account has one row in TABLE_GUEST_ORDER while it is PLACED.
+ *   8. total_minor is the lines, the delivery fee and the tip, less the discount and the refunded portions.
  */
 #ifndef MAITRED_NODE_SERVICES_ORDER_ORDER_H
 #define MAITRED_NODE_SERVICES_ORDER_ORDER_H
@@ -46,6 +47,7 @@
 #include "node/services/inventory/stock/dish.h"
 
 #define ORDER_EXPIRE_ROWS_MAX 100 /* orders that one entry expires: up to 64 counters each */
+#define ORDER_QUARTER_MS UINT64_C (900000)
 
 /* ---- order_table.c: pure tables */
 
@@ -93,6 +95,9 @@ bool order_open (struct service_call *call, const struct id *id, struct order *o
 void order_change (
     struct service_call *call, struct order *order, uint64_t state, const struct id *actor, struct bytes note);
 
+/* The same for a new total. */
+void order_change_total (struct service_call *call, struct order *order);
+
 /* For a reply, never for the stored record: sets due_minor and decimals. */
 void order_show_due (struct service_call *call, struct order *order);
 
@@ -125,7 +130,7 @@ struct order_timing;
 /* Reads the offer of every line (open: a command that will move its stock), fills in buckets and names, and puts into heads[].price_minor
  * what one of it costs with its choices. An order is of one provider and one currency. False after refusing. */
 bool order_read_lines (struct service_call *call, const struct id *provider, struct order_line *lines, size_t count,
-    const struct order_timing *timing, bool open, struct offer_head *heads);
+    const struct order_timing *timing, uint64_t handover, bool open, struct offer_head *heads);
 
 /* Adds to an unfinished order's lines the allergens that their dishes and choices state by now. None is taken away. */
 void order_add_allergens (struct service_call *call, struct order *order);
@@ -155,6 +160,7 @@ struct order_kitchen {
 struct order_timing {
     bool for_later;    /* the order is for a chosen time, not for now */
     bool chosen;       /* that time is being chosen in this call */
+    bool is_change;    /* the order has its place in the kitchen already */
     uint64_t start_ms; /* when the kitchen starts on it; never before the call */
     uint64_t day;      /* the business day at that time */
     bool has_promise;
@@ -195,6 +201,9 @@ bool order_timing_check (
 
 /* The handovers that the provider's customers may choose. */
 uint64_t order_handovers (const struct provider *provider);
+
+/* The one that the request names or implies. */
+uint64_t order_handover_of (const struct order_place_request *request);
 
 /* Checks the request's handover and gives it to the order. False after refusing. */
 bool order_set_handover (struct service_call *call, const struct provider *provider,
@@ -251,6 +260,9 @@ uint64_t order_due_time (const struct order *order);
 /* True from `placed` to `in_transit`. */
 bool order_is_unfinished (const struct order *order);
 
+/* Whether the quarter hour of that time has as many unfinished orders as the provider takes. */
+bool order_board_is_full (const struct service_call *call, const struct provider *provider, uint64_t due_ms);
+
 /* Gives a new order the next number of that business day. */
 void order_board_add (struct service_call *call, struct order *order, uint64_t day);
 
@@ -258,6 +270,22 @@ void order_board_add (struct service_call *call, struct order *order, uint64_t d
 void order_board_follow (struct service_call *call, const struct order *before, const struct order *after);
 
 void order_board_recount (struct recount *recount, const struct order *order);
+
+/* ---- order_price.c: the one calculation behind quotes, new orders, changes and refunds */
+
+/* Sets the order's discount, each line's share of it, and the total (invariant 8). */
+void order_price (struct order *order);
+
+/* Gives a new order for that business day the promotion, and prices it. False after refusing; it is then unchanged. */
+bool order_price_with_code (struct service_call *call, struct order *order, struct bytes code, uint64_t day);
+
+/* False after refusing (BELOW_MINIMUM). `before` is the order that is being changed, or NULL. */
+bool order_price_check_minimum (struct service_call *call, const struct order *order, const struct order *before);
+
+/* ---- order_refund.c */
+
+/* Takes portions of a line, counted from 1, off the bill; the caller stores. False after refusing. */
+bool order_refund (struct service_call *call, struct order *order, uint64_t line, uint64_t quantity);
 
 /* ---- order_change.c */
 
@@ -273,6 +301,9 @@ bool order_returned (struct service_call *call, const struct order *order, const
 /* An order without lines has nothing to keep. */
 void order_compare (struct service_call *call, const struct order *order, const struct order_line *lines, size_t count,
     struct order_exchange *change);
+/* Gives the order these lines, and prices it. heads[i] is of the added line i. */
+void order_set_lines (struct service_call *call, struct order *order, const struct order_exchange *change,
+    const struct offer_head *heads);
 void order_refuse_lines (struct service_call *call);
 
 /* Answers with what the order is now. */

@@ -44,6 +44,25 @@ static struct key number_key (const struct id *provider, uint64_t day, uint64_t 
     return key;
 }
 
+static bool count_down (void *argument, struct bytes key, struct bytes value)
+{
+    (void) key;
+    (void) value;
+    return --*(uint64_t *) argument > 0;
+}
+
+bool order_board_is_full (const struct service_call *call, const struct provider *provider, uint64_t due_ms)
+{
+    if (!provider->menu.has_orders_per_quarter)
+        return false;
+    uint64_t left = provider->menu.orders_per_quarter, first_ms = due_ms - due_ms % ORDER_QUARTER_MS;
+    struct key from = key_entity (TABLE_ORDER_OPEN, &provider->provider), to = from;
+    key_u64 (&from, first_ms);
+    key_u64 (&to, first_ms + ORDER_QUARTER_MS);
+    state_scan (call->state, key_of (&from), key_of (&to), false, count_down, &left);
+    return left == 0;
+}
+
 void order_board_add (struct service_call *call, struct order *order, uint64_t day)
 {
     order->has_number = order->has_day = true;

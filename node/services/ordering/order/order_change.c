@@ -49,6 +49,7 @@ void order_compare (struct service_call *call, const struct order *order, const 
         struct order_line *kept = &change->kept[change->kept_count++];
         *kept = order->lines[i];
         kept->quantity -= change->dropped[i];
+        kept->refunded = amount_min (kept->refunded, kept->quantity); /* such a change is quoted, but refused */
     }
 }
 
@@ -80,6 +81,9 @@ static bool may_change (struct service_call *call, const struct order *order, un
     else if (!placed && !(accepted && provider != 0))
         refuse (call, order, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
             accepted ? "the order is accepted: ask the provider to change it" : "it is too late to change the order");
+    else if (order->has_refunded_minor)
+        refuse (call, order, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
+            "a dish of this order was refunded, so its lines are final; place another order");
     else if (request->version != order->version)
         refuse (call, order, STATUS_ABORTED, "STALE_VERSION",
             "the order has changed since you read it; read it again, then decide");
@@ -119,23 +123,20 @@ static bool exchange_stock (struct service_call *call, const struct order *order
            order_move_stock (call, &order->customer, returned, taken, day);
 }
 
-/* The lines and their total as they will be. */
-static void set_lines (
+void order_set_lines (
     struct service_call *call, struct order *order, const struct order_exchange *change, const struct offer_head *heads)
 {
     size_t count = change->kept_count + change->added_count;
     struct order_line *lines = service_alloc (call, count * sizeof *lines);
     memcpy (lines, change->kept, change->kept_count * sizeof *lines);
-    order->total_minor = order->has_delivery_minor ? order->delivery_minor : 0;
     for (size_t i = 0; i < change->added_count; i++) {
         lines[change->kept_count + i] = change->added[i];
         lines[change->kept_count + i].has_unit_price_minor = true;
         lines[change->kept_count + i].unit_price_minor = heads[i].price_minor;
     }
-    for (size_t i = 0; i < count; i++)
-        order->total_minor += lines[i].unit_price_minor * lines[i].quantity;
     order->lines = lines;
     order->lines_count = count;
+    order_price (order);
 }
 
 /* Whether two lines of an order differ in nothing but their quantity. */
@@ -203,9 +204,9 @@ static void change_lines (struct service_call *call)
         order_refuse_lines (call);
         return;
     }
-    if (change.added_count > 0 &&
-        (!order_read_lines (call, &order.provider, change.added, change.added_count, &timing, true, heads) ||
-            !order_check_menu (call, change.added, change.added_count, heads)))
+    if (change.added_count > 0 && (!order_read_lines (call, &order.provider, change.added, change.added_count, &timing,
+                                       order.handover, true, heads) ||
+                                      !order_check_menu (call, change.added, change.added_count, heads)))
         return;
     if (change.added_count > 0 &&
         !bytes_equal (order.currency, bytes_of (heads[0].currency, sizeof heads[0].currency))) {
@@ -216,16 +217,16 @@ static void change_lines (struct service_call *call)
     if (change.added_count > 0 && !order_timing_check (call, &kitchen, &timing))
         return;
     struct order changed = order;
-    set_lines (call, &changed, &change, heads);
+    order_set_lines (call, &changed, &change, heads);
     changed.prepaid = order.prepaid || order_is_prepaid (call, &order.provider, heads, change.added_count);
     changed.has_prepaid = changed.prepaid;
     if (!bill_check_total (call, changed.total_minor, "lines") || !is_agreed (call, &order, &changed, parts) ||
+        !order_price_check_minimum (call, &changed, &order) ||
         !exchange_stock (call, &order, &change, &changed, heads, timing.day))
         return;
     merge_lines (&changed, change.kept_count);
-    order_change (call, &changed, changed.state, &call->principal.id, bytes_of (NULL, 0));
-    changed.history[changed.history_count - 1].has_total_minor = true;
-    changed.history[changed.history_count - 1].total_minor = changed.total_minor;
+    order_price (&changed); /* merged lines have one share of the discount */
+    order_change_total (call, &changed);
     order_store (call, &changed);
     order_reply (call, &changed);
 }

@@ -7,6 +7,7 @@
 #include "node/services/billing/invoice/settlement.h"
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/messaging/events/events.h"
+#include "node/services/pricing/promotion.h"
 #include "schemas/runtime/assert.h"
 
 _Static_assert(ORDER_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "an order is a value of the state");
@@ -52,6 +53,8 @@ void order_store (struct service_call *call, const struct order *order)
     service_store (call, &key, &order_type, order);
     contact_retention_queue_order (call, order);
     order_guest_index (call, order);
+    if (order->has_promotion)
+        promotion_set_use (call, &order->promotion, &order->order, !folio_order_is_void (order));
     if (changes)
         settlement_follow (call, (struct folio_booking){.order = &before}, (struct folio_booking){.order = order});
     call->arena->used = mark;
@@ -156,6 +159,13 @@ void order_change (
     history[order->history_count - 1].has_version = order->has_updates;
     history[order->history_count - 1].version = order->version;
     maitre_assert (order->history[order->history_count - 1].state == order->state);
+}
+
+void order_change_total (struct service_call *call, struct order *order)
+{
+    order_change (call, order, order->state, &call->principal.id, bytes_of (NULL, 0));
+    order->history[order->history_count - 1].has_total_minor = true;
+    order->history[order->history_count - 1].total_minor = order->total_minor;
 }
 
 void order_return_stock (struct service_call *call, struct order *order)

@@ -1,6 +1,8 @@
 /* Whether an order is collected, delivered or brought to a table. */
 #include "node/services/ordering/order/order.h"
 
+#include "node/services/ordering/address/address.h"
+
 uint64_t order_handovers (const struct provider *provider)
 {
     return provider->has_menu && provider->menu.has_handovers ? provider->menu.handovers : HANDOVER_SET_MAX;
@@ -17,6 +19,14 @@ static bool has_address (const struct order_place_request *request)
     return request->has_address && request->address.len > 0;
 }
 
+uint64_t order_handover_of (const struct order_place_request *request)
+{
+    return request->has_handover                            ? request->handover
+           : has_address (request) || request->has_postcode ? HANDOVER_DELIVERY
+           : request->has_table                             ? HANDOVER_TABLE
+                                                            : HANDOVER_COLLECTION;
+}
+
 static bool check_fields (struct service_call *call, const struct order_place_request *request, uint64_t handover)
 {
     if (handover != HANDOVER_DELIVERY && (has_address (request) || request->has_postcode))
@@ -31,20 +41,18 @@ static bool check_fields (struct service_call *call, const struct order_place_re
 }
 
 /* An address without a postcode has always meant a delivery by private arrangement. It still does, until the request names
- * its handover or the provider lists those that it offers. */
+ * its handover or the provider lists those that it offers, or has delivery zones. */
 static bool skips_areas (const struct provider *provider, const struct order_place_request *request)
 {
-    bool strict = request->has_handover || (provider->has_menu && provider->menu.has_handovers);
-    return strict && !request->has_postcode && provider->has_delivery && provider->delivery.areas_count > 0;
+    bool strict = request->has_handover || (provider->has_menu && provider->menu.has_handovers) ||
+                  provider->menu.delivery_zones_count > 0;
+    return strict && !request->has_postcode && delivery_has_areas (provider);
 }
 
 bool order_set_handover (struct service_call *call, const struct provider *provider,
     const struct order_place_request *request, struct order *order)
 {
-    uint64_t handover = request->has_handover                            ? request->handover
-                        : has_address (request) || request->has_postcode ? HANDOVER_DELIVERY
-                        : request->has_table                             ? HANDOVER_TABLE
-                                                                         : HANDOVER_COLLECTION;
+    uint64_t handover = order_handover_of (request);
     if (!check_fields (call, request, handover))
         return false;
     if ((order_handovers (provider) & handover) == 0 && !rights_may (call, &provider->provider, RIGHT_ORDERS)) {

@@ -85,17 +85,19 @@ struct order_timing order_timing_of_change (
     const struct service_call *call, const struct order_kitchen *kitchen, const struct order *order)
 {
     struct order_timing timing = order_timing_of (call, kitchen, order->has_wanted_ms ? &order->wanted_ms : NULL);
+    timing.is_change = true;
     timing.chosen = false; /* the time was agreed already, so only the hours matter */
     timing.day = order->has_day && order->day > kitchen->today ? order->day : kitchen->today;
     return timing;
 }
 
-enum obstacle { OBSTACLE_NONE, OBSTACLE_PAST, OBSTACLE_TOO_SOON, OBSTACLE_TOO_FAR_AHEAD, OBSTACLE_SHUT };
+enum obstacle { OBSTACLE_NONE, OBSTACLE_PAST, OBSTACLE_TOO_SOON, OBSTACLE_TOO_FAR_AHEAD, OBSTACLE_SHUT, OBSTACLE_FULL };
 
 static const char *const reasons[] = {[OBSTACLE_PAST] = "PAST",
     [OBSTACLE_TOO_SOON] = "TOO_SOON",
     [OBSTACLE_TOO_FAR_AHEAD] = "TOO_FAR_AHEAD",
-    [OBSTACLE_SHUT] = "SHUT"};
+    [OBSTACLE_SHUT] = "SHUT",
+    [OBSTACLE_FULL] = "KITCHEN_FULL"};
 
 static enum obstacle find_obstacle (
     const struct service_call *call, const struct order_kitchen *kitchen, const struct order_timing *timing, bool staff)
@@ -108,7 +110,10 @@ static enum obstacle find_obstacle (
         return OBSTACLE_NONE;
     if (timing->chosen && timing->promised_ms < call->time_ms + kitchen->ready_ms)
         return OBSTACLE_TOO_SOON;
-    return order_timing_opens (kitchen, timing) > timing->start_ms ? OBSTACLE_SHUT : OBSTACLE_NONE;
+    if (order_timing_opens (kitchen, timing) > timing->start_ms)
+        return OBSTACLE_SHUT;
+    bool full = !timing->is_change && order_board_is_full (call, &kitchen->provider, timing->promised_ms);
+    return full ? OBSTACLE_FULL : OBSTACLE_NONE;
 }
 
 const char *order_timing_obstacle (
@@ -126,6 +131,8 @@ static const char *message_of (
         return "the kitchen needs longer than that; choose a later time";
     if (obstacle == OBSTACLE_TOO_FAR_AHEAD)
         return "orders are not taken that far ahead; choose an earlier day";
+    if (obstacle == OBSTACLE_FULL)
+        return "the kitchen takes no more orders for that quarter hour; choose another time";
     if (paused_until (kitchen) > timing->start_ms)
         return "the kitchen has paused orders; order for a later time";
     return timing->chosen ? "the kitchen is closed then; choose another time"
@@ -180,7 +187,7 @@ bool order_timing_check (
     uint64_t opens_ms = order_timing_opens (kitchen, timing);
     struct refusal refusal = {.has_field = timing->chosen,
         .field = BYTES_LITERAL ("wanted_ms"),
-        .has_opens_ms = opens_ms != UINT64_MAX && obstacle != OBSTACLE_TOO_FAR_AHEAD,
+        .has_opens_ms = opens_ms != UINT64_MAX && obstacle != OBSTACLE_TOO_FAR_AHEAD && obstacle != OBSTACLE_FULL,
         .opens_ms = opens_ms + (timing->chosen ? kitchen->ready_ms : 0)};
     bool names_time = obstacle == OBSTACLE_SHUT && refusal.has_opens_ms;
     service_refuse (call, STATUS_FAILED_PRECONDITION, reasons[obstacle],

@@ -134,8 +134,8 @@ void order_add_allergens (struct service_call *call, struct order *order)
 }
 
 /* An old order shows what was ordered, whatever the dish is called by then. */
-static bool read_dish (
-    struct service_call *call, struct order_line *lines, size_t line, uint64_t day, uint64_t *price_minor)
+static bool read_dish (struct service_call *call, struct order_line *lines, size_t line, uint64_t day,
+    uint64_t handover, uint64_t *price_minor)
 {
     size_t mark = call->arena->used;
     uint8_t name[NAME_TEXT_LEN_MAX];
@@ -152,7 +152,10 @@ static bool read_dish (
     call->arena->used = mark; /* its description is not worth the memory */
     lines[line].has_name = true;
     lines[line].has_tax_rate = true;
-    lines[line].tax_rate = offer.has_tax_rate ? offer.tax_rate : 0;
+    lines[line].tax_rate =
+        handover == HANDOVER_TABLE && offer.dish.has_eat_in_tax_rate ? offer.dish.eat_in_tax_rate : offer.tax_rate;
+    lines[line].has_refunded = false;
+    lines[line].refunded = 0;
     lines[line].name = service_copy (call, bytes_of (name, len));
     return true;
 }
@@ -187,7 +190,7 @@ static uint64_t price_in (struct service_call *call, const struct offer_head *he
 }
 
 bool order_read_lines (struct service_call *call, const struct id *provider, struct order_line *lines, size_t count,
-    const struct order_timing *timing, bool open, struct offer_head *heads)
+    const struct order_timing *timing, uint64_t handover, bool open, struct offer_head *heads)
 {
     maitre_assert (count >= 1);
     maitre_assert (count <= ORDER_LINES_COUNT_MAX);
@@ -219,7 +222,7 @@ bool order_read_lines (struct service_call *call, const struct id *provider, str
             return false;
         }
         head->price_minor = price_in (call, head, lines[i].bucket);
-        if (!read_dish (call, lines, i, timing->day, &head->price_minor))
+        if (!read_dish (call, lines, i, timing->day, handover, &head->price_minor))
             return false;
     }
     return true;

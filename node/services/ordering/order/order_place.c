@@ -51,11 +51,10 @@ static bool check_header (struct service_call *call, const struct order_place_re
 }
 
 /* The fee for bringing it there. False after refusing, also when the customer was shown another one. */
-static bool read_delivery (struct service_call *call, const struct order_place_request *request, struct order *order)
+static bool read_delivery (struct service_call *call, const struct provider *provider,
+    const struct order_place_request *request, struct order *order)
 {
-    order->has_postcode = order->has_delivery_minor = request->has_postcode;
-    if (request->has_postcode &&
-        !address_deliver (call, &request->provider, request->postcode, &order->postcode, &order->delivery_minor))
+    if (request->has_postcode && !address_deliver (call, provider, request->postcode, order))
         return false;
     if (!request->has_delivery_minor || request->delivery_minor == order->delivery_minor)
         return true;
@@ -141,7 +140,7 @@ static void place (struct service_call *call)
     size_t count = request->lines_count;
     struct order_line *lines = order_copy_lines (call, request->lines, count);
     struct offer_head *heads = service_alloc (call, count * sizeof *heads);
-    if (!order_read_lines (call, &request->provider, lines, count, &timing, true, heads) ||
+    if (!order_read_lines (call, &request->provider, lines, count, &timing, order_handover_of (request), true, heads) ||
         !order_check_menu (call, lines, count, heads))
         return;
     struct order order = {.order = request->order,
@@ -161,18 +160,23 @@ static void place (struct service_call *call)
         .promised_ms = timing.promised_ms,
         .has_wanted_ms = request->has_wanted_ms,
         .wanted_ms = request->wanted_ms,
+        .has_tip_minor = request->tip_minor > 0,
+        .tip_minor = request->tip_minor,
         .prepaid = order_is_prepaid (call, &request->provider, heads, count)};
     order.has_prepaid = order.prepaid;
     struct contact_metadata metadata = {0};
-    if (!order_set_handover (call, &kitchen.provider, request, &order) || !read_delivery (call, request, &order) ||
-        !add_details (call, request, &order, &metadata) || !order_guest_admit (call, &kitchen.provider, &order))
+    if (!order_set_handover (call, &kitchen.provider, request, &order) ||
+        !read_delivery (call, &kitchen.provider, request, &order) || !add_details (call, request, &order, &metadata) ||
+        !order_guest_admit (call, &kitchen.provider, &order))
         return;
-    order.total_minor = order.delivery_minor;
     for (size_t i = 0; i < count; i++) {
         lines[i].has_unit_price_minor = true;
         lines[i].unit_price_minor = heads[i].price_minor;
-        order.total_minor += heads[i].price_minor * lines[i].quantity;
     }
+    order_price (&order);
+    if ((request->has_promotion_code && !order_price_with_code (call, &order, request->promotion_code, timing.day)) ||
+        !order_price_check_minimum (call, &order, NULL))
+        return;
     struct order_portions none = {0}, taken = {lines, heads, count};
     if (!bill_check_total (call, order.total_minor, "lines") || !is_expected (call, request, &order) ||
         !order_move_stock (call, &order.customer, none, taken, timing.day) || call->damaged)

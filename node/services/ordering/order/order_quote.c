@@ -64,6 +64,12 @@ static bool open_order (struct service_call *call, const struct order_quote_requ
             request->has_wanted_ms ? "wanted_ms" : "handover");
         return false;
     }
+    if (request->has_tip_minor || request->has_promotion_code) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
+            "an order keeps its tip and promotion code when its lines change; leave them out",
+            request->has_tip_minor ? "tip_minor" : "promotion_code");
+        return false;
+    }
     if (!order_open (call, &request->order, order, &parts))
         return false;
     if (id_equal (&order->provider, &request->provider))
@@ -73,18 +79,35 @@ static bool open_order (struct service_call *call, const struct order_quote_requ
     return false;
 }
 
-/* An order keeps the fee that it has. False after refusing. */
-static bool quote_delivery (struct service_call *call, const struct order *order, struct order_quote_reply *reply)
+/* Adds what a new order has besides its lines. False after refusing. */
+static bool price_new_order (
+    struct service_call *call, const struct provider *provider, uint64_t day, struct order *order)
 {
     const struct order_quote_request *request = call->request;
-    struct bytes postcode;
-    reply->has_delivery_minor = request->has_order ? order->has_delivery_minor : request->has_postcode;
-    reply->delivery_minor = order->delivery_minor;
-    if (!request->has_order && request->has_postcode &&
-        !address_deliver (call, &request->provider, request->postcode, &postcode, &reply->delivery_minor))
+    order->provider = request->provider;
+    order->has_tip_minor = request->tip_minor > 0;
+    order->tip_minor = request->tip_minor;
+    if (request->has_postcode && !address_deliver (call, provider, request->postcode, order))
         return false;
-    reply->total_minor = reply->has_delivery_minor ? reply->delivery_minor : 0;
+    order_price (order);
+    /* With a code that is refused, the quote has the full price, and add_refusal gives the reason. */
+    if (request->has_promotion_code)
+        (void) order_price_with_code (
+            trial_begin (call, METHOD_NUMBER_ORDER_QUOTE, request), order, request->promotion_code, day);
     return true;
+}
+
+static void show_price (const struct order *order, struct order_quote_reply *reply)
+{
+    reply->total_minor = order->total_minor;
+    reply->has_delivery_minor = order->has_delivery_minor;
+    reply->delivery_minor = order->delivery_minor;
+    reply->has_minimum_minor = order->has_minimum_minor;
+    reply->minimum_minor = order->minimum_minor;
+    reply->has_tip_minor = order->has_tip_minor;
+    reply->tip_minor = order->tip_minor;
+    reply->has_discount_minor = order->has_discount_minor;
+    reply->discount_minor = order->discount_minor;
 }
 
 /* Runs order.Place or order.Change as a trial. Prices that the caller sent are left out: the quote names the present ones. */
@@ -116,6 +139,10 @@ static const struct service_call *try_order (struct service_call *call, const st
         .wanted_ms = request->wanted_ms,
         .has_handover = request->has_handover,
         .handover = request->handover,
+        .has_tip_minor = request->has_tip_minor,
+        .tip_minor = request->tip_minor,
+        .has_promotion_code = request->has_promotion_code,
+        .promotion_code = request->promotion_code,
         /* A quote comes before the customer says who they are and where to bring the order, and does not depend on that. */
         .has_address = request->has_handover && request->handover == HANDOVER_DELIVERY,
         .address = BYTES_LITERAL ("-"),
@@ -167,7 +194,8 @@ static void quote (struct service_call *call)
         order_refuse_lines (call);
         return;
     }
-    if (count > 0 && !order_read_lines (call, &request->provider, lines, count, &timing, false, heads))
+    if (count > 0 &&
+        !order_read_lines (call, &request->provider, lines, count, &timing, request->handover, false, heads))
         return;
     struct order_quote_reply reply = {.lines = service_alloc (call, (kept + count) * sizeof *reply.lines),
         .lines_count = kept + count,
@@ -177,18 +205,20 @@ static void quote (struct service_call *call)
         .has_version = request->has_order,
         .version = order.version};
     struct order_portions returned = {0};
-    if (!quote_delivery (call, &order, &reply) ||
-        (request->has_order && !order_returned (call, &order, &change, &returned)))
+    struct order priced = order;
+    priced.currency = reply.currency;
+    order_set_lines (call, &priced, &change, heads);
+    if (request->has_order ? !order_returned (call, &order, &change, &returned)
+                           : !price_new_order (call, &kitchen.provider, timing.day, &priced))
         return;
+    show_price (&priced, &reply);
     for (size_t i = 0; i < kept; i++)
         quote_kept (call, &change.kept[i], timing.day, &reply.lines[i]);
     for (size_t i = 0; i < count; i++)
         quote_line (
             call, returned, (struct order_portions){lines, heads, count}, i, timing.day, &reply.lines[kept + i]);
-    for (size_t i = 0; i < kept + count; i++) {
-        reply.total_minor += reply.lines[i].line_minor;
+    for (size_t i = 0; i < kept + count; i++)
         reply.orderable = reply.orderable && reply.lines[i].orderable;
-    }
     reply.orderable = reply.orderable && reply.total_minor <= MINOR_UNITS_MAX;
     reply.difference_minor = (int64_t) reply.total_minor - (int64_t) order.total_minor;
     if (!request->has_order && !timing.chosen) {

@@ -1,17 +1,19 @@
 #include "node/services/ordering/order/order.h"
 
 #include "node/services/ordering/order/order_lookup.h"
+#include "node/services/pricing/promotion.h"
 #include "schemas/runtime/assert.h"
 
 static bool sums_up (const struct order *order)
 {
-    uint64_t total = order->has_delivery_minor ? order->delivery_minor : 0;
+    uint64_t total = order->delivery_minor + order->tip_minor, discount = 0;
     for (size_t i = 0; i < order->lines_count; i++) {
         if (!order->lines[i].has_bucket || !order->lines[i].has_unit_price_minor)
             return false;
         total += order->lines[i].unit_price_minor * order->lines[i].quantity;
+        discount += order->lines[i].discount_minor;
     }
-    return total == order->total_minor;
+    return discount == order->discount_minor && total == order->total_minor + discount + order->refunded_minor;
 }
 
 static bool was_prepared (const struct order *order)
@@ -52,6 +54,10 @@ static void name_rows (struct recount *recount, const struct order *order)
     struct key provider = key_pair (TABLE_PROVIDER_ORDER, &order->provider, &order->order);
     recount_index (recount, &customer);
     recount_index (recount, &provider);
+    if (order->has_promotion && !folio_order_is_void (order)) {
+        struct key use = promotion_use_key (&order->promotion, &order->order);
+        recount_index (recount, &use);
+    }
     if (order->has_courier) {
         struct key courier = key_pair (TABLE_COURIER_ORDER, &order->courier, &order->order);
         recount_index (recount, &courier);
