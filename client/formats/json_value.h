@@ -50,6 +50,8 @@ bool json_value_is_local_time (const struct codec_field *field);
 
 /* True for a moment that may be written as a date. */
 bool json_value_is_time (const struct codec_field *field);
+/* The option that gives such a field on the provider's clocks; NULL for other fields. */
+const char *json_value_local_option (const struct codec_field *field);
 
 /* Whether the fields of this map stand beside the message's own: a time zone is one word. */
 bool json_value_is_open (const struct codec_field *field);

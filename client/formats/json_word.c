@@ -62,10 +62,24 @@ bool json_value_is_day (const struct codec_field *field)
     return field->kind == CODEC_UINT && field->max == DAY_NUMBER_MAX;
 }
 
+const char *json_value_local_option (const struct codec_field *field)
+{
+    static const char *const options[][2] = {{"changed_since", "since"}, {"starts_ms", "starts"}, {"ends_ms", "ends"}};
+    for (size_t i = 0; i < sizeof options / sizeof *options; i++)
+        if (strcmp (field->name, options[i][0]) == 0)
+            return options[i][1];
+    return NULL;
+}
+
 bool json_value_is_time (const struct codec_field *field)
 {
-    return strcmp (field->name, "changed_since") == 0 || strcmp (field->name, "starts_ms") == 0 ||
-           strcmp (field->name, "ends_ms") == 0;
+    return json_value_local_option (field) != NULL;
+}
+
+static bool is_local_option (const struct codec_field *field, const char *name)
+{
+    const char *option = json_value_local_option (field);
+    return option != NULL && strcmp (option, name) == 0;
 }
 
 /* A moment, in UTC unless the word has an offset. */
@@ -132,6 +146,8 @@ static json_t *number_word (const struct codec_field *field, const char *word, s
         return set_word (field, word, error);
     if (json_value_is_local_time (field) && word[strspn (word, "0123456789")] != '\0')
         return json_string (word); /* until the provider's time zone is known */
+    if (strcmp (field->name, "line") == 0 && word[strspn (word, "0123456789")] != '\0')
+        return json_string (word); /* a dish's name, until its order is known */
     if (json_value_is_bucket (field) && word[strspn (word, "0123456789")] != '\0')
         return bucket_word (field, word, error);
     if (json_value_is_time (field) && word[strspn (word, "0123456789")] != '\0')
@@ -189,6 +205,19 @@ static json_t *zone_word (const struct codec_field *field, const char *word, str
     return object;
 }
 
+/* "101+102" */
+static json_t *prefixes_word (const struct codec_field *field, char *word, struct json_value_error *error)
+{
+    json_t *array = json_array ();
+    while (word != NULL) {
+        if (json_array_append_new (array, json_value_word (field, strsep (&word, "+"), error)) != 0) {
+            json_decref (array);
+            return NULL;
+        }
+    }
+    return array;
+}
+
 static json_t *map_word (const struct codec_field *field, const char *word, struct json_value_error *error)
 {
     char copy[WORD_MAX], *rest = copy;
@@ -200,7 +229,9 @@ static json_t *map_word (const struct codec_field *field, const char *word, stru
         char *part = next_part (&rest, ':');
         if (*part == '\0' && (i > 0 || field->type->fields[0].optional)) /* left out */
             continue;
-        json_t *value = i < field->type->field_count ? json_value_word (&field->type->fields[i], part, error) : NULL;
+        json_t *value = field->type == &delivery_zone_type && i == 0 ? prefixes_word (field->type->fields, part, error)
+                        : i < field->type->field_count ? json_value_word (&field->type->fields[i], part, error)
+                                                       : NULL;
         if (i >= field->type->field_count)
             refuse (error, field->name, "has too many parts between colons", word);
         if (value == NULL) {
@@ -296,6 +327,8 @@ const struct codec_field *json_value_field (const struct codec_type *type, const
     for (uint32_t i = 0; field == NULL && i < type->field_count; i++)
         if (json_value_is_open (&type->fields[i]))
             field = codec_field_by_name (type->fields[i].type, bytes_text (spelled));
+        else if (is_local_option (&type->fields[i], name))
+            field = &type->fields[i];
     return field;
 }
 
@@ -328,7 +361,8 @@ bool json_value_set (
         return false;
     }
     json_t *in = holder (type, object, field);
-    if (field->type == &terms_charge_type || field->type == &cancel_step_type) { /* words until the currency is known */
+    if (field->type == &terms_charge_type || field->type == &cancel_step_type || is_local_option (field, name)) {
+        /* words until the currency or the time zone is known */
         json_t *words = json_string (word);
         return words != NULL ? json_object_set_new (in, field->name, words) == 0
                              : refuse (error, field->name, "must be UTF-8", "this") != NULL;

@@ -49,7 +49,8 @@ step reserve create "$great_hall:$(($(date -d "$(day 1) 14:00" +%s) / 1800)):8" 
 
 for events in "accept prepare ready collect" "accept prepare ready collect" "accept prepare ready" "accept prepare" accept; do
   next_guest
-  id=$(run order order place "$kitchen" "${dishes[7 + guests % 12]}:2" "${dishes[19 + guests % 21]}:1" "${contact[@]}") || exit 1
+  id=$(run order order place "$kitchen" "${dishes[7 + guests % 12]}:2" "${dishes[19 + guests % 21]}:1" \
+    --tip-minor $((guests % 3 * 100)) "${contact[@]}") || exit 1
   [ "$events" = accept ] || step pay create "$id" desk
   for event in $events; do step order advance "$id" "$event"; done
 done

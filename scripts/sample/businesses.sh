@@ -59,9 +59,10 @@ step units add "$court" A B C
 
 # It has no opening hours, so that visitors can order at any time of day.
 kitchen=$(provider copper-pot restaurant "Two laid tables under copper lamps" restaurant "The Copper Pot" \
-  --owner "$cook" --description "Home cooking, to eat in or to take away." --address "7 Fore Street, Saltmouth" \
+  --owner "$cook" --description "Home cooking, to eat in or to take away. The code WELCOME takes 10% off." --address "7 Fore Street, Saltmouth" \
   --telephone "+44 1632 960104" --sections Starters,Mains,Sides,Desserts,Drinks --turn-times 2:90,4:120,8:150 \
-  --guest-orders 20) || exit 1
+  --guest-orders 20 --delivery-zones TQ8:150:1200,TQ7+TQ9:350:2000 --orders-per-quarter 20) || exit 1
+step catalog promotion put "$kitchen" WELCOME --percent 10 --for-orders
 step catalog add-members "$kitchen" courier:courier
 for seats in 2 4 8; do
   id=$(offer "$kitchen" table "Table for $seats" --people "$seats" --capacity 3 --price-minor 0 "${slots[@]}" --guests) || exit 1
@@ -70,8 +71,11 @@ done
 step tables combine "$kitchen" 21 22
 dishes=()
 while IFS='|' read -r section name price allergens description picture options <&3; do
+  takeaway_vat=20%
+  [ "$section" != Desserts ] || takeaway_vat=0% # cold food
   id=$(offer "$kitchen" dish "$name" --price-minor "${price/./}" --section "$section" --allergens "$allergens" \
-    --description "$description" --tax-rate 20% --guests ${options:+--options "$options"}) || exit 1
+    --description "$description" --tax-rate "$takeaway_vat" --eat-in-tax-rate 20% --guests \
+    ${options:+--options "$options"}) || exit 1
   [ -z "$picture" ] || photo "$id" "$picture" "$name"
   dishes+=("$id")
 done 3<"$sample/menu.txt"

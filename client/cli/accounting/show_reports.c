@@ -1,7 +1,7 @@
 /* Reports as tables: for people one for each currency, and for a spreadsheet one with a column for the currency. */
 #include "client/cli/accounting/accounting.h"
 
-#define COLUMNS_MAX 10
+#define COLUMNS_MAX 11
 
 enum form { FORM_DAY, FORM_TEXT, FORM_COUNT, FORM_AMOUNT, FORM_PERCENT };
 
@@ -32,7 +32,9 @@ static const struct layout {
             {"orders", "Orders", "orders", FORM_COUNT}, {"quantity", "Qty", "quantity", FORM_COUNT},
             {"net_minor", "Net", "net", FORM_AMOUNT}, {"tax_minor", "VAT", "VAT", FORM_AMOUNT},
             {"amount_minor", "Gross", "gross", FORM_AMOUNT},
-            {"delivery_minor", "Delivery", "delivery", FORM_AMOUNT, true}}},
+            {"delivery_minor", "Delivery", "delivery", FORM_AMOUNT, true}, {"currency", NULL, "currency", FORM_TEXT},
+            {"delivery_tax_minor", "Its VAT", "delivery VAT", FORM_AMOUNT, true},
+            {"tips_minor", "Tips", "tips", FORM_AMOUNT, true}}},
     {METHOD_NUMBER_REPORT_TAKINGS,
         {{"day", "Day", "day", FORM_DAY}, {"way", "Method", "method", FORM_TEXT, true},
             {"tax_rate", "VAT %", "VAT rate", FORM_PERCENT, true},
@@ -62,10 +64,11 @@ static const char *currency_of (const json_t *row)
 }
 
 /* All rows of a report have the same breakdown, so the first total tells. */
-static bool is_shown (const struct column *column, const json_t *reply)
+static bool is_shown (const struct column *column, const json_t *reply, bool for_csv)
 {
     const json_t *total = json_array_get (json_object_get (reply, "totals"), 0);
-    return column->field != NULL && (!column->optional || json_object_get (total, column->field) != NULL);
+    return column->field != NULL && (for_csv || column->title != NULL) &&
+           (!column->optional || json_object_get (total, column->field) != NULL);
 }
 
 static void add_cell (struct grid *grid, const struct column *column, const json_t *row)
@@ -93,10 +96,11 @@ static void add_cell (struct grid *grid, const struct column *column, const json
 static void fill (struct grid *grid, const struct layout *layout, const json_t *reply, const char *currency)
 {
     static const char *const lists[] = {"days", "totals"};
-    bool names_currency = currency == NULL && layout->method != METHOD_NUMBER_REPORT_COVERS;
+    bool names_currency = currency == NULL && layout->method != METHOD_NUMBER_REPORT_COVERS &&
+                          layout->method != METHOD_NUMBER_REPORT_SALES;
     const struct column *end = layout->columns + COLUMNS_MAX;
     for (const struct column *column = layout->columns; column < end; column++) {
-        if (!is_shown (column, reply))
+        if (!is_shown (column, reply, currency == NULL))
             continue;
         grid->whole[grid->columns] = column->form == FORM_DAY;
         grid->right[grid->columns++] = column->form >= FORM_COUNT;
@@ -114,7 +118,7 @@ static void fill (struct grid *grid, const struct layout *layout, const json_t *
             if (currency != NULL && strcmp (currency, currency_of (row)) != 0)
                 continue;
             for (const struct column *column = layout->columns; column < end; column++)
-                if (is_shown (column, reply))
+                if (is_shown (column, reply, currency == NULL))
                     add_cell (grid, column, row);
             if (names_currency)
                 grid_add (grid, currency_of (row));

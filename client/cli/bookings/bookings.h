@@ -25,4 +25,9 @@ bool show_reserve_quote (struct directory *directory, const json_t *reply);
 /* Prints the deposit, the no-show amount and the cancellation periods in the reply to reserve.Get. */
 void show_reservation_terms (struct directory *directory, const struct reservation *reservation);
 
+/* ---- show_order_price.c */
+
+void show_order_amounts (const struct order *order);
+void show_order_quote (struct directory *directory, const json_t *reply);
+
 #endif

@@ -225,7 +225,10 @@ static void print_people (struct watch *watch, const struct maitre_event *event,
                             ? codec_enum_name (states[event->kind], value)
                             : NULL;
     id_format (&entity, digits);
-    fprintf (out, "%s  %s ", date_show_ms (NULL, event->at_ms, time), kind != NULL ? kind : "thing");
+    struct id provider = cli_id_in (&event->providers[0]);
+    fprintf (out, "%s  %s ",
+        show_time (&watch->directory, event->providers_count > 0 ? &provider : NULL, event->at_ms, time),
+        kind != NULL ? kind : "thing");
     if (event->kind <= MAITRE_OFFER_CHANGED || event->kind >= MAITRE_STOCK_FREED)
         fputs (ask ? directory_name (&watch->directory, &entity, digits) : digits, out);
     else

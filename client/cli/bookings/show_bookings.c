@@ -396,6 +396,8 @@ static void print_allergens (struct directory *directory, const struct order *or
             fputs (" for ", pieces.out);
             show_bucket (pieces.out, directory, &dish->id, dish->bucket_s, line->bucket);
         }
+        if (line->refunded > 0)
+            fprintf (pieces.out, " (%llu refunded)", (unsigned long long) line->refunded);
         fputs ("; allergens: ", pieces.out);
         show_allergens (pieces.out, line->has_allergens, line->allergens, line->allergens_incomplete);
         print_line ("  ", text_end (&pieces));
@@ -456,6 +458,7 @@ static bool print_order (struct directory *directory, const json_t *json, bool d
         print_line ("  ", text_end (&pieces));
     }
     print_allergens (directory, order);
+    show_order_amounts (order);
     if (order->has_promised_ms && order->state < ORDER_STATE_COLLECTED && order->state != ORDER_STATE_DECLINED &&
         order->state != ORDER_STATE_CANCELLED && order->state != ORDER_STATE_EXPIRED)
         printf ("  promised for %s\n", show_time (directory, &order->provider, order->promised_ms, when));
@@ -485,39 +488,6 @@ static bool show_ordered (struct directory *directory, const json_t *reply)
     json_decref (json);
     free (memory);
     return fine;
-}
-
-static void show_quote (struct directory *directory, const json_t *reply)
-{
-    static const char *const titles[] = {"What", "Each", "Total", "Left", ""};
-    struct grid grid = {.right = {[1] = true, [2] = true, [3] = true}};
-    struct order_quote_reply *quote = show_struct (&order_quote_reply_type, reply);
-    char digits[ID_TEXT_LEN + 1];
-    show_titles (&grid, titles, 5);
-    for (size_t i = 0; quote != NULL && i < quote->lines_count; i++) {
-        const struct order_quote_line *line = &quote->lines[i];
-        FILE *out = grid_begin (&grid);
-        fprintf (
-            out, "%llu x %s", (unsigned long long) line->quantity, directory_name (directory, &line->offer, digits));
-        show_options (out, line->options, line->options_count);
-        grid_end (&grid);
-        show_money (&grid, line->unit_price_minor, quote->currency);
-        show_money (&grid, line->line_minor, quote->currency);
-        if (line->unlimited)
-            grid_add (&grid, "");
-        else
-            grid_addf (&grid, "%llu", (unsigned long long) line->available);
-        grid_add (&grid, line->orderable ? "" : "not to be had");
-    }
-    if (quote != NULL) {
-        grid_add (&grid, quote->orderable ? "all" : "all, which cannot be ordered");
-        grid_add (&grid, "");
-        show_money (&grid, quote->total_minor, quote->currency);
-    }
-    show_table (&grid, reply, "lines");
-    if (quote != NULL && quote->has_message)
-        print_line ("", strndup ((const char *) quote->message.data, quote->message.len));
-    free (quote);
 }
 
 bool show_bookings (struct directory *directory, const struct method *method, const json_t *reply)
@@ -577,7 +547,9 @@ bool show_bookings (struct directory *directory, const struct method *method, co
     case METHOD_NUMBER_ORDER_UPDATE:
         return show_ordered (directory, reply);
     case METHOD_NUMBER_ORDER_QUOTE:
-        show_quote (directory, reply);
+        show_order_quote (directory, reply);
+        if (json_is_string (json_object_get (reply, "message")))
+            print_line ("", strdup (json_string_value (json_object_get (reply, "message"))));
         return true;
     default:
         return false;

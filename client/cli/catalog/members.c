@@ -84,7 +84,7 @@ static void add_row (struct missing *missing, const struct known *provider, cons
     if (member != NULL) {
         stays = name_of (missing, &member->member, who);
         show_role (member->role, role);
-        date_show_ms (NULL, member->last_ms, last);
+        show_time (&missing->directory, &provider->id, member->last_ms, last);
         id_format (&member->member, digits);
     }
     json_array_append_new (missing->rows,
@@ -232,7 +232,7 @@ static int list (struct missing *missing, const char *name)
                                          "since_ms", (json_int_t) member->since_ms));
         grid_add (&grid, who);
         grid_add (&grid, role);
-        grid_add (&grid, date_show_ms (NULL, member->since_ms, since));
+        grid_add (&grid, show_time (&missing->directory, &provider->id, member->since_ms, since));
     }
     if (missing->directory.cli->json)
         cli_print_json (json_pack ("{s:O, s:b}", "members", rows, "any_staff", reply->any_staff));

@@ -145,6 +145,8 @@ void show_menu_dish (const struct offer *offer)
         show_menu_options (pieces.out, offer->options, offer->options_count, offer->currency);
         print_pieces (&pieces);
     }
+    if (dish->has_eat_in_tax_rate)
+        printf ("VAT at a table: %g%%\n", (double) dish->eat_in_tax_rate / 100);
     if (dish->has_daily_stock)
         printf ("daily stock: %llu\n", (unsigned long long) dish->daily_stock);
     if (dish->has_sold_out_day)
@@ -159,6 +161,20 @@ void show_menu_dish (const struct offer *offer)
             print_pieces (&pieces);
         }
     }
+}
+
+/* A provider has no currency of its own. */
+static void print_zone (const struct delivery_zone *zone)
+{
+    struct text_pieces pieces;
+    FILE *out = text_begin (&pieces);
+    for (size_t i = 0; i < zone->prefixes_count; i++) {
+        fputs (i > 0 ? ", " : "delivers to ", out);
+        write_text (out, zone->prefixes[i]);
+    }
+    fprintf (out, ": fee %llu, minimum order %llu (in minor units)", (unsigned long long) zone->fee_minor,
+        (unsigned long long) zone->minimum_minor);
+    print_pieces (&pieces);
 }
 
 void show_menu_settings (const struct provider *provider)
@@ -179,6 +195,10 @@ void show_menu_settings (const struct provider *provider)
         word_set_write (stdout, &handover_enum, menu->handovers, ", ");
         putchar ('\n');
     }
+    for (size_t i = 0; i < menu->delivery_zones_count; i++)
+        print_zone (&menu->delivery_zones[i]);
+    if (menu->has_orders_per_quarter)
+        printf ("orders for each quarter hour: %llu\n", (unsigned long long) menu->orders_per_quarter);
     if (menu->has_guest_orders)
         printf ("orders without an account that may wait: %llu\n", (unsigned long long) menu->guest_orders);
     if (menu->has_days_ahead)

@@ -88,8 +88,12 @@ static void add_conditions (struct grid *grid, struct directory *directory, cons
     char when[DATE_TEXT_SIZE];
     const char *between = "";
     FILE *out = grid_begin (grid);
+    if (discount->for_orders) {
+        fputs ("also orders", out);
+        between = "; ";
+    }
     if (discount->has_first_day || discount->has_last_day) {
-        fputs (discount->has_first_day ? "stays from " : "stays", out);
+        fprintf (out, "%s%s", between, discount->has_first_day ? "stays from " : "stays");
         if (discount->has_first_day)
             show_bucket (out, directory, &promotion->provider, ZONE_DAY_S, discount->first_day);
         fputs (discount->has_last_day ? " up to " : "", out);

@@ -54,7 +54,12 @@ static void print_expected (const struct codec_field *field)
         return;
     }
     if (json_value_is_time (field)) {
-        fputs ("a date or time in UTC, or milliseconds since 1970", stdout);
+        printf ("a date or time in UTC, or milliseconds since 1970; --%s takes one on the provider's clocks",
+            json_value_local_option (field));
+        return;
+    }
+    if (strcmp (field->name, "line") == 0) {
+        fputs ("a dish of the order: its name, or its position from 1", stdout);
         return;
     }
     if (strcmp (field->name, "from_minute") == 0) {
@@ -106,6 +111,10 @@ static void print_fields (const struct codec_type *request, const struct codec_t
                 printf ("%s%s", k > 0 ? ", " : "", field->enumeration->values[k].name);
         } else if (field->kind == CODEC_BOOL) {
             fputs ("takes no value; add =false to turn it off", stdout);
+        } else if (field->type == &delivery_zone_type) {
+            fputs ("PREFIXES:FEE:MINIMUM in minor units, such as 101+102:250:1500", stdout);
+        } else if (field->type == &order_line_type) {
+            fputs ("offer:quantity:bucket:unit_price_minor", stdout);
         } else if (field->type == &offer_price_type) {
             puts ("for certain days: \"110.00 fri sat; 150.00 1 Jul 2027 to 31 Aug 2027\"");
             continue;

@@ -147,6 +147,8 @@ int cli_invoke (struct cli *cli, const struct method *method, json_t *request, c
             code = calendars_fill_request (&directory, method, request);
         if (code == CLI_OK && verb != NULL)
             code = resolve_request (&directory, method->request, request, verb->make);
+        if (code == CLI_OK && verb != NULL && method->number == METHOD_NUMBER_PAY_REFUND)
+            code = order_words_resolve_line (&directory, request);
         if (code == CLI_OK && cli->expected_currency[0] != '\0')
             code = check_expected_currency (&directory, request);
         if (verb != NULL && method->number == METHOD_NUMBER_CLUSTER_STATUS)
@@ -210,11 +212,15 @@ static bool set_price (
         (prices->type == &offer_price_type ||
             prices->type == &offer_option_type)) /* words until the offer's currency and days are known */
         return json_object_set_new (request, prices->name, json_string (value)) == 0;
-    if (prices != NULL && strcmp (prices->name, "tax_rate") == 0 && value[strcspn (value, "%")] == '%') {
+    if (prices != NULL && strstr (prices->name, "tax_rate") != NULL && value[strcspn (value, "%")] == '%') {
         snprintf (field, sizeof field, "%.*s", (int) strcspn (value, "%"), value);
         strcpy (currency, "GBP"); /* hundredths of a percent, as pence are of a pound */
-        return money_read (field, MONEY_POINT_DOT, &minor, currency) == MONEY_FINE &&
-               json_object_set_new (request, "tax_rate", json_integer ((json_int_t) minor)) == 0;
+        if (money_read (field, MONEY_POINT_DOT, &minor, currency) != MONEY_FINE) {
+            snprintf (error->text, sizeof error->text, "%.60s must be a percentage such as 5.5%%", name);
+            return false;
+        }
+        snprintf (field, sizeof field, "%llu", (unsigned long long) minor);
+        return json_value_set (type, request, name, field, error);
     }
     snprintf (field, sizeof field, "%.60s_minor", name);
     if (json_value_field (type, field) == NULL)
@@ -281,7 +287,7 @@ static bool fill_request (struct cli *cli, const struct verb *verb, json_t *requ
             cli_complain (CLI_USAGE, "%s", error.text);
             return false;
         }
-        if (strncmp (name, "expected", 8) == 0 && !keep_expected_currency (cli, value))
+        if ((strncmp (name, "expected", 8) == 0 || strcmp (name, "tip") == 0) && !keep_expected_currency (cli, value))
             return false;
     }
     if (type == &put_offer_request_type)

@@ -230,6 +230,9 @@ static void add_order (struct grid *grid, struct directory *directory, const str
         add_text (grid, true, row->has_table ? row->table : BYTES_LITERAL (""));
         show_allergens (grid_begin (grid), line->has_allergens, line->allergens, line->allergens_incomplete);
         grid_end (grid);
+        const uint64_t amounts[] = {row->discount_minor, row->delivery_minor, row->tip_minor, row->refunded_minor};
+        for (size_t k = 0; k < sizeof amounts / sizeof *amounts; k++) /* in the first row, so that columns add up */
+            add_amount (grid, i == 0 ? amounts[k] : 0, row->currency);
     }
 }
 
@@ -341,7 +344,8 @@ static const char *const option_titles[] = {
 static const char *const reservation_titles[] = {"from", "length", "provider", "what", "units", "price", "total", "fee",
     "due", "currency", "state", "guest", "note", "booked", "id"};
 static const char *const order_titles[] = {"ordered", "provider", "what", "units", "price", "total", "currency",
-    "state", "guest", "note", "address", "id", "number", "due", "handover", "table", "allergens"};
+    "state", "guest", "note", "address", "id", "number", "due", "handover", "table", "allergens", "discount",
+    "delivery", "tip", "refunded"};
 static const char *const offer_titles[] = {"provider", "offer", "kind", "by", "price", "currency", "units", "from",
     "to", "cancel before", "cancel fee", "state", "description", "at least", "prices", "people", "section", "position",
     "allergens", "daily stock", "options", "vat"};

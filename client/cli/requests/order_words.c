@@ -6,6 +6,8 @@
 #include "client/cli/connection/connection.h"
 #include "client/formats/date_show.h"
 #include "client/cli/output/output.h"
+#include "client/formats/text.h"
+#include "schemas/generated/pay.h"
 
 bool order_words_is_number (const char *word, uint64_t *number)
 {
@@ -68,12 +70,15 @@ int order_words_resolve_times (struct directory *directory, const struct codec_t
         const char *text = json_string_value (json_object_get (request, field->name));
         const struct time_zone *zone = NULL;
         struct date date;
-        if (text == NULL || !json_value_is_local_time (field))
+        if (text == NULL || !(json_value_is_local_time (field) || json_value_is_time (field)))
             continue;
         int code = find_zone (directory, request, &zone);
         if (code != CLI_OK)
             return code;
-        if (!read_time (zone, text, &date))
+        if (json_value_is_time (field) && date_read (text, DATE_ORDER_UNKNOWN, &date) != DATE_FINE)
+            return cli_complain (CLI_USAGE, "--%s must be a date or time such as \"2027-03-28 19:30\", not %s",
+                json_value_local_option (field), text);
+        if (json_value_is_local_time (field) && !read_time (zone, text, &date))
             return cli_complain (CLI_USAGE, "--at must be a time such as 19:30 or \"2027-03-28 19:30\", not %s", text);
         uint64_t minute = 0;
         const char *why = date_bucket (zone, &date, 60, false, &minute);
@@ -82,6 +87,44 @@ int order_words_resolve_times (struct directory *directory, const struct codec_t
         json_object_set_new (request, field->name, json_integer ((json_int_t) minute * 60000));
     }
     return CLI_OK;
+}
+
+static int find_line (const struct order *order, const char *name, json_t *request)
+{
+    size_t found = 0, count = 0;
+    for (size_t i = 0; i < order->lines_count; i++) {
+        char sold[NAME_TEXT_LEN_MAX + 1] = "";
+        if (order->lines[i].has_name)
+            memcpy (sold, order->lines[i].name.data, order->lines[i].name.len);
+        if (text_same (sold, name)) {
+            found = i + 1;
+            count++;
+        }
+    }
+    if (count != 1)
+        return cli_complain (CLI_USAGE, "the order has %s %s; give the line's position in maitre order get",
+            count == 0 ? "no" : "several lines of", name);
+    json_object_set_new (request, "line", json_integer ((json_int_t) found));
+    return CLI_OK;
+}
+
+int order_words_resolve_line (struct directory *directory, json_t *request)
+{
+    const char *name = json_string_value (json_object_get (request, "line"));
+    const char *digits = json_string_value (json_object_get (request, "payment"));
+    struct pay_get_request payment;
+    void *memory;
+    if (name == NULL || digits == NULL || id_parse (bytes_text (digits), &payment.payment) != STATUS_OK)
+        return CLI_OK;
+    if (cli_ask (directory->client, METHOD_NUMBER_PAY_GET, &payment, NULL, &memory) != MAITRE_OK)
+        return cli_failed (directory->cli, maitre_error (directory->client));
+    struct order_get_request order = {.order = ((const struct pay_get_reply *) memory)->payment.about};
+    free (memory);
+    if (cli_ask (directory->client, METHOD_NUMBER_ORDER_GET, &order, NULL, &memory) != MAITRE_OK)
+        return cli_failed (directory->cli, maitre_error (directory->client));
+    int code = find_line (&((const struct order_get_reply *) memory)->order, name, request);
+    free (memory);
+    return code;
 }
 
 void order_words_complete_dish (json_t *request)

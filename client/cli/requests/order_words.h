@@ -17,6 +17,9 @@ int order_words_find (struct directory *directory, uint64_t number, long day, st
 /* Turns the times of a request, such as "19:30" or "2027-03-28 19:30", into milliseconds. Its ids are resolved already. */
 int order_words_resolve_times (struct directory *directory, const struct codec_type *type, json_t *request);
 
+/* Replaces the name of a dish in a refund by its line's position. Returns the exit code. */
+int order_words_resolve_line (struct directory *directory, json_t *request);
+
 /* PutOffer requires a capacity and a range. A new dish, or quota with daily stock, that gives none is one pool without
  * a limit. */
 void order_words_complete_dish (json_t *request);
