@@ -106,6 +106,7 @@ static void free_names (struct mail_about *about)
     for (size_t i = 0; i < MAIL_ITEMS_MAX; i++) {
         free (about->offers[i]);
         free (about->others[i]);
+        free (about->removed[i].offer);
     }
     free (about->provider);
 }
@@ -246,7 +247,8 @@ static enum task_end tell_guest (struct run *run, const struct maitred_task *tas
     if (!has_address (&reader))
         return TASK_DONE;
     if ((about->news == MAIL_REMINDER && !look_up (run, &task->provider, &about->provider)) ||
-        !find_names (run, about) || (about->news == MAIL_CANCELLED && !find_refund (run, about)))
+        !find_names (run, about) || !mail_removed_find (run, about) ||
+        (about->news == MAIL_CANCELLED && !find_refund (run, about)))
         return fail (run);
     enum task_end end = write_and_send (run, &reader, about);
     if (end == TASK_DONE && (describes || about->news == MAIL_CANCELLED))

@@ -314,6 +314,8 @@ void mail_hear_reminder (struct heard *heard);
 bool mail_task_is_notification (const struct maitred_task *task);
 /* Through the operator's server, to this address. */
 enum task_end mail_send (struct run *run, const char *to, const char *text);
+/* Sets the removed items of a mail about a reservation. False: the cluster did not answer. */
+bool mail_removed_find (struct run *run, struct mail_about *about);
 /* Begins a mail and abandons it. False, with run->error set: the server does not take mail. */
 bool mail_check (struct run *run);
 enum task_end payment_run (struct run *run, const struct maitred_task *task);

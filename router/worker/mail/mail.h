@@ -62,6 +62,12 @@ struct mail_sender {
     char name[200], address[MAIL_ADDRESS_SIZE];
 };
 
+/* An item that the booking no longer has. */
+struct mail_removed {
+    struct maitred_reserve_item item; /* only its offer and its numbers */
+    struct maitred_catalog_get_reply *offer;
+};
+
 struct mail_about {
     enum mail_news news;
     const struct mail_sender *from;
@@ -80,6 +86,8 @@ struct mail_about {
     struct maitred_catalog_get_reply *offers[MAIL_ITEMS_MAX];
     struct maitred_catalog_get_reply *others[MAIL_ITEMS_MAX]; /* an item's provider; NULL: `provider` */
     size_t items_count;
+    struct mail_removed removed[MAIL_ITEMS_MAX]; /* what stood behind the last item; the highest position first */
+    size_t removed_count;
     struct maitred_catalog_get_reply *provider; /* NULL in a reset mail, which has the next two */
     const char *login;
     uint64_t link_ttl_ms;
@@ -171,6 +179,10 @@ enum mail_word {
     MAIL_WORD_NIGHTS,
     MAIL_WORD_NUMBER,
     MAIL_WORD_TOTAL,
+    MAIL_WORD_DEPARTURE,
+    MAIL_WORD_DISCOUNT,
+    MAIL_WORD_DELIVERY,
+    MAIL_WORD_TIP,
     MAIL_WORD_REFERENCE,
     MAIL_WORD_ORDER_NUMBER,
     MAIL_WORD_TABLE,

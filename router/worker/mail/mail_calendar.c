@@ -8,9 +8,12 @@
 static void add_item (struct ics_file *file, const struct mail_about *about, size_t i)
 {
     const struct maitred_reservation *reservation = about->reservation;
-    const struct maitred_reserve_item *item = &reservation->items[i];
-    const struct maitred_offer *offer = about->offers[i]->offer;
-    const struct maitred_provider *provider = mail_item_provider (about, i);
+    const struct mail_removed *removed =
+        i < about->items_count ? NULL : &about->removed[about->items_count + about->removed_count - 1 - i];
+    const struct maitred_reserve_item *item = removed != NULL ? &removed->item : &reservation->items[i];
+    const struct maitred_offer *offer = (removed != NULL ? removed->offer : about->offers[i])->offer;
+    const struct maitred_provider *provider =
+        removed != NULL ? about->provider->provider : mail_item_provider (about, i);
     uint32_t bucket_s = zone_bucket_s (offer->bucket_kind, offer->slot_minutes);
     char id[MAITRE_ID_TEXT_SIZE];
     if (bucket_s == 0)
@@ -28,7 +31,7 @@ static void add_item (struct ics_file *file, const struct mail_about *about, siz
         .position = i,
         .version = reservation->version,
         .quantity = item->quantity,
-        .status = about->news == MAIL_CANCELLED ? ICS_CANCELLED : ICS_CONFIRMED,
+        .status = removed != NULL || about->news == MAIL_CANCELLED ? ICS_CANCELLED : ICS_CONFIRMED,
         .times = {.stamp_s = (int64_t) (about->now_ms / 1000),
             .start_s = start_s,
             .end_s = start_s + (int64_t) (item->count > 0 ? item->count : 1) * bucket_s,
@@ -49,8 +52,8 @@ char *mail_calendar (const struct mail_about *about)
     if (!has_calendar (about))
         return strdup ("");
     ics_file_init (&file, NULL, true);
-    for (size_t i = 0; i < about->items_count; i++)
-        if (mail_shows_item (about, i))
+    for (size_t i = 0; i < about->items_count + about->removed_count; i++)
+        if (i >= about->items_count || mail_shows_item (about, i))
             add_item (&file, about, i);
     return ics_file_close (&file);
 }

@@ -83,6 +83,15 @@ static void put_day (struct text *text, const struct tm *parts)
             put (text, "%c", *c);
 }
 
+static void put_day_number (struct text *text, const char *before, uint32_t day)
+{
+    time_t start = (time_t) day * 86400;
+    struct tm parts;
+    gmtime_r (&start, &parts);
+    put (text, "%s", before);
+    put_day (text, &parts);
+}
+
 static void put_time (struct text *text, const struct maitred_time_zone *zone, uint64_t time_ms)
 {
     time_t shown = (time_t) local_s (zone, (int64_t) (time_ms / 1000));
@@ -142,11 +151,12 @@ static void put_item (struct text *text, const struct mail_about *about, size_t 
     if (quantity > 1)
         put (text, " x %u", quantity);
     if (offer->bucket_kind == MAITRE_BUCKET_NIGHT) {
-        time_t day = (time_t) item->first * 86400;
-        struct tm parts;
-        gmtime_r (&day, &parts);
-        put (text, ", %u %s ", count, word (text, count > 1 ? MAIL_WORD_NIGHTS : MAIL_WORD_NIGHT));
-        put_day (text, &parts);
+        put (text, ", %u %s", count, word (text, count > 1 ? MAIL_WORD_NIGHTS : MAIL_WORD_NIGHT));
+        put_day_number (text, " ", item->first);
+        if (offer->kind == MAITRED_OFFER_KIND_ROOM) {
+            put (text, "\r\n    %s", word (text, MAIL_WORD_DEPARTURE));
+            put_day_number (text, ": ", item->first + count);
+        }
     } else if (offer->bucket_kind == MAITRE_BUCKET_HOUR || offer->slot_minutes > 0) {
         uint64_t minutes = offer->bucket_kind == MAITRE_BUCKET_HOUR ? 60 : offer->slot_minutes;
         put (text, ", ");
@@ -248,6 +258,13 @@ static void put_money (struct text *text, const struct mail_about *about)
         put_amount (text, MAIL_WORD_DUE, reservation->due_minor, currency);
 }
 
+/* "Until Friday, 00:00" is often read as Friday night, so midnight is written as the minute before, as on the site. */
+static uint64_t shown_end_ms (const struct mail_about *about, uint64_t ends_ms)
+{
+    return local_s (about->provider->provider->zone, (int64_t) (ends_ms / 1000)) % 86400 < 60 ? ends_ms - 60000
+                                                                                              : ends_ms;
+}
+
 static void put_next_step (struct text *text, const struct mail_about *about)
 {
     const struct maitred_reservation *reservation = about->reservation;
@@ -262,7 +279,7 @@ static void put_next_step (struct text *text, const struct mail_about *about)
             reservation->hold_expires_ms);
     if ((news == MAIL_BOOKED || news == MAIL_CHANGED || news == MAIL_REMINDER) && reservation->cancellation_count > 0 &&
         first->fee_minor == 0 && first->has_ends_ms && first->ends_ms > about->now_ms)
-        put_deadline (text, about, MAIL_WORD_FREE_UNTIL, first->ends_ms - 1); /* its last moment */
+        put_deadline (text, about, MAIL_WORD_FREE_UNTIL, shown_end_ms (about, first->ends_ms));
 }
 
 static void put_reservation (struct text *text, const struct mail_about *about)
@@ -291,6 +308,14 @@ static void put_order (struct text *text, const struct mail_about *about)
     for (size_t i = 0; i < order->lines_count; i++)
         put_line (text, &order->lines[i]);
     put (text, "\r\n");
+    if (order->discount_minor > 0)
+        put_amount (text, MAIL_WORD_DISCOUNT, order->discount_minor, order->currency);
+    if (order->delivery_minor > 0)
+        put_amount (text, MAIL_WORD_DELIVERY, order->delivery_minor, order->currency);
+    if (order->tip_minor > 0)
+        put_amount (text, MAIL_WORD_TIP, order->tip_minor, order->currency);
+    if (order->refunded_minor > 0)
+        put_amount (text, MAIL_WORD_GIVEN_BACK, order->refunded_minor, order->currency);
     put_amount (text, MAIL_WORD_TOTAL, order->total_minor, order->currency);
     if (order->number > 0)
         put (text, "%s: %llu\r\n", word (text, MAIL_WORD_ORDER_NUMBER), (unsigned long long) order->number);
@@ -302,15 +327,6 @@ static void put_order (struct text *text, const struct mail_about *about)
     }
     if (last->note != NULL && last->note[0] != '\0' && !maitre_id_equal (&last->actor, &order->customer))
         put (text, "\r\n%s: %s\r\n", about->provider->provider->name, last->note);
-}
-
-static void put_day_number (struct text *text, const char *before, uint32_t day)
-{
-    time_t start = (time_t) day * 86400;
-    struct tm parts;
-    gmtime_r (&start, &parts);
-    put (text, "%s", before);
-    put_day (text, &parts);
 }
 
 static void put_receipt_booking (struct text *text, const struct maitred_receipt *receipt)

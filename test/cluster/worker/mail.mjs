@@ -30,7 +30,7 @@ test ("a booking, also when the server puts it off; a change by the provider; a 
   const confirmed = await mail ("your booking");
   assert.deepEqual ([confirmed.to, confirmed.secure], [email, true]);
   assert.equal (confirmed.subject, "Café Zürich: your booking");
-  assert.match (confirmed.text, /Double room, 2 nights from .* 2038\r\n\r\nTotal: GBP 180\.00\r\nReference: \w{6}\r\n[^]*1 Harbour Lane/);
+  assert.match (confirmed.text, /Double room, 2 nights from .* 2038\r\n {4}Departure: .* 2038\r\n\r\nTotal: GBP 180\.00\r\nReference: \w{6}\r\n[^]*1 Harbour Lane/);
   assert.ok (confirmed.text.includes (`https://book.example.com/bookings/${booking}\r\n`));
 
   await ask ("reserve.Move", { reservation: booking, items: [{ offer: table, first: 25010 }] });
@@ -135,4 +135,17 @@ test ("an address gets few mails, also from new guest keys, and none for a move 
   await bookFor (last);
   await until (async () => count (last) === 1 && !(await ask ("work.List", { provider: inn })).tasks?.length, "all mail to be done");
   assert.deepEqual ([count (mover), count (stranger)], [1, 3]);
+});
+
+test ("a deadline is named to the minute, and an item that is given up is cancelled in the guest's calendar", async () => {
+  const inn = await provider ({ name: "Calendar Inn" }), room = beside (inn), reservation = beside (inn);
+  await ask ("catalog.PutOffer", { offer: room, provider: inn, kind: "room", name: "Single", price_minor: 5000, currency: "GBP", bucket_kind: "night",
+    first_bucket: 25000, last_bucket: 25100, capacity: 1, policy: { cancel_window_buckets: 1, cancel_hour: 18 } });
+  await until (async () => (await ask ("work.Open", { about: inn })).cursor, "a worker that reads the feed");
+  const items = [25010, 25020, 25030].map (first => ({ offer: room, first }));
+  await ask ("reserve.Create", { reservation, mode: "book", items, contact: { language: "en" } }, token);
+  assert.match ((await mail ("Calendar Inn: your booking")).text, /free until .*, 18:00 UTC/);
+  await ask ("reserve.Move", { reservation, items: items.slice (0, 1) });
+  const changed = await mail ("Calendar Inn: your booking has changed");
+  assert.deepEqual (changed.calendar.match (/(?<=^STATUS:)\w+/gm), ["CONFIRMED", "CANCELLED", "CANCELLED"]);
 });
