@@ -1,7 +1,7 @@
 // Guests find something and book it.
 import assert from "node:assert/strict";
 import { gzipSync } from "node:zlib";
-import { account, api, checkPage, cluster, password, settled, task, unique } from "./browser.mjs";
+import { account, api, checkPage, cluster, password, settled, task, unique, visit } from "./browser.mjs";
 import { addPhoto, book, business, card, checkOut, datesOf, fillContact, follow, inDays, offer, press, see, seeHeading,
   select, stay, storedBooking, visitByPhone, zone } from "./guest_town.mjs";
 
@@ -230,6 +230,9 @@ task ("G10: book a court by the hour, and request a hall in half hours", async (
   await press (page, "Request for £30.00");
   await seeHeading (page, "Your request has been sent");
   await checkPage (page, "guest-booking-requested");
+  const abroad = await visit (page.url (), { timezoneId: "Asia/Tokyo", storageState: await page.context ().storageState () });
+  const deadline = new Date ((await storedBooking (page)).hold_expires_at);
+  await see (abroad, `${deadline.toLocaleTimeString ("en-GB", { timeZone: zone, hour: "numeric", minute: "2-digit" })} to answer`);
   await api ("POST", `/v1/reservations/${(await storedBooking (page)).id}/decide`, { decision: "approve" });
   await seeHeading (page, CONFIRMED);
 });

@@ -1,9 +1,10 @@
 // Mails and webhooks that the worker could not deliver: of one provider, or for operators of all.
 import { useState } from "preact/hooks";
 import { read, write } from "@/api/client";
+import { useZone } from "@/api/provider";
 import { usePages } from "@/api/query";
 import type { Schemas } from "@/api/types";
-import { formatTime, localZone } from "@/lib/dates";
+import { formatTime } from "@/lib/dates";
 import { Section } from "@/owner/parts/section";
 import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
@@ -28,6 +29,7 @@ const lists = [
 const createdAt = ({ id }: Task) => new Date(parseInt(id.slice(0, 12), 16)).toISOString();
 
 function TaskRow({ task, showBusiness }: { task: Task; showBusiness: boolean }) {
+  const zone = useZone();
   const { id, kind, attempts, error, dead, due_at } = task;
   const retry = async () => {
     await write("post", "/v1/tasks/{id}/retry", { id }, {});
@@ -41,7 +43,7 @@ function TaskRow({ task, showBusiness }: { task: Task; showBusiness: boolean }) 
     <tr>
       <th scope="row">{kindNames[kind]}</th>
       {showBusiness && <td>{task.business ?? "None"}</td>}
-      <td class="wide-only">{formatTime(createdAt(task), localZone)}</td>
+      <td class="wide-only">{formatTime(createdAt(task), zone)}</td>
       <td>
         {error ?? "Not tried yet"} {attempts > 0 && <small>(attempts: {attempts})</small>}
       </td>
@@ -56,7 +58,7 @@ function TaskRow({ task, showBusiness }: { task: Task; showBusiness: boolean }) 
             </ActionButton>
           </>
         ) : (
-          due_at && formatTime(due_at, localZone)
+          due_at && formatTime(due_at, zone)
         )}
       </td>
     </tr>

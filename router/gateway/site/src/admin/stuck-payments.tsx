@@ -1,8 +1,9 @@
 // Payments that need a person: of one provider, or for operators of all.
 import { read, write } from "@/api/client";
+import { useZone } from "@/api/provider";
 import { usePages } from "@/api/query";
 import type { Schemas } from "@/api/types";
-import { formatTime, localZone } from "@/lib/dates";
+import { formatTime } from "@/lib/dates";
 import { money } from "@/lib/money";
 import { Section } from "@/owner/parts/section";
 import { ActionButton } from "@/ui/action";
@@ -20,6 +21,7 @@ const stepNames: Record<Step["kind"], string> = {
 };
 
 function PaymentRow({ payment, step, showBusiness }: { payment: Payment; step: Step; showBusiness: boolean }) {
+  const zone = useZone();
   const { id, way, kind, provider, about } = payment;
   const what = `${stepNames[step.kind]} of ${money(step.amount_minor, payment.currency)}`;
   const resolve = (by_hand: boolean) => async () => {
@@ -40,7 +42,7 @@ function PaymentRow({ payment, step, showBusiness }: { payment: Payment; step: S
         <small> {kind === "wallet" ? "(top-up)" : kind === "order" ? `(order, ${way})` : `(${way})`}</small>
       </th>
       {showBusiness && <td>{payment.business ?? "None"}</td>}
-      <td>{formatTime(step.since_at, localZone)}</td>
+      <td>{formatTime(step.since_at, zone)}</td>
       <td>
         {step.problem ?? (way === "desk" ? "The desk has to hand it over." : "No answer yet. It is still being tried.")}
       </td>

@@ -2,6 +2,7 @@
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
 import { isEmbedded } from "@/app/embedded";
+import { localZone } from "@/lib/dates";
 import { read } from "./client";
 import type { Provider } from "./types";
 
@@ -31,4 +32,10 @@ export function useProvider(): Provider {
   const provider = useContext(ProviderContext);
   if (!provider) throw new Error("this page is not inside a provider's frame");
   return provider;
+}
+
+/** The provider's time zone inside its frame, and elsewhere the visitor's own. */
+export function useZone(): string | undefined {
+  const provider = useContext(ProviderContext);
+  return provider ? provider.zone : localZone;
 }

@@ -134,7 +134,7 @@ function BookingPage({ id }: { id: string }) {
             </>
           }
         >
-          <Status booking={booking} />
+          <Status booking={booking} zone={providersOf(booking.items, expanded)[0]?.zone} />
           <div class={booking.state === "held" ? "with-side booking-unpaid" : "with-side"}>
             <div class="stack">
               <Details booking={booking} expanded={expanded} />

@@ -2,7 +2,7 @@
 import { useEffect } from "preact/hooks";
 import { write } from "@/api/client";
 import type { Reservation } from "@/api/types";
-import { formatTime, localZone } from "@/lib/dates";
+import { formatTime } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { useNow } from "@/lib/timers";
@@ -29,14 +29,14 @@ export function titleOf(booking: Reservation): string {
   }[stageOf(booking)];
 }
 
-function Countdown({ id, until }: { id: string; until: string }) {
+function Countdown({ id, until, zone }: { id: string; until: string; zone?: string }) {
   const seconds = Math.max(Math.floor((Date.parse(until) - useNow()) / 1000), 0);
   const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
   return (
     <div class="notice warning row between">
       <strong role="timer">
         {seconds > 3600
-          ? t("Held for you until {time}", { time: formatTime(until, localZone) })
+          ? t("Held for you until {time}", { time: formatTime(until, zone) })
           : t("Held for you for {time} minutes", { time })}
       </strong>
       {seconds < EXTEND_BELOW_S && (
@@ -48,16 +48,14 @@ function Countdown({ id, until }: { id: string; until: string }) {
   );
 }
 
-export function Status({ booking }: { booking: Reservation }) {
+export function Status({ booking, zone }: { booking: Reservation; zone: string | undefined }) {
   const { id, hold_expires_at: until, place } = booking;
   const stage = stageOf(booking);
-  if (stage === "held" && until) return <Countdown id={id} until={until} />;
+  if (stage === "held" && until) return <Countdown id={id} until={until} zone={zone} />;
   if (stage === "requested" && until)
     return (
       <p class="notice info">
-        {t("The business has until {time} to answer. It is not booked before then.", {
-          time: formatTime(until, localZone),
-        })}
+        {t("The business has until {time} to answer. It is not booked before then.", { time: formatTime(until, zone) })}
       </p>
     );
   if (stage === "waiting")

@@ -2,7 +2,7 @@
 import { useContext, useEffect, useRef, useState } from "preact/hooks";
 import { read, write } from "@/api/client";
 import { Live } from "@/api/live";
-import { ProviderContext, staffUrl } from "@/api/provider";
+import { ProviderContext, staffUrl, useZone } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useSession } from "@/api/session";
 import type { PageProps } from "@/app/routing";
@@ -47,6 +47,7 @@ function Reply({ id }: { id: string }) {
 }
 
 function Thread({ id }: { id: string }) {
+  const zone = useZone();
   const desk = useContext(ProviderContext);
   const { user = "" } = useSession();
   const navigate = useNavigate();
@@ -92,7 +93,7 @@ function Thread({ id }: { id: string }) {
                 <div key={number} class={from === self ? "message own" : "message"}>
                   <p class="user-text">{text}</p>
                   <small>
-                    {from === self ? t("You") : (login ?? title)}, {sentText(at)}
+                    {from === self ? t("You") : (login ?? title)}, {sentText(at, zone)}
                     {from === self && number === last && read_by_all >= last && ` · ${t("Read")}`}
                   </small>
                 </div>

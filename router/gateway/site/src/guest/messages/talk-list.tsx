@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
+import { useZone } from "@/api/provider";
 import type { Schemas } from "@/api/types";
-import { dayOf, formatClock, formatShortDay, localZone, today } from "@/lib/dates";
+import { dayOf, formatClock, formatShortDay, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { Badge, Empty } from "@/ui/page";
 import "../shared/shared.css";
@@ -16,13 +17,14 @@ interface Props {
   empty: ComponentChildren;
 }
 
-export const sentText = (time: string) =>
-  dayOf(time, localZone) === today(localZone)
-    ? formatClock(time, localZone)
-    : `${formatShortDay(time, localZone)}, ${formatClock(time, localZone)}`;
+export const sentText = (time: string, zone: string | undefined) =>
+  dayOf(time, zone) === today(zone)
+    ? formatClock(time, zone)
+    : `${formatShortDay(time, zone)}, ${formatClock(time, zone)}`;
 
 /** Conversations, the most recent first. */
 export function TalkList({ talks, base, nameOf, empty }: Props) {
+  const zone = useZone();
   if (talks.length === 0) return <Empty>{empty}</Empty>;
   return (
     <ul class="plain-list stack tight">
@@ -36,7 +38,7 @@ export function TalkList({ talks, base, nameOf, empty }: Props) {
               </h2>
               <span class="row">
                 {talk.unread > 0 && <Badge tone="info">{t("{count} unread", { count: talk.unread })}</Badge>}
-                <small>{sentText(talk.changed_at)}</small>
+                <small>{sentText(talk.changed_at, zone)}</small>
               </span>
             </div>
             <p class="muted message-preview">{talk.latest?.text}</p>
