@@ -63,7 +63,7 @@ task ("H2: the plan shows locks, blocks, unassigned stays and free counts; rooms
   await bar (room (page, "Unassigned"), "Cara Lee").waitFor ();
   await room (page, "Room 12").getByRole ("link", { name: /locked/ }).waitFor ();
   await room (page, "Room 13").getByRole ("button", { name: /^Painting, blocked/ }).waitFor ();
-  assert.match (await room (page, "Suite, free").innerText (), /^Suite\sfree\s1\s1\s1\s0\s0\s0\s1/);
+  assert.match (await room (page, "Suite, free").innerText (), /^Suite\sfree\s1\s1\s1\s1\s0\s0\s0\s1/);
   await checkPage (page, "desk-plan");
 
   await drag (page, bar (page, "Cara Lee"), 1, room (page, "Room 21"), 0);
@@ -234,4 +234,18 @@ task ("O7: a restaurant takes a booking, sees its covers and sales, and exports 
   await link (page, "Reports").click ();
   await page.getByRole ("img", { name: "Chart: Covers" }).waitFor ();
   assert.equal (await page.getByRole ("definition").first ().innerText (), "3");
+});
+
+task ("H2: the first view has today's departures, a move names its fee, and city tax needs the adults", async () => {
+  const inn = await hotel ({ terms: { terms: { cancellation: [{ kind: "percent", value: 50 }] },
+    extras: [{ code: "city", name: "City tax", price_minor: 200, per: "person_night", mandatory: true }] } });
+  await inn.book ("Ann Daly", -2, 0);
+  await act (await inn.book ("Ben Okri", 2, 4), "assign", { units: ["12"], lock: false });
+  const page = await inn.open ("/plan");
+  await bar (page, "Ann Daly").waitFor ();
+  await drag (page, bar (page, "Ben Okri"), 2, room (page, "Room 12"), -1, { edge: true });
+  await button (page, "Move for £92.00 plus a fee of £45.00").click ();
+  await told (page, "The booking of Ben Okri is changed.");
+  await link (page, "New booking").click ();
+  assert.ok (await field (page, "Adults").evaluate (input => input.validity.valueMissing));
 });

@@ -34,6 +34,8 @@ task ("G10: book a table for four at 19:30, pick a nearby time, or wait for one"
   await see (page, "No table is free at 19:30.");
   await checkPage (page, "table-taken");
   await press (page, "Wait for a table at this time");
+  await button (page, "Join the waiting list").waitFor ();
+  assert.equal (await page.getByText (/cannot cancel/).count (), 0);
   await press (page, "Join the waiting list");
   await page.waitForURL (/\/bookings\//);
   await page.goto (address);

@@ -12,8 +12,12 @@ import { InvoiceWarning } from "../money/invoices";
 import type { Booking, Item } from "../shared/bookings";
 import { ItemEditor } from "../shared/item-editor";
 import { useOffers } from "../shared/offers";
-import { ChangeSums, currentQuote } from "../shared/quote";
+import { ChangeSums, currentQuote, type Quote } from "../shared/quote";
 import type { TaskProps } from "./check-out";
+
+/** What a change costs, for the button that makes it. */
+export const priceText = ({ total_minor, fee_minor, currency }: Quote) =>
+  money(total_minor, currency) + (fee_minor > 0 ? ` plus a fee of ${money(fee_minor, currency)}` : "");
 
 /** Quotes the move of a booking to `own` in place of this provider's items, and makes it at the quoted price. */
 export function useMove(booking: Booking, own: Item[] | undefined) {
@@ -67,11 +71,7 @@ function ChangeForm({ booking, offers, onClose }: TaskProps & { offers: Offer[] 
     onClose();
   };
   return (
-    <Form
-      onSubmit={save}
-      submit={quote ? `Change for ${money(quote.total_minor, quote.currency)}` : "Change"}
-      disabled={!quote}
-    >
+    <Form onSubmit={save} submit={quote ? `Change for ${priceText(quote)}` : "Change"} disabled={!quote}>
       <div class="stack" ref={fields}>
         <ItemEditor items={items} offers={[...offers, ...new Set(sold)]} onChange={setItems} />
       </div>

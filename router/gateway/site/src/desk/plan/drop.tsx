@@ -3,14 +3,13 @@ import { useState } from "preact/hooks";
 import { write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
-import { money } from "@/lib/money";
 import { Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { Checkbox, RadioGroup } from "@/ui/fields";
 import { Loaded } from "@/ui/page";
 import { explain } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
-import { useMove } from "../booking/change";
+import { priceText, useMove } from "../booking/change";
 import { count, periodText, readBooking, unitWord, type Booking, type Item } from "../shared/bookings";
 import { changesDates, changesUnit, ms, overlaps, stayKey, type Move } from "./model";
 
@@ -92,7 +91,7 @@ function DropForm({ move, booking, onClose }: { move: Move; booking: Booking; on
       }),
     );
   };
-  const submit = quote ? `Move for ${money(quote.total_minor, quote.currency)}` : "Move";
+  const submit = quote ? `Move for ${priceText(quote)}` : "Move";
   return (
     <Form onSubmit={save} submit={submit} disabled={needsMove && !quote}>
       <dl class="desk-facts">

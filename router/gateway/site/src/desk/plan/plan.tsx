@@ -3,7 +3,7 @@ import { useMemo, useState } from "preact/hooks";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useQueryString } from "@/lib/address";
-import { isDay } from "@/lib/dates";
+import { addDays, isDay } from "@/lib/dates";
 import { SelectField } from "@/ui/fields";
 import { Empty, Loaded, Page } from "@/ui/page";
 import { explain } from "@/ui/refusals";
@@ -31,8 +31,10 @@ function PlanPage({ views, unnamed }: { views: (readonly [number, string])[]; un
   const [days] = views.find(([length]) => length === Number(query.days)) ?? views[1] ?? hourView;
   const [dropped, setDropped] = useState<Move | undefined>(undefined);
   const [block, setBlock] = useState<Block | "new" | undefined>(undefined);
-  const load = async () => ({ day, days, plan: await readPlan(provider.id, day, days) });
-  const loaded = useQuery(load, [provider.id, day, days], { keepPrevious: true });
+  // Guests who leave today have their last night yesterday.
+  const [first, length] = day === today && days > 1 ? [addDays(day, -1), days + 1] : [day, days];
+  const load = async () => ({ day: first, days: length, plan: await readPlan(provider.id, first, length) });
+  const loaded = useQuery(load, [provider.id, first, length], { keepPrevious: true });
   const shown = useMemo(() => {
     if (!loaded.data) return undefined;
     const { day, days, plan } = loaded.data;

@@ -49,6 +49,7 @@ function Guests({ item, offer, onChange }: { item: Item; offer: Offer; onChange:
       <NumberField label="Guests" min={1} required={offer.kind === "table"} value={item.people} onChange={setPeople} />
     );
   }
+  const isPricedByGuests = Boolean(offer.occupancy ?? offer.extras?.some(extra => extra.per.startsWith("person")));
   const setCount = (length = 0) =>
     length >= 0 &&
     length <= CHILDREN_MAX &&
@@ -58,7 +59,13 @@ function Guests({ item, offer, onChange }: { item: Item; offer: Offer; onChange:
     );
   return (
     <>
-      <NumberField label="Adults" min={1} value={adults} onChange={next => set(next, children)} />
+      <NumberField
+        label="Adults"
+        min={1}
+        required={isPricedByGuests}
+        value={adults}
+        onChange={next => set(next, children)}
+      />
       <NumberField label="Children" max={CHILDREN_MAX} value={children.length || undefined} onChange={setCount} />
       {children.map((age, index) => (
         <SelectField

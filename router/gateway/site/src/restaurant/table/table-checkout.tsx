@@ -95,11 +95,13 @@ export function TableCheckout({ item, mode }: Props) {
             <Form onSubmit={() => book(data.total_minor)} submit={buttonText(mode, data)} disabled={quote.loading}>
               <ContactFields form={form} />
               <TextField label={t("Allergies or wishes")} rows={2} maxLength={1000} value={note} onChange={setNote} />
-              <ul class="plain-list notice">
-                {termsOf(data, provider.zone).map(text => (
-                  <li key={text}>{text}</li>
-                ))}
-              </ul>
+              {mode !== "waitlist" && (
+                <ul class="plain-list notice">
+                  {termsOf(data, provider.zone).map(text => (
+                    <li key={text}>{text}</li>
+                  ))}
+                </ul>
+              )}
             </Form>
           )}
         </Loaded>
