@@ -23,6 +23,8 @@ browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 
 @test "a restaurant's owner: the menu, tables and delivery areas" { browse restaurant_settings; }
 
+@test "a takeaway: delivery zones, tips, codes and refunds" { browse restaurant_takeaway; }
+
 @test "the desk: today, bookings, check-in and money" { browse desk; }
 
 @test "the desk: the room plan, housekeeping, rates and reports" { browse desk_plan; }

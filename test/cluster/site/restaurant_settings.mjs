@@ -127,8 +127,9 @@ task ("O2: set the delivery areas", async () => {
   await smallMenu (house);
   await reportPostcode (house, "SW1A 2BB", 0);
   const page = await visit (`${house.staff}/settings/delivery`, { user });
-  await see (page, "Without areas, guests can order to any address");
+  await see (page, "Without zones, guests can order to any address");
   await checkPage (page, "settings-delivery-empty");
+  await page.getByText ("By distance").click ();
   await fill (page, { "Your postcode": "sw1a2bb" });
   await press (page, "Find the coordinates");
   await page.waitForFunction (field => field.value === "51.501", await page.getByLabel ("Latitude").elementHandle ());

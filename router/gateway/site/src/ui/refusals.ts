@@ -45,6 +45,7 @@ const wordings: Partial<Record<string, (problem: Problem) => string>> = {
   TOO_SMALL: () => t("It is too small for your party."),
   SHUT: () => t("It is closed at that time."),
   TOO_SOON: () => t("The kitchen needs more time. Choose a later time."),
+  KITCHEN_FULL: () => t("The kitchen is fully booked for that time. Choose another one."),
   NOT_OFFERED: () => t("The restaurant does not offer that at the moment."),
   BAD_POSTCODE: () => t("There is no such postcode. Check its spelling."),
   TOO_FAR: () => t("The restaurant does not deliver that far. You can collect your order instead."),

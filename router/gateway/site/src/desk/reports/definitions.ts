@@ -172,6 +172,8 @@ export async function readSales(span: Span): Promise<Report[]> {
     ["Net", "money", row => row.net_minor],
     ["VAT", "money", row => row.tax_minor],
     ["Delivery fees", "money", row => row.delivery_minor],
+    ["VAT in delivery fees", "money", row => row.delivery_tax_minor],
+    ["Tips", "money", row => row.tips_minor],
   ];
   return all.totals.map(total => {
     const days = alike(total, all.days);
@@ -187,7 +189,7 @@ export async function readSales(span: Span): Promise<Report[]> {
           ...daily(span, [["Sales", days, row => row.amount_minor]]),
         },
       ],
-      tables: [tableOf("Dish", columns.slice(0, -1), best, csv(byOffer)), tableOf("Day", columns, days, csv())],
+      tables: [tableOf("Dish", columns.slice(0, 5), best, csv(byOffer)), tableOf("Day", columns, days, csv())],
     };
   });
 }

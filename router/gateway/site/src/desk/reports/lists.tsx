@@ -92,6 +92,10 @@ async function saveOrders({ zone }: Provider, span: Span) {
     ["Dishes", row => row.lines.map(line => `${line.quantity} × ${line.name}`).join(", ")],
     ["Total", row => csvAmount(row.total_minor, row.currency)],
     ["Currency", row => row.currency],
+    ["Discount", row => csvAmount(row.discount_minor, row.currency)],
+    ["Delivery fee", row => csvAmount(row.delivery_minor, row.currency)],
+    ["Tip", row => csvAmount(row.tip_minor, row.currency)],
+    ["Refunded dishes", row => csvAmount(row.refunded_minor, row.currency)],
   ];
   const orders = await readSpan<Order>(
     span,

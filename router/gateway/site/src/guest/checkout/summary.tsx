@@ -1,5 +1,4 @@
 // The parts of the checkout's summary.
-import { useState } from "preact/hooks";
 import { businessUrl, useProvider } from "@/api/provider";
 import { loginUrl, useSession } from "@/api/session";
 import type { Provider } from "@/api/types";
@@ -7,11 +6,11 @@ import { isEmbedded } from "@/app/embedded";
 import { useQueryString } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
-import { TextField } from "@/ui/fields";
 import { payLaterText } from "../payment/bills";
 import { PriceLines } from "../shared/price-lines";
 import type { Quote } from "../shared/quote";
 import { Terms } from "../shared/terms";
+import { CodeField } from "./code-field";
 
 export function Summary({ quote, providers }: { quote: Quote; providers: Provider[] }) {
   const { cards, login } = useSession();
@@ -50,28 +49,9 @@ export function Summary({ quote, providers }: { quote: Quote; providers: Provide
   );
 }
 
-/** It is inside the checkout's form, so Enter must apply the code and not book. */
 export function PromotionCode() {
   const [{ code = "" }, change] = useQueryString();
-  const [typed, setTyped] = useState(code);
-  const apply = () => change({ code: typed.trim() });
-  const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key !== "Enter") return;
-    event.preventDefault();
-    apply();
-  };
-  const [openAtFirst] = useState(code !== "");
-  return (
-    <details open={openAtFirst || undefined}>
-      <summary>{t("I have a promotion code")}</summary>
-      <div class="checkout-code" onKeyDown={onKeyDown}>
-        <TextField label={t("Promotion code")} hideLabel maxLength={24} value={typed} onChange={setTyped} />
-        <button type="button" onClick={apply}>
-          {t("Apply")}
-        </button>
-      </div>
-    </details>
-  );
+  return <CodeField code={code} onApply={next => change({ code: next })} />;
 }
 
 /** A framed page has no cookies, so a login needs a tab of its own. */

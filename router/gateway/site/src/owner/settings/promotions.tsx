@@ -8,7 +8,7 @@ import { money } from "@/lib/money";
 import { ActionButton, Form } from "@/ui/action";
 import { likelyCurrency } from "@/ui/currency";
 import { confirm, Dialog } from "@/ui/dialog";
-import { MoneyField, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
+import { Checkbox, MoneyField, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
 import { PagedList, Table } from "@/ui/page";
 import { readAnyOffer } from "../offers/offers";
 import { Section } from "../parts/section";
@@ -39,7 +39,12 @@ function PromotionDialog({ stored, onClose }: { stored: Partial<Promotion>; onCl
       { provider, code: draft.code?.trim() ?? "" },
       {
         name: draft.name || undefined,
-        discount: { ...size, first_day: draft.first_day || undefined, last_day: draft.last_day || undefined },
+        discount: {
+          ...size,
+          first_day: draft.first_day || undefined,
+          last_day: draft.last_day || undefined,
+          for_orders: draft.for_orders || undefined,
+        },
         starts_at: starts === days.starts ? stored.starts_at : starts ? timeAt(starts, "00:00", zone) : undefined,
         ends_at: ends === days.ends ? stored.ends_at : ends ? timeAt(addDays(ends, 1), "00:00", zone) : undefined,
         max_uses: draft.max_uses,
@@ -81,6 +86,11 @@ function PromotionDialog({ stored, onClose }: { stored: Partial<Promotion>; onCl
           <TextField label="For stays until" type="date" min={draft.first_day} {...bind("last_day")} />
           <NumberField label="Most uses" hint="Empty dates and uses mean no limit." {...bind("max_uses")} />
         </div>
+        <Checkbox
+          label="Also for food orders"
+          hint="It reduces the dishes, but not the delivery fee or the tip."
+          {...bind("for_orders")}
+        />
       </Form>
     </Dialog>
   );
@@ -103,7 +113,10 @@ function Row({ promotion, onEdit }: { promotion: Promotion; onEdit: () => void }
     <tr>
       <th scope="row">{code}</th>
       <td>{discount.percent ? `${discount.percent}%` : money(discount.amount_minor ?? 0, discount.currency)}</td>
-      <td>{limits.join("; ") || "Always"}</td>
+      <td>
+        {limits.join("; ") || "Always"}
+        {discount.for_orders && "; also for food orders"}
+      </td>
       <td class="nowrap">{max_uses === undefined ? uses : `${uses} of ${max_uses}`}</td>
       <td class="owner-actions">
         <ActionButton class="small" label={`Edit ${code}`} onClick={onEdit}>
@@ -136,7 +149,10 @@ export default function PromotionsPage() {
         </button>
       }
     >
-      <Section title="Your codes" help="Guests enter a code when they book. Codes do not apply to food orders.">
+      <Section
+        title="Your codes"
+        help="Guests enter a code when they book. It applies to food orders only if you say so."
+      >
         <PagedList pages={pages} empty="No promotion codes yet.">
           {promotions => (
             <Table label="Codes">

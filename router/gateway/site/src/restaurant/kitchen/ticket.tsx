@@ -4,7 +4,7 @@ import type { Order } from "@/api/types";
 import { money } from "@/lib/money";
 import { Badge } from "@/ui/page";
 import { allergenText } from "../menu/allergens";
-import { lineDate, lineName } from "../order/lines";
+import { lineDate, lineName, RefundedBadge } from "../order/lines";
 import { fullAddress, nearTime, orderHandover } from "../order/words";
 import { destinationOf, numberOf, PaidBadge, StateBadge } from "../orders/describe";
 
@@ -35,6 +35,7 @@ export function Ticket({ order, now, children }: { order: Order; now: number; ch
         <span>
           {money(order.total_minor, order.currency)} <PaidBadge order={order} />
         </span>
+        {order.tip_minor && <span>with {money(order.tip_minor, order.currency)} tip</span>}
       </p>
       {note && <p class="ticket-note user-text">{note}</p>}
       <ul class="plain-list">
@@ -43,6 +44,7 @@ export function Ticket({ order, now, children }: { order: Order; now: number; ch
             <strong>
               {line.quantity} × {lineName(line)}
             </strong>
+            <RefundedBadge line={line} />
             <div class="ticket-options">
               {[...(line.options ?? []), lineDate(line, provider.zone)].filter(Boolean).join(", ")}
             </div>

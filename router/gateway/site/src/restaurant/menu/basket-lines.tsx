@@ -6,8 +6,18 @@ import { ErrorMessage } from "@/ui/action";
 import { Badge } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { allergenText } from "./allergens";
-import { addLine, lineKey, refusalOf, type BasketState, type Line, type Quote, type QuoteQuery } from "./basket";
+import {
+  addLine,
+  lineKey,
+  refusalOf,
+  refusesCode,
+  type BasketState,
+  type Line,
+  type Quote,
+  type QuoteQuery,
+} from "./basket";
 import { Stepper } from "./stepper";
+import { minimumText, Sums } from "./sums";
 import "./basket.css";
 
 function LineRow({ line, quote, onStep }: { line: Line; quote?: Quote; onStep: (step: number) => void }) {
@@ -48,6 +58,7 @@ function obstacleOf({ data, error }: QuoteQuery): unknown {
     return new InputError(t("This order cannot be changed again. Please contact the restaurant."));
   if (data.lines.some(line => !line.orderable))
     return new InputError(t("Change or remove the dishes that are marked."));
+  if (data.reason === "BELOW_MINIMUM") return new InputError(minimumText(data.minimum_minor ?? 0, data.currency));
   if (data.reason === "SHUT") return new InputError(t("The kitchen takes no orders for this time."));
   return ["USER_LIMIT", "TOO_FAR_AHEAD"].includes(data.reason)
     ? new InputError(data.message)
@@ -73,21 +84,10 @@ export function BasketLines({ state, quote }: { state: BasketState; quote: Quote
       </ul>
       {data && (
         <div class="basket-sums" aria-live="polite" aria-busy={quote.loading}>
-          {(lacksPostcode || data.delivery_minor !== undefined) && (
-            <p>
-              <span>{t("Delivery fee")}</span>
-              <span>
-                {lacksPostcode ? t("Depends on the postcode") : money(data.delivery_minor ?? 0, data.currency)}
-              </span>
-            </p>
-          )}
-          <p class="basket-total">
-            <span>{t("Total")}</span>
-            <span>{money(data.total_minor, data.currency)}</span>
-          </p>
+          <Sums of={data} lacksPostcode={lacksPostcode} />
         </div>
       )}
-      {!lacksPostcode && <ErrorMessage error={obstacleOf(quote)} />}
+      {!lacksPostcode && !refusesCode(data) && <ErrorMessage error={obstacleOf(quote)} />}
     </>
   );
 }

@@ -24,7 +24,9 @@ export interface Basket {
   /** Absent: as soon as possible. */
   wanted_at?: string;
   /** A postcode that has been checked, with the fee that the check named. */
-  postcode?: { code: string; fee_minor: number };
+  postcode?: { code: string; fee_minor: number; minimum_minor?: number };
+  tip_minor?: number;
+  promotion_code?: string;
   address?: string;
   table?: string;
   note?: string;
@@ -60,7 +62,8 @@ export const countOf = (lines: Line[]) => lines.reduce((sum, line) => sum + line
 export const requestLines = (lines: Line[]): Schemas["OrderLine"][] =>
   lines.map(({ offer, quantity, options, at }) => ({ offer, quantity, options, at }));
 
-export const deliveryAreas = (provider: Provider) => provider.delivery?.areas ?? [];
+export const needsPostcode = ({ menu, delivery }: Provider) =>
+  Boolean(menu?.delivery_zones?.length || delivery?.areas.length);
 
 /** The basket's handover if it is still offered, or else the first that is. */
 export const handoverOf = (basket: Basket, offered: Handover[]): Handover =>
@@ -69,13 +72,15 @@ export const handoverOf = (basket: Basket, offered: Handover[]): Handover =>
 export type QuoteRequest = Body<"post", "/v1/quotes">;
 
 export function quoteRequest(provider: Provider, basket: Basket, handover: Handover): QuoteRequest {
-  const hasFee = handover === "delivery" && deliveryAreas(provider).length > 0;
+  const hasFee = handover === "delivery" && needsPostcode(provider);
   return {
     provider: provider.id,
     lines: requestLines(basket.lines),
     handover,
     wanted_at: basket.wanted_at,
     postcode: hasFee ? basket.postcode?.code : undefined,
+    tip_minor: basket.tip_minor || undefined,
+    promotion_code: basket.promotion_code,
   };
 }
 
@@ -108,7 +113,7 @@ export function useQuote(request: QuoteRequest): QuoteQuery {
     refreshMs: 60_000,
   });
   // The quote may be the first to learn of a pause. The menu says how long it lasts.
-  const isShut = query.data?.reason === "SHUT";
+  const isShut = query.data?.reason === "SHUT" || query.data?.reason === "KITCHEN_FULL";
   useEffect(() => {
     if (isShut) apiEvents.dispatchEvent(new Event("change"));
   }, [isShut]);
@@ -116,6 +121,9 @@ export function useQuote(request: QuoteRequest): QuoteQuery {
 }
 
 export type QuoteQuery = Query<Quote | undefined>;
+
+/** Such a reason is shown beside the code, where it can be removed. */
+export const refusesCode = (quote: Quote | undefined) => Boolean(quote?.reason?.includes("PROMOTION"));
 
 /** A reason code in an answer, as the error that `explain` puts into words. */
 export const refusalOf = (reason: string, detail = "") =>

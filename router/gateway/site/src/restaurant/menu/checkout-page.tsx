@@ -42,6 +42,7 @@ function Checkout({ menu, state }: { menu: Menu; state: BasketState }) {
         <h2>{t("Your details")}</h2>
         <OrderForm
           {...{ state, request, quote, guestKey }}
+          currency={quote.data?.currency ?? menu.dishes[0]?.currency}
           who={{ contact: contact.contact }}
           onPlaced={({ id }) => navigate(withGuestKey(`/orders/${id}`, guestKey), true)}
         >

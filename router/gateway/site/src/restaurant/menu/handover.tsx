@@ -4,13 +4,13 @@ import { useProvider } from "@/api/provider";
 import { formatClock } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { handoverName, nearTime } from "../order/words";
-import { deliveryAreas, handoverOf, type BasketState, type Handover } from "./basket";
+import { handoverOf, needsPostcode, type BasketState, type Handover } from "./basket";
 import type { Menu } from "./menu";
 import { Postcode } from "./postcode";
 import { TimeDialog } from "./time-dialog";
 import "./handover.css";
 
-function timeText({ open, opens_at, promised_at }: Menu, wanted: string | undefined, zone?: string): string {
+function timeText({ open, opens_at, promised_at, reason }: Menu, wanted: string | undefined, zone?: string): string {
   if (wanted) {
     const time = nearTime(wanted, zone);
     return open ? t("For {time}", { time }) : t("You can no longer order for {time}.", { time });
@@ -19,6 +19,7 @@ function timeText({ open, opens_at, promised_at }: Menu, wanted: string | undefi
     return promised_at
       ? t("As soon as possible, about {time}", { time: formatClock(promised_at, zone) })
       : t("As soon as possible");
+  if (reason === "KITCHEN_FULL") return t("The kitchen is fully booked for now.");
   return opens_at
     ? t("The kitchen takes no orders until {time}.", { time: nearTime(opens_at, zone) })
     : t("The kitchen is closed.");
@@ -38,7 +39,7 @@ export function HandoverChoice({ menu, state, offered }: { menu: Menu; state: Ba
           </button>
         ))}
       </div>
-      {handover === "delivery" && deliveryAreas(provider).length > 0 && (
+      {handover === "delivery" && needsPostcode(provider) && (
         <Postcode state={state} currency={menu.dishes[0]?.currency} />
       )}
       <div class={menu.open ? "handover-time" : "handover-time notice warning"}>

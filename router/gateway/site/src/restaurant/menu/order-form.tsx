@@ -2,16 +2,18 @@
 import type { ComponentChildren } from "preact";
 import { write } from "@/api/client";
 import type { Body } from "@/api/types";
+import { CodeField } from "@/guest/checkout/code-field";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
-import { Form } from "@/ui/action";
-import { TextField } from "@/ui/fields";
-import type { BasketState, QuoteQuery, QuoteRequest } from "./basket";
+import { ErrorMessage, Form } from "@/ui/action";
+import { MoneyField, TextField } from "@/ui/fields";
+import { refusalOf, refusesCode, type BasketState, type QuoteQuery, type QuoteRequest } from "./basket";
 
 interface Props {
   state: BasketState;
   request: QuoteRequest;
   quote: QuoteQuery;
+  currency: string | undefined;
   who: Pick<Body<"post", "/v1/orders">, "contact" | "customer">;
   guestKey?: string;
   onPlaced: (order: { id: string; number?: number }) => void;
@@ -19,7 +21,7 @@ interface Props {
   children: ComponentChildren;
 }
 
-export function OrderForm({ state, request, quote, who, guestKey, onPlaced, children }: Props) {
+export function OrderForm({ state, request, quote, currency, who, guestKey, onPlaced, children }: Props) {
   const { basket, change } = state;
   const { data } = quote;
   const place = async () => {
@@ -74,6 +76,16 @@ export function OrderForm({ state, request, quote, who, guestKey, onPlaced, chil
         value={basket.note}
         onChange={note => change({ note })}
       />
+      {currency && (
+        <MoneyField
+          label={t("Tip (optional)")}
+          currency={currency}
+          value={basket.tip_minor}
+          onChange={tip_minor => change({ tip_minor })}
+        />
+      )}
+      <CodeField code={basket.promotion_code ?? ""} onApply={code => change({ promotion_code: code || undefined })} />
+      {refusesCode(data) && <ErrorMessage error={refusalOf(data?.reason ?? "")} />}
       {data?.reason === "BAD_HANDOVER" && <p class="notice warning">{t("Check your postcode above to order.")}</p>}
     </Form>
   );

@@ -8,7 +8,8 @@ import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ErrorMessage, useAction } from "@/ui/action";
 import { TextField } from "@/ui/fields";
-import { deliveryAreas, lookUpPostcode, refusalOf, type BasketState } from "./basket";
+import { lookUpPostcode, refusalOf, type BasketState } from "./basket";
+import { minimumText } from "./sums";
 
 export function Postcode({ state, currency }: { state: BasketState; currency: string | undefined }) {
   const provider = useProvider();
@@ -21,7 +22,9 @@ export function Postcode({ state, currency }: { state: BasketState; currency: st
     if (answer.verdict === "invalid") throw refusalOf("BAD_POSTCODE");
     if (answer.fee_minor === undefined) throw refusalOf(answer.verdict === "valid" ? "TOO_FAR" : "UNVERIFIED");
     setTyped(answer.postcode);
-    state.change({ postcode: { code: answer.postcode, fee_minor: answer.fee_minor } });
+    state.change({
+      postcode: { code: answer.postcode, fee_minor: answer.fee_minor, minimum_minor: answer.minimum_minor },
+    });
   };
   const submit = (event: Event) => {
     event.preventDefault();
@@ -31,10 +34,13 @@ export function Postcode({ state, currency }: { state: BasketState; currency: st
     setTyped(text);
     if (postcode) state.change({ postcode: undefined });
   };
-  const areas = deliveryAreas(provider).map(area =>
+  const zones = (provider.menu?.delivery_zones ?? []).map(
+    zone => `${money(zone.fee_minor, currency)} (${zone.prefixes.join(", ")})`,
+  );
+  const areas = (provider.delivery?.areas ?? []).map(area =>
     t("{fee} up to {km, number} km", { fee: money(area.fee_minor, currency), km: area.within_m / 1000 }),
   );
-  const fees = <small>{`${t("Delivery fee")}: ${areas.join(" · ")}`}</small>;
+  const fees = <small>{`${t("Delivery fee")}: ${[...zones, ...areas].join(" · ")}`}</small>;
   if (!session.login && (isEmbedded || !provider.menu?.guest_orders))
     return (
       <div class="stack tight">
@@ -63,6 +69,7 @@ export function Postcode({ state, currency }: { state: BasketState; currency: st
               postcode: postcode.code,
               fee: money(postcode.fee_minor, currency),
             })}
+            {postcode.minimum_minor ? ` ${minimumText(postcode.minimum_minor, currency)}` : null}
           </p>
         ) : (
           fees

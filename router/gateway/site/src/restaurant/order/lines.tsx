@@ -3,7 +3,9 @@ import type { Order } from "@/api/types";
 import { formatTime } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
+import { Badge } from "@/ui/page";
 import { allergenText } from "../menu/allergens";
+import { Sums } from "../menu/sums";
 import "../menu/basket.css";
 
 export type OrderLine = Order["lines"][number];
@@ -12,6 +14,9 @@ export const lineName = (line: OrderLine) => line.name ?? t("Dish");
 
 /** The date of a dish that is sold by the day or hour. It can differ from the order's own. */
 export const lineDate = ({ at }: OrderLine, zone?: string) => (at?.includes("-") ? formatTime(at, zone) : undefined);
+
+export const RefundedBadge = ({ line }: { line: OrderLine }) =>
+  line.refunded ? <Badge tone="warning">{t("Refunded: {count}", { count: line.refunded })}</Badge> : null;
 
 export function OrderLines({ order, zone }: { order: Order; zone?: string }) {
   return (
@@ -27,6 +32,7 @@ export function OrderLines({ order, zone }: { order: Order; zone?: string }) {
                 </strong>
                 <span>{[...(line.options ?? []), lineDate(line, zone)].filter(Boolean).join(", ")}</span>
                 <small>{allergenText(line)}</small>
+                <RefundedBadge line={line} />
               </div>
               <span class="number">{line.quantity > 1 ? t("{price} each", { price }) : price}</span>
             </li>
@@ -34,16 +40,7 @@ export function OrderLines({ order, zone }: { order: Order; zone?: string }) {
         })}
       </ul>
       <div class="basket-sums">
-        {order.delivery_minor !== undefined && (
-          <p>
-            <span>{t("Delivery fee")}</span>
-            <span>{money(order.delivery_minor, order.currency)}</span>
-          </p>
-        )}
-        <p class="basket-total">
-          <span>{t("Total")}</span>
-          <span>{money(order.total_minor, order.currency)}</span>
-        </p>
+        <Sums of={order} />
       </div>
     </>
   );

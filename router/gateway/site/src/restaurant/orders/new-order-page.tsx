@@ -54,6 +54,7 @@ export default function NewOrderPage() {
         <Dialog title="Who is it for?" onClose={() => setFinishing(false)}>
           <OrderForm
             {...{ state, request, quote }}
+            currency={quote.data?.currency ?? menu.data?.dishes[0]?.currency}
             who={{ customer, contact }}
             onPlaced={({ id }) => navigate(staffUrl(provider, `/orders/${id}`))}
           >

@@ -1,4 +1,5 @@
 // /staff/PROVIDER/orders/ID
+import { useState } from "preact/hooks";
 import { read } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
@@ -13,15 +14,18 @@ import { OrderLines } from "../order/lines";
 import { Progress } from "../order/progress";
 import { fullAddress, nearTime } from "../order/words";
 import { destinationOf, numberOf, PaidBadge, StateBadge } from "./describe";
+import { isRefundable, RefundDish } from "./refund-dish";
 import { OrderSteps } from "./steps";
 
 function StaffOrder({ order }: { order: Order }) {
   const provider = useProvider();
   const role = useRole();
   const [{ change }, setQuery] = useQueryString();
+  const [refunding, setRefunding] = useState(false);
+  const isDesk = role === "owner" || role === "staff";
   const { contact, note, state } = order;
   const url = staffUrl(provider, `/orders/${order.id}`);
-  const isChangeable = role !== "courier" && (state === "placed" || state === "accepted");
+  const isChangeable = role !== "courier" && !order.refunded_minor && (state === "placed" || state === "accepted");
   if (change && isChangeable)
     return (
       <Page title={`Change order ${numberOf(order)}`} subtitle={<a href={url}>Back to the order</a>}>
@@ -34,6 +38,11 @@ function StaffOrder({ order }: { order: Order }) {
         <a class="button" href={withQuery(url, { change: 1 })}>
           Change dishes
         </a>
+      )}
+      {isDesk && isRefundable(order) && (
+        <button type="button" onClick={() => setRefunding(true)}>
+          Refund a dish
+        </button>
       )}
       <button type="button" onClick={() => print()}>
         Print
@@ -60,13 +69,14 @@ function StaffOrder({ order }: { order: Order }) {
           <OrderLines order={order} zone={provider.zone} />
         </section>
         <div class="stack no-print">
-          {(role === "owner" || role === "staff") && <Folio about={order.id} />}
+          {isDesk && <Folio about={order.id} />}
           <section class="card stack">
             <h2>Progress</h2>
             <Progress order={order} zone={provider.zone} />
           </section>
         </div>
       </div>
+      {refunding && <RefundDish order={order} onClose={() => setRefunding(false)} />}
     </Page>
   );
 }

@@ -1,134 +1,100 @@
 // /staff/PROVIDER/settings/delivery
 import { useState } from "preact/hooks";
-import { write } from "@/api/client";
+import { isRefusal, write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
-import type { Schemas } from "@/api/types";
 import { SettingsPage } from "@/owner/settings/frame";
-import { ActionButton, Form } from "@/ui/action";
-import { Checkbox, MoneyField, NumberField, TextField, useDraft } from "@/ui/fields";
+import { Form } from "@/ui/action";
+import { MoneyField, TextField } from "@/ui/fields";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
-import { lookUpPostcode } from "../menu/basket";
+import { needsPostcode } from "../menu/basket";
 import { useCurrency } from "./currency";
+import { DistanceForm } from "./delivery-distance";
 import { replaced, without } from "./rows";
 import "./settings.css";
 
-const MILLION = 1_000_000;
+const ZONES_MAX = 16;
 
-interface Draft {
-  latitude?: number;
-  longitude?: number;
-  areas: { km?: number; fee_minor?: number }[];
-  unverified?: boolean;
+interface Zone {
+  prefixes?: string;
+  fee_minor?: number;
+  minimum_minor?: number;
 }
 
-const degreesOf = (place: Schemas["Location"]) => ({
-  latitude: place.latitude_millionths / MILLION,
-  longitude: place.longitude_millionths / MILLION,
-});
-
-function deliveryOf({ latitude = 0, longitude = 0, areas, unverified = false }: Draft) {
-  return {
-    place: {
-      latitude_millionths: Math.round(latitude * MILLION),
-      longitude_millionths: Math.round(longitude * MILLION),
-    },
-    areas: areas
-      .map(({ km = 0, fee_minor = 0 }) => ({ within_m: Math.round(km * 1000), fee_minor }))
-      .sort((a, b) => a.within_m - b.within_m),
-    unverified,
+function ZonesForm() {
+  const { id, menu } = useProvider();
+  const { code } = useCurrency();
+  const [zones, setZones] = useState<Zone[]>(
+    menu?.delivery_zones?.map(zone => ({ ...zone, prefixes: zone.prefixes.join(", ") })) ?? [],
+  );
+  const save = async () => {
+    const delivery_zones = zones.map(({ prefixes = "", fee_minor = 0, minimum_minor }) => ({
+      prefixes: prefixes
+        .split(/[,;]/)
+        .map(prefix => prefix.trim())
+        .filter(Boolean),
+      fee_minor,
+      minimum_minor,
+    }));
+    try {
+      await write("patch", "/v1/providers/{id}", { id }, { menu: { delivery_zones } });
+    } catch (error) {
+      throw isRefusal(error, "BAD_POSTCODE") ? new InputError(`Not saved: ${error.problem.detail}.`) : error;
+    }
+    toast("The delivery zones are saved.");
   };
-}
-
-function Locator({ onFound }: { onFound: (place: Schemas["Location"]) => void }) {
-  const { id } = useProvider();
-  const [postcode, setPostcode] = useState("");
-  const find = async () => {
-    const { place } = await lookUpPostcode(id, postcode.trim());
-    if (!place) throw new InputError("This postcode was not found. Check it, or enter the coordinates.");
-    onFound(place);
-  };
+  const bind = <Name extends keyof Zone>(index: number, name: Name) => ({
+    value: zones[index]?.[name],
+    onChange: (value: Zone[Name]) => setZones(replaced(zones, index, { [name]: value })),
+  });
   return (
-    <div class="editor-row">
-      <TextField label="Your postcode" maxLength={16} value={postcode} onChange={setPostcode} />
-      <ActionButton disabled={!postcode.trim()} onClick={find}>
-        Find the coordinates
-      </ActionButton>
-    </div>
+    <Form class="card editor-card" onSubmit={save} submit="Save delivery zones">
+      <h2>Zones</h2>
+      <p class="muted">
+        List whole postcodes or their beginnings, with commas between them: 101, 10243 or SW1, E14. If several fit a
+        guest's postcode, the longest counts.
+      </p>
+      {zones.map((_, index) => (
+        <fieldset key={index}>
+          <legend>Zone {index + 1}</legend>
+          <TextField label="Postcodes that begin with" required {...bind(index, "prefixes")} />
+          <div class="editor-row">
+            <MoneyField label="Fee" currency={code} required {...bind(index, "fee_minor")} />
+            <MoneyField label="Minimum order" currency={code} {...bind(index, "minimum_minor")} />
+            <button type="button" class="quiet" onClick={() => setZones(without(zones, index))}>
+              Remove
+            </button>
+          </div>
+        </fieldset>
+      ))}
+      <div>
+        <button type="button" disabled={zones.length >= ZONES_MAX} onClick={() => setZones([...zones, {}])}>
+          Add zone
+        </button>
+      </div>
+    </Form>
   );
 }
 
 export default function DeliverySettings() {
   const provider = useProvider();
-  const { id, delivery, menu } = provider;
-  const currency = useCurrency();
-  const { draft, change, bind } = useDraft<Draft>({
-    ...(delivery && degreesOf(delivery.place)),
-    areas: delivery?.areas.map(({ within_m, fee_minor }) => ({ km: within_m / 1000, fee_minor })) ?? [],
-    unverified: delivery?.unverified,
-  });
-  const { areas } = draft;
-  const save = async () => {
-    await write("patch", "/v1/providers/{id}", { id }, { delivery: deliveryOf(draft) });
-    toast("The delivery areas are saved.");
-  };
   const rules = <a href={staffUrl(provider, "/settings/menu")}>Menu, Order rules</a>;
   return (
     <SettingsPage title="Delivery" subtitle="A guest's postcode decides whether you deliver, and the fee.">
-      {menu?.handovers?.includes("delivery") === false ? (
+      {provider.menu?.handovers?.includes("delivery") === false ? (
         <p class="notice warning editor-card">Guests cannot choose delivery at present. Turn it on under {rules}.</p>
       ) : (
-        !delivery?.areas.length && (
+        !needsPostcode(provider) && (
           <p class="notice warning editor-card">
-            Without areas, guests can order to any address and pay no fee. If you do not deliver, say so under {rules}.
+            Without zones, guests can order to any address and pay no fee. If you do not deliver, say so under {rules}.
           </p>
         )
       )}
-      <Form class="card editor-card" onSubmit={save} submit="Save delivery areas">
-        <h2>Where you are</h2>
-        <Locator onFound={place => change(degreesOf(place))} />
-        <div class="columns">
-          <NumberField label="Latitude" min={-90} max={90} step={1 / MILLION} required {...bind("latitude")} />
-          <NumberField label="Longitude" min={-180} max={180} step={1 / MILLION} required {...bind("longitude")} />
-        </div>
-        <h2>Areas</h2>
-        <p class="muted">
-          Distances are in a straight line. You deliver no further than the last area. Only UK postcodes can be checked.
-        </p>
-        {areas.map((area, index) => (
-          <div class="editor-row" key={index} role="group" aria-label={`Area ${index + 1}`}>
-            <NumberField
-              label="Up to km"
-              min={0.001}
-              max={1000}
-              step={0.001}
-              required
-              value={area.km}
-              onChange={km => change({ areas: replaced(areas, index, { km }) })}
-            />
-            <MoneyField
-              label="Fee"
-              currency={currency.code}
-              required
-              value={area.fee_minor}
-              onChange={fee_minor => change({ areas: replaced(areas, index, { fee_minor }) })}
-            />
-            <button type="button" class="quiet" onClick={() => change({ areas: without(areas, index) })}>
-              Remove
-            </button>
-          </div>
-        ))}
-        <div>
-          <button type="button" disabled={areas.length >= 16} onClick={() => change({ areas: [...areas, {}] })}>
-            Add area
-          </button>
-        </div>
-        <Checkbox
-          label="Also deliver when a postcode cannot be confirmed"
-          hint="If the lookup service is down, the fee then follows the postcode's district."
-          {...bind("unverified")}
-        />
-      </Form>
+      <ZonesForm />
+      <details class="card editor-card" open={Boolean(provider.delivery?.areas.length) || undefined}>
+        <summary>By distance (United Kingdom only)</summary>
+        <DistanceForm />
+      </details>
     </SettingsPage>
   );
 }

@@ -32,6 +32,7 @@ function draftOf(offer: Offer | undefined, model: Offer | undefined) {
     section: dish?.section ?? "",
     price_minor: offer?.price_minor,
     vat: tax_rate === undefined ? undefined : tax_rate / 100,
+    eatInVat: dish?.eat_in_tax_rate === undefined ? undefined : dish.eat_in_tax_rate / 100,
     allergens: offer?.dish?.allergens,
     options: offer?.options ?? [],
     state: offer?.state ?? "open",
@@ -52,9 +53,10 @@ async function saveDish(
   const section = draft.section.trim() || undefined;
   const quota = draft.quota || undefined;
   const tax_rate = draft.vat === undefined ? undefined : Math.round(draft.vat * 100);
+  const eat_in_tax_rate = draft.eatInVat === undefined ? undefined : Math.round(draft.eatInVat * 100);
   const hold_ttl_ms = draft.acceptMinutes && draft.acceptMinutes * 60_000;
   const common = { name: name.trim(), price_minor, state, description, quota, tax_rate, options };
-  const nested = { dish: { section, allergens }, policy: { prepaid, hold_ttl_ms } };
+  const nested = { dish: { section, allergens, eat_in_tax_rate }, policy: { prepaid, hold_ttl_ms } };
   if (!offer)
     return write(
       "post",
@@ -64,6 +66,7 @@ async function saveDish(
     );
   // What the form shows replaces all of this, including the allergens of choices.
   const clear = ["description", "quota", "tax_rate", "options", "dish.section", "dish.allergens", "policy.hold_ttl_ms"];
+  if (offer.dish?.eat_in_tax_rate !== undefined) clear.push("dish.eat_in_tax_rate");
   if (section !== offer.dish?.section) clear.push("dish.position");
   return write("patch", "/v1/offers/{id}", { id: offer.id }, { ...common, ...nested, clear, version });
 }
@@ -118,6 +121,13 @@ export function DishForm({ offer, model, sections, quotas, onClose }: Props) {
           <FirstCurrency {...currency} />
           <MoneyField label="Price" hint="Including VAT" currency={currency.code} required {...bind("price_minor")} />
           <NumberField label="VAT rate in %" max={100} step={0.01} {...bind("vat")} />
+          <NumberField
+            label="VAT for eating in, in %"
+            hint="Only if it differs."
+            max={100}
+            step={0.01}
+            {...bind("eatInVat")}
+          />
         </div>
         <datalist id={sectionList}>
           {sections.map(section => (

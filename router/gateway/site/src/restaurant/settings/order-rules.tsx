@@ -18,6 +18,7 @@ export function OrderRulesDialog({ onClose }: { onClose: () => void }) {
   const { draft, change, bind } = useDraft({
     handovers: menu?.handovers ?? allHandovers,
     daysAhead: menu?.days_ahead,
+    perQuarter: menu?.orders_per_quarter,
     guestOrders: menu?.guest_orders,
     readyMinutes: opening?.ready_minutes,
     dayStart: clockText(menu?.day_start_minute ?? 0),
@@ -32,7 +33,11 @@ export function OrderRulesDialog({ onClose }: { onClose: () => void }) {
       "/v1/providers/{id}",
       { id },
       {
-        menu: { ...settings, guest_orders: draft.guestOrders ?? null },
+        menu: {
+          ...settings,
+          guest_orders: draft.guestOrders ?? null,
+          orders_per_quarter: draft.perQuarter ?? (menu?.orders_per_quarter ? null : undefined),
+        },
         opening: { ready_minutes: draft.readyMinutes ?? null },
       },
     );
@@ -67,6 +72,13 @@ export function OrderRulesDialog({ onClose }: { onClose: () => void }) {
           min={1}
           max={1440}
           {...bind("readyMinutes")}
+        />
+        <NumberField
+          label="Most orders for each quarter hour"
+          hint="Guests are then offered other times. Empty means no limit."
+          min={1}
+          max={200}
+          {...bind("perQuarter")}
         />
         <NumberField
           label="Days that guests can order ahead"
