@@ -138,7 +138,7 @@ function BookingPage({ id }: { id: string }) {
             </>
           }
         >
-          <Status booking={booking} />
+          <Status booking={booking} zone={providersOf(booking.items, expanded)[0]?.zone} />
           <div class={booking.state === "held" ? "with-side booking-unpaid" : "with-side"}>
             <div class="stack">
               {stage === "confirmed" && <PendingChanges booking={booking} expanded={expanded} />}
