@@ -15,9 +15,9 @@
 #define NOT_A_CALENDAR "the answer is not a calendar; check that the address is the portal's iCalendar export link"
 #define LAST_DAY 2932896 /* 31 December 9999 */
 
-enum property { UID, SUMMARY, DESCRIPTION, STATUS, DTSTART, DTEND, DURATION, RRULE, RDATE, PROPERTIES };
+enum property { UID, SUMMARY, DESCRIPTION, STATUS, TRANSP, DTSTART, DTEND, DURATION, RRULE, RDATE, PROPERTIES };
 static const char *const property_names[PROPERTIES] = {
-    "UID", "SUMMARY", "DESCRIPTION", "STATUS", "DTSTART", "DTEND", "DURATION", "RRULE", "RDATE"};
+    "UID", "SUMMARY", "DESCRIPTION", "STATUS", "TRANSP", "DTSTART", "DTEND", "DURATION", "RRULE", "RDATE"};
 
 static const char repeats[] = "repeats, which is not supported";
 
@@ -128,6 +128,9 @@ static void note_problem (struct calendar_feed *feed, icalcomponent *event, cons
 static void add_event (struct calendar_feed *feed, icalcomponent *event, const struct moment period[2])
 {
     struct calendar_feed_texts *texts = &feed->texts[feed->count];
+    const icalproperty *transp = icalcomponent_get_first_property (event, ICAL_TRANSP_PROPERTY);
+    bool transparent = transp != NULL && icalproperty_get_transp (transp) == ICAL_TRANSP_TRANSPARENT;
+    bool tentative = icalcomponent_get_status (event) == ICAL_STATUS_TENTATIVE;
     feed->events[feed->count++] = (struct maitred_portal_event){
         .uid = copy_uid (icalcomponent_get_uid (event), texts->uid, sizeof texts->uid),
         .summary = copy_text (icalcomponent_get_summary (event), texts->summary, sizeof texts->summary),
@@ -137,7 +140,11 @@ static void add_event (struct calendar_feed *feed, icalcomponent *event, const s
         .has_start_ms = period[0].utc,
         .start_ms = period[0].utc ? (uint64_t) period[0].local_s * 1000 : 0,
         .has_end_ms = period[1].utc,
-        .end_ms = period[1].utc ? (uint64_t) period[1].local_s * 1000 : 0};
+        .end_ms = period[1].utc ? (uint64_t) period[1].local_s * 1000 : 0,
+        .has_tentative = tentative,
+        .tentative = tentative,
+        .has_transparent = transparent,
+        .transparent = transparent};
 }
 
 /* Whether the last repetition of an event has ended before that day. */

@@ -12,7 +12,7 @@
 #define CALENDAR_KEY_LEN_MAX 64
 
 /* not_booked: the portal's stay does not fit. not_moved: its new dates do not fit. not_cancelled: it has left the portal,
- * but has begun, was paid for or was changed here. cancelled_here: the portal still has a stay that was cancelled here */
+ * but has begun, was paid for or was changed here. cancelled_here: the portal still has a stay that was cancelled or shortened here */
 enum calendar_conflict_kind {
     CALENDAR_CONFLICT_KIND_NOT_BOOKED = 1,
     CALENDAR_CONFLICT_KIND_NOT_MOVED = 2,
@@ -64,8 +64,10 @@ struct calendar {
     bool failure_mailed; /* the provider was sent a mail about that */
     bool has_maker;
     struct link_maker maker; /* on whose rights the export works. Without this and `member`, it works until its key is replaced */
+    bool has_awaits;
+    bool awaits; /* stored only: the portal may show nights as taken that have no booking from it */
 };
-#define CALENDAR_ENCODED_MAX 1581
+#define CALENDAR_ENCODED_MAX 1584
 #define CALENDAR_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type calendar_type;
 
@@ -102,6 +104,33 @@ struct calendar_nights {
 #define CALENDAR_NIGHTS_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type calendar_nights_type;
 
+/* Stored only: a set of nights, as periods in ascending order that do not touch. */
+struct night_set {
+    struct calendar_nights *runs; /* 0..400 */
+    size_t runs_count;
+};
+#define NIGHT_SET_RUNS_COUNT_MAX 400
+#define NIGHT_SET_ENCODED_MAX 5205
+#define NIGHT_SET_ARENA_MAX (UINT64_C (0) \
+    + 400 * sizeof (struct calendar_nights) + ARENA_ALIGNMENT)
+extern const struct codec_type night_set_type;
+
+/* Stored only: the nights that a portal shows as taken, and that belong to none of its stays. */
+struct calendar_taken {
+    struct night_set closures; /* too long to be a stay */
+    struct night_set tentative;
+    struct night_set echoes; /* the portal has them from our export */
+    struct night_set stale; /* the echoes that the export no longer has */
+    uint64_t stale_ms; /* when the last of them became stale */
+};
+#define CALENDAR_TAKEN_ENCODED_MAX 20835
+#define CALENDAR_TAKEN_ARENA_MAX (UINT64_C (0) \
+    + 1 * NIGHT_SET_ARENA_MAX \
+    + 1 * NIGHT_SET_ARENA_MAX \
+    + 1 * NIGHT_SET_ARENA_MAX \
+    + 1 * NIGHT_SET_ARENA_MAX)
+extern const struct codec_type calendar_taken_type;
+
 /* Stored only: what was imported from one calendar. */
 struct calendar_import {
     struct calendar_stay *stays; /* 0..800 */
@@ -111,15 +140,18 @@ struct calendar_import {
     size_t wanted_count;
     struct calendar_nights *blocked; /* 0..200; what is blocked in the offer's counter. A room's blocks are unit-block records instead */
     size_t blocked_count;
+    bool has_taken;
+    struct calendar_taken taken;
 };
 #define CALENDAR_IMPORT_STAYS_COUNT_MAX 800
 #define CALENDAR_IMPORT_WANTED_COUNT_MAX 400
 #define CALENDAR_IMPORT_BLOCKED_COUNT_MAX 200
-#define CALENDAR_IMPORT_ENCODED_MAX 100622
+#define CALENDAR_IMPORT_ENCODED_MAX 121458
 #define CALENDAR_IMPORT_ARENA_MAX (UINT64_C (0) \
     + 800 * sizeof (struct calendar_stay) + ARENA_ALIGNMENT \
     + 400 * sizeof (struct calendar_nights) + ARENA_ALIGNMENT \
-    + 200 * sizeof (struct calendar_nights) + ARENA_ALIGNMENT)
+    + 200 * sizeof (struct calendar_nights) + ARENA_ALIGNMENT \
+    + 1 * CALENDAR_TAKEN_ARENA_MAX)
 extern const struct codec_type calendar_import_type;
 
 struct calendar_add_request {
@@ -171,7 +203,7 @@ extern const struct codec_type calendar_request_type;
 struct calendar_reply {
     struct calendar calendar;
 };
-#define CALENDAR_REPLY_ENCODED_MAX 1583
+#define CALENDAR_REPLY_ENCODED_MAX 1586
 #define CALENDAR_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type calendar_reply_type;
 
@@ -203,7 +235,7 @@ struct calendar_list_reply {
     struct bytes page_token;
 };
 #define CALENDAR_LIST_REPLY_CALENDARS_COUNT_MAX 1000
-#define CALENDAR_LIST_REPLY_ENCODED_MAX 1581609
+#define CALENDAR_LIST_REPLY_ENCODED_MAX 1584609
 #define CALENDAR_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct calendar) + ARENA_ALIGNMENT)
 extern const struct codec_type calendar_list_reply_type;
@@ -231,8 +263,12 @@ struct portal_event {
     uint64_t start_ms; /* a time in UTC, whose day in the provider's time zone replaces the arrival */
     bool has_end_ms;
     uint64_t end_ms; /* the same for the departure */
+    bool has_tentative;
+    bool tentative; /* it has STATUS:TENTATIVE */
+    bool has_transparent;
+    bool transparent; /* it has TRANSP:TRANSPARENT */
 };
-#define PORTAL_EVENT_ENCODED_MAX 502
+#define PORTAL_EVENT_ENCODED_MAX 506
 #define PORTAL_EVENT_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type portal_event_type;
 
@@ -252,7 +288,7 @@ struct calendar_sync_request {
     bool notify; /* the worker sends mail: give it a task for new conflicts, and for an error that lasts */
 };
 #define CALENDAR_SYNC_REQUEST_EVENTS_COUNT_MAX 400
-#define CALENDAR_SYNC_REQUEST_ENCODED_MAX 201050
+#define CALENDAR_SYNC_REQUEST_ENCODED_MAX 202650
 #define CALENDAR_SYNC_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 400 * sizeof (struct portal_event) + ARENA_ALIGNMENT)
 extern const struct codec_type calendar_sync_request_type;

@@ -637,6 +637,7 @@ const char schema_text[] =
     "  ? &(failing_ms: 22) => time-ms,\n"
     "  ? &(failure_mailed: 23) => bool,\n"
     "  ? &(maker: 24) => link-maker .feature \"rules-4\",\n"
+    "  ? &(awaits: 25) => bool .feature [\"rules-4\", \"stored-only\"],\n"
     "}\n"
     "calendar-conflict-kind = &(not_booked: 1, not_moved: 2, not_cancelled: 3, cancelled_here: 4)\n"
     "calendar-stay = {\n"
@@ -658,11 +659,22 @@ const char schema_text[] =
     "  &(begin: 1) => day-number,\n"
     "  &(end: 2) => day-number,\n"
     "}\n"
+    "night-set = {\n"
+    "  &(runs: 1) => [0*400 calendar-nights],\n"
+    "}\n"
+    "calendar-taken = {\n"
+    "  &(closures: 1) => night-set,\n"
+    "  &(tentative: 2) => night-set,\n"
+    "  &(echoes: 3) => night-set,\n"
+    "  &(stale: 4) => night-set,\n"
+    "  &(stale_ms: 5) => time-ms,\n"
+    "}\n"
     "calendar-import = {\n"
     "  &(stays: 1) => [0*800 calendar-stay],\n"
     "  &(numbers: 2) => uint,\n"
     "  &(wanted: 3) => [0*400 calendar-nights],\n"
     "  &(blocked: 4) => [0*200 calendar-nights],\n"
+    "  ? &(taken: 5) => calendar-taken .feature \"rules-4\",\n"
     "}\n"
     "calendar-add-request = {\n"
     "  &(calendar: 1) => own-id,\n"
@@ -714,6 +726,8 @@ const char schema_text[] =
     "  &(departure: 5) => day-number,\n"
     "  ? &(start_ms: 6) => time-ms,\n"
     "  ? &(end_ms: 7) => time-ms,\n"
+    "  ? &(tentative: 8) => bool .feature \"rules-4\",\n"
+    "  ? &(transparent: 9) => bool .feature \"rules-4\",\n"
     "}\n"
     "calendar-sync-request = {\n"
     "  &(calendar: 1) => own-id,\n"
@@ -4771,6 +4785,7 @@ const struct codec_type *const codec_types[] = {
     &calendar_stay_type,
     &calendar_sync_reply_type,
     &calendar_sync_request_type,
+    &calendar_taken_type,
     &calendar_update_request_type,
     &cancel_step_type,
     &card_account_type,
@@ -4961,6 +4976,7 @@ const struct codec_type *const codec_types[] = {
     &new_member_type,
     &new_talker_type,
     &new_unit_type,
+    &night_set_type,
     &node_condition_type,
     &node_keys_type,
     &node_observations_type,
@@ -5294,7 +5310,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 582;
+const size_t codec_types_count = 584;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -583,6 +583,7 @@ static const struct web_field calendar_fields[] = {
     {.name = "failing_at", .doc = "since when every attempt has had an error", .form = WEB_TIME},
     {.name = "failure_mailed", .doc = "the provider was sent a mail about that", .form = WEB_PLAIN},
     {.name = "maker", .doc = "on whose rights the export works. Without this and `member`, it works until its key is replaced", .form = WEB_PLAIN, .type = &link_maker_web},
+    {.name = "awaits", .doc = "stored only: the portal may show nights as taken that have no booking from it", .form = WEB_PLAIN},
 };
 static const struct web_type calendar_web = {&calendar_type, calendar_fields, "One portal's link to a room or room type, or without an offer a staff member's view of all bookings."};
 

@@ -82,6 +82,7 @@ static void draw_feed (
     uint64_t today = world->now_ms / CALLS_DAY_MS;
     size_t known = import != NULL ? import->stays_count : 0, count = known + calls_below (world, 4);
     request->has_error = request->has_error && calls_chance (world, 20);
+    bool closed = calls_chance (world, 40);
     request->has_events = true;
     request->events = calls_zero (&world->step_arena, EVENTS_MAX * sizeof *request->events);
     request->events_count = 0;
@@ -94,8 +95,12 @@ static void draw_feed (
             continue;
         request->events[request->events_count++] = (struct portal_event){.has_uid = calls_chance (world, 90),
             .uid = bytes_text (uids[old ? i % CALLS_COUNT (uids) : calls_below (world, CALLS_COUNT (uids))]),
-            .has_summary = !old && calls_chance (world, 40),
-            .summary = BYTES_LITERAL ("Not available"),
+            .has_summary = closed || (!old && calls_chance (world, 40)),
+            .summary = bytes_text (closed ? "CLOSED - Not available" : "Not available"),
+            .has_tentative = calls_chance (world, 5),
+            .tentative = true,
+            .has_transparent = calls_chance (world, 5),
+            .transparent = true,
             .arrival = arrival,
             .departure = same ? import->stays[i].departure : arrival + calls_below (world, 5)};
     }

@@ -7,6 +7,7 @@
 
 #define KEY "0123456789abcdefghijklmnopqrstuv"
 #define BOOKED "Reserved"
+#define CLOSED "CLOSED - Not available"
 #define BLOCKED "Airbnb (Not available)"
 
 static struct id cottage; /* one unit without a name; `room` has the rooms A and B */
@@ -134,6 +135,31 @@ static inline struct calendar_export_reply read_export (const struct id *id)
     assert_int_equal (world_read (w, METHOD_NUMBER_CALENDAR_EXPORT, &(struct principal){0}, &request), STATUS_OK);
     world_reply (w, &calendar_export_reply_type, &reply);
     return reply;
+}
+
+/* The events after the placeholder, as "R1-3 N5-6": reserved or not available, from and to. */
+static inline const char *exported (const struct id *calendar)
+{
+    static char text[200];
+    struct calendar_export_reply reply = read_export (calendar);
+    size_t used = 0;
+    text[0] = '\0';
+    assert_true (reply.events[0].departure < today - 1000);
+    for (size_t i = 1; i < reply.events_count; i++)
+        used += (size_t) snprintf (text + used, sizeof text - used, "%s%c%d-%d", i > 1 ? " " : "",
+            reply.events[i].summary.data[0], (int) (reply.events[i].arrival - today),
+            (int) (reply.events[i].departure - today));
+    return text;
+}
+
+static inline struct calendar_conflict only_conflict (void)
+{
+    struct calendar_conflicts_request request = {.provider = hotel};
+    struct calendar_conflicts_reply reply;
+    assert_int_equal (world_read (w, METHOD_NUMBER_CALENDAR_CONFLICTS, &desk, &request), STATUS_OK);
+    world_reply (w, &calendar_conflicts_reply_type, &reply);
+    assert_int_equal (reply.conflicts_count, 1);
+    return reply.conflicts[0];
 }
 
 #endif

@@ -10,18 +10,6 @@
 #include "schemas/generated/work.h"
 #include "test/support/portal_rig.h"
 
-#define CLOSED "CLOSED - Not available"
-
-static struct calendar_conflict only_conflict (void)
-{
-    struct calendar_conflicts_request request = {.provider = hotel};
-    struct calendar_conflicts_reply reply;
-    assert_int_equal (world_read (w, METHOD_NUMBER_CALENDAR_CONFLICTS, &desk, &request), STATUS_OK);
-    world_reply (w, &calendar_conflicts_reply_type, &reply);
-    assert_int_equal (reply.conflicts_count, 1);
-    return reply.conflicts[0];
-}
-
 static size_t count_mails (void)
 {
     struct work_open_reply reply;
@@ -100,7 +88,7 @@ static void test_portal__keeps_a_running_stay_that_returns_with_a_later_start (v
     assert_int_equal (attend (CHECK_IN, &desk, &id), STATUS_OK);
     w->now_ms += 2 * DAY_MS;
     assert_changes (IMPORT (&portal, event ("b", CLOSED, 2, 6)), 0, 0, 0, 0);
-    assert_changes (IMPORT (&portal, event ("c", CLOSED, 3, 7)), 0, 1, 0, 0);
+    assert_changes (IMPORT (&portal, event ("c", CLOSED, 3, 5)), 0, 1, 0, 0);
     assert_int_equal (world_reservation (w, &id).items->first, today);
     assert_changes (import (&portal, NULL, 0), 0, 0, 0, 1);
     assert_int_equal (only_conflict ().kind, CALENDAR_CONFLICT_KIND_NOT_CANCELLED);

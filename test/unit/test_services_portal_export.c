@@ -10,21 +10,6 @@
 #include "schemas/generated/members.h"
 #include "test/support/portal_rig.h"
 
-/* The events after the placeholder, as "R1-3 N5-6": reserved or not available, from and to. */
-static const char *exported (const struct id *calendar)
-{
-    static char text[200];
-    struct calendar_export_reply reply = read_export (calendar);
-    size_t used = 0;
-    text[0] = '\0';
-    assert_true (reply.events[0].departure < today - 1000);
-    for (size_t i = 1; i < reply.events_count; i++)
-        used += (size_t) snprintf (text + used, sizeof text - used, "%s%c%d-%d", i > 1 ? " " : "",
-            reply.events[i].summary.data[0], (int) (reply.events[i].arrival - today),
-            (int) (reply.events[i].departure - today));
-    return text;
-}
-
 /* Imports one calendar's export into another, as a worker would. */
 static struct calendar_sync_reply subscribe (const struct id *to, const struct id *from)
 {

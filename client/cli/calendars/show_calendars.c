@@ -82,7 +82,7 @@ static void add_conflict (struct grid *grid, const struct calendar_conflict *con
     static const char *const problems[] = {[CALENDAR_CONFLICT_KIND_NOT_BOOKED] = "could not be booked",
         [CALENDAR_CONFLICT_KIND_NOT_MOVED] = "could not be moved there",
         [CALENDAR_CONFLICT_KIND_NOT_CANCELLED] = "left the portal, but is still booked here",
-        [CALENDAR_CONFLICT_KIND_CANCELLED_HERE] = "was cancelled here, but not on the portal"};
+        [CALENDAR_CONFLICT_KIND_CANCELLED_HERE] = "was cancelled or shortened only here"};
     struct bytes room = conflict->has_unit ? conflict->unit : conflict->offer_name;
     char day[DATE_TEXT_SIZE];
     grid_addf (grid, "%.*s/%.*s", (int) conflict->portal.len, (const char *) conflict->portal.data, (int) room.len,

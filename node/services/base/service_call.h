@@ -38,6 +38,7 @@ struct reserve_line;
 struct freed_offers {
     size_t count;
     struct id offers[8];
+    struct id portal_booking; /* a portal's booking that somebody else has changed, or zero */
 };
 
 struct service_call {

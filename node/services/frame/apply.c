@@ -148,6 +148,7 @@ enum status services_apply (const struct services_config *config, struct state *
     struct offer_head recent_head = {0};
     struct freed_offers freed;
     freed.count = 0;
+    freed.portal_booking = (struct id){{0}};
     struct service_call call = {
         .config = config,
         .state = state,

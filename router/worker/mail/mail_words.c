@@ -57,7 +57,7 @@ static const char *const english[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "your booki
     [MAIL_WORD_CONFLICT_NOT_BOOKED] = "The portal has sold this stay, but it could not be booked here.",
     [MAIL_WORD_CONFLICT_NOT_MOVED] = "The portal has moved a stay to these dates, but it could not be moved here.",
     [MAIL_WORD_CONFLICT_NOT_CANCELLED] = "The portal no longer has this stay, but it is still booked here.",
-    [MAIL_WORD_CONFLICT_CANCELLED_HERE] = "This stay was cancelled here, but the portal still has it.",
+    [MAIL_WORD_CONFLICT_CANCELLED_HERE] = "This stay was cancelled or shortened here, but the portal still has it.",
     [MAIL_WORD_CONFLICTS_MORE] = "Further conflicts",
     [MAIL_WORD_CONFLICTS_BUTTON] = "See the conflicts",
     [MAIL_WORD_FEED_FAILING] = "a portal's calendar cannot be imported",
@@ -160,7 +160,8 @@ static const char *const german[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "Ihre Buchun
         "Das Portal hat einen Aufenthalt auf diese Tage verlegt, aber er konnte hier nicht umgebucht werden.",
     [MAIL_WORD_CONFLICT_NOT_CANCELLED] =
         "Das Portal führt diesen Aufenthalt nicht mehr, aber hier ist er noch gebucht.",
-    [MAIL_WORD_CONFLICT_CANCELLED_HERE] = "Dieser Aufenthalt wurde hier storniert, aber das Portal führt ihn noch.",
+    [MAIL_WORD_CONFLICT_CANCELLED_HERE] =
+        "Dieser Aufenthalt wurde hier storniert oder verkürzt, aber das Portal führt ihn noch.",
     [MAIL_WORD_CONFLICTS_MORE] = "Weitere Konflikte",
     [MAIL_WORD_CONFLICTS_BUTTON] = "Konflikte ansehen",
     [MAIL_WORD_FEED_FAILING] = "der Kalender eines Portals lässt sich nicht importieren",
@@ -261,7 +262,8 @@ static const char *const french[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "votre rése
     [MAIL_WORD_CONFLICT_NOT_BOOKED] = "Le portail a vendu ce séjour, mais il n'a pas pu être réservé ici.",
     [MAIL_WORD_CONFLICT_NOT_MOVED] = "Le portail a déplacé un séjour à ces dates, mais il n'a pas pu être déplacé ici.",
     [MAIL_WORD_CONFLICT_NOT_CANCELLED] = "Ce séjour ne figure plus sur le portail, mais il est toujours réservé ici.",
-    [MAIL_WORD_CONFLICT_CANCELLED_HERE] = "Ce séjour a été annulé ici, mais il figure toujours sur le portail.",
+    [MAIL_WORD_CONFLICT_CANCELLED_HERE] =
+        "Ce séjour a été annulé ou raccourci ici, mais il figure toujours sur le portail.",
     [MAIL_WORD_CONFLICTS_MORE] = "Autres conflits",
     [MAIL_WORD_CONFLICTS_BUTTON] = "Voir les conflits",
     [MAIL_WORD_FEED_FAILING] = "le calendrier d’un portail ne peut pas être importé",
@@ -362,7 +364,8 @@ static const char *const spanish[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "su reserva
     [MAIL_WORD_CONFLICT_NOT_MOVED] =
         "El portal ha cambiado una estancia a estas fechas, pero no se ha podido cambiar aquí.",
     [MAIL_WORD_CONFLICT_NOT_CANCELLED] = "Esta estancia ya no figura en el portal, pero sigue reservada aquí.",
-    [MAIL_WORD_CONFLICT_CANCELLED_HERE] = "Esta estancia se canceló aquí, pero sigue figurando en el portal.",
+    [MAIL_WORD_CONFLICT_CANCELLED_HERE] =
+        "Esta estancia se canceló o se acortó aquí, pero sigue figurando en el portal.",
     [MAIL_WORD_CONFLICTS_MORE] = "Otros conflictos",
     [MAIL_WORD_CONFLICTS_BUTTON] = "Ver los conflictos",
     [MAIL_WORD_FEED_FAILING] = "no se puede importar el calendario de un portal",

@@ -59,6 +59,8 @@ struct maitred_calendar {
     bool has_failure_mailed;
     bool failure_mailed; /* the provider was sent a mail about that */
     const struct maitred_link_maker *maker; /* optional; on whose rights the export works. Without this and `member`, it works until its key is replaced */
+    bool has_awaits;
+    bool awaits; /* stored only: the portal may show nights as taken that have no booking from it */
 };
 
 struct maitred_calendar_reply {
@@ -116,6 +118,10 @@ struct maitred_portal_event {
     uint64_t start_ms; /* a time in UTC, whose day in the provider's time zone replaces the arrival */
     bool has_end_ms;
     uint64_t end_ms; /* the same for the departure */
+    bool has_tentative;
+    bool tentative; /* it has STATUS:TENTATIVE */
+    bool has_transparent;
+    bool transparent; /* it has TRANSP:TRANSPARENT */
 };
 
 struct maitred_calendar_sync_request {
@@ -149,7 +155,7 @@ struct maitred_calendar_conflicts_request {
 };
 
 /* not_booked: the portal's stay does not fit. not_moved: its new dates do not fit. not_cancelled: it has left the portal,
- * but has begun, was paid for or was changed here. cancelled_here: the portal still has a stay that was cancelled here */
+ * but has begun, was paid for or was changed here. cancelled_here: the portal still has a stay that was cancelled or shortened here */
 enum maitred_calendar_conflict_kind {
     MAITRED_CALENDAR_CONFLICT_KIND_NOT_BOOKED = 1,
     MAITRED_CALENDAR_CONFLICT_KIND_NOT_MOVED = 2,
@@ -262,8 +268,9 @@ MAITRE_FIELDS maitred_calendar_fields[] = {
     {22, sizeof (uint64_t), offsetof (struct maitred_calendar, failing_ms), offsetof (struct maitred_calendar, has_failing_ms), NULL},
     {23, sizeof (bool), offsetof (struct maitred_calendar, failure_mailed), offsetof (struct maitred_calendar, has_failure_mailed), NULL},
     {24, sizeof (struct maitred_link_maker), offsetof (struct maitred_calendar, maker), MAITRE_POINTER, &maitred_link_maker_layout},
+    {25, sizeof (bool), offsetof (struct maitred_calendar, awaits), offsetof (struct maitred_calendar, has_awaits), NULL},
 };
-MAITRE_LAYOUT maitred_calendar_layout = {sizeof (struct maitred_calendar), 24, maitred_calendar_fields};
+MAITRE_LAYOUT maitred_calendar_layout = {sizeof (struct maitred_calendar), 25, maitred_calendar_fields};
 MAITRE_FIELDS maitred_calendar_reply_fields[] = {
     {1, sizeof (struct maitred_calendar), offsetof (struct maitred_calendar_reply, calendar), MAITRE_ALONE, &maitred_calendar_layout},
 };
@@ -310,8 +317,10 @@ MAITRE_FIELDS maitred_portal_event_fields[] = {
     {5, sizeof (uint32_t), offsetof (struct maitred_portal_event, departure), MAITRE_ALONE, NULL},
     {6, sizeof (uint64_t), offsetof (struct maitred_portal_event, start_ms), offsetof (struct maitred_portal_event, has_start_ms), NULL},
     {7, sizeof (uint64_t), offsetof (struct maitred_portal_event, end_ms), offsetof (struct maitred_portal_event, has_end_ms), NULL},
+    {8, sizeof (bool), offsetof (struct maitred_portal_event, tentative), offsetof (struct maitred_portal_event, has_tentative), NULL},
+    {9, sizeof (bool), offsetof (struct maitred_portal_event, transparent), offsetof (struct maitred_portal_event, has_transparent), NULL},
 };
-MAITRE_LAYOUT maitred_portal_event_layout = {sizeof (struct maitred_portal_event), 7, maitred_portal_event_fields};
+MAITRE_LAYOUT maitred_portal_event_layout = {sizeof (struct maitred_portal_event), 9, maitred_portal_event_fields};
 MAITRE_FIELDS maitred_calendar_sync_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_calendar_sync_request, calendar), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_calendar_sync_request, revision), MAITRE_ALONE, NULL},

@@ -122,6 +122,16 @@ static void test_calendar_feed__says_when_it_has_too_many_events (void **state)
     assert_non_null (strstr (feed.error, "limit of 400"));
 }
 
+static void test_calendar_feed__marks_tentative_and_transparent_events (void **state)
+{
+    (void) state;
+    read_text (CALENDAR (EVENT ("DTSTART:20470601\r\nSTATUS:TENTATIVE\r\nTRANSP:OPAQUE\r\n")
+            EVENT ("DTSTART:20470602\r\nSTATUS:CONFIRMED\r\nTRANSP:TRANSPARENT\r\n")));
+    assert_int_equal (feed.count, 2);
+    assert_true (feed.events[0].tentative && !feed.events[0].has_transparent);
+    assert_true (feed.events[1].transparent && !feed.events[1].has_tentative);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -132,6 +142,7 @@ int main (void)
         cmocka_unit_test (test_calendar_feed__names_a_bad_event_and_keeps_the_others),
         cmocka_unit_test (test_calendar_feed__skips_an_event_that_no_longer_repeats),
         cmocka_unit_test (test_calendar_feed__says_when_it_has_too_many_events),
+        cmocka_unit_test (test_calendar_feed__marks_tentative_and_transparent_events),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

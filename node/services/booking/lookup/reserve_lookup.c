@@ -191,6 +191,8 @@ void reserve_lookup_store (struct service_call *call, const struct reservation *
     struct reservation stored = *reservation;
     stored.has_changed_ms = stored.history[stored.history_count - 1].at_ms < call->time_ms;
     stored.changed_ms = call->time_ms;
+    if (stored.has_calendar && !call->for_portal && call->freed != NULL)
+        call->freed->portal_booking = stored.reservation;
     update_rows (call, &stored);
     service_store (call, &key, &reservation_type, &stored);
 }

@@ -11,14 +11,18 @@
  *   2. A reservation follows its stay only when the portal changes that stay, so other changes by the desk are kept.
  *   3. An export has neither the stays of its own portal nor the dates that a portal has only blocked. Either would echo.
  *   4. A calendar's `conflicts` counts the stays of its import for which portal_is_conflict holds.
- *   5. The free nights of a stay that did not fit are blocked too, from the entry that frees them, and closed in the
- *      exports for other portals.
+ *   5. Each night that a portal shows as taken belongs to a stay, a closure, a tentative event or an echo. Unless it has
+ *      a booking from that portal, it is blocked from the entry that frees it, and closed in the exports for other
+ *      portals. Only a dismissed conflict and `ignore_blocks` lift this.
+ *   6. An echo is not exported to a portal that shows the night itself, nor anything withheld to one that has it in a
+ *      closure. Otherwise two portals that echo would keep it closed for ever, with no conflict to show it.
  */
 #ifndef MAITRED_NODE_SERVICES_PORTAL_PORTAL_H
 #define MAITRED_NODE_SERVICES_PORTAL_PORTAL_H
 
 #include "node/services/base/recount/recount.h"
 #include "node/services/base/rights.h"
+#include "node/services/inventory/portal/night_set.h"
 #include "node/services/inventory/stock/offer.h"
 #include "schemas/generated/calendar.h"
 
@@ -93,7 +97,7 @@ struct portal_match {
 
 /* Gives the stored stays and blocks the dates of the feed, and marks what changes as pending. It writes nothing, and a
  * second run on the same feed changes nothing. */
-struct portal_match portal_match (struct portal *portal, const struct calendar_sync_request *feed);
+struct portal_match portal_match (struct portal *portal, const struct calendar_sync_request *request);
 
 /* ---- portal_follow.c */
 
@@ -109,6 +113,9 @@ bool portal_is_other_guest (const struct portal *portal, const struct calendar_s
 /* At the start of a fetch: marks unsettled stays for another attempt, and notices cancellations by the desk. */
 void portal_review (struct portal *portal);
 
+/* The same for one settled stay: it is a conflict while its booking lacks some of its nights. */
+void portal_review_settled (const struct portal *portal, struct calendar_stay *stay);
+
 /* Books, moves and cancels some of the pending stays, and counts them in *reply. */
 void portal_follow (struct portal *portal, const struct bytes *notes, struct calendar_sync_reply *reply);
 
@@ -116,15 +123,12 @@ void portal_follow (struct portal *portal, const struct bytes *notes, struct cal
 
 #define PORTAL_BLOCKS_MAX CALENDAR_IMPORT_BLOCKED_COUNT_MAX
 
-/* For qsort: orders periods by their first night. */
-int portal_nights_compare (const void *a, const void *b);
-
 /* The nights that a calendar has blocked, in ascending order. `import` is used only if it has no unit. */
 size_t portal_blocks_held (struct service_call *call, const struct calendar *calendar,
     const struct calendar_import *import, struct calendar_nights held[PORTAL_BLOCKS_MAX]);
 
-/* Blocks the wanted and the awaited nights that are free, except those of `spared` (may be NULL), and releases all others. The caller
- * stores the import. False if the limits left some nights on sale. */
+/* Blocks the wanted, awaited and withheld nights that are free, except those of `spared` (may be NULL), and releases
+ * all others. The caller stores the import. False if the limits left some nights on sale. */
 bool portal_blocks_follow (struct portal *portal, const struct calendar_nights *spared);
 
 /* Releases the calendar's own blocks on these nights. Returns whether it had any; portal_blocks_follow blocks them again. */
@@ -142,12 +146,20 @@ void portal_blocks_restore (struct portal *portal, const struct portal_yield *yi
 
 /* ---- portal_awaited.c */
 
-/* The nights that the portal has sold and that have no booking here, in no order. `awaited` has room for two periods of
- * each stay. */
-size_t portal_awaited (
-    struct service_call *call, const struct calendar_import *import, struct calendar_nights *awaited);
+/* The nights of a stay that its booking lacks, from today on. Returns the number of periods. */
+size_t portal_unbooked (
+    const struct portal *portal, const struct calendar_stay *stay, struct calendar_nights lacking[2]);
 
-/* At the end of an entry: blocks the freed nights that a portal's stay awaits, and has that calendar fetched. */
+/* Those of all stays that wait for them, in no order. `awaited` has room for two periods of each stay. */
+size_t portal_awaited (const struct portal *portal, struct calendar_nights *awaited);
+
+/* The taken nights that belong to no stay, without the echoes in `unless_echo`. */
+struct night_set portal_withheld (const struct portal *portal, struct night_set unless_echo);
+
+/* False if no night is awaited or withheld. */
+bool portal_may_await (const struct portal *portal);
+
+/* At the end of an entry: blocks the freed nights that a portal shows as taken, and has that calendar fetched. */
 void portal_claim_freed (struct service_call *call);
 
 /* ---- portal_nights.c, portal_staff.c: the events of an export. Both return false after refusing */
@@ -156,6 +168,9 @@ bool portal_nights_export (
     struct service_call *call, const struct calendar *calendar, struct calendar_export_reply *reply);
 bool portal_staff_export (
     struct service_call *call, const struct calendar *calendar, struct calendar_export_reply *reply);
+
+/* The nights of a portal's export, as far as its limits allow. It never refuses. */
+struct night_set portal_nights_closed (struct service_call *call, const struct calendar *calendar);
 
 /* "ID-NUMBER@maitred", in the arena: portal_export.c. */
 struct bytes portal_uid (struct service_call *call, const struct id *id, uint64_t number);

@@ -1,9 +1,7 @@
-/* Nights that a portal has blocked without a guest, or that its stays await (portal_awaited.c). Portals also block what
+/* Nights that a portal has blocked without a guest, or shows as taken (portal_awaited.c). Portals also block what
  * they have imported from us, so only nights that are free here are taken, and a block is never a conflict. A calendar
  * of one room blocks that room; any other lowers its offer's capacity by one. */
 #include "node/services/inventory/portal/portal.h"
-
-#include <stdlib.h>
 
 #include "node/services/base/amount.h"
 #include "node/services/inventory/stock/counter_page.h"
@@ -11,12 +9,6 @@
 #include "node/services/inventory/unit_calls/unit_calls.h"
 
 #define NIGHTS_MAX COUNTER_SET_BUCKETS_MAX /* of all blocks of one calendar */
-
-int portal_nights_compare (const void *a, const void *b)
-{
-    const struct calendar_nights *x = a, *y = b;
-    return (x->begin > y->begin) - (x->begin < y->begin);
-}
 
 /* ---- what is blocked */
 
@@ -111,14 +103,15 @@ static bool choose (struct survey *survey, const struct calendar_nights *spared,
     const struct calendar_import *import = &portal->import;
     struct calendar_nights *periods =
         service_alloc (portal->call, (2 * import->stays_count + import->wanted_count + 1) * sizeof *periods);
-    size_t count = portal_awaited (portal->call, import, periods);
+    size_t count = portal_awaited (portal, periods);
     for (size_t i = 0; i < import->wanted_count; i++)
         periods[count++] = import->wanted[i];
-    qsort (periods, count, sizeof *periods, portal_nights_compare);
+    struct night_set all =
+        night_set_union (portal->call, night_set_of (periods, count), portal_withheld (portal, (struct night_set){0}));
     uint64_t night = portal->today > portal->head.first ? portal->today : portal->head.first, nights = 0;
-    for (size_t i = 0; i < count; i++) {
-        for (night = periods[i].begin > night ? periods[i].begin : night;
-             night < periods[i].end && night <= portal->head.last; night++) {
+    for (size_t i = 0; i < all.runs_count; i++) {
+        for (night = amount_max (night, all.runs[i].begin); night < all.runs[i].end && night <= portal->head.last;
+             night++) {
             bool is_spared = spared != NULL && night >= spared->begin && night < spared->end;
             if (nights++ == NIGHTS_MAX || (!is_spared && can_block (survey, night) && !target_add (target, night)))
                 return false;

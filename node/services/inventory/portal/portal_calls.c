@@ -230,6 +230,8 @@ static void stop_import (struct service_call *call, struct calendar *calendar)
     struct portal portal;
     if (!calendar->has_offer || !portal_open (call, calendar, &portal))
         return;
+    portal.calendar.has_url = false;
+    portal.import.taken = (struct calendar_taken){0};
     portal.import.wanted_count = 0;
     for (size_t i = 0; i < portal.import.stays_count; i++)
         portal.import.stays[i].has_conflict = portal.import.stays[i].pending = false;

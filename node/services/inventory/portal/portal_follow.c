@@ -102,16 +102,23 @@ static bool conclude (
     return reason == NULL;
 }
 
+void portal_review_settled (const struct portal *portal, struct calendar_stay *stay)
+{
+    struct calendar_nights lacking[2];
+    if (stay->gone || portal_unbooked (portal, stay, lacking) == 0)
+        settle (stay);
+    else
+        raise_conflict (portal, stay, CALENDAR_CONFLICT_KIND_CANCELLED_HERE, NULL);
+}
+
 void portal_review (struct portal *portal)
 {
     for (size_t i = 0; i < portal->import.stays_count; i++) {
         struct calendar_stay *stay = &portal->import.stays[i];
-        if (!stay->settled)
-            stay->pending = !stay->dismissed;
-        else if (stay->gone || stay->departure <= portal->today || portal_is_booked (portal->call, stay))
-            settle (stay);
+        if (stay->settled)
+            portal_review_settled (portal, stay);
         else
-            raise_conflict (portal, stay, CALENDAR_CONFLICT_KIND_CANCELLED_HERE, NULL);
+            stay->pending = !stay->dismissed;
     }
 }
 

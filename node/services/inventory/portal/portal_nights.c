@@ -38,7 +38,8 @@ struct nights_export {
     bool on_sale;
     struct own_stay *own;
     struct calendar_nights *blocks; /* of all portals */
-    struct awaited *awaited;        /* by the stays of other portals */
+    struct awaited *awaited;        /* or withheld by other portals */
+    struct night_set shown;         /* invariant 6 */
     size_t own_count, blocks_count, awaited_count;
     struct units_occupant occupant; /* the room's next one */
     enum night_state occupant_state;
@@ -87,15 +88,43 @@ static void list_own (struct nights_export *work)
     }
 }
 
-static void add_awaited (struct nights_export *work, const struct calendar *other, const struct calendar_import *import)
+/* The nights that the portal's own feed shows as taken. */
+static struct night_set list_shown (const struct portal *portal)
 {
-    const struct calendar *own = &work->portal.calendar;
-    struct calendar_nights *periods =
-        service_alloc (work->portal.call, (2 * import->stays_count + 1) * sizeof *periods);
-    size_t count = portal_awaited (work->portal.call, import, periods);
-    bool in_room = own->has_unit && other->has_unit && own->unit_number == other->unit_number;
+    struct service_call *call = portal->call;
+    const struct calendar_import *import = &portal->import;
+    const struct calendar_taken *taken = &import->taken;
+    struct calendar_nights *stays = service_alloc (call, import->stays_count * sizeof *stays);
+    size_t count = 0;
+    if (!portal->calendar.has_url)
+        return (struct night_set){0};
+    for (size_t i = 0; i < import->stays_count; i++)
+        if (!import->stays[i].gone)
+            stays[count++] = (struct calendar_nights){import->stays[i].arrival, import->stays[i].departure};
+    return night_set_union (call, night_set_union (call, night_set_of (stays, count), taken->tentative),
+        night_set_union (call, taken->closures, taken->echoes));
+}
+
+static void add_periods (struct nights_export *work, const struct calendar_nights *periods, size_t count, bool in_room)
+{
     for (size_t i = 0; i < count && work->awaited_count < AWAITED_MAX; i++)
         work->awaited[work->awaited_count++] = (struct awaited){periods[i], in_room};
+}
+
+/* A stay needs a room of its own. A withheld night may repeat a booking, so it counts only where it has blocked one. */
+static void add_awaited (struct nights_export *work, const struct portal *other, struct night_set blocked)
+{
+    struct service_call *call = work->portal.call;
+    const struct calendar *own = &work->portal.calendar;
+    struct calendar_nights *periods = service_alloc (call, (2 * other->import.stays_count + 1) * sizeof *periods);
+    bool in_room = own->has_unit && other->calendar.has_unit ? own->unit_number == other->calendar.unit_number
+                                                             : work->portal.head.capacity == 1;
+    struct night_set withheld = portal_withheld (other, work->shown);
+    withheld = night_set_minus (call, withheld, work->portal.import.taken.closures);
+    if (!in_room)
+        withheld = night_set_common (call, withheld, blocked);
+    add_periods (work, periods, portal_awaited (other, periods), in_room);
+    add_periods (work, withheld.runs, withheld.runs_count, in_room);
 }
 
 static void list_blocks (struct nights_export *work)
@@ -105,17 +134,20 @@ static void list_blocks (struct nights_export *work)
     size_t count = portal_ids (call, &work->portal.calendar.provider, &work->portal.calendar.offer, &ids);
     work->blocks = service_alloc (call, count * PORTAL_BLOCKS_MAX * sizeof *work->blocks);
     work->awaited = service_alloc (call, AWAITED_MAX * sizeof *work->awaited);
+    work->shown = list_shown (&work->portal);
     for (size_t i = 0; i < count; i++) {
         size_t mark = call->arena->used;
-        struct calendar calendar;
-        struct calendar_import import = {0};
-        if (!portal_load (call, &ids[i], &calendar))
+        struct portal other = {.call = call, .head = work->portal.head, .today = work->portal.today};
+        if (!portal_load (call, &ids[i], &other.calendar))
             continue;
-        if (!calendar.has_unit || calendar.conflicts > 0)
-            portal_import_load (call, &ids[i], &import);
-        if (calendar.conflicts > 0 && !id_equal (&ids[i], &work->portal.calendar.calendar))
-            add_awaited (work, &calendar, &import);
-        work->blocks_count += portal_blocks_held (call, &calendar, &import, work->blocks + work->blocks_count);
+        bool awaits = other.calendar.awaits || other.calendar.conflicts > 0;
+        if (!other.calendar.has_unit || awaits)
+            portal_import_load (call, &ids[i], &other.import);
+        struct calendar_nights *held = work->blocks + work->blocks_count;
+        struct night_set blocked = night_set_of (held, portal_blocks_held (call, &other.calendar, &other.import, held));
+        work->blocks_count += blocked.runs_count;
+        if (awaits && !id_equal (&ids[i], &work->portal.calendar.calendar))
+            add_awaited (work, &other, blocked);
         call->arena->used = mark;
     }
 }
@@ -292,7 +324,8 @@ static uint64_t next_page (const struct nights_export *work, uint64_t from)
     return found;
 }
 
-bool portal_nights_export (
+/* False at a limit, or if stored data is corrupt. */
+static bool list_events (
     struct service_call *call, const struct calendar *calendar, struct calendar_export_reply *reply)
 {
     struct nights_export work = {.reply = reply, .quota.state = OFFER_STATE_OPEN};
@@ -312,7 +345,26 @@ bool portal_nights_export (
     uint64_t number = (today > COUNTER_RUN_BUCKETS_MAX ? today - COUNTER_RUN_BUCKETS_MAX : 0) / PAGE;
     for (; number != UINT64_MAX && pages++ < PAGES_MAX && add_page (&work, number, page);)
         number = next_page (&work, number + 1);
-    if (number == UINT64_MAX && end_run (&work))
+    return number == UINT64_MAX && end_run (&work);
+}
+
+struct night_set portal_nights_closed (struct service_call *call, const struct calendar *calendar)
+{
+    struct calendar_nights *nights = service_alloc (call, CALENDAR_EXPORT_REPLY_EVENTS_COUNT_MAX * sizeof *nights);
+    size_t mark = call->arena->used;
+    struct calendar_export_reply reply = {
+        .events = service_alloc (call, CALENDAR_EXPORT_REPLY_EVENTS_COUNT_MAX * sizeof *reply.events)};
+    (void) list_events (call, calendar, &reply);
+    for (size_t i = 0; i < reply.events_count; i++)
+        nights[i] = (struct calendar_nights){reply.events[i].arrival, reply.events[i].departure};
+    call->arena->used = mark;
+    return night_set_of (nights, reply.events_count);
+}
+
+bool portal_nights_export (
+    struct service_call *call, const struct calendar *calendar, struct calendar_export_reply *reply)
+{
+    if (list_events (call, calendar, reply) || call->damaged)
         return !call->damaged;
     service_refuse (call, STATUS_RESOURCE_EXHAUSTED, "CALENDAR_TOO_LARGE",
         "the calendar would have more than 2,000 events, or span more than 80 years; sell fewer years ahead", NULL);

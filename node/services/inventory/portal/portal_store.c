@@ -65,6 +65,7 @@ void portal_store (struct portal *portal)
     const struct calendar_import *import = &portal->import;
     struct key key = key_entity (TABLE_CALENDAR_IMPORT, &calendar->calendar);
     calendar->stays = calendar->conflicts = 0;
+    calendar->has_awaits = calendar->awaits = portal_may_await (portal);
     for (size_t i = 0; i < import->stays_count; i++) {
         calendar->stays += !import->stays[i].gone && import->stays[i].departure > portal->today;
         calendar->conflicts += portal_is_conflict (&import->stays[i]);

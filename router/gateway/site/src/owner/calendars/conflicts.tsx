@@ -18,7 +18,10 @@ const wording: Record<Conflict["kind"], [title: string, advice: string]> = {
   not_booked: ["Not booked", "Make room and it is booked at the next fetch, or cancel it on the portal."],
   not_moved: ["Not moved", "The booking here still has its old dates. Make room, or change it yourself."],
   not_cancelled: ["Gone from the portal", "It has begun, or was paid for or changed here. Cancel or shorten it."],
-  cancelled_here: ["Cancelled only here", "The guest may still come. Reinstate it, or cancel it on the portal."],
+  cancelled_here: [
+    "Cancelled or shortened only here",
+    "Its nights stay closed. Change it on the portal, or dismiss this to reinstate it or to sell them.",
+  ],
 };
 
 const EXISTS_ADVICE = "If it is another guest, book this stay yourself. Then, or if it is the same, dismiss this.";

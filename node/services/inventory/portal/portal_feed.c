@@ -1,0 +1,113 @@
+/* What the events of a feed say, each taken by itself. */
+#include "node/services/inventory/portal/portal_feed.h"
+
+#include "node/services/base/amount.h"
+#include "node/services/inventory/stock/counter.h"
+#include "node/services/inventory/stock/days.h"
+#include "schemas/runtime/checksum.h"
+#include "schemas/zone/zone.h"
+
+#define TIME_MS_MAX (DAY_NUMBER_MAX * UINT64_C (86400000))
+
+/* `word` is in lower case. */
+static bool has_word_at (struct bytes text, size_t at, const char *word)
+{
+    for (; *word != '\0'; word++, at++) {
+        uint8_t c = at < text.len ? text.data[at] : 0;
+        if ((c >= 'A' && c <= 'Z' ? c + ('a' - 'A') : c) != *word)
+            return false;
+    }
+    return true;
+}
+
+static bool says_blocked (struct bytes summary)
+{
+    static const char *const words[] = {"not available", "unavailable", "blocked"};
+    for (size_t at = 0; at < summary.len; at++)
+        for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+            if (has_word_at (summary, at, words[i]))
+                return true;
+    return false;
+}
+
+/* Booking.com calls everything "CLOSED - Not available". A summary outweighs TRANSP, which may only be meant to keep
+ * the host's own diary free. */
+static enum portal_claim claim_of (const struct portal_event *event, uint64_t nights)
+{
+    bool closed = has_word_at (event->summary, 0, "closed - ");
+    bool reserved = has_word_at (event->summary, 0, "reserved") || has_word_at (event->summary, 0, "booked");
+    if (!closed && !reserved && says_blocked (event->summary))
+        return PORTAL_BLOCK;
+    if (!closed && !reserved && event->transparent)
+        return PORTAL_FREE;
+    if (event->tentative || has_word_at (event->summary, 0, "tentative"))
+        return PORTAL_TENTATIVE;
+    return closed || nights > COUNTER_RUN_BUCKETS_MAX ? PORTAL_TAKEN : PORTAL_STAY;
+}
+
+/* Whether the event comes from an export of this very offer, which a portal has copied into its own feed. */
+static bool is_our_event (const struct portal *portal, struct bytes uid)
+{
+    struct calendar source;
+    struct id id;
+    size_t mark = portal->call->arena->used, end_len = strlen (PORTAL_UID_END);
+    bool echo = uid.len > ID_TEXT_LEN + end_len && has_word_at (uid, uid.len - end_len, PORTAL_UID_END) &&
+                id_parse (bytes_of (uid.data, ID_TEXT_LEN), &id) == STATUS_OK &&
+                portal_load (portal->call, &id, &source) && id_equal (&source.offer, &portal->calendar.offer);
+    portal->call->arena->used = mark;
+    return echo;
+}
+
+static uint64_t day_of (const struct time_zone *zone, bool timed, uint64_t time_ms, uint64_t day)
+{
+    if (timed && time_ms >= ZONE_DAY_S * UINT64_C (1000) && time_ms < TIME_MS_MAX)
+        day = zone_day (zone, (int64_t) (time_ms / 1000));
+    return day < DAY_NUMBER_MAX ? day : DAY_NUMBER_MAX - 1;
+}
+
+static bool is_listed (const struct portal_feed *feed, const struct portal_period *period)
+{
+    for (size_t i = 0; i < feed->count; i++) {
+        const struct portal_period *other = &feed->periods[i];
+        if (other->claim == period->claim && other->uid == period->uid && other->arrival == period->arrival &&
+            other->departure == period->departure)
+            return true;
+    }
+    return false;
+}
+
+struct portal_feed portal_feed_read (struct portal *portal, const struct calendar_sync_request *request)
+{
+    struct service_call *call = portal->call;
+    const struct time_zone *zone = days_zone (call, &portal->calendar.provider);
+    bool blank = request->events_count == 0 && request->skipped == 0;
+    struct portal_feed feed = {.periods = service_alloc (call, PORTAL_PERIODS_MAX * sizeof *feed.periods),
+        .complete = !request->has_error,
+        .frees = !request->has_error && (!blank || portal->calendar.accept_empty),
+        .first = portal->import.numbers == 0 && !portal->calendar.has_synced_ms,
+        .partners = service_zero (call, PORTAL_STAYS_MAX * sizeof (const struct portal_period *))};
+    for (size_t i = 0; i < request->events_count; i++) {
+        const struct portal_event *event = &request->events[i];
+        struct portal_period period = {.uid = event->has_uid ? checksum64 (0, event->uid) | 1 : 0,
+            .arrival = day_of (zone, event->has_start_ms, event->start_ms, event->arrival),
+            .departure = day_of (zone, event->has_end_ms, event->end_ms, event->departure),
+            .note = event->description};
+        period.departure = amount_max (period.departure, period.arrival + 1);
+        period.claim = claim_of (event, period.departure - period.arrival);
+        if (!is_our_event (portal, event->uid) && !is_listed (&feed, &period))
+            feed.periods[feed.count++] = period;
+    }
+    return feed;
+}
+
+struct night_set portal_feed_nights (const struct portal *portal, const struct portal_feed *feed, unsigned claims)
+{
+    struct calendar_nights *nights = service_alloc (portal->call, feed->count * sizeof *nights);
+    size_t count = 0;
+    for (size_t i = 0; i < feed->count; i++) {
+        const struct portal_period *period = &feed->periods[i];
+        if (!period->matched && (period->claim & claims) != 0)
+            nights[count++] = (struct calendar_nights){amount_max (period->arrival, portal->today), period->departure};
+    }
+    return night_set_of (nights, count);
+}

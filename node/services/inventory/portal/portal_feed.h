@@ -1,0 +1,46 @@
+/* A feed while it is compared with what is stored. Pure; internal to portal_feed.c, portal_divide.c and portal_match.c. */
+#ifndef MAITRED_NODE_SERVICES_PORTAL_PORTAL_FEED_H
+#define MAITRED_NODE_SERVICES_PORTAL_PORTAL_FEED_H
+
+#include "node/services/inventory/portal/portal.h"
+
+#define PORTAL_STAYS_MAX CALENDAR_IMPORT_STAYS_COUNT_MAX
+#define PORTAL_PERIODS_MAX (CALENDAR_SYNC_REQUEST_EVENTS_COUNT_MAX + PORTAL_STAYS_MAX)
+
+/* What an event says about its nights. */
+enum portal_claim {
+    PORTAL_STAY = 1,      /* one guest has them */
+    PORTAL_TAKEN = 2,     /* any number of stays, closed dates and echoes, which the portal may join and split */
+    PORTAL_TENTATIVE = 4, /* a guest has asked for them */
+    PORTAL_BLOCK = 8,     /* they are not on sale there, but have no guest */
+    PORTAL_FREE = 16,
+};
+
+struct portal_period {
+    enum portal_claim claim;
+    uint64_t uid, arrival, departure;
+    struct bytes note;
+    bool divided; /* portal_divide has made it, so its UID changes with its dates */
+    bool matched; /* it is a stored stay */
+};
+
+struct portal_feed {
+    struct portal_period *periods; /* the events, and then the stays that portal_divide has found in them */
+    size_t count;
+    bool complete; /* every event could be read */
+    bool frees;    /* invariant 1 of portal.h */
+    bool first;    /* the calendar's first fetch */
+    bool overflow; /* a limit was reached */
+    /* For each stored stay: its period, or NULL. A period without dates says that the stay is unchanged. */
+    const struct portal_period **partners;
+};
+
+struct portal_feed portal_feed_read (struct portal *portal, const struct calendar_sync_request *request);
+
+/* The nights from today on of the periods that are not matched and have one of these claims. */
+struct night_set portal_feed_nights (const struct portal *portal, const struct portal_feed *feed, unsigned claims);
+
+/* Gives each taken or tentative night to a stored stay, a new period of PORTAL_STAY, or the import's `taken`. */
+void portal_divide (struct portal *portal, struct portal_feed *feed);
+
+#endif
