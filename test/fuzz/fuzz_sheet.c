@@ -6,6 +6,7 @@
 #include "client/import/cells/amount.h"
 #include "client/import/cells/day.h"
 #include "client/import/cells/heading.h"
+#include "client/import/sheet/number_format.h"
 #include "schemas/runtime/codec.h"
 #include "test/fuzz/fuzz.h"
 #include "test/support/xlsx.h"
@@ -33,6 +34,10 @@ static void check_cell (const char *text)
         maitre_assert (number < 1U << 14);
     amount_count (text, MONEY_POINT_UNKNOWN, true, &number);
     amount_currency_in (text, &amount);
+    char formatted[NUMBER_TEXT_SIZE];
+    struct number_format format = number_format_of (0, text);
+    if (number_format_write (&format, "-123456789012.345", false, formatted))
+        maitre_assert (codec_utf8_valid (bytes_text (formatted)));
     for (enum heading_table table = HEADING_OFFERS; table <= HEADING_BOOKINGS; table++) {
         struct heading heading = heading_read (table, text);
         maitre_assert (heading.meaning > MEANINGS || (meanings[heading.meaning].tables & table) != 0);

@@ -17,15 +17,19 @@ static inline void xlsx_add (zip_t *zip, const char *path, const char *text)
     zip_set_file_compression (zip, (zip_uint64_t) index, ZIP_CM_DEFLATE, 1);
 }
 
-/* `strings` are the <si> elements, and `rows` the <row> elements of the only visible sheet. */
-static inline struct bytes xlsx_make (struct pool *pool, const char *strings, const char *rows)
+/* `strings` are the <si> elements, and `rows` the <row> elements of the only visible sheet. The other two are
+ * further elements at the end of the sheet and of the workbook. */
+static inline struct bytes xlsx_make_with (
+    struct pool *pool, const char *strings, const char *rows, const char *in_sheet, const char *in_workbook)
 {
     zip_source_t *source = zip_source_buffer_create (NULL, 0, 0, NULL);
     zip_source_keep (source);
     zip_t *zip = zip_open_from_source (source, ZIP_TRUNCATE, NULL);
     xlsx_add (zip, "xl/workbook.xml",
-        "<workbook xmlns:r='r'><sheets><sheet name='Old' state='hidden' r:id='a'/><sheet name='Menu' "
-        "r:id='b'/></sheets></workbook>");
+        pool_format (pool,
+            "<workbook xmlns:r='r'><sheets><sheet name='Old' state='hidden' r:id='a'/><sheet name='Menu' "
+            "r:id='b'/></sheets>%s</workbook>",
+            in_workbook));
     xlsx_add (zip, "xl/_rels/workbook.xml.rels",
         "<Relationships>" XLSX_RELATION "worksheet' Id='b' Target='/xl/worksheets/sheet2.xml'/>" XLSX_RELATION
         "styles' Id='c' Target='styles.xml'/>" XLSX_RELATION
@@ -35,8 +39,8 @@ static inline struct bytes xlsx_make (struct pool *pool, const char *strings, co
         "<cellStyleXfs><xf numFmtId='14'/></cellStyleXfs>"
         "<cellXfs><xf numFmtId='0'/><xf numFmtId='14'/><xf numFmtId='9'/><xf numFmtId='164'/></cellXfs></styleSheet>");
     xlsx_add (zip, "xl/sharedStrings.xml", pool_format (pool, "<sst>%s</sst>", strings));
-    xlsx_add (
-        zip, "xl/worksheets/sheet2.xml", pool_format (pool, "<worksheet><sheetData>%s</sheetData></worksheet>", rows));
+    xlsx_add (zip, "xl/worksheets/sheet2.xml",
+        pool_format (pool, "<worksheet><sheetData>%s</sheetData>%s</worksheet>", rows, in_sheet));
     zip_stat_t about;
     bool written = zip_close (zip) == 0 && zip_source_stat (source, &about) == 0 && zip_source_open (source) == 0;
     maitre_assert (written);
@@ -45,6 +49,11 @@ static inline struct bytes xlsx_make (struct pool *pool, const char *strings, co
     zip_source_close (source);
     zip_source_free (source);
     return bytes_of (file, (size_t) len);
+}
+
+static inline struct bytes xlsx_make (struct pool *pool, const char *strings, const char *rows)
+{
+    return xlsx_make_with (pool, strings, rows, "", "");
 }
 
 #endif

@@ -1,4 +1,4 @@
-/* What a spreadsheet's number format says about a number: that it is a date, a percentage or an amount in a currency.
+/* How a spreadsheet's number format shows a number: as a date or a percentage, rounded, or with a currency.
  *
  * Module: client/import/sheet. Thread safety: no state.
  */
@@ -11,10 +11,12 @@ enum number_kind { NUMBER_PLAIN, NUMBER_DATE, NUMBER_PERCENT };
 
 struct number_format {
     enum number_kind kind;
-    char currency[16]; /* the sign that is shown with the number, or "" */
+    bool rounds;
+    unsigned decimals, width;   /* that it is rounded to; the digits before the point, with leading zeros */
+    char before[24], after[24]; /* the texts that are shown beside the number, such as a currency */
 };
 
-#define NUMBER_TEXT_SIZE 64
+#define NUMBER_TEXT_SIZE 96
 
 /* `code` is NULL for the formats that the standard defines by their id. */
 struct number_format number_format_of (unsigned long id, const char *code);

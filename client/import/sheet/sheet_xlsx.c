@@ -23,6 +23,7 @@ struct workbook {
     size_t tabs_count;
     const char *strings_path, *styles_path;
     bool counts_from_1904;
+    bool has_placeholders; /* its writer has left the formulas to the reader, and stored 0 as their results */
 
     const char **strings;
     size_t strings_count;
@@ -46,6 +47,12 @@ static bool is (const char *a, const char *b)
     return strcmp (a, b) == 0;
 }
 
+static bool is_set (const char **attributes, const char *name)
+{
+    const char *value = package_attribute (attributes, name);
+    return is (value, "1") || is (value, "true");
+}
+
 static const char *copy_attribute (struct workbook *book, const char **attributes, const char *name)
 {
     const char *value = package_attribute (attributes, name);
@@ -57,10 +64,10 @@ static const char *copy_attribute (struct workbook *book, const char **attribute
 static void start_workbook (void *user, const char *name, const char **attributes)
 {
     struct workbook *book = user;
-    if (is (name, "workbookPr")) {
-        const char *value = package_attribute (attributes, "date1904");
-        book->counts_from_1904 = book->counts_from_1904 || is (value, "1") || is (value, "true");
-    }
+    if (is (name, "workbookPr") && is_set (attributes, "date1904"))
+        book->counts_from_1904 = true;
+    if (is (name, "calcPr") && is_set (attributes, "fullCalcOnLoad"))
+        book->has_placeholders = true;
     if (!is (name, "sheet") || strstr (package_attribute (attributes, "state"), "idden") != NULL)
         return;
     if (book->tabs_count == TABS_MAX) {
@@ -168,12 +175,31 @@ static void end_string (void *user, const char *name, const char *text)
 
 /* ---- cells */
 
+/* "C7" has the column 3. Returns 0 if there is none. */
+static size_t read_address (const char *at, uint32_t *line)
+{
+    size_t column = 0;
+    for (; *at >= 'A' && *at <= 'Z' && column < 100000; at++)
+        column = column * 26 + (size_t) (*at - 'A' + 1);
+    *line = (uint32_t) strtoul (at, NULL, 10);
+    return column;
+}
+
+/* The ranges follow the rows. A title that spans several columns stays one cell. */
+static void merge_range (struct workbook *book, const char *range)
+{
+    const char *colon = strchr (range, ':');
+    uint32_t first, last;
+    size_t column = read_address (range, &first);
+    if (column > 0 && colon != NULL && read_address (colon + 1, &last) > 0)
+        sheet_merge (book->sheet, column - 1, first, last);
+}
+
 static void start_cell (struct workbook *book, const char **attributes)
 {
     const char *type = package_attribute (attributes, "t");
-    size_t column = 0;
-    for (const char *at = package_attribute (attributes, "r"); *at >= 'A' && *at <= 'Z' && column < 100000; at++)
-        column = column * 26 + (size_t) (*at - 'A' + 1);
+    uint32_t line;
+    size_t column = read_address (package_attribute (attributes, "r"), &line);
     book->column = column > 0 ? column : book->column + 1;
     book->style = strtoul (package_attribute (attributes, "s"), NULL, 10);
     book->type = type[0];
@@ -188,6 +214,8 @@ static void start_sheet (void *user, const char *name, const char **attributes)
     struct workbook *book = user;
     if (is (name, "c")) {
         start_cell (book, attributes);
+    } else if (is (name, "mergeCell")) {
+        merge_range (book, package_attribute (attributes, "ref"));
     } else if (is (name, "row")) {
         uint32_t line = (uint32_t) strtoul (package_attribute (attributes, "r"), NULL, 10);
         book->line = line > 0 ? line : book->line + 1;
@@ -201,7 +229,9 @@ static const char *cell_text (struct workbook *book)
 {
     char number[NUMBER_TEXT_SIZE];
     if (book->text_len == 0) /* an empty cell would mean "unchanged", or "none" */
-        return book->has_formula && (book->type != 'f' || !book->has_value) ? "#NOT-CALCULATED" : "";
+        return book->has_formula && (book->type != 'f' || !book->has_value) ? SHEET_NOT_CALCULATED : "";
+    if (book->has_formula && book->has_placeholders && book->type != 'b' && is (book->text, "0"))
+        return SHEET_NOT_CALCULATED;
     if (book->type == 's') {
         size_t index = strtoul (book->text, NULL, 10);
         if (index >= book->strings_count)

@@ -13,6 +13,7 @@
 #include "client/import/cells/heading_words.h"
 #include "client/import/cells/values.h"
 #include "client/import/cells/words.h"
+#include "client/import/sheet/number_format.h"
 #include "schemas/generated/catalog.h"
 #include "test/support/xlsx.h"
 
@@ -85,6 +86,47 @@ static void test_import_sheet__xlsx_cells_say_what_their_formats_show (void **st
     assert_non_null (strstr (read_all (file, "Drinks"), "no sheet named Drinks"));
     assert_refused (bytes_of (file.data, file.len - 30), "corrupt");
     assert_refused (xlsx_make (&pool, "", "<row><c t='s'><v>7</v></c></row>"), "corrupt");
+}
+
+static void test_import_sheet__a_number_is_rounded_padded_and_labelled_as_it_is_shown (void **state)
+{
+    (void) state;
+    static const char *const cases[][3] = {{"\"$\"#,##0.00", "70", "$70"}, {"$0.00", "-7.5", "-$7.5"},
+        {"_(\"$\"* #,##0.00_);_(\"$\"* \\(#,##0.00\\)", "70", "$70"}, {"#,##0.00\\ \"kr.\"", "9", "9 kr."},
+        {"[$CHF-807]\\ 0.00", "9", "CHF 9"}, {"#,##0.00\\ _€", "9", "9"}, {"000", "1", "001"},
+        {"\"A-\"00", "7", "A-07"}, {"0.00", "99.9957", "100"}, {"0.00", "1.005", "1.01"}, {"#,##0", "12.5", "13"},
+        {"0.0%", "0.05549", "5.5%"}, {"General", "99.9957", "99.9957"}, {"@", "1.5", "1.5"}, {"0.-", "59", "59"},
+        {"0,\"k\"", "45500", "45500"}, {"0.00E+00", "1234.5", "1234.5"}, {"# ?/?", "1.5", "1.5"}, {"0\"", "1", "1"},
+        {"0\\", "1", "1"}, {"[$", "1", "1"}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        char text[NUMBER_TEXT_SIZE];
+        struct number_format format = number_format_of (164, cases[i][0]);
+        assert_true (number_format_write (&format, cases[i][1], false, text));
+        assert_string_equal (text, cases[i][2]);
+    }
+}
+
+static void test_import_sheet__a_zero_that_awaits_calculation_is_no_value (void **state)
+{
+    (void) state;
+    const char *row = "<row><c><f>100*1.2</f><v>0</v></c><c><f>1+1</f><v>2</v></c><c><v>0</v></c></row>";
+    assert_string_equal (read_all (xlsx_make (&pool, "", row), NULL), "1:0|2|0\n");
+    assert_string_equal (read_all (xlsx_make_with (&pool, "", row, "", "<calcPr fullCalcOnLoad='1'/>"), NULL),
+        "1:#NOT-CALCULATED|2|0\n");
+}
+
+static void test_import_sheet__a_merged_cell_counts_in_each_of_its_rows (void **state)
+{
+    (void) state;
+    const char *rows = "<row><c><v>1</v></c></row><row><c><v>2</v></c><c r='C2' s='2'><v>0.07</v></c></row>"
+                       "<row><c><v>3</v></c></row><row r='5'><c><v>5</v></c></row>";
+    const char *ranges = "<mergeCells><mergeCell ref='A1:C1'/><mergeCell ref='C2:C4'/><mergeCell ref='ZZZ1:ZZZ9'/>"
+                         "<mergeCell ref='A5:A1'/><mergeCell ref=':'/></mergeCells>";
+    assert_string_equal (read_all (xlsx_make_with (&pool, "", rows, ranges, ""), NULL), "1:1\n2:2||7%\n3:3||7%\n5:5\n");
+    assert_true (sheet_is_merged (&sheet.rows[2], 2) && !sheet_is_merged (&sheet.rows[1], 2));
+    assert_refused (xlsx_make_with (&pool, "", repeat ("<row><c><v>1</v></c></row>", 2000),
+                        repeat ("<mergeCell ref='A1:A2000'/>", 2000), ""),
+        "2000000 cells");
 }
 
 static void test_import_sheet__files_beyond_the_limits_are_refused (void **state)
@@ -290,6 +332,9 @@ int main (void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown (test_import_sheet__csv_keeps_lines_and_quoted_cells, release),
         cmocka_unit_test_teardown (test_import_sheet__xlsx_cells_say_what_their_formats_show, release),
+        cmocka_unit_test_teardown (test_import_sheet__a_number_is_rounded_padded_and_labelled_as_it_is_shown, release),
+        cmocka_unit_test_teardown (test_import_sheet__a_zero_that_awaits_calculation_is_no_value, release),
+        cmocka_unit_test_teardown (test_import_sheet__a_merged_cell_counts_in_each_of_its_rows, release),
         cmocka_unit_test_teardown (test_import_sheet__files_beyond_the_limits_are_refused, release),
         cmocka_unit_test_teardown (test_import_sheet__prices_are_read_as_people_write_them, release),
         cmocka_unit_test_teardown (test_import_sheet__dates_and_allergens_are_read_in_other_languages, release),
