@@ -588,6 +588,82 @@ rooms() { plan catalog "$@" --currency EUR | sed -E 's/, [0-9]+ units?, [^,]* to
   matches 'Ann: Wing is on sale only from*' "$(plan reserve "Guest,Offer,Arrival,Nights\nAnn,Double,$(day -3),6\n")"
 }
 
+# A hotel with three double rooms and a single one.
+small_hotel() {
+  business hotel
+  printf 'room,type,price\n11,Double,€90\n12,Double,€90\n13,Double,€90\n21,Single,€60\n' >rooms.csv
+  maitre catalog import rooms.csv --yes >/dev/null
+  YEAR=$(($(date +%Y) + 2))
+  STAY="Double: Ann Daly, 20 May $YEAR, 3 nights"
+}
+
+@test "exports of Beds24, Booking.com, Airbnb and Cloudbeds are recognised" {
+  small_hotel
+  local top='Ref,Room,Status,FirstNight,Last Night,First Name,Name,Full Name,Adult,Price,Commission,Time Entered,Deposit\n'
+  local row="7001,Double,New,20 May $YEAR,22 May $YEAR,Ann,Daly,Ann Daly,2,300.00,45.00,2 Jan 2020"
+  same "$STAY, 2 adults, EUR 300.00" "$(plan reserve "$top$row,0.00\n")"
+  matches 'The column "Deposit" seems to have amounts*' "$(plan reserve "$top$row,50.00\n")"
+
+  top='Book number,Booked by,Guest name(s),Check-in,Check-out,Booked on,Status,Price,Commission amount,Payment status,Unit type\n'
+  row="$YEAR-05-20,$YEAR-05-23,2020-01-02 10:00:00,ok,300 EUR,45 EUR"
+  same "$STAY, EUR 300.00, EUR 300.00 paid | $STAY, EUR 300.00" \
+    "$(plan reserve "${top}41,Ben Okri,Ann Daly,$row,Paid online,Double\n42,Ann Daly,,$row,,Double\n")"
+
+  top='Date,Type,Confirmation code,Start date,End date,Guest,Listing,Currency,Amount,Paid out,Service fee,Gross earnings\n'
+  row="05/20/$YEAR,05/23/$YEAR,Ann Daly,Double,EUR"
+  same "$STAY, EUR 300.00, EUR 300.00 paid" "$(plan reserve "${top}01/02/2020,Payout,,,,,,EUR,,241.00,,
+01/02/2020,Reservation,HMA,$row,145.50,,4.50,150.00\n01/02/2020,Cancellation Fee,HMB,$row,-50.00,,,
+02/02/2020,Reservation,HMA,$row,145.50,,4.50,150.00\n")"
+  same "$STAY, EUR 291.00, EUR 291.00 paid" "$(plan reserve "Confirmation code,Status,Start date,End date,Guest name,\
+Listing,Currency,Booked,Earnings\nHMA,Arriving in 3 days,$row,2020-01-02,€291.00\n")"
+
+  top='Name,State,Reservation Number,Check in Date,Check out Date,Accommodation Total,Amount Paid,Grand Total,Deposit,Balance Due,Status,Room Type,Room Number\n'
+  row="Ann Daly,Ohio,9001,20/05/$YEAR,23/05/$YEAR,270.00,100.00,300.00,150.00,200.00,Confirmed"
+  same "$STAY, EUR 300.00, EUR 100.00 paid, room 12" "$(plan reserve "$top$row,Double,12\n")"
+  same "$STAY, 2 units, EUR 300.00, EUR 100.00 paid" "$(plan reserve "$top$row,\"Double, Double\",\"11, 12\"\n")"
+  matches '*lists several room types*' "$(plan reserve "$top$row,\"Double, Single\",\"11, 21\"\n")"
+}
+
+@test "unknown statuses, and ignored columns with money, names or dates, are asked about" {
+  small_hotel
+  local file="Guest,Offer,Arrival,Nights,Total,Status,Payment status\nAnn Daly,Double,$YEAR-05-20,3,300,Pending,Pending\n"
+  same 'What does "Pending" in the column "Status" mean?' "$(plan reserve "$file")"
+  same 'What does "Pending" in the column "Payment status" mean?' "$(plan reserve "$file" --status pending=confirmed)"
+  same "$STAY, EUR 300.00, EUR 300.00 paid" "$(plan reserve "$file" --status pending=confirmed --status Pending=paid)"
+  same '' "$(plan reserve "$file" --status Pending=cancelled)"
+  matches '*is not a known status*' "$(plan reserve "$file" --partial)"
+  matches '*does not say what a status means*' "$(plan reserve "$file" --status Pending=maybe)"
+  file="Who,Offer,Arrival,Nights,Total,In hand,Entered,Postcode\nAnn Daly,Double,$YEAR-05-20,3,300,80.00,2.1.2020,50667\n"
+  matches '*"Who" seems to have names*"In hand" seems to have amounts*"Entered" seems to have dates*' "$(plan reserve "$file")"
+  same "$STAY, EUR 300.00, EUR 80.00 paid" "$(plan reserve "$file" --column Who=guest --column 'In hand=paid' --column Entered=ignore)"
+  same "$STAY, EUR 345.60, room 12" \
+    "$(plan reserve "Gość;Pokój;Data przyjazdu;Data wyjazdu;Status;Wartość\nAnn Daly;12.0;20.05.$YEAR;23.05.$YEAR;Przyjęta;345,60\n")"
+}
+
+@test "a total and a balance stay as the file has them, although the offer has a city tax" {
+  small_hotel
+  maitre catalog extra Single tax --name 'City tax' --price 5.00 --per person_night --mandatory >/dev/null
+  # The first night on sale is taken, so the stay before it is quoted only once that day has been moved back.
+  maitre reserve create "Single:$(day 0):3" --for Zoe >/dev/null || maitre reserve create "Single:$(day +1):2" --for Zoe
+  printf '%s\n' 'Guest,Offer,Arrival,Nights,Adults,Total,Nightly rate,Paid,Balance' "Ann,Single,$(day +10),3,1,220.01,,100.01,120" \
+    "Ben,Single,$(day +20),2,1,200,,50,120" "Cara,Single,$(day +30),2,1,,60,,20" "Dev,Single,$(day -9),2,1,130,,,30" >bookings.csv
+  matches '*line 3: What was paid and the balance do not add up*' "$(maitre reserve import bookings.csv --yes)"
+  sums() { maitre reserve list --json | jq -r '[.reservations[] | select (.imported) | "\(.contact.name) \(.total_minor) \(.due_minor)"] | sort | join (", ")'; }
+  is_settled() { [ "$(sums)" = 'Ann 22001 12000, Ben 20000 12000, Cara 13000 2000, Dev 13000 3000' ]; }
+  until_true 20 is_settled || { sums; false; }
+  matches '*0 new, 0 to change, 4 as they are*' "$(maitre reserve import bookings.csv --yes)"
+}
+
+@test "titles beside repeated headings are sections, and accents and room numbers have one spelling" {
+  business restaurant
+  same 'Leek: EUR 5.50, unlimited units, in SOUPS | Fish: EUR 12.00, unlimited units, in PIES' \
+    "$(plan catalog 'SOUPS,Price\nLeek,5.50\nPIES,Price\nFish,12\n' --currency EUR)"
+  matches '*is a formula without a result*' "$(plan catalog 'Dish,Price,VAT\nLeek,5.50,#NOT-CALCULATED\n' --currency EUR)"
+  business hotel
+  same "$(plan catalog 'Room,Type,Price\n101,Café,€95\n102,Café,€95\n')" \
+    "$(plan catalog 'Room,Type,Price\n101.0,Cafe\xcc\x81,€95\n102.0,Café,€95\n')"
+}
+
 @test "a replay takes the lines of an order together, wherever they stand" {
   printf '%s\n' order_id,item,quantity,unit_price 7,Soup,1,4.00 8,Soup,2,4.00 7,Bun,1,1.00 >orders.csv
   same '2 3 1300' "$(maitre replay orders orders.csv --stock 9 --json | jq -r '"\(.orders) \(.lines) \(.revenue_minor)"')"

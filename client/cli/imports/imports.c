@@ -64,18 +64,23 @@ static const char bookings_usage[] =
     "Brings in existing bookings from a CSV or .xlsx file, with their guests, rooms,\n"
     "agreed prices and payments. It lists what does not fit before it books anything,\n"
     "and sends no mail. Repeating an import doubles nothing. The exit code is 4 if\n"
-    "some bookings were left out because they do not fit.\n\n"
+    "some bookings were left out because they do not fit. It recognises the exports\n"
+    "of Airbnb, Beds24, Booking.com and Cloudbeds.\n\n"
     "Meanings of columns:\n"
     "  offer, room        the room type, or the room's number, or both\n"
-    "  arrival            the first day; with departure or nights\n"
+    "  arrival            the first day; with departure, last_night or nights\n"
     "  time, minutes      for a table or a court: when it begins, and how long it is\n"
-    "  guest, first_name, email, telephone, note\n"
+    "  guest, first_name, booker, email, telephone, note\n"
     "  adults, children, people, units\n"
     "  total              the price of the whole stay; or nightly_price\n"
     "  paid, balance      what was already paid, or what is left to pay\n"
-    "  state              confirmed, checked in, checked out or cancelled\n"
+    "  state              confirmed, checked_in, checked_out or cancelled\n"
+    "  payment_state      paid or unpaid\n"
+    "  row_type           booking, or other for a fee or a payout\n"
     "  reference, currency, provider\n\n" COMMON_OPTIONS
-    "  --offer NAME=OFFER the offer that a name in the file means; may be repeated\n\n"
+    "  --offer NAME=OFFER the offer that a name in the file means; may be repeated\n"
+    "  --status VALUE=M   what a value of state, payment_state or row_type means,\n"
+    "                     such as Option=confirmed; may be repeated\n\n"
     "Example: maitre reserve import bookings.csv --provider Seaview\n";
 
 struct session {
@@ -126,7 +131,8 @@ static int take_options (struct session *session)
     options->names_flags = true;
     options->vat = offers ? cli_take (cli, "--vat", &bad) : NULL;
     if (bad || !take_all (cli, "--column", options->columns, &options->columns_count) ||
-        (!offers && !take_all (cli, "--offer", options->offers, &options->offers_count)))
+        (!offers && !take_all (cli, "--offer", options->offers, &options->offers_count)) ||
+        (!offers && !take_all (cli, "--status", options->statuses, &options->statuses_count)))
         return CLI_USAGE;
     if (cli->argc != 1 || strncmp (cli->argv[0], "--", 2) == 0)
         return cli_complain (CLI_USAGE, "an import takes one file and options; see maitre %s import --help",
@@ -199,13 +205,15 @@ static bool ask (struct session *session, const json_t *question)
     if (value == NULL && is_currency && strlen (answer) == 3)
         value = answer;
     if (value == NULL || option == NULL || options->columns_count == IMPORT_ANSWERS_MAX ||
-        options->offers_count == IMPORT_ANSWERS_MAX)
+        options->offers_count == IMPORT_ANSWERS_MAX || options->statuses_count == IMPORT_ANSWERS_MAX)
         return false;
     value = pool_copy (&session->pool, value, strlen (value));
     if (strcmp (option, "column") == 0)
         options->columns[options->columns_count++] = value;
     else if (strcmp (option, "offer") == 0)
         options->offers[options->offers_count++] = value;
+    else if (strcmp (option, "status") == 0)
+        options->statuses[options->statuses_count++] = value;
     else if (strcmp (option, "prices") == 0)
         options->prices = value;
     else if (strcmp (option, "only") == 0)

@@ -89,6 +89,22 @@ static void show_suggestions (const json_t *report)
     print_grid (&grid, stdout);
 }
 
+static void show_statuses (const json_t *report)
+{
+    struct grid grid = {.columns = 3};
+    size_t index;
+    json_t *status;
+    json_array_foreach (json_object_get (report, "statuses"), index, status)
+    {
+        grid_add (&grid, text_at (status, "heading"));
+        grid_add (&grid, text_at (status, "value"));
+        grid_add (&grid, text_at (status, "label"));
+    }
+    if (grid.count > 0)
+        puts ("Statuses:");
+    print_grid (&grid, stdout);
+}
+
 void imports_show_columns (const json_t *report)
 {
     struct grid grid = {.columns = 2};
@@ -103,6 +119,7 @@ void imports_show_columns (const json_t *report)
     }
     puts ("Columns:");
     print_grid (&grid, stdout);
+    show_statuses (report);
     if (json_array_size (json_object_get (report, "questions")) == 0)
         show_suggestions (report);
 }

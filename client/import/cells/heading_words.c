@@ -144,7 +144,8 @@ const struct heading_words heading_words[] = {
     {HEADING_BOOKINGS, MEANING_GUEST,
         "guest guestname guestnames name fullname customer customername client lastname surname familyname gast "
         "gastname kunde nachname nom nomduclient nombre huesped cliente apellido apellidos nome ospite cognome "
-        "hospede naam achternaam gosc nazwisko imieinazwisko jmeno namn navn ονομα гость"},
+        "hospede naam achternaam gosc nazwisko imieinazwisko jmeno namn navn ονομα гость gastename gastenamen"},
+    {HEADING_BOOKINGS, MEANING_BOOKER, "booker bookername bookedby gebuchtvon reservepar reservadopor prenotatoda"},
     {HEADING_BOOKINGS, MEANING_FIRST_NAME, "firstname givenname forename vorname prenom voornaam imie fornamn fornavn"},
     {HEADING_BOOKINGS, MEANING_EMAIL, "email mail emailaddress emailadresse courriel correo correoelectronico"},
     {HEADING_BOOKINGS, MEANING_TELEPHONE,
@@ -153,12 +154,15 @@ const struct heading_words heading_words[] = {
     {HEADING_BOOKINGS, MEANING_ARRIVAL,
         "arrival arrivaldate arrive arrives checkin checkindate start startdate from datefrom date anreise "
         "anreisedatum ankunft von datum arrivee datedarrivee du llegada entrada desde fecha arrivo dal data "
-        "chegada aankomst van przyjazd od prijezd ankomst erkezes sosire αφιξη заезд"},
+        "chegada aankomst van przyjazd od prijezd ankomst erkezes sosire αφιξη заезд "
+        "firstnight erstenacht premierenuit primeranoche primanotte startdatum dataprzyjazdu datumprijezdu"},
     {HEADING_BOOKINGS, MEANING_TIME, "time starttime arrivaltime uhrzeit zeit heure hora ora tijd godzina"},
     {HEADING_BOOKINGS, MEANING_DEPARTURE,
         "departure departuredate depart departs checkout checkoutdate end enddate to dateto until abreise "
         "abreisedatum bis datededepart au salida hasta partenza al saida partida vertrek tot wyjazd do odjezd "
-        "avresa afrejse tavozas plecare αναχωρηση выезд"},
+        "avresa afrejse tavozas plecare αναχωρηση выезд enddatum datawyjazdu datumodjezdu"},
+    {HEADING_BOOKINGS, MEANING_LAST_NIGHT,
+        "lastnight letztenacht dernierenuit ultimanoche ultimanotte ultimanoite laatstenacht ostatnianoc"},
     {HEADING_BOOKINGS, MEANING_NIGHTS,
         "nights numberofnights noofnights length lengthofstay los durationnights nachte anzahlnachte "
         "ubernachtungen nuits nuitees noches notti noites nachten noce liczbanocy noci natter"},
@@ -167,7 +171,7 @@ const struct heading_words heading_words[] = {
         "units rooms numberofrooms noofrooms quantity anzahlzimmer chambres habitaciones camere quartos kamers"},
     {HEADING_BOOKINGS, MEANING_PEOPLE,
         "people persons guests numberofguests noofguests pax partysize covers personen gaste personnes personas "
-        "huespedes persone ospiti pessoas osoby"},
+        "huespedes persone ospiti pessoas osoby liczbaosob liczbagosci"},
     {HEADING_BOOKINGS, MEANING_ADULTS,
         "adults numberofadults noofadults erwachsene adultes adultos adulti volwassenen dorosli vuxna voksne"},
     {HEADING_BOOKINGS, MEANING_CHILDREN,
@@ -177,7 +181,7 @@ const struct heading_words heading_words[] = {
         "total totalprice totalamount grandtotal amount earnings grossearnings revenue gesamt gesamtpreis "
         "gesamtbetrag summe betrag einkunfte montant montanttotal prixtotal revenus importe importetotal "
         "preciototal totale importo prezzototale valortotal totaal totaalprijs bedrag razem suma kwota celkem "
-        "totalt"},
+        "totalt wartosc wartoscrezerwacji bruttoeinkunfte"},
     {HEADING_BOOKINGS, MEANING_NIGHTLY_PRICE,
         "dailyrate nightlyrate nightlyprice pricepernight ratepernight pernight adr preispronacht prixparnuit "
         "preciopornoche prezzopernotte prezzoanotte diaria prijspernacht cenazanoc"},
@@ -189,7 +193,12 @@ const struct heading_words heading_words[] = {
         "gezahlt anzahlung angezahlt paye dejapaye acompte arrhes pagado anticipo pagato acconto caparra pago "
         "betaald aanbetaling zaplacono zaliczka betalt"},
     {HEADING_BOOKINGS, MEANING_BALANCE,
-        "balance balancedue outstanding amountdue offen restbetrag solde resteapayer saldo pendiente openstaand"},
+        "balance balancedue outstanding amountdue offen restbetrag solde resteapayer saldo pendiente openstaand "
+        "dozaplaty"},
+    {HEADING_BOOKINGS, MEANING_PAYMENT_STATE,
+        "paymentstatus paymentstate paidstatus zahlungsstatus zahlstatus statutdupaiement statutdepaiement "
+        "estadodelpago estadodepago statodelpagamento statopagamento estadodopagamento betaalstatus statusplatnosci"},
+    {HEADING_BOOKINGS, MEANING_ROW_TYPE, "rowtype transactiontype"},
     {HEADING_BOOKINGS, MEANING_REFERENCE,
         "reference ref id number no nr code confirmation confirmationcode confirmationnumber booknumber "
         "buchungsnummer buchungsnr reservierungsnummer bestatigungscode numerodereservation codedeconfirmation "

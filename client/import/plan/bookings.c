@@ -5,6 +5,7 @@
 
 #include "client/formats/date_show.h"
 #include "client/formats/text.h"
+#include "client/import/plan/statuses.h"
 
 #define WINDOW 64
 
@@ -66,7 +67,7 @@ struct reserve_create_request bookings_request (const struct booking *booking, s
         .has_imported = true,
         .imported = true,
         .has_agreed_total_minor = booking->has_total,
-        .agreed_total_minor = booking->total_minor};
+        .agreed_total_minor = booking->total_minor - booking->extras_minor};
 }
 
 /* ---- the preview */
@@ -163,7 +164,7 @@ static const void *step_request (void *user, size_t index)
             .way = PAY_WAY_DESK,
             .has_tender = true,
             .tender = PAY_TENDER_IMPORTED,
-            /* A balance of 0 also covers the mandatory extras, which are added to the total. */
+            /* A balance of 0 also covers the mandatory extras that are added to a nightly price. */
             .has_amount_minor = !booking->has_balance || booking->paid_minor != booking->total_minor,
             .amount_minor = booking->paid_minor};
         return booking->pays ? &writing->request : NULL;
@@ -239,6 +240,7 @@ static void write_bookings (struct job *job, struct booking *bookings, size_t co
 {
     struct writing writing = {.job = job};
     move_first_days (job, bookings, count);
+    bookings_quote_rest (job, bookings, count);
     place_begun_stays (&writing, bookings, count);
     take_step (&writing, STEP_CREATE, bookings, count);
     take_step (&writing, STEP_PAY, bookings, count);
@@ -257,7 +259,8 @@ static void write_bookings (struct job *job, struct booking *bookings, size_t co
 
 static bool has_columns (struct job *job)
 {
-    bool has_length = job_has (job, MEANING_NIGHTS) || job_has (job, MEANING_MINUTES);
+    bool has_length =
+        job_has (job, MEANING_NIGHTS) || job_has (job, MEANING_MINUTES) || job_has (job, MEANING_LAST_NIGHT);
     bool has_offer = job_has (job, MEANING_ROOM) || job->businesses[0]->offers_count == 1;
     return columns_require (job, MEANING_ARRIVAL) && (has_length || columns_require (job, MEANING_DEPARTURE)) &&
            (has_offer || columns_require (job, MEANING_OFFER));
@@ -266,7 +269,10 @@ static bool has_columns (struct job *job)
 void bookings_import (struct job *job)
 {
     struct booking *bookings;
-    if (!job_goes_on (job) || report_has (job, "questions") || !has_columns (job))
+    if (!job_goes_on (job) || !statuses_open (job) || report_has (job, "questions") || !has_columns (job))
+        return;
+    columns_ask_ignored (job);
+    if (report_has (job, "questions"))
         return;
     cell_study (job);
     size_t count = bookings_read (job, &bookings);

@@ -23,12 +23,13 @@ struct booking {
     struct reserve_item item;
     struct contact contact;
     struct bytes note;
-    bool has_total;
+    bool has_total, includes_extras;
+    uint64_t extras_minor; /* the mandatory extras in total_minor, once it is quoted */
     uint64_t total_minor, paid_minor;
     bool has_balance;         /* paid_minor follows from a balance */
     enum reserve_stage stage; /* confirmed, checked in, completed or cancelled */
 
-    bool is_there, is_unfit;
+    bool is_there, is_unfit, is_quoted;
     const char *refusal; /* of its quote, or NULL */
     bool creates, assigns, pays, checks_in, checks_out;
 };
@@ -43,6 +44,13 @@ static inline uint32_t bookings_bucket_s (const struct offer *offer)
 size_t bookings_read (struct job *job, struct booking **bookings);
 /* An id of the booking's shard that follows from `name`. */
 struct id bookings_derive_id (const struct business *business, const char *name);
+
+/* ---- bookings_money.c */
+
+/* `seen` is a map that all rows share. False after a problem or a question. */
+bool bookings_read_money (struct job *job, struct booking *booking, json_t *seen);
+/* Makes room for the mandatory extras of a new booking, so that the file's total and balance stay as they are. */
+void bookings_take_extras (struct job *job, struct booking *booking, uint64_t extras_minor);
 
 /* ---- bookings_match.c */
 
@@ -69,6 +77,8 @@ void bookings_match_portals (
 
 /* Asks the cluster about each new booking, and counts them against what is free. */
 void bookings_fit (struct job *job, struct booking *bookings, size_t count);
+/* Once the first days are moved back: quotes the stays that could not be quoted before. */
+void bookings_quote_rest (struct job *job, struct booking *bookings, size_t count);
 /* Whether the stay begins before the offer's first day, and that day may be moved back without selling anything. */
 bool bookings_needs_earlier_start (const struct booking *booking);
 

@@ -13,6 +13,7 @@ struct fitting {
     struct booking *bookings;
     struct reserve_create_request request;
     struct reserve_item item;
+    bool has_earlier_starts; /* the first days have been moved back */
     json_t *chunk_of;
     int64_t **chunks;
     size_t chunks_count;
@@ -31,10 +32,10 @@ static const void *quote_request (void *user, size_t index)
 {
     struct fitting *fitting = user;
     const struct booking *booking = &fitting->bookings[index];
-    if (!booking->creates)
+    if (!booking->creates || booking->is_quoted)
         return NULL;
     fitting->request = bookings_request (booking, &fitting->item);
-    if (bookings_needs_earlier_start (booking))
+    if (bookings_needs_earlier_start (booking) && !fitting->has_earlier_starts)
         fitting->item.first = booking->offer->first_bucket;
     return &fitting->request;
 }
@@ -54,9 +55,9 @@ static void take_quote (void *user, size_t index, const struct maitre_reply *rep
             booking->refusal = pool_format (&job->pool, "%s", reply->message);
     } else {
         struct reserve_quote_reply *quote = calls_decode (job, METHOD_NUMBER_RESERVE_QUOTE, reply);
-        if (quote != NULL && booking->has_total && quote->total_minor != booking->total_minor)
-            report_add (job, "notes", booking->row,
-                "The offer has mandatory extras, which are added to the price in the file.");
+        booking->is_quoted = true;
+        if (quote != NULL && booking->has_total && quote->total_minor > booking->total_minor)
+            bookings_take_extras (job, booking, quote->total_minor - booking->total_minor);
         free (quote);
     }
 }
@@ -151,6 +152,13 @@ static void count_booking (struct fitting *fitting, struct booking *booking)
         walk (fitting, offer, item, true);
         walk (fitting, quota, item, true);
     }
+}
+
+void bookings_quote_rest (struct job *job, struct booking *bookings, size_t count)
+{
+    struct fitting fitting = {.job = job, .bookings = bookings, .has_earlier_starts = true};
+    calls_run (
+        job, &(struct calls_batch){METHOD_NUMBER_RESERVE_QUOTE, count, WINDOW, quote_request, take_quote, &fitting});
 }
 
 void bookings_fit (struct job *job, struct booking *bookings, size_t count)

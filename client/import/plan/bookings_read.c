@@ -4,8 +4,8 @@
 #include "client/formats/date_show.h"
 #include "client/formats/text.h"
 #include "client/import/cells/day.h"
-#include "client/import/cells/words.h"
 #include "client/import/plan/bookings.h"
+#include "client/import/plan/statuses.h"
 
 #define STAY_MAX 366
 #define PEOPLE_MAX 1000000
@@ -22,36 +22,21 @@ static bool says (const struct job *job, const struct booking *booking, enum mea
 
 static bool read_stage (struct job *job, struct booking *booking)
 {
-    static const struct {
-        enum reserve_stage stage;
-        const char *words;
-    } stages[] = {
-        {RESERVE_STAGE_CONFIRMED,
-            "confirmed ok booked reserved new modified accepted guaranteed definite active upcoming paid unpaid "
-            "arriving "
-            "arrivingtoday arrivingtomorrow bestatigt gebucht reserviert confirme confirmee confirmada confirmado "
-            "confermata confermato bevestigd potwierdzona bekraftad"},
-        {RESERVE_STAGE_CHECKED_IN, "checkedin checkin inhouse arrived seated currentlyhosting checkingouttoday "
-                                   "eingecheckt angereist imhaus arrive"},
-        {RESERVE_STAGE_COMPLETED, "checkedout checkout completed departed finished pastguest reviewguest ausgecheckt "
-                                  "abgereist parti termine completada completata"},
-        {RESERVE_STAGE_CANCELLED, "noshow nichterschienen declined rejected released expired left"},
-    };
-    static const char cancelled[] = "cancelled canceled storniert storno annule annulee cancelada cancelado anulada "
-                                    "cancellata cancellato annullata annullato geannuleerd anulowana avbokad zruseno";
-    const char *text = cell_of (job, booking->row, MEANING_STATE);
-    booking->stage = words_mention (cancelled, text) ? RESERVE_STAGE_CANCELLED : RESERVE_STAGE_CONFIRMED;
-    if (booking->stage == RESERVE_STAGE_CANCELLED && words_mention ("not nicht non no", text))
-        return cell_refuse (job, booking->row, MEANING_STATE, "is not a known status; write confirmed or cancelled");
-    if (text[0] == '\0' || booking->stage == RESERVE_STAGE_CANCELLED)
-        return true;
-    for (size_t i = 0; i < sizeof stages / sizeof *stages; i++)
-        if (words_match (stages[i].words, text)) {
-            booking->stage = stages[i].stage;
-            return true;
-        }
-    return cell_refuse (job, booking->row, MEANING_STATE,
-        "is not a known status; write confirmed, checked in, checked out or cancelled");
+    enum row_status status = statuses_read (job, booking->row, MEANING_STATE);
+    booking->stage = status == ROW_CHECKED_IN    ? RESERVE_STAGE_CHECKED_IN
+                     : status == ROW_CHECKED_OUT ? RESERVE_STAGE_COMPLETED
+                     : status == ROW_CANCELLED   ? RESERVE_STAGE_CANCELLED
+                                                 : RESERVE_STAGE_CONFIRMED;
+    return status != ROW_UNKNOWN;
+}
+
+static bool is_booking (struct job *job, const struct sheet_row *row)
+{
+    enum row_status type = statuses_read (job, row, MEANING_ROW_TYPE);
+    if (type == ROW_OTHER)
+        report_add (job, "skipped", row,
+            pool_format (&job->pool, "\"%s\" is no booking", report_clip (job, cell_of (job, row, MEANING_ROW_TYPE))));
+    return type == ROW_BOOKING;
 }
 
 /* ---- the offer and the room */
@@ -91,10 +76,45 @@ static bool ask_offer (struct job *job, const struct booking *booking, const cha
     return false;
 }
 
+/* The number of names in "Double, Double" or "11, 12". *same is that name if all are equal, and otherwise NULL. */
+static uint64_t count_listed (struct job *job, const struct booking *booking, const char *text, const char **same)
+{
+    uint64_t count = 1;
+    *same = text;
+    if (strchr (text, ',') == NULL || business_offer (job, booking->business, text, NULL) != NULL ||
+        business_unit (job, booking->business, text) != NULL)
+        return count;
+    char *rest = pool_copy (&job->pool, text, strlen (text));
+    for (*same = text_trim (strsep (&rest, ",")); rest != NULL; count++) {
+        const char *part = text_trim (strsep (&rest, ","));
+        *same = *same != NULL && strcmp (*same, part) == 0 ? part : NULL;
+    }
+    return count;
+}
+
+/* A row may list several rooms, which sets its quantity. Returns the name of their type, or NULL after a problem. */
+static const char *read_listed_rooms (struct job *job, struct booking *booking)
+{
+    const char *name = cell_of (job, booking->row, MEANING_OFFER), *type, *room;
+    uint64_t types = count_listed (job, booking, name, &type), units = 1;
+    uint64_t rooms = count_listed (job, booking, cell_of (job, booking->row, MEANING_ROOM), &room);
+    booking->item.quantity = type != NULL && types > rooms ? types : rooms;
+    if (type != NULL)
+        return answered_offer (job, name) != NULL ? name : type;
+    (void) amount_count (cell_of (job, booking->row, MEANING_UNITS), job->point, false, &units);
+    if ((rooms == 1 && units <= 1) || booking->stage == RESERVE_STAGE_CANCELLED || answered_offer (job, name) != NULL)
+        return name; /* "Loft, sea view" */
+    cell_refuse (
+        job, booking->row, MEANING_OFFER, "lists several room types; give each a row with its share of the price");
+    return NULL;
+}
+
 static bool read_offer (struct job *job, struct booking *booking)
 {
     struct business *business = booking->business;
-    const char *name = cell_of (job, booking->row, MEANING_OFFER), *room = cell_of (job, booking->row, MEANING_ROOM);
+    const char *name = read_listed_rooms (job, booking), *room = cell_of (job, booking->row, MEANING_ROOM);
+    if (name == NULL)
+        return false;
     const char *answer = answered_offer (job, name);
     if (answer != NULL && answer[0] == '\0') {
         report_add (
@@ -123,8 +143,9 @@ static bool read_offer (struct job *job, struct booking *booking)
         return cell_refuse (job, booking->row, job_has (job, MEANING_OFFER) ? MEANING_OFFER : MEANING_ROOM,
             pool_format (&job->pool, "is no room of %s; import the rooms first", business->name));
     if (room[0] != '\0' && booking->unit == NULL && name[0] != '\0')
-        report_add (
-            job, "notes", booking->row, "The provider has no such room, so the stay gets any room of its type.");
+        report_add (job, "notes", booking->row,
+            booking->item.quantity > 1 ? "These bookings have several rooms, and get any rooms of their type."
+                                       : "The provider has no such room, so the stay gets any room of its type.");
     return bookings_bucket_s (booking->offer) > 0 ||
            cell_refuse (job, booking->row, MEANING_OFFER, "is not booked by the night, hour or minute");
 }
@@ -167,13 +188,18 @@ static bool read_dates (struct job *job, struct booking *booking)
         item->count = (minutes * 60 + bucket_s - 1) / bucket_s;
         return true;
     }
-    if (!says (job, booking, MEANING_DEPARTURE))
-        return counted || cell_refuse (job, booking->row,
-                              job_has (job, MEANING_NIGHTS) ? MEANING_NIGHTS : MEANING_DEPARTURE, "is no length");
-    if (!read_bucket (job, booking, MEANING_DEPARTURE, &end))
+    bool by_last_night = job_has (job, MEANING_LAST_NIGHT) && !says (job, booking, MEANING_DEPARTURE);
+    enum meaning ending = by_last_night ? MEANING_LAST_NIGHT : MEANING_DEPARTURE;
+    if (!says (job, booking, ending))
+        return counted ||
+               cell_refuse (job, booking->row, job_has (job, MEANING_NIGHTS) ? MEANING_NIGHTS : ending, "is no length");
+    if (by_last_night && zone_on_clock (bucket_s))
+        return cell_refuse (job, booking->row, ending, "is a night, but the offer is not booked by the night");
+    if (!read_bucket (job, booking, ending, &end))
         return false;
+    end += by_last_night;
     if (end < item->first || end - item->first > STAY_MAX)
-        return cell_refuse (job, booking->row, MEANING_DEPARTURE,
+        return cell_refuse (job, booking->row, ending,
             end < item->first ? "is before the arrival" : "is more than 366 nights, hours or slots after the arrival");
     if (counted && item->count != end - item->first)
         return cell_refuse (job, booking->row, MEANING_NIGHTS, "does not agree with the arrival and the departure");
@@ -195,7 +221,7 @@ static void add_note (struct job *job, struct booking *booking, const char *titl
 static bool read_party (struct job *job, struct booking *booking)
 {
     static const enum meaning counts[] = {MEANING_UNITS, MEANING_PEOPLE, MEANING_ADULTS, MEANING_CHILDREN};
-    uint64_t numbers[4] = {1, 0, 0, 0};
+    uint64_t numbers[4] = {booking->item.quantity, 0, 0, 0};
     for (size_t i = 0; i < 4; i++)
         if (says (job, booking, counts[i]) &&
             !cell_count (job, booking->row, counts[i], i == 0, PEOPLE_MAX, &numbers[i]))
@@ -240,81 +266,6 @@ static bool read_contact (struct job *job, struct booking *booking)
     return true;
 }
 
-/* ---- the money */
-
-static bool read_amount (struct job *job, const struct booking *booking, enum meaning meaning, uint64_t *minor)
-{
-    char currency[4] = "";
-    memcpy (currency, booking->offer->currency.data, 3);
-    return cell_money_in (job, booking->row, job->column_of[meaning], currency, minor);
-}
-
-static bool read_paid (struct job *job, struct booking *booking)
-{
-    const char *paid = cell_of (job, booking->row, MEANING_PAID);
-    enum meaning meaning = paid[0] != '\0' ? MEANING_PAID : MEANING_BALANCE;
-    uint64_t minor = 0;
-    if (!says (job, booking, meaning) || words_mean_no (paid) || words_match ("unpaid", paid))
-        return true;
-    bool in_full = !columns_is_amount (paid) && (words_mean_yes (paid) || words_match ("paid bezahlt", paid));
-    if (!booking->has_total && (in_full || meaning == MEANING_BALANCE))
-        return cell_refuse (job, booking->row, meaning, "needs the price of the stay beside it");
-    if (strcmp (paid, "1") == 0)
-        return cell_refuse (
-            job, booking->row, meaning, "may be an amount or mean yes; write yes or the amount with decimals");
-    if (!in_full && !read_amount (job, booking, meaning, &minor))
-        return false;
-    if (booking->has_total && minor > booking->total_minor)
-        return cell_refuse (job, booking->row, meaning, "is more than the price of the stay");
-    booking->has_balance = in_full || meaning == MEANING_BALANCE;
-    booking->paid_minor = in_full || meaning == MEANING_BALANCE ? booking->total_minor - minor : minor;
-    return true;
-}
-
-static bool read_money (struct job *job, struct booking *booking)
-{
-    enum meaning meaning = says (job, booking, MEANING_TOTAL) ? MEANING_TOTAL : MEANING_NIGHTLY_PRICE;
-    uint64_t units = meaning == MEANING_TOTAL ? 1 : booking->item.count * booking->item.quantity;
-    booking->has_total = says (job, booking, meaning);
-    if (!booking->has_total)
-        report_add (
-            job, "notes", booking->row, "These bookings have no price in the file and get the offer's present price.");
-    else if (!read_amount (job, booking, meaning, &booking->total_minor))
-        return false;
-    if (booking->total_minor > MINOR_UNITS_MAX / units)
-        return cell_refuse (job, booking->row, meaning, "makes a total that is more than can be charged");
-    booking->total_minor *= units;
-    return read_paid (job, booking);
-}
-
-static bool is_new_amount (
-    struct job *job, const struct booking *booking, json_t *seen, enum meaning meaning, uint64_t minor)
-{
-    char provider[ID_TEXT_LEN + 1];
-    if (minor == 0 || !columns_is_amount (cell_of (job, booking->row, meaning)))
-        return true;
-    id_format (&booking->business->id, provider);
-    const char *key = pool_format (
-        &job->pool, "%s %d %llu %s", provider, (int) meaning, (unsigned long long) minor, booking->reference);
-    bool is_new = map_get (seen, key) == SIZE_MAX;
-    map_set (seen, key, 0);
-    return is_new || cell_refuse (job, booking->row, meaning,
-                         "is repeated for one reference, and may be for the whole booking; give each row its share and "
-                         "a reference of its own");
-}
-
-/* Some systems repeat the amounts of a booking in each of its rows. Our own export, whose references are ids, does not. */
-static bool has_own_amounts (struct job *job, const struct booking *booking, json_t *seen)
-{
-    struct id id;
-    if (booking->reference[0] == '\0' || id_parse (bytes_text (booking->reference), &id) == STATUS_OK)
-        return true;
-    return is_new_amount (job, booking, seen, MEANING_TOTAL, booking->total_minor) &&
-           (says (job, booking, MEANING_PAID)
-                   ? is_new_amount (job, booking, seen, MEANING_PAID, booking->paid_minor)
-                   : is_new_amount (job, booking, seen, MEANING_BALANCE, booking->total_minor - booking->paid_minor));
-}
-
 /* ---- all of it */
 
 struct id bookings_derive_id (const struct business *business, const char *name)
@@ -347,18 +298,27 @@ static void make_id (struct job *job, struct booking *booking, json_t *seen)
             "room.");
 }
 
+static const char *guest_of (struct job *job, const struct sheet_row *row)
+{
+    const char *first = cell_of (job, row, MEANING_FIRST_NAME), *name = cell_of (job, row, MEANING_GUEST);
+    size_t len = strlen (first);
+    if (len == 0)
+        return name[0] != '\0' ? name : cell_of (job, row, MEANING_BOOKER);
+    bool is_full = strncmp (name, first, len) == 0 && name[len] == ' ';
+    return is_full ? name : text_trim (pool_format (&job->pool, "%s %s", first, name));
+}
+
 static bool read_stay (struct job *job, struct booking *booking)
 {
     const struct sheet_row *row = booking->row;
-    const char *first = cell_of (job, row, MEANING_FIRST_NAME), *last = cell_of (job, row, MEANING_GUEST);
     struct bytes reference;
-    if (!cell_row_has_data (job, row, !columns_is_date (cell_of (job, row, MEANING_ARRIVAL))))
+    if (!cell_row_has_data (job, row, !columns_is_date (cell_of (job, row, MEANING_ARRIVAL))) || !is_booking (job, row))
         return false;
     if (strcmp (cell_of (job, row, MEANING_OFFER), EXPORTED_REST) == 0) {
         report_add (job, "skipped", row, "extras, charges and discounts, which are not imported");
         return false;
     }
-    booking->guest = first[0] == '\0' ? last : text_trim (pool_format (&job->pool, "%s %s", first, last));
+    booking->guest = guest_of (job, row);
     booking->reference = cell_of (job, row, MEANING_REFERENCE);
     booking->business = business_of (job, row);
     return booking->business != NULL && cell_text (job, row, MEANING_REFERENCE, REFERENCE_BYTES_MAX, &reference) &&
@@ -378,9 +338,30 @@ static bool continues (const struct booking *above, const struct booking *bookin
            above->total_minor + booking->total_minor <= MINOR_UNITS_MAX;
 }
 
+/* Adds the row's amounts to an earlier row of the same stay, if there is one. Otherwise it will be booking `count`. */
+static bool add_instalment (
+    struct job *job, struct booking *bookings, size_t count, const struct booking *booking, json_t *stays)
+{
+    if (!job->format->has_instalments || booking->reference[0] == '\0')
+        return false;
+    size_t earlier = map_get (stays, booking->reference);
+    if (earlier >= count) {
+        map_set (stays, booking->reference, count);
+        return false;
+    }
+    struct booking *stay = &bookings[earlier];
+    if (stay->offer != booking->offer || stay->item.first != booking->item.first ||
+        stay->item.count != booking->item.count || stay->total_minor + booking->total_minor > MINOR_UNITS_MAX)
+        return false;
+    stay->total_minor += booking->total_minor;
+    stay->paid_minor += booking->paid_minor;
+    report_add (job, "notes", booking->row, "These rows are further payouts for a stay, and are added to its total.");
+    return true;
+}
+
 size_t bookings_read (struct job *job, struct booking **bookings)
 {
-    json_t *seen = map_new (job), *amounts = map_new (job);
+    json_t *seen = map_new (job), *amounts = map_new (job), *stays = map_new (job);
     size_t count = 0;
     *bookings = pool_alloc (&job->pool, job->rows_count * sizeof **bookings);
     for (size_t i = 0; i < job->rows_count && job_goes_on (job); i++) {
@@ -392,9 +373,11 @@ size_t bookings_read (struct job *job, struct booking **bookings)
             report_add (job, "skipped", booking.row, "a stay of no nights");
             continue;
         }
-        bool fine = booking.stage == RESERVE_STAGE_CANCELLED ||
-                    (read_party (job, &booking) && read_contact (job, &booking) && read_money (job, &booking) &&
-                        has_own_amounts (job, &booking, amounts));
+        bool fine =
+            booking.stage == RESERVE_STAGE_CANCELLED || (read_party (job, &booking) && read_contact (job, &booking) &&
+                                                            bookings_read_money (job, &booking, amounts));
+        if (fine && add_instalment (job, *bookings, count, &booking, stays))
+            continue;
         if (fine && above != NULL && continues (above, &booking)) {
             above->item.count += booking.item.count;
             above->total_minor += booking.total_minor;

@@ -87,10 +87,11 @@ static bool fits_order (const struct job *job, const struct sheet_row *row, enum
     struct date first, last;
     uint64_t nights;
     enum date_verdict begins = day_read (cell_of (job, row, offers ? MEANING_FROM : MEANING_ARRIVAL), order, &first);
-    enum date_verdict ends = day_read (cell_of (job, row, offers ? MEANING_TO : MEANING_DEPARTURE), order, &last);
+    enum meaning end = offers ? MEANING_TO : job_has (job, MEANING_DEPARTURE) ? MEANING_DEPARTURE : MEANING_LAST_NIGHT;
+    enum date_verdict ends = day_read (cell_of (job, row, end), order, &last);
     if (begins == DATE_FINE && ends == DATE_FINE &&
         money_read_count (cell_of (job, row, MEANING_NIGHTS), job->point, &nights) == MONEY_FINE)
-        return last.day - first.day == (long) nights;
+        return last.day - first.day + (end == MEANING_LAST_NIGHT) == (long) nights;
     return begins != DATE_IMPOSSIBLE && ends != DATE_IMPOSSIBLE;
 }
 
@@ -111,8 +112,33 @@ static void study_dates (struct job *job)
             day_first != NULL ? "day" : "month", (unsigned) (day_first != NULL ? day_first : month_first)->line));
 }
 
+static bool is_whole_with_point (const char *text)
+{
+    size_t digits = strspn (text, "0123456789");
+    return digits > 0 && strcmp (text + digits, ".0") == 0;
+}
+
+static bool has_other_point (const char *text)
+{
+    return strchr (text, '.') != NULL && !is_whole_with_point (text);
+}
+
+/* Some programs write room 101 as 101.0. Beside 1.1 and 1.2, however, 1.0 is a name. */
+static void trim_room_numbers (struct job *job, size_t column)
+{
+    if (column == NO_COLUMN || columns_any (job, column, has_other_point))
+        return;
+    for (size_t i = 0; i < job->rows_count; i++) {
+        const char *text = sheet_cell (&job->rows[i], column);
+        if (is_whole_with_point (text) && business_unit (job, job->businesses[0], text) == NULL)
+            job->rows[i].cells[column] = pool_copy (&job->pool, text, strlen (text) - 2);
+    }
+}
+
 void cell_study (struct job *job)
 {
+    trim_room_numbers (job, job->column_of[MEANING_ROOM]);
+    trim_room_numbers (job, job->column_of[MEANING_OFFER]);
     study_amounts (job);
     study_dates (job);
 }
@@ -180,9 +206,22 @@ static const char *label_of (const struct job *job, const struct sheet_row *row)
     return label;
 }
 
+/* A column with a known heading may have been ignored only because of such cells. */
+static size_t find_uncalculated (const struct job *job, const struct sheet_row *row)
+{
+    for (size_t i = 0; i < job->columns_count; i++) {
+        const struct column *column = &job->columns[i];
+        if (strcmp (sheet_cell (row, i), SHEET_NOT_CALCULATED) == 0 &&
+            (column->meaning != MEANING_IGNORE || (!column->answered && column->fit != HEADING_UNKNOWN)))
+            return i;
+    }
+    return NO_COLUMN;
+}
+
 bool cell_row_has_data (struct job *job, const struct sheet_row *row, bool may_be_total)
 {
     const char *total = may_be_total ? total_of (job, row) : NULL;
+    size_t uncalculated = find_uncalculated (job, row);
     bool too_wide = false;
     for (size_t i = job->columns_count; i < row->count; i++)
         too_wide = too_wide || row->cells[i][0] != '\0';
@@ -196,6 +235,9 @@ bool cell_row_has_data (struct job *job, const struct sheet_row *row, bool may_b
             pool_format (&job->pool,
                 "\"%s\": there are more cells than column names; a text with a separator in it needs quotes around it",
                 report_clip (job, label_of (job, row))));
+    else if (uncalculated != NO_COLUMN)
+        report_cell (job, row, uncalculated,
+            "is a formula without a result; open the file in a spreadsheet program, recalculate it and save it");
     else if (has_split_price (job, row))
         cell_refuse (
             job, row, MEANING_PRICE, "seems to go on in the next cell; a price with a comma needs quotes around it");

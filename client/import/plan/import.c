@@ -23,7 +23,7 @@ static bool take_options (struct job *job)
     const struct import_options *options = job->options;
     const char *const texts[] = {options->provider, options->encoding, options->sheet, options->only};
     if (!are_texts (texts, 4) || !are_texts (options->columns, options->columns_count) ||
-        !are_texts (options->offers, options->offers_count))
+        !are_texts (options->offers, options->offers_count) || !are_texts (options->statuses, options->statuses_count))
         return report_refuse (job, IMPORT_BAD_OPTION, "the options must be texts in UTF-8");
     for (size_t i = 0; options->currency != NULL && i < 3 && isalpha ((unsigned char) options->currency[i]); i++)
         job->currency[i] = (char) toupper ((unsigned char) options->currency[i]);
@@ -93,6 +93,8 @@ void import_run (
     if (usual != NULL) {
         if (options->table == HEADING_OFFERS)
             surplus_join (&job);
+        else
+            exports_recognise (&job);
         columns_settle (&job, usual);
         if (options->table == HEADING_OFFERS)
             offers_import (&job);

@@ -34,9 +34,10 @@ struct import_options {
     const char *prices; /* what several prices for one offer mean: sizes, lowest, highest, separate or skip */
     const char *only;   /* "HEADING=VALUE": the other rows are left out */
     const char *vat;    /* of offers that have no rate, here or in the file */
-    const char *columns[IMPORT_ANSWERS_MAX]; /* "HEADING=MEANING", or "#3=MEANING" for the third column */
-    const char *offers[IMPORT_ANSWERS_MAX];  /* "NAME IN THE FILE=OFFER" */
-    size_t columns_count, offers_count;
+    const char *columns[IMPORT_ANSWERS_MAX];  /* "HEADING=MEANING", or "#3=MEANING" for the third column */
+    const char *offers[IMPORT_ANSWERS_MAX];   /* "NAME IN THE FILE=OFFER" */
+    const char *statuses[IMPORT_ANSWERS_MAX]; /* "VALUE IN THE FILE=MEANING" */
+    size_t columns_count, offers_count, statuses_count;
     bool partial;     /* import the other rows although some have problems */
     bool names_flags; /* notes may name options of the command line */
     bool apply;

@@ -38,6 +38,17 @@ struct business {
 /* The answer about several prices for one offer. */
 enum several_prices { PRICES_UNDECIDED, PRICES_SIZES, PRICES_LOWEST, PRICES_HIGHEST, PRICES_SEPARATE, PRICES_SKIP };
 
+/* A system whose list of bookings is recognised by its headings. The texts are lists of words.h. */
+struct export_format {
+    const char *name;
+    const char *signature[3];       /* the file has a heading of each list */
+    const char *headings[MEANINGS]; /* where the dictionary is not enough; the first that the file has counts */
+    const char *doubtful;           /* headings that are asked about */
+    bool is_prepaid;                /* the portal collects all money */
+    bool has_instalments;           /* a long stay has a row for each payout */
+    bool omits_extras;              /* from its totals */
+};
+
 struct job {
     struct maitre *client;
     const struct import_options *options;
@@ -53,7 +64,9 @@ struct job {
     size_t marks; /* the column that says which rows are sections */
     struct column *columns;
     size_t columns_count;
-    size_t column_of[MEANINGS]; /* the first one with each meaning, or NO_COLUMN */
+    size_t column_of[MEANINGS];         /* the first one with each meaning, or NO_COLUMN */
+    const struct export_format *format; /* of bookings; it has no name if none was recognised */
+    json_t *statuses;                   /* see statuses.c */
 
     char currency[4];   /* of the option */
     struct amount sign; /* the first currency in the file's amounts */
@@ -192,6 +205,13 @@ bool columns_is_date (const char *text);
 /* An amount with a currency. */
 bool columns_has_sign (const char *text);
 
+/* ---- exports.c, columns_ignored.c: for bookings */
+
+/* Before columns_settle. Sets `format`, and the meanings that follow from it. */
+void exports_recognise (struct job *job);
+/* Asks about each ignored column that seems to have money, names or dates. */
+void columns_ask_ignored (struct job *job);
+
 /* ---- selection.c */
 
 /* After columns_read. Keeps the rows that the option `only` selects. False ends the import. */
@@ -236,7 +256,7 @@ const char *cell_of (const struct job *job, const struct sheet_row *row, enum me
 bool cell_says (const struct job *job, const struct sheet_row *row, enum meaning meaning);
 bool cell_refuse (struct job *job, const struct sheet_row *row, enum meaning meaning, const char *why);
 
-/* Learns from all rows how the file writes amounts and dates. */
+/* Learns from all rows how the file writes room numbers, amounts and dates. */
 void cell_study (struct job *job);
 /* False for a row that repeats the headings, sums the others up, or has its cells in the wrong columns. */
 bool cell_row_has_data (struct job *job, const struct sheet_row *row, bool may_be_total);

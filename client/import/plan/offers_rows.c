@@ -75,6 +75,32 @@ static bool take_lone_text (struct gathering *gathering, size_t index)
     return true;
 }
 
+/* "Pies, Price": the headings again, with a title in place of that of the names. */
+static bool is_titled_headings (const struct job *job, const struct sheet_row *row)
+{
+    if (job->kind != OFFER_KIND_DISH || !cell_says (job, row, MEANING_NAME) ||
+        offers_price_column (job, row) == NO_COLUMN)
+        return false;
+    for (size_t i = 0; i < job->columns_count; i++)
+        if (cell_at (row, i)[0] != '\0' &&
+            text_same (cell_at (row, i), job->columns[i].heading) == (i == job->column_of[MEANING_NAME]))
+            return false;
+    return true;
+}
+
+/* In a file with such rows, the headings have the first title, unless they only say "Dish". */
+static const char *first_section (const struct job *job)
+{
+    for (size_t i = 0; i < job->rows_count; i++) {
+        if (!is_titled_headings (job, &job->rows[i]))
+            continue;
+        const struct column *names = &job->columns[job->column_of[MEANING_NAME]];
+        bool is_title = names->fit < HEADING_CLOSE || words_match ("pizza drink food", names->heading);
+        return is_title && strlen (names->heading) <= NAME_TEXT_LEN_MAX ? names->heading : "";
+    }
+    return "";
+}
+
 static void take_marked_section (struct gathering *gathering, const struct sheet_row *row)
 {
     struct job *job = gathering->job;
@@ -82,7 +108,7 @@ static void take_marked_section (struct gathering *gathering, const struct sheet
     if (!cell_text (job, row, MEANING_NAME, NAME_TEXT_LEN_MAX, &name))
         return;
     gathering->section = cell_of (job, row, MEANING_NAME);
-    gathering->section_row = row;
+    gathering->section_row = columns_marks_section (job, row) ? row : NULL;
     report_add (job, "notes", row, "These rows are taken as sections.");
 }
 
@@ -162,7 +188,7 @@ static void take_row (struct gathering *gathering, size_t index)
 {
     struct job *job = gathering->job;
     const struct sheet_row *row = &job->rows[index];
-    if (columns_marks_section (job, row)) {
+    if (columns_marks_section (job, row) || is_titled_headings (job, row)) {
         take_marked_section (gathering, row);
         return;
     }
@@ -300,7 +326,7 @@ size_t offers_gather (struct job *job, struct offers_entry **entries)
 {
     struct gathering gathering = {.job = job,
         .rows = pool_alloc (&job->pool, job->rows_count * sizeof *gathering.rows),
-        .section = "",
+        .section = first_section (job),
         .fills_down = names_sections_once (job),
         .sections = map_new (job),
         .rooms = map_new (job)};

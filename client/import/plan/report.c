@@ -9,9 +9,9 @@
 
 void report_init (struct job *job)
 {
-    job->report = json_pack ("{s:i, s:i, s:i, s:b, s:i, s:[], s:[], s:[], s:[], s:[], s:[], s:[], s:[], s:[]}", "new",
-        0, "changed", 0, "same", 0, "applied", false, "written", 0, "changes", "columns", "meanings", "sheets",
-        "questions", "notes", "skipped", "problems", "unfit");
+    job->report = json_pack ("{s:i, s:i, s:i, s:b, s:i, s:[], s:[], s:[], s:[], s:[], s:[], s:[], s:[], s:[], s:[]}",
+        "new", 0, "changed", 0, "same", 0, "applied", false, "written", 0, "changes", "columns", "meanings", "statuses",
+        "sheets", "questions", "notes", "skipped", "problems", "unfit");
     job->maps = json_array ();
     job->entries = map_new (job);
     job->asked = map_new (job);
@@ -158,5 +158,5 @@ void map_set (json_t *map, const char *key, size_t index)
 
 const char *map_key (struct job *job, const char *text)
 {
-    return pool_adopt (&job->pool, text_fold (text));
+    return sheet_compose (&job->pool, pool_adopt (&job->pool, text_fold (text)));
 }

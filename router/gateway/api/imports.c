@@ -117,6 +117,8 @@ static bool take_parameter (struct import_options *options, const char *name, co
         options->columns[options->columns_count++] = value;
     else if (strcmp (name, "offer") == 0 && options->offers_count < IMPORT_ANSWERS_MAX)
         options->offers[options->offers_count++] = value;
+    else if (strcmp (name, "status") == 0 && options->statuses_count < IMPORT_ANSWERS_MAX)
+        options->statuses[options->statuses_count++] = value;
     else if (strcmp (name, "partial") == 0 && (strcmp (value, "true") == 0 || strcmp (value, "false") == 0))
         options->partial = value[0] == 't';
     else

@@ -56,6 +56,15 @@ static json_t *column_schema (void)
         "meaning reason suggestion");
 }
 
+static json_t *status_schema (void)
+{
+    return object_of (
+        json_pack ("{s:o, s:o, s:o, s:o, s:o}", "heading", typed ("string", "Of its column."), "value",
+            typed ("string", "As in the file."), "meaning", typed ("string", "Absent if it is not known."), "label",
+            typed ("string", "The meaning, for people."), "choices", list_of (choice_schema (), "What it can mean.")),
+        "meaning");
+}
+
 static json_t *question_schema (void)
 {
     return object_of (
@@ -87,6 +96,7 @@ static json_t *report_schema (void)
         {"changes", list_of (change_schema (), NULL)},
         {"columns", list_of (column_schema (), "What each column was taken for.")},
         {"meanings", list_of (object_of (meaning, ""), "The meanings that a column can be given.")},
+        {"statuses", list_of (status_schema (), "What each status in a list of bookings was taken for.")},
         {"sheets", list_of (typed ("string", NULL), "The visible sheets of an .xlsx file.")},
         {"questions", list_of (question_schema (), "Nothing is imported until all are answered.")},
         {"notes", remarks ("What was inferred.")},
@@ -141,6 +151,11 @@ static json_t *parameters_of (enum heading_table table)
     else
         add_query (parameters, "offer",
             list_of (typed ("string", NULL), "NAME=OFFER: the offer that a name in the file means; may be repeated."));
+    if (table == HEADING_BOOKINGS)
+        add_query (parameters, "status",
+            list_of (typed ("string", NULL),
+                "VALUE=MEANING: what a status in the file means; may be repeated. The meanings: confirmed, checked_in, "
+                "checked_out, cancelled; paid, unpaid; booking, other."));
     return parameters;
 }
 

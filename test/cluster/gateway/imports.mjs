@@ -33,6 +33,15 @@ test ("a question stops an import, and its choice is a parameter", async () => {
   assert.deepEqual ((await offersOf (provider)).filter (offer => offer.name === "Attic").map (offer => offer.people), [2]);
 });
 
+test ("the report lists a file's statuses, and a parameter says what one means", async () => {
+  const { provider } = await hotel (), file = "guest,offer,arrival,nights,status\nAnn,Double,2047-03-01,2,Option\n";
+  const { json: asked } = await send (provider, "reservations", file);
+  assert.deepEqual ([asked.applied, asked.statuses[0].meaning, asked.questions[0].choices[0].option], [false, undefined, "status"]);
+  const { json: done } = await send (provider, "reservations?status=Option%3Dconfirmed", file);
+  assert.deepEqual ([done.written, done.statuses[0].meaning], [1, "confirmed"]);
+  assert.equal ((await send (provider, "reservations?status=Option", file)).code, 400);
+});
+
 test ("rows of another provider are left out, although the caller works for both", async () => {
   const own = await hotel (), other = await hotel ();
   const { json } = await send (own.provider, "offers", `provider,name,price\nSeaview,Loft,70\n${other.provider},Cellar,50\n`);

@@ -51,6 +51,27 @@ task ("O4: an owner imports rooms after a question, then bookings, and sees firs
   assert.deepEqual (reservations.map (one => [one.contact.name, one.total_minor, one.imported]), [["Ann Daly", 25000, true]]);
 }, { sample: true });
 
+task ("Moving in: an owner maps the columns and statuses of a list of bookings", async () => {
+  const { id, page } = await open ("hotel");
+  await choose (page, "rooms.csv", ["Name;Price;Rooms", "Double;85,00 €;3"]);
+  await press (page, "Import 1 offer");
+  await page.getByText ("Imported 1 offer.").waitFor ();
+  await page.getByLabel ("Existing bookings").check ();
+  await choose (page, "bookings.csv", ["Guest,First night,Last night,Agreed,Status,Payment status",
+    `Ann Daly,${day (20)},${day (22)},250.00,Firm,Paid online`, `Ben Okri,${day (21)},${day (21)},85.00,New,`]);
+  await page.getByRole ("heading", { name: /"Agreed" seems to have amounts/ }).waitFor ();
+  await press (page, "The price of the whole stay");
+  await page.getByRole ("heading", { name: 'What does "Firm" in the column "Status" mean?' }).waitFor ();
+  await checkPage (page, "import-statuses");
+  await press (page, "Confirmed");
+  await page.getByRole ("row", { name: /Ann Daly.*3 nights, EUR 250.00, EUR 250.00 paid/ }).waitFor ();
+  await page.getByLabel ("Meaning of New in Status").selectOption ("New=cancelled");
+  await press (page, "Import 1 booking");
+  await page.getByText ("Imported 1 booking.").waitFor ();
+  const { reservations } = await api ("GET", `/v1/reservations?provider=${id}`);
+  assert.deepEqual (reservations.map (one => [one.contact.name, one.total_minor]), [["Ann Daly", 25000]]);
+});
+
 task ("O4: an owner says what two prices mean, and uses a column that the preview suggests", async () => {
   const { page } = await open ("restaurant");
   await choose (page, "menu.csv", ["Name;Price;Station", "Tea;2 € - 5 €;Bar", "Cola;3 €;Bar", "Stew;9 €;Stove"]);

@@ -8,7 +8,7 @@ import { Checkbox, Field, RadioGroup } from "@/ui/fields";
 import { Loading } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { Changes, countLines, Remarks } from "./outcome";
-import { Columns, Questions, Reading, VatRate } from "./questions";
+import { Columns, Questions, Reading, Statuses, VatRate } from "./questions";
 import {
   type Answers,
   apply,
@@ -184,6 +184,7 @@ export default function Import() {
           <>
             <Questions report={report} answers={upload.answers} onChange={answer} />
             <Columns report={report} answers={upload.answers} onChange={answer} />
+            <Statuses report={report} answers={upload.answers} onChange={answer} />
             {report.questions.length === 0 && error === undefined && (
               <Preview upload={upload} report={report} onChange={answer} onImport={() => importAll(upload)} />
             )}

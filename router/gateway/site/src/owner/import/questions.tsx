@@ -1,8 +1,8 @@
-// What the file leaves open, and the columns with what each was taken for.
+// What the file leaves open, and the columns and statuses with what each was taken for.
 import { useState } from "preact/hooks";
 import { SelectField, TextField } from "@/ui/fields";
 import { Table } from "@/ui/page";
-import { type Answers, type Report, withChoice, withMeaning } from "./request";
+import { type Answers, noAnswers, type Report, withChoice, withMeaning } from "./request";
 
 interface Props {
   report: Report;
@@ -98,6 +98,45 @@ export function Columns({ report, answers, onChange }: Props) {
   );
 }
 
+export function Statuses({ report, answers, onChange }: Props) {
+  if (report.statuses.length === 0) return null;
+  return (
+    <section class="card stack import-columns">
+      <h2>Statuses</h2>
+      <Table label="Statuses in the file">
+        <thead>
+          <tr>
+            <th>In the file</th>
+            <th>Taken for</th>
+          </tr>
+        </thead>
+        <tbody>
+          {report.statuses.map(({ heading, value, meaning, choices }) => {
+            const options = choices.map(choice => [choice.value, capitalised(choice.label)] as const);
+            return (
+              <tr key={`${heading} ${value}`}>
+                <td>
+                  <strong>{value}</strong>
+                  <div class="muted">{heading}</div>
+                </td>
+                <td>
+                  <SelectField
+                    label={`Meaning of ${value} in ${heading}`}
+                    hideLabel
+                    options={meaning === undefined ? [["", "Choose"], ...options] : options}
+                    value={meaning === undefined ? "" : `${value}=${meaning}`}
+                    onChange={chosen => chosen !== "" && onChange(withChoice(answers, "status", chosen))}
+                  />
+                </td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </Table>
+    </section>
+  );
+}
+
 const encodings = [
   ["", "Detect automatically"],
   ["windows-1252", "Western European"],
@@ -116,7 +155,7 @@ export function Reading({ sheets, answers, onChange }: Omit<Props, "report"> & {
       label="Sheet"
       options={[["", "The first with cells"], ...sheets.map(name => [name, name] as const)]}
       value={answers.sheet ?? ""}
-      onChange={sheet => onChange({ column: [], offer: [], sheet })}
+      onChange={sheet => onChange({ ...noAnswers, sheet })}
     />
   ) : (
     <SelectField

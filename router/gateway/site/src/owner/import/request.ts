@@ -8,6 +8,7 @@ export type Contents = "offers" | "reservations";
 export interface Answers {
   column: string[];
   offer: string[];
+  status: string[];
   currency?: string;
   dates?: "day-first" | "month-first";
   decimal?: "point" | "comma";
@@ -28,7 +29,7 @@ export interface Upload {
 }
 
 export const FILE_BYTES_MAX = 8 * 1024 * 1024;
-export const noAnswers: Answers = { column: [], offer: [] };
+export const noAnswers: Answers = { column: [], offer: [], status: [] };
 
 const patient = { timeoutMs: 600_000 };
 
@@ -40,7 +41,7 @@ export const apply = (id: string, { contents, bytes, answers }: Upload) =>
 
 /** Adds the answer that one choice of a question stands for. */
 export const withChoice = (answers: Answers, option: string, value: string): Answers =>
-  option === "column" || option === "offer"
+  option === "column" || option === "offer" || option === "status"
     ? { ...answers, [option]: [...answers[option], value] }
     : { ...answers, [option]: value };
 
