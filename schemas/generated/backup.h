@@ -195,9 +195,13 @@ struct backup_note {
     bool has_every_ms;
     uint64_t every_ms; /* the interval of scheduled backups, if there are any */
     bool has_archived_ms;
-    uint64_t archived_ms; /* when an archiver last reported that it has all logs; it does so every minute */
+    uint64_t archived_ms; /* when an archiver last reported that it has all logs */
+    bool has_copied_ms;
+    uint64_t copied_ms; /* the archiver needs no entry from before this log time; the nodes keep later ones */
+    bool has_gap;
+    bool gap; /* the archive lacks entries, and no backup has closed that gap yet */
 };
-#define BACKUP_NOTE_ENCODED_MAX 45
+#define BACKUP_NOTE_ENCODED_MAX 61
 #define BACKUP_NOTE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type backup_note_type;
 
@@ -207,8 +211,12 @@ struct note_backup_request {
     uint64_t every_ms;
     bool has_archived;
     bool archived; /* true: all logs are archived; false: the archiver does not keep logs */
+    bool has_copied_ms;
+    uint64_t copied_ms; /* with `archived`: as in the note */
+    bool has_gap;
+    bool gap; /* likewise */
 };
-#define NOTE_BACKUP_REQUEST_ENCODED_MAX 27
+#define NOTE_BACKUP_REQUEST_ENCODED_MAX 43
 #define NOTE_BACKUP_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type note_backup_request_type;
 
@@ -225,7 +233,7 @@ struct activity_reply {
     bool has_backup_age_ms;
     uint64_t backup_age_ms;
 };
-#define ACTIVITY_REPLY_ENCODED_MAX 146
+#define ACTIVITY_REPLY_ENCODED_MAX 162
 #define ACTIVITY_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type activity_reply_type;
 

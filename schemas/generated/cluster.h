@@ -261,7 +261,7 @@ struct status_reply {
 #define STATUS_REPLY_SHARDS_COUNT_MAX 4097
 #define STATUS_REPLY_STALLED_COUNT_MAX 4097
 #define STATUS_REPLY_PROBLEMS_COUNT_MAX 2048
-#define STATUS_REPLY_ENCODED_MAX 3827476
+#define STATUS_REPLY_ENCODED_MAX 3827492
 #define STATUS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 256 * sizeof (struct cluster_node) + ARENA_ALIGNMENT \
     + 4097 * sizeof (struct cluster_shard) + ARENA_ALIGNMENT \

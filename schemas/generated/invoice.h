@@ -48,7 +48,7 @@ struct invoice_tax {
 extern const struct codec_type invoice_tax_type;
 
 /* An invoice, or a credit note that reverses one with the opposite amounts. Neither is ever changed. Each provider's
- * invoices and credit notes are numbered together from 1, without gaps. */
+ * invoices and credit notes are numbered together from 1, without gaps. A restore begins a new series at a higher number. */
 struct invoice {
     struct id provider;
     bool has_number;

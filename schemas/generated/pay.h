@@ -246,7 +246,7 @@ struct receipt_tax {
 extern const struct codec_type receipt_tax_type;
 
 /* The receipt for one capture, refund or correction, with the details as they were then. Each provider's receipts are
- * numbered from 1, without gaps. */
+ * numbered from 1, without gaps. A restore begins a new series at a higher number. */
 struct receipt {
     struct id provider;
     uint64_t number;
@@ -489,6 +489,20 @@ struct pay_receipts_reply {
     + 1000 * RECEIPT_ARENA_MAX)
 extern const struct codec_type pay_receipts_reply_type;
 
+/* Money that the card processor has for a payment that a restore has lost. It is the data of an abandoned task. */
+struct lost_payment {
+    struct bytes reference; /* the processor's id for the payment */
+    uint64_t amount_minor; /* captured, or else authorised */
+    struct bytes currency;
+    bool has_provider;
+    struct id provider; /* the provider that was paid, according to the processor */
+    bool has_card_account;
+    struct bytes card_account; /* the account that has the money; absent: the operator's */
+};
+#define LOST_PAYMENT_ENCODED_MAX 320
+#define LOST_PAYMENT_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type lost_payment_type;
+
 struct pay_report_request {
     struct id payment;
     uint64_t step; /* a refund may be refused after it was done: it has failed later */
@@ -503,8 +517,12 @@ struct pay_report_request {
     uint64_t ends_ms; /* of an authorisation */
     bool has_problem;
     struct bytes problem;
+    bool has_captured_minor;
+    uint64_t captured_minor; /* with refused, for a card's capture or void: the processor has captured this amount instead */
+    bool has_lost;
+    struct lost_payment lost; /* reports no step, but lists this payment as an abandoned task, which `problem` describes */
 };
-#define PAY_REPORT_REQUEST_ENCODED_MAX 2451
+#define PAY_REPORT_REQUEST_ENCODED_MAX 2784
 #define PAY_REPORT_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type pay_report_request_type;
 

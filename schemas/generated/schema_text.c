@@ -584,11 +584,15 @@ const char schema_text[] =
     "  &(bytes: 2) => uint,\n"
     "  ? &(every_ms: 420) => uint .feature \"rules-3\",\n"
     "  ? &(archived_ms: 421) => time-ms .feature \"rules-3\",\n"
+    "  ? &(copied_ms: 485) => time-ms .feature \"rules-4\",\n"
+    "  ? &(gap: 486) => bool .feature \"rules-4\",\n"
     "}\n"
     "note-backup-request = {\n"
     "  &(bytes: 1) => 0..9007199254740991,\n"
     "  ? &(every_ms: 420) => 1000..31622400000 .feature \"rules-3\",\n"
     "  ? &(archived: 421) => bool .feature \"rules-3\",\n"
+    "  ? &(copied_ms: 485) => time-ms .feature \"rules-4\",\n"
+    "  ? &(gap: 486) => bool .feature \"rules-4\",\n"
     "}\n"
     "activity-reply = {\n"
     "  &(worker_active: 1) => bool,\n"
@@ -2781,6 +2785,13 @@ const char schema_text[] =
     "  &(receipts: 1) => [0*1000 receipt],\n"
     "  ? &(page_token: 2) => page-token,\n"
     "}\n"
+    "lost-payment = {\n"
+    "  &(reference: 1) => pay-text,\n"
+    "  &(amount_minor: 2) => 1..1000000000000,\n"
+    "  &(currency: 3) => currency-text,\n"
+    "  ? &(provider: 4) => entity-id,\n"
+    "  ? &(card_account: 5) => card-account-text,\n"
+    "}\n"
     "pay-report-request = {\n"
     "  &(payment: 1) => own-id,\n"
     "  &(step: 2) => 1..65535,\n"
@@ -2790,6 +2801,8 @@ const char schema_text[] =
     "  ? &(again_ms: 6) => 0..604800000,\n"
     "  ? &(ends_ms: 7) => time-ms,\n"
     "  ? &(problem: 8) => pay-text,\n"
+    "  ? &(captured_minor: 85) => 1..1000000000000 .feature \"rules-4\",\n"
+    "  ? &(lost: 86) => lost-payment .feature \"rules-4\",\n"
     "}\n"
     "pay-reconcile-request = {\n"
     "  &(payment: 1) => own-id,\n"
@@ -4585,16 +4598,19 @@ const char schema_text[] =
     "  &(until_ms: 2) => time-ms,\n"
     "  ? &(machine: 400) => tstr .size (1..64) .feature \"rules-3\",\n"
     "  ? &(stopped: 401) => bool .feature \"rules-3\",\n"
+    "  ? &(needs_mail: 485) => bool .feature \"rules-4\",\n"
     "}\n"
     "work-lead-request = {\n"
     "  &(worker: 1) => principal-id,\n"
     "  &(for_ms: 2) => 0..60000,\n"
     "  ? &(machine: 400) => tstr .size (1..64) .feature \"rules-3\",\n"
     "  ? &(retire: 401) => bool .feature \"rules-3\",\n"
+    "  ? &(sends_mail: 485) => bool .feature \"rules-4\",\n"
     "}\n"
     "work-lead-reply = {\n"
     "  &(leads: 1) => bool,\n"
     "  &(for_ms: 2) => 0..60000,\n"
+    "  ? &(needs_mail: 485) => bool .feature \"rules-4\",\n"
     "}\n"
     "work-open-request = {\n"
     "  &(about: 1) => entity-id,\n"
@@ -4943,6 +4959,7 @@ const struct codec_type *const codec_types[] = {
     &log_round_type,
     &login_reply_type,
     &login_request_type,
+    &lost_payment_type,
     &mail_reset_type,
     &member_type,
     &members_reply_type,
@@ -5294,7 +5311,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 582;
+const size_t codec_types_count = 583;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

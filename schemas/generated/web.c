@@ -524,7 +524,9 @@ static const struct web_field backup_note_fields[] = {
     {.name = "ended_at", .doc = "", .form = WEB_TIME},
     {.name = "bytes", .doc = "", .form = WEB_PLAIN},
     {.name = "every_ms", .doc = "the interval of scheduled backups, if there are any", .form = WEB_PLAIN},
-    {.name = "archived_at", .doc = "when an archiver last reported that it has all logs; it does so every minute", .form = WEB_TIME},
+    {.name = "archived_at", .doc = "when an archiver last reported that it has all logs", .form = WEB_TIME},
+    {.name = "copied_at", .doc = "the archiver needs no entry from before this log time; the nodes keep later ones", .form = WEB_TIME},
+    {.name = "gap", .doc = "the archive lacks entries, and no backup has closed that gap yet", .form = WEB_PLAIN},
 };
 static const struct web_type backup_note_web = {&backup_note_type, backup_note_fields, "The last backup that `maitre snapshot save` completed. The system shard stores it."};
 
@@ -1680,7 +1682,7 @@ static const struct web_field invoice_fields[] = {
     {.name = "lines", .doc = "", .form = WEB_PLAIN, .type = &invoice_line_web},
     {.name = "refunding_minor", .doc = "the part of paid_minor whose refund was pending; absent: nothing", .form = WEB_PLAIN},
 };
-static const struct web_type invoice_web = {&invoice_type, invoice_fields, "An invoice, or a credit note that reverses one with the opposite amounts. Neither is ever changed. Each provider's invoices and credit notes are numbered together from 1, without gaps."};
+static const struct web_type invoice_web = {&invoice_type, invoice_fields, "An invoice, or a credit note that reverses one with the opposite amounts. Neither is ever changed. Each provider's invoices and credit notes are numbered together from 1, without gaps. A restore begins a new series at a higher number."};
 
 static const struct web_field invoice_get_reply_fields[] = {
     {.name = "invoice", .doc = "", .form = WEB_PLAIN, .type = &invoice_web},
@@ -2463,7 +2465,7 @@ static const struct web_field receipt_fields[] = {
     {.name = "departure", .doc = "of a stay: the day after its last night", .form = WEB_DAY},
     {.name = "mistake", .doc = "a credit note for a payment that was entered by mistake: no money moved", .form = WEB_PLAIN},
 };
-static const struct web_type receipt_web = {&receipt_type, receipt_fields, "The receipt for one capture, refund or correction, with the details as they were then. Each provider's receipts are numbered from 1, without gaps."};
+static const struct web_type receipt_web = {&receipt_type, receipt_fields, "The receipt for one capture, refund or correction, with the details as they were then. Each provider's receipts are numbered from 1, without gaps. A restore begins a new series at a higher number."};
 
 static const struct web_field pay_receipts_reply_fields[] = {
     {.name = "receipts", .doc = "", .form = WEB_PLAIN, .type = &receipt_web},

@@ -62,8 +62,10 @@ struct work_lease {
     struct bytes machine;
     bool has_stopped;
     bool stopped; /* the worker gave the lease up; the row stays to show that one is expected */
+    bool has_needs_mail;
+    bool needs_mail; /* a worker with a mail server has asked for the lease, so none without one gets it */
 };
-#define WORK_LEASE_ENCODED_MAX 102
+#define WORK_LEASE_ENCODED_MAX 106
 #define WORK_LEASE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type work_lease_type;
 
@@ -74,16 +76,20 @@ struct work_lead_request {
     struct bytes machine; /* the worker's host name, for the cluster's status */
     bool has_retire;
     bool retire; /* with for_ms 0: the cluster no longer expects a worker */
+    bool has_sends_mail;
+    bool sends_mail; /* whether the worker has a mail server; absent: unknown */
 };
-#define WORK_LEAD_REQUEST_ENCODED_MAX 96
+#define WORK_LEAD_REQUEST_ENCODED_MAX 100
 #define WORK_LEAD_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type work_lead_request_type;
 
 struct work_lead_reply {
     bool leads; /* the caller does */
     uint64_t for_ms; /* so long it, or somebody else, leads */
+    bool has_needs_mail;
+    bool needs_mail; /* the caller cannot lead, because it has no mail server */
 };
-#define WORK_LEAD_REPLY_ENCODED_MAX 7
+#define WORK_LEAD_REPLY_ENCODED_MAX 11
 #define WORK_LEAD_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type work_lead_reply_type;
 

@@ -23,7 +23,11 @@ struct maitred_backup_note {
     bool has_every_ms;
     uint64_t every_ms; /* the interval of scheduled backups, if there are any */
     bool has_archived_ms;
-    uint64_t archived_ms; /* when an archiver last reported that it has all logs; it does so every minute */
+    uint64_t archived_ms; /* when an archiver last reported that it has all logs */
+    bool has_copied_ms;
+    uint64_t copied_ms; /* the archiver needs no entry from before this log time; the nodes keep later ones */
+    bool has_gap;
+    bool gap; /* the archive lacks entries, and no backup has closed that gap yet */
 };
 
 struct maitred_activity_reply {
@@ -43,6 +47,10 @@ struct maitred_note_backup_request {
     uint64_t every_ms; /* optional */
     bool has_archived;
     bool archived; /* true: all logs are archived; false: the archiver does not keep logs */
+    bool has_copied_ms;
+    uint64_t copied_ms; /* with `archived`: as in the note */
+    bool has_gap;
+    bool gap; /* likewise */
 };
 
 struct maitred_status_request {
@@ -889,8 +897,10 @@ MAITRE_FIELDS maitred_backup_note_fields[] = {
     {2, sizeof (uint64_t), offsetof (struct maitred_backup_note, bytes), MAITRE_ALONE, NULL},
     {420, sizeof (uint64_t), offsetof (struct maitred_backup_note, every_ms), offsetof (struct maitred_backup_note, has_every_ms), NULL},
     {421, sizeof (uint64_t), offsetof (struct maitred_backup_note, archived_ms), offsetof (struct maitred_backup_note, has_archived_ms), NULL},
+    {485, sizeof (uint64_t), offsetof (struct maitred_backup_note, copied_ms), offsetof (struct maitred_backup_note, has_copied_ms), NULL},
+    {486, sizeof (bool), offsetof (struct maitred_backup_note, gap), offsetof (struct maitred_backup_note, has_gap), NULL},
 };
-MAITRE_LAYOUT maitred_backup_note_layout = {sizeof (struct maitred_backup_note), 4, maitred_backup_note_fields};
+MAITRE_LAYOUT maitred_backup_note_layout = {sizeof (struct maitred_backup_note), 6, maitred_backup_note_fields};
 MAITRE_FIELDS maitred_activity_reply_fields[] = {
     {1, sizeof (bool), offsetof (struct maitred_activity_reply, worker_active), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_backup_note), offsetof (struct maitred_activity_reply, last_backup), MAITRE_POINTER, &maitred_backup_note_layout},
@@ -904,8 +914,10 @@ MAITRE_FIELDS maitred_note_backup_request_fields[] = {
     {1, sizeof (uint64_t), offsetof (struct maitred_note_backup_request, bytes), MAITRE_ALONE, NULL},
     {420, sizeof (uint64_t), offsetof (struct maitred_note_backup_request, every_ms), MAITRE_ALONE, NULL},
     {421, sizeof (bool), offsetof (struct maitred_note_backup_request, archived), offsetof (struct maitred_note_backup_request, has_archived), NULL},
+    {485, sizeof (uint64_t), offsetof (struct maitred_note_backup_request, copied_ms), offsetof (struct maitred_note_backup_request, has_copied_ms), NULL},
+    {486, sizeof (bool), offsetof (struct maitred_note_backup_request, gap), offsetof (struct maitred_note_backup_request, has_gap), NULL},
 };
-MAITRE_LAYOUT maitred_note_backup_request_layout = {sizeof (struct maitred_note_backup_request), 3, maitred_note_backup_request_fields};
+MAITRE_LAYOUT maitred_note_backup_request_layout = {sizeof (struct maitred_note_backup_request), 5, maitred_note_backup_request_fields};
 MAITRE_FIELDS maitred_status_request_fields[] = {
     {1, sizeof (bool), offsetof (struct maitred_status_request, shards), offsetof (struct maitred_status_request, has_shards), NULL},
     {400, sizeof (uint64_t), offsetof (struct maitred_status_request, caller_time_ms), offsetof (struct maitred_status_request, has_caller_time_ms), NULL},

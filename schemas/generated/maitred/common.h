@@ -1091,7 +1091,7 @@ struct maitred_invoice_line {
 };
 
 /* An invoice, or a credit note that reverses one with the opposite amounts. Neither is ever changed. Each provider's
- * invoices and credit notes are numbered together from 1, without gaps. */
+ * invoices and credit notes are numbered together from 1, without gaps. A restore begins a new series at a higher number. */
 struct maitred_invoice {
     struct maitre_id provider;
     uint64_t number; /* optional; absent in a preview */

@@ -178,7 +178,7 @@ struct maitred_receipt_tax {
 };
 
 /* The receipt for one capture, refund or correction, with the details as they were then. Each provider's receipts are
- * numbered from 1, without gaps. */
+ * numbered from 1, without gaps. A restore begins a new series at a higher number. */
 struct maitred_receipt {
     struct maitre_id provider;
     uint64_t number;
@@ -218,6 +218,15 @@ struct maitred_pay_receipts_reply {
     struct maitre_bytes page_token; /* optional */
 };
 
+/* Money that the card processor has for a payment that a restore has lost. It is the data of an abandoned task. */
+struct maitred_lost_payment {
+    const char *reference; /* the processor's id for the payment */
+    uint64_t amount_minor; /* captured, or else authorised */
+    const char *currency;
+    struct maitre_id provider; /* optional; the provider that was paid, according to the processor */
+    const char *card_account; /* optional; the account that has the money; absent: the operator's */
+};
+
 struct maitred_pay_report_request {
     struct maitre_id payment;
     uint32_t step; /* a refund may be refused after it was done: it has failed later */
@@ -229,6 +238,8 @@ struct maitred_pay_report_request {
     bool has_ends_ms;
     uint64_t ends_ms; /* of an authorisation */
     const char *problem; /* optional */
+    uint64_t captured_minor; /* optional; with refused, for a card's capture or void: the processor has captured this amount instead */
+    const struct maitred_lost_payment *lost; /* optional; reports no step, but lists this payment as an abandoned task, which `problem` describes */
 };
 
 struct maitred_pay_statement_request {
@@ -537,6 +548,14 @@ MAITRE_FIELDS maitred_pay_receipts_reply_fields[] = {
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_pay_receipts_reply, page_token), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_pay_receipts_reply_layout = {sizeof (struct maitred_pay_receipts_reply), 2, maitred_pay_receipts_reply_fields};
+MAITRE_FIELDS maitred_lost_payment_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_lost_payment, reference), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_lost_payment, amount_minor), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_lost_payment, currency), MAITRE_ALONE, NULL},
+    {4, sizeof (struct maitre_id), offsetof (struct maitred_lost_payment, provider), MAITRE_ALONE, NULL},
+    {5, sizeof (const char *), offsetof (struct maitred_lost_payment, card_account), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_lost_payment_layout = {sizeof (struct maitred_lost_payment), 5, maitred_lost_payment_fields};
 MAITRE_FIELDS maitred_pay_report_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_report_request, payment), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_pay_report_request, step), MAITRE_ALONE, NULL},
@@ -546,8 +565,10 @@ MAITRE_FIELDS maitred_pay_report_request_fields[] = {
     {6, sizeof (uint32_t), offsetof (struct maitred_pay_report_request, again_ms), offsetof (struct maitred_pay_report_request, has_again_ms), NULL},
     {7, sizeof (uint64_t), offsetof (struct maitred_pay_report_request, ends_ms), offsetof (struct maitred_pay_report_request, has_ends_ms), NULL},
     {8, sizeof (const char *), offsetof (struct maitred_pay_report_request, problem), MAITRE_ALONE, NULL},
+    {85, sizeof (uint64_t), offsetof (struct maitred_pay_report_request, captured_minor), MAITRE_ALONE, NULL},
+    {86, sizeof (struct maitred_lost_payment), offsetof (struct maitred_pay_report_request, lost), MAITRE_POINTER, &maitred_lost_payment_layout},
 };
-MAITRE_LAYOUT maitred_pay_report_request_layout = {sizeof (struct maitred_pay_report_request), 8, maitred_pay_report_request_fields};
+MAITRE_LAYOUT maitred_pay_report_request_layout = {sizeof (struct maitred_pay_report_request), 10, maitred_pay_report_request_fields};
 MAITRE_FIELDS maitred_pay_statement_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_statement_request, owner), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_pay_statement_request, page_size), offsetof (struct maitred_pay_statement_request, has_page_size), NULL},

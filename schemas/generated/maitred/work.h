@@ -15,11 +15,15 @@ struct maitred_work_lead_request {
     const char *machine; /* optional; the worker's host name, for the cluster's status */
     bool has_retire;
     bool retire; /* with for_ms 0: the cluster no longer expects a worker */
+    bool has_sends_mail;
+    bool sends_mail; /* whether the worker has a mail server; absent: unknown */
 };
 
 struct maitred_work_lead_reply {
     bool leads; /* the caller does */
     uint32_t for_ms; /* so long it, or somebody else, leads */
+    bool has_needs_mail;
+    bool needs_mail; /* the caller cannot lead, because it has no mail server */
 };
 
 struct maitred_work_open_request {
@@ -139,13 +143,15 @@ MAITRE_FIELDS maitred_work_lead_request_fields[] = {
     {2, sizeof (uint32_t), offsetof (struct maitred_work_lead_request, for_ms), MAITRE_ALONE, NULL},
     {400, sizeof (const char *), offsetof (struct maitred_work_lead_request, machine), MAITRE_ALONE, NULL},
     {401, sizeof (bool), offsetof (struct maitred_work_lead_request, retire), offsetof (struct maitred_work_lead_request, has_retire), NULL},
+    {485, sizeof (bool), offsetof (struct maitred_work_lead_request, sends_mail), offsetof (struct maitred_work_lead_request, has_sends_mail), NULL},
 };
-MAITRE_LAYOUT maitred_work_lead_request_layout = {sizeof (struct maitred_work_lead_request), 4, maitred_work_lead_request_fields};
+MAITRE_LAYOUT maitred_work_lead_request_layout = {sizeof (struct maitred_work_lead_request), 5, maitred_work_lead_request_fields};
 MAITRE_FIELDS maitred_work_lead_reply_fields[] = {
     {1, sizeof (bool), offsetof (struct maitred_work_lead_reply, leads), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_work_lead_reply, for_ms), MAITRE_ALONE, NULL},
+    {485, sizeof (bool), offsetof (struct maitred_work_lead_reply, needs_mail), offsetof (struct maitred_work_lead_reply, has_needs_mail), NULL},
 };
-MAITRE_LAYOUT maitred_work_lead_reply_layout = {sizeof (struct maitred_work_lead_reply), 2, maitred_work_lead_reply_fields};
+MAITRE_LAYOUT maitred_work_lead_reply_layout = {sizeof (struct maitred_work_lead_reply), 3, maitred_work_lead_reply_fields};
 MAITRE_FIELDS maitred_work_open_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_work_open_request, about), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_work_open_request, after), MAITRE_ALONE, NULL},
