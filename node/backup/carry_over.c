@@ -8,6 +8,7 @@
 #include "node/services/services.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/work.h"
+#include "schemas/runtime/feed_cursor.h"
 
 #define ROW_BYTES 4096
 _Static_assert(API_KEY_ENCODED_MAX <= ROW_BYTES && HOOK_ENCODED_MAX <= ROW_BYTES && WORK_MARK_ENCODED_MAX <= ROW_BYTES,
@@ -89,6 +90,20 @@ void carry_over_webhooks (struct state *state, const uint8_t *hook_key)
         hook.has_secret = hook_key != NULL;
         store_row (state, &key, &hook_type, &hook);
     }
+}
+
+void carry_over_worker_cursor (struct state *state, const struct id *cluster)
+{
+    struct key key = key_table (TABLE_WORK_MARK);
+    struct work_mark mark;
+    struct feed_cursor position;
+    uint8_t cursor[FEED_CURSOR_BYTES];
+    if (!load_row (state, &key, &work_mark_type, NULL, &mark) || !mark.has_cursor ||
+        !feed_cursor_read (mark.cursor, &position))
+        return;
+    position.cluster = bytes_get_u64 (cluster->b);
+    mark.cursor = feed_cursor_write (position, cursor);
+    store_row (state, &key, &work_mark_type, &mark);
 }
 
 bool carry_over_sent_task (struct state *state, const struct id *id)

@@ -27,6 +27,9 @@ void carry_over_backup_note (struct state *system);
 /* Stores in each webhook the secret that it had under `key` (identity_hook_key). Without a key, it gets a new secret. */
 void carry_over_webhooks (struct state *state, const uint8_t *key);
 
+/* Makes the worker's position in the shard's feed one of the new cluster, so that it reads on from there. */
+void carry_over_worker_cursor (struct state *state, const struct id *cluster);
+
 /* Removes a mail or a webhook delivery from the worker's tasks, because it was sent after the time that is restored. False
  * if there is no such task. */
 bool carry_over_sent_task (struct state *state, const struct id *task);

@@ -264,6 +264,7 @@ static bool restore_shard (struct restore *restore, uint32_t shard)
         carry_over_backup_note (table_state (table));
     } else {
         carry_over_webhooks (table_state (table), backup_webhook_key (restore->backup));
+        carry_over_worker_cursor (table_state (table), &core->config.nodes.cluster);
         if (!tell_again (restore, table_state (table), image))
             status = STATUS_RESOURCE_EXHAUSTED;
     }

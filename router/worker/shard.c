@@ -323,7 +323,7 @@ static void read_events (struct maitre *client, uint64_t call, const struct mait
         return;
     }
     if (reply->status == MAITRE_INVALID_ARGUMENT &&
-        shard->cursor_len > 0) { /* of the cluster that this one was restored from */
+        shard->cursor_len > 0) { /* a restore by an earlier release has left the old cluster's */
         worker_say ("shard %u: %s; going on from now", shard->number, reply->message);
         shard->cursor_len = shard->ahead_len = 0;
         shard->hooks_seq = 0;
