@@ -470,7 +470,7 @@ static enum task_end tell_receipt (struct run *run, const struct maitred_task *t
                 (!has_address (&reader) || look_up (run, &task->provider, &about.provider));
     enum task_end end = good ? TASK_DONE : fail (run);
     for (size_t i = 0; good && has_address (&reader) && i < receipts->receipts_count; i++)
-        if (receipts->receipts[i].number == number) {
+        if ((uint32_t) receipts->receipts[i].number == number) { /* a task has the low 32 bits */
             about.receipt = &receipts->receipts[i];
             about.news = about.receipt->refund ? MAIL_CREDIT_NOTE : MAIL_RECEIPT;
             end = write_and_send (run, &reader, &about);

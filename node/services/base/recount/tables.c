@@ -137,6 +137,7 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_PAID_PART] = {1 + 2 * ID_SIZE},
     [TABLE_CARD_ACCOUNT] = {1 + ID_SIZE, &card_account_type},
     [TABLE_CARD_MARK] = {ANY_LEN, &card_mark_type},
+    [TABLE_SERIES] = {1 + 8},
     [TABLE_CALENDAR] = {1 + ID_SIZE, &calendar_type},
     [TABLE_CALENDAR_IMPORT] = {1 + ID_SIZE, &calendar_import_type},
     [TABLE_PROVIDER_CALENDAR] = {1 + 2 * ID_SIZE},

@@ -7,7 +7,7 @@
  * that is no longer sold, the entry that changes it also issues the credit note.
  *
  * Invariants
- *   1. A provider's invoices and credit notes are numbered together from 1 without gaps, and their days never decrease.
+ *   1. A provider's invoices and credit notes are numbered together (../series.h), and their days never decrease.
  *   2. A stored invoice or credit note is never changed or removed, not even when its customer is erased.
  *   3. The lines add up to the subtotals, and the subtotals to the totals. VAT is rounded once for each rate.
  *   4. An invoice has at most one credit note, whose amounts are the opposite of its own.

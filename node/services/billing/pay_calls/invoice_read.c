@@ -3,6 +3,7 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/billing/pay_calls/pay.h"
+#include "node/services/billing/series.h"
 
 #define CURSOR_BYTES (ID_SIZE + 8) /* the provider and number of the last document that was looked at */
 #define SCANNED_MAX 1000
@@ -31,6 +32,7 @@ struct listing {
     const struct id *customer; /* NULL: anybody's */
     const struct id *subject;  /* whose index is read; NULL: all of the provider's documents are */
     uint64_t last_number;      /* of the provider, if all of its documents are read */
+    struct series series;      /* likewise */
     struct service_page page;
     struct invoice_list_reply reply;
 };
@@ -63,13 +65,14 @@ static bool matches (const struct listing *list, const struct invoice *invoice)
            (!request->has_first_number || invoice->number >= request->first_number);
 }
 
-/* How many of the provider's documents were issued before that day: a binary search, by invariant 1. */
-static uint64_t count_before (struct service_call *call, const struct id *provider, uint64_t last_number, uint64_t day)
+/* The number of the provider's last document before that day, or 0: a binary search, by invariant 1. */
+static uint64_t last_before (struct service_call *call, const struct listing *list, uint64_t day)
 {
-    uint64_t low = 0, high = last_number;
+    uint64_t low = 0, high = list->last_number;
     while (low < high) {
         size_t mark = call->arena->used;
-        struct invoice_ref middle = {*provider, high - (high - low) / 2};
+        uint64_t half = high - (high - low) / 2;
+        struct invoice_ref middle = {list->request->provider, series_seek (&list->series, half)};
         struct invoice invoice;
         if (!invoice_load (call, &middle, &invoice)) {
             service_damage (call);
@@ -78,7 +81,7 @@ static uint64_t count_before (struct service_call *call, const struct id *provid
         if (invoice.day < day)
             low = middle.number;
         else
-            high = middle.number - 1;
+            high = half - 1;
         call->arena->used = mark;
     }
     return low;
@@ -94,11 +97,12 @@ static struct invoice_ref find_start (struct service_call *call, struct listing 
     if (list->subject != NULL)
         return start;
     start.provider = request->provider;
+    list->series = series_of (call, TABLE_INVOICE, &request->provider);
     list->last_number = invoice_last_number (call, &request->provider);
     if (request->has_last_day)
-        list->last_number = count_before (call, &request->provider, list->last_number, request->last_day + 1);
+        list->last_number = last_before (call, list, request->last_day + 1);
     if (start.number == 0 && request->has_first_day)
-        start.number = count_before (call, &request->provider, list->last_number, request->first_day);
+        start.number = last_before (call, list, request->first_day);
     if (request->has_first_number && start.number < request->first_number)
         start.number = request->first_number - 1;
     return start;
@@ -106,7 +110,12 @@ static struct invoice_ref find_start (struct service_call *call, struct listing 
 
 static bool advance (struct service_call *call, const struct listing *list, struct invoice_ref *ref)
 {
-    return list->subject != NULL ? invoice_next_of (call, list->subject, ref) : ref->number++ < list->last_number;
+    if (list->subject != NULL)
+        return invoice_next_of (call, list->subject, ref);
+    if (ref->number >= list->last_number)
+        return false;
+    ref->number = series_seek (&list->series, ref->number + 1);
+    return true;
 }
 
 /* False when the document belongs to the next page. */

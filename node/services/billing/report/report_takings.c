@@ -1,11 +1,13 @@
 /* report.Takings: the provider's receipts. They are numbered in the order of their times, so they need no index. */
 #include "node/services/billing/report/report.h"
 
+#include "node/services/billing/series.h"
 #include "schemas/generated/pay.h"
 
 enum { CAPTURED, REFUNDED, TAX };
 
 struct takings {
+    struct series series;
     uint64_t last_number;
     uint64_t next; /* the first receipt that is not added yet; 0: it has not been looked for */
 };
@@ -16,19 +18,19 @@ static bool load_receipt (const struct report *report, uint64_t number, struct r
     key_u64 (&key, number);
     if (service_load (report->call, &key, &receipt_type, receipt))
         return true;
-    service_damage (report->call); /* the numbers have no gaps */
+    service_damage (report->call); /* a series has no gaps */
     return false;
 }
 
-/* The number of the first receipt from that time on, by binary search. */
-static uint64_t first_since (const struct report *report, uint64_t last, uint64_t time_ms)
+/* The number after that of the last receipt before that time, by binary search. */
+static uint64_t first_since (const struct report *report, const struct takings *takings, uint64_t time_ms)
 {
-    uint64_t low = 1, high = last + 1;
+    uint64_t last = takings->last_number, low = 1, high = last + 1;
     while (low < high) {
         size_t mark = report->call->arena->used;
         uint64_t middle = low + (high - low) / 2;
         struct receipt receipt;
-        if (!load_receipt (report, middle, &receipt))
+        if (!load_receipt (report, series_seek (&takings->series, middle), &receipt))
             return last + 1;
         if (receipt.at_ms < time_ms)
             low = middle + 1;
@@ -74,7 +76,7 @@ static bool add_day (struct report *report, void *argument)
     if (report->position.len == 8)
         takings->next = bytes_get_u64 (report->position.b);
     if (takings->next == 0)
-        takings->next = first_since (report, takings->last_number, report_day_begins_ms (report, report->first_day));
+        takings->next = first_since (report, takings, report_day_begins_ms (report, report->first_day));
     for (; takings->next <= takings->last_number; takings->next++, report->steps++) {
         size_t mark = report->call->arena->used;
         struct receipt receipt;
@@ -83,6 +85,7 @@ static bool add_day (struct report *report, void *argument)
             key_u64 (&report->position, takings->next);
             return false;
         }
+        takings->next = series_seek (&takings->series, takings->next);
         bool today = load_receipt (report, takings->next, &receipt) && receipt.at_ms < end_ms;
         if (today)
             add_receipt (report, &receipt);
@@ -126,9 +129,11 @@ void report_takings_read (struct service_call *call)
     const struct report_takings_request *request = call->request;
     struct report *report =
         report_open (call, REPORT_QUERY (request, (request->by_way ? 1U : 0U) | (request->by_tax_rate ? 2U : 0U)));
-    if (report == NULL || !report_run (report, 1, add_day,
-                              &(struct takings){.last_number = service_last_number (
-                                                    call, key_entity (TABLE_RECEIPT, &report->query.provider))}))
+    if (report == NULL)
+        return;
+    struct takings takings = {.series = series_of (call, TABLE_RECEIPT, &report->query.provider)};
+    takings.last_number = service_last_number (call, takings.series.prefix);
+    if (!report_run (report, 1, add_day, &takings))
         return;
     struct report_takings_reply reply = {.days = make_rows (report, &report->days),
         .days_count = report->days.count,
