@@ -21,7 +21,9 @@ static void answered (struct maitre *client, uint64_t call, const struct maitre_
     worker->lead_next_ms = now + third;
     if (reply->reason != NULL && strcmp (reply->reason, "UPGRADE_PENDING") == 0 &&
         now >= worker->lead_unnamed_until_ms) {
-        worker->lead_unnamed_until_ms = now + UNNAMED_MS;
+        if (now < worker->lead_mail_unknown_until_ms) /* the newer field is left out first */
+            worker->lead_unnamed_until_ms = now + UNNAMED_MS;
+        worker->lead_mail_unknown_until_ms = now + UNNAMED_MS;
         worker->lead_next_ms = now;
         return;
     }
@@ -34,8 +36,15 @@ static void answered (struct maitre *client, uint64_t call, const struct maitre_
         worker->lead_next_ms = now + third / 2;
         return;
     }
-    worker->lead_answered_ms = now;
-    if (result->leads)
+    if (result->needs_mail && !worker->lead_lacks_mail)
+        worker_say (
+            "this worker waits, because the cluster sends mail and it has no --mail. Give it the mail settings; "
+            "to send no more mail, stop the workers that have them and run maitre work retire");
+    worker->lead_lacks_mail = result->needs_mail;
+    worker->lead_answered_ms = result->needs_mail ? 0 : now; /* it is not ready to take over */
+    if (result->needs_mail)
+        worker->lead_until_ms = 0;
+    else if (result->leads)
         worker->lead_until_ms = worker->lead_asked_ms + result->for_ms * 4 / 5;
     else if (result->for_ms < third) /* it ends soon */
         worker->lead_next_ms = now + result->for_ms + 1;
@@ -60,6 +69,8 @@ bool lead_tick (struct worker *worker, uint64_t now)
         struct maitre_call_options options;
         char machine[MACHINE_BYTES];
         request.machine = now >= worker->lead_unnamed_until_ms ? host_name (machine) : NULL;
+        request.has_sends_mail = now >= worker->lead_mail_unknown_until_ms;
+        request.sends_mail = request.has_sends_mail && worker->options.mail != NULL;
         maitre_call_options_init (&options);
         options.deadline_ms = worker->options.lease_ms / 2;
         worker->lead_asked_ms = now;

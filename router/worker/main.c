@@ -377,6 +377,8 @@ static void run (struct worker *worker, int signals)
         uint64_t count;
         if (worker->shards != NULL || open_shards (worker))
             tick (worker);
+        if (worker->options.until_idle && worker->lead_lacks_mail)
+            program_fail ("--until-idle", "needs --mail in this cluster");
         if (is_done (worker)) {
             worker->stopping = true;
             break;

@@ -243,7 +243,9 @@ struct worker {
     uint64_t round; /* from 1; grows when a task ends, which may have caused events */
     /* lead.c */
     uint64_t lead_until_ms, lead_next_ms, lead_asked_ms, lead_answered_ms;
-    uint64_t lead_unnamed_until_ms; /* the cluster cannot take the name of this machine before its upgrade */
+    uint64_t lead_unnamed_until_ms;      /* the cluster cannot take the name of this machine before its upgrade */
+    uint64_t lead_mail_unknown_until_ms; /* nor whether this worker sends mail */
+    bool lead_lacks_mail;                /* the last answer refused this worker for that */
     bool lead_asking;
     atomic_bool leads;
     /* hooks.c */

@@ -38,6 +38,7 @@ mjs() { BIN=$BIN node --test --test-reporter=tap "$BATS_TEST_DIRNAME/worker/$1.m
 }
 
 @test "scripts/cluster starts a worker where it is configured" {
+  until_true 20 maitre work retire # the earlier workers sent mail
   printf -- '--lease 1000\n--retry 100\n' >"$CLUSTER/worker.conf"
   cluster up
   until_true 10 grep -q 'this worker works' "$CLUSTER/worker.log"

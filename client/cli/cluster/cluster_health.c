@@ -131,7 +131,8 @@ int cli_work_retire (struct cli *cli)
         fputs ("maitre work retire [options]\n\n"
                "Once a worker has run, the cluster's status reports a problem whenever none is\n"
                "active. Run this after you have stopped the last worker for good. It deletes\n"
-               "no task, and requires the operator role.\n\n"
+               "no task, and requires the operator role. It also lets workers without --mail\n"
+               "become active again, after one with --mail has run.\n\n"
                "Example: maitre work retire\n",
             cli->help ? stdout : stderr);
         return cli->help ? CLI_OK : CLI_USAGE;

@@ -107,10 +107,18 @@ service_start() {
   fi
 }
 
+# The cluster refuses workers without a mail server until it is told that no mail is wanted.
+worker_end_mail() {
+  if has mail || ! grep -qx mail <<<"${given[unset]:-}"; then return 0; fi
+  if [ "$(cluster_size)" = 1 ] && try work retire; then return 0; fi
+  say "Once no machine has --mail, run 'maitre work retire'. Until then, this worker waits." >&2
+}
+
 services_start() {
   write_file "$GATEWAY_DIR/setup.env" "$(gateway_options | environment_text)"
   worker_write_files "$WORKER_DIR"
   write_file "$WORKER_DIR/setup.env" "$(worker_options | environment_text)"
   service_start maitre-gateway "$GATEWAY_DIR"
   service_start maitre-worker "$WORKER_DIR"
+  worker_end_mail
 }

@@ -1,4 +1,5 @@
 // What the tests of owners and administrators share.
+import { execFileSync } from "node:child_process";
 import { rmSync, writeFileSync } from "node:fs";
 import { png } from "../gateway/pictures.mjs";
 import { account, api, cluster, day, unique, visit } from "./browser.mjs";
@@ -47,6 +48,7 @@ export async function withWorker (options, work) {
   const file = `${process.env.CLUSTER}/worker.conf`;
   const restart = async () => {
     await cluster ("stop", "worker");
+    execFileSync (`${process.env.BIN}/maitre`, ["work", "retire"]); // the next worker may have no mail server
     await cluster ("start", "worker");
   };
   writeFileSync (file, `${["--lease 2000", ...options].join ("\n")}\n`);
