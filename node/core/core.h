@@ -70,6 +70,7 @@ struct replica {
     uint64_t compacted; /* index */
     uint64_t written;   /* index that the state database holds durably */
     struct shard_log_keep log_keep;
+    uint64_t archived_index, archived_term; /* how far an archiver has read the log here, and in which term */
     struct store_import *import;
     bool warming;      /* its table comes into memory */
     uint8_t *incoming; /* of the import: a chunk that is not complete yet */

@@ -12,7 +12,7 @@
 #define CLOCK_ERROR_MS 30000
 #define CALLER_CLOCK_WARNING_MS 60000 /* the request may have waited for a connection */
 #define WORKER_MISSED_MS 5000         /* time for a standby worker to take over, or for one to reconnect */
-#define ARCHIVE_SILENT_MS 300000      /* the archiver reports every minute */
+#define ARCHIVE_SILENT_MS 300000      /* the archiver reports at least once a minute */
 #define WORKER_STOPPED_ERROR_MS 900000
 
 static uint64_t magnitude (int64_t value)
@@ -175,6 +175,11 @@ static void check_backup (struct health_report *report, const struct health_fact
     uint64_t scheduled_ms = note->has_every_ms ? note->every_ms + note->every_ms / 2 : 0;
     if (activity->has_last_backup && note->has_archived_ms && now_ms > note->archived_ms + ARCHIVE_SILENT_MS)
         add (report, (struct health_problem){.kind = HEALTH_ARCHIVE_STOPPED, .amount = now_ms - note->archived_ms});
+    bool gap = note->gap;
+    for (const struct health_node *node = facts->nodes; node < facts->nodes + facts->nodes_count; node++)
+        gap = gap || (node->presence == HEALTH_ALIVE && (node->condition.faults & HEALTH_FAULT_ARCHIVE_GAP) != 0);
+    if (activity->has_backup_age_ms && note->has_archived_ms && gap)
+        add (report, (struct health_problem){.kind = HEALTH_ARCHIVE_GAP});
     if (activity->has_backup_age_ms && facts->backup_age_ms_max != 0 &&
         activity->backup_age_ms > facts->backup_age_ms_max && activity->backup_age_ms > scheduled_ms)
         add (report, (struct health_problem){.kind = HEALTH_BACKUP_OLD, .amount = activity->backup_age_ms});

@@ -34,6 +34,7 @@ enum health_fault {
     HEALTH_FAULT_RECOVERING = 128,
     HEALTH_FAULT_TASKS_CROWDED = 256, /* in a shard that it leads */
     HEALTH_FAULT_TASKS_BLOCKED = 512,
+    HEALTH_FAULT_ARCHIVE_GAP = 32768, /* it has compacted entries that the archiver has not read */
 };
 
 enum health_presence {
@@ -86,6 +87,7 @@ enum health_kind {
     HEALTH_CALLER_CLOCK_WRONG,
     HEALTH_WORKER_DOWN,
     HEALTH_ARCHIVE_STOPPED,
+    HEALTH_ARCHIVE_GAP,
     HEALTH_BACKUP_OLD,
     HEALTH_TASKS_WAITING,
     HEALTH_KINDS,

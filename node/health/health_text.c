@@ -55,6 +55,9 @@ static const struct {
         "snapshot archive\" again. If the machine is lost, run \"maitred setup --backups DIR\" on another one. Until "
         "then, "
         "later writes cannot be restored."},
+    [HEALTH_ARCHIVE_GAP] = {"archive_gap",
+        "Make sure that the archiver runs, and read \"journalctl -u maitre-archive\" on its machine. It closes the gap "
+        "with a new backup."},
     [HEALTH_BACKUP_OLD] = {"backup_old",
         "Take a backup with \"maitre snapshot save\", and find out why the scheduled one did not run."},
     [HEALTH_TASKS_WAITING] = {"tasks_waiting",
@@ -226,6 +229,8 @@ void health_describe (const struct health_facts *facts, const struct health_prob
                               : "those above a provider's share may be abandoned");
     else if (problem->kind == HEALTH_ARCHIVE_STOPPED)
         snprintf (message, size, "The logs have not been archived for %s.", duration);
+    else if (problem->kind == HEALTH_ARCHIVE_GAP)
+        snprintf (message, size, "The archive has a gap, so the latest writes cannot be restored.");
     else
         snprintf (message, size, "The last backup is %s old.", duration);
 }

@@ -370,13 +370,16 @@ enum replica_hash_progress shard_compare_hash (const struct shard *self, uint64_
 struct shard_log_keep {
     uint64_t from, next; /* indexes: kept from here; from there when the present round is over */
     uint64_t rolled_ms;
+    uint64_t next_time_ms; /* the log time at which `next` was set */
+    uint64_t
+        archived_ms; /* set by the owner: an archiver has the entries from before this log time; 0: there is none */
 };
 
 /* Payload bytes of the entries behind index: of those that are not written back yet, say. */
 uint64_t shard_log_bytes (const struct shard *self, uint64_t index);
 
 /* Where the log may be cut now that the state is written back up to `written`: never beyond that; it keeps what came in the
- * last one to two rounds of round_ms, and no more than bytes_max of it. */
+ * last one to two rounds of round_ms and what is not archived yet, but no more than bytes_max of it. */
 uint64_t shard_log_cut (const struct shard *self, struct shard_log_keep *keep, uint64_t written, uint64_t bytes_max,
     uint64_t round_ms, uint64_t now_ms);
 

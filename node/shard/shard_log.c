@@ -31,7 +31,9 @@ uint64_t shard_log_bytes (const struct shard *self, uint64_t index)
 uint64_t shard_log_cut (const struct shard *self, struct shard_log_keep *keep, uint64_t written, uint64_t bytes_max,
     uint64_t round_ms, uint64_t now_ms)
 {
-    if (now_ms >= keep->rolled_ms + round_ms) {
+    bool archived = keep->archived_ms == 0 || keep->archived_ms > keep->next_time_ms;
+    if (now_ms >= keep->rolled_ms + round_ms && archived) {
+        keep->next_time_ms = log_time_now (&self->log_time, self->now_ms, self->wall_median_ms);
         keep->from = keep->next;
         keep->next = written;
         keep->rolled_ms = now_ms;

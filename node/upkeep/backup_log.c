@@ -1,8 +1,8 @@
 /* cluster.ReadLog: the applied entries of a shard that this node leads, for an archive.
  *
  * The leadership is confirmed first, so the reply covers everything that any node had applied when the call arrived. A
- * restore to a point in time depends on that (node/backup/cut.h). The node keeps nothing for a reader and never delays
- * compaction for one: a reader that falls behind the log is told where the log ends now. */
+ * restore to a point in time depends on that (node/backup/cut.h). The logs keep unarchived entries only up to a
+ * size (flush.c): a reader that falls further behind is told where the log ends now. */
 #include "node/upkeep/upkeep.h"
 #include "schemas/backup_files/archive_entry.h"
 #include "schemas/generated/backup.h"
@@ -56,7 +56,8 @@ void backup_log_confirmed (struct upkeep *upkeep, struct call *call)
         read++;
         maitre_assert (read < upkeep->log_reads + LOG_READS_MAX);
     }
-    const struct shard *shard = replica_of (core, call->shard)->core;
+    struct replica *replica = replica_of (core, call->shard);
+    const struct shard *shard = replica->core;
     struct shard_status status;
     shard_status_get (shard, &status);
     bool continues = read->has_after && read->term != 0 && shard_log_term (shard, read->index) == read->term;
@@ -70,6 +71,8 @@ void backup_log_confirmed (struct upkeep *upkeep, struct call *call)
         .secret = bytes_get_u32 (webhook_key)};
     explicit_bzero (webhook_key, sizeof webhook_key);
     pack_entries (shard, &reply.part, core->encoded);
+    replica->archived_index = reply.part.last.index;
+    replica->archived_term = status.term;
     reply.entries = bytes_of (core->encoded, reply.part.bytes);
     call_answer_value (upkeep->calls, call, &reply);
 }

@@ -2,7 +2,8 @@
  *
  * A round: choose replicas -> copy their changes, a slice a turn -> one atomic write on the flusher's thread -> tell the
  * tables, cut the logs. The log keeps more than it must (shard_log_cut): the last seconds or a share of LOG_BYTES_KEPT, so that
- * a follower that was away for a few seconds is fed from the log and not by a snapshot.
+ * a follower that was away for a few seconds is fed from the log and not by a snapshot. Within the same share it
+ * keeps what the archiver has not copied yet.
  */
 #include <stdlib.h>
 
@@ -175,8 +176,10 @@ static uint64_t kept_bytes (const struct core *core, const struct replica *self)
 }
 
 /* Behind what is written back, but for what followers may still ask for. close: all of that. */
-static void cut_behind (struct core *core, struct replica *replica, bool close)
+static void cut_behind (struct upkeep *upkeep, struct replica *replica, bool close)
 {
+    struct core *core = upkeep->core;
+    replica->log_keep.archived_ms = upkeep->health.activity.last_backup.copied_ms;
     if (replica->compacted == replica->written)
         return;
     cut_log (core, replica,
@@ -244,7 +247,7 @@ static void choose (struct upkeep *upkeep)
         bool oldest = too_much && usage.replica == replica->id && usage.shard == shard;
         if (status.applied_index <= replica->written) {
             if ((turn && much) || oldest || upkeep->log_damaged)
-                cut_behind (core, replica, oldest || upkeep->log_damaged);
+                cut_behind (upkeep, replica, oldest || upkeep->log_damaged);
             continue;
         }
         size_t changed = table_dirty_bytes (replica->table);
@@ -436,7 +439,7 @@ static void finish_replica (struct upkeep *upkeep, struct replica *replica, cons
     struct store_log_usage usage;
     store_log_usage (core->store, &usage);
     bool close = upkeep->log_damaged || usage.bytes > core->config.limits.flush_bytes * LOG_DISK_FACTOR;
-    cut_behind (core, replica, close);
+    cut_behind (upkeep, replica, close);
 }
 
 /* Nothing of the files was live, and the log still has all of it. Meanwhile the disk counts as full: no entries, no

@@ -123,6 +123,8 @@ static struct node_condition own_condition (const struct upkeep *upkeep)
         uint64_t tasks = leads ? services_pending_tasks (&replica->state) : 0;
         condition.faults |= tasks >= TASKS_CROWDED ? HEALTH_FAULT_TASKS_CROWDED : 0;
         condition.faults |= tasks >= TASKS_BLOCKED ? HEALTH_FAULT_TASKS_BLOCKED : 0;
+        if (leads && replica->archived_term == status.term && replica->archived_index < replica->compacted)
+            condition.faults |= core->rules >= RULES_4 ? HEALTH_FAULT_ARCHIVE_GAP : 0;
         /* A follower that applies old entries has an old time; only a leader's time reaches callers. */
         if (status.log_time_off && status.role == RAFT_LEADER && core->wall_median_ms != 0)
             condition.log_time_ahead_ms = (int64_t) (status.log_time_ms - core->wall_median_ms);

@@ -459,6 +459,7 @@ struct sim_options {
     uint64_t duration_ms;
     bool trace;
     bool services;                   /* whole shards with their services instead of bare Raft cores */
+    bool archive;                    /* with services: logs are cut as for an archiver that pauses */
     uint32_t families, families_set; /* forced when families_set */
     const struct sim_driver *driver; /* NULL: the seed decides everything */
 };

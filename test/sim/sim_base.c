@@ -46,8 +46,9 @@ const char *sim_again (const struct sim_options *options, char *text, size_t siz
     char families[32] = "";
     if (options->families_set)
         snprintf (families, sizeof families, " --families %x", options->families);
-    snprintf (text, size, "again: maitred_sim --seed %lu --duration %lu%s%s --trace\n", (unsigned long) options->seed,
-        (unsigned long) options->duration_ms, families, options->services ? " --services" : "");
+    snprintf (text, size, "again: maitred_sim --seed %lu --duration %lu%s%s%s --trace\n", (unsigned long) options->seed,
+        (unsigned long) options->duration_ms, families, options->services ? " --services" : "",
+        options->archive ? " --archive" : "");
     return text;
 }
 

@@ -34,6 +34,7 @@ static void usage (FILE *out)
         "\n"
         "  --services      whole nodes with their services instead of bare Raft groups\n"
         "  --any           the seed draws which of the two\n"
+        "  --archive       with --services: nodes keep their logs for an archiver that pauses\n"
         "  --seed N        the first one, 0 to 999999999999999999; --seeds COUNT: so many, 1 to 1000000000000\n"
         "  --duration MS   of the faults, before everything heals (1 to 86400000, default 8000)\n"
         "  --families HEX  exactly these fault families instead of those that the seed draws (0 to 3fffffff)\n"
@@ -145,7 +146,8 @@ int main (int argc, char **argv)
         bool more = i + 1 < argc;
         if (flag (argv[i], "--trace", &options.trace) || flag (argv[i], "--services", &options.services) ||
             flag (argv[i], "--any", &any) || flag (argv[i], "--stats", &stats) || flag (argv[i], "--once", &once) ||
-            flag (argv[i], "--draw", &draw) || flag (argv[i], "--help", &help)) {
+            flag (argv[i], "--draw", &draw) || flag (argv[i], "--archive", &options.archive) ||
+            flag (argv[i], "--help", &help)) {
             continue;
         } else if (strcmp (argv[i], "--plants") == 0) {
             return planted_print () ? 0 : 1;

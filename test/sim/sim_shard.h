@@ -38,6 +38,7 @@ struct sim_shard {
     uint64_t placed_for; /* told which members its shard should have: the replica that comes in; 0: not told */
     enum placement_phase placing;
     uint64_t marker_ms; /* when it last tried to log a marker for a comparison */
+    struct shard_log_keep log_keep;
 };
 
 void sim_promise_time (struct sim_shard *self, uint64_t now_ms, uint64_t wall_median_ms);

@@ -1,4 +1,6 @@
 /* One turn of a simulated shard: step what arrived, then the caller's duties of shard.h, in their order. */
+#include "node/machine/entry.h"
+#include "schemas/generated/log.h"
 #include "test/sim/sim_budgets.h"
 #include "test/sim/sim_checks.h"
 #include "test/sim/sim_upgrade.h"
@@ -64,6 +66,27 @@ void sim_shard_inputs (struct sim *sim, struct sim_replica *replica, uint64_t no
     free (inputs);
 }
 
+/* The node's own choice of a cut, with an archiver that seldom reports. Only the size may cut what is not archived. */
+static uint64_t cut_for_archive (struct sim_shard *self, uint64_t written, uint64_t now_ms)
+{
+    static uint8_t memory[ENTRY_ARENA_BYTES];
+    struct shard_status status;
+    shard_status_get (self->core, &status);
+    if (self->log_keep.archived_ms == 0 || sim_chance (self->sim, 4))
+        self->log_keep.archived_ms = status.log_time_ms + 1;
+    uint64_t bytes_max = sim_chance (self->sim, 4) ? sim_below (self->sim, 20000) : UINT64_MAX,
+             from = self->log_keep.from;
+    uint64_t cut = shard_log_cut (self->core, &self->log_keep, written, bytes_max, 100, now_ms);
+    const struct raft_entry *last = bytes_max == UINT64_MAX && cut > from ? shard_log_entry (self->core, cut) : NULL;
+    struct log_entry entry;
+    struct arena arena;
+    arena_init (&arena, memory, sizeof memory);
+    if (last != NULL && last->type == RAFT_ENTRY_COMMAND && entry_describe (last->payload, &arena, &entry) &&
+        entry.time_ms >= self->log_keep.archived_ms)
+        sim_fail (self->sim, "entry %lu is cut before it is archived", (unsigned long) cut);
+    return cut;
+}
+
 /* Writes the state back now and then, and cuts the log behind what was written. */
 static void write_back (struct sim_shard *self, uint64_t now_ms)
 {
@@ -75,6 +98,8 @@ static void write_back (struct sim_shard *self, uint64_t now_ms)
     uint64_t written = replica->stored->state.applied, slack = sim_below (sim, 30);
     if (sim->healed_us != 0)
         slack = 0; /* 30 entries can be more than a small log may have, and what has healed must take calls */
+    else if (sim->options.archive)
+        slack = written - cut_for_archive (self, written, now_ms);
     struct raft_status status;
     raft_status (replica->raft, &status);
     struct raft_configuration members = {0};

@@ -58,6 +58,20 @@ static void test_shard_log__keeps_a_round_more_than_it_must (void **state)
     assert_int_equal (cut_at (&keep, second, PLENTY, 100000 + 2 * ROUND_MS), second);
 }
 
+static void test_shard_log__keeps_what_is_not_archived_up_to_a_size (void **state)
+{
+    (void) state;
+    book (10);
+    struct shard_status status = shard_world_status (w, shard_world_leader (w));
+    struct shard_log_keep keep = {.archived_ms = status.log_time_ms};
+    uint64_t written = status.applied_index, now_ms = 0;
+    for (int round = 0; round < 10; round++)
+        assert_int_equal (cut_at (&keep, written, PLENTY, now_ms += ROUND_MS), 0);
+    assert_int_equal (cut_at (&keep, written, 0, now_ms), written);
+    keep.archived_ms++;
+    assert_int_equal (cut_at (&keep, written, PLENTY, now_ms), written);
+}
+
 static void test_shard_log__keeps_no_more_bytes_than_it_may (void **state)
 {
     (void) state;
@@ -131,6 +145,7 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown (test_shard_log__keeps_a_round_more_than_it_must, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (test_shard_log__keeps_what_is_not_archived_up_to_a_size, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_shard_log__keeps_no_more_bytes_than_it_may, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_shard_log__leader_counts_who_would_be_missed, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_shard_log__feeds_who_was_away_for_a_moment, set_up, tear_down),

@@ -1,6 +1,6 @@
 /* maitre snapshot archive DIR: takes backups on a schedule, removes old ones, and copies the logs in between.
  *
- * A backup runs on a thread of its own, because the nodes keep their logs for less time than a backup can take. The
+ * A backup runs on a thread of its own, because busy nodes keep their logs for less time than a backup takes. The
  * archiver's only state is the folder (schemas/backup_files/archive_folder.h), so it can be killed at any moment. */
 #include <errno.h>
 #include <fcntl.h>
@@ -22,7 +22,7 @@
 #define DAY_MS (24 * HOUR_MS)
 #define ROUND_MS 1000
 #define NAP_MS 50
-#define NOTE_EVERY_MS 60000
+#define NOTE_EVERY_MS 10000
 #define NOTE_DEADLINE_MS 2000
 #define WARN_AFTER_MS 10000
 #define BACKOFF_MS_MIN 5000
@@ -49,7 +49,7 @@ struct archiver {
     /* Monotonic times. */
     uint64_t started_ms, backoff_ms; /* of the last backup; how long an unscheduled one waits after it */
     uint64_t complete_ms, note_ms;
-    bool warned;
+    bool warned, noted_gap;
 };
 
 static int help (bool asked)
@@ -244,25 +244,41 @@ static int end_backup (struct archiver *archiver)
 
 /* ---- the logs */
 
-/* For cluster status. A note that fails is repeated a minute later. */
+static enum maitre_status send_note (const struct archiver *archiver, const struct note_backup_request *request)
+{
+    struct maitre_call_options options;
+    void *reply = NULL;
+    maitre_call_options_init (&options);
+    options.deadline_ms = NOTE_DEADLINE_MS;
+    enum maitre_status status =
+        cli_ask (archiver->client, METHOD_NUMBER_CLUSTER_NOTE_BACKUP, request, &options, &reply);
+    free (reply);
+    return status;
+}
+
+/* For cluster status, and so that the nodes can compact what is archived. The next note makes up for one that fails. */
 static void note_progress (struct archiver *archiver)
 {
     const struct log_copier *copier = &archiver->copier;
+    bool copies = archiver->copies_logs, gap = copies && archiver->newest.number < copier->run;
     struct note_backup_request request = {.has_every_ms = true,
         .every_ms = archiver->save.every_ms,
         .has_archived = true,
-        .archived = archiver->copies_logs};
-    struct maitre_call_options options;
-    void *reply = NULL;
+        .archived = copies,
+        .has_copied_ms = copies,
+        .copied_ms = copier->round.earliest_ms,
+        .has_gap = gap,
+        .gap = gap};
     uint64_t now_ms = cli_clock_ms (CLOCK_MONOTONIC);
-    bool restorable = copier->complete && copier->run != 0 && archiver->newest.number >= copier->run;
-    if (now_ms < archiver->note_ms || (archiver->copies_logs && !restorable))
+    if ((now_ms < archiver->note_ms && gap == archiver->noted_gap) ||
+        (copies && (!copier->complete || copier->run == 0 || archiver->newest.number == 0)))
         return;
     archiver->note_ms = now_ms + NOTE_EVERY_MS;
-    maitre_call_options_init (&options);
-    options.deadline_ms = NOTE_DEADLINE_MS;
-    if (cli_ask (archiver->client, METHOD_NUMBER_CLUSTER_NOTE_BACKUP, &request, &options, &reply) == MAITRE_OK)
-        free (reply);
+    archiver->noted_gap = gap;
+    if (send_note (archiver, &request) == MAITRE_UNIMPLEMENTED && !gap) { /* before cluster version 4 */
+        request.has_copied_ms = false;
+        (void) send_note (archiver, &request);
+    }
 }
 
 static int copy_logs (struct archiver *archiver)

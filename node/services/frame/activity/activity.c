@@ -58,6 +58,9 @@ void activity_note_backup_apply (struct service_call *call)
     if (request->has_archived) {
         note.has_archived_ms = request->archived;
         note.archived_ms = request->archived ? call->time_ms : 0;
+        note.has_copied_ms = request->archived && request->has_copied_ms;
+        note.copied_ms = request->copied_ms;
+        note.has_gap = note.gap = request->archived && request->gap;
     }
     service_store (call, &key, &backup_note_type, &note);
     service_reply_ok (call, &backup_note_type, &note);

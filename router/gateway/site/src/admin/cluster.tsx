@@ -58,7 +58,7 @@ function Figures({ cluster }: { cluster: Schemas["StatusReply"] }) {
         <Figure
           title="Last backup"
           value={backup ? formatTime(backup.ended_at, localZone) : "None recorded"}
-          bad={!backup || has("backup_old") || has("archive_stopped")}
+          bad={!backup || has("backup_old") || has("archive_stopped") || has("archive_gap")}
           detail={
             backup
               ? `${ageText(activity.backup_age_ms ?? 0)}, ${sizeText(backup.bytes)}`
