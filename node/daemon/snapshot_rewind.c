@@ -46,11 +46,11 @@ static void print_left_out (const struct left_out_totals *left_out)
         if (left_out->by_method[i] > 0)
             printf ("%9" PRIu64 "  %s\n", left_out->by_method[i], methods[i].name);
     if (left_out->card_payments > 0)
-        printf ("Card payments among them: %" PRIu64 ". The restored cluster will not know these, so look\n"
-                "each one up at Stripe, and refund it or book again for its guest.\n",
+        printf ("Card payments among them: %" PRIu64 ". After the restore, check that each one is on its\n"
+                "booking again or in maitre work list --dead.\n",
             left_out->card_payments);
-    printf ("Mails, refunds and payouts since then stay done. The numbers of receipts and\n"
-            "invoices that were issued since then will be given out again.\n");
+    printf ("Mails, refunds and payouts since then stay done. Receipts and invoices that were\n"
+            "issued since then are only in the old cluster: export them for the accountants.\n");
 }
 
 static void print_text (const struct snapshot_order *order, const struct rewind_result *result)

@@ -51,6 +51,14 @@ enum task_end payment_fail (struct payment_visit *visit, enum stripe_result resu
 
 /* ---- visits */
 
+/* pay.Resolve ends a refused step and begins its retry at the same time. */
+bool payment_is_retry (const struct maitred_payment *payment)
+{
+    const struct maitred_pay_step *last = payment->steps_count > 0 ? &payment->steps[payment->steps_count - 1] : NULL;
+    return last != NULL && last->kind == payment->step->kind && last->result == MAITRED_PAY_RESULT_REFUSED &&
+           last->due_ms == payment->step->since_ms;
+}
+
 static enum task_end proceed (struct payment_visit *visit)
 {
     const struct maitred_payment *payment = visit->payment;
@@ -112,5 +120,7 @@ enum task_end payment_refresh (struct run *run, const struct maitre_id *id, cons
 enum task_end payment_run (struct run *run, const struct maitred_task *task)
 {
     struct payment_visit visit = {.stripe = {run, NULL}, .attempts = task->attempts};
-    return maitre_id_is_zero (&task->about) ? payment_events_run (run, task) : visit_payment (&visit, &task->about);
+    if (maitre_id_is_zero (&task->about))
+        return payment_events_run (run, task);
+    return task->data.len > 0 ? payment_refund_lost (run, task) : visit_payment (&visit, &task->about);
 }

@@ -35,6 +35,9 @@ enum task_end payment_refuse (struct payment_visit *visit, const char *problem);
 /* Refuses the step if the failure is final, and otherwise has it tried again. */
 enum task_end payment_fail (struct payment_visit *visit, enum stripe_result result);
 
+/* Whether the desk has asked to try the refused step again. */
+bool payment_is_retry (const struct maitred_payment *payment);
+
 /* Sets run->error from the failed call to the cluster. */
 enum task_end payment_retry (struct run *run);
 
@@ -51,6 +54,13 @@ enum task_end payment_check_authorisation (struct payment_visit *visit);
 enum task_end payment_refund (struct payment_visit *visit);
 /* Reports a refund or dispute about which the books differ from Stripe. */
 enum task_end payment_reconcile (struct payment_visit *visit);
+
+/* ---- payments_lost.c: after a restore */
+
+/* For the object of an event that names the payment: reports money that Stripe has taken and the cluster does not know. */
+enum task_end payment_find_lost (const struct stripe *stripe, const struct maitre_id *id, const json_t *object);
+/* The task of a lost payment, which somebody has retried. */
+enum task_end payment_refund_lost (struct run *run, const struct maitred_task *task);
 
 /* ---- payments_events.c: Stripe's event lists, one for each account */
 

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "router/worker/payments.h"
+#include "schemas/formats/money.h"
 #include "schemas/runtime/reference.h"
 
 #define PAGE_S 3600     /* how long a payment page stays open */
@@ -106,6 +107,13 @@ static void fill_session (
     stripe_form_add (form, "payment_intent_data[capture_method]", "manual");
     stripe_form_add (form, "payment_intent_data[description]", page->title);
     stripe_form_add (form, "payment_intent_data[metadata][payment]", visit->id);
+    if (payment->kind == MAITRED_BILL_KIND_WALLET)
+        return;
+    char id[MAITRE_ID_TEXT_SIZE]; /* for payments_lost.c */
+    maitre_id_format (&payment->about, id);
+    stripe_form_add (form, "payment_intent_data[metadata][about]", id);
+    maitre_id_format (&payment->provider, id);
+    stripe_form_add (form, "payment_intent_data[metadata][provider]", id);
 }
 
 static enum task_end report_page (struct payment_visit *visit, const char *reference, const char *url)
@@ -209,6 +217,23 @@ enum task_end payment_authorize (struct payment_visit *visit)
     return end;
 }
 
+/* Booking it can start a refund, so it waits for the desk. */
+static enum task_end report_other_capture (struct payment_visit *visit, const json_t *intent, uint64_t captured_minor)
+{
+    struct maitred_pay_report_request report = {.result = MAITRED_PAY_RESULT_REFUSED,
+        .reference = stripe_text (intent, "id"),
+        .captured_minor = captured_minor};
+    char problem[WORKER_ERROR_SIZE], amount[MONEY_TEXT_SIZE];
+    snprintf (problem, sizeof problem, "%s was captured at Stripe; try again to enter that and refund what is not owed",
+        money_show (captured_minor, visit->payment->currency, amount));
+    report.problem = problem;
+    if (!payment_is_retry (visit->payment))
+        return payment_refuse (visit, problem);
+    enum task_end end = payment_report (visit, &report);
+    bool awaits_upgrade = end != TASK_DONE && maitre_error (visit->stripe.run->client)->status == MAITRE_UNIMPLEMENTED;
+    return awaits_upgrade ? payment_refuse (visit, problem) : end;
+}
+
 /* Reports the capture or void if Stripe's objects decide it. False: they do not. */
 static bool conclude (struct payment_visit *visit, const struct checkout *checkout, enum task_end *end)
 {
@@ -218,10 +243,10 @@ static bool conclude (struct payment_visit *visit, const struct checkout *checko
     uint64_t received = stripe_amount_minor (payment->currency, stripe_number (checkout->intent, "amount_received"));
     if (!captured && !has_ended (checkout))
         return false;
-    if (captured != captures)
-        *end = payment_refuse (visit, captures ? "the authorisation has ended" : "it was captured at Stripe");
-    else if (captured && received != payment->step->amount_minor)
-        *end = payment_refuse (visit, "another amount was captured at Stripe");
+    if (!captured && captures)
+        *end = payment_refuse (visit, "the authorisation has ended");
+    else if (captured && (!captures || received != payment->step->amount_minor))
+        *end = report_other_capture (visit, checkout->intent, received);
     else
         *end = report_done (visit, checkout->intent);
     return true;

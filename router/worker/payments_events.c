@@ -221,6 +221,8 @@ static bool handle (struct reading *reading, const json_t *object)
     char digits[MAITRE_ID_TEXT_SIZE];
     if (!find_payment (reading, object, &id))
         return false;
+    if (!maitre_id_is_zero (&id) && payment_find_lost (&reading->stripe, &id, object) == TASK_AGAIN)
+        return false;
     maitre_id_format (&id, digits);
     if (maitre_id_is_zero (&id) || json_object_get (reading->visited, digits) != NULL)
         return true;

@@ -90,21 +90,13 @@ static bool is_forgotten (const struct maitred_payment *payment, uint32_t number
 
 /* ---- the step */
 
-/* pay.Resolve ends a refused refund and begins its retry at the same time. */
-static bool is_retry (const struct maitred_payment *payment)
-{
-    const struct maitred_pay_step *last = payment->steps_count > 0 ? &payment->steps[payment->steps_count - 1] : NULL;
-    return last != NULL && last->kind == MAITRED_PAY_STEP_KIND_REFUND && last->result == MAITRED_PAY_RESULT_REFUSED &&
-           last->due_ms == payment->step->since_ms;
-}
-
 /* Whether the refund is not in the books yet, and may have repaid what the step is about to repay. */
 static bool is_stray (const struct maitred_payment *payment, const json_t *refund, uint32_t number)
 {
     if (has_failed (refund))
         return false;
     if (number == 0)
-        return is_retry (payment) && find_reversal (payment, refund) == NULL;
+        return payment_is_retry (payment) && find_reversal (payment, refund) == NULL;
     return !is_booked (payment, number) && !is_forgotten (payment, number);
 }
 

@@ -220,6 +220,26 @@ static void test_services_work__there_is_an_end_to_what_waits (void **state)
     assert_true (id_equal (&reply.tasks[1].task, &oldest.task));
 }
 
+static void test_services_work__a_lost_payment_outlasts_other_abandoned_tasks (void **state)
+{
+    (void) state;
+    struct task lost = task (0), tasks[WORK_SAVE_REQUEST_TASKS_COUNT_MAX];
+    const size_t count = sizeof tasks / sizeof *tasks;
+    lost.kind = TASK_KIND_PAYMENT;
+    lost.has_data = lost.has_dead = lost.dead = true;
+    lost.data = BYTES_LITERAL ("lost");
+    assert_int_equal (save (0, &lost, 1, NULL, 0), STATUS_OK);
+    for (uint64_t version = 1; version <= WORK_DEAD_MAX / count; version++) {
+        for (size_t i = 0; i < count; i++) {
+            tasks[i] = task (version * count + i);
+            tasks[i].has_dead = tasks[i].dead = true;
+        }
+        assert_int_equal (save (version, tasks, count, NULL, 0), STATUS_OK);
+    }
+    struct work_retry_request retry = {.task = lost.task};
+    assert_int_equal (world_call (w, METHOD_NUMBER_WORK_RETRY, &owner, &retry), STATUS_OK);
+}
+
 static enum status put_hook (const struct principal *who, const struct id *id, const struct id *of, const char *url)
 {
     struct put_hook_request request = {.hook = *id, .provider = *of, .url = bytes_text (url)};
@@ -322,6 +342,7 @@ int main (void)
         TEST (a_feed_goes_on_from_where_it_was_saved),
         TEST (what_was_given_up_waits_for_a_person),
         TEST (there_is_an_end_to_what_waits),
+        TEST (a_lost_payment_outlasts_other_abandoned_tasks),
         TEST (a_provider_says_whom_its_events_are_told_to),
         TEST (a_webhook_shares_its_id_with_nothing),
         TEST (a_webhook_that_is_saved_again_keeps_its_kinds),

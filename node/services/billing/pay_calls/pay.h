@@ -133,6 +133,21 @@ void pay_owe_refund (struct service_call *call, struct payment *payment, uint64_
 /* After money has come back: books what the reversals could not take before. The caller stores. */
 void pay_book_reversals (struct service_call *call, struct payment *payment);
 
+/* ---- pay_lost.c */
+
+/* Answers a pay.Report that has `lost`. */
+void pay_lost_report (struct service_call *call, const struct pay_report_request *report);
+
+/* False if no lost payment with this id waits to be settled. */
+bool pay_lost_load (struct service_call *call, const struct id *payment, struct lost_payment *lost);
+
+/* For pay.Create: false after refusing to enter it on this bill. */
+bool pay_lost_check (
+    struct service_call *call, const struct lost_payment *lost, const struct pay_about *about, const struct bill *bill);
+
+/* Makes the new payment that one. The worker then finds its steps done at the processor. */
+void pay_lost_enter (struct service_call *call, const struct lost_payment *lost, struct payment *payment);
+
 /* ---- pay_card_account.c */
 
 /* Gives a new card payment the account that its provider has now. It keeps that account for life. */

@@ -253,6 +253,10 @@ void pay_create_apply (struct service_call *call)
         struct id provider = bill.provider;
         pay_about_bill (call, about, &provider, &bill);
     }
+    struct lost_payment lost;
+    bool was_lost = pay_lost_load (call, &request->payment, &lost);
+    if (was_lost && !pay_lost_check (call, &lost, about, &bill))
+        return;
     struct id failed = {{0}};
     bool replaces = find_failed (call, &bill, &failed);
     if (fills ? !open_fill (call, request, &bill)
@@ -289,6 +293,8 @@ void pay_create_apply (struct service_call *call)
         .has_return_url = request->has_return_url && request->way == PAY_WAY_CARD,
         .return_url = request->return_url};
     pay_card_account_assign (call, &payment);
+    if (was_lost)
+        pay_lost_enter (call, &lost, &payment);
     payment_add (call, &payment);
     if (!fills)
         keep_bill (call, about, &bill);

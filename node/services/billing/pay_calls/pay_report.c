@@ -51,6 +51,13 @@ static void wait_on (struct service_call *call, struct payment *payment, const s
     }
 }
 
+/* The processor has captured what this step did not ask for: in its dashboard, or before a restore. */
+static bool is_other_capture (const struct payment *payment, const struct pay_report_request *report)
+{
+    return report->has_captured_minor && report->result == PAY_RESULT_REFUSED && payment->way == PAY_WAY_CARD &&
+           (payment->step.kind == PAY_STEP_KIND_CAPTURE || payment->step.kind == PAY_STEP_KIND_VOID);
+}
+
 static void take (struct service_call *call, struct payment *payment, const struct pay_report_request *report)
 {
     /* Two workers may each have opened a payment page. The customer may be on the first one already. */
@@ -65,7 +72,13 @@ static void take (struct service_call *call, struct payment *payment, const stru
         payment->has_ends_ms = true;
         payment->ends_ms = report->ends_ms;
     }
-    if (report->result == PAY_RESULT_DONE)
+    bool captured = is_other_capture (payment, report);
+    if (captured) {
+        payment->step.kind = PAY_STEP_KIND_CAPTURE;
+        payment->step.amount_minor =
+            report->captured_minor < payment->amount_minor ? report->captured_minor : payment->amount_minor;
+    }
+    if (report->result == PAY_RESULT_DONE || captured)
         pay_done (call, payment);
     else if (report->result == PAY_RESULT_REFUSED)
         pay_step_refused (call, payment, report);
@@ -102,6 +115,10 @@ void pay_report_apply (struct service_call *call)
     struct payment payment;
     if (!pay_check_reporter (call))
         return;
+    if (report->has_lost) {
+        pay_lost_report (call, report);
+        return;
+    }
     if (!payment_load (call, &report->payment, &payment)) {
         if (!call->damaged)
             service_refuse_field (

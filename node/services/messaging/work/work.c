@@ -113,6 +113,21 @@ void work_add_nothing (struct service_call *call, const struct id *provider)
     tell_worker (call, &(struct task){.task = next_id (call, provider), .provider = *provider});
 }
 
+void work_add_dead (struct service_call *call, const struct task *task)
+{
+    struct work_mark mark = work_load_mark (call);
+    put (call, &mark, task);
+    work_dead_trim (call, &mark);
+    store_mark (call, &mark);
+}
+
+void work_remove (struct service_call *call, const struct id *task)
+{
+    struct work_mark mark = work_load_mark (call);
+    take (call, &mark, task);
+    store_mark (call, &mark);
+}
+
 struct search {
     struct service_call *call;
     uint64_t kind;
@@ -325,7 +340,8 @@ static bool similar_visit (void *argument, struct bytes key, struct bytes value)
     (void) key;
     if (!service_read_value (selection->call, value, &task_type, &task))
         return false;
-    if (task.kind == model->kind && id_equal (&task.provider, &model->provider) && id_equal (&task.hook, &model->hook))
+    if (task.kind == model->kind && id_equal (&task.provider, &model->provider) &&
+        id_equal (&task.hook, &model->hook) && !work_is_lost_payment (&task))
         selection->ids[selection->count++] = task.task;
     selection->call->arena->used = mark;
     return selection->count < WORK_DEAD_MAX;
@@ -353,7 +369,7 @@ static const struct selection *select_dead (struct service_call *call, const str
     struct selection *selection = service_zero (call, sizeof *selection);
     selection->call = call;
     selection->model = task;
-    if (request->similar) {
+    if (request->similar && !work_is_lost_payment (task)) {
         struct key from = key_table (TABLE_TASK_DEAD), to = from;
         key_after_prefix (&to);
         state_scan (call->state, key_of (&from), key_of (&to), false, similar_visit, selection);

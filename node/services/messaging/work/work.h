@@ -31,6 +31,16 @@ bool work_add (struct service_call *call, const struct id *provider, struct task
 /* Publishes the event of work_add without adding a task, for a caller that must not reveal whether there is one. */
 void work_add_nothing (struct service_call *call, const struct id *provider);
 
+/* Stores an abandoned task as it is, in place of any task with its id. */
+void work_add_dead (struct service_call *call, const struct task *task);
+void work_remove (struct service_call *call, const struct id *task);
+
+/* A retry of such a task refunds money (billing/pay_calls/pay_lost.c), so it is similar to no other task. */
+static inline bool work_is_lost_payment (const struct task *task)
+{
+    return task->kind == TASK_KIND_PAYMENT && task->has_data && task->data.len > 0;
+}
+
 /* The number of waiting tasks of this kind with this data. It reads every waiting task, at most WORK_TASKS_MAX. */
 uint64_t work_count_waiting (struct service_call *call, uint64_t kind, struct bytes data);
 

@@ -1,4 +1,5 @@
-/* The list of dead tasks is shared by the providers of a shard. Whoever has the most of them loses their oldest. */
+/* The list of dead tasks is shared by the providers of a shard. Whoever has the most of them loses their oldest.
+ * Lost payments go last, because nothing else records them. */
 #include "node/services/messaging/work/work.h"
 
 #include <stdlib.h>
@@ -8,6 +9,7 @@
 struct dead_task {
     struct id provider, task;
     size_t newer; /* how many of its provider's are newer */
+    bool is_lost_payment;
 };
 
 struct dead_list {
@@ -24,7 +26,8 @@ static bool collect_visit (void *argument, struct bytes key, struct bytes value)
     (void) key;
     if (!service_read_value (list->call, value, &task_type, &task))
         return false;
-    list->tasks[list->count++] = (struct dead_task){.provider = task.provider, .task = task.task};
+    list->tasks[list->count++] = (struct dead_task){
+        .provider = task.provider, .task = task.task, .is_lost_payment = work_is_lost_payment (&task)};
     list->call->arena->used = mark;
     return list->count < FOUND_MAX;
 }
@@ -39,6 +42,8 @@ static int by_provider_newest_first (const void *left, const void *right)
 static int by_order_of_removal (const void *left, const void *right)
 {
     const struct dead_task *a = left, *b = right;
+    if (a->is_lost_payment != b->is_lost_payment)
+        return a->is_lost_payment ? 1 : -1;
     return a->newer != b->newer ? (a->newer > b->newer ? -1 : 1) : id_compare (&a->task, &b->task);
 }
 

@@ -10,6 +10,7 @@ import { confirm } from "@/ui/dialog";
 import { SelectField } from "@/ui/fields";
 import { PagedList, Table } from "@/ui/page";
 import { toast } from "@/ui/toast";
+import { isLostPayment, LostPaymentActions } from "./lost-payments";
 
 type Task = Schemas["Task"] & { business?: string };
 
@@ -46,7 +47,9 @@ function TaskRow({ task, showBusiness }: { task: Task; showBusiness: boolean }) 
         {error ?? "Not tried yet"} {attempts > 0 && <small>(attempts: {attempts})</small>}
       </td>
       <td class="owner-actions">
-        {dead ? (
+        {isLostPayment(task) ? (
+          <LostPaymentActions task={task} />
+        ) : dead ? (
           <>
             <ActionButton class="small" onClick={retry}>
               Retry

@@ -6,6 +6,7 @@ import { useQuery } from "@/api/query";
 import { hasRole, useSession } from "@/api/session";
 import type { Schemas } from "@/api/types";
 import { EnterMoney } from "@/admin/enter-money";
+import { LostPayments } from "@/admin/lost-payments";
 import { StuckPayments } from "@/admin/stuck-payments";
 import { money } from "@/lib/money";
 import { ActionButton, Form } from "@/ui/action";
@@ -92,6 +93,7 @@ export default function PaymentsPage() {
           }
         </Loaded>
       </Section>
+      <LostPayments provider={id} />
       <StuckPayments provider={id} />
     </SettingsPage>
   );
