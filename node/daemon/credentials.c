@@ -165,7 +165,7 @@ static bool print_admin_token (
 
 /* ---- both */
 
-static bool load_config (const char *path, struct node_config *config, struct node_error *error)
+bool credentials_load_config (const char *path, struct node_config *config, struct node_error *error)
 {
     struct node_config_error why;
     glob_t found = {.gl_pathc = 0};
@@ -194,7 +194,7 @@ static int run (const struct command *command, int argc, char **argv)
         fputs (command->usage, choice == 'h' ? stdout : stderr);
         return choice == 'h' ? NODE_EXIT_OK : NODE_EXIT_CONFIG;
     }
-    bool fine = load_config (path, &config, &error) && saved_view_init (&view, &config, &error) &&
+    bool fine = credentials_load_config (path, &config, &error) && saved_view_init (&view, &config, &error) &&
                 command->run (&config, &view, argv + optind, &error);
     saved_view_close (&view);
     node_config_close (&config);

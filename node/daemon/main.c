@@ -17,6 +17,7 @@
 #include "node/daemon/join.h"
 #include "node/daemon/memory_keeper.h"
 #include "node/daemon/package.h"
+#include "node/daemon/retire.h"
 #include "node/daemon/service_key.h"
 #include "node/daemon/snapshot.h"
 #include "node/daemon/verify.h"
@@ -54,6 +55,7 @@ static void usage (FILE *out)
                   "       maitred admin-token            print an administrator's token for an hour\n"
                   "       maitred verify DIR             check the data folder of a stopped node\n"
                   "       maitred snapshot --help        verify, restore, rewind or salvage backups\n"
+                  "       maitred retire --help          keep a replaced cluster from starting\n"
                   "       maitred --failpoints           list the fault injection points for tests\n"
                   "       maitred --version | --help\n\n"
                   "example: maitred create-cluster --dir ./cluster --nodes 3\n"
@@ -144,7 +146,8 @@ static int load_and_run (const char *path, bool check_only)
         node_config_close (&config);
         return NODE_EXIT_OK;
     }
-    int code = !allow_faults (config.faults) ? NODE_EXIT_CONFIG : first_node_check (&config, path);
+    int code =
+        !allow_faults (config.faults) || !retire_check (&config) ? NODE_EXIT_CONFIG : first_node_check (&config, path);
     if (code != NODE_EXIT_OK) {
         node_config_close (&config);
         return code;
@@ -237,6 +240,8 @@ int main (int argc, char **argv)
         return verify_folder (argc - 1, argv + 1);
     if (argc > 1 && strcmp (argv[1], "snapshot") == 0)
         return snapshot (argc - 1, argv + 1);
+    if (argc > 1 && strcmp (argv[1], "retire") == 0)
+        return retire_command (argc - 1, argv + 1);
     const char *config = NULL;
     bool check_only = false;
     int choice;

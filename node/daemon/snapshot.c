@@ -240,6 +240,8 @@ static void print_invalidated (const struct restored_folder *restored)
         printf ("      and %zu more: see maitre auth api-key list\n", carried->api_keys - CARRIED_NAMES_MAX);
     printf ("%s\n", carried->webhook_secrets ? "Webhooks keep their secrets, and calendar exports their addresses."
                                              : "Calendar exports keep their addresses.");
+    printf ("Run maitred retire on every machine of the old cluster, or its nodes take\n"
+            "bookings again after a reboot.\n");
     printf ("The new cluster has no backup yet. Turn backups on again, with\n"
             "maitred setup --backups DIR or maitre snapshot archive.\n\n");
 }

@@ -87,7 +87,7 @@ node_check_start_over() {
   peer=$(node_live_peer)
   [ -z "$peer" ] ||
     refuse "node $node is a member of a cluster that still runs at $peer. To replace that cluster, first stop it on" \
-      "every machine: $stop. To take only this machine out, first run 'maitre node remove $node'"
+      "every machine: maitred retire; $stop. To take only this machine out, first run 'maitre node remove $node'"
   if [[ -n ${given[restore]:-} && $(note_get restored) = "$(backup_digest)" ]] &&
     systemctl --quiet is-active "maitred@$node"; then
     refuse "this machine has restored that backup already, and a second restore discards everything that was booked" \
