@@ -55,6 +55,12 @@ restored() {
   cluster_use
 }
 
+mjs() {
+  BIN=$BIN ROOT=$ROOT CLUSTER=$CLUSTER PORT=$PORT ARCHIVE=$ARCHIVE \
+    node --test --test-reporter=tap "$BATS_TEST_DIRNAME/restore/$1.mjs" 3>&-
+}
+has_gap() { { maitre cluster status --json || true; } | expect "(.problems | any(.kind == \"archive_gap\")) == $1"; }
+
 provider_in() {
   local n=0
   until n=$((n + 1)); [ "$(ask shard cluster where --group "in $1, $n")" = "$1" ]; do [ $n -lt 200 ]; done
@@ -188,7 +194,7 @@ new_hook() {
 # bats test_tags=long
 @test "an archiver that is killed goes on, one that is overtaken takes a new backup, and old backups are removed" {
   cluster_files 1 8
-  printf 'limits\n    flush_ms = 200\n' >>"$CLUSTER/node-1.conf"
+  printf 'limits\n    flush_ms = 200\n    flush_mib = 1\n' >>"$CLUSTER/node-1.conf"
   cluster up --nodes 1
   cluster_use
   archiver_start
@@ -204,13 +210,13 @@ new_hook() {
   kill -STOP "$archiver_pid"
   lost=$EPOCHSECONDS
   load_begin 4
-  compactions=$(metric 1 log_cuts_total)
-  compacted() { [ "$(metric 1 log_cuts_total)" -gt $((compactions + 50)) ] && [ "$EPOCHSECONDS" -gt $((lost + 2)) ]; }
-  until_true 20 compacted
+  compacted() { has_gap true && [ "$EPOCHSECONDS" -gt $((lost + 2)) ]; }
+  until_true 60 compacted
   load_ends_well
   kill -CONT "$archiver_pid"
   archived_now
   grep 'a new backup closes the gap' archiver.log
+  until_true 30 has_gap false
   run -2 maitre snapshot rewind "$ARCHIVE" --until "$(iso $((lost + 2)))" --to rewound
   matches '*gap*' "$output"
   archiver_stop
@@ -308,8 +314,66 @@ is_whole() {
   cluster_new 1
   archiver_start
   until_true 30 listed '.periods[0]'
-  BIN=$BIN ROOT=$ROOT CLUSTER=$CLUSTER PORT=$PORT ARCHIVE=$ARCHIVE \
-    node --test --test-reporter=tap "$BATS_TEST_DIRNAME/cards/rewind.mjs" 3>&-
+  mjs refunds
+}
+
+# bats test_tags=long
+@test "a restore with card payments and mail in flight loses no money and no mail" {
+  "$ROOT/scripts/site" --bin "$BIN" 3>&-
+  npm_tools "$BIN" 3>&-
+  cluster_new 1
+  archiver_start
+  until_true 30 listed '.periods[0]'
+  mjs in_flight
+}
+
+@test "neither a restore nor a worker without a mail server drops mails or webhooks" {
+  cluster_new 1
+  mjs mail
+}
+
+@test "receipts and invoices begin a new series after every restore" {
+  cluster_new 1
+  mjs numbers
+}
+
+@test "a retired node does not start, but its folder can be salvaged" {
+  cluster_new 1
+  run -2 maitred retire --config nothing.conf
+  maitred retire --config "$CLUSTER/node-1.conf"
+  cluster kill 1
+  run -2 timeout 60 "$BIN/maitred" --config "$CLUSTER/node-1.conf"
+  matches '*node 1 is retired*' "$output"
+  maitre snapshot salvage "$CLUSTER/data-1" --to salvaged
+  rm "$CLUSTER/data-1/RETIRED"
+  cluster start 1
+  healthy
+}
+
+# bats test_tags=long
+@test "all nodes keep their logs for an archiver that pauses, and compact them when it is back" {
+  cluster_files 3 8
+  for n in 1 2 3; do printf 'limits\n    flush_ms = 200\n' >>"$CLUSTER/node-$n.conf"; done
+  cluster up --nodes 3
+  cluster_use
+  archiver_start
+  expected() { call cluster status --node "$1" | expect '.activity.last_backup.copied_ms'; }
+  for n in 1 2 3; do until_true 30 expected $n; done
+  provider=$(provider_in 1)
+  archived_now
+  archiver_stop
+  periods=$(listed '.periods | length')
+  # grows METRIC FROM: writes something, and says whether node 2 has counted beyond FROM.
+  grows() { new_offer "$provider" && [ "$(metric 2 "$1")" -gt "$2" ]; }
+  until_true 60 grows flushes_total $(($(metric 2 flushes_total) + 20))
+  cluster kill "$(ask leader cluster where --id "$provider" | tr 2 1)"
+  until_true 60 grows flushes_total $(($(metric 2 flushes_total) + 10))
+  has_gap false
+  cuts=$(metric 2 log_cuts_total)
+  archiver_start
+  archived_now
+  same "$periods" "$(listed '.periods | length')" periods
+  until_true 60 grows log_cuts_total $((cuts + 2))
 }
 
 @test "an archive that spans the upgrade to version 4 restores a time before it and a time after it" {

@@ -1,31 +1,10 @@
 // The worker after a restore to a point in time: Stripe has made refunds that the restored books do not know. Run by archive.bats.
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { promisify } from "node:util";
-import { ask, until, worker } from "../worker/rig.mjs";
-import { PRICE, agree, hotel, options, paid, refunded, stripe } from "./books.mjs";
-
-const { BIN: bin, ROOT: root, CLUSTER: cluster, PORT: port, ARCHIVE: archive, BATS_TEST_TMPDIR: scratch } = process.env;
-const run = async (program, ...words) => (await promisify (execFile) (program, words)).stdout;
-const snapshot = async (...words) => JSON.parse (await run (`${bin}/maitre`, "snapshot", ...words, "--json"));
-const script = (...words) => run (`${root}/scripts/cluster`, ...words, "--dir", cluster, "--bin", bin);
-
-/** A whole second after everything so far, once the archive has it. */
-async function next_second () {
-  const time = new Date (Math.ceil (Date.now () / 1000) * 1000 + 1000);
-  await until (async () => new Date ((await snapshot ("list", archive)).periods.at (-1).until) >= time, "the archive");
-  return time.toISOString ();
-}
-
-async function restore (backup) {
-  await script ("down", "--purge");
-  await run (`${bin}/maitred`, "create-cluster", "--dir", cluster, "--nodes", "1", "--port", port, "--shards", "8");
-  await snapshot ("restore", backup, "--config", `${cluster}/node-1.conf`);
-  await script ("up", "--nodes", "1");
-  process.env.MAITRE_TOKEN = readFileSync (`${cluster}/admin.token`, "utf8").trim ();
-}
+import { PRICE, agree, hotel, options, paid, refunded, stripe } from "../cards/books.mjs";
+import { ask, worker } from "../worker/rig.mjs";
+import { archive, next_second, restore, scratch, snapshot } from "./rig.mjs";
 
 test ("no refund is made twice, and a later card payment is named", async () => {
   const seaview = await hotel ();
