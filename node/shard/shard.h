@@ -371,8 +371,7 @@ struct shard_log_keep {
     uint64_t from, next; /* indexes: kept from here; from there when the present round is over */
     uint64_t rolled_ms;
     uint64_t next_time_ms; /* the log time at which `next` was set */
-    uint64_t
-        archived_ms; /* set by the owner: an archiver has the entries from before this log time; 0: there is none */
+    uint64_t archived_ms;  /* from the owner: entries before this log time are archived; 0: there is no archive */
 };
 
 /* Payload bytes of the entries behind index: of those that are not written back yet, say. */
