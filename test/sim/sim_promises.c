@@ -160,6 +160,8 @@ static void check_handover (struct sim *sim, const struct raft_message *message)
     const struct sim_stored *target = stored_of (sim, message->to);
     if (!leader || !target || sim->oracle.groups[message->shard].damaged > 0)
         return;
+    if (target->term > message->term) /* a newer leader may have replaced the entries that it had */
+        return;
     const struct raft_member *self = raft_configuration_find (raft_configuration (leader->raft), message->from);
     struct raft_status status;
     raft_status (leader->raft, &status);
