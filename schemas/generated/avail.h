@@ -62,9 +62,11 @@ struct avail_search_request {
     bool has_children;
     uint64_t *children; /* 0..16; the age of each child */
     size_t children_count;
+    bool has_partial;
+    bool partial; /* leave out shards that have lost their majority, instead of failing */
 };
 #define AVAIL_SEARCH_REQUEST_CHILDREN_COUNT_MAX 16
-#define AVAIL_SEARCH_REQUEST_ENCODED_MAX 833
+#define AVAIL_SEARCH_REQUEST_ENCODED_MAX 837
 #define AVAIL_SEARCH_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type avail_search_request_type;
@@ -103,9 +105,11 @@ struct avail_search_reply {
     size_t results_count;
     bool has_page_token;
     struct bytes page_token;
+    bool has_missing_shards;
+    uint64_t missing_shards; /* with `partial`: the number of shards that this page leaves out */
 };
 #define AVAIL_SEARCH_REPLY_RESULTS_COUNT_MAX 1000
-#define AVAIL_SEARCH_REPLY_ENCODED_MAX 1452609
+#define AVAIL_SEARCH_REPLY_ENCODED_MAX 1452615
 #define AVAIL_SEARCH_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct avail_result) + ARENA_ALIGNMENT \
     + 1000 * AVAIL_RESULT_ARENA_MAX)

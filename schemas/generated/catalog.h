@@ -957,9 +957,11 @@ struct catalog_list_request {
     size_t after_count;
     bool has_archived;
     uint64_t archived; /* enum catalog_archived; whether to list archived offers; default: exclude */
+    bool has_partial;
+    bool partial; /* leave out shards that have lost their majority, instead of failing */
 };
 #define CATALOG_LIST_REQUEST_AFTER_COUNT_MAX 16
-#define CATALOG_LIST_REQUEST_ENCODED_MAX 1725
+#define CATALOG_LIST_REQUEST_ENCODED_MAX 1729
 #define CATALOG_LIST_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type catalog_list_request_type;
@@ -975,10 +977,12 @@ struct catalog_list_reply {
     struct bytes page_token;
     bool has_cursor;
     struct bytes cursor; /* for a list of the caller's own data: pass it as `after`, and the next list queries only the relevant shards */
+    bool has_missing_shards;
+    uint64_t missing_shards; /* with `partial`: the number of shards that this page leaves out */
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 99300681
+#define CATALOG_LIST_REPLY_ENCODED_MAX 99300687
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \

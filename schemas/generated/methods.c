@@ -701,6 +701,12 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "txn.Bills", .number = 286, .class = METHOD_READ,
      .request = &txn_follow_request_type, .reply = &txn_bills_reply_type,
      .route = ROUTE_ID, .route_path = "news.to", .route_steps_count = 2, .route_steps = {0, 0}, .rules = 4},
+    {.name = "cluster.SetReplication", .number = 298, .class = METHOD_SYSTEM_WRITE,
+     .request = &set_replication_request_type, .reply = &set_replication_reply_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 4},
+    {.name = "cluster.NoteGateway", .number = 299, .class = METHOD_LOCAL,
+     .request = &note_gateway_request_type, .reply = &empty_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 4},
 };
 
 /* Ascending names. */
@@ -799,6 +805,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     127, /* cluster.Keyring */
     106, /* cluster.Members */
     91, /* cluster.NoteBackup */
+    230, /* cluster.NoteGateway */
     113, /* cluster.NoteMoves */
     134, /* cluster.PauseMoves */
     111, /* cluster.Placement */
@@ -809,6 +816,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     224, /* cluster.ReplicaVerdict */
     107, /* cluster.Ring */
     119, /* cluster.SetDown */
+    229, /* cluster.SetReplication */
     116, /* cluster.SnapshotClose */
     114, /* cluster.SnapshotOpen */
     115, /* cluster.SnapshotRead */
@@ -1167,6 +1175,8 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [284] = 227,
     [285] = 228,
     [286] = 229,
+    [298] = 230,
+    [299] = 231,
 };
 
 const struct method *method_by_name (struct bytes name)

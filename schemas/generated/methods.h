@@ -266,12 +266,14 @@ enum method_number {
     METHOD_NUMBER_PAY_REVERSE = 284,
     METHOD_NUMBER_PAY_FOLIO = 285,
     METHOD_NUMBER_TXN_BILLS = 286,
+    METHOD_NUMBER_CLUSTER_SET_REPLICATION = 298,
+    METHOD_NUMBER_CLUSTER_NOTE_GATEWAY = 299,
 };
 
-#define METHOD_NUMBER_MAX 286
+#define METHOD_NUMBER_MAX 299
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 229
+#define METHOD_COUNT 231
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -51,7 +51,7 @@ extern const struct codec_type replaced_state_type;
 
 /* The moves that are under way: each shard's leader carries out its own, and notes here how far it came. */
 struct replacement {
-    uint64_t node;
+    uint64_t node; /* 65535: no node, the number of replicas changes */
     uint64_t first_replica;
     struct bytes phases; /* placement-phase of each shard; none: the node has no replica of it */
     uint64_t since_ms;
@@ -61,8 +61,10 @@ struct replacement {
     bool automatic; /* nobody heard of it for too long: it may stay if it comes back */
     bool has_before;
     struct replaced_state before; /* only of a replacement that interrupted no other change */
+    bool has_inherited;
+    uint64_t inherited; /* it also makes the moves of an interrupted change, whose ids begin here */
 };
-#define REPLACEMENT_ENCODED_MAX 20554
+#define REPLACEMENT_ENCODED_MAX 20566
 #define REPLACEMENT_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type replacement_type;
 
@@ -113,11 +115,13 @@ struct placement {
     size_t invitations_count;
     bool has_paused;
     bool paused; /* no move begins */
+    bool has_replication;
+    uint64_t replication; /* the replication factor; absent: as many as a row has room for */
 };
 #define PLACEMENT_NODES_COUNT_MAX 256
 #define PLACEMENT_MEMBERS_COUNT_MAX 255
 #define PLACEMENT_INVITATIONS_COUNT_MAX 16
-#define PLACEMENT_ENCODED_MAX 260086
+#define PLACEMENT_ENCODED_MAX 260101
 #define PLACEMENT_ARENA_MAX (UINT64_C (0) \
     + 256 * sizeof (struct placed_node) + ARENA_ALIGNMENT \
     + 256 * PLACED_NODE_ARENA_MAX \
@@ -132,7 +136,7 @@ struct placement_file {
     bool has_made;
     uint64_t made; /* with rows: replicas of this node from this id on may not be made yet */
 };
-#define PLACEMENT_FILE_ENCODED_MAX 260100
+#define PLACEMENT_FILE_ENCODED_MAX 260115
 #define PLACEMENT_FILE_ARENA_MAX (UINT64_C (0) \
     + 1 * PLACEMENT_ARENA_MAX)
 extern const struct codec_type placement_file_type;
@@ -291,10 +295,15 @@ struct remove_node_request {
     struct first_placement first;
     bool has_automatic;
     bool automatic; /* by the nodes themselves */
+    bool has_down;
+    uint64_t *down; /* 1..255; by the entry node: other nodes that are down */
+    size_t down_count;
 };
-#define REMOVE_NODE_REQUEST_ENCODED_MAX 123831
+#define REMOVE_NODE_REQUEST_DOWN_COUNT_MAX 255
+#define REMOVE_NODE_REQUEST_ENCODED_MAX 124600
 #define REMOVE_NODE_REQUEST_ARENA_MAX (UINT64_C (0) \
-    + 1 * FIRST_PLACEMENT_ARENA_MAX)
+    + 1 * FIRST_PLACEMENT_ARENA_MAX \
+    + 255 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type remove_node_request_type;
 
 struct remove_node_reply {
@@ -307,12 +316,43 @@ struct remove_node_reply {
     uint64_t bytes; /* by the entry node: about how much that is */
     bool has_spare;
     uint64_t spare; /* so many nodes, whichever, may fail when it is over */
+    bool has_ends_zone_protection;
+    bool ends_zone_protection; /* in a dry run: any one zone may fail now, but not afterwards */
 };
 #define REMOVE_NODE_REPLY_TAKERS_COUNT_MAX 255
-#define REMOVE_NODE_REPLY_ENCODED_MAX 798
+#define REMOVE_NODE_REPLY_ENCODED_MAX 801
 #define REMOVE_NODE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 255 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type remove_node_reply_type;
+
+struct set_replication_request {
+    bool has_replication;
+    uint64_t replication; /* 3 or 5; absent: the next step towards the present factor */
+    bool has_dry_run;
+    bool dry_run; /* only says what would happen */
+    bool has_first;
+    struct first_placement first; /* filled in by the entry node, as is the next */
+    bool has_down;
+    uint64_t *down; /* 1..255 */
+    size_t down_count;
+};
+#define SET_REPLICATION_REQUEST_DOWN_COUNT_MAX 255
+#define SET_REPLICATION_REQUEST_ENCODED_MAX 124578
+#define SET_REPLICATION_REQUEST_ARENA_MAX (UINT64_C (0) \
+    + 1 * FIRST_PLACEMENT_ARENA_MAX \
+    + 255 * sizeof (uint64_t) + ARENA_ALIGNMENT)
+extern const struct codec_type set_replication_request_type;
+
+struct set_replication_reply {
+    uint64_t replication;
+    uint64_t moves; /* replicas that are still to be added or dropped */
+    uint64_t epoch; /* of the placement that has this factor */
+    bool has_ends_zone_protection;
+    bool ends_zone_protection; /* in a dry run: any one zone may fail now, but not afterwards */
+};
+#define SET_REPLICATION_REPLY_ENCODED_MAX 25
+#define SET_REPLICATION_REPLY_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type set_replication_reply_type;
 
 /* Cancels a removal that is not over, or a replacement for which no new data folder has come yet. */
 struct keep_node_request {
@@ -361,7 +401,7 @@ struct placement_reply {
     bool has_cluster_version;
     uint64_t cluster_version; /* in force */
 };
-#define PLACEMENT_REPLY_ENCODED_MAX 260092
+#define PLACEMENT_REPLY_ENCODED_MAX 260107
 #define PLACEMENT_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PLACEMENT_ARENA_MAX)
 extern const struct codec_type placement_reply_type;

@@ -443,6 +443,7 @@ const char schema_text[] =
     "  ? &(page_token: 15) => page-token,\n"
     "  ? &(adults: 120) => 1..10000,\n"
     "  ? &(children: 121) => [0*16 child-age],\n"
+    "  ? &(partial: 480) => bool .feature \"rules-4\",\n"
     "}\n"
     "avail-result = {\n"
     "  &(name: 1) => name-text,\n"
@@ -461,6 +462,7 @@ const char schema_text[] =
     "avail-search-reply = {\n"
     "  &(results: 1) => [0*1000 avail-result],\n"
     "  ? &(page_token: 2) => page-token,\n"
+    "  ? &(missing_shards: 480) => 1..4096 .feature \"rules-4\",\n"
     "}\n"
     "avail-find-table-request = {\n"
     "  &(provider: 1) => own-id,\n"
@@ -1166,6 +1168,7 @@ const char schema_text[] =
     "  ? &(mine: 20) => bool .feature \"rules-2\",\n"
     "  ? &(after: 40) => [1*16 event-cursor] .feature \"rules-2\",\n"
     "  ? &(archived: 165) => catalog-archived .feature \"rules-3\",\n"
+    "  ? &(partial: 480) => bool .feature \"rules-4\",\n"
     "}\n"
     "catalog-what = &(offers: 1, providers: 2)\n"
     "catalog-archived = &(exclude: 1, include: 2, only: 3)\n"
@@ -1174,6 +1177,7 @@ const char schema_text[] =
     "  ? &(offers: 2) => [0*1000 offer],\n"
     "  ? &(page_token: 3) => page-token,\n"
     "  ? &(cursor: 40) => event-cursor .feature \"rules-2\",\n"
+    "  ? &(missing_shards: 480) => 1..4096 .feature \"rules-4\",\n"
     "}\n"
     "method-catalog-put-provider = [ \"catalog.PutProvider\", 32, put-provider-request, put-reply, \"write\", \"id:provider\" ]\n"
     "method-catalog-put-offer = [ \"catalog.PutOffer\", 33, put-offer-request, put-reply, \"write\", \"id:offer\" ]\n"
@@ -1349,6 +1353,15 @@ const char schema_text[] =
     "  &(unlinked: 3) => [0*256 node-number],\n"
     "  ? &(traffic: 4) => node-traffic,\n"
     "}\n"
+    "cluster-gateway = {\n"
+    "  &(address: 1) => tstr .size (1..96),\n"
+    "  &(silent_ms: 2) => uint,\n"
+    "  &(down: 3) => bool,\n"
+    "}\n"
+    "note-gateway-request = {\n"
+    "  &(address: 1) => tstr .size (1..96),\n"
+    "  ? &(stopping: 2) => bool,\n"
+    "}\n"
     "status-request = {\n"
     "  ? &(shards: 1) => bool,\n"
     "  ? &(caller_time_ms: 400) => time-ms,\n"
@@ -1368,9 +1381,13 @@ const char schema_text[] =
     "  ? &(cluster_version: 11) => 1..65535,\n"
     "  ? &(survives: 12) => tstr .size (0..200),\n"
     "  ? &(stalled: 13) => [0*4097 stalled-shard],\n"
-    "  ? &(problems: 400) => [0*2048 cluster-problem],\n"
+    "  ? &(problems: 400) => [0*2064 cluster-problem],\n"
     "  ? &(activity: 401) => activity-reply,\n"
     "  ? &(observations: 460) => node-observations,\n"
+    "  ? &(survives_zone: 480) => bool .feature \"rules-4\",\n"
+    "  ? &(replication: 481) => 1..7 .feature \"rules-4\",\n"
+    "  ? &(resizing: 482) => tstr .size (1..300) .feature \"rules-4\",\n"
+    "  ? &(gateways: 483) => [1*256 cluster-gateway] .feature \"rules-4\",\n"
     "}\n"
     "diagnostics-reply = {\n"
     "  &(node: 1) => 1..65535,\n"
@@ -1499,6 +1516,7 @@ const char schema_text[] =
     "method-call-outcome = [ \"call.Outcome\", 112, outcome-request, outcome-reply, \"write\", \"id:request_id\" ]\n"
     "method-cluster-status = [ \"cluster.Status\", 128, status-request, status-reply, \"local\", \"none\" ]\n"
     "method-cluster-diagnostics = [ \"cluster.Diagnostics\", 78, empty, diagnostics-reply, \"local\", \"none\" ]\n"
+    "method-cluster-note-gateway = [ \"cluster.NoteGateway\", 299, note-gateway-request, empty, \"local\", \"none\" ] .feature \"rules-4\"\n"
     "method-cluster-members = [ \"cluster.Members\", 129, members-request, members-reply, \"local\", \"none\" ]\n"
     "method-cluster-ring = [ \"cluster.Ring\", 130, ring-request, ring-reply, \"local\", \"none\" ]\n"
     "method-cluster-where = [ \"cluster.Where\", 131, where-request, where-reply, \"local\", \"none\" ]\n"
@@ -3098,6 +3116,7 @@ const char schema_text[] =
     "  ? &(ended: 5) => bool .feature \"rules-2\",\n"
     "  ? &(automatic: 6) => bool .feature \"rules-2\",\n"
     "  ? &(before: 390) => replaced-state .feature \"rules-3\",\n"
+    "  ? &(inherited: 480) => raft-replica .feature \"rules-4\",\n"
     "}\n"
     "standing = &(joining: 1, member: 2, leaving: 3, left: 4)\n"
     "placed-member = {\n"
@@ -3125,6 +3144,7 @@ const char schema_text[] =
     "  ? &(rows: 7) => bstr .size (1..100000) .feature \"rules-2\",\n"
     "  ? &(invitations: 8) => [1*16 invitation] .feature \"rules-2\",\n"
     "  ? &(paused: 9) => bool .feature \"rules-2\",\n"
+    "  ? &(replication: 80) => 3..5 .feature \"rules-4\",\n"
     "}\n"
     "placement-file = {\n"
     "  &(founded: 1) => bool,\n"
@@ -3205,6 +3225,7 @@ const char schema_text[] =
     "  ? &(known_folder: 3) => bstr .size 16,\n"
     "  ? &(first: 4) => first-placement,\n"
     "  ? &(automatic: 5) => bool,\n"
+    "  ? &(down: 80) => [1*255 node-number] .feature \"rules-4\",\n"
     "}\n"
     "remove-node-reply = {\n"
     "  &(node: 1) => 1..255,\n"
@@ -3213,6 +3234,19 @@ const char schema_text[] =
     "  &(takers: 4) => [0*255 node-number],\n"
     "  ? &(bytes: 5) => uint,\n"
     "  ? &(spare: 6) => 0..3,\n"
+    "  ? &(ends_zone_protection: 80) => bool .feature \"rules-4\",\n"
+    "}\n"
+    "set-replication-request = {\n"
+    "  ? &(replication: 1) => 3..5,\n"
+    "  ? &(dry_run: 2) => bool,\n"
+    "  ? &(first: 3) => first-placement,\n"
+    "  ? &(down: 4) => [1*255 node-number],\n"
+    "}\n"
+    "set-replication-reply = {\n"
+    "  &(replication: 1) => 1..7,\n"
+    "  &(moves: 2) => uint,\n"
+    "  &(epoch: 3) => uint,\n"
+    "  ? &(ends_zone_protection: 4) => bool,\n"
     "}\n"
     "keep-node-request = {\n"
     "  &(node: 1) => 1..255,\n"
@@ -3262,6 +3296,7 @@ const char schema_text[] =
     "method-cluster-invite = [ \"cluster.Invite\", 143, invite-request, invite-reply, \"system-write\", \"none\" ] .feature \"rules-2\"\n"
     "method-cluster-join = [ \"cluster.Join\", 148, join-request, join-reply, \"system-write\", \"none\" ] .feature \"rules-2\"\n"
     "method-cluster-remove-node = [ \"cluster.RemoveNode\", 147, remove-node-request, remove-node-reply, \"system-write\", \"none\" ] .feature \"rules-2\"\n"
+    "method-cluster-set-replication = [ \"cluster.SetReplication\", 298, set-replication-request, set-replication-reply, \"system-write\", \"none\" ] .feature \"rules-4\"\n"
     "method-cluster-keep-node = [ \"cluster.KeepNode\", 156, keep-node-request, keep-node-reply, \"system-write\", \"none\" ] .feature \"rules-2\"\n"
     "method-cluster-pause-moves = [ \"cluster.PauseMoves\", 157, pause-moves-request, pause-moves-reply, \"system-write\", \"none\" ] .feature \"rules-2\"\n"
     "method-cluster-bind-folder = [ \"cluster.BindFolder\", 135, bind-folder-request, bind-folder-reply, \"system-write\", \"none\" ]\n"
@@ -4791,6 +4826,7 @@ const struct codec_type *const codec_types[] = {
     &child_band_type,
     &claim_opening_request_type,
     &claim_short_name_request_type,
+    &cluster_gateway_type,
     &cluster_node_type,
     &cluster_overview_type,
     &cluster_problem_type,
@@ -4966,6 +5002,7 @@ const struct codec_type *const codec_types[] = {
     &node_observations_type,
     &node_traffic_type,
     &note_backup_request_type,
+    &note_gateway_request_type,
     &note_moves_reply_type,
     &note_moves_request_type,
     &occupancy_type,
@@ -5181,6 +5218,8 @@ const struct codec_type *const codec_types[] = {
     &set_hours_request_type,
     &set_offer_state_request_type,
     &set_profile_request_type,
+    &set_replication_reply_type,
+    &set_replication_request_type,
     &set_role_reply_type,
     &set_role_request_type,
     &set_short_name_request_type,
@@ -5294,7 +5333,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 582;
+const size_t codec_types_count = 586;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

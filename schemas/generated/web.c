@@ -421,6 +421,7 @@ static const struct web_field avail_search_request_fields[] = {
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
     {.name = "adults", .doc = "instead of `people`, with `children`", .form = WEB_PLAIN},
     {.name = "children", .doc = "the age of each child", .form = WEB_PLAIN},
+    {.name = "partial", .doc = "leave out shards that have lost their majority, instead of failing", .form = WEB_PLAIN},
 };
 static const struct web_type avail_search_request_web = {&avail_search_request_type, avail_search_request_fields, ""};
 
@@ -490,6 +491,7 @@ static const struct web_type avail_result_web = {&avail_result_type, avail_resul
 static const struct web_field avail_search_reply_fields[] = {
     {.name = "results", .doc = "", .form = WEB_PLAIN, .type = &avail_result_web},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+    {.name = "missing_shards", .doc = "with `partial`: the number of shards that this page leaves out", .form = WEB_PLAIN},
 };
 static const struct web_type avail_search_reply_web = {&avail_search_reply_type, avail_search_reply_fields, ""};
 
@@ -705,6 +707,7 @@ static const struct web_field catalog_list_request_fields[] = {
     {.name = "mine", .doc = "only from providers that the caller is a member of", .form = WEB_PLAIN},
     {.name = "after", .doc = "cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data", .form = WEB_TOKEN},
     {.name = "archived", .doc = "whether to list archived offers; default: exclude", .form = WEB_PLAIN},
+    {.name = "partial", .doc = "leave out shards that have lost their majority, instead of failing", .form = WEB_PLAIN},
 };
 static const struct web_type catalog_list_request_web = {&catalog_list_request_type, catalog_list_request_fields, ""};
 
@@ -1001,6 +1004,7 @@ static const struct web_field catalog_list_reply_fields[] = {
     {.name = "offers", .doc = "", .form = WEB_PLAIN, .type = &offer_web},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
     {.name = "cursor", .doc = "for a list of the caller's own data: pass it as `after`, and the next list queries only the relevant shards", .form = WEB_TOKEN},
+    {.name = "missing_shards", .doc = "with `partial`: the number of shards that this page leaves out", .form = WEB_PLAIN},
 };
 static const struct web_type catalog_list_reply_web = {&catalog_list_reply_type, catalog_list_reply_fields, ""};
 
@@ -1356,6 +1360,13 @@ static const struct web_field node_observations_fields[] = {
 };
 static const struct web_type node_observations_web = {&node_observations_type, node_observations_fields, ""};
 
+static const struct web_field cluster_gateway_fields[] = {
+    {.name = "address", .doc = "its host name and port", .form = WEB_PLAIN},
+    {.name = "silent_ms", .doc = "the time since its last report", .form = WEB_PLAIN},
+    {.name = "down", .doc = "that time is too long for a running gateway", .form = WEB_PLAIN},
+};
+static const struct web_type cluster_gateway_web = {&cluster_gateway_type, cluster_gateway_fields, "A gateway that has reported to the answering node within the last hour."};
+
 static const struct web_field status_reply_fields[] = {
     {.name = "cluster", .doc = "", .form = WEB_PLAIN},
     {.name = "node", .doc = "the answering node", .form = WEB_PLAIN},
@@ -1373,6 +1384,10 @@ static const struct web_field status_reply_fields[] = {
     {.name = "problems", .doc = "errors first", .form = WEB_PLAIN, .type = &cluster_problem_web},
     {.name = "activity", .doc = "the worker and the last backup, for operators; about a second old", .form = WEB_PLAIN, .type = &activity_reply_web},
     {.name = "observations", .doc = "", .form = WEB_PLAIN, .type = &node_observations_web},
+    {.name = "survives_zone", .doc = "whether any one zone may fail now; absent if no node has a zone", .form = WEB_PLAIN},
+    {.name = "replication", .doc = "the replication factor", .form = WEB_PLAIN},
+    {.name = "resizing", .doc = "while shards gain or lose replicas: what is left, as text", .form = WEB_PLAIN},
+    {.name = "gateways", .doc = "for operators", .form = WEB_PLAIN, .type = &cluster_gateway_web},
 };
 static const struct web_type status_reply_web = {&status_reply_type, status_reply_fields, ""};
 

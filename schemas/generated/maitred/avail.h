@@ -129,6 +129,8 @@ struct maitred_avail_search_request {
     uint32_t adults; /* optional; instead of `people`, with `children` */
     const uint32_t *children; /* optional; the age of each child */
     size_t children_count;
+    bool has_partial;
+    bool partial; /* leave out shards that have lost their majority, instead of failing */
 };
 
 /* A booking that the caller can make now. */
@@ -163,6 +165,7 @@ struct maitred_avail_search_reply {
     const struct maitred_avail_result *results;
     size_t results_count;
     struct maitre_bytes page_token; /* optional */
+    uint32_t missing_shards; /* optional; with `partial`: the number of shards that this page leaves out */
 };
 
 struct maitred_avail_find_table_request {
@@ -275,8 +278,9 @@ MAITRE_FIELDS maitred_avail_search_request_fields[] = {
     {15, sizeof (struct maitre_bytes), offsetof (struct maitred_avail_search_request, page_token), MAITRE_ALONE, NULL},
     {120, sizeof (uint32_t), offsetof (struct maitred_avail_search_request, adults), MAITRE_ALONE, NULL},
     {121, sizeof (uint32_t), offsetof (struct maitred_avail_search_request, children), offsetof (struct maitred_avail_search_request, children_count), NULL},
+    {480, sizeof (bool), offsetof (struct maitred_avail_search_request, partial), offsetof (struct maitred_avail_search_request, has_partial), NULL},
 };
-MAITRE_LAYOUT maitred_avail_search_request_layout = {sizeof (struct maitred_avail_search_request), 17, maitred_avail_search_request_fields};
+MAITRE_LAYOUT maitred_avail_search_request_layout = {sizeof (struct maitred_avail_search_request), 18, maitred_avail_search_request_fields};
 MAITRE_FIELDS maitred_avail_option_fields[] = {
     {1, sizeof (struct maitred_reserve_item), offsetof (struct maitred_avail_option, item), MAITRE_ALONE, &maitred_reserve_item_layout},
     {2, sizeof (enum maitre_mode), offsetof (struct maitred_avail_option, mode), MAITRE_ALONE, NULL},
@@ -304,8 +308,9 @@ MAITRE_LAYOUT maitred_avail_result_layout = {sizeof (struct maitred_avail_result
 MAITRE_FIELDS maitred_avail_search_reply_fields[] = {
     {1, sizeof (struct maitred_avail_result), offsetof (struct maitred_avail_search_reply, results), offsetof (struct maitred_avail_search_reply, results_count), &maitred_avail_result_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_avail_search_reply, page_token), MAITRE_ALONE, NULL},
+    {480, sizeof (uint32_t), offsetof (struct maitred_avail_search_reply, missing_shards), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_avail_search_reply_layout = {sizeof (struct maitred_avail_search_reply), 2, maitred_avail_search_reply_fields};
+MAITRE_LAYOUT maitred_avail_search_reply_layout = {sizeof (struct maitred_avail_search_reply), 3, maitred_avail_search_reply_fields};
 MAITRE_FIELDS maitred_avail_find_table_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_avail_find_table_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_avail_find_table_request, people), MAITRE_ALONE, NULL},

@@ -502,6 +502,8 @@ struct maitred_catalog_list_request {
     const struct maitre_bytes *after; /* optional; cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data */
     size_t after_count;
     enum maitred_catalog_archived archived; /* optional; whether to list archived offers; default: exclude */
+    bool has_partial;
+    bool partial; /* leave out shards that have lost their majority, instead of failing */
 };
 
 struct maitred_catalog_list_reply {
@@ -511,6 +513,7 @@ struct maitred_catalog_list_reply {
     size_t offers_count;
     struct maitre_bytes page_token; /* optional */
     struct maitre_bytes cursor; /* optional; for a list of the caller's own data: pass it as `after`, and the next list queries only the relevant shards */
+    uint32_t missing_shards; /* optional; with `partial`: the number of shards that this page leaves out */
 };
 
 struct maitred_open_provider_request {
@@ -1247,15 +1250,17 @@ MAITRE_FIELDS maitred_catalog_list_request_fields[] = {
     {20, sizeof (bool), offsetof (struct maitred_catalog_list_request, mine), offsetof (struct maitred_catalog_list_request, has_mine), NULL},
     {40, sizeof (struct maitre_bytes), offsetof (struct maitred_catalog_list_request, after), offsetof (struct maitred_catalog_list_request, after_count), NULL},
     {165, sizeof (enum maitred_catalog_archived), offsetof (struct maitred_catalog_list_request, archived), MAITRE_ALONE, NULL},
+    {480, sizeof (bool), offsetof (struct maitred_catalog_list_request, partial), offsetof (struct maitred_catalog_list_request, has_partial), NULL},
 };
-MAITRE_LAYOUT maitred_catalog_list_request_layout = {sizeof (struct maitred_catalog_list_request), 11, maitred_catalog_list_request_fields};
+MAITRE_LAYOUT maitred_catalog_list_request_layout = {sizeof (struct maitred_catalog_list_request), 12, maitred_catalog_list_request_fields};
 MAITRE_FIELDS maitred_catalog_list_reply_fields[] = {
     {1, sizeof (struct maitred_provider), offsetof (struct maitred_catalog_list_reply, providers), offsetof (struct maitred_catalog_list_reply, providers_count), &maitred_provider_layout},
     {2, sizeof (struct maitred_offer), offsetof (struct maitred_catalog_list_reply, offers), offsetof (struct maitred_catalog_list_reply, offers_count), &maitred_offer_layout},
     {3, sizeof (struct maitre_bytes), offsetof (struct maitred_catalog_list_reply, page_token), MAITRE_ALONE, NULL},
     {40, sizeof (struct maitre_bytes), offsetof (struct maitred_catalog_list_reply, cursor), MAITRE_ALONE, NULL},
+    {480, sizeof (uint32_t), offsetof (struct maitred_catalog_list_reply, missing_shards), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_catalog_list_reply_layout = {sizeof (struct maitred_catalog_list_reply), 4, maitred_catalog_list_reply_fields};
+MAITRE_LAYOUT maitred_catalog_list_reply_layout = {sizeof (struct maitred_catalog_list_reply), 5, maitred_catalog_list_reply_fields};
 MAITRE_FIELDS maitred_open_provider_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_open_provider_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_provider_kind), offsetof (struct maitred_open_provider_request, kind), MAITRE_ALONE, NULL},

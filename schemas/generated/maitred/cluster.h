@@ -233,6 +233,13 @@ struct maitred_node_observations {
     const struct maitred_node_traffic *traffic; /* optional; for operators */
 };
 
+/* A gateway that has reported to the answering node within the last hour. */
+struct maitred_cluster_gateway {
+    const char *address; /* its host name and port */
+    uint64_t silent_ms; /* the time since its last report */
+    bool down; /* that time is too long for a running gateway */
+};
+
 struct maitred_status_reply {
     struct maitre_id cluster;
     uint32_t node; /* the answering node */
@@ -255,6 +262,12 @@ struct maitred_status_reply {
     size_t problems_count;
     const struct maitred_activity_reply *activity; /* optional; the worker and the last backup, for operators; about a second old */
     const struct maitred_node_observations *observations; /* optional */
+    bool has_survives_zone;
+    bool survives_zone; /* whether any one zone may fail now; absent if no node has a zone */
+    uint32_t replication; /* optional; the replication factor */
+    const char *resizing; /* optional; while shards gain or lose replicas: what is left, as text */
+    const struct maitred_cluster_gateway *gateways; /* optional; for operators */
+    size_t gateways_count;
 };
 
 struct maitred_members_request {
@@ -345,7 +358,7 @@ struct maitred_replaced_state {
 
 /* The moves that are under way: each shard's leader carries out its own, and notes here how far it came. */
 struct maitred_replacement {
-    uint32_t node;
+    uint32_t node; /* 65535: no node, the number of replicas changes */
     uint64_t first_replica;
     struct maitre_bytes phases; /* placement-phase of each shard; none: the node has no replica of it */
     uint64_t since_ms;
@@ -354,6 +367,7 @@ struct maitred_replacement {
     bool has_automatic;
     bool automatic; /* nobody heard of it for too long: it may stay if it comes back */
     const struct maitred_replaced_state *before; /* optional; only of a replacement that interrupted no other change */
+    uint64_t inherited; /* optional; it also makes the moves of an interrupted change, whose ids begin here */
 };
 
 enum maitred_standing {
@@ -405,6 +419,7 @@ struct maitred_placement {
     size_t invitations_count;
     bool has_paused;
     bool paused; /* no move begins */
+    uint32_t replication; /* optional; the replication factor; absent: as many as a row has room for */
 };
 
 struct maitred_placement_reply {
@@ -605,6 +620,8 @@ struct maitred_remove_node_request {
     const struct maitred_first_placement *first; /* optional */
     bool has_automatic;
     bool automatic; /* by the nodes themselves */
+    const uint32_t *down; /* optional; by the entry node: other nodes that are down */
+    size_t down_count;
 };
 
 struct maitred_remove_node_reply {
@@ -617,6 +634,8 @@ struct maitred_remove_node_reply {
     uint64_t bytes; /* by the entry node: about how much that is */
     bool has_spare;
     uint32_t spare; /* so many nodes, whichever, may fail when it is over */
+    bool has_ends_zone_protection;
+    bool ends_zone_protection; /* in a dry run: any one zone may fail now, but not afterwards */
 };
 
 struct maitred_join_request {
@@ -875,6 +894,29 @@ struct maitred_replica_verdict_reply {
     uint32_t kept_folder; /* optional; they are saved, and the replica has left service */
 };
 
+struct maitred_set_replication_request {
+    uint32_t replication; /* optional; 3 or 5; absent: the next step towards the present factor */
+    bool has_dry_run;
+    bool dry_run; /* only says what would happen */
+    const struct maitred_first_placement *first; /* optional; filled in by the entry node, as is the next */
+    const uint32_t *down; /* optional */
+    size_t down_count;
+};
+
+struct maitred_set_replication_reply {
+    uint32_t replication;
+    uint64_t moves; /* replicas that are still to be added or dropped */
+    uint64_t epoch; /* of the placement that has this factor */
+    bool has_ends_zone_protection;
+    bool ends_zone_protection; /* in a dry run: any one zone may fail now, but not afterwards */
+};
+
+struct maitred_note_gateway_request {
+    const char *address;
+    bool has_stopping;
+    bool stopping; /* it is being shut down, and is no longer expected */
+};
+
 /* ---- where the library finds the fields: nothing to read */
 
 MAITRE_FIELDS maitred_diagnostics_reply_fields[] = {
@@ -1001,6 +1043,12 @@ MAITRE_FIELDS maitred_node_observations_fields[] = {
     {4, sizeof (struct maitred_node_traffic), offsetof (struct maitred_node_observations, traffic), MAITRE_POINTER, &maitred_node_traffic_layout},
 };
 MAITRE_LAYOUT maitred_node_observations_layout = {sizeof (struct maitred_node_observations), 4, maitred_node_observations_fields};
+MAITRE_FIELDS maitred_cluster_gateway_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_cluster_gateway, address), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_cluster_gateway, silent_ms), MAITRE_ALONE, NULL},
+    {3, sizeof (bool), offsetof (struct maitred_cluster_gateway, down), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_cluster_gateway_layout = {sizeof (struct maitred_cluster_gateway), 3, maitred_cluster_gateway_fields};
 MAITRE_FIELDS maitred_status_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_status_reply, cluster), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_status_reply, node), MAITRE_ALONE, NULL},
@@ -1018,8 +1066,12 @@ MAITRE_FIELDS maitred_status_reply_fields[] = {
     {400, sizeof (struct maitred_cluster_problem), offsetof (struct maitred_status_reply, problems), offsetof (struct maitred_status_reply, problems_count), &maitred_cluster_problem_layout},
     {401, sizeof (struct maitred_activity_reply), offsetof (struct maitred_status_reply, activity), MAITRE_POINTER, &maitred_activity_reply_layout},
     {460, sizeof (struct maitred_node_observations), offsetof (struct maitred_status_reply, observations), MAITRE_POINTER, &maitred_node_observations_layout},
+    {480, sizeof (bool), offsetof (struct maitred_status_reply, survives_zone), offsetof (struct maitred_status_reply, has_survives_zone), NULL},
+    {481, sizeof (uint32_t), offsetof (struct maitred_status_reply, replication), MAITRE_ALONE, NULL},
+    {482, sizeof (const char *), offsetof (struct maitred_status_reply, resizing), MAITRE_ALONE, NULL},
+    {483, sizeof (struct maitred_cluster_gateway), offsetof (struct maitred_status_reply, gateways), offsetof (struct maitred_status_reply, gateways_count), &maitred_cluster_gateway_layout},
 };
-MAITRE_LAYOUT maitred_status_reply_layout = {sizeof (struct maitred_status_reply), 16, maitred_status_reply_fields};
+MAITRE_LAYOUT maitred_status_reply_layout = {sizeof (struct maitred_status_reply), 20, maitred_status_reply_fields};
 MAITRE_FIELDS maitred_members_request_fields[] = {
     {0, 0, 0, MAITRE_ALONE, NULL},
 };
@@ -1104,8 +1156,9 @@ MAITRE_FIELDS maitred_replacement_fields[] = {
     {5, sizeof (bool), offsetof (struct maitred_replacement, ended), offsetof (struct maitred_replacement, has_ended), NULL},
     {6, sizeof (bool), offsetof (struct maitred_replacement, automatic), offsetof (struct maitred_replacement, has_automatic), NULL},
     {390, sizeof (struct maitred_replaced_state), offsetof (struct maitred_replacement, before), MAITRE_POINTER, &maitred_replaced_state_layout},
+    {480, sizeof (uint64_t), offsetof (struct maitred_replacement, inherited), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_replacement_layout = {sizeof (struct maitred_replacement), 7, maitred_replacement_fields};
+MAITRE_LAYOUT maitred_replacement_layout = {sizeof (struct maitred_replacement), 8, maitred_replacement_fields};
 MAITRE_FIELDS maitred_placed_member_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_placed_member, node), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_standing), offsetof (struct maitred_placed_member, state), MAITRE_ALONE, NULL},
@@ -1133,8 +1186,9 @@ MAITRE_FIELDS maitred_placement_fields[] = {
     {7, sizeof (struct maitre_bytes), offsetof (struct maitred_placement, rows), MAITRE_ALONE, NULL},
     {8, sizeof (struct maitred_invitation), offsetof (struct maitred_placement, invitations), offsetof (struct maitred_placement, invitations_count), &maitred_invitation_layout},
     {9, sizeof (bool), offsetof (struct maitred_placement, paused), offsetof (struct maitred_placement, has_paused), NULL},
+    {80, sizeof (uint32_t), offsetof (struct maitred_placement, replication), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_placement_layout = {sizeof (struct maitred_placement), 9, maitred_placement_fields};
+MAITRE_LAYOUT maitred_placement_layout = {sizeof (struct maitred_placement), 10, maitred_placement_fields};
 MAITRE_FIELDS maitred_placement_reply_fields[] = {
     {1, sizeof (struct maitred_placement), offsetof (struct maitred_placement_reply, placement), MAITRE_ALONE, &maitred_placement_layout},
     {2, sizeof (uint32_t), offsetof (struct maitred_placement_reply, cluster_version), MAITRE_ALONE, NULL},
@@ -1285,8 +1339,9 @@ MAITRE_FIELDS maitred_remove_node_request_fields[] = {
     {3, sizeof (struct maitre_id), offsetof (struct maitred_remove_node_request, known_folder), MAITRE_ALONE, NULL},
     {4, sizeof (struct maitred_first_placement), offsetof (struct maitred_remove_node_request, first), MAITRE_POINTER, &maitred_first_placement_layout},
     {5, sizeof (bool), offsetof (struct maitred_remove_node_request, automatic), offsetof (struct maitred_remove_node_request, has_automatic), NULL},
+    {80, sizeof (uint32_t), offsetof (struct maitred_remove_node_request, down), offsetof (struct maitred_remove_node_request, down_count), NULL},
 };
-MAITRE_LAYOUT maitred_remove_node_request_layout = {sizeof (struct maitred_remove_node_request), 5, maitred_remove_node_request_fields};
+MAITRE_LAYOUT maitred_remove_node_request_layout = {sizeof (struct maitred_remove_node_request), 6, maitred_remove_node_request_fields};
 MAITRE_FIELDS maitred_remove_node_reply_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_remove_node_reply, node), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_remove_node_reply, moves), MAITRE_ALONE, NULL},
@@ -1294,8 +1349,9 @@ MAITRE_FIELDS maitred_remove_node_reply_fields[] = {
     {4, sizeof (uint32_t), offsetof (struct maitred_remove_node_reply, takers), offsetof (struct maitred_remove_node_reply, takers_count), NULL},
     {5, sizeof (uint64_t), offsetof (struct maitred_remove_node_reply, bytes), offsetof (struct maitred_remove_node_reply, has_bytes), NULL},
     {6, sizeof (uint32_t), offsetof (struct maitred_remove_node_reply, spare), offsetof (struct maitred_remove_node_reply, has_spare), NULL},
+    {80, sizeof (bool), offsetof (struct maitred_remove_node_reply, ends_zone_protection), offsetof (struct maitred_remove_node_reply, has_ends_zone_protection), NULL},
 };
-MAITRE_LAYOUT maitred_remove_node_reply_layout = {sizeof (struct maitred_remove_node_reply), 6, maitred_remove_node_reply_fields};
+MAITRE_LAYOUT maitred_remove_node_reply_layout = {sizeof (struct maitred_remove_node_reply), 7, maitred_remove_node_reply_fields};
 MAITRE_FIELDS maitred_join_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_join_request, secret), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_join_request, hash), MAITRE_ALONE, NULL},
@@ -1456,6 +1512,25 @@ MAITRE_FIELDS maitred_replica_verdict_reply_fields[] = {
     {2, sizeof (uint32_t), offsetof (struct maitred_replica_verdict_reply, kept_folder), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_replica_verdict_reply_layout = {sizeof (struct maitred_replica_verdict_reply), 2, maitred_replica_verdict_reply_fields};
+MAITRE_FIELDS maitred_set_replication_request_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_set_replication_request, replication), MAITRE_ALONE, NULL},
+    {2, sizeof (bool), offsetof (struct maitred_set_replication_request, dry_run), offsetof (struct maitred_set_replication_request, has_dry_run), NULL},
+    {3, sizeof (struct maitred_first_placement), offsetof (struct maitred_set_replication_request, first), MAITRE_POINTER, &maitred_first_placement_layout},
+    {4, sizeof (uint32_t), offsetof (struct maitred_set_replication_request, down), offsetof (struct maitred_set_replication_request, down_count), NULL},
+};
+MAITRE_LAYOUT maitred_set_replication_request_layout = {sizeof (struct maitred_set_replication_request), 4, maitred_set_replication_request_fields};
+MAITRE_FIELDS maitred_set_replication_reply_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_set_replication_reply, replication), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_set_replication_reply, moves), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_set_replication_reply, epoch), MAITRE_ALONE, NULL},
+    {4, sizeof (bool), offsetof (struct maitred_set_replication_reply, ends_zone_protection), offsetof (struct maitred_set_replication_reply, has_ends_zone_protection), NULL},
+};
+MAITRE_LAYOUT maitred_set_replication_reply_layout = {sizeof (struct maitred_set_replication_reply), 4, maitred_set_replication_reply_fields};
+MAITRE_FIELDS maitred_note_gateway_request_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_note_gateway_request, address), MAITRE_ALONE, NULL},
+    {2, sizeof (bool), offsetof (struct maitred_note_gateway_request, stopping), offsetof (struct maitred_note_gateway_request, has_stopping), NULL},
+};
+MAITRE_LAYOUT maitred_note_gateway_request_layout = {sizeof (struct maitred_note_gateway_request), 2, maitred_note_gateway_request_fields};
 
 /* ---- calls */
 
@@ -1558,6 +1633,12 @@ MAITRED_CALL (maitred_cluster_replica_hash, "cluster.ReplicaHash", maitred_repli
 
 /* who: nodes; touches: the node's condition, and a replica that differs */
 MAITRED_CALL (maitred_cluster_replica_verdict, "cluster.ReplicaVerdict", maitred_replica_verdict_request, maitred_replica_verdict_reply)
+
+/* who: administrators; touches: who holds which replica */
+MAITRED_CALL (maitred_cluster_set_replication, "cluster.SetReplication", maitred_set_replication_request, maitred_set_replication_reply)
+
+/* who: gateway keys; touches: the answering node's list of gateways */
+MAITRED_CALL (maitred_cluster_note_gateway, "cluster.NoteGateway", maitred_note_gateway_request, maitred_empty)
 
 #ifdef __cplusplus
 }
