@@ -185,6 +185,8 @@ uint64_t call_remaining_ms (const struct core *core, const struct call *call);
 void fanout_start (struct calls *calls, struct call *call, struct bytes body);
 void fanouts_pump (struct calls *calls);
 void fanout_drop (struct calls *calls, struct fanout **fanout);
+/* Removes `partial` from a list's request, and returns it. No shard sees it, so it works under every cluster version. */
+bool fanout_take_partial (const struct method *method, void *request);
 
 /* find_common.c: false: it is another method, or of one shard */
 bool find_common_start (struct calls *calls, struct call *call, struct bytes body);
@@ -243,5 +245,7 @@ bool ended_tokens_tell (
 bool call_in_force (struct calls *calls, struct call *call, struct bytes body);
 void call_route (struct calls *calls, struct call *call, struct bytes body, uint32_t hops);
 void call_route_here (struct calls *calls, struct call *call, struct bytes body);
+/* NO_LEADER, with a message that says whether the shard has lost its majority. */
+void call_refuse_leaderless (struct calls *calls, struct call *call, uint32_t retry_after_ms);
 
 #endif

@@ -5,6 +5,7 @@
  *   2. Slots of the window cover shards[merge] .. shards[ask - 1]; each is asked or answered.
  *   3. avail.Search is the exception to 1: every page covers all shards, and fanout_search.c sorts their results.
  *   4. The first page of auth.Export begins with the system shard, which has the application to open a business.
+ *   5. A page lacks a shard only if the caller has asked for `partial`, and then it says so.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -92,6 +93,11 @@ static void finish (struct calls *calls, struct fanout *fanout)
     if (fanout->search != NULL)
         fanout_search_finish (fanout);
     fanout_sync_finish (fanout);
+    if (fanout->missing > 0) {
+        const struct codec_field *missing = field (type, "missing_shards");
+        *(bool *) (fanout->reply + missing->has_offset) = true;
+        *(uint64_t *) (void *) (fanout->reply + missing->offset) = fanout->missing;
+    }
     set_token (type, fanout->reply, bytes_of (fanout->next_token, fanout->next_token_len));
     for (uint32_t i = 0; i < type->field_count; i++) {
         if (type->fields[i].array && type->fields[i].optional)
@@ -147,6 +153,22 @@ static void enqueue (struct calls *calls, struct fanout *fanout)
     calls->fanouts = fanout;
 }
 
+bool fanout_take_partial (const struct method *method, void *request)
+{
+    const struct codec_field *partial = method->class == METHOD_FANOUT ? field (method->request, "partial") : NULL;
+    if (partial == NULL)
+        return false;
+    bool *has = (bool *) request + partial->has_offset, asked = *has && *((bool *) request + partial->offset);
+    *has = false;
+    return asked;
+}
+
+/* A node that is cut off refuses instead, so that the client asks one that can give the whole list. */
+static bool may_leave_out (const struct calls *calls, const struct fanout *fanout, uint32_t shard)
+{
+    return fanout->partial && replica_majority_lost (calls->core, shard) && !core_in_minority (calls->core);
+}
+
 /* May start further parts, never this one. */
 static void take_part (void *asker, struct call *call, const struct route_answer *answer)
 {
@@ -164,6 +186,8 @@ static void take_part (void *asker, struct call *call, const struct route_answer
         maitre_assert (part->body != NULL);
         if (answer->body.len > 0)
             memcpy (part->body, answer->body.data, answer->body.len);
+    } else if (answer->status == STATUS_UNAVAILABLE && may_leave_out (calls, fanout, call->shard)) {
+        part->missing = true;
     } else {
         bool first = fanout->failure.status == STATUS_OK;
         fail (fanout, answer->status, answer->reason, answer->message, answer->retry_after_ms);
@@ -177,6 +201,9 @@ static void take_part (void *asker, struct call *call, const struct route_answer
 static void ask (struct calls *calls, struct fanout *fanout, uint32_t at)
 {
     uint32_t shard = fanout->shards[at];
+    part_of (fanout, at)->missing = may_leave_out (calls, fanout, shard);
+    if (part_of (fanout, at)->missing)
+        return;
     struct call *call = call_new (calls, CALL_PART, take_part, calls);
     if (call == NULL) {
         fail (fanout, STATUS_RESOURCE_EXHAUSTED, "NODE_BUSY",
@@ -227,6 +254,7 @@ static void choose (struct calls *calls, struct fanout *fanout, const struct eve
     list_where (fanout->method, &fanout->principal, fanout->request, &where);
     if (where.kind == LIST_OF_SOMEBODY && places == NULL)
         where.kind = LIST_EVERYWHERE;
+    fanout->partial = fanout->partial && where.kind != LIST_AT_PROVIDER; /* nothing would be left of that list */
     fanout->shards = list_shards (calls->core, &where, places, &fanout->shards_count);
     if (fanout->shards == NULL)
         fail (fanout, STATUS_INVALID_ARGUMENT, "BAD_CURSOR",
@@ -304,6 +332,7 @@ static void pump (struct calls *calls, struct fanout *fanout)
         struct part *part = part_of (fanout, fanout->merge);
         if (part->token != 0)
             return; /* the next one in order is still asked */
+        fanout->missing += part->missing;
         switch (fanout->search != NULL ? fanout_search_merge (fanout, part) : fanout_merge (fanout, part)) {
         case MERGE_NEXT:
             fanout->merge++;
@@ -372,6 +401,7 @@ void fanout_start (struct calls *calls, struct call *call, struct bytes body)
         call_refuse (calls, call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST", error.message, 0);
         return;
     }
+    fanout->partial = fanout_take_partial (call->method, fanout->request);
     uint64_t size = get_size (type, fanout->request);
     fanout->remaining = size == 0 ? PAGE_SIZE_DEFAULT : size > PAGE_SIZE_MAX ? PAGE_SIZE_MAX : (uint32_t) size;
     fanout->token = get_token (type, fanout->request);

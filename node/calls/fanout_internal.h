@@ -13,6 +13,7 @@ struct part {
     uint64_t token; /* of the call that asks; 0: answered */
     uint8_t *body;
     size_t body_len;
+    bool missing;
 };
 
 /* What stays alive until the page is encoded: a merged part's bytes and decoded items. */
@@ -33,7 +34,9 @@ struct fanout {
     uint32_t first_shard; /* that the client's token is of */
     uint16_t *shards;     /* to be asked, ascending; NULL: it is being found out which */
     uint32_t ask, merge, shards_count;
-    uint64_t places; /* token of the call that asks where the caller's things are; 0: none */
+    uint64_t places;  /* token of the call that asks where the caller's things are; 0: none */
+    bool partial;     /* the caller accepts a page without the shards that have lost their majority */
+    uint32_t missing; /* how many this page has left out */
     uint32_t remaining;
     size_t bytes;
     struct part parts[FANOUT_WINDOW];

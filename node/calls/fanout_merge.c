@@ -61,6 +61,8 @@ static void begin_token_of (struct fanout *fanout, uint32_t shard)
 enum merge fanout_merge (struct fanout *fanout, struct part *part)
 {
     const struct codec_type *type = fanout->method->reply;
+    if (part->missing)
+        return MERGE_NEXT;
     void *memory;
     void *value = fanout_decode_part (fanout, part, &memory);
     struct merged *merged = value == NULL ? NULL : malloc (sizeof *merged);

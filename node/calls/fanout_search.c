@@ -141,6 +141,10 @@ void fanout_search_finish (struct fanout *fanout)
 enum merge fanout_search_merge (struct fanout *fanout, struct part *part)
 {
     struct fanout_search *search = fanout->search;
+    if (part->missing) {
+        search->resume_len = 0;
+        return MERGE_NEXT;
+    }
     void *memory;
     const struct avail_search_reply *reply = fanout_decode_part (fanout, part, &memory);
     if (reply == NULL)

@@ -98,6 +98,9 @@ void forward_reply_received (struct calls *calls, uint32_t node, struct bytes it
     struct route_answer_texts texts;
     struct route_answer answer;
     route_answer_heard (&reply, &texts, &answer);
-    route_answer_learn (&core->map, call->shard, node, &answer);
-    call_answer (calls, call, &answer);
+    route_answer_learn (&core->map, call->shard, node, call->forwarded_term, &answer);
+    if (answer.reason != NULL && strcmp (answer.reason, "NOT_LEADER") == 0 && replica_majority_lost (core, call->shard))
+        call_refuse_leaderless (calls, call, ROUTE_RETRY_UNREACHABLE_MS);
+    else
+        call_answer (calls, call, &answer);
 }

@@ -69,7 +69,7 @@ static void take_position (void *asker, struct call *call, const struct route_an
 static void ask_position (struct calls *calls, uint32_t shard, struct bytes body)
 {
     calls->barrier->positions[shard].known = false;
-    if (replica_of (calls->core, shard) == NULL)
+    if (replica_of (calls->core, shard) == NULL || replica_majority_lost (calls->core, shard))
         return;
     struct call *call = call_own (calls, METHOD_NUMBER_AVAIL_SEARCH, PATIENCE_MS, take_position, calls);
     if (call == NULL)

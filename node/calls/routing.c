@@ -45,9 +45,10 @@ bool call_in_force (struct calls *calls, struct call *call, struct bytes body)
     const struct method *method = call->method;
     if (method->rules <= rules && method->request->rules <= rules)
         return true;
-    const void *value = decode_body (calls, call, body);
+    void *value = decode_body (calls, call, body);
     if (value == NULL)
         return false;
+    (void) fanout_take_partial (method, value);
     if (method->rules <= rules && codec_within_rules (method->request, value, rules, NULL))
         return true;
     if (calls->core->upgrading)
@@ -135,14 +136,18 @@ static bool find_shard (struct calls *calls, struct call *call, struct bytes bod
     return true;
 }
 
-/* One that is being filled for the first time knows nobody yet: then others are asked, as if it were not here. */
-static bool knows_its_group (const struct replica *replica)
+void call_refuse_leaderless (struct calls *calls, struct call *call, uint32_t retry_after_ms)
 {
-    struct shard_status status;
-    if (replica == NULL || replica->leader_node != 0 || replica->dead)
-        return replica != NULL;
-    shard_status_get (replica->core, &status);
-    return status.votes;
+    char lost[200];
+    snprintf (lost, sizeof lost,
+        "shard %u is unavailable, because most of its nodes are down or cut off; send the same request id again when "
+        "they are back",
+        call->shard);
+    call_refuse (calls, call, STATUS_UNAVAILABLE, "NO_LEADER",
+        replica_majority_lost (calls->core, call->shard)
+            ? lost
+            : "the shard has no leader that can be reached now; send the same request id again",
+        retry_after_ms);
 }
 
 void call_route (struct calls *calls, struct call *call, struct bytes body, uint32_t hops)
@@ -157,7 +162,7 @@ void call_route (struct calls *calls, struct call *call, struct bytes body, uint
         .shard = call->shard,
         .hops = hops,
         .leads_here = replica != NULL && replica->leader_node == core->config.node,
-        .replica_here = knows_its_group (replica),
+        .replica_here = replica_knows_group (replica),
     };
     struct route_decision decision = route_decide (&core->map, core->config.node, &request);
     struct route_answer answer = {.status = STATUS_UNAVAILABLE};
@@ -179,15 +184,18 @@ void call_route (struct calls *calls, struct call *call, struct bytes body, uint
         answer.retry_after_ms = CALL_RETRY_MS;
         break;
     case ROUTE_NOT_LEADER:
+        if (call->source != CALL_PEER &&
+            replica_majority_lost (core, call->shard)) { /* a peer corrects its hint first */
+            call_refuse_leaderless (calls, call, ROUTE_RETRY_UNREACHABLE_MS);
+            return;
+        }
         answer.reason = "NOT_LEADER";
         answer.message = "another node leads the shard; send the same request id to the node that the reply names";
         answer.leader_node = decision.node;
         break;
     case ROUTE_UNAVAILABLE:
-        answer.reason = "NO_LEADER";
-        answer.message = "the shard has no leader that can be reached now; send the same request id again";
-        answer.retry_after_ms = decision.retry_after_ms;
-        break;
+        call_refuse_leaderless (calls, call, decision.retry_after_ms);
+        return;
     case ROUTE_UNKNOWN_SHARD:
         answer.status = STATUS_INVALID_ARGUMENT;
         answer.reason = "NO_SUCH_SHARD";

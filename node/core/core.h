@@ -186,8 +186,13 @@ void log_writer_wait (struct core *core);      /* until no commit is running; do
 bool replica_unwritten (const struct replica *replica);
 
 /* replicas.c */
-/* Who leads a shard and can be reached, 0: nobody. By the own replica's word where there is one, else by hints. */
+/* Who leads a shard and can be reached, 0: nobody. By the own replica's word if it knows its group, else by hints. */
 uint32_t replica_leader (const struct core *core, uint32_t shard);
+/* False for NULL, and for a replica that waits to be filled: then others are asked, as if it were not here. */
+bool replica_knows_group (const struct replica *replica);
+/* Whether this node reaches neither a leader of the shard nor a majority that could elect one. */
+bool replica_majority_lost (const struct core *core, uint32_t shard);
+bool core_in_minority (const struct core *core); /* it reaches fewer than half of the members */
 struct replica *replica_of (struct core *core, uint32_t shard);
 void replica_close (struct core *core, uint32_t shard);
 void replicas_close (struct core *core);

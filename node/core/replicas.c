@@ -48,14 +48,51 @@ uint64_t replica_own_id (const struct core *core, uint32_t shard)
 
 /* ---- leaderships */
 
+bool replica_knows_group (const struct replica *replica)
+{
+    struct shard_status status;
+    if (replica == NULL || replica->leader_node != 0 || replica->dead)
+        return replica != NULL;
+    shard_status_get (replica->core, &status);
+    return status.votes;
+}
+
+static bool is_reached (const struct core *core, uint32_t node)
+{
+    return node == core->config.node || (core->map.link_up[node] && !core->impostors[node]);
+}
+
 uint32_t replica_leader (const struct core *core, uint32_t shard)
 {
     const struct replica *replica = core->replicas[shard];
-    uint32_t leader = replica != NULL ? replica->leader_node : route_map_shard (&core->map, shard)->leader_node;
+    uint32_t leader = route_map_shard (&core->map, shard)->leader_node;
+    if (replica != NULL &&
+        (replica_knows_group (replica) || replica->damaged || replica->suspect || leader == core->config.node))
+        leader = replica->leader_node;
     if (leader == 0 || leader > core->config.nodes.node_count)
         return 0;
-    bool reached = leader == core->config.node || (core->map.link_up[leader] && !core->impostors[leader]);
-    return reached ? leader : 0;
+    return is_reached (core, leader) ? leader : 0;
+}
+
+bool replica_majority_lost (const struct core *core, uint32_t shard)
+{
+    const struct route_shard *route = route_map_shard (&core->map, shard);
+    uint32_t voters = 0, reached = 0;
+    for (uint32_t i = 0; route != NULL && i < route->replicas_count; i++) {
+        voters += !route->replicas[i].learns;
+        reached += !route->replicas[i].learns && is_reached (core, route->replicas[i].node);
+    }
+    return voters > 0 && 2 * reached <= voters && replica_leader (core, shard) == 0;
+}
+
+bool core_in_minority (const struct core *core)
+{
+    uint32_t members = 0, reached = 0;
+    for (uint32_t node = 1; node <= core->config.nodes.node_count; node++) {
+        members += !core->config.nodes.nodes[node - 1].left;
+        reached += !core->config.nodes.nodes[node - 1].left && is_reached (core, node);
+    }
+    return 2 * reached < members;
 }
 
 uint32_t replica_leads (const struct core *core)

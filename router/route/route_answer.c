@@ -52,14 +52,14 @@ void route_answer_heard (
     };
 }
 
-void route_answer_learn (struct route_map *map, uint32_t shard, uint32_t node, struct route_answer *answer)
+void route_answer_learn (
+    struct route_map *map, uint32_t shard, uint32_t node, uint64_t term, struct route_answer *answer)
 {
     maitre_assert (node != 0);
     if (answer->status == STATUS_OK) {
         answer->leader_node = node;
     } else if (answer->reason != NULL && strcmp (answer->reason, "NOT_LEADER") == 0) {
-        const struct route_shard *known = route_map_shard (map, shard);
-        if (known != NULL && answer->leader_node != node)
-            route_map_denied (map, shard, node, known->leader_term);
+        if (answer->leader_node != node)
+            route_map_denied (map, shard, node, term);
     }
 }

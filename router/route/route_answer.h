@@ -37,7 +37,9 @@ void route_answer_heard (
     const struct forward_reply *reply, struct route_answer_texts *texts, struct route_answer *answer);
 
 /* What `node` answered about `shard`: whose answer was OK leads (noted in the answer, for the client's next call), who denies
- * it and names no better one does not. */
-void route_answer_learn (struct route_map *map, uint32_t shard, uint32_t node, struct route_answer *answer);
+ * it and names no better one does not. `term` is that of the hint by which the call was sent, or 0 for a guess. The node may
+ * have been elected since it answered, and gossip reports that only once, so a newer hint stays. */
+void route_answer_learn (
+    struct route_map *map, uint32_t shard, uint32_t node, uint64_t term, struct route_answer *answer);
 
 #endif

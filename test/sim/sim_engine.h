@@ -50,6 +50,7 @@ struct sim_call {
     bool write, started;
     uint32_t generation;
     uint32_t shard, forwarded_to, peer_node;
+    uint64_t forwarded_term;
     const struct method *method;
     uint64_t deadline_ms;
     uint64_t remote_call; /* the client's attempt, or the peer's call */

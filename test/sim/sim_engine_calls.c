@@ -207,6 +207,8 @@ static void forward (
         .body = body,
     };
     sim_engine_put (engine, node, SIM_CALLS, &forward_call_type, &value, body.len + 128);
+    const struct route_shard *known = route_map_shard (&engine->map, call->shard);
+    call->forwarded_term = known->leader_node == node ? known->leader_term : 0;
     call->forwarded_to = node;
     call->started = true;
     engine->sim->oracle.counts.forwarded++;
@@ -366,7 +368,14 @@ void sim_engine_reply_received (struct sim_engine *engine, uint32_t node, struct
     struct route_answer_texts texts;
     struct route_answer answer;
     route_answer_heard (&reply, &texts, &answer);
-    route_answer_learn (&engine->map, call->shard, node, &answer);
+    const struct route_shard *hint = route_map_shard (&engine->map, call->shard);
+    const struct sim_node *peer = &engine->sim->nodes[node];
+    const struct sim_replica *there = peer->alive ? replica_of (peer->engine, call->shard) : NULL;
+    bool right = there != NULL && there->shard_core->leader_node == node && hint->leader_node == node &&
+                 there->shard_core->leader_term == hint->leader_term;
+    route_answer_learn (&engine->map, call->shard, node, call->forwarded_term, &answer);
+    if (right && hint->leader_node == 0) /* gossip would not report it again */
+        sim_fail (engine->sim, "node %u forgets that node %u leads shard %u", engine->node->index, node, call->shard);
     answer_call (engine, call, &answer);
 }
 

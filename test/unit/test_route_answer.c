@@ -84,19 +84,23 @@ static void test_route_answer__who_answers_leads_and_who_denies_does_not (void *
     assert_true (route_map_hint (&map, 1, 2, 7));
     assert_int_equal (route_map_shard (&map, 1)->leader_node, 2);
     struct route_answer answer = {.status = STATUS_OK};
-    route_answer_learn (&map, 1, 2, &answer);
+    route_answer_learn (&map, 1, 2, 7, &answer);
     assert_int_equal (answer.leader_node, 2);
     /* It denies, but names itself still: an election is under way. Then it denies for good. */
     answer = (struct route_answer){.status = STATUS_UNAVAILABLE, .reason = "NOT_LEADER", .leader_node = 2};
-    route_answer_learn (&map, 1, 2, &answer);
+    route_answer_learn (&map, 1, 2, 7, &answer);
     assert_int_equal (route_map_shard (&map, 1)->leader_node, 2);
     answer = (struct route_answer){.status = STATUS_UNAVAILABLE, .reason = "DISK_FULL"};
-    route_answer_learn (&map, 1, 2, &answer);
+    route_answer_learn (&map, 1, 2, 7, &answer);
     assert_int_equal (route_map_shard (&map, 1)->leader_node, 2);
     answer.reason = "NOT_LEADER";
-    route_answer_learn (&map, 1, 2, &answer);
+    /* The answer to a guess, or to a call of an earlier term, arrives after the news of its election. */
+    route_answer_learn (&map, 1, 2, 0, &answer);
+    route_answer_learn (&map, 1, 2, 6, &answer);
+    assert_int_equal (route_map_shard (&map, 1)->leader_node, 2);
+    route_answer_learn (&map, 1, 2, 7, &answer);
     assert_int_equal (route_map_shard (&map, 1)->leader_node, 0);
-    route_answer_learn (&map, 9, 2, &answer); /* no such shard: nothing to learn */
+    route_answer_learn (&map, 9, 2, 7, &answer); /* no such shard: nothing to learn */
     route_map_close (&map);
 }
 

@@ -61,7 +61,7 @@ static void make_id (json_t *request, const char *make, const struct seed *seed)
         set_id (request, field, maitre_id_derive (time_ms, &parent, seed->name));
 }
 
-/* What a health question answers decides the exit code too. */
+/* What a health question answers, or that a list is incomplete, decides the exit code too. */
 static int verdict (const struct method *method, const json_t *reply)
 {
     if (method->number == METHOD_NUMBER_CLUSTER_STATUS)
@@ -70,6 +70,9 @@ static int verdict (const struct method *method, const json_t *reply)
         const char *status = json_string_value (json_object_get (reply, "status"));
         return status != NULL && strcmp (status, "serving") == 0 ? CLI_OK : CLI_FAILED;
     }
+    if (json_object_get (reply, "missing_shards") != NULL)
+        return cli_complain (CLI_UNAVAILABLE,
+            "this list is incomplete, because some businesses are unavailable; see maitre cluster status");
     return CLI_OK;
 }
 
@@ -90,7 +93,8 @@ static int show (
         return code;
     }
     if (directory->cli->csv) {
-        code = show_csv (directory, method, request, object);
+        int shown = show_csv (directory, method, request, object);
+        code = shown == CLI_OK && method->class == METHOD_FANOUT ? code : shown;
         json_decref (object);
         return code;
     }
@@ -390,6 +394,9 @@ int cli_verb (struct cli *cli, const char *group)
     json_t *request = json_object ();
     if (verb->method == METHOD_NUMBER_RESERVE_CREATE || verb->method == METHOD_NUMBER_RESERVE_QUOTE)
         json_object_set_new (request, "mode", json_string ("book")); /* unless an option says otherwise */
+    if ((verb->method == METHOD_NUMBER_AVAIL_SEARCH || verb->method == METHOD_NUMBER_CATALOG_LIST) && !cli->json &&
+        !cli->csv)
+        json_object_set_new (request, "partial", json_true ()); /* a program has to ask for it */
     if (verb->method == METHOD_NUMBER_UNITS_LOCK && strcmp (verb->name, "unlock") == 0)
         json_object_set_new (request, "unlock", json_true ());
     json_t *choices = cli_prices_take (cli, method_by_number (verb->method)->request, request);

@@ -150,6 +150,7 @@ const struct time_zone *directory_zone (struct directory *directory, const struc
 static int load_pages (struct directory *directory, struct catalog_list_request *request)
 {
     struct cli_page page;
+    request->has_partial = request->partial = directory->finding && !request->has_provider;
     request->has_page_size = true;
     request->page_size = CLI_PAGE_SIZE;
     do {
@@ -159,6 +160,7 @@ static int load_pages (struct directory *directory, struct catalog_list_request 
                        ? CLI_OK /* the cluster is too old to have archived offers */
                        : cli_failed (directory->cli, maitre_error (directory->client));
         const struct catalog_list_reply *reply = memory;
+        directory->partial = directory->partial || reply->has_missing_shards;
         for (size_t i = 0; i < reply->offers_count; i++)
             add_offer (directory, &reply->offers[i]);
         for (size_t i = 0; i < reply->providers_count; i++)
@@ -175,13 +177,13 @@ int directory_load (struct directory *directory, enum directory_what what, const
     int code = CLI_OK;
     if ((what & DIRECTORY_PROVIDER) != 0 && !directory->complete[0]) {
         code = load_pages (directory, &(struct catalog_list_request){.has_what = true, .what = CATALOG_WHAT_PROVIDERS});
-        directory->complete[0] = code == CLI_OK;
+        directory->complete[0] = code == CLI_OK && !directory->partial;
     }
     if (code != CLI_OK || (what & DIRECTORY_OFFER) == 0 || directory->complete[1])
         return code;
     if (provider == NULL) {
         code = load_pages (directory, &(struct catalog_list_request){.has_what = true, .what = CATALOG_WHAT_OFFERS});
-        directory->complete[1] = code == CLI_OK;
+        directory->complete[1] = code == CLI_OK && !directory->partial;
     } else if (!provider->complete) {
         code = load_pages (directory,
             &(struct catalog_list_request){
@@ -313,6 +315,14 @@ static int find_known (struct directory *directory, enum directory_what what, co
     return *matches == 0 && (what & DIRECTORY_OFFER) != 0 ? find_path (directory, name, found, matches) : CLI_OK;
 }
 
+static int refuse_unavailable (const struct directory *directory, const char *name)
+{
+    struct maitre_error error = {.status = MAITRE_UNAVAILABLE, .reason = "NO_LEADER"};
+    snprintf (error.message, sizeof error.message,
+        "%.120s was not found, but some businesses are unavailable; see maitre cluster status", name);
+    return cli_failed (directory->cli, &error);
+}
+
 int directory_find (struct directory *directory, enum directory_what what, const char *name, const struct known **found)
 {
     struct id id;
@@ -321,15 +331,22 @@ int directory_find (struct directory *directory, enum directory_what what, const
         *found = directory_get (directory, &id);
         return *found != NULL ? CLI_OK : complain (directory, what, name, 0);
     }
-    int code = directory_load (directory, what, directory->home);
-    if (code != CLI_OK)
-        return code;
     size_t matches = 0;
-    code = find_known (directory, what, name, found, &matches);
+    directory->finding = true;
+    int code = directory_load (directory, what, directory->home);
+    if (code == CLI_OK)
+        code = find_known (directory, what, name, found, &matches);
     if (code == CLI_OK && (what & DIRECTORY_OFFER) != 0 && (matches == 0 || directory->archived_first)) {
         code = load_archived (directory);
         if (code == CLI_OK)
             code = find_known (directory, what, name, found, &matches);
+    }
+    directory->finding = false;
+    if (code == CLI_OK && directory->partial && matches == 0)
+        return refuse_unavailable (directory, name);
+    if (code == CLI_OK && directory->partial && !directory->warned) {
+        fputs ("warning: some businesses are unavailable; names are looked up among the others\n", stderr);
+        directory->warned = true;
     }
     return code != CLI_OK || matches == 1 ? code : complain (directory, what, name, matches);
 }

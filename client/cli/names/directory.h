@@ -29,6 +29,9 @@ struct directory {
     size_t count, room;
     void *by_id;           /* the same for tsearch */
     bool complete[2];      /* all providers, all offers are known */
+    bool finding;          /* directory_find is running, and accepts lists that lack a shard */
+    bool partial;          /* such a list was received */
+    bool warned;           /* the user was told so */
     bool has_home_id;      /* the request names the provider by its id */
     bool archived_first;   /* a name means an archived offer, if one has it */
     bool uncaptured_first; /* a name means a payment that is not captured, if the booking has one */

@@ -92,6 +92,13 @@ static void show_body (struct exchange *exchange, const struct maitre_reply *rep
         json_decref (body);
         return;
     }
+    if (exchange->csv && json_object_get (body, "missing_shards") != NULL) {
+        problem_answer (exchange, MHD_HTTP_SERVICE_UNAVAILABLE, "NO_LEADER", NULL,
+            "a shard is unavailable, and a CSV file cannot show that it is incomplete; ask for JSON, or try again "
+            "later");
+        json_decref (body);
+        return;
+    }
     bool created = exchange->makes && exchange->method->class != METHOD_READ; /* a quote creates nothing */
     take_next (exchange, body, link, sizeof link);
     if (exchange->csv)

@@ -68,11 +68,13 @@ export function useQuery<T>(load: () => Promise<T>, inputs: unknown[], options: 
 export interface Pages<Row> extends Query<Row[]> {
   /** Present if the list goes on. */
   more?: () => void;
+  /** A page has left out businesses whose shard is unavailable. */
+  incomplete?: boolean;
 }
 
 /** A list that the server pages. Show it with <PagedList>, which offers the rest. */
 export function usePages<Row>(
-  loadPage: (pageToken: string | undefined) => Promise<{ rows: Row[]; page_token?: string }>,
+  loadPage: (pageToken: string | undefined) => Promise<{ rows: Row[]; page_token?: string; missing_shards?: number }>,
   inputs: unknown[],
   options: QueryOptions = {},
 ): Pages<Row> {
@@ -83,13 +85,15 @@ export function usePages<Row>(
     async () => {
       // A page may be short or empty although the list goes on.
       const rows: Row[] = [];
+      let incomplete = false;
       let token: string | undefined;
       do {
         const page = await loadPage(token);
+        incomplete ||= page.missing_shards !== undefined;
         rows.push(...page.rows);
         token = page.page_token;
       } while (token && rows.length < wanted.current.rows);
-      return { rows, token };
+      return { rows, token, incomplete };
     },
     inputs,
     options,
@@ -99,5 +103,5 @@ export function usePages<Row>(
     wanted.current.rows = (rows?.length ?? 0) + 1;
     query.reload();
   };
-  return { ...query, data: rows, more: query.data?.token ? more : undefined };
+  return { ...query, data: rows, more: query.data?.token ? more : undefined, incomplete: query.data?.incomplete };
 }

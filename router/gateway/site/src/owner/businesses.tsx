@@ -9,11 +9,12 @@ import { kindNames } from "./parts/words";
 export default function Businesses() {
   const pages = usePages(async page_token => {
     const after = recentWrites();
-    const page = await read("/v1/providers", { mine: true, after: after.length > 0 ? after : undefined, page_token });
+    const filter = { mine: true, after: after.length > 0 ? after : undefined };
+    const page = await read("/v1/providers", { ...filter, partial: true, page_token });
     return { ...page, rows: page.providers ?? [] };
   }, []);
   const [only, second] = pages.data ?? [];
-  if (only && !second && !pages.more) return <Redirect to={staffUrl(only)} />;
+  if (only && !second && !pages.more && !pages.incomplete) return <Redirect to={staffUrl(only)} />;
   return (
     <Page
       title="My businesses"

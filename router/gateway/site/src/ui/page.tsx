@@ -67,7 +67,12 @@ export function PagedList<Row>({ pages, empty, children }: PagedProps<Row>) {
     <Loaded query={pages}>
       {rows => (
         <>
-          {rows.length > 0 ? children(rows) : <Empty>{empty}</Empty>}
+          {pages.incomplete && (
+            <p class="notice warning" role="status">
+              {t("Some businesses cannot be shown right now. Please try again later.")}
+            </p>
+          )}
+          {rows.length > 0 ? children(rows) : !pages.incomplete && <Empty>{empty}</Empty>}
           {pages.more && (
             <button type="button" class="show-more" onClick={pages.more}>
               {t("Show more")}

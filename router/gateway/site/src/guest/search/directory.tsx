@@ -29,8 +29,8 @@ const Tile = ({ provider }: { provider: Provider }) => (
 function Kind({ kind, title }: { kind: Provider["kind"]; title: string }) {
   const pages = usePages(
     async page_token => {
-      const page = await read("/v1/providers", { kind, page_size: page_token ? 24 : 6, page_token });
-      return { rows: page.providers, page_token: page.page_token };
+      const page = await read("/v1/providers", { kind, page_size: page_token ? 24 : 6, page_token, partial: true });
+      return { rows: page.providers, page_token: page.page_token, missing_shards: page.missing_shards };
     },
     [kind],
   );

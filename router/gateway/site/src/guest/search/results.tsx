@@ -103,7 +103,7 @@ export function Results({ criteria }: { criteria: Criteria }) {
   const sort = query.sort === "price_descending" ? query.sort : "price";
   const limit = query.currency ? wholeNumber(query.max, 0, 1e12) : undefined;
   const filter = limit === undefined ? {} : { price_max_minor: limit, currency: query.currency };
-  const params = { ...searchParams(criteria), ...filter, sort } as const;
+  const params = { ...searchParams(criteria), ...filter, sort, partial: true } as const;
   const pages = usePages<Result>(
     async page_token => {
       const page = await read("/v1/search", { ...params, page_size: 40, page_token, expand: ["provider", "offer"] });
@@ -112,7 +112,7 @@ export function Results({ criteria }: { criteria: Criteria }) {
         business: page.expanded?.providers?.[result.provider],
         offer: page.expanded?.offers?.[result.option.item.offer],
       }));
-      return { rows, page_token: page.page_token };
+      return { rows, page_token: page.page_token, missing_shards: page.missing_shards };
     },
     [params],
   );
