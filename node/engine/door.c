@@ -402,6 +402,8 @@ static void start (struct engine *engine, const struct front_request *request)
         joining_start (&engine->membership, call, request->body, hops);
     else if (method->number == METHOD_NUMBER_CLUSTER_REMOVE_NODE)
         joining_remove (&engine->membership, call, request->body, hops);
+    else if (method->number == METHOD_NUMBER_CLUSTER_SET_REPLICATION)
+        resize_start (&engine->membership, call, request->body, hops);
     else if (!find_common_start (calls, call, request->body) && !lookups_start (calls, call, request->body, hops))
         call_route (calls, call, request->body, hops);
 }

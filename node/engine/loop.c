@@ -120,6 +120,7 @@ static void slow_tick (struct engine *engine)
     replacement_tick (membership);
     moves_tick (membership);
     absence_tick (membership);
+    resize_tick (membership);
     progress_tick (membership);
     whereabouts_tick (membership);
     upgrade_tick (membership);

@@ -56,6 +56,6 @@ void absence_tick (struct membership *membership)
     uint32_t overdue = placement_overdue (record, presence, count);
     if (keep.node != 0 && replacement_tell (membership, METHOD_NUMBER_CLUSTER_KEEP_NODE, &keep))
         event_log (EVENT_LOG_INFO, "a node that was missed is back: it stays", event_log_u64 ("peer", keep.node));
-    else if (overdue != 0 && roster_count (core) > core->config.replication && !is_upgrading (membership))
+    else if (overdue != 0 && roster_count (core) > resize_factor (membership) && !is_upgrading (membership))
         joining_give_up (membership, overdue);
 }

@@ -12,6 +12,14 @@ static void refuse (
     call_refuse (membership->calls, call, status, reason, text, 0);
 }
 
+void joining_refuse (struct membership *membership, struct call *call, enum placement_verdict verdict)
+{
+    const struct placement_objection *objection = placement_objection (verdict);
+    char message[PLACEMENT_MESSAGE_BYTES];
+    placement_explain (&membership->placement.record, verdict, message);
+    refuse (membership, call, objection->status, objection->reason, message);
+}
+
 static void *take (struct core *core, size_t size)
 {
     void *memory = arena_alloc (&core->arena, size);
@@ -33,7 +41,7 @@ static struct placed_member *describe_founders (struct membership *membership, u
     return members;
 }
 
-static struct first_placement describe_placement (struct membership *membership)
+struct first_placement joining_first_placement (struct membership *membership)
 {
     struct core *core = membership->core;
     uint32_t width = route_map_shard (&core->map, 0)->replicas_count, count = core->config.nodes.node_count;
@@ -60,8 +68,7 @@ static void send_on (struct membership *membership, struct call *call, const voi
     call_route (membership->calls, call, bytes_of (core->page, len), hops);
 }
 
-/* One that was invited and has not heard from the others yet. */
-static bool knows_cluster (struct membership *membership, struct call *call)
+bool joining_knows_cluster (struct membership *membership, struct call *call)
 {
     if (membership->placement.record.has_rows || !membership->core->config.joined)
         return true;
@@ -129,8 +136,7 @@ void joining_start (struct membership *membership, struct call *call, struct byt
         return;
     }
     if (!request.has_secret) {
-        const struct placement_objection *objection = placement_objection (PLACEMENT_NOT_INVITED);
-        refuse (membership, call, objection->status, objection->reason, objection->message);
+        joining_refuse (membership, call, PLACEMENT_NOT_INVITED);
         return;
     }
     if (!is_endpoint (request.client_endpoint) || !is_endpoint (request.peer_endpoint) ||
@@ -139,7 +145,7 @@ void joining_start (struct membership *membership, struct call *call, struct byt
             "the new node's addresses must be like tcp://10.0.0.14:7401: let maitred join make them");
         return;
     }
-    if (!knows_cluster (membership, call))
+    if (!joining_knows_cluster (membership, call))
         return;
     request.has_hash = true;
     request.hash = identity_invitation_hash (&request.secret);
@@ -148,7 +154,7 @@ void joining_start (struct membership *membership, struct call *call, struct byt
     request.has_secret = false;
     request.has_first = !membership->placement.record.has_rows;
     if (request.has_first)
-        request.first = describe_placement (membership);
+        request.first = joining_first_placement (membership);
     /* Whoever knows the secret has the right, and nobody else gets through: the cluster itself asks. */
     call->principal = (struct principal){.kind = PRINCIPAL_KIND_API_KEY, .roles = ROLE_ADMIN};
     send_on (membership, call, &request, hops);
@@ -209,19 +215,29 @@ static bool may_ask (struct membership *membership, struct call *call, const str
     return false;
 }
 
+struct forecast {
+    struct remove_node_reply reply;
+    bool fits, possible;
+    char text[MOVES_WAITS_BYTES]; /* why not */
+};
+
 /* On a copy of the record: what would come of it. */
-static enum placement_verdict foresee (struct membership *membership, const struct remove_node_request *request,
-    struct remove_node_reply *reply, bool *fits, char text[MOVES_WAITS_BYTES])
+static enum placement_verdict foresee (
+    struct membership *membership, const struct remove_node_request *request, struct forecast *forecast)
 {
     struct core *core = membership->core;
     struct placement record = membership->placement.record;
-    bool begins = !record.has_running;
+    struct remove_node_reply *reply = &forecast->reply;
+    bool begins = !record.has_running || placement_resizes (&record), current = core->rules >= RULES_4;
     enum placement_verdict verdict = placement_remove (&record, request, core->config.shards, 0, &core->arena);
     if (verdict != PLACEMENT_FINE)
         return verdict;
-    *fits = !begins || moves_have_room (membership, &record, text);
-    return placement_removal (&record, request->node, core->config.shards, &core->arena, reply) ? PLACEMENT_FINE
-                                                                                                : PLACEMENT_NO_MEMORY;
+    forecast->possible = !begins || !current || moves_are_possible (membership, &record, forecast->text);
+    forecast->fits = !begins || moves_have_room (membership, &record, forecast->text);
+    if (!placement_removal (&record, request->node, core->config.shards, &core->arena, reply))
+        return PLACEMENT_NO_MEMORY;
+    reply->has_ends_zone_protection = reply->ends_zone_protection = current && survives_zone_ends (membership, &record);
+    return PLACEMENT_FINE;
 }
 
 bool joining_removed (struct membership *membership, struct route_answer *answer)
@@ -253,26 +269,30 @@ void joining_remove (struct membership *membership, struct call *call, struct by
     bool own = request.node == core->config.node;
     request.known_folder = own ? store_identity (core->store)->node : membership->peers[request.node].uuid;
     request.has_known_folder = !id_is_zero (&request.known_folder);
-    if (!may_ask (membership, call, &request) || !knows_cluster (membership, call))
+    if (!may_ask (membership, call, &request) || !joining_knows_cluster (membership, call))
         return;
     request.has_first = !membership->placement.record.has_rows;
     if (request.has_first)
-        request.first = describe_placement (membership);
-    struct remove_node_reply reply;
-    char text[MOVES_WAITS_BYTES];
-    bool dry = request.has_dry_run && request.dry_run && core->rules >= RULES_2, fits = true;
+        request.first = joining_first_placement (membership);
+    request.down_count = 0;
+    if (core->rules >= RULES_4)
+        request.down = roster_down (membership, request.node, &request.down_count);
+    request.has_down = request.down_count > 0;
+    struct forecast forecast = {.fits = true, .possible = true};
+    bool dry = request.has_dry_run && request.dry_run && core->rules >= RULES_2;
     enum placement_verdict verdict =
-        core->rules >= RULES_2 ? foresee (membership, &request, &reply, &fits, text) : PLACEMENT_FINE;
-    if (!fits) {
-        refuse (membership, call, STATUS_FAILED_PRECONDITION, "NO_ROOM", text);
+        core->rules >= RULES_2 ? foresee (membership, &request, &forecast) : PLACEMENT_FINE;
+    if (!forecast.fits) {
+        refuse (membership, call, STATUS_FAILED_PRECONDITION, "NO_ROOM", forecast.text);
+    } else if (!forecast.possible) {
+        refuse (membership, call, STATUS_UNAVAILABLE, "NODE_NOT_REACHED", forecast.text);
     } else if (!dry) { /* the system shard knows better */
         send_on (membership, call, &request, hops);
     } else if (verdict != PLACEMENT_FINE) {
-        const struct placement_objection *objection = placement_objection (verdict);
-        refuse (membership, call, objection->status, objection->reason, objection->message);
+        joining_refuse (membership, call, verdict);
     } else {
-        reply.first_replica = 0;
-        call_answer_value (membership->calls, call, &reply);
+        forecast.reply.first_replica = 0;
+        call_answer_value (membership->calls, call, &forecast.reply);
     }
 }
 
@@ -285,15 +305,13 @@ void joining_give_up (struct membership *membership, uint32_t node)
         .has_first = !membership->placement.record.has_rows,
         .has_automatic = true,
         .automatic = true};
-    struct remove_node_reply reply;
-    char text[MOVES_WAITS_BYTES];
-    bool fits;
+    struct forecast forecast;
     arena_reset (&core->arena);
     if (request.has_first)
-        request.first = describe_placement (membership);
-    if (!request.has_known_folder || foresee (membership, &request, &reply, &fits, text) != PLACEMENT_FINE || !fits ||
+        request.first = joining_first_placement (membership);
+    if (!request.has_known_folder || foresee (membership, &request, &forecast) != PLACEMENT_FINE || !forecast.fits ||
         !replacement_tell (membership, METHOD_NUMBER_CLUSTER_REMOVE_NODE, &request))
         return;
     event_log (EVENT_LOG_WARN, "a node is missed for too long: the others take over what it had",
-        event_log_u64 ("peer", node), event_log_u64 ("replicas", reply.moves));
+        event_log_u64 ("peer", node), event_log_u64 ("replicas", forecast.reply.moves));
 }

@@ -123,6 +123,7 @@ struct membership {
     bool in;               /* what this node has to say about joining is said */
     struct lookup *lookup; /* whereabouts.c; NULL: no name was ever looked up */
     struct move_watch moves;
+    uint64_t resize_checked_ms;
     uint64_t progress_ms;
     uint32_t progress_done;
     uint64_t moved_ms;     /* when nothing was in the way, or that was last said */
@@ -156,6 +157,10 @@ struct placed_member *roster_describe (struct core *core, uint32_t count);
 WARN_UNUSED bool roster_dial (struct membership *membership, struct node_error *error);
 void roster_dial_left (struct membership *membership, uint32_t node); /* to tell one so that does not know it */
 uint32_t roster_count (const struct core *core);                      /* without those who left */
+/* Whether a member is neither connected nor alive by gossip, or runs with a folder that is not its own. */
+bool roster_is_down (const struct membership *membership, uint32_t node);
+/* Those members, apart from `except`, in the core's arena. */
+uint64_t *roster_down (const struct membership *membership, uint64_t except, size_t *count);
 /* The keys that count of it, and how many: none where they are forbidden. */
 size_t roster_keys (const struct cluster_member *member, uint8_t keys[TRANSPORT_KEYS_MAX][CURVE_KEY_BYTES]);
 
@@ -218,6 +223,20 @@ WARN_UNUSED bool joining_removed (struct membership *membership, struct route_an
 /* As joining_remove, of a node that is missed for too long. */
 void joining_give_up (struct membership *membership, uint32_t node);
 
+/* What the written configuration says, in the core's arena. Pre: the record has no rows. */
+struct first_placement joining_first_placement (struct membership *membership);
+/* False after refusing the call: this node was invited, and has not heard from the others yet. */
+bool joining_knows_cluster (struct membership *membership, struct call *call);
+void joining_refuse (struct membership *membership, struct call *call, enum placement_verdict verdict);
+
+/* resize.c */
+/* cluster.SetReplication of a client: checked and completed here, and sent to the system shard. */
+void resize_start (struct membership *membership, struct call *call, struct bytes body, uint32_t hops);
+void resize_tick (struct membership *membership); /* about ten times a second */
+uint32_t resize_factor (const struct membership *membership);
+/* Sets `replication` and `resizing`, in the core's arena. */
+void resize_fill_status (const struct membership *membership, struct status_reply *reply);
+
 /* absence.c */
 void absence_tick (struct membership *membership); /* about ten times a second */
 
@@ -275,9 +294,15 @@ void survives_write (
     const struct membership *membership, const struct health_handicap *handicaps, char text[SURVIVES_BYTES]);
 /* How many nodes, whichever they are, may fail now. -1: a shard has no majority that can write. */
 int survives_count (const struct membership *membership, const struct health_handicap *handicaps);
+/* Whether any one zone may fail now. A node without a zone is a zone of its own. */
+bool survives_zone (const struct membership *membership, const struct health_handicap *handicaps);
+bool survives_has_zones (const struct membership *membership);
+/* Whether, with all nodes up, any one zone may fail now but not under the rows of `after`. */
+bool survives_zone_ends (const struct membership *membership, const struct placement *after);
 
 /* moves.c */
 #define MOVES_WAITS_BYTES 200
+#define MOVES_PAUSED "moves are paused, until maitre cluster pause-moves --resume"
 struct moves_view {
     uint32_t moves, done;
     uint64_t bytes, bytes_done, bytes_per_s; /* 0: not known */
@@ -293,6 +318,9 @@ bool moves_awaits (const struct membership *membership, uint32_t node);
 uint64_t moves_replica_bytes (const struct membership *membership);
 /* Whether everybody's disk takes what the record, one with rows, would give them. False: the text says whose does not. */
 WARN_UNUSED bool moves_have_room (
+    const struct membership *membership, const struct placement *after, char text[MOVES_WAITS_BYTES]);
+/* Whether the moves of that record can finish with the nodes that are up. False: the text says what they need. */
+WARN_UNUSED bool moves_are_possible (
     const struct membership *membership, const struct placement *after, char text[MOVES_WAITS_BYTES]);
 
 /* progress.c */

@@ -16,8 +16,7 @@
 /* Whether it was there before the change, or is in by now. */
 static bool is_filled (const struct placement *record, uint32_t shard, uint64_t replica)
 {
-    return !record->has_running || replica < record->running.first_replica ||
-           placement_phase_of (record, shard) == PLACEMENT_PHASE_DONE;
+    return !record->has_running || replica < placement_first_unfilled (record) || !placement_moves (record, shard);
 }
 
 uint64_t moves_replica_bytes (const struct membership *membership)
@@ -91,7 +90,9 @@ static bool write_silent (
     if (ms == 0)
         return false;
     write_time (ms, time);
-    snprintf (text, MOVES_WAITS_BYTES, "shard %u waits: node %u has not answered for %s", shard, node, time);
+    snprintf (text, MOVES_WAITS_BYTES,
+        "shard %u waits: node %u has not answered for %s (start it; if its disk is lost: maitre node replace %u)",
+        shard, node, time, node);
     return true;
 }
 
@@ -138,7 +139,7 @@ static void write_waits (const struct membership *membership, char text[MOVES_WA
     const struct placement *record = &membership->placement.record;
     const struct placed_node *row = placement_node (record, record->running.node);
     text[0] = '\0';
-    if (!row->has_folder && placement_member_state (record, row->node) != STANDING_LEAVING) {
+    if (row != NULL && !row->has_folder && placement_member_state (record, row->node) != STANDING_LEAVING) {
         bool forbidden = row->node <= membership->core->config.nodes.node_count &&
                          membership->core->config.nodes.nodes[row->node - 1].forbidden;
         if (forbidden)
@@ -151,7 +152,7 @@ static void write_waits (const struct membership *membership, char text[MOVES_WA
         return;
     }
     if (record->paused) {
-        snprintf (text, MOVES_WAITS_BYTES, "moves are paused, until maitre cluster pause-moves --resume");
+        snprintf (text, MOVES_WAITS_BYTES, MOVES_PAUSED);
         return;
     }
     for (uint32_t shard = 0; shard <= membership->core->config.shards; shard++) {
@@ -201,6 +202,47 @@ bool moves_have_room (const struct membership *membership, const struct placemen
             "node %u would get %.1f GiB, and its disk has room for %.1f: make room there, or add a node first", node,
             (double) gets[node] / GIB, (double) member->stock.room_bytes / GIB);
         return false;
+    }
+    return true;
+}
+
+/* The shard needs a majority as it is and as it will be, and every node that gets a replica of it. */
+static bool move_is_possible (
+    const struct membership *membership, const struct placement *after, uint32_t shard, char text[MOVES_WAITS_BYTES])
+{
+    const struct core *core = membership->core;
+    struct placement_row row;
+    uint32_t down = 0, up = 0, taker = 0;
+    placement_row_get (after, core->config.shards, shard, &row);
+    for (uint32_t i = 0; i < row.count; i++) {
+        if (!roster_is_down (membership, row.wanted[i].node)) {
+            up++;
+            continue;
+        }
+        down = row.wanted[i].node;
+        taker = row.wanted[i].replica >= after->running.first_replica ? down : taker;
+    }
+    if (down != 0 && replica_majority_lost (core, shard))
+        snprintf (text, MOVES_WAITS_BYTES,
+            "shard %u has no majority, so it cannot move: start node %u first; if the machines are lost, see \"The "
+            "whole cluster is lost\" in client/manual/operators/trouble.md",
+            shard, down);
+    else if (taker != 0 || 2 * up <= row.count)
+        snprintf (text, MOVES_WAITS_BYTES,
+            "shard %u cannot move while node %u is down: start it first; if it is lost, replace it (maitre node invite "
+            "--replaces %u)",
+            shard, taker != 0 ? taker : down, taker != 0 ? taker : down);
+    else
+        return true;
+    return false;
+}
+
+bool moves_are_possible (
+    const struct membership *membership, const struct placement *after, char text[MOVES_WAITS_BYTES])
+{
+    for (uint32_t shard = 0; shard <= membership->core->config.shards; shard++) {
+        if (placement_moves (after, shard) && !move_is_possible (membership, after, shard, text))
+            return false;
     }
     return true;
 }

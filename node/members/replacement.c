@@ -6,6 +6,7 @@
 #include <stdio.h>
 
 #include "node/members/membership.h"
+#include "node/placement/placement_rows.h"
 
 #define MOVES_AT_ONCE 2
 #define TELL_MS 200
@@ -36,27 +37,47 @@ static bool runs_as_known (const struct membership *membership, uint32_t node)
     return !core->impostors[node] && (core->map.link_up[node] || alive);
 }
 
-/* Without the node, every shard that it holds must keep a majority and two live voters, so that it loses nothing more. */
-static bool quorums_hold (const struct core *core, uint32_t node, struct objection *objection)
+/* Without the node, the replicas on these nodes must keep a majority and two live voters, so that nothing more is lost. */
+static bool quorum_holds (const struct membership *membership, uint32_t shard, const uint32_t *nodes, uint32_t count,
+    uint32_t node, struct objection *objection)
 {
+    const struct placement *record = &membership->placement.record;
+    uint32_t left = 0;
+    bool hosted = false;
+    for (uint32_t i = 0; i < count; i++) {
+        bool empty = placement_replaces (record, nodes[i]) && placement_moves (record, shard);
+        hosted = hosted || nodes[i] == node;
+        left += nodes[i] != node && !empty && counts (membership->core, nodes[i]);
+    }
+    if (!hosted || (left > count / 2 && left >= 2))
+        return true;
+    objection->reason = "QUORUM_AT_RISK";
+    snprintf (objection->text, sizeof objection->text,
+        "shard %u would be left with %u of %u replicas, which is no majority of two or more: %s", shard, left, count,
+        count < 3 ? "only a cluster with three replicas of each shard can replace one"
+                  : "start the other nodes first; if they are lost, salvage and restore "
+                    "(client/manual/operators/backups.md)");
+    return false;
+}
+
+/* A shard that is moving may have its old voters or its new ones. */
+static bool quorums_hold (const struct membership *membership, uint32_t node, struct objection *objection)
+{
+    const struct core *core = membership->core;
+    const struct placement *record = &membership->placement.record;
     for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
-        const struct route_shard *route = route_map_shard (&core->map, shard);
-        uint32_t left = 0;
-        bool hosted = false;
-        for (uint32_t i = 0; i < route->replicas_count; i++) {
-            hosted = hosted || route->replicas[i].node == node;
-            left += route->replicas[i].node != node && counts (core, route->replicas[i].node);
-        }
-        if (!hosted || (left > route->replicas_count / 2 && left >= 2))
+        struct raft_configuration members;
+        uint32_t nodes[RAFT_MEMBERS_MAX];
+        placement_record_members (membership, shard, &members);
+        for (uint32_t i = 0; i < members.count; i++)
+            nodes[i] = members.members[i].node;
+        if (!quorum_holds (membership, shard, nodes, members.count, node, objection))
+            return false;
+        if (!record->has_rows || !placement_moves (record, shard) || record->running.node == node)
             continue;
-        objection->reason = "QUORUM_AT_RISK";
-        snprintf (objection->text, sizeof objection->text,
-            "shard %u would be left with %u of %u replicas, which is no majority of two or more: %s", shard, left,
-            route->replicas_count,
-            route->replicas_count < 3 ? "only a cluster with three replicas of each shard can replace one"
-                                      : "start the other nodes first; if they are lost, salvage and restore "
-                                        "(client/manual/operators/backups.md)");
-        return false;
+        uint32_t count = placement_row_certain (record, core->config.shards, shard, nodes);
+        if (!quorum_holds (membership, shard, nodes, count, node, objection))
+            return false;
     }
     return true;
 }
@@ -88,7 +109,7 @@ static bool may_replace (const struct membership *membership, uint32_t node, str
             node);
         return false;
     }
-    return quorums_hold (core, node, objection);
+    return quorums_hold (membership, node, objection);
 }
 
 static void refuse (struct calls *calls, struct call *call, enum status status, const char *reason, const char *text)
@@ -283,7 +304,8 @@ void replacement_tick (struct membership *membership)
     if (!membership->placement.record.has_running || membership->placement.telling ||
         membership->core->now_ms < membership->placement.told_ms + TELL_MS)
         return;
-    bind_folder (membership);
+    if (!placement_resizes (&membership->placement.record))
+        bind_folder (membership);
     if (!membership->placement.telling)
         note_moves (membership);
 }

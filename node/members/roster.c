@@ -160,3 +160,24 @@ uint32_t roster_count (const struct core *core)
         count += !core->config.nodes.nodes[i].left;
     return count;
 }
+
+bool roster_is_down (const struct membership *membership, uint32_t node)
+{
+    const struct core *core = membership->core;
+    const struct gossip_member *member = gossip_member_by_node (membership->gossip, node);
+    bool alive = core->map.link_up[node] || (member != NULL && member->state == GOSSIP_ALIVE);
+    return node != core->config.node && (!alive || core->impostors[node]);
+}
+
+uint64_t *roster_down (const struct membership *membership, uint64_t except, size_t *count)
+{
+    struct core *core = membership->core;
+    uint64_t *down = arena_alloc (&core->arena, core->config.nodes.node_count * sizeof *down);
+    maitre_assert (down != NULL);
+    *count = 0;
+    for (uint32_t node = 1; node <= core->config.nodes.node_count; node++) {
+        if (node != except && !core->config.nodes.nodes[node - 1].left && roster_is_down (membership, node))
+            down[(*count)++] = node;
+    }
+    return down;
+}

@@ -110,3 +110,61 @@ void survives_write (
         snprintf (text, SURVIVES_BYTES, "no loss: everything is there %s; add nodes (maitre node invite)",
             members == 1 ? "once" : "too few times");
 }
+
+/* ---- zones */
+
+bool survives_has_zones (const struct membership *membership)
+{
+    const struct cluster_nodes *nodes = &membership->core->config.nodes;
+    bool has = false;
+    for (uint32_t i = 0; i < nodes->node_count; i++)
+        has = has || (!nodes->nodes[i].left && nodes->nodes[i].zone[0] != '\0');
+    return has;
+}
+
+/* Without handicaps, all nodes count as up. */
+static bool spares_zone (
+    const struct membership *membership, const struct votes *votes, const struct health_handicap *handicaps)
+{
+    const struct cluster_member *nodes = membership->core->config.nodes.nodes;
+    for (uint32_t lost = 0; lost < votes->count; lost++) {
+        const char *zone = nodes[votes->nodes[lost] - 1].zone;
+        uint32_t left = 0;
+        for (uint32_t i = 0; i < votes->count; i++) {
+            uint32_t node = votes->nodes[i];
+            bool fails = i == lost || (zone[0] != '\0' && strcmp (zone, nodes[node - 1].zone) == 0);
+            left += !fails && (handicaps == NULL || (lives (membership, node) && handicaps[node].until == NULL));
+        }
+        if (left <= votes->count / 2)
+            return false;
+    }
+    return votes->count > 0;
+}
+
+bool survives_zone (const struct membership *membership, const struct health_handicap *handicaps)
+{
+    for (uint32_t shard = 0; shard <= membership->core->config.shards; shard++) {
+        struct votes votes = votes_of (membership, shard);
+        if (!spares_zone (membership, &votes, handicaps))
+            return false;
+    }
+    return true;
+}
+
+/* The system shard is left out, because it is resized afterwards to survive what the others do. */
+bool survives_zone_ends (const struct membership *membership, const struct placement *after)
+{
+    uint32_t shards = membership->core->config.shards;
+    bool now = survives_has_zones (membership), later = true;
+    for (uint32_t shard = 1; shard <= shards && now; shard++) {
+        struct placement_row row;
+        struct votes votes = votes_of (membership, shard);
+        now = spares_zone (membership, &votes, NULL);
+        placement_row_get (after, shards, shard, &row);
+        votes.count = placement_row_voters (after, shards, &row);
+        for (uint32_t i = 0; i < votes.count; i++)
+            votes.nodes[i] = row.wanted[i].node;
+        later = later && spares_zone (membership, &votes, NULL);
+    }
+    return now && !later;
+}

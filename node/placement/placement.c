@@ -45,6 +45,8 @@ bool placement_valid (const struct placement *record, uint32_t shard_count)
     if (record->running.has_before &&
         record->running.before.replicas.len != (record->has_rows ? 4 * ((size_t) shard_count + 1) : 0))
         return false;
+    if (placement_resizes (record))
+        return phases_valid (&record->running, shard_count);
     const struct placed_node *row = placement_node (record, record->running.node);
     return row != NULL && row->first_replica == record->running.first_replica &&
            phases_valid (&record->running, shard_count);
@@ -68,6 +70,27 @@ void placement_check (const struct placement *record, uint32_t shard_count)
 }
 
 /* ---- questions */
+
+bool placement_resizes (const struct placement *record)
+{
+    return record->has_rows && record->has_running && record->running.node == PLACEMENT_NO_NODE;
+}
+
+uint64_t placement_first_unfilled (const struct placement *record)
+{
+    return record->running.has_inherited ? record->running.inherited : record->running.first_replica;
+}
+
+uint64_t placement_interrupted (const struct placement *record)
+{
+    for (uint64_t node = 1; node <= record->members_count && record->running.has_inherited; node++) {
+        uint64_t state = placement_member_state (record, node);
+        if ((state == STANDING_JOINING || state == STANDING_LEAVING) && node != record->running.node &&
+            placement_node (record, node) != NULL)
+            return node;
+    }
+    return 0;
+}
 
 const struct placed_node *placement_node (const struct placement *record, uint64_t node)
 {
@@ -125,7 +148,7 @@ uint64_t placement_moves_for (const struct placement *record, uint32_t shard)
     if (!placement_moves (record, shard))
         return record->has_rows ? record->next_replica : 0;
     const struct placed_node *row = placement_node (record, record->running.node);
-    if (record->paused || row == NULL || (!row->has_folder && !placement_leaves (record, row->node)))
+    if (record->paused || (row != NULL && !row->has_folder && !placement_leaves (record, row->node)))
         return 0;
     return record->has_rows ? record->next_replica : record->running.first_replica;
 }
@@ -214,28 +237,62 @@ bool placement_retire (struct placed_node *row, const struct id *folder, struct 
     return true;
 }
 
+/* False: the node still needs a folder, or has not stopped yet. */
+static bool finish_node (struct placement *record)
+{
+    const struct placed_node *row = placement_node (record, record->running.node);
+    maitre_assert (row != NULL);
+    bool leaves = placement_leaves (record, row->node);
+    bool ended = record->running.has_ended || !row->has_folder;
+    if (leaves ? !ended : !row->has_folder)
+        return false;
+    if (record->has_rows)
+        record->members[row->node - 1].state = leaves ? STANDING_LEFT : STANDING_MEMBER;
+    return true;
+}
+
 void placement_finish (struct placement *record)
 {
     maitre_assert (record->has_running);
     uint32_t moves, done;
     placement_count (record, &moves, &done);
-    const struct placed_node *row = placement_node (record, record->running.node);
-    maitre_assert (row != NULL);
-    bool leaves = placement_leaves (record, row->node);
-    bool ended = record->running.has_ended || !row->has_folder;
-    if (done < moves || (leaves ? !ended : !row->has_folder))
+    if (done < moves || (!placement_resizes (record) && !finish_node (record)))
         return;
-    if (record->has_rows) {
-        record->members[row->node - 1].state = leaves ? STANDING_LEFT : STANDING_MEMBER;
-        record->epoch++;
+    record->epoch += record->has_rows;
+    uint64_t next = placement_interrupted (record);
+    if (next != 0) { /* its moves are done as well */
+        record->running = (struct replacement){.node = next,
+            .first_replica = placement_node (record, next)->first_replica,
+            .phases = record->running.phases,
+            .since_ms = record->running.since_ms};
+        if (!finish_node (record))
+            return;
     }
     record->has_running = false;
     record->running = (struct replacement){0};
 }
 
+void placement_inherit (struct placement *record, const struct placement *before, uint8_t *phases)
+{
+    if (!before->has_running)
+        return;
+    /* A change that follows one of the same node, or takes its place, has undone or renewed all of its moves. */
+    uint64_t node = before->running.node;
+    bool follows = node == record->running.node || placement_member_state (record, node) == STANDING_LEFT;
+    if (follows && !before->running.has_inherited && !placement_resizes (before))
+        return;
+    record->running.has_inherited = true;
+    record->running.inherited = placement_first_unfilled (before);
+    for (uint32_t shard = 0; shard < record->running.phases.len; shard++) {
+        if (placement_moves (before, shard))
+            phases[shard] = PLACEMENT_PHASE_WAITING;
+    }
+}
+
 static bool run (
     struct placement *record, const struct placed_node *row, struct bytes hosted, uint64_t time_ms, struct arena *arena)
 {
+    const struct placement before = *record;
     maitre_assert (hosted.len >= 2);
     maitre_assert (!row->has_folder);
     uint8_t *phases = arena_alloc (arena, hosted.len);
@@ -248,6 +305,7 @@ static bool run (
         .phases = bytes_of (phases, hosted.len),
         .since_ms = time_ms};
     record->has_running = true;
+    placement_inherit (record, &before, phases);
     return true;
 }
 
@@ -263,6 +321,8 @@ static bool renew_rows (struct placement *record, const struct placed_node *node
         struct placement_row row;
         placement_row_get (record, shard_count, shard, &row);
         has[shard] = row.leaves.node != 0;
+        if (row.leaves.node == node->node) /* the new folder must never get the id of a replica that has voted (R12) */
+            row.leaves = (struct placement_slot){0};
         for (uint32_t i = 0; i < row.count; i++) {
             if (row.wanted[i].node != node->node)
                 continue;
@@ -275,12 +335,26 @@ static bool renew_rows (struct placement *record, const struct placed_node *node
     return fits;
 }
 
+enum placement_verdict placement_may_replace (const struct placement *record, uint64_t node)
+{
+    if (record->has_rows && node > record->members_count)
+        return PLACEMENT_NO_SUCH_NODE;
+    if (placement_leaves (record, node))
+        return PLACEMENT_LEAVING;
+    uint64_t other = record->running.node;
+    if (!record->has_running || other == node || placement_resizes (record) || placement_leaves (record, other))
+        return PLACEMENT_FINE;
+    /* A replacement that has inherited nothing needs no other node, so it ends by itself. */
+    bool needs_others = !placement_replaces (record, other) || record->running.has_inherited;
+    return needs_others && placement_node (record, other)->has_folder ? PLACEMENT_FINE : PLACEMENT_RUNNING;
+}
+
 enum status placement_begin (struct placement *record, const struct replace_node_request *request, uint32_t shard_count,
     uint64_t time_ms, struct arena *arena)
 {
     if (!request->has_hosted || request->hosted.len != (size_t) shard_count + 1 || !request->has_first_free)
         return STATUS_INVALID_ARGUMENT;
-    if ((record->has_running && record->running.node != request->node) || placement_leaves (record, request->node))
+    if (placement_may_replace (record, request->node) != PLACEMENT_FINE)
         return STATUS_FAILED_PRECONDITION;
     struct placed_node *row = find (record, request->node);
     if (row != NULL && !row->has_folder)
@@ -305,6 +379,8 @@ enum status placement_begin (struct placement *record, const struct replace_node
     if ((changed.has_rows && !renew_rows (&changed, row, shard_count, &hosted, arena)) ||
         !run (&changed, row, hosted, time_ms, arena))
         return STATUS_RESOURCE_EXHAUSTED;
+    if (placement_interrupted (record) == request->node) /* a replacement is of a member */
+        changed.members[request->node - 1].state = STANDING_MEMBER;
     *record = changed;
     placement_check (record, shard_count);
     return STATUS_OK;

@@ -25,11 +25,17 @@
  *   cluster.KeepNode      takes a removal back: what has not left the node stays, and it gets its share of the rest anew
  *   nobody says anything  a node that most have missed for long leaves as if it were removed (placement_absence.h)
  *
+ * A repair comes first
+ *   cluster.ReplaceNode   interrupts a join, a removal or a resize (placement_resize.h), and inherits its unfinished moves.
+ *                         When they are done, the joining node is a member, and the leaving node may stop
+ *   cluster.RemoveNode    interrupts a resize in the same way
+ *
  * Invariants
  *   1. next_replica never goes down, and is above every id ever given out: no id is given twice (R12).
  *   2. A number belongs to one folder at most; one that it belonged to is refused from then on, unless that
  *      replacement is cancelled before another folder was bound.
- *   3. One change at a time: a replacement, somebody who joins, somebody who leaves; beginning it again is a no-op until a folder came for it.
+ *   3. One change at a time: a replacement, somebody who joins, somebody who leaves, a resize;
+ *      beginning it again is a no-op until a folder came for it.
  *   4. A phase never goes back within a replacement.
  */
 #ifndef MAITRED_NODE_PLACEMENT_PLACEMENT_H
@@ -41,6 +47,7 @@
 
 /* Before anything was ever replaced. */
 #define PLACEMENT_EPOCH_FIRST 1
+#define PLACEMENT_NO_NODE 65535 /* running.node of a resize */
 #define PLACEMENT_RETIRED_MAX PLACED_NODE_RETIRED_COUNT_MAX
 
 struct placement placement_none (void);
@@ -50,7 +57,7 @@ bool placement_valid (const struct placement *record, uint32_t shard_count);
 
 /* Begins the replacement of request->node, whose optional fields the entry node filled in.
  * OK: the record is changed, or (begun already, invariant 3) as it was. INVALID_ARGUMENT: hosted does not fit the shards.
- * FAILED_PRECONDITION: another node is being replaced. RESOURCE_EXHAUSTED: too many nodes, or no ids are left. */
+ * FAILED_PRECONDITION: placement_may_replace says why. RESOURCE_EXHAUSTED: too many nodes, or no ids are left. */
 WARN_UNUSED enum status placement_begin (struct placement *record, const struct replace_node_request *request,
     uint32_t shard_count, uint64_t time_ms, struct arena *arena);
 
@@ -77,6 +84,11 @@ enum placement_verdict {
     PLACEMENT_NOT_AWAITED,  /* the node is not waiting for a new folder */
     PLACEMENT_IRREVERSIBLE, /* its replacement cannot be cancelled any more */
     PLACEMENT_BAD_FIRST,    /* what the entry node says of the first placement makes no sense */
+    PLACEMENT_LEAVING,      /* the node is being removed, or has been */
+    PLACEMENT_BAD_FACTOR,
+    PLACEMENT_NEEDS_FIVE,
+    PLACEMENT_NODES_DOWN,
+    PLACEMENT_TOO_MANY_SHARDS,
     PLACEMENT_NO_IDS,
     PLACEMENT_NO_MEMORY,
 };
@@ -87,6 +99,13 @@ struct placement_objection {
     const char *reason, *message;
 };
 const struct placement_objection *placement_objection (enum placement_verdict verdict);
+
+/* The message of a refusal. For PLACEMENT_RUNNING it names the change that is in the way, and how to end it. */
+#define PLACEMENT_MESSAGE_BYTES 300
+void placement_explain (
+    const struct placement *record, enum placement_verdict verdict, char message[PLACEMENT_MESSAGE_BYTES]);
+
+enum placement_verdict placement_may_replace (const struct placement *record, uint64_t node);
 
 /* Each changes the record wholly, or not at all. */
 WARN_UNUSED enum placement_verdict placement_invite (
@@ -125,6 +144,12 @@ uint64_t placement_member_state (const struct placement *record, uint64_t node);
 void placement_note (struct placement *record, const struct note_moves_request *request, struct arena *arena);
 
 /* ---- questions */
+
+/* Whether the change that is under way adds or drops replicas, and concerns no single node. */
+bool placement_resizes (const struct placement *record);
+
+/* The replicas from this id on may still be empty. Pre: has_running. */
+uint64_t placement_first_unfilled (const struct placement *record);
 
 /* NULL: the node was never replaced. */
 const struct placed_node *placement_node (const struct placement *record, uint64_t node);

@@ -9,7 +9,8 @@ uint32_t placement_overdue (const struct placement *record, const enum placement
         missed += presence[node] == PLACEMENT_MISSED || presence[node] == PLACEMENT_OVERDUE;
         overdue = presence[node] == PLACEMENT_OVERDUE ? node : overdue;
     }
-    return record->has_running || (missed > 1 && !PLANTED (PLACED_TWO_MISSED)) ? 0 : overdue;
+    bool busy = record->has_running && !placement_resizes (record);
+    return busy || (missed > 1 && !PLANTED (PLACED_TWO_MISSED)) ? 0 : overdue;
 }
 
 uint32_t placement_returned (const struct placement *record, const enum placement_presence *presence, uint32_t count)

@@ -9,50 +9,6 @@
 
 _Static_assert(PLACEMENT_SPREAD_IDS (1) == 4, "a change has ids for two replicas of a shard");
 
-static const struct placement_objection objections[] = {
-    [PLACEMENT_RUNNING] = {STATUS_FAILED_PRECONDITION, "REPLACING",
-        "another node joins, leaves or is being replaced; wait until maitre node list shows no moves"},
-    [PLACEMENT_NOT_INVITED] = {STATUS_UNAUTHENTICATED, "NOT_INVITED",
-        "this cluster knows no such invitation: make one with maitre node invite, and copy all of it"},
-    [PLACEMENT_INVITATION_USED] = {STATUS_UNAUTHENTICATED, "INVITATION_USED",
-        "a node has joined by this invitation, and each works once: make another one with maitre node invite"},
-    [PLACEMENT_INVITATION_EXPIRED] = {STATUS_UNAUTHENTICATED, "INVITATION_EXPIRED",
-        "the time of this invitation is over: make another one with maitre node invite"},
-    [PLACEMENT_TOO_MANY_INVITATIONS] = {STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_INVITATIONS",
-        "16 invitations are open: use one of them, or wait until one expires"},
-    [PLACEMENT_TOO_MANY_NODES] = {STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_NODES",
-        "255 node numbers were given out, and none is given twice: restore a backup into a new cluster"},
-    [PLACEMENT_ADDRESS_TAKEN] = {STATUS_ALREADY_EXISTS, "ADDRESS_TAKEN",
-        "a node of this cluster has that address and port: give the new one others (--address)"},
-    [PLACEMENT_NO_SUCH_NODE] = {STATUS_INVALID_ARGUMENT, "NO_SUCH_NODE",
-        "the cluster has no such node: maitre node list has them"},
-    [PLACEMENT_TOO_FEW_NODES] = {STATUS_FAILED_PRECONDITION, "TOO_FEW_NODES",
-        "the nodes that are left could not hold as many copies as there are; add one first: maitre node invite"},
-    [PLACEMENT_HAS_LEFT] = {STATUS_FAILED_PRECONDITION, "HAS_LEFT",
-        "the removal is over, and the others have all that the node had: to have its machine again, let it join anew "
-        "(maitre node invite)"},
-    [PLACEMENT_FOLDER_LOST] = {STATUS_FAILED_PRECONDITION, "FOLDER_LOST",
-        "the node has no data folder to stay with: let its removal end, then let the machine join anew (maitre node "
-        "invite)"},
-    [PLACEMENT_NOT_AWAITED] = {STATUS_FAILED_PRECONDITION, "NOT_AWAITED",
-        "the node whose place is to be taken is not waiting for a replacement; see maitre node list, and create "
-        "another invitation"},
-    [PLACEMENT_IRREVERSIBLE] = {STATUS_FAILED_PRECONDITION, "CANNOT_CANCEL",
-        "this replacement cannot be cancelled any more; start the node with its new data folder, or give its place to "
-        "another machine with maitre node invite --replaces N"},
-    [PLACEMENT_BAD_FIRST] = {STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
-        "the entry node says who holds what: let maitre node remove or maitred join ask it"},
-    [PLACEMENT_NO_IDS] = {STATUS_RESOURCE_EXHAUSTED, "NO_MORE_IDS",
-        "no replica ids are left in this cluster; report this"},
-    [PLACEMENT_NO_MEMORY] = {STATUS_RESOURCE_EXHAUSTED, "NO_MEMORY", "the request is too large; report this"},
-};
-
-const struct placement_objection *placement_objection (enum placement_verdict verdict)
-{
-    maitre_assert (verdict != PLACEMENT_FINE && verdict < sizeof objections / sizeof *objections);
-    return &objections[verdict];
-}
-
 uint64_t placement_member_state (const struct placement *record, uint64_t node)
 {
     maitre_assert (node != 0);
@@ -147,9 +103,8 @@ static bool take_row (
     return placement_row_put (record, shard_count, shard, &row);
 }
 
-/* A copy of the rows, to be changed: those that there are, or the first ones. */
-static enum placement_verdict take_rows (struct placement *record, bool has_first, const struct first_placement *first,
-    uint32_t shard_count, struct arena *arena)
+enum placement_verdict placement_take_rows (struct placement *record, bool has_first,
+    const struct first_placement *first, uint32_t shard_count, struct arena *arena)
 {
     size_t shards = (size_t) shard_count + 1;
     if (record->has_rows) {
@@ -178,9 +133,10 @@ static enum placement_verdict take_rows (struct placement *record, bool has_firs
 /* ---- a change begins */
 
 /* Its moves: every shard that somebody comes to or leaves. */
-static bool run (
-    struct placement *record, struct placed_node *row, uint32_t shard_count, uint64_t time_ms, struct arena *arena)
+bool placement_run (struct placement *record, uint64_t node, uint64_t first, uint32_t shard_count, uint64_t time_ms,
+    struct arena *arena)
 {
+    const struct placement before = *record;
     size_t shards = (size_t) shard_count + 1;
     uint8_t *phases = arena_alloc (arena, shards);
     if (phases == NULL)
@@ -190,16 +146,15 @@ static bool run (
         placement_row_get (record, shard_count, shard, &now);
         bool moves = now.leaves.node != 0;
         for (uint32_t i = 0; i < now.count; i++)
-            moves = moves || now.wanted[i].replica >= row->first_replica;
+            moves = moves || now.wanted[i].replica >= first;
         phases[shard] = moves ? PLACEMENT_PHASE_WAITING : PLACEMENT_PHASE_NONE;
     }
     record->has_running = true;
-    record->running = (struct replacement){.node = row->node,
-        .first_replica = row->first_replica,
-        .phases = bytes_of (phases, shards),
-        .since_ms = time_ms};
+    record->running = (struct replacement){
+        .node = node, .first_replica = first, .phases = bytes_of (phases, shards), .since_ms = time_ms};
+    placement_inherit (record, &before, phases);
     if (!PLANTED (PLACED_ID_AGAIN))
-        record->next_replica = row->first_replica + PLACEMENT_SPREAD_IDS (shard_count);
+        record->next_replica = first + PLACEMENT_SPREAD_IDS (shard_count);
     record->epoch++;
     return true;
 }
@@ -278,7 +233,7 @@ enum placement_verdict placement_join (struct placement *record, const struct jo
     if (verdict == PLACEMENT_FINE && lost == 0 && record->has_running)
         verdict = PLACEMENT_RUNNING;
     if (verdict == PLACEMENT_FINE)
-        verdict = take_rows (&changed, request->has_first, &request->first, shard_count, arena);
+        verdict = placement_take_rows (&changed, request->has_first, &request->first, shard_count, arena);
     if (verdict != PLACEMENT_FINE)
         return verdict;
     if (lost != 0) /* its address is free from now on */
@@ -295,7 +250,7 @@ enum placement_verdict placement_join (struct placement *record, const struct jo
     if (!(lost != 0 ? take_place (&spread, (uint32_t) lost, (uint32_t) node)
                     : placement_spread_in (&spread, (uint32_t) node)))
         return PLACEMENT_NO_IDS;
-    if (!run (&changed, row, shard_count, time_ms, arena))
+    if (!placement_run (&changed, row->node, row->first_replica, shard_count, time_ms, arena))
         return PLACEMENT_NO_MEMORY;
     *record = changed;
     placement_check (record, shard_count);
@@ -316,7 +271,7 @@ static bool enough_left (const struct placement *record, uint32_t shard_count, u
         uint32_t voters = placement_row_voters (record, shard_count, &row);
         needed = voters > needed ? voters : needed;
     }
-    return left >= needed;
+    return left >= needed || left >= placement_replication (record, shard_count);
 }
 
 /* Nobody ever came for the invitation, so no shard has moved: the rows are as they were. */
@@ -344,7 +299,8 @@ static enum placement_verdict may_remove (
     uint64_t state = placement_member_state (record, node);
     if (state == 0 || state == STANDING_LEFT)
         return PLACEMENT_NO_SUCH_NODE;
-    if (record->has_running && record->running.node != node)
+    if (record->has_running && !placement_resizes (record) &&
+        (record->running.node != node || placement_interrupted (record) != 0))
         return PLACEMENT_RUNNING;
     const struct placed_node *row = placement_node (record, node);
     if (row == NULL && !request->has_known_folder)
@@ -363,7 +319,8 @@ enum placement_verdict placement_remove (struct placement *record, const struct 
         record->running.has_automatic = record->running.automatic = record->running.automatic && automatic;
         return PLACEMENT_FINE;
     }
-    enum placement_verdict verdict = take_rows (&changed, request->has_first, &request->first, shard_count, arena);
+    enum placement_verdict verdict =
+        placement_take_rows (&changed, request->has_first, &request->first, shard_count, arena);
     if (verdict == PLACEMENT_FINE)
         verdict = may_remove (&changed, request, shard_count);
     if (verdict != PLACEMENT_FINE)
@@ -374,7 +331,7 @@ enum placement_verdict placement_remove (struct placement *record, const struct 
     struct placed_node *row = placement_node_own (&changed, request->node, arena);
     if (row == NULL)
         return PLACEMENT_NO_MEMORY;
-    bool never_came = member->state == STANDING_JOINING && !row->has_folder;
+    bool never_came = member->state == STANDING_JOINING && !row->has_folder && !record->running.has_inherited;
     if (placement_node (record, request->node) == NULL) {
         row->has_folder = true;
         row->folder = request->known_folder;
@@ -382,11 +339,15 @@ enum placement_verdict placement_remove (struct placement *record, const struct 
     uint64_t before = row->first_replica;
     row->first_replica = changed.next_replica;
     member->state = STANDING_LEAVING;
-    struct placement_spread spread = {.record = &changed, .shard_count = shard_count, .first = row->first_replica};
+    struct placement_spread spread = {.record = &changed,
+        .shard_count = shard_count,
+        .first = row->first_replica,
+        .down = request->down,
+        .down_count = request->down_count};
     if (!(never_came ? take_back (&changed, shard_count, before)
                      : placement_spread_out (&spread, (uint32_t) request->node)))
         return PLACEMENT_NO_IDS;
-    if (!run (&changed, row, shard_count, time_ms, arena))
+    if (!placement_run (&changed, row->node, row->first_replica, shard_count, time_ms, arena))
         return PLACEMENT_NO_MEMORY;
     changed.running.has_automatic = changed.running.automatic = automatic;
     placement_finish (&changed); /* where it held nothing */
@@ -403,13 +364,15 @@ static enum placement_verdict may_keep (const struct placement *record, uint64_t
     placement_count (record, &moves, &done);
     if (placement_member_state (record, node) == STANDING_LEFT || (done == moves && !PLANTED (PLACED_KEPT_TOO_LATE)))
         return PLACEMENT_HAS_LEFT; /* it stops by itself */
+    if (record->running.node != node)
+        return PLACEMENT_RUNNING;
     return placement_node (record, node)->has_folder ? PLACEMENT_FINE : PLACEMENT_FOLDER_LOST;
 }
 
 /* A shard that only got narrower moves, too: it has to take the node in again. */
 static void mark_returns (struct placement *record, const struct placement *before, uint32_t shard_count, uint64_t node)
 {
-    uint8_t *phases = (uint8_t *) (uintptr_t) record->running.phases.data; /* made by run */
+    uint8_t *phases = (uint8_t *) (uintptr_t) record->running.phases.data; /* made by placement_run */
     for (uint32_t shard = 0; shard <= shard_count && !PLANTED (PLACED_KEPT_UNSEEN); shard++) {
         struct placement_row row;
         placement_row_get (before, shard_count, shard, &row);
@@ -428,7 +391,7 @@ enum placement_verdict placement_keep (struct placement *record, const struct ke
         return PLACEMENT_FINE;
     enum placement_verdict verdict = state == 0 ? PLACEMENT_NO_SUCH_NODE : may_keep (record, request->node);
     if (verdict == PLACEMENT_FINE)
-        verdict = take_rows (&changed, false, NULL, shard_count, arena);
+        verdict = placement_take_rows (&changed, false, NULL, shard_count, arena);
     if (verdict != PLACEMENT_FINE)
         return verdict;
     if (!ids_left (&changed, shard_count))
@@ -441,7 +404,7 @@ enum placement_verdict placement_keep (struct placement *record, const struct ke
     struct placement_spread spread = {.record = &changed, .shard_count = shard_count, .first = row->first_replica};
     if (!placement_spread_back (&spread, (uint32_t) request->node))
         return PLACEMENT_NO_IDS;
-    if (!run (&changed, row, shard_count, time_ms, arena))
+    if (!placement_run (&changed, row->node, row->first_replica, shard_count, time_ms, arena))
         return PLACEMENT_NO_MEMORY;
     mark_returns (&changed, record, shard_count, request->node);
     *record = changed;

@@ -8,6 +8,7 @@
 #include "schemas/runtime/planted.h"
 
 #define SLOT_BYTES 5
+#define ROWS_BYTES_MAX 100000 /* schemas/placement.cddl */
 
 static uint64_t first_id (const struct placement *record)
 {
@@ -20,10 +21,16 @@ static size_t row_bytes (const struct placement *record, uint32_t shard_count)
     return record->rows.len / ((size_t) shard_count + 1);
 }
 
-uint32_t placement_replication (const struct placement *record, uint32_t shard_count)
+/* How many replicas a row has room for. */
+static uint32_t slots_of (const struct placement *record, uint32_t shard_count)
 {
     maitre_assert (record->has_rows);
     return (uint32_t) (row_bytes (record, shard_count) / SLOT_BYTES) - 1;
+}
+
+uint32_t placement_replication (const struct placement *record, uint32_t shard_count)
+{
+    return record->has_replication ? (uint32_t) record->replication : slots_of (record, shard_count);
 }
 
 static struct placement_slot read_slot (const struct placement *record, const uint8_t *from)
@@ -36,12 +43,12 @@ static struct placement_slot read_slot (const struct placement *record, const ui
 void placement_row_get (const struct placement *record, uint32_t shard_count, uint32_t shard, struct placement_row *row)
 {
     size_t size = row_bytes (record, shard_count);
-    uint32_t replication = placement_replication (record, shard_count);
+    uint32_t slots = slots_of (record, shard_count);
     const uint8_t *from = record->rows.data + shard * size;
     maitre_assert (shard <= shard_count);
-    maitre_assert (replication <= PLACEMENT_REPLICAS_MAX);
-    *row = (struct placement_row){.leaves = read_slot (record, from + (size_t) replication * SLOT_BYTES)};
-    for (uint32_t i = 0; i < replication && from[(size_t) i * SLOT_BYTES] != 0; i++)
+    maitre_assert (slots <= PLACEMENT_REPLICAS_MAX);
+    *row = (struct placement_row){.leaves = read_slot (record, from + (size_t) slots * SLOT_BYTES)};
+    for (uint32_t i = 0; i < slots && from[(size_t) i * SLOT_BYTES] != 0; i++)
         row->wanted[row->count++] = read_slot (record, from + (size_t) i * SLOT_BYTES);
 }
 
@@ -88,8 +95,11 @@ uint32_t placement_row_certain (
     struct placement_row now, before = {.count = 0};
     placement_row_get (record, shard_count, shard, &now);
     bool moves = placement_moves (record, shard);
+    /* A row that has neither lost nor gained a replica is through with an interrupted change. */
+    bool inherits = now.leaves.node != 0 || now.count > PLACEMENT_FACTOR_LOW;
+    uint64_t first = inherits ? placement_first_unfilled (record) : record->running.first_replica;
     for (uint32_t i = 0; i < now.count; i++) {
-        bool comes = moves && now.wanted[i].replica >= record->running.first_replica;
+        bool comes = moves && now.wanted[i].replica >= first;
         bool replaced = now.wanted[i].node == record->running.node &&
                         placement_member_state (record, now.wanted[i].node) == STANDING_MEMBER;
         if (!comes || replaced)
@@ -97,6 +107,8 @@ uint32_t placement_row_certain (
     }
     if (moves && now.leaves.node != 0 && before.count < PLACEMENT_REPLICAS_MAX)
         before.wanted[before.count++] = now.leaves;
+    if (before.count == 0)
+        before = now;
     placement_row_order (record, shard_count, &before);
     uint32_t voters = placement_row_voters (record, shard_count, &before);
     for (uint32_t i = 0; i < voters; i++)
@@ -121,13 +133,13 @@ bool placement_row_put (
     static const struct placement_slot nobody;
     struct placement_row ordered = *from, *row = &ordered;
     size_t size = row_bytes (record, shard_count);
-    uint32_t replication = placement_replication (record, shard_count);
+    uint32_t slots = slots_of (record, shard_count);
     uint8_t *to = (uint8_t *) (uintptr_t) record->rows.data + shard * size;
     maitre_assert (shard <= shard_count);
-    maitre_assert (row->count <= replication);
+    maitre_assert (row->count <= slots);
     placement_row_order (record, shard_count, row);
-    bool fits = write_slot (record, to + (size_t) replication * SLOT_BYTES, &row->leaves);
-    for (uint32_t i = 0; i < replication; i++)
+    bool fits = write_slot (record, to + (size_t) slots * SLOT_BYTES, &row->leaves);
+    for (uint32_t i = 0; i < slots; i++)
         fits = write_slot (record, to + (size_t) i * SLOT_BYTES, i < row->count ? &row->wanted[i] : &nobody) && fits;
     return fits;
 }
@@ -147,6 +159,26 @@ struct bytes placement_rows_new (uint32_t shard_count, uint32_t replication, str
     if (rows != NULL)
         memset (rows, 0, len);
     return bytes_of (rows, len);
+}
+
+bool placement_rows_fit (uint32_t shard_count, uint32_t slots)
+{
+    return ((size_t) shard_count + 1) * (slots + 1) * SLOT_BYTES <= ROWS_BYTES_MAX;
+}
+
+bool placement_rows_widen (struct placement *record, uint32_t shard_count, uint32_t slots, struct arena *arena)
+{
+    const struct placement before = *record;
+    record->replication = placement_replication (&before, shard_count);
+    record->has_replication = true;
+    record->rows = placement_rows_new (shard_count, slots, arena);
+    bool fits = record->rows.data != NULL;
+    for (uint32_t shard = 0; shard <= shard_count && fits; shard++) {
+        struct placement_row row;
+        placement_row_get (&before, shard_count, shard, &row);
+        fits = placement_row_put (record, shard_count, shard, &row);
+    }
+    return fits;
 }
 
 const struct placement_slot *placement_row_find (const struct placement_row *row, uint32_t node)
@@ -192,7 +224,8 @@ bool placement_rows_valid (const struct placement *record, uint32_t shard_count)
     }
     if (record->members_count == 0 || record->rows.len % (count * SLOT_BYTES) != 0 ||
         record->rows.len / (count * SLOT_BYTES) < 2 ||
-        record->rows.len / (count * SLOT_BYTES) > PLACEMENT_REPLICAS_MAX + 1)
+        record->rows.len / (count * SLOT_BYTES) > PLACEMENT_REPLICAS_MAX + 1 ||
+        (record->has_replication && slots_of (record, shard_count) != PLACEMENT_FACTOR_HIGH))
         return false;
     for (uint32_t shard = 0; shard < count; shard++) {
         struct placement_row row;

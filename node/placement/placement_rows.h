@@ -11,7 +11,7 @@
  *
  * Invariants (placement_rows_valid)
  *   1. A node stands in a row once. Every id was given out before, to that node alone.
- *   2. All rows are equally wide but while a change of the width is made.
+ *   2. All rows have room for equally many replicas, and for no fewer than the replication factor.
  */
 #ifndef MAITRED_NODE_PLACEMENT_PLACEMENT_ROWS_H
 #define MAITRED_NODE_PLACEMENT_PLACEMENT_ROWS_H
@@ -20,6 +20,9 @@
 #include "node/raft/raft.h"
 
 #define PLACEMENT_REPLICAS_MAX 7
+/* The replication factors between which a running cluster can change. */
+#define PLACEMENT_FACTOR_LOW 3
+#define PLACEMENT_FACTOR_HIGH 5
 
 struct placement_slot {
     uint32_t node; /* 0: nobody */
@@ -56,6 +59,11 @@ uint32_t placement_row_certain (
 struct bytes placement_rows_copy (const struct placement *record, struct arena *arena);
 /* Room for rows of at most so many replicas; all empty. */
 struct bytes placement_rows_new (uint32_t shard_count, uint32_t replication, struct arena *arena);
+/* Whether the record can hold rows of so many replicas. */
+bool placement_rows_fit (uint32_t shard_count, uint32_t slots);
+/* Copies the rows into ones with room for so many replicas; the replication factor stays. False: no memory. */
+WARN_UNUSED bool placement_rows_widen (
+    struct placement *record, uint32_t shard_count, uint32_t slots, struct arena *arena);
 uint32_t placement_replication (const struct placement *record, uint32_t shard_count);
 
 bool placement_rows_valid (const struct placement *record, uint32_t shard_count);

@@ -30,6 +30,14 @@ static bool takes (const struct work *work, uint32_t node)
     return state == STANDING_MEMBER || state == STANDING_JOINING;
 }
 
+static bool is_down (const struct work *work, uint32_t node)
+{
+    bool down = false;
+    for (size_t i = 0; i < work->spread->down_count; i++)
+        down = down || work->spread->down[i] == node;
+    return down;
+}
+
 static void count (struct work *work, const struct placement_spread *spread)
 {
     *work = (struct work){.spread = spread};
@@ -53,16 +61,15 @@ static bool share_zone (const struct work *work, uint32_t a, uint32_t b)
     return a == b || (x->has_zone && y->has_zone && bytes_equal (x->zone, y->zone));
 }
 
+/* The pairs of replicas that are in different zones. Of two rows of one width, the one with more is spread better. */
 static uint32_t zones_of (const struct work *work, const struct placement_row *row)
 {
-    uint32_t zones = 0;
+    uint32_t pairs = 0;
     for (uint32_t i = 0; i < row->count; i++) {
-        uint32_t j = 0;
-        while (j < i && !share_zone (work, row->wanted[i].node, row->wanted[j].node))
-            j++;
-        zones += j == i;
+        for (uint32_t j = 0; j < i; j++)
+            pairs += !share_zone (work, row->wanted[i].node, row->wanted[j].node);
     }
-    return zones;
+    return pairs;
 }
 
 static uint32_t zones_with (const struct work *work, const struct placement_row *row, uint32_t slot, uint32_t node)
@@ -106,14 +113,14 @@ static void choose_leader (struct work *work, struct placement_row *row, uint32_
     work->leads[first.node]++;
 }
 
-/* Who stands in for a slot, or fills an empty one: more zones first, then the emptiest. 0: nobody is free. */
+/* Who stands in for a slot, or fills an empty one: zones first, then one that is up, then the emptiest. 0: nobody. */
 static uint32_t find_taker (const struct work *work, const struct placement_row *row, uint32_t slot)
 {
     uint32_t best = 0, best_zones = 0;
     for (uint32_t node = 1; node <= work->spread->record->members_count; node++) {
         if (!takes (work, node) || placement_row_find (row, node) != NULL)
             continue;
-        uint32_t zones = zones_with (work, row, slot, node);
+        uint32_t zones = 2 * zones_with (work, row, slot, node) + !is_down (work, node);
         if (best != 0 && (zones < best_zones || (zones == best_zones && work->load[node] >= work->load[best])))
             continue;
         best = node;
@@ -176,7 +183,8 @@ static bool take_share (struct work *work, uint32_t shard, uint32_t node)
     struct placement_row row;
     placement_row_get (spread->record, spread->shard_count, shard, &row);
     uint32_t led_by = row.wanted[0].node, made = 0;
-    while (row.count < width (work)) {
+    /* Only a row that is to have all nodes gets wider here. A resize completes the others. */
+    while (row.count + (row.leaves.node != 0) < work->nodes && work->nodes == width (work)) {
         uint32_t taker = find_taker (work, &row, row.count);
         maitre_assert (taker != 0);
         work->replicas++;
@@ -247,6 +255,9 @@ static bool give_away (struct work *work, uint32_t shard, uint32_t node)
     /* One that it is just taking over from somebody goes back there. */
     struct placement_slot back = row.leaves;
     uint32_t taker = back.node != 0 ? back.node : find_taker (work, &row, slot);
+    if (back.node == 0 && row.count > placement_replication (spread->record, spread->shard_count) &&
+        is_down (work, taker))
+        taker = 0; /* a replica beyond the replication factor is not worth waiting for */
     if (taker != 0)
         give (work, &row, slot, back.node != 0 ? back : make (work, shard, taker, 0));
     else
@@ -282,9 +293,9 @@ static bool take_back (struct work *work, uint32_t shard, uint32_t node)
     while (slot < row.count && row.wanted[slot].replica < came)
         slot++;
     if (slot == row.count &&
-        row.count == width (work)) /* it was still joining: from there it had taken the replica over */
+        row.count >= width (work)) /* it was still joining: from there it had taken the replica over */
         slot = find_giver (work, &row, node);
-    if (slot == row.count && row.count == width (work))
+    if (slot == row.count && row.count >= width (work))
         return true; /* it has its share without this one */
     give (work, &row, slot, back);
     choose_leader (work, &row, led_by);
@@ -299,4 +310,55 @@ bool placement_spread_back (const struct placement_spread *spread, uint32_t node
     for (uint32_t shard = 0; shard <= spread->shard_count && fits; shard++)
         fits = take_back (&work, shard, node);
     return fits && placement_spread_in (spread, node);
+}
+
+/* ---- more or fewer replicas */
+
+/* The slot that the row misses least: of its fullest zone, then one that is down, then an empty one, then the fullest node's. */
+static uint32_t find_spare (const struct work *work, const struct placement_row *row, uint32_t shard)
+{
+    const struct placement *record = work->spread->record;
+    uint32_t best = 0, best_rank = 0;
+    for (uint32_t i = 0; i < row->count; i++) {
+        uint32_t node = row->wanted[i].node, neighbours = 0;
+        for (uint32_t j = 0; j < row->count; j++)
+            neighbours += share_zone (work, node, row->wanted[j].node);
+        bool empty = placement_moves (record, shard) && row->wanted[i].replica >= placement_first_unfilled (record);
+        uint32_t rank = 4 * neighbours + 2U * is_down (work, node) + empty;
+        if (rank > best_rank || (rank == best_rank && work->load[node] >= work->load[row->wanted[best].node])) {
+            best = i;
+            best_rank = rank;
+        }
+    }
+    return best;
+}
+
+static bool resize_row (struct work *work, uint32_t shard, uint32_t wanted)
+{
+    const struct placement_spread *spread = work->spread;
+    struct placement_row row;
+    placement_row_get (spread->record, spread->shard_count, shard, &row);
+    if (row.count == wanted && row.leaves.node == 0)
+        return true;
+    uint32_t led_by = row.wanted[0].node;
+    if (row.leaves.node != 0) { /* of an interrupted resize: it may still vote, so it is chosen anew (invariant 1) */
+        give (work, &row, row.count, row.leaves);
+        row.leaves = (struct placement_slot){0};
+    }
+    if (row.count > wanted)
+        take_out (work, &row, find_spare (work, &row, shard));
+    else if (row.count < wanted && spread->down_count == 0)
+        give (work, &row, row.count, make (work, shard, find_taker (work, &row, row.count), 0));
+    choose_leader (work, &row, led_by);
+    return placement_row_put (spread->record, spread->shard_count, shard, &row);
+}
+
+bool placement_spread_resize (const struct placement_spread *spread, uint32_t system_width)
+{
+    struct work work;
+    count (&work, spread);
+    bool fits = true;
+    for (uint32_t shard = 0; shard <= spread->shard_count && fits; shard++)
+        fits = resize_row (&work, shard, shard == 0 ? system_width : width (&work));
+    return fits;
 }

@@ -5,7 +5,7 @@
  *
  * Invariants
  *   1. A row gives away one replica at most in one change, and never before the last one that left it is out.
- *   2. Zones first: a row never stands in fewer zones than it did, where a node of another one is there.
+ *   2. Zones first: as few replicas of a row as possible share a zone, so five stand in three zones as 2, 2 and 1.
  */
 #ifndef MAITRED_NODE_PLACEMENT_PLACEMENT_SPREAD_H
 #define MAITRED_NODE_PLACEMENT_PLACEMENT_SPREAD_H
@@ -18,6 +18,8 @@ struct placement_spread {
     struct placement *record;
     uint32_t shard_count;
     uint64_t first;
+    const uint64_t *down; /* nodes that get a replica last, and lose one first */
+    size_t down_count;
 };
 
 /* What the node is to hold, given its share. Where nodes were missing for whole rows, it gets a replica of each. */
@@ -27,6 +29,9 @@ WARN_UNUSED bool placement_spread_in (const struct placement_spread *spread, uin
 WARN_UNUSED bool placement_spread_back (const struct placement_spread *spread, uint32_t node);
 /* What the node holds goes to the others; a row that all of them are in already gets narrower. Pre: somebody is left. */
 WARN_UNUSED bool placement_spread_out (const struct placement_spread *spread, uint32_t node);
+
+/* Each row gains or loses one replica on its way to its width. None gains one while a node is down. */
+WARN_UNUSED bool placement_spread_resize (const struct placement_spread *spread, uint32_t system_width);
 
 /* Ids that one change may use. */
 #define PLACEMENT_SPREAD_IDS(shard_count) (2 * ((uint64_t) (shard_count) + 1))

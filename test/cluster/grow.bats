@@ -34,11 +34,13 @@ waits_for() { maitre node list --node 1 | grep -q "waits: node $1 has not answer
   run maitre node remove 4 --dry-run
   matches '12 replicas*go to nodes 1, 2, 3*Any one node may still fail.' "$output"
   # It is taken back while a copy waits for a node that does not answer, which is named.
-  cluster pause 3
+  maitre cluster pause-moves
   maitre node remove 4 --no-wait --node 1
+  cluster pause 3
+  maitre cluster pause-moves --resume --node 1
   until_true 30 waits_for 3
-  maitre node keep 4 --no-wait --node 1
   maitre cluster pause-moves --node 1
+  maitre node keep 4 --no-wait --node 1
   cluster resume 3
   until_true 30 are_paused
   maitre cluster pause-moves --resume

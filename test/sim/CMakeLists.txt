@@ -4,7 +4,7 @@ add_library(simulator STATIC sim_base.c sim_run.c sim_node.c sim_turn.c sim_disk
   sim_promises.c sim_promises_time.c sim_phases.c planted.c
   sim_engine.c sim_engine_frames.c sim_engine_recall.c sim_engine_calls.c sim_engine_gossip.c
   sim_work.c sim_work_asks.c sim_work_knows.c sim_work_final.c sim_work_list.c sim_work_feed.c sim_work_across.c sim_work_places.c sim_work_talk.c sim_work_money.c sim_work_tasks.c sim_work_units.c
-  sim_platter.c sim_platter_read.c sim_wipe.c sim_place.c sim_roster.c sim_replace.c sim_bounds.c sim_front.c sim_compare.c
+  sim_platter.c sim_platter_read.c sim_wipe.c sim_place.c sim_roster.c sim_replace.c sim_resize.c sim_bounds.c sim_front.c sim_compare.c
   # the frames of the wire without its sockets, the formats of the log without RocksDB
   ${PROJECT_SOURCE_DIR}/router/front/front_outbox.c
   ${PROJECT_SOURCE_DIR}/node/transport/transport_outbox.c ${PROJECT_SOURCE_DIR}/node/transport/transport_recall.c

@@ -50,6 +50,8 @@ void sim_roster_draw (struct sim *sim)
     sim->families &=
         ~(uint32_t) (SIM_MEMBERS | SIM_WIPE | SIM_IMAGE); /* the record says who has what, and nobody else */
     sim->founders = 1 + (uint32_t) (sim->options.seed / 8 % sim->nodes_count);
+    if (sim_roster_resizes (sim) && sim->founders < PLACEMENT_FACTOR_HIGH)
+        sim->founders = PLACEMENT_FACTOR_HIGH;
 }
 
 /* ---- the log of records */
@@ -456,12 +458,25 @@ static bool take_note (struct sim *sim, struct placement *record, const struct n
         return false;
     struct note_moves_request request = note->request;
     request.moves = (struct placement_move *) (uintptr_t) note->moves;
-    uint64_t first = record->running.first_replica;
+    uint64_t first = placement_first_unfilled (record);
     placement_note (record, &request, &sim->roster->arena);
     if (!record->has_running)
         require_filled (sim, record, first);
     commit (sim, record);
     return true;
+}
+
+static void hear_leaders (struct sim *sim, struct placement *record)
+{
+    struct note note;
+    const struct sim_node *teller = &sim->nodes[sim_between (sim, 1, sim->nodes_count)];
+    if (!awake (sim, teller))
+        return;
+    tell (sim, teller, &note);
+    if (sim->chaos && sim_chance (sim, 4))
+        sim->roster->late = note;
+    else
+        (void) take_note (sim, record, &note);
 }
 
 static void go_on (struct sim *sim, struct placement *record)
@@ -499,15 +514,7 @@ static void go_on (struct sim *sim, struct placement *record)
         (void) take_note (sim, record, &over);
         return;
     }
-    struct note note;
-    const struct sim_node *teller = &sim->nodes[sim_between (sim, 1, sim->nodes_count)];
-    if (!awake (sim, teller))
-        return;
-    tell (sim, teller, &note);
-    if (sim->chaos && sim_chance (sim, 4))
-        roster->late = note;
-    else
-        (void) take_note (sim, record, &note);
+    hear_leaders (sim, record);
 }
 
 void sim_roster_next (struct sim *sim)
@@ -522,6 +529,10 @@ void sim_roster_next (struct sim *sim)
     } else if (decides && (sim->chaos ? sim_chance (sim, PAUSES) : record.paused)) {
         placement_pause (&record, sim->chaos && !record.paused);
         commit (sim, &record);
+    } else if (decides && sim_roster_resize (sim, &record, &roster->first, &roster->arena)) {
+        commit (sim, &record);
+    } else if (decides && placement_resizes (&record)) {
+        hear_leaders (sim, &record);
     } else if (decides && record.has_running) {
         if (!sim->chaos || !stays_after_all (sim, &record))
             go_on (sim, &record);

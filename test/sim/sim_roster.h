@@ -28,6 +28,12 @@ void sim_roster_second_gone (struct sim *sim);
 /* The record as the node knows it. */
 const struct placement *sim_roster_seen (const struct sim *sim, const struct sim_node *node);
 
+/* sim_resize.c */
+bool sim_roster_resizes (const struct sim *sim); /* whether this seed does */
+/* May resize, or interrupt the running change. True: the record has changed. */
+bool sim_roster_resize (
+    struct sim *sim, struct placement *record, const struct first_placement *first, struct arena *arena);
+
 /* sim_replace.c */
 enum placement_verdict sim_roster_replace (
     struct sim *sim, struct placement *record, uint32_t node, struct arena *arena);

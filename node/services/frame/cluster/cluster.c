@@ -50,8 +50,7 @@ void cluster_replace_node_apply (struct service_call *call)
     case STATUS_OK:
         break;
     case STATUS_FAILED_PRECONDITION:
-        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "REPLACING",
-            "another node is being replaced; wait until maitre cluster status shows no moves", "node");
+        cluster_refused (call, placement_may_replace (&record, request->node));
         return;
     case STATUS_RESOURCE_EXHAUSTED:
         service_refuse (call, STATUS_RESOURCE_EXHAUSTED, "NO_MORE_IDS",

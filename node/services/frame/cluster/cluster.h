@@ -20,6 +20,9 @@ void cluster_join_prepare (struct service_call *call, struct services_prepare *p
 void cluster_remove_node_apply (struct service_call *call);
 void cluster_keep_node_apply (struct service_call *call);
 void cluster_pause_moves_apply (struct service_call *call);
+void cluster_set_replication_apply (struct service_call *call);
+/* True after refusing the call, which it does unless the verdict is PLACEMENT_FINE. */
+bool cluster_refused (struct service_call *call, enum placement_verdict verdict);
 
 /* cluster_keys.c */
 void cluster_change_keyring_apply (struct service_call *call);

@@ -1,12 +1,17 @@
 /* Who joins and who leaves. The system shard alone decides: it gives the numbers and the replica ids. */
 #include "node/services/frame/cluster/cluster.h"
 
-static bool refused (struct service_call *call, enum placement_verdict verdict)
+#include "node/placement/placement_resize.h"
+
+bool cluster_refused (struct service_call *call, enum placement_verdict verdict)
 {
     if (verdict == PLACEMENT_FINE)
         return false;
     const struct placement_objection *objection = placement_objection (verdict);
-    service_refuse (call, objection->status, objection->reason, objection->message, NULL);
+    const struct placement record = cluster_record_load (call);
+    char *message = service_alloc (call, PLACEMENT_MESSAGE_BYTES);
+    placement_explain (&record, verdict, message);
+    service_refuse (call, objection->status, objection->reason, message, NULL);
     return true;
 }
 
@@ -25,7 +30,7 @@ void cluster_invite_apply (struct service_call *call)
     if (!is_admin (call))
         return;
     struct placement record = cluster_record_load (call);
-    if (refused (call, placement_invite (&record, request, call->time_ms, call->arena)))
+    if (cluster_refused (call, placement_invite (&record, request, call->time_ms, call->arena)))
         return;
     cluster_record_store (call, &record);
     struct invite_reply reply = {.expires_ms = call->time_ms + request->for_ms};
@@ -39,7 +44,7 @@ void cluster_join_prepare (struct service_call *call, struct services_prepare *p
     (void) prepare;
     (void) logged_body;
     if (request->has_secret)
-        refused (call, PLACEMENT_NOT_INVITED);
+        cluster_refused (call, PLACEMENT_NOT_INVITED);
 }
 
 /* The entry node speaks for whoever has an invitation: with the cluster's own right. */
@@ -48,7 +53,8 @@ void cluster_join_apply (struct service_call *call)
     if (!is_admin (call))
         return;
     struct placement record = cluster_record_load (call);
-    if (refused (call, placement_join (&record, call->request, call->config->shard_count, call->time_ms, call->arena)))
+    if (cluster_refused (
+            call, placement_join (&record, call->request, call->config->shard_count, call->time_ms, call->arena)))
         return;
     cluster_record_store (call, &record);
     uint32_t moves, done;
@@ -65,11 +71,12 @@ void cluster_remove_node_apply (struct service_call *call)
     if (!is_admin (call))
         return;
     struct placement record = cluster_record_load (call);
-    if (refused (call, placement_remove (&record, request, call->config->shard_count, call->time_ms, call->arena)))
+    if (cluster_refused (
+            call, placement_remove (&record, request, call->config->shard_count, call->time_ms, call->arena)))
         return;
     struct remove_node_reply reply;
     if (!placement_removal (&record, request->node, call->config->shard_count, call->arena, &reply)) {
-        refused (call, PLACEMENT_NO_MEMORY);
+        cluster_refused (call, PLACEMENT_NO_MEMORY);
         return;
     }
     cluster_record_store (call, &record);
@@ -79,7 +86,7 @@ void cluster_remove_node_apply (struct service_call *call)
 static void cancel_replacement (struct service_call *call, struct placement *record)
 {
     struct keep_node_reply reply = {.node = record->running.node, .has_restored = true, .restored = true};
-    if (refused (call, placement_undo (record, call->config->shard_count, call->arena)))
+    if (cluster_refused (call, placement_undo (record, call->config->shard_count, call->arena)))
         return;
     cluster_record_store (call, record);
     service_reply_ok (call, &keep_node_reply_type, &reply);
@@ -96,7 +103,8 @@ void cluster_keep_node_apply (struct service_call *call)
         return;
     }
     uint64_t epoch = record.epoch;
-    if (refused (call, placement_keep (&record, request, call->config->shard_count, call->time_ms, call->arena)))
+    if (cluster_refused (
+            call, placement_keep (&record, request, call->config->shard_count, call->time_ms, call->arena)))
         return;
     uint32_t moves = 0, done;
     if (record.epoch != epoch) {
@@ -117,4 +125,23 @@ void cluster_pause_moves_apply (struct service_call *call)
     placement_pause (&record, reply.paused);
     cluster_record_store (call, &record);
     service_reply_ok (call, &pause_moves_reply_type, &reply);
+}
+
+void cluster_set_replication_apply (struct service_call *call)
+{
+    const struct set_replication_request *request = call->request;
+    uint32_t shards = call->config->shard_count;
+    if (!is_admin (call))
+        return;
+    struct placement record = cluster_record_load (call);
+    uint64_t epoch = record.epoch;
+    if (cluster_refused (call, placement_resize (&record, request, shards, call->time_ms, call->arena)))
+        return;
+    if (record.epoch != epoch)
+        cluster_record_store (call, &record);
+    struct set_replication_reply reply = {
+        .replication = record.has_rows ? placement_replication (&record, shards) : request->first.replication,
+        .moves = placement_resize_left (&record, shards),
+        .epoch = record.epoch};
+    service_reply_ok (call, &set_replication_reply_type, &reply);
 }

@@ -1,0 +1,131 @@
+#include "node/placement/placement_resize.h"
+
+#include "node/placement/placement_internal.h"
+#include "node/placement/placement_spread.h"
+
+struct widths {
+    uint32_t members, system, others;
+};
+
+static bool stays (const struct placed_member *member)
+{
+    return member->state == STANDING_MEMBER || member->state == STANDING_JOINING;
+}
+
+static bool is_factor (uint64_t factor)
+{
+    return factor == PLACEMENT_FACTOR_LOW || factor == PLACEMENT_FACTOR_HIGH;
+}
+
+static struct widths widths_of (const struct placement *record, uint32_t shard_count)
+{
+    uint32_t factor = placement_replication (record, shard_count), members = 0, zones = 0, two_per_zone = 0;
+    for (size_t i = 0; i < record->members_count; i++) {
+        const struct placed_member *member = &record->members[i];
+        uint32_t earlier = 0; /* members of its zone */
+        if (!stays (member))
+            continue;
+        for (const struct placed_member *other = record->members; member->has_zone && other < member; other++)
+            earlier += stays (other) && other->has_zone && bytes_equal (other->zone, member->zone);
+        members++;
+        zones += earlier == 0;
+        two_per_zone += earlier < 2;
+    }
+    uint32_t width = members < factor ? members : factor;
+    bool wide = (zones < PLACEMENT_FACTOR_LOW ? members : two_per_zone) >= PLACEMENT_FACTOR_HIGH;
+    return (struct widths){.members = members, .system = wide ? PLACEMENT_FACTOR_HIGH : width, .others = width};
+}
+
+/* The replicas that later steps have to drop, and with `adding` those that they have to add. */
+static uint32_t count_unplanned (const struct placement *record, uint32_t shard_count, bool adding)
+{
+    if (!is_factor (placement_replication (record, shard_count)) ||
+        !placement_rows_fit (shard_count, PLACEMENT_FACTOR_HIGH))
+        return 0;
+    struct widths widths = widths_of (record, shard_count);
+    uint32_t count = 0;
+    for (uint32_t shard = 0; shard <= shard_count; shard++) {
+        struct placement_row row;
+        uint32_t width = shard == 0 ? widths.system : widths.others;
+        placement_row_get (record, shard_count, shard, &row);
+        if (row.count > width)
+            count += row.count - width;
+        else if (adding)
+            count += width - row.count;
+    }
+    return count;
+}
+
+uint32_t placement_resize_left (const struct placement *record, uint32_t shard_count)
+{
+    uint32_t moves = 0, done = 0;
+    if (placement_resizes (record))
+        placement_count (record, &moves, &done);
+    return record->has_rows ? moves - done + count_unplanned (record, shard_count, true) : 0;
+}
+
+static enum placement_verdict may_set (
+    const struct placement *record, const struct set_replication_request *request, uint32_t shard_count)
+{
+    if (!is_factor (request->replication) || !is_factor (placement_replication (record, shard_count)))
+        return PLACEMENT_BAD_FACTOR;
+    if (!placement_rows_fit (shard_count, PLACEMENT_FACTOR_HIGH))
+        return PLACEMENT_TOO_MANY_SHARDS;
+    if (record->has_running && !placement_resizes (record))
+        return PLACEMENT_RUNNING;
+    if (request->replication == PLACEMENT_FACTOR_LOW)
+        return PLACEMENT_FINE;
+    if (widths_of (record, shard_count).members < PLACEMENT_FACTOR_HIGH)
+        return PLACEMENT_NEEDS_FIVE;
+    return request->down_count > 0 ? PLACEMENT_NODES_DOWN : PLACEMENT_FINE;
+}
+
+enum placement_verdict placement_resize (struct placement *record, const struct set_replication_request *request,
+    uint32_t shard_count, uint64_t time_ms, struct arena *arena)
+{
+    struct placement changed = *record;
+    enum placement_verdict verdict =
+        placement_take_rows (&changed, request->has_first, &request->first, shard_count, arena);
+    if (verdict != PLACEMENT_FINE)
+        return verdict;
+    if (widths_of (&changed, shard_count).members == 0)
+        return PLACEMENT_BAD_FIRST;
+    bool sets = request->has_replication && request->replication != placement_replication (&changed, shard_count);
+    if (!sets && (record->has_running || record->paused ||
+                     count_unplanned (&changed, shard_count, request->down_count == 0) == 0))
+        return PLACEMENT_FINE;
+    verdict = sets ? may_set (&changed, request, shard_count) : PLACEMENT_FINE;
+    if (verdict != PLACEMENT_FINE)
+        return verdict;
+    if (!placement_rows_widen (&changed, shard_count, PLACEMENT_FACTOR_HIGH, arena))
+        return PLACEMENT_NO_MEMORY;
+    if (sets)
+        changed.replication = request->replication;
+    struct placement_spread spread = {.record = &changed,
+        .shard_count = shard_count,
+        .first = changed.next_replica,
+        .down = request->down,
+        .down_count = request->down_count};
+    if (spread.first > UINT64_MAX - PLACEMENT_SPREAD_IDS (shard_count) ||
+        !placement_spread_resize (&spread, widths_of (&changed, shard_count).system))
+        return PLACEMENT_NO_IDS;
+    if (!placement_run (&changed, PLACEMENT_NO_NODE, spread.first, shard_count, time_ms, arena))
+        return PLACEMENT_NO_MEMORY;
+    placement_finish (&changed); /* if only the factor has changed */
+    *record = changed;
+    placement_check (record, shard_count);
+    return PLACEMENT_FINE;
+}
+
+bool placement_resize_foresee (struct placement *record, uint32_t shard_count)
+{
+    struct placement_spread spread = {.record = record, .shard_count = shard_count, .first = record->next_replica};
+    bool fits = true;
+    for (uint32_t shard = 0; shard <= shard_count && fits; shard++) {
+        struct placement_row row;
+        placement_row_get (record, shard_count, shard, &row);
+        row.leaves = (struct placement_slot){0};
+        fits = placement_row_put (record, shard_count, shard, &row);
+    }
+    return fits && placement_spread_resize (&spread, widths_of (record, shard_count).system);
+}
