@@ -247,8 +247,23 @@ static void answer_status (struct engine *engine, struct call *call, const struc
     reply.has_observations = request->has_observations && request->observations;
     if (reply.has_observations)
         reply.observations = fill_observations (engine, &rows, for_operator);
+    if (core->rules >= RULES_4)
+        resize_fill_status (membership, &reply);
     health_watch_fill_status (upkeep, request, for_operator, &reply);
     call_answer_value (membership->calls, call, &reply);
+}
+
+/* A gateway's key gives its call no principal, so the token's claims decide. */
+static void answer_gateway (struct engine *engine, struct call *call, const struct note_gateway_request *request)
+{
+    if (call->source != CALL_CLIENT || engine->claims.kind != PRINCIPAL_KIND_GATEWAY_KEY)
+        call_refuse (&engine->calls, call, STATUS_PERMISSION_DENIED, "NOT_ALLOWED",
+            "this is for maitre-gateway; give it an API key with the scope gateway", 0);
+    else if (!gateways_note (&engine->upkeep.health.gateways, request, engine->core.now_ms))
+        call_refuse (&engine->calls, call, STATUS_RESOURCE_EXHAUSTED, "NODE_BUSY",
+            "this node lists 256 gateways already; stop one that is not needed", 0);
+    else
+        call_answer_value (&engine->calls, call, &(struct empty){0});
 }
 
 static void answer_members (struct membership *membership, struct call *call)
@@ -409,6 +424,9 @@ bool cluster_answer (struct engine *engine, struct call *call, struct bytes body
     switch (call->method->number) {
     case METHOD_NUMBER_CLUSTER_STATUS:
         answer_status (engine, call, request);
+        return true;
+    case METHOD_NUMBER_CLUSTER_NOTE_GATEWAY:
+        answer_gateway (engine, call, request);
         return true;
     case METHOD_NUMBER_CLUSTER_MEMBERS:
         answer_members (membership, call);

@@ -165,6 +165,8 @@ static void check_tasks (struct health_report *report, const struct health_facts
     if (facts->activity.worker_active && (faults & HEALTH_FAULT_TASKS_CROWDED) != 0)
         add (report, (struct health_problem){
                          .kind = HEALTH_TASKS_WAITING, .is_error = (faults & HEALTH_FAULT_TASKS_BLOCKED) != 0});
+    if (facts->activity.worker_active && (faults & HEALTH_FAULT_MAIL_FAILING) != 0)
+        add (report, (struct health_problem){.kind = HEALTH_MAIL_FAILING});
 }
 
 static void check_backup (struct health_report *report, const struct health_facts *facts)
@@ -196,6 +198,8 @@ void health_diagnose (const struct health_facts *facts, struct health_report *re
     }
     check_disputes (report, facts);
     check_clocks (report, facts);
+    if (facts->silent_gateways > 0)
+        add (report, (struct health_problem){.kind = HEALTH_GATEWAY_DOWN, .amount = facts->silent_gateways});
     if (facts->has_activity) {
         check_worker (report, facts);
         check_tasks (report, facts);

@@ -17,7 +17,7 @@
 #include "schemas/generated/gossip.h"
 
 #define HEALTH_NODES_MAX 255
-#define HEALTH_PROBLEMS_MAX 2048 /* eight for each node, and those of the whole cluster */
+#define HEALTH_PROBLEMS_MAX 2064 /* eight for each node, and those of the whole cluster */
 #define HEALTH_MACHINE_BYTES 97
 #define HEALTH_TEXT_BYTES 301
 #define HEALTH_SYNCS 5
@@ -34,6 +34,7 @@ enum health_fault {
     HEALTH_FAULT_RECOVERING = 128,
     HEALTH_FAULT_TASKS_CROWDED = 256, /* in a shard that it leads */
     HEALTH_FAULT_TASKS_BLOCKED = 512,
+    HEALTH_FAULT_MAIL_FAILING = 4096,
 };
 
 enum health_presence {
@@ -63,6 +64,8 @@ struct health_facts {
     struct activity_reply activity; /* its texts are borrowed */
     uint64_t worker_missed_ms;      /* for how long the diagnosing node has itself seen no active worker */
     uint64_t backup_age_ms_max;     /* 0: the age of the backup is not checked */
+    uint32_t silent_gateways;
+    char silent_gateway[HEALTH_MACHINE_BYTES]; /* the address of one of them */
     bool has_caller_clock;
     int64_t caller_ahead_ms; /* as clock_ahead_ms */
 };
@@ -88,6 +91,8 @@ enum health_kind {
     HEALTH_ARCHIVE_STOPPED,
     HEALTH_BACKUP_OLD,
     HEALTH_TASKS_WAITING,
+    HEALTH_MAIL_FAILING,
+    HEALTH_GATEWAY_DOWN,
     HEALTH_KINDS,
 };
 

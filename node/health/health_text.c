@@ -60,6 +60,12 @@ static const struct {
     [HEALTH_TASKS_WAITING] = {"tasks_waiting",
         "Run \"maitre work list\" to see whose tasks wait and why. Repair or remove failing webhooks, and try the mail "
         "server with \"maitre-worker --check\". Then retry what \"maitre work list --dead\" shows."},
+    [HEALTH_MAIL_FAILING] = {"mail_failing",
+        "\"maitre work list\" and \"maitre work list --dead\" show the errors. Try the mail server with "
+        "\"maitre-worker --check\". Then retry or drop the abandoned mails with \"maitre work retry\"."},
+    [HEALTH_GATEWAY_DOWN] = {"gateway_down",
+        "Run \"systemctl start maitre-gateway\" on that machine, and read \"journalctl -u maitre-gateway\". A gateway "
+        "that stays away is forgotten after an hour."},
 };
 
 const char *health_kind_name (enum health_kind kind)
@@ -194,6 +200,16 @@ static void describe_worker (const struct activity_reply *activity, const char *
         activity->has_worker_stopped && activity->worker_stopped ? "was shut down" : "stopped responding", duration);
 }
 
+static void describe_gateways (const struct health_facts *facts, struct health_text *text)
+{
+    write_machine (bytes_text (facts->silent_gateway), text->machine);
+    if (facts->silent_gateways == 1)
+        snprintf (text->message, sizeof text->message, "The gateway at %s has stopped reporting.", text->machine);
+    else
+        snprintf (text->message, sizeof text->message, "%u gateways have stopped reporting, among them the one at %s.",
+            facts->silent_gateways, text->machine);
+}
+
 void health_describe (const struct health_facts *facts, const struct health_problem *problem, struct health_text *text)
 {
     char duration[DURATION_BYTES], *message = text->message;
@@ -206,6 +222,10 @@ void health_describe (const struct health_facts *facts, const struct health_prob
         describe_of_node (facts, problem, duration, text);
     else if (problem->kind == HEALTH_WORKER_DOWN)
         describe_worker (&facts->activity, duration, text);
+    else if (problem->kind == HEALTH_GATEWAY_DOWN)
+        describe_gateways (facts, text);
+    else if (problem->kind == HEALTH_MAIL_FAILING)
+        snprintf (message, size, "Some mail has failed three times or more, and has not been sent.");
     else if (problem->kind == HEALTH_SHARDS_LEADERLESS)
         snprintf (message, size, "%u %s no leader, so requests to %s fail.", (unsigned) problem->amount,
             problem->amount == 1 ? "shard has" : "shards have", problem->amount == 1 ? "it" : "them");

@@ -141,6 +141,10 @@ uint64_t services_rules (struct state *state);
 
 /* The number of tasks that wait for the worker; 0 if it cannot be read. */
 uint64_t services_pending_tasks (struct state *state);
+/* Whether any task is pending or abandoned. */
+bool services_has_tasks (struct state *state);
+/* Whether a mail has failed three times or more. It reads the oldest 1,000 pending tasks and the abandoned ones. */
+bool services_mail_fails (struct state *state);
 
 /* The stored record of replaced nodes (schemas/placement.cddl), borrowed as state_get does; false: nothing was ever replaced.
  * The system shard's. */

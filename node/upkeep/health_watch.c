@@ -100,6 +100,23 @@ static uint32_t lagging_node (const struct upkeep *upkeep)
     return found;
 }
 
+/* Reads the tasks of one shard at each check. */
+static void check_mail (struct upkeep *upkeep)
+{
+    const struct core *core = upkeep->core;
+    struct health_watch *watch = &upkeep->health;
+    for (uint32_t i = 0; i <= core->config.shards; i++) {
+        watch->mail_shard = (watch->mail_shard + 1) % (core->config.shards + 1);
+        struct replica *replica = core->replicas[watch->mail_shard];
+        bool leads =
+            replica != NULL && replica->leader_node == core->config.node && !replica->damaged && !replica->dead;
+        bool reads = leads && services_has_tasks (&replica->state);
+        watch->mail_fails[watch->mail_shard] = reads && services_mail_fails (&replica->state);
+        if (reads)
+            return;
+    }
+}
+
 static struct node_condition own_condition (const struct upkeep *upkeep)
 {
     const struct core *core = upkeep->core;
@@ -123,6 +140,7 @@ static struct node_condition own_condition (const struct upkeep *upkeep)
         uint64_t tasks = leads ? services_pending_tasks (&replica->state) : 0;
         condition.faults |= tasks >= TASKS_CROWDED ? HEALTH_FAULT_TASKS_CROWDED : 0;
         condition.faults |= tasks >= TASKS_BLOCKED ? HEALTH_FAULT_TASKS_BLOCKED : 0;
+        condition.faults |= leads && upkeep->health.mail_fails[shard] ? HEALTH_FAULT_MAIL_FAILING : 0;
         /* A follower that applies old entries has an old time; only a leader's time reaches callers. */
         if (status.log_time_off && status.role == RAFT_LEADER && core->wall_median_ms != 0)
             condition.log_time_ahead_ms = (int64_t) (status.log_time_ms - core->wall_median_ms);
@@ -182,6 +200,9 @@ static void collect (const struct upkeep *upkeep, struct health_facts *facts)
         watch->worker_missed_since_ms == 0 ? 0 : watch->activity_ms - watch->worker_missed_since_ms;
     facts->backup_age_ms_max = (uint64_t) core->config.limits.backup_age_hours * 3600000;
     facts->has_caller_clock = false;
+    gateways_fill_facts (&watch->gateways, core->now_ms, facts);
+    if (core->down) /* no report gets through */
+        facts->silent_gateways = 0;
 }
 
 /* ---- the log */
@@ -236,6 +257,7 @@ void health_watch_tick (struct upkeep *upkeep)
         return;
     watch->checked_ms = core->now_ms;
     note_lagging_nodes (upkeep);
+    check_mail (upkeep);
     if (core->rules >= RULES_3) {
         struct node_condition condition = own_condition (upkeep);
         gossip_set_condition (upkeep->membership->gossip, &condition);
@@ -291,6 +313,7 @@ void health_watch_fill_status (
     collect (upkeep, facts);
     if (!for_operator)
         facts->activity.has_worker_machine = facts->activity.has_backup_age_ms = false;
+    facts->silent_gateways = for_operator ? facts->silent_gateways : 0;
     facts->has_caller_clock = request->has_caller_time_ms && request->caller_time_ms < CALLER_TIME_MS_MAX;
     facts->caller_ahead_ms = facts->has_caller_clock ? (int64_t) (request->caller_time_ms - clock_wall_ms ()) : 0;
     health_handicaps (facts, handicaps);
@@ -306,6 +329,11 @@ void health_watch_fill_status (
     reply->problems_count = report->count;
     reply->healthy = report->errors == 0;
     reply->survives = keep_text (core, survives);
+    reply->has_survives_zone = core->rules >= RULES_4 && survives_has_zones (upkeep->membership);
+    reply->survives_zone = reply->has_survives_zone && survives_zone (upkeep->membership, handicaps);
+    reply->gateways = allocate (core, GATEWAYS_MAX * sizeof *reply->gateways);
+    reply->gateways_count = for_operator ? gateways_list (&upkeep->health.gateways, core->now_ms, reply->gateways) : 0;
+    reply->has_gateways = reply->gateways_count > 0;
     reply->has_activity = for_operator && facts->has_activity;
     reply->activity = facts->activity;
 }

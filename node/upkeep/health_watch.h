@@ -6,6 +6,7 @@
 #ifndef MAITRED_NODE_UPKEEP_HEALTH_WATCH_H
 #define MAITRED_NODE_UPKEEP_HEALTH_WATCH_H
 
+#include "node/health/gateways.h"
 #include "node/health/health.h"
 
 #define HEALTH_WATCH_LAG_ENTRIES 256 /* more than what is under way to a follower that keeps up */
@@ -28,6 +29,10 @@ struct health_watch {
     uint64_t lagging_from_ms[HEALTH_NODES_MAX + 1]; /* by node: when its lag counts; 0: it keeps up */
     struct health_episode episodes[HEALTH_KINDS][HEALTH_NODES_MAX + 1]; /* by node; 0: the whole cluster */
 
+    struct gateways gateways;
+    bool mail_fails[STATUS_REPLY_SHARDS_COUNT_MAX]; /* by shard, of those that this node leads */
+    uint32_t mail_shard;                            /* whose tasks were read last */
+
     /* The system shard's last answer to cluster.Activity. `activity` points into `activity_body`. */
     struct activity_reply activity;
     uint8_t activity_body[ACTIVITY_REPLY_ENCODED_MAX];
@@ -39,7 +44,7 @@ struct health_watch {
 void health_watch_tick (struct upkeep *upkeep); /* about ten times a second */
 
 /* Diagnoses the cluster now, and sets healthy, survives, problems and activity, in the core's arena. Only operators learn
- * the worker's machine and anything about backups. */
+ * the gateways, the worker's machine and anything about backups. */
 void health_watch_fill_status (
     struct upkeep *upkeep, const struct status_request *request, bool for_operator, struct status_reply *reply);
 

@@ -17,6 +17,7 @@
 #include "router/gateway/docs/openapi.h"
 #include "router/gateway/exchange/calls.h"
 #include "router/gateway/server/handshakes.h"
+#include "router/gateway/server/presence.h"
 #include "router/gateway/server/server.h"
 #include "router/gateway/server/tls.h"
 #include "router/program/program.h"
@@ -312,6 +313,7 @@ static void run (struct gateway *gateway, int signals)
     struct pollfd polled[] = {{.fd = info->epoll_fd, .events = POLLIN},
         {.fd = maitre_fd (gateway->client), .events = POLLIN}, {.fd = signals, .events = POLLIN},
         {.fd = gateway->imports_fd, .events = POLLIN}, {.fd = gateway->handshakes_fd, .events = POLLIN}};
+    struct presence presence = {.gateway = gateway};
     uint64_t swept_us = 0, drain_us = 0, wake_us = UINT64_MAX;
     while (!gateway->draining || (gateway->exchanges > 0 && gateway_now_us () < drain_us)) {
         MHD_UNSIGNED_LONG_LONG timeout = SWEEP_MS;
@@ -344,8 +346,10 @@ static void run (struct gateway *gateway, int signals)
         MHD_run (gateway->daemon);
         handshakes_suspend (gateway);
         maitre_batch_end (gateway->client);
+        presence_tick (&presence, gateway_now_us ());
         metrics_publish (gateway, gateway_now_us ());
     }
+    presence_stop (&presence);
 }
 
 static void write_pid (const char *path)

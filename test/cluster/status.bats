@@ -124,3 +124,39 @@ start_worker() {
   maitre work retire
   until_true 10 status_has 'all(.problems[]; .kind != "worker_down")' --node 1
 }
+
+# bats test_tags=long
+@test "mail that keeps failing is a warning until it is dropped" {
+  "$BIN/maitre-worker" --mail "smtp://127.0.0.1:$((PORT + 20))" --mail-from desk@example.com --attempts 3 \
+    >>"$CLUSTER/worker.log" 2>&1 3>&- &
+  worker=$!
+  until_true 20 status_has .activity.worker_active
+  book_until_a_mail_waits() {
+    maitre reserve create "$OFFER:7" --for Ann --email ann@example.com && call work list | jq -e '.tasks[0]'
+  }
+  until_true 30 book_until_a_mail_waits
+  until_true 60 has_problem mail_failing warning null
+  drop_all() {
+    for task in $(call work list --dead | jq -r '.tasks[].task'); do maitre work retry "$task" --drop; done
+    status_has '.activity.worker_active and all(.problems[]; .kind != "mail_failing")'
+  }
+  until_true 60 drop_all
+  kill "$worker"
+  wait "$worker"
+}
+
+# bats test_tags=long
+@test "a gateway that is killed is reported, and one that is shut down is forgotten" {
+  local key pids=()
+  key=$(ask token auth api-key create gateway '' --scope gateway)
+  for port in 21 22; do
+    MAITRE_GATEWAY_KEY=$key "$BIN/maitre-gateway" --listen "127.0.0.1:$((PORT + port))" >>"$CLUSTER/gateway.log" 2>&1 3>&- &
+    pids+=($!)
+  done
+  for node in 1 2 3; do until_true 20 status_has '.gateways | length == 2' --node $node; done
+  kill -KILL "${pids[0]}"
+  kill -TERM "${pids[1]}"
+  until_true 60 has_problem gateway_down warning null --node 1
+  matches "*:$((PORT + 21)) (down)*The gateway at *:$((PORT + 21)) has stopped reporting*" "$(status_text --node 1)"
+  status_has '.gateways | length == 1' --node 1
+}

@@ -5,6 +5,7 @@
 #include "client/cli/base/cli.h"
 
 int cli_cluster_reconcile (struct cli *cli);
+int cli_cluster_replication (struct cli *cli);
 int cli_cluster_rotate (struct cli *cli);
 int cli_cluster_support_bundle (struct cli *cli);
 int cli_cluster_upgrade (struct cli *cli);

@@ -67,6 +67,20 @@ static json_t *backup_text (const json_t *activity)
     return json_sprintf ("%s ago, %s", write_age (number_of (activity, "backup_age_ms"), age), size);
 }
 
+static void simplify_zones_and_gateways (json_t *status)
+{
+    json_t *zone = json_object_get (status, "survives_zone"), *gateways = json_object_get (status, "gateways");
+    if (zone != NULL)
+        json_object_set_new (status, "zones",
+            json_string (json_is_true (zone) ? "any one zone may fail" : "the loss of a zone can cause an outage"));
+    json_object_del (status, "survives_zone");
+    for (size_t i = 0; i < json_array_size (gateways); i++) {
+        const json_t *gateway = json_array_get (gateways, i);
+        bool down = json_is_true (json_object_get (gateway, "down"));
+        json_array_set_new (gateways, i, json_sprintf ("%s%s", text_of (gateway, "address"), down ? " (down)" : ""));
+    }
+}
+
 void cluster_health_simplify (json_t *status)
 {
     const json_t *activity = json_object_get (status, "activity");
@@ -79,6 +93,7 @@ void cluster_health_simplify (json_t *status)
         if (json_object_del (row, "free_bytes") == 0)
             json_object_set_new (row, "free", json_string (size));
     }
+    simplify_zones_and_gateways (status);
     if (activity != NULL) {
         json_object_set_new (status, "worker", worker_text (activity));
         json_object_set_new (status, "last backup", backup_text (activity));

@@ -10,6 +10,7 @@
 
 #define NODE_BYTES_SIZE 24
 #define NODE_MOVES_SIZE 320
+#define NODE_MOVES_ZONE_WARNING "warning: the cluster would no longer survive the loss of a whole zone"
 
 /* "3.1 GiB" */
 void node_bytes_write (uint64_t bytes, char out[NODE_BYTES_SIZE]);

@@ -40,7 +40,7 @@ static int help_remove (bool asked)
            "                  operation continues afterwards\n"
            "  --no-wait       start the operation and return at once\n\n"
            "Exit codes: 0 the node has left (with --no-wait: started); 4 refused or\n"
-           "cancelled; 6 not finished yet\n\n"
+           "cancelled; 6 not finished yet, or a node that it needs is down\n\n"
            "Example: maitre node remove 4 --dry-run\n",
         asked ? stdout : stderr);
     return asked ? CLI_OK : CLI_USAGE;
@@ -173,6 +173,8 @@ static void say_forecast (const struct remove_node_reply *reply)
     fclose (text);
     text_print_line (stdout, line);
     free (line);
+    if (reply->ends_zone_protection)
+        puts (NODE_MOVES_ZONE_WARNING);
 }
 
 static int finish_remove (const struct watch *watch, const struct remove_node_reply *reply)
@@ -181,8 +183,9 @@ static int finish_remove (const struct watch *watch, const struct remove_node_re
         json_t *takers = json_array ();
         for (size_t i = 0; i < reply->takers_count; i++)
             json_array_append_new (takers, json_integer ((json_int_t) reply->takers[i]));
-        cli_print_json (json_pack ("{s:I, s:I, s:I, s:o, s:b}", "node", (json_int_t) watch->node, "moves",
-            (json_int_t) reply->moves, "bytes", (json_int_t) reply->bytes, "takers", takers, "over", over (watch)));
+        cli_print_json (json_pack ("{s:I, s:I, s:I, s:o, s:b, s:o*}", "node", (json_int_t) watch->node, "moves",
+            (json_int_t) reply->moves, "bytes", (json_int_t) reply->bytes, "takers", takers, "over", over (watch),
+            "ends_zone_protection", reply->ends_zone_protection ? json_true () : NULL));
     } else if (over (watch))
         printf ("node %u has left: nothing is missing without its data folder\n", (unsigned) watch->node);
     return CLI_OK;

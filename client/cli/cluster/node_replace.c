@@ -81,7 +81,9 @@ static bool look (struct watch *watch)
         return false;
     const struct placement *record = &reply->placement;
     const struct replacement *running = &record->running;
-    watch->over = !record->has_running || running->first_replica != watch->first_replica;
+    bool inherited =
+        running->has_inherited && running->inherited <= watch->first_replica && running->node != watch->node;
+    watch->over = !record->has_running || (running->first_replica != watch->first_replica && !inherited);
     watch->awaited = false;
     memset (watch->phases, 0, sizeof watch->phases);
     for (size_t i = 0; !watch->over && i < running->phases.len; i++) {

@@ -400,6 +400,8 @@ const struct verb verbs[] = {
         "show the state of an upgrade, or --hold or --finish it", "maitre cluster upgrade --check"},
     {"cluster", "rotate-secret", 0, "", NULL, "replace the cluster secret without logging anyone out (admins)",
         "maitre cluster rotate-secret", cli_cluster_rotate},
+    {"cluster", "replication", 0, "", NULL, "change to three or five replicas of each shard (admins)",
+        "maitre cluster replication 5 --dry-run", cli_cluster_replication},
     {"cluster", "pause-moves", METHOD_NUMBER_CLUSTER_PAUSE_MOVES, "", NULL,
         "pause replica moves between nodes, or --resume them (admins)", "maitre cluster pause-moves"},
     {"cluster", "reconcile", 0, "", NULL, "recompute and check stock, limits and indexes online (admins)",
