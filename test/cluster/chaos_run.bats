@@ -40,6 +40,13 @@ may_make_spaces() { [ "$(id -u)" = 0 ] && [ -c /dev/net/tun ] && unshare --net t
   matches '*is removed, after*' "$stderr"
 }
 
+# bats test_tags=long
+@test "the replication factor changes while disks are lost and nodes are killed: the checker finds nothing wrong" {
+  chaos_run proxy 25 --nodes 5 --faults resize,wipe,kill
+  judged
+  [ "$(printf '%s' "$output" | json faults.resize)" -ge 1 ]
+}
+
 @test "mixed faults behind the TCP proxy: the checker finds nothing wrong" {
   chaos_run proxy 20 --faults "$FAULTS" --dir "$BATS_TEST_TMPDIR/run"
   judged

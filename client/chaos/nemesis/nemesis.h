@@ -60,6 +60,7 @@ enum family_kind {
     FAMILY_SLEEP,
     FAMILY_JOIN,
     FAMILY_READDRESS,
+    FAMILY_RESIZE,
     FAMILY_COUNT
 };
 
@@ -375,6 +376,15 @@ bool nemesis_guest_finish (struct nemesis *run, uint64_t timeout_ms);
 const char *nemesis_readdress_unable (struct nemesis *run);
 uint64_t nemesis_readdress_on (struct nemesis *run);
 void nemesis_readdress_off (struct nemesis *run);
+
+/* ---- nemesis_resize.c: another replication factor */
+
+const char *nemesis_resize_unable (struct nemesis *run);
+uint64_t nemesis_resize_on (struct nemesis *run);
+void nemesis_resize_off (struct nemesis *run);
+void nemesis_resize_step (struct nemesis *run);
+/* After healing: waits until the cluster has its first factor again. False: the run is broken. */
+bool nemesis_resize_finish (struct nemesis *run, uint64_t timeout_ms);
 
 /* ---- nemesis_run.c, nemesis_failover.c, nemesis_main.c */
 

@@ -306,4 +306,5 @@ const struct family nemesis_families[FAMILY_COUNT] = {
     [FAMILY_JOIN] = {"join", nemesis_join_unable, nemesis_join_on, nemesis_join_off, 300, 3000},
     [FAMILY_READDRESS] = {"readdress", nemesis_readdress_unable, nemesis_readdress_on, nemesis_readdress_off, 1000,
         6000},
+    [FAMILY_RESIZE] = {"resize", nemesis_resize_unable, nemesis_resize_on, nemesis_resize_off, 300, 5000},
 };

@@ -248,6 +248,7 @@ void nemesis_nodes_watch (struct nemesis *run)
     nemesis_leaders_watch (run);
     nemesis_wipe_step (run);
     nemesis_guest_step (run);
+    nemesis_resize_step (run);
     if (run->proxy > 0 && nemesis_wait (run->proxy, 0) >= 0) {
         run->proxy = 0;
         nemesis_broken (run, "the proxy ended: the network of this run was not what it should be");

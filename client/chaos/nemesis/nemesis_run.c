@@ -504,7 +504,7 @@ bool nemesis_recover (struct nemesis *run)
     nemesis_heal (run);
     nemesis_note (run, "heal", FAMILY_COUNT, "all faults have ended");
     bool ready = nemesis_wipe_finish (run, NEMESIS_READY_MS) && nemesis_guest_finish (run, NEMESIS_READY_MS) &&
-                 nemesis_nodes_ready (run, NEMESIS_READY_MS);
+                 nemesis_resize_finish (run, NEMESIS_READY_MS) && nemesis_nodes_ready (run, NEMESIS_READY_MS);
     if (!ready)
         nemesis_broken (run, "not every node is ready %d s after healing", NEMESIS_READY_MS / 1000);
     else

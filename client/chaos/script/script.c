@@ -6,7 +6,7 @@
 
 const char *const script_family_names[SCRIPT_FAMILIES] = {"kill", "pause", "partition", "oneway", "loss", "delay",
     "reset", "clock", "diskfull", "fsync", "slowdisk", "bitflip", "power", "wipe", "stale", "heldlock", "badread",
-    "copy", "sleep", "join", "readdress"};
+    "copy", "sleep", "join", "readdress", "resize"};
 
 void script_init (struct script *script)
 {

@@ -25,7 +25,7 @@
 #define SCRIPT_CLIENTS 1U /* the bit of the clients in a set; node N has the bit 1 << N */
 
 /* The kinds of fault of the nemesis, in the order of its enum family_kind. */
-#define SCRIPT_FAMILIES 21
+#define SCRIPT_FAMILIES 22
 extern const char *const script_family_names[SCRIPT_FAMILIES];
 
 enum script_target_kind {
