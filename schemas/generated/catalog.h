@@ -267,11 +267,19 @@ struct menu_settings {
     uint64_t paused_until_ms; /* the kitchen starts no customer's order before this time */
     bool has_guest_orders;
     uint64_t guest_orders; /* customers without an account may order, while fewer than this many of their orders wait to be accepted; absent: they may not */
+    bool has_delivery_zones;
+    struct delivery_zone *delivery_zones; /* 0..16; where it delivers, by postcode prefixes */
+    size_t delivery_zones_count;
+    bool has_orders_per_quarter;
+    uint64_t orders_per_quarter; /* customers cannot order for a quarter hour in which this many unfinished orders are due; absent: no limit */
 };
 #define MENU_SETTINGS_SECTIONS_COUNT_MAX 64
-#define MENU_SETTINGS_ENCODED_MAX 7836
+#define MENU_SETTINGS_DELIVERY_ZONES_COUNT_MAX 16
+#define MENU_SETTINGS_ENCODED_MAX 19107
 #define MENU_SETTINGS_ARENA_MAX (UINT64_C (0) \
-    + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT)
+    + 64 * sizeof (struct bytes) + ARENA_ALIGNMENT \
+    + 16 * sizeof (struct delivery_zone) + ARENA_ALIGNMENT \
+    + 16 * DELIVERY_ZONE_ARENA_MAX)
 extern const struct codec_type menu_settings_type;
 
 struct provider {
@@ -327,7 +335,7 @@ struct provider {
 };
 #define PROVIDER_PHOTOS_COUNT_MAX 20
 #define PROVIDER_EMBED_ORIGINS_COUNT_MAX 10
-#define PROVIDER_ENCODED_MAX 28334
+#define PROVIDER_ENCODED_MAX 39605
 #define PROVIDER_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -415,8 +423,10 @@ struct dish {
     uint64_t daily_stock; /* the most portions in one business day; absent: only the capacity limits it */
     bool has_sold_out_day;
     uint64_t sold_out_day; /* it is sold out on this business day */
+    bool has_eat_in_tax_rate;
+    uint64_t eat_in_tax_rate; /* the VAT rate in an order for a table; default: the offer's tax_rate */
 };
-#define DISH_ENCODED_MAX 146
+#define DISH_ENCODED_MAX 151
 #define DISH_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type dish_type;
 
@@ -542,7 +552,7 @@ struct offer {
     struct photo *photos; /* 0..20; in replies only: the cover photo first */
     size_t photos_count;
     bool has_warnings;
-    struct offer_warning *warnings; /* 1..3; in replies only: present when the owner reads this one offer */
+    struct offer_warning *warnings; /* 1..2; in replies only: present when the owner reads this one offer */
     size_t warnings_count;
     bool has_use;
     struct resource_use use; /* the resources that it takes, its buffers and its sessions */
@@ -561,10 +571,10 @@ struct offer {
 #define OFFER_RATE_PLANS_COUNT_MAX 8
 #define OFFER_EXTRAS_COUNT_MAX 16
 #define OFFER_PHOTOS_COUNT_MAX 20
-#define OFFER_WARNINGS_COUNT_MAX 3
+#define OFFER_WARNINGS_COUNT_MAX 2
 #define OFFER_GROUP_RULES_COUNT_MAX 8
 #define OFFER_CLOSURES_COUNT_MAX 32
-#define OFFER_ENCODED_MAX 84155
+#define OFFER_ENCODED_MAX 83873
 #define OFFER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -576,7 +586,7 @@ struct offer {
     + 16 * sizeof (struct extra) + ARENA_ALIGNMENT \
     + 1 * SALE_TERMS_ARENA_MAX \
     + 20 * sizeof (struct photo) + ARENA_ALIGNMENT \
-    + 3 * sizeof (struct offer_warning) + ARENA_ALIGNMENT \
+    + 2 * sizeof (struct offer_warning) + ARENA_ALIGNMENT \
     + 1 * RESOURCE_USE_ARENA_MAX \
     + 8 * sizeof (struct group_rule) + ARENA_ALIGNMENT \
     + 32 * sizeof (struct offer_closure) + ARENA_ALIGNMENT)
@@ -633,7 +643,7 @@ struct put_provider_request {
 };
 #define PUT_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
 #define PUT_PROVIDER_REQUEST_EMBED_ORIGINS_COUNT_MAX 10
-#define PUT_PROVIDER_REQUEST_ENCODED_MAX 28739
+#define PUT_PROVIDER_REQUEST_ENCODED_MAX 40010
 #define PUT_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -725,7 +735,7 @@ struct put_offer_request {
 #define PUT_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
 #define PUT_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
 #define PUT_OFFER_REQUEST_GROUP_RULES_COUNT_MAX 8
-#define PUT_OFFER_REQUEST_ENCODED_MAX 78988
+#define PUT_OFFER_REQUEST_ENCODED_MAX 78993
 #define PUT_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -811,7 +821,7 @@ struct patch_provider_request {
 };
 #define PATCH_PROVIDER_REQUEST_CLEAR_COUNT_MAX 64
 #define PATCH_PROVIDER_REQUEST_EMBED_ORIGINS_COUNT_MAX 10
-#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 28739
+#define PATCH_PROVIDER_REQUEST_ENCODED_MAX 40010
 #define PATCH_PROVIDER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -902,7 +912,7 @@ struct patch_offer_request {
 #define PATCH_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
 #define PATCH_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
 #define PATCH_OFFER_REQUEST_GROUP_RULES_COUNT_MAX 8
-#define PATCH_OFFER_REQUEST_ENCODED_MAX 78988
+#define PATCH_OFFER_REQUEST_ENCODED_MAX 78993
 #define PATCH_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -982,7 +992,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 112492
+#define CATALOG_GET_REPLY_ENCODED_MAX 123481
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -1012,9 +1022,11 @@ struct catalog_list_request {
     size_t after_count;
     bool has_archived;
     uint64_t archived; /* enum catalog_archived; whether to list archived offers; default: exclude */
+    bool has_partial;
+    bool partial; /* leave out shards that have lost their majority, instead of failing */
 };
 #define CATALOG_LIST_REQUEST_AFTER_COUNT_MAX 16
-#define CATALOG_LIST_REQUEST_ENCODED_MAX 1725
+#define CATALOG_LIST_REQUEST_ENCODED_MAX 1729
 #define CATALOG_LIST_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type catalog_list_request_type;
@@ -1030,10 +1042,12 @@ struct catalog_list_reply {
     struct bytes page_token;
     bool has_cursor;
     struct bytes cursor; /* for a list of the caller's own data: pass it as `after`, and the next list queries only the relevant shards */
+    bool has_missing_shards;
+    uint64_t missing_shards; /* with `partial`: the number of shards that this page leaves out */
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 112489681
+#define CATALOG_LIST_REPLY_ENCODED_MAX 123478687
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \

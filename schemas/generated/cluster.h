@@ -216,6 +216,25 @@ struct node_observations {
     + 256 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type node_observations_type;
 
+/* A gateway that has reported to the answering node within the last hour. */
+struct cluster_gateway {
+    struct bytes address; /* its host name and port */
+    uint64_t silent_ms; /* the time since its last report */
+    bool down; /* that time is too long for a running gateway */
+};
+#define CLUSTER_GATEWAY_ENCODED_MAX 112
+#define CLUSTER_GATEWAY_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type cluster_gateway_type;
+
+struct note_gateway_request {
+    struct bytes address;
+    bool has_stopping;
+    bool stopping; /* it is being shut down, and is no longer expected */
+};
+#define NOTE_GATEWAY_REQUEST_ENCODED_MAX 102
+#define NOTE_GATEWAY_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type note_gateway_request_type;
+
 struct status_request {
     bool has_shards;
     bool shards; /* include a row for every shard */
@@ -250,25 +269,36 @@ struct status_reply {
     struct stalled_shard *stalled; /* 0..4097; among the replicas of the answering node */
     size_t stalled_count;
     bool has_problems;
-    struct cluster_problem *problems; /* 0..2048; errors first */
+    struct cluster_problem *problems; /* 0..2064; errors first */
     size_t problems_count;
     bool has_activity;
     struct activity_reply activity; /* the worker and the last backup, for operators; about a second old */
     bool has_observations;
     struct node_observations observations;
+    bool has_survives_zone;
+    bool survives_zone; /* whether any one zone may fail now; absent if no node has a zone */
+    bool has_replication;
+    uint64_t replication; /* the replication factor */
+    bool has_resizing;
+    struct bytes resizing; /* while shards gain or lose replicas: what is left, as text */
+    bool has_gateways;
+    struct cluster_gateway *gateways; /* 1..256; for operators */
+    size_t gateways_count;
 };
 #define STATUS_REPLY_NODES_COUNT_MAX 256
 #define STATUS_REPLY_SHARDS_COUNT_MAX 4097
 #define STATUS_REPLY_STALLED_COUNT_MAX 4097
-#define STATUS_REPLY_PROBLEMS_COUNT_MAX 2048
-#define STATUS_REPLY_ENCODED_MAX 3827492
+#define STATUS_REPLY_PROBLEMS_COUNT_MAX 2064
+#define STATUS_REPLY_GATEWAYS_COUNT_MAX 256
+#define STATUS_REPLY_ENCODED_MAX 3868596
 #define STATUS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 256 * sizeof (struct cluster_node) + ARENA_ALIGNMENT \
     + 4097 * sizeof (struct cluster_shard) + ARENA_ALIGNMENT \
     + 4097 * CLUSTER_SHARD_ARENA_MAX \
     + 4097 * sizeof (struct stalled_shard) + ARENA_ALIGNMENT \
-    + 2048 * sizeof (struct cluster_problem) + ARENA_ALIGNMENT \
-    + 1 * NODE_OBSERVATIONS_ARENA_MAX)
+    + 2064 * sizeof (struct cluster_problem) + ARENA_ALIGNMENT \
+    + 1 * NODE_OBSERVATIONS_ARENA_MAX \
+    + 256 * sizeof (struct cluster_gateway) + ARENA_ALIGNMENT)
 extern const struct codec_type status_reply_type;
 
 struct diagnostics_reply {

@@ -701,6 +701,12 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "txn.Bills", .number = 286, .class = METHOD_READ,
      .request = &txn_follow_request_type, .reply = &txn_bills_reply_type,
      .route = ROUTE_ID, .route_path = "news.to", .route_steps_count = 2, .route_steps = {0, 0}, .rules = 4},
+    {.name = "cluster.SetReplication", .number = 298, .class = METHOD_SYSTEM_WRITE,
+     .request = &set_replication_request_type, .reply = &set_replication_reply_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 4},
+    {.name = "cluster.NoteGateway", .number = 299, .class = METHOD_LOCAL,
+     .request = &note_gateway_request_type, .reply = &empty_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0, .rules = 4},
     {.name = "avail.Grid", .number = 320, .class = METHOD_READ,
      .request = &avail_grid_request_type, .reply = &avail_grid_reply_type,
      .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
@@ -773,7 +779,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     38, /* avail.Check */
     40, /* avail.FindCommon */
     42, /* avail.FindTable */
-    229, /* avail.Grid */
+    231, /* avail.Grid */
     39, /* avail.ListFree */
     41, /* avail.Search */
     172, /* calendar.Add */
@@ -795,7 +801,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     225, /* catalog.CheckLink */
     89, /* catalog.ClaimOpening */
     219, /* catalog.ClaimShortName */
-    230, /* catalog.Close */
+    232, /* catalog.Close */
     82, /* catalog.DecideApplication */
     168, /* catalog.DeletePromotion */
     216, /* catalog.FindShortName */
@@ -812,7 +818,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     208, /* catalog.PatchOffer */
     207, /* catalog.PatchProvider */
     218, /* catalog.PrepareShortName */
-    231, /* catalog.PreviewClose */
+    233, /* catalog.PreviewClose */
     25, /* catalog.PutOffer */
     167, /* catalog.PutPromotion */
     24, /* catalog.PutProvider */
@@ -837,6 +843,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     127, /* cluster.Keyring */
     106, /* cluster.Members */
     91, /* cluster.NoteBackup */
+    230, /* cluster.NoteGateway */
     113, /* cluster.NoteMoves */
     134, /* cluster.PauseMoves */
     111, /* cluster.Placement */
@@ -847,6 +854,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     224, /* cluster.ReplicaVerdict */
     107, /* cluster.Ring */
     119, /* cluster.SetDown */
+    229, /* cluster.SetReplication */
     116, /* cluster.SnapshotClose */
     114, /* cluster.SnapshotOpen */
     115, /* cluster.SnapshotRead */
@@ -858,9 +866,9 @@ static const uint16_t by_name[METHOD_COUNT] = {
     78, /* events.Places */
     76, /* events.Read */
     77, /* events.Tell */
-    237, /* groups.Add */
-    239, /* groups.List */
-    238, /* groups.Remove */
+    239, /* groups.Add */
+    241, /* groups.List */
+    240, /* groups.Remove */
     121, /* health.Check */
     155, /* hook.Disable */
     160, /* hook.List */
@@ -946,11 +954,11 @@ static const uint16_t by_name[METHOD_COUNT] = {
     195, /* reserve.Update */
     171, /* reserve.VoidCharge */
     205, /* reserve.WaiveFee */
-    234, /* series.Change */
-    232, /* series.Create */
-    236, /* series.Get */
-    233, /* series.Quote */
-    235, /* series.QuoteChange */
+    236, /* series.Change */
+    234, /* series.Create */
+    238, /* series.Get */
+    235, /* series.Quote */
+    237, /* series.QuoteChange */
     46, /* tables.Combinations */
     44, /* tables.Combine */
     48, /* tables.Covers */
@@ -1213,17 +1221,19 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [284] = 227,
     [285] = 228,
     [286] = 229,
-    [320] = 230,
-    [321] = 231,
-    [322] = 232,
-    [323] = 233,
-    [324] = 234,
-    [325] = 235,
-    [326] = 236,
-    [327] = 237,
-    [328] = 238,
-    [329] = 239,
-    [330] = 240,
+    [298] = 230,
+    [299] = 231,
+    [320] = 232,
+    [321] = 233,
+    [322] = 234,
+    [323] = 235,
+    [324] = 236,
+    [325] = 237,
+    [326] = 238,
+    [327] = 239,
+    [328] = 240,
+    [329] = 241,
+    [330] = 242,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -269,6 +269,8 @@ enum method_number {
     METHOD_NUMBER_PAY_REVERSE = 284,
     METHOD_NUMBER_PAY_FOLIO = 285,
     METHOD_NUMBER_TXN_BILLS = 286,
+    METHOD_NUMBER_CLUSTER_SET_REPLICATION = 298,
+    METHOD_NUMBER_CLUSTER_NOTE_GATEWAY = 299,
     METHOD_NUMBER_AVAIL_GRID = 320,
     METHOD_NUMBER_CATALOG_CLOSE = 321,
     METHOD_NUMBER_CATALOG_PREVIEW_CLOSE = 322,
@@ -285,7 +287,7 @@ enum method_number {
 #define METHOD_NUMBER_MAX 330
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 240
+#define METHOD_COUNT 242
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

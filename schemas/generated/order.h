@@ -5,6 +5,7 @@
 #include "schemas/runtime/codec.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/common.h"
+#include "schemas/generated/pricing.h"
 
 #define ORDER_NUMBER_MAX UINT64_C (4294967295)
 #define TABLE_TEXT_LEN_MAX 40
@@ -62,9 +63,13 @@ struct order_line {
     uint64_t quota_day; /* the same for the dish's quota */
     bool has_tax_rate;
     uint64_t tax_rate; /* the VAT rate at the time of ordering; ignored in requests */
+    bool has_discount_minor;
+    uint64_t discount_minor; /* its share of the order's discount; ignored in requests */
+    bool has_refunded;
+    uint64_t refunded; /* how many of its portions were refunded; ignored in requests */
 };
 #define ORDER_LINE_OPTIONS_COUNT_MAX 16
-#define ORDER_LINE_ENCODED_MAX 2145
+#define ORDER_LINE_ENCODED_MAX 2165
 #define ORDER_LINE_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type order_line_type;
@@ -76,7 +81,7 @@ struct order_history {
     bool has_note;
     struct bytes note;
     bool has_total_minor;
-    uint64_t total_minor; /* the new total, if the lines were changed */
+    uint64_t total_minor; /* the new total, if the lines were changed or refunded */
     bool has_version;
     uint64_t version; /* the order's version after this change; default: the entry's position, from 1 */
 };
@@ -140,16 +145,27 @@ struct order {
     uint64_t due_ms; /* in replies only: the promised time, or else the time of ordering */
     bool has_guest;
     bool guest; /* placed by a customer without an account */
+    bool has_tip_minor;
+    uint64_t tip_minor; /* included in the total */
+    bool has_promotion;
+    struct promotion_use promotion; /* the promotion code that it was placed with */
+    bool has_discount_minor;
+    uint64_t discount_minor; /* what that code takes off the lines; deducted from the total */
+    bool has_refunded_minor;
+    uint64_t refunded_minor; /* what its refunded portions cost after the discount; deducted from the total */
+    bool has_minimum_minor;
+    uint64_t minimum_minor; /* the minimum order of its delivery zone at the time of ordering */
 };
 #define ORDER_LINES_COUNT_MAX 64
 #define ORDER_HISTORY_COUNT_MAX 24
 #define ORDER_METADATA_COUNT_MAX 20
-#define ORDER_ENCODED_MAX 156184
+#define ORDER_ENCODED_MAX 158013
 #define ORDER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX \
     + 24 * sizeof (struct order_history) + ARENA_ALIGNMENT \
-    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT)
+    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT \
+    + 1 * PROMOTION_USE_ARENA_MAX)
 extern const struct codec_type order_type;
 
 struct order_place_request {
@@ -182,10 +198,14 @@ struct order_place_request {
     uint64_t wanted_ms; /* when it should be ready or delivered; default: as soon as possible */
     bool has_table;
     struct bytes table; /* the name or number of the table to which it is brought */
+    bool has_tip_minor;
+    uint64_t tip_minor; /* added to the total, without VAT */
+    bool has_promotion_code;
+    struct bytes promotion_code; /* reduces the lines, but not the delivery fee or the tip */
 };
 #define ORDER_PLACE_REQUEST_LINES_COUNT_MAX 64
 #define ORDER_PLACE_REQUEST_METADATA_COUNT_MAX 20
-#define ORDER_PLACE_REQUEST_ENCODED_MAX 150634
+#define ORDER_PLACE_REQUEST_ENCODED_MAX 151955
 #define ORDER_PLACE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX \
@@ -204,9 +224,13 @@ struct order_quote_request {
     uint64_t handover; /* enum handover; default: delivery with a postcode, otherwise collection */
     bool has_wanted_ms;
     uint64_t wanted_ms; /* when it should be ready or delivered; default: as soon as possible */
+    bool has_tip_minor;
+    uint64_t tip_minor; /* added to the total, without VAT */
+    bool has_promotion_code;
+    struct bytes promotion_code; /* reduces the lines, but not the delivery fee or the tip */
 };
 #define ORDER_QUOTE_REQUEST_LINES_COUNT_MAX 64
-#define ORDER_QUOTE_REQUEST_ENCODED_MAX 137352
+#define ORDER_QUOTE_REQUEST_ENCODED_MAX 138673
 #define ORDER_QUOTE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX)
@@ -259,9 +283,15 @@ struct order_quote_reply {
     struct bytes message; /* the message of that refusal */
     bool has_promised_ms;
     uint64_t promised_ms; /* the time that a new order would be promised for */
+    bool has_tip_minor;
+    uint64_t tip_minor; /* included in the total */
+    bool has_discount_minor;
+    uint64_t discount_minor; /* what the promotion code takes off; deducted from the total */
+    bool has_minimum_minor;
+    uint64_t minimum_minor; /* the minimum order for this postcode */
 };
 #define ORDER_QUOTE_REPLY_LINES_COUNT_MAX 64
-#define ORDER_QUOTE_REPLY_ENCODED_MAX 137712
+#define ORDER_QUOTE_REPLY_ENCODED_MAX 137748
 #define ORDER_QUOTE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_quote_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_QUOTE_LINE_ARENA_MAX)
@@ -276,7 +306,7 @@ struct order_change_request {
     uint64_t total_minor; /* the quoted total; refused with PRICE_CHANGED if the total now differs */
 };
 #define ORDER_CHANGE_REQUEST_LINES_COUNT_MAX 64
-#define ORDER_CHANGE_REQUEST_ENCODED_MAX 137322
+#define ORDER_CHANGE_REQUEST_ENCODED_MAX 138602
 #define ORDER_CHANGE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX)
@@ -347,7 +377,7 @@ extern const struct codec_type order_get_request_type;
 struct order_get_reply {
     struct order order;
 };
-#define ORDER_GET_REPLY_ENCODED_MAX 156186
+#define ORDER_GET_REPLY_ENCODED_MAX 158015
 #define ORDER_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * ORDER_ARENA_MAX)
 extern const struct codec_type order_get_reply_type;
@@ -386,7 +416,7 @@ struct order_list_reply {
     struct bytes cursor; /* for a list of the caller's own data: pass it as `after`, and the next list queries only the relevant shards */
 };
 #define ORDER_LIST_REPLY_ORDERS_COUNT_MAX 1000
-#define ORDER_LIST_REPLY_ENCODED_MAX 156184677
+#define ORDER_LIST_REPLY_ENCODED_MAX 158013677
 #define ORDER_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct order) + ARENA_ALIGNMENT \
     + 1000 * ORDER_ARENA_MAX)
@@ -414,7 +444,7 @@ struct order_list_due_reply {
     struct bytes page_token;
 };
 #define ORDER_LIST_DUE_REPLY_ORDERS_COUNT_MAX 1000
-#define ORDER_LIST_DUE_REPLY_ENCODED_MAX 156184609
+#define ORDER_LIST_DUE_REPLY_ENCODED_MAX 158013609
 #define ORDER_LIST_DUE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct order) + ARENA_ALIGNMENT \
     + 1000 * ORDER_ARENA_MAX)

@@ -65,6 +65,11 @@ const char schema_text[] =
     "  ? &(place: 5) => location,\n"
     "  ? &(source: 6) => name-text,\n"
     "}\n"
+    "delivery-zone = {\n"
+    "  &(prefixes: 1) => [1*40 postcode-text],\n"
+    "  &(fee_minor: 2) => minor-units,\n"
+    "  ? &(minimum_minor: 3) => minor-units,\n"
+    "}\n"
     "delivery-area = {\n"
     "  &(within_m: 1) => 1..1000000,\n"
     "  &(fee_minor: 2) => minor-units,\n"
@@ -86,6 +91,7 @@ const char schema_text[] =
     "  ? &(source: 5) => name-text,\n"
     "  ? &(distance_m: 6) => uint,\n"
     "  ? &(fee_minor: 7) => minor-units,\n"
+    "  ? &(minimum_minor: 400) => minor-units .feature \"rules-4\",\n"
     "}\n"
     "address-report-request = {\n"
     "  &(provider: 1) => entity-id,\n"
@@ -446,6 +452,7 @@ const char schema_text[] =
     "  ? &(page_token: 15) => page-token,\n"
     "  ? &(adults: 120) => 1..10000,\n"
     "  ? &(children: 121) => [0*16 child-age],\n"
+    "  ? &(partial: 480) => bool .feature \"rules-4\",\n"
     "}\n"
     "avail-result = {\n"
     "  &(name: 1) => name-text,\n"
@@ -464,6 +471,7 @@ const char schema_text[] =
     "avail-search-reply = {\n"
     "  &(results: 1) => [0*1000 avail-result],\n"
     "  ? &(page_token: 2) => page-token,\n"
+    "  ? &(missing_shards: 480) => 1..4096 .feature \"rules-4\",\n"
     "}\n"
     "avail-find-table-request = {\n"
     "  &(provider: 1) => own-id,\n"
@@ -611,11 +619,15 @@ const char schema_text[] =
     "  &(bytes: 2) => uint,\n"
     "  ? &(every_ms: 420) => uint .feature \"rules-3\",\n"
     "  ? &(archived_ms: 421) => time-ms .feature \"rules-3\",\n"
+    "  ? &(copied_ms: 485) => time-ms .feature \"rules-4\",\n"
+    "  ? &(gap: 486) => bool .feature \"rules-4\",\n"
     "}\n"
     "note-backup-request = {\n"
     "  &(bytes: 1) => 0..9007199254740991,\n"
     "  ? &(every_ms: 420) => 1000..31622400000 .feature \"rules-3\",\n"
     "  ? &(archived: 421) => bool .feature \"rules-3\",\n"
+    "  ? &(copied_ms: 485) => time-ms .feature \"rules-4\",\n"
+    "  ? &(gap: 486) => bool .feature \"rules-4\",\n"
     "}\n"
     "activity-reply = {\n"
     "  &(worker_active: 1) => bool,\n"
@@ -664,6 +676,7 @@ const char schema_text[] =
     "  ? &(failing_ms: 22) => time-ms,\n"
     "  ? &(failure_mailed: 23) => bool,\n"
     "  ? &(maker: 24) => link-maker .feature \"rules-4\",\n"
+    "  ? &(awaits: 25) => bool .feature [\"rules-4\", \"stored-only\"],\n"
     "}\n"
     "calendar-conflict-kind = &(not_booked: 1, not_moved: 2, not_cancelled: 3, cancelled_here: 4)\n"
     "calendar-stay = {\n"
@@ -685,11 +698,22 @@ const char schema_text[] =
     "  &(begin: 1) => day-number,\n"
     "  &(end: 2) => day-number,\n"
     "}\n"
+    "night-set = {\n"
+    "  &(runs: 1) => [0*400 calendar-nights],\n"
+    "}\n"
+    "calendar-taken = {\n"
+    "  &(closures: 1) => night-set,\n"
+    "  &(tentative: 2) => night-set,\n"
+    "  &(echoes: 3) => night-set,\n"
+    "  &(stale: 4) => night-set,\n"
+    "  &(stale_ms: 5) => time-ms,\n"
+    "}\n"
     "calendar-import = {\n"
     "  &(stays: 1) => [0*800 calendar-stay],\n"
     "  &(numbers: 2) => uint,\n"
     "  &(wanted: 3) => [0*400 calendar-nights],\n"
     "  &(blocked: 4) => [0*200 calendar-nights],\n"
+    "  ? &(taken: 5) => calendar-taken .feature \"rules-4\",\n"
     "}\n"
     "calendar-add-request = {\n"
     "  &(calendar: 1) => own-id,\n"
@@ -741,6 +765,8 @@ const char schema_text[] =
     "  &(departure: 5) => day-number,\n"
     "  ? &(start_ms: 6) => time-ms,\n"
     "  ? &(end_ms: 7) => time-ms,\n"
+    "  ? &(tentative: 8) => bool .feature \"rules-4\",\n"
+    "  ? &(transparent: 9) => bool .feature \"rules-4\",\n"
     "}\n"
     "calendar-sync-request = {\n"
     "  &(calendar: 1) => own-id,\n"
@@ -959,6 +985,7 @@ const char schema_text[] =
     "  ? &(allergens: 3) => allergen-set,\n"
     "  ? &(daily_stock: 4) => portion-count,\n"
     "  ? &(sold_out_day: 5) => day-number,\n"
+    "  ? &(eat_in_tax_rate: 70) => tax-rate .feature \"rules-4\",\n"
     "}\n"
     "menu-settings = {\n"
     "  ? &(sections: 1) => [0*64 name-text],\n"
@@ -967,6 +994,8 @@ const char schema_text[] =
     "  ? &(day_start_minute: 4) => 0..720,\n"
     "  ? &(paused_until_ms: 5) => time-ms,\n"
     "  ? &(guest_orders: 6) => 1..1000,\n"
+    "  ? &(delivery_zones: 70) => [0*16 delivery-zone] .feature \"rules-4\",\n"
+    "  ? &(orders_per_quarter: 71) => 1..200 .feature \"rules-4\",\n"
     "}\n"
     "day-span = {\n"
     "  &(first_day: 1) => day-number,\n"
@@ -1029,7 +1058,7 @@ const char schema_text[] =
     "  ? &(sale_days: 165) => 1..3660 .feature \"rules-3\",\n"
     "  ? &(archived: 166) => offer-archive .feature \"rules-3\",\n"
     "  ? &(photos: 167) => [0*20 photo] .feature [\"rules-3\", \"reply-only\"],\n"
-    "  ? &(warnings: 360) => [1*3 offer-warning] .feature [\"rules-3\", \"reply-only\"],\n"
+    "  ? &(warnings: 360) => [1*2 offer-warning] .feature [\"rules-3\", \"reply-only\"],\n"
     "  ? &(use: 410) => resource-use .feature \"rules-4\",\n"
     "  ? &(group_rules: 411) => [0*8 group-rule] .feature \"rules-4\",\n"
     "  ? &(closures: 412) => [1*32 offer-closure] .feature \"rules-4\",\n"
@@ -1209,6 +1238,7 @@ const char schema_text[] =
     "  ? &(mine: 20) => bool .feature \"rules-2\",\n"
     "  ? &(after: 40) => [1*16 event-cursor] .feature \"rules-2\",\n"
     "  ? &(archived: 165) => catalog-archived .feature \"rules-3\",\n"
+    "  ? &(partial: 480) => bool .feature \"rules-4\",\n"
     "}\n"
     "catalog-what = &(offers: 1, providers: 2)\n"
     "catalog-archived = &(exclude: 1, include: 2, only: 3)\n"
@@ -1217,6 +1247,7 @@ const char schema_text[] =
     "  ? &(offers: 2) => [0*1000 offer],\n"
     "  ? &(page_token: 3) => page-token,\n"
     "  ? &(cursor: 40) => event-cursor .feature \"rules-2\",\n"
+    "  ? &(missing_shards: 480) => 1..4096 .feature \"rules-4\",\n"
     "}\n"
     "method-catalog-put-provider = [ \"catalog.PutProvider\", 32, put-provider-request, put-reply, \"write\", \"id:provider\" ]\n"
     "method-catalog-put-offer = [ \"catalog.PutOffer\", 33, put-offer-request, put-reply, \"write\", \"id:offer\" ]\n"
@@ -1392,6 +1423,15 @@ const char schema_text[] =
     "  &(unlinked: 3) => [0*256 node-number],\n"
     "  ? &(traffic: 4) => node-traffic,\n"
     "}\n"
+    "cluster-gateway = {\n"
+    "  &(address: 1) => tstr .size (1..96),\n"
+    "  &(silent_ms: 2) => uint,\n"
+    "  &(down: 3) => bool,\n"
+    "}\n"
+    "note-gateway-request = {\n"
+    "  &(address: 1) => tstr .size (1..96),\n"
+    "  ? &(stopping: 2) => bool,\n"
+    "}\n"
     "status-request = {\n"
     "  ? &(shards: 1) => bool,\n"
     "  ? &(caller_time_ms: 400) => time-ms,\n"
@@ -1411,9 +1451,13 @@ const char schema_text[] =
     "  ? &(cluster_version: 11) => 1..65535,\n"
     "  ? &(survives: 12) => tstr .size (0..200),\n"
     "  ? &(stalled: 13) => [0*4097 stalled-shard],\n"
-    "  ? &(problems: 400) => [0*2048 cluster-problem],\n"
+    "  ? &(problems: 400) => [0*2064 cluster-problem],\n"
     "  ? &(activity: 401) => activity-reply,\n"
     "  ? &(observations: 460) => node-observations,\n"
+    "  ? &(survives_zone: 480) => bool .feature \"rules-4\",\n"
+    "  ? &(replication: 481) => 1..7 .feature \"rules-4\",\n"
+    "  ? &(resizing: 482) => tstr .size (1..300) .feature \"rules-4\",\n"
+    "  ? &(gateways: 483) => [1*256 cluster-gateway] .feature \"rules-4\",\n"
     "}\n"
     "diagnostics-reply = {\n"
     "  &(node: 1) => 1..65535,\n"
@@ -1542,6 +1586,7 @@ const char schema_text[] =
     "method-call-outcome = [ \"call.Outcome\", 112, outcome-request, outcome-reply, \"write\", \"id:request_id\" ]\n"
     "method-cluster-status = [ \"cluster.Status\", 128, status-request, status-reply, \"local\", \"none\" ]\n"
     "method-cluster-diagnostics = [ \"cluster.Diagnostics\", 78, empty, diagnostics-reply, \"local\", \"none\" ]\n"
+    "method-cluster-note-gateway = [ \"cluster.NoteGateway\", 299, note-gateway-request, empty, \"local\", \"none\" ] .feature \"rules-4\"\n"
     "method-cluster-members = [ \"cluster.Members\", 129, members-request, members-reply, \"local\", \"none\" ]\n"
     "method-cluster-ring = [ \"cluster.Ring\", 130, ring-request, ring-reply, \"local\", \"none\" ]\n"
     "method-cluster-where = [ \"cluster.Where\", 131, where-request, where-reply, \"local\", \"none\" ]\n"
@@ -2435,6 +2480,8 @@ const char schema_text[] =
     "  ? &(stock_day: 152) => day-number .feature \"rules-3\",\n"
     "  ? &(quota_day: 153) => day-number .feature \"rules-3\",\n"
     "  ? &(tax_rate: 180) => tax-rate .feature \"rules-3\",\n"
+    "  ? &(discount_minor: 400) => minor-units .feature \"rules-4\",\n"
+    "  ? &(refunded: 401) => 1..100000 .feature \"rules-4\",\n"
     "}\n"
     "order-history = {\n"
     "  &(at_ms: 1) => time-ms,\n"
@@ -2477,6 +2524,11 @@ const char schema_text[] =
     "  ? &(wanted_ms: 154) => time-ms .feature \"rules-3\",\n"
     "  ? &(due_ms: 155) => time-ms .feature [\"rules-3\", \"reply-only\"],\n"
     "  ? &(guest: 360) => bool .feature \"rules-3\",\n"
+    "  ? &(tip_minor: 400) => minor-units .feature \"rules-4\",\n"
+    "  ? &(promotion: 401) => promotion-use .feature \"rules-4\",\n"
+    "  ? &(discount_minor: 402) => minor-units .feature \"rules-4\",\n"
+    "  ? &(refunded_minor: 403) => minor-units .feature \"rules-4\",\n"
+    "  ? &(minimum_minor: 404) => minor-units .feature \"rules-4\",\n"
     "}\n"
     "order-place-request = {\n"
     "  &(order: 1) => own-id,\n"
@@ -2494,6 +2546,8 @@ const char schema_text[] =
     "  ? &(handover: 150) => handover .feature \"rules-3\",\n"
     "  ? &(wanted_ms: 151) => time-ms .feature \"rules-3\",\n"
     "  ? &(table: 152) => table-text .feature \"rules-3\",\n"
+    "  ? &(tip_minor: 400) => minor-units .feature \"rules-4\",\n"
+    "  ? &(promotion_code: 401) => promotion-code .feature \"rules-4\",\n"
     "}\n"
     "order-quote-request = {\n"
     "  &(provider: 1) => entity-id,\n"
@@ -2502,6 +2556,8 @@ const char schema_text[] =
     "  ? &(postcode: 4) => postcode-text .feature \"rules-2\",\n"
     "  ? &(handover: 150) => handover .feature \"rules-3\",\n"
     "  ? &(wanted_ms: 151) => time-ms .feature \"rules-3\",\n"
+    "  ? &(tip_minor: 400) => minor-units .feature \"rules-4\",\n"
+    "  ? &(promotion_code: 401) => promotion-code .feature \"rules-4\",\n"
     "}\n"
     "order-quote-line = {\n"
     "  &(offer: 1) => entity-id,\n"
@@ -2529,6 +2585,9 @@ const char schema_text[] =
     "  ? &(reason: 67) => reason-text .feature \"rules-3\",\n"
     "  ? &(message: 68) => tstr .size (1..500) .feature \"rules-3\",\n"
     "  ? &(promised_ms: 150) => time-ms .feature \"rules-3\",\n"
+    "  ? &(tip_minor: 400) => minor-units .feature \"rules-4\",\n"
+    "  ? &(discount_minor: 402) => minor-units .feature \"rules-4\",\n"
+    "  ? &(minimum_minor: 404) => minor-units .feature \"rules-4\",\n"
     "}\n"
     "order-change-request = {\n"
     "  &(order: 1) => own-id,\n"
@@ -2832,6 +2891,8 @@ const char schema_text[] =
     "pay-refund-request = {\n"
     "  &(payment: 1) => own-id,\n"
     "  ? &(amount_minor: 2) => 1..1000000000000,\n"
+    "  ? &(line: 400) => 1..64 .feature \"rules-4\",\n"
+    "  ? &(quantity: 401) => 1..100000 .feature \"rules-4\",\n"
     "}\n"
     "pay-resolve-request = {\n"
     "  &(payment: 1) => own-id,\n"
@@ -2875,6 +2936,13 @@ const char schema_text[] =
     "  &(receipts: 1) => [0*1000 receipt],\n"
     "  ? &(page_token: 2) => page-token,\n"
     "}\n"
+    "lost-payment = {\n"
+    "  &(reference: 1) => pay-text,\n"
+    "  &(amount_minor: 2) => 1..1000000000000,\n"
+    "  &(currency: 3) => currency-text,\n"
+    "  ? &(provider: 4) => entity-id,\n"
+    "  ? &(card_account: 5) => card-account-text,\n"
+    "}\n"
     "pay-report-request = {\n"
     "  &(payment: 1) => own-id,\n"
     "  &(step: 2) => 1..65535,\n"
@@ -2884,6 +2952,8 @@ const char schema_text[] =
     "  ? &(again_ms: 6) => 0..604800000,\n"
     "  ? &(ends_ms: 7) => time-ms,\n"
     "  ? &(problem: 8) => pay-text,\n"
+    "  ? &(captured_minor: 85) => 1..1000000000000 .feature \"rules-4\",\n"
+    "  ? &(lost: 86) => lost-payment .feature \"rules-4\",\n"
     "}\n"
     "pay-reconcile-request = {\n"
     "  &(payment: 1) => own-id,\n"
@@ -3193,6 +3263,7 @@ const char schema_text[] =
     "  ? &(ended: 5) => bool .feature \"rules-2\",\n"
     "  ? &(automatic: 6) => bool .feature \"rules-2\",\n"
     "  ? &(before: 390) => replaced-state .feature \"rules-3\",\n"
+    "  ? &(inherited: 480) => raft-replica .feature \"rules-4\",\n"
     "}\n"
     "standing = &(joining: 1, member: 2, leaving: 3, left: 4)\n"
     "placed-member = {\n"
@@ -3220,6 +3291,7 @@ const char schema_text[] =
     "  ? &(rows: 7) => bstr .size (1..100000) .feature \"rules-2\",\n"
     "  ? &(invitations: 8) => [1*16 invitation] .feature \"rules-2\",\n"
     "  ? &(paused: 9) => bool .feature \"rules-2\",\n"
+    "  ? &(replication: 80) => 3..5 .feature \"rules-4\",\n"
     "}\n"
     "placement-file = {\n"
     "  &(founded: 1) => bool,\n"
@@ -3300,6 +3372,7 @@ const char schema_text[] =
     "  ? &(known_folder: 3) => bstr .size 16,\n"
     "  ? &(first: 4) => first-placement,\n"
     "  ? &(automatic: 5) => bool,\n"
+    "  ? &(down: 80) => [1*255 node-number] .feature \"rules-4\",\n"
     "}\n"
     "remove-node-reply = {\n"
     "  &(node: 1) => 1..255,\n"
@@ -3308,6 +3381,19 @@ const char schema_text[] =
     "  &(takers: 4) => [0*255 node-number],\n"
     "  ? &(bytes: 5) => uint,\n"
     "  ? &(spare: 6) => 0..3,\n"
+    "  ? &(ends_zone_protection: 80) => bool .feature \"rules-4\",\n"
+    "}\n"
+    "set-replication-request = {\n"
+    "  ? &(replication: 1) => 3..5,\n"
+    "  ? &(dry_run: 2) => bool,\n"
+    "  ? &(first: 3) => first-placement,\n"
+    "  ? &(down: 4) => [1*255 node-number],\n"
+    "}\n"
+    "set-replication-reply = {\n"
+    "  &(replication: 1) => 1..7,\n"
+    "  &(moves: 2) => uint,\n"
+    "  &(epoch: 3) => uint,\n"
+    "  ? &(ends_zone_protection: 4) => bool,\n"
     "}\n"
     "keep-node-request = {\n"
     "  &(node: 1) => 1..255,\n"
@@ -3357,6 +3443,7 @@ const char schema_text[] =
     "method-cluster-invite = [ \"cluster.Invite\", 143, invite-request, invite-reply, \"system-write\", \"none\" ] .feature \"rules-2\"\n"
     "method-cluster-join = [ \"cluster.Join\", 148, join-request, join-reply, \"system-write\", \"none\" ] .feature \"rules-2\"\n"
     "method-cluster-remove-node = [ \"cluster.RemoveNode\", 147, remove-node-request, remove-node-reply, \"system-write\", \"none\" ] .feature \"rules-2\"\n"
+    "method-cluster-set-replication = [ \"cluster.SetReplication\", 298, set-replication-request, set-replication-reply, \"system-write\", \"none\" ] .feature \"rules-4\"\n"
     "method-cluster-keep-node = [ \"cluster.KeepNode\", 156, keep-node-request, keep-node-reply, \"system-write\", \"none\" ] .feature \"rules-2\"\n"
     "method-cluster-pause-moves = [ \"cluster.PauseMoves\", 157, pause-moves-request, pause-moves-reply, \"system-write\", \"none\" ] .feature \"rules-2\"\n"
     "method-cluster-bind-folder = [ \"cluster.BindFolder\", 135, bind-folder-request, bind-folder-reply, \"system-write\", \"none\" ]\n"
@@ -3416,6 +3503,7 @@ const char schema_text[] =
     "  ? &(currency: 3) => currency-text,\n"
     "  ? &(first_day: 4) => day-number,\n"
     "  ? &(last_day: 5) => day-number,\n"
+    "  ? &(for_orders: 70) => bool .feature \"rules-4\",\n"
     "}\n"
     "promotion = {\n"
     "  &(provider: 1) => entity-id,\n"
@@ -3574,6 +3662,8 @@ const char schema_text[] =
     "  ? &(delivery_minor: 9) => int,\n"
     "  &(currency: 10) => currency-text,\n"
     "  &(decimals: 11) => 0..3,\n"
+    "  ? &(delivery_tax_minor: 70) => int .feature \"rules-4\",\n"
+    "  ? &(tips_minor: 71) => int .feature \"rules-4\",\n"
     "}\n"
     "report-takings-row = {\n"
     "  ? &(day: 1) => day-number,\n"
@@ -4822,16 +4912,19 @@ const char schema_text[] =
     "  &(until_ms: 2) => time-ms,\n"
     "  ? &(machine: 400) => tstr .size (1..64) .feature \"rules-3\",\n"
     "  ? &(stopped: 401) => bool .feature \"rules-3\",\n"
+    "  ? &(needs_mail: 485) => bool .feature \"rules-4\",\n"
     "}\n"
     "work-lead-request = {\n"
     "  &(worker: 1) => principal-id,\n"
     "  &(for_ms: 2) => 0..60000,\n"
     "  ? &(machine: 400) => tstr .size (1..64) .feature \"rules-3\",\n"
     "  ? &(retire: 401) => bool .feature \"rules-3\",\n"
+    "  ? &(sends_mail: 485) => bool .feature \"rules-4\",\n"
     "}\n"
     "work-lead-reply = {\n"
     "  &(leads: 1) => bool,\n"
     "  &(for_ms: 2) => 0..60000,\n"
+    "  ? &(needs_mail: 485) => bool .feature \"rules-4\",\n"
     "}\n"
     "work-open-request = {\n"
     "  &(about: 1) => entity-id,\n"
@@ -5010,6 +5103,7 @@ const struct codec_type *const codec_types[] = {
     &calendar_stay_type,
     &calendar_sync_reply_type,
     &calendar_sync_request_type,
+    &calendar_taken_type,
     &calendar_update_request_type,
     &cancel_step_type,
     &card_account_type,
@@ -5033,6 +5127,7 @@ const struct codec_type *const codec_types[] = {
     &closure_booking_type,
     &closure_reply_type,
     &closure_request_type,
+    &cluster_gateway_type,
     &cluster_node_type,
     &cluster_overview_type,
     &cluster_problem_type,
@@ -5059,6 +5154,7 @@ const struct codec_type *const codec_types[] = {
     &delivery_type,
     &delivery_area_type,
     &delivery_patch_type,
+    &delivery_zone_type,
     &diagnostics_reply_type,
     &disable_hook_request_type,
     &discount_type,
@@ -5194,6 +5290,7 @@ const struct codec_type *const codec_types[] = {
     &log_round_type,
     &login_reply_type,
     &login_request_type,
+    &lost_payment_type,
     &mail_reset_type,
     &member_type,
     &members_reply_type,
@@ -5212,11 +5309,13 @@ const struct codec_type *const codec_types[] = {
     &new_member_type,
     &new_talker_type,
     &new_unit_type,
+    &night_set_type,
     &node_condition_type,
     &node_keys_type,
     &node_observations_type,
     &node_traffic_type,
     &note_backup_request_type,
+    &note_gateway_request_type,
     &note_moves_reply_type,
     &note_moves_request_type,
     &occupancy_type,
@@ -5445,6 +5544,8 @@ const struct codec_type *const codec_types[] = {
     &set_hours_request_type,
     &set_offer_state_request_type,
     &set_profile_request_type,
+    &set_replication_reply_type,
+    &set_replication_request_type,
     &set_role_reply_type,
     &set_role_request_type,
     &set_short_name_request_type,
@@ -5559,7 +5660,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 610;
+const size_t codec_types_count = 618;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

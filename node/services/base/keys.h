@@ -79,7 +79,7 @@ enum table {
     TABLE_APPLICATION_DUE = 79, /* expires u64, user          empty; the system shard's */
     TABLE_PLACEMENT = 80,       /* (nothing)                    placement; the system shard's */
     TABLE_KEYRING = 81,         /* (nothing)                    keyring; the system shard's */
-    TABLE_SERIES = 85,          /* first number u64             empty; one for each restore: billing/series.h */
+    TABLE_NUMBER_SERIES = 85,   /* first number u64             empty; one for each restore: billing/numbering.h */
     TABLE_EVENT = 96,           /* seq u64                      event */
     TABLE_PLACE = 97,           /* principal, shard u32         empty: places.h */
     TABLE_TOLD = 98,            /* (nothing)                    cluster u64, event u64 */

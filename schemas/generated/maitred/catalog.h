@@ -73,7 +73,7 @@ struct maitred_opening {
     size_t exceptions_count;
 };
 
-/* A delivery radius around the provider, in metres, and its delivery fee. */
+/* A delivery radius around the provider, in metres, and its delivery fee. For British postcodes that are in no delivery zone. */
 struct maitred_delivery_area {
     uint32_t within_m;
     uint64_t fee_minor;
@@ -122,6 +122,15 @@ struct maitred_seating {
     size_t shifts_count;
 };
 
+/* Where a provider delivers, in any country. The zone with the longest matching prefix applies. */
+struct maitred_delivery_zone {
+    const char *const *prefixes; /* how its postcodes begin, such as "101" or "SW1" */
+    size_t prefixes_count;
+    uint64_t fee_minor;
+    bool has_minimum_minor;
+    uint64_t minimum_minor; /* the least that a customer's lines must cost, before any discount */
+};
+
 /* How a provider's menu is arranged and how it takes orders. */
 struct maitred_menu_settings {
     const char *const *sections; /* optional; the order of the sections; others follow, in the order of their first dishes */
@@ -134,6 +143,9 @@ struct maitred_menu_settings {
     bool has_paused_until_ms;
     uint64_t paused_until_ms; /* the kitchen starts no customer's order before this time */
     uint32_t guest_orders; /* optional; customers without an account may order, while fewer than this many of their orders wait to be accepted; absent: they may not */
+    const struct maitred_delivery_zone *delivery_zones; /* optional; where it delivers, by postcode prefixes */
+    size_t delivery_zones_count;
+    uint32_t orders_per_quarter; /* optional; customers cannot order for a quarter hour in which this many unfinished orders are due; absent: no limit */
 };
 
 /* all: requests, and what guests book, change or cancel themselves */
@@ -323,6 +335,8 @@ struct maitred_dish {
     uint32_t daily_stock; /* the most portions in one business day; absent: only the capacity limits it */
     bool has_sold_out_day;
     uint32_t sold_out_day; /* it is sold out on this business day */
+    bool has_eat_in_tax_rate;
+    uint32_t eat_in_tax_rate; /* the VAT rate in an order for a table; default: the offer's tax_rate */
 };
 
 struct maitred_opening_period {
@@ -781,7 +795,7 @@ struct maitred_promotion {
     uint64_t ends_ms; /* the first moment at which it is no longer accepted */
     bool has_max_uses;
     uint32_t max_uses; /* absent: no limit */
-    uint64_t uses; /* the bookings, holds, requests and waiting-list entries that have it now */
+    uint64_t uses; /* the bookings, orders, holds, requests and waiting-list entries that have it now */
     uint64_t version;
     struct maitre_id serial; /* distinguishes it from a deleted promotion with the same code */
     bool has_decimals;
@@ -1140,6 +1154,12 @@ MAITRE_FIELDS maitred_seating_fields[] = {
     {410, sizeof (struct maitred_seating_shift), offsetof (struct maitred_seating, shifts), offsetof (struct maitred_seating, shifts_count), &maitred_seating_shift_layout},
 };
 MAITRE_LAYOUT maitred_seating_layout = {sizeof (struct maitred_seating), 3, maitred_seating_fields};
+MAITRE_FIELDS maitred_delivery_zone_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_delivery_zone, prefixes), offsetof (struct maitred_delivery_zone, prefixes_count), NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_delivery_zone, fee_minor), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_delivery_zone, minimum_minor), offsetof (struct maitred_delivery_zone, has_minimum_minor), NULL},
+};
+MAITRE_LAYOUT maitred_delivery_zone_layout = {sizeof (struct maitred_delivery_zone), 3, maitred_delivery_zone_fields};
 MAITRE_FIELDS maitred_menu_settings_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_menu_settings, sections), offsetof (struct maitred_menu_settings, sections_count), NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_menu_settings, handovers), MAITRE_ALONE, NULL},
@@ -1147,8 +1167,10 @@ MAITRE_FIELDS maitred_menu_settings_fields[] = {
     {4, sizeof (uint32_t), offsetof (struct maitred_menu_settings, day_start_minute), offsetof (struct maitred_menu_settings, has_day_start_minute), NULL},
     {5, sizeof (uint64_t), offsetof (struct maitred_menu_settings, paused_until_ms), offsetof (struct maitred_menu_settings, has_paused_until_ms), NULL},
     {6, sizeof (uint32_t), offsetof (struct maitred_menu_settings, guest_orders), MAITRE_ALONE, NULL},
+    {70, sizeof (struct maitred_delivery_zone), offsetof (struct maitred_menu_settings, delivery_zones), offsetof (struct maitred_menu_settings, delivery_zones_count), &maitred_delivery_zone_layout},
+    {71, sizeof (uint32_t), offsetof (struct maitred_menu_settings, orders_per_quarter), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_menu_settings_layout = {sizeof (struct maitred_menu_settings), 6, maitred_menu_settings_fields};
+MAITRE_LAYOUT maitred_menu_settings_layout = {sizeof (struct maitred_menu_settings), 8, maitred_menu_settings_fields};
 MAITRE_FIELDS maitred_put_provider_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_put_provider_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_provider_kind), offsetof (struct maitred_put_provider_request, kind), MAITRE_ALONE, NULL},
@@ -1249,8 +1271,9 @@ MAITRE_FIELDS maitred_dish_fields[] = {
     {3, sizeof (uint32_t), offsetof (struct maitred_dish, allergens), offsetof (struct maitred_dish, has_allergens), NULL},
     {4, sizeof (uint32_t), offsetof (struct maitred_dish, daily_stock), offsetof (struct maitred_dish, has_daily_stock), NULL},
     {5, sizeof (uint32_t), offsetof (struct maitred_dish, sold_out_day), offsetof (struct maitred_dish, has_sold_out_day), NULL},
+    {70, sizeof (uint32_t), offsetof (struct maitred_dish, eat_in_tax_rate), offsetof (struct maitred_dish, has_eat_in_tax_rate), NULL},
 };
-MAITRE_LAYOUT maitred_dish_layout = {sizeof (struct maitred_dish), 5, maitred_dish_fields};
+MAITRE_LAYOUT maitred_dish_layout = {sizeof (struct maitred_dish), 6, maitred_dish_fields};
 MAITRE_FIELDS maitred_opening_period_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_opening_period, from_minute), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_opening_period, to_minute), MAITRE_ALONE, NULL},

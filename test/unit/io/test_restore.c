@@ -183,7 +183,7 @@ static void test_restore__every_node_has_its_part_of_the_same_cluster (void **st
             read_state (&found, shard, &map);
             with_rows += shard == WORLD_SHARD;
             struct state rows = state_map_state (&map);
-            struct key new_series = key_table (TABLE_SERIES); /* the one row that a restore adds */
+            struct key new_series = key_table (TABLE_NUMBER_SERIES); /* the one row that a restore adds */
             key_u64 (&new_series, 0);
             state_remove (&rows, key_of (&new_series));
             assert_true (shard != WORLD_SHARD || world_hash (map.tree, false) == world_hash (w->map.tree, false));

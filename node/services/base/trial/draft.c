@@ -7,6 +7,7 @@
 #define BYTES_MAX ((size_t) 384 * 1024)
 #define ROWS_MAX 4096
 #define ROW_WORK 20
+#define WORK_MAX (60 * METER_MS)
 
 struct row {
     struct bytes key;
@@ -18,6 +19,7 @@ struct row {
 struct draft {
     struct state state, *below;
     struct arena memory;
+    uint64_t work_end;
     size_t count;
     struct row *rows[ROWS_MAX]; /* in the order of their keys */
 };
@@ -143,6 +145,7 @@ struct service_call *draft_begin (struct service_call *call)
     self->state = (struct state){.ops = &ops, .context = self};
     self->below = call->state;
     self->count = 0;
+    self->work_end = meter.used + WORK_MAX;
     arena_init (&self->memory, service_alloc (call, BYTES_MAX), BYTES_MAX);
     draft->state = &self->state;
     draft->reply = service_clone (call, call->reply, 1, 0, sizeof *call->reply);
@@ -156,7 +159,7 @@ struct service_call *draft_begin (struct service_call *call)
 bool draft_has_room (struct service_call *draft)
 {
     const struct draft *self = draft->state->context;
-    if (self->count < ROWS_MAX * 3 / 4 && self->memory.used < BYTES_MAX * 3 / 4)
+    if (self->count < ROWS_MAX * 3 / 4 && self->memory.used < BYTES_MAX * 3 / 4 && meter.used < self->work_end)
         return true;
     service_refuse (draft, STATUS_INVALID_ARGUMENT, "TOO_MANY",
         "these bookings are too large to change at once; make it in several steps", NULL);

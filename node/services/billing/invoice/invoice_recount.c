@@ -1,7 +1,7 @@
 /* The invariants of invoice.h, for services_check. */
 #include "node/services/billing/invoice/invoice.h"
 
-#include "node/services/billing/series.h"
+#include "node/services/billing/numbering.h"
 
 static bool adds_up (struct service_call *call, const struct invoice *invoice)
 {
@@ -62,9 +62,9 @@ static void recount_document (struct service_call *call, struct recount *recount
 static void recount_provider (struct service_call *call, struct recount *recount, const struct id *provider)
 {
     uint64_t last = invoice_last_number (call, provider), day = 0;
-    const struct series series = series_of (call, TABLE_INVOICE, provider);
+    const struct numbering series = numbering_of (call, TABLE_INVOICE, provider);
     for (struct invoice_ref ref = {*provider, 1}; ref.number <= last; ref.number++) {
-        ref.number = series_seek (&series, ref.number);
+        ref.number = numbering_seek (&series, ref.number);
         size_t mark = call->arena->used;
         struct invoice invoice;
         if (!invoice_load (call, &ref, &invoice) || invoice.number != ref.number || invoice.day < day) {

@@ -1,7 +1,7 @@
 /* Stored invoices and credit notes: their keys, numbers, dates and sums. */
 #include "node/services/billing/invoice/invoice.h"
 
-#include "node/services/billing/series.h"
+#include "node/services/billing/numbering.h"
 #include "node/services/inventory/stock/price.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/zone/zone.h"
@@ -96,7 +96,7 @@ void invoice_date (struct service_call *call, struct invoice *invoice)
 void invoice_issue (struct service_call *call, struct invoice *invoice)
 {
     struct invoice_ref ref = {
-        invoice->provider, series_next_number (call, invoice_last_number (call, &invoice->provider))};
+        invoice->provider, numbering_next_number (call, invoice_last_number (call, &invoice->provider))};
     const struct id *subjects[] = {&invoice->customer, &invoice->about, invoice->has_whole ? &invoice->whole : NULL};
     struct key key = invoice_key (TABLE_INVOICE, &ref);
     maitre_assert (!invoice->has_credited_by);

@@ -3,7 +3,7 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/billing/pay_calls/pay.h"
-#include "node/services/billing/series.h"
+#include "node/services/billing/numbering.h"
 
 #define CURSOR_BYTES (ID_SIZE + 8) /* the provider and number of the last document that was looked at */
 #define SCANNED_MAX 1000
@@ -32,7 +32,7 @@ struct listing {
     const struct id *customer; /* NULL: anybody's */
     const struct id *subject;  /* whose index is read; NULL: all of the provider's documents are */
     uint64_t last_number;      /* of the provider, if all of its documents are read */
-    struct series series;      /* likewise */
+    struct numbering series;   /* likewise */
     struct service_page page;
     struct invoice_list_reply reply;
 };
@@ -72,7 +72,7 @@ static uint64_t last_before (struct service_call *call, const struct listing *li
     while (low < high) {
         size_t mark = call->arena->used;
         uint64_t half = high - (high - low) / 2;
-        struct invoice_ref middle = {list->request->provider, series_seek (&list->series, half)};
+        struct invoice_ref middle = {list->request->provider, numbering_seek (&list->series, half)};
         struct invoice invoice;
         if (!invoice_load (call, &middle, &invoice)) {
             service_damage (call);
@@ -97,7 +97,7 @@ static struct invoice_ref find_start (struct service_call *call, struct listing 
     if (list->subject != NULL)
         return start;
     start.provider = request->provider;
-    list->series = series_of (call, TABLE_INVOICE, &request->provider);
+    list->series = numbering_of (call, TABLE_INVOICE, &request->provider);
     list->last_number = invoice_last_number (call, &request->provider);
     if (request->has_last_day)
         list->last_number = last_before (call, list, request->last_day + 1);
@@ -114,7 +114,7 @@ static bool advance (struct service_call *call, const struct listing *list, stru
         return invoice_next_of (call, list->subject, ref);
     if (ref->number >= list->last_number)
         return false;
-    ref->number = series_seek (&list->series, ref->number + 1);
+    ref->number = numbering_seek (&list->series, ref->number + 1);
     return true;
 }
 

@@ -8,7 +8,7 @@
  */
 #include "node/services/billing/pay_calls/pay.h"
 
-#include "node/services/billing/series.h"
+#include "node/services/billing/numbering.h"
 #include "node/services/messaging/work/work.h"
 
 static bool is_of_provider (struct service_call *call, const struct lost_payment *lost)
@@ -25,7 +25,7 @@ void pay_lost_report (struct service_call *call, const struct pay_report_request
 {
     struct lost_payment lost = report->lost, listed;
     struct payment known;
-    if (!series_was_restored (call) || (lost.has_card_account && !pay_card_account_is_valid (lost.card_account)) ||
+    if (!numbering_was_restored (call) || (lost.has_card_account && !pay_card_account_is_valid (lost.card_account)) ||
         (pay_lost_load (call, &report->payment, &listed) && !bytes_equal (listed.reference, lost.reference)) ||
         (payment_load (call, &report->payment, &known) && bytes_equal (known.reference, lost.reference))) {
         service_refuse_field (

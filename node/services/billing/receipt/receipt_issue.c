@@ -2,7 +2,7 @@
 #include "node/services/billing/receipt/receipt.h"
 
 #include "node/services/base/wide.h"
-#include "node/services/billing/series.h"
+#include "node/services/billing/numbering.h"
 #include "node/services/inventory/stock/price.h"
 
 static uint64_t distance (uint64_t a, uint64_t b)
@@ -110,7 +110,7 @@ uint64_t receipt_issue (struct receipt_book *book, bool refund, bool correction)
         service_damage (call); /* providers are never deleted */
         return 0;
     }
-    const uint64_t first = series_next_number (call, receipt_last_number (call, &book->bill.provider));
+    const uint64_t first = numbering_next_number (call, receipt_last_number (call, &book->bill.provider));
     struct receipt receipt = {.provider = book->bill.provider,
         .number = first,
         .at_ms = call->time_ms,

@@ -1,7 +1,7 @@
 /* Invariants 1 and 2 of receipt.h, and the index of receipts, for services_check. */
 #include "node/services/billing/receipt/receipt.h"
 
-#include "node/services/billing/series.h"
+#include "node/services/billing/numbering.h"
 
 static bool adds_up (const struct receipt *receipt)
 {
@@ -16,10 +16,10 @@ static bool adds_up (const struct receipt *receipt)
 static void recount_provider (struct service_call *call, struct recount *recount, const struct id *provider)
 {
     size_t mark = call->arena->used;
-    const struct series series = series_of (call, TABLE_RECEIPT, provider);
+    const struct numbering series = numbering_of (call, TABLE_RECEIPT, provider);
     uint64_t last = receipt_last_number (call, provider);
     for (uint64_t number = 1; number <= last; number++, call->arena->used = mark) {
-        number = series_seek (&series, number);
+        number = numbering_seek (&series, number);
         struct key key = receipt_key (provider, number), rows[2];
         struct receipt receipt;
         if (!service_load (call, &key, &receipt_type, &receipt)) {

@@ -1,13 +1,13 @@
 /* report.Takings: the provider's receipts. They are numbered in the order of their times, so they need no index. */
 #include "node/services/billing/report/report.h"
 
-#include "node/services/billing/series.h"
+#include "node/services/billing/numbering.h"
 #include "schemas/generated/pay.h"
 
 enum { CAPTURED, REFUNDED, TAX };
 
 struct takings {
-    struct series series;
+    struct numbering series;
     uint64_t last_number;
     uint64_t next; /* the first receipt that is not added yet; 0: it has not been looked for */
 };
@@ -30,7 +30,7 @@ static uint64_t first_since (const struct report *report, const struct takings *
         size_t mark = report->call->arena->used;
         uint64_t middle = low + (high - low) / 2;
         struct receipt receipt;
-        if (!load_receipt (report, series_seek (&takings->series, middle), &receipt))
+        if (!load_receipt (report, numbering_seek (&takings->series, middle), &receipt))
             return last + 1;
         if (receipt.at_ms < time_ms)
             low = middle + 1;
@@ -85,7 +85,7 @@ static bool add_day (struct report *report, void *argument)
             key_u64 (&report->position, takings->next);
             return false;
         }
-        takings->next = series_seek (&takings->series, takings->next);
+        takings->next = numbering_seek (&takings->series, takings->next);
         bool today = load_receipt (report, takings->next, &receipt) && receipt.at_ms < end_ms;
         if (today)
             add_receipt (report, &receipt);
@@ -131,7 +131,7 @@ void report_takings_read (struct service_call *call)
         report_open (call, REPORT_QUERY (request, (request->by_way ? 1U : 0U) | (request->by_tax_rate ? 2U : 0U)));
     if (report == NULL)
         return;
-    struct takings takings = {.series = series_of (call, TABLE_RECEIPT, &report->query.provider)};
+    struct takings takings = {.series = numbering_of (call, TABLE_RECEIPT, &report->query.provider)};
     takings.last_number = service_last_number (call, takings.series.prefix);
     if (!report_run (report, 1, add_day, &takings))
         return;

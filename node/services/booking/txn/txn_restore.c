@@ -8,7 +8,7 @@
 #include "node/services/accounts/contact/contact.h"
 #include "node/services/base/ids.h"
 #include "node/services/base/outcomes/outcomes.h"
-#include "node/services/billing/series.h"
+#include "node/services/billing/numbering.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/booking/reserve/reserve_units.h"
 
@@ -119,7 +119,7 @@ void services_restored (const struct services_config *config, struct state *stat
     if (!outcomes_meta_load (state, &meta))
         return;
     call.rules = meta.rules;
-    series_end (&call);
+    numbering_restart (&call);
     while (found.count == ROWS_A_TIME) {
         struct key from = key_entity (TABLE_RESERVATION, &found.last), to = key_table (TABLE_RESERVATION);
         key_bytes (&from, BYTES_LITERAL ("\0")); /* behind it */

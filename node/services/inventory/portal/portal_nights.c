@@ -2,6 +2,7 @@
 #include "node/services/inventory/portal/portal.h"
 
 #include "node/services/booking/reserve/reserve.h"
+#include "node/services/inventory/resource/resource.h"
 #include "node/services/inventory/stock/counter_page.h"
 #include "node/services/inventory/stock/days.h"
 #include "node/services/inventory/units/units.h"
@@ -35,6 +36,7 @@ struct nights_export {
     struct portal portal;
     struct calendar_export_reply *reply;
     struct offer_head quota;
+    const struct resources *resources; /* NULL: the offer has no rivals */
     bool on_sale;
     struct own_stay *own;
     struct calendar_nights *blocks; /* of all portals */
@@ -159,6 +161,34 @@ static void count_nights (const struct calendar_nights *nights, uint64_t base, u
         counts[night - base]++;
 }
 
+/* Rooms that other offers take, and closures, count like nights that another portal awaits. */
+static void count_taken (const struct nights_export *work, struct range nights, struct page *page)
+{
+    struct service_call *call = work->portal.call;
+    const struct offer_head *head = &work->portal.head;
+    const struct calendar *calendar = &work->portal.calendar;
+    struct key key = key_entity (TABLE_OFFER, &head->offer);
+    struct units_layout layout = {0};
+    struct offer offer;
+    if (work->resources != NULL)
+        units_layout_load (call, &head->offer, 0, &layout);
+    for (uint32_t unit = 0; work->resources != NULL && unit <= layout.count; unit++) {
+        bool taken[PAGE] = {false}, is_whole = unit == layout.count;
+        resources_mark (work->resources, is_whole ? RESOURCE_WHOLE : unit, nights, taken);
+        for (size_t i = 0; i < PAGE; i++) {
+            page->awaited[i] += taken[i];
+            page->awaited_in_room[i] += taken[i] && (is_whole || (calendar->has_unit && calendar->unit_number == unit));
+        }
+    }
+    if ((head->features & OFFER_HAS_RESTRICTIONS) == 0 || !service_load (call, &key, &offer_type, &offer) ||
+        !offer.has_closures)
+        return;
+    const struct time_zone *zone = days_zone (call, &head->provider);
+    for (uint64_t night = nights.begin; night < nights.end; night++)
+        page->awaited_in_room[night % PAGE] +=
+            schedule_closure (&offer, schedule_seconds (head, zone, (struct range){night, night + 1})) != NULL;
+}
+
 static void load_page (const struct nights_export *work, uint64_t number, struct page *page)
 {
     struct service_call *call = work->portal.call;
@@ -170,6 +200,8 @@ static void load_page (const struct nights_export *work, uint64_t number, struct
         counter_page_load (call, &head->quota, (uint32_t) number, &page->quota);
     if ((head->features & OFFER_HAS_RESTRICTIONS) != 0)
         days_page_load (call, &head->offer, number, page->days);
+    if ((number + 1) * PAGE > work->portal.today)
+        count_taken (work, (struct range){number * PAGE, (number + 1) * PAGE}, page);
     for (size_t i = 0; i < work->own_count; i++)
         count_nights (&work->own[i].nights, number * PAGE, page->own);
     for (size_t i = 0; i < work->blocks_count; i++)
@@ -309,18 +341,27 @@ static bool number_visit (void *argument, struct bytes key, struct bytes value)
     return false;
 }
 
+static void find_page (const struct nights_export *work, const struct id *counter, uint64_t from, uint64_t *found)
+{
+    struct key start, end;
+    if (from > DAY_NUMBER_MAX / PAGE || id_is_zero (counter))
+        return;
+    counter_page_range (counter, (uint32_t) from, DAY_NUMBER_MAX / PAGE, &start, &end);
+    state_scan (work->portal.call->state, key_of (&start), key_of (&end), false, number_visit, found);
+}
+
 /* The next page with anything to export, from `from` on; UINT64_MAX if there is none. */
 static uint64_t next_page (const struct nights_export *work, uint64_t from)
 {
-    const struct id *counters[] = {&work->portal.head.offer, &work->portal.head.quota};
     uint64_t found = UINT64_MAX;
     if (from <= (work->portal.today + CLOSED_DAYS) / PAGE)
         return from;
-    for (size_t i = 0; i < 2 && from <= DAY_NUMBER_MAX / PAGE && !id_is_zero (counters[i]); i++) {
-        struct key start, end;
-        counter_page_range (counters[i], (uint32_t) from, DAY_NUMBER_MAX / PAGE, &start, &end);
-        state_scan (work->portal.call->state, key_of (&start), key_of (&end), false, number_visit, &found);
-    }
+    find_page (work, &work->portal.head.offer, from, &found);
+    find_page (work, &work->portal.head.quota, from, &found);
+    for (const struct resource_rival *rival = work->resources != NULL ? work->resources->rivals : NULL; rival != NULL;
+         rival = rival->next)
+        if (rival->side->head.bucket_kind == BUCKET_KIND_NIGHT)
+            find_page (work, &rival->side->head.offer, from, &found);
     return found;
 }
 
@@ -339,6 +380,7 @@ static bool list_events (
     work.on_sale = head->state == OFFER_STATE_OPEN && work.quota.state == OFFER_STATE_OPEN &&
                    head->bucket_kind == BUCKET_KIND_NIGHT &&
                    (!calendar->has_unit || portal_unit_name (call, calendar, &name));
+    work.resources = head->bucket_kind == BUCKET_KIND_NIGHT ? resources_open (call, head, NULL) : NULL;
     list_own (&work);
     list_blocks (&work);
     uint64_t today = work.portal.today, pages = 0;

@@ -1,6 +1,7 @@
 /* The stored rows of calendars, and what their handlers share. */
 #include "node/services/inventory/portal/portal.h"
 
+#include "node/services/base/trial/draft.h"
 #include "node/services/inventory/stock/days.h"
 #include "node/services/inventory/units/units.h"
 #include "schemas/zone/zone.h"
@@ -111,24 +112,12 @@ bool portal_unit_name (struct service_call *call, const struct calendar *calenda
 
 const char *portal_run (struct service_call *call, uint32_t method, service_apply *apply, const void *request)
 {
-    const struct method *own_method = call->method;
-    const void *own_request = call->request;
-    struct services_reply unanswered = *call->reply;
     size_t mark = call->arena->used;
-    call->method = method_by_number (method);
-    call->request = request;
     call->for_portal = true;
-    apply (call);
+    const char *reason = draft_run (call, method, apply, request).reason;
     call->for_portal = false;
-    const char *reason = call->damaged ? "DAMAGED" : call->reply->reason;
-    unanswered.news = unanswered.news || call->reply->news;
-    unanswered.pays = unanswered.pays || call->reply->pays;
-    *call->reply = unanswered;
-    call->method = own_method;
-    call->request = own_request;
-    call->answered = call->in_doubt = false;
     call->arena->used = mark;
-    return reason;
+    return call->damaged ? "DAMAGED" : reason;
 }
 
 /* ---- the consistency check */

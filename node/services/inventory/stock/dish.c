@@ -8,11 +8,6 @@
 #define OPTION_WORK 80
 #define DAY_LIMITS (OFFER_HAS_DAILY_STOCK | OFFER_HAS_SOLD_OUT_DAY)
 
-uint64_t dish_business_day (const struct provider *provider, uint64_t time_ms)
-{
-    return hours_business_day (provider, time_ms);
-}
-
 static void load_provider (struct service_call *call, const struct id *id, struct provider *provider)
 {
     struct key key = key_entity (TABLE_PROVIDER, id);
@@ -25,7 +20,7 @@ uint64_t dish_today (struct service_call *call, const struct id *id)
     size_t mark = call->arena->used;
     struct provider provider;
     load_provider (call, id, &provider);
-    uint64_t day = dish_business_day (&provider, call->time_ms);
+    uint64_t day = hours_business_day (&provider, call->time_ms);
     call->arena->used = mark;
     return day;
 }
@@ -126,13 +121,13 @@ void dish_left_in (
     load_provider (call, &head->provider, &provider);
     uint32_t bucket_s = calendar_bucket_s (head);
     struct offer_head quota;
-    uint32_t undated = bucket_s == 0 ? dish_day_left (call, head, dish_business_day (&provider, call->time_ms)) : 0;
+    uint32_t undated = bucket_s == 0 ? dish_day_left (call, head, hours_business_day (&provider, call->time_ms)) : 0;
     uint64_t own_day = sold_out_day (call, head);
     uint64_t quota_day = dish_load_quota (call, head, &quota) ? sold_out_day (call, &quota) : UINT64_MAX;
     for (uint64_t i = 0; i < count; i++) {
         uint64_t day = first + i;
         if (zone_on_clock (bucket_s))
-            day = dish_business_day (&provider, calendar_start_s (head, first + i) * 1000);
+            day = hours_business_day (&provider, calendar_start_s (head, first + i) * 1000);
         left[i] = bucket_s == 0 ? undated : day == own_day || day == quota_day ? 0 : UINT32_MAX;
     }
     call->arena->used = mark;

@@ -18,10 +18,6 @@
 
 #define DISH_POSITION_BYTES 13
 
-/* The business day at that time. It changes at midnight on the provider's clocks, or later if the hours of the day before
- * go on or the provider's day_start_minute says so. */
-uint64_t dish_business_day (const struct provider *provider, uint64_t time_ms);
-
 /* The provider's business day at the time of the call. */
 uint64_t dish_today (struct service_call *call, const struct id *provider);
 

@@ -45,9 +45,9 @@ static uint64_t price_at (const struct price_list *list, uint64_t bucket, uint64
     meter_charge (list->count);
     for (size_t i = list->count; i-- > 0;) {
         const struct offer_price *price = &list->prices[i];
-        struct weekly_period period = price_period (price);
         if ((price->has_first && bucket < price->first) || (price->has_last && bucket > price->last))
             continue;
+        struct weekly_period period = price_period (price);
         if (!price->has_from_minute) {
             if (!price->has_days || schedule_begins_on (&period, day_of (list, bucket)))
                 return price->price_minor;

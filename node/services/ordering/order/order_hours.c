@@ -22,7 +22,7 @@ bool order_kitchen_load (struct service_call *call, const struct id *id, struct 
     bool has_ready = provider->has_opening && provider->opening.has_ready_minutes;
     bool has_ahead = provider->has_menu && provider->menu.has_days_ahead;
     kitchen->ready_ms = has_ready ? provider->opening.ready_minutes * MINUTE_MS : 0;
-    kitchen->today = dish_business_day (provider, call->time_ms);
+    kitchen->today = hours_business_day (provider, call->time_ms);
     kitchen->last_day = kitchen->today + (has_ahead ? provider->menu.days_ahead : DAYS_AHEAD_DEFAULT);
     return exists;
 }
@@ -76,7 +76,7 @@ struct order_timing order_timing_of (
     if (timing.promised_ms > earliest_ms) {
         uint64_t ahead_ms = timing.promised_ms - earliest_ms;
         timing.start_ms += ahead_ms < HORIZON_MS ? ahead_ms : HORIZON_MS;
-        timing.day = dish_business_day (&kitchen->provider, timing.start_ms);
+        timing.day = hours_business_day (&kitchen->provider, timing.start_ms);
     }
     return timing;
 }

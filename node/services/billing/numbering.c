@@ -1,4 +1,4 @@
-#include "node/services/billing/series.h"
+#include "node/services/billing/numbering.h"
 
 #define EPOCH_MS UINT64_C (1767225600000) /* 2026-01-01, which keeps the numbers short */
 #define NUMBERS_PER_S 10
@@ -7,7 +7,7 @@
 
 static struct key series_key (uint64_t first)
 {
-    struct key key = key_table (TABLE_SERIES);
+    struct key key = key_table (TABLE_NUMBER_SERIES);
     key_u64 (&key, first);
     return key;
 }
@@ -21,12 +21,13 @@ static bool series_exists (struct service_call *call, uint64_t first)
 /* 0 for the original series. */
 static uint64_t newest_series (struct service_call *call)
 {
-    return service_last_number (call, key_table (TABLE_SERIES));
+    return service_last_number (call, key_table (TABLE_NUMBER_SERIES));
 }
 
-struct series series_of (struct service_call *call, enum table table, const struct id *provider)
+struct numbering numbering_of (struct service_call *call, enum table table, const struct id *provider)
 {
-    return (struct series){.call = call, .prefix = key_entity (table, provider), .has_gaps = newest_series (call) > 0};
+    return (struct numbering){
+        .call = call, .prefix = key_entity (table, provider), .has_gaps = newest_series (call) > 0};
 }
 
 static bool take_number (void *argument, struct bytes key, struct bytes value)
@@ -36,7 +37,7 @@ static bool take_number (void *argument, struct bytes key, struct bytes value)
     return false;
 }
 
-uint64_t series_seek (const struct series *series, uint64_t number)
+uint64_t numbering_seek (const struct numbering *series, uint64_t number)
 {
     struct key from = series->prefix, to = from;
     uint64_t found = number;
@@ -48,7 +49,7 @@ uint64_t series_seek (const struct series *series, uint64_t number)
     return series_exists (series->call, found) ? found : number;
 }
 
-uint64_t series_next_number (struct service_call *call, uint64_t last)
+uint64_t numbering_next_number (struct service_call *call, uint64_t last)
 {
     uint64_t first = newest_series (call);
     if (series_exists (call, PENDING)) {
@@ -61,13 +62,13 @@ uint64_t series_next_number (struct service_call *call, uint64_t last)
     return last < first ? first : last + 1;
 }
 
-void series_end (struct service_call *call)
+void numbering_restart (struct service_call *call)
 {
     struct key key = series_key (PENDING);
     service_mark (call, &key);
 }
 
-bool series_was_restored (struct service_call *call)
+bool numbering_was_restored (struct service_call *call)
 {
     return newest_series (call) > 0 || series_exists (call, PENDING);
 }
