@@ -145,7 +145,7 @@ struct service_call *draft_begin (struct service_call *call)
     self->state = (struct state){.ops = &ops, .context = self};
     self->below = call->state;
     self->count = 0;
-    self->work_end = meter.used + WORK_MAX;
+    self->work_end = call->index > 0 ? meter.used + WORK_MAX : UINT64_MAX; /* a read pauses, and has its own budget */
     arena_init (&self->memory, service_alloc (call, BYTES_MAX), BYTES_MAX);
     draft->state = &self->state;
     draft->reply = service_clone (call, call->reply, 1, 0, sizeof *call->reply);
