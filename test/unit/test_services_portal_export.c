@@ -192,6 +192,7 @@ int main (void)
         TEST (test_export__closes_an_offer_only_when_no_room_is_left),
         TEST (test_export__closes_nights_that_are_held_closed_or_not_on_sale),
         TEST (test_export__two_providers_settle_without_an_echo),
+        TEST (test_export__closes_nights_that_another_offer_takes),
         TEST (test_export__is_not_imported_into_its_own_offer),
         TEST (test_export__needs_the_present_key),
         TEST (test_export__shows_staff_their_bookings_while_they_are_members),

@@ -163,6 +163,23 @@ static void test_series__rain_cancels_without_a_fee (void **state)
     assert_refused (try_book (&courts, half_at (TUESDAY, 16.5), 1, &id), REFUSED, "DAY_CLOSED");
 }
 
+static void test_series__a_day_is_closed_by_its_date_or_within_its_hours (void **state)
+{
+    (void) state;
+    struct id hall = venue (OFFER_KIND_HALL, 1440, 1), booked = book (&alice, &hall, TUESDAY, 1), id;
+    assert_ok (take_with (&hall, "H", (struct resource_use){.day_period = {.from_minute = 480, .to_minute = 1380}}));
+    assert_ok (PATCH_CLUB (.has_kind = true, .kind = PROVIDER_KIND_CONFERENCE_HALL));
+    assert_ok (world_call (w, METHOD_NUMBER_CATALOG_SET_HOURS, &admin,
+        &(struct set_hours_request){.provider = hotel, .first_day = AUTUMN, .has_closed = true, .closed = true}));
+    assert_refused (try_book (&hall, AUTUMN - 1, 2, &id), REFUSED, "DAY_CLOSED");
+    assert_ok (world_call (w, METHOD_NUMBER_CATALOG_CLOSE, &desk,
+        &(struct closure_request){.provider = hotel,
+            .starts_ms = second_at (TUESDAY - 1, 23) * 1000,
+            .ends_ms = second_at (TUESDAY, 8) * 1000}));
+    assert_int_equal (world_reservation (w, &booked).stage, RESERVE_STAGE_CONFIRMED);
+    assert_ok (try_book (&hall, TUESDAY - 1, 1, &id));
+}
+
 static void approve (const struct id *id)
 {
     assert_ok (world_call (w, METHOD_NUMBER_RESERVE_DECIDE, &desk,
@@ -189,9 +206,16 @@ static void test_series__an_approved_request_lets_a_booking_move (void **state)
         world_resolve (w, METHOD_NUMBER_RESERVE_CONFIRM, &alice, &ask.reservation), REFUSED, "CHANGE_REQUEST");
     assert_refused (move (&alice, &booked, &hall, TUESDAY + 7, 2), REFUSED, "NEEDS_APPROVAL");
     assert_refused (world_move (w, &bob, &booked, &item, 1), STATUS_NOT_FOUND, "NO_RESERVATION");
+    assert_ok (PATCH (hall, .has_price_minor = true, .price_minor = 900));
     assert_ok (world_move (w, &alice, &booked, &item, 1));
+    assert_int_equal (world_reservation (w, &booked).total_minor, 500);
     assert_int_equal (world_reservation (w, &ask.reservation).stage, RESERVE_STAGE_RELEASED);
     assert_int_equal (world_bucket (w, &hall, TUESDAY).free, 1);
+    ask.reservation = world_id (w);
+    item.first++;
+    assert_ok (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &ask));
+    assert_ok (world_resolve (w, CANCEL, &alice, &booked));
+    assert_int_equal (world_reservation (w, &ask.reservation).stage, RESERVE_STAGE_RELEASED);
 }
 
 static void test_series__a_deposit_can_follow_the_approval (void **state)
@@ -226,6 +250,7 @@ int main (void)
         TEST (members_have_their_price_and_limits),
         TEST (played_hours_do_not_count_against_the_limit),
         TEST (rain_cancels_without_a_fee),
+        TEST (a_day_is_closed_by_its_date_or_within_its_hours),
         TEST (an_approved_request_lets_a_booking_move),
         TEST (a_deposit_can_follow_the_approval),
     };

@@ -33,6 +33,7 @@ struct service_meta; /* outcomes.h */
 struct offer_head;   /* stock/offer.h */
 struct units_wish;   /* units/units_join.h */
 struct usage;        /* stock/usage.h */
+struct reservation;
 struct reserve_line;
 
 /* The offers of which a command has freed some nights. Portals take the nights of further ones at their next fetch. */
@@ -67,12 +68,13 @@ struct service_call {
     struct usage *usage;                /* the last one summed, in a read that asks many times; otherwise NULL */
     const struct id *series;            /* that the call makes or changes; or NULL */
     const struct id *follower;          /* a booking that changes together with an earlier one of its series; or NULL */
-    bool is_approved;                   /* the providers have approved what this move adds */
-    uint64_t waiting_work;              /* spent on waiting lists so far: reserve/waiting.h */
-    bool is_trial;                      /* its writes are discarded */
-    bool for_portal; /* it books what a portal has sold already, so it does not wait for a waiting list */
-    bool has_room;   /* something that people wait for: counter_freed */
-    bool damaged;    /* see service_damage */
+    const struct reservation
+        *approved; /* the request, with its lines, in which the providers approved what this move adds; or NULL */
+    uint64_t waiting_work; /* spent on waiting lists so far: reserve/waiting.h */
+    bool is_trial;         /* its writes are discarded */
+    bool for_portal;       /* it books what a portal has sold already, so it does not wait for a waiting list */
+    bool has_room;         /* something that people wait for: counter_freed */
+    bool damaged;          /* see service_damage */
     bool answered;
     bool in_doubt; /* the answer depends on what another shard has not decided: it is not recorded */
 };

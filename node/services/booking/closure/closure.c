@@ -132,8 +132,11 @@ static uint64_t start_within (
         !is_among (closing->offers, closing->offers_count, &item->offer))
         return UINT64_MAX;
     struct offer_head head = offer_head_of (call, &item->offer);
+    struct offer offer = {0};
+    if (head.bucket_kind == BUCKET_KIND_NIGHT)
+        (void) catalog_offer_load (call, &item->offer, &offer);
     struct range seconds =
-        schedule_seconds (&head, closing->zone, (struct range){item->first, reserve_item_end (item)});
+        schedule_booked (&offer, &head, closing->zone, (struct range){item->first, reserve_item_end (item)});
     return seconds.begin * 1000 < closing->request->ends_ms && closing->request->starts_ms < seconds.end * 1000
                ? seconds.begin
                : UINT64_MAX;

@@ -115,7 +115,7 @@ bool hold_open_offer (struct service_call *call, const struct id *offer, struct 
         return false;
     maitre_assert (call->index > 0);
     /* What an approved request has held goes to its move, and not to the waiting list. */
-    if (call->meta->next_deadline_ms <= call->time_ms && !call->is_approved) {
+    if (call->meta->next_deadline_ms <= call->time_ms && call->approved == NULL) {
         hold_expire_counter (call, offer);
         if (!id_is_zero (&head->quota))
             hold_expire_counter (call, &head->quota);

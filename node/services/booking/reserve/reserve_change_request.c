@@ -71,7 +71,13 @@ void reserve_change_request_run (
     struct service_call *draft = draft_begin (call);
     (void) draft_run (
         draft, METHOD_NUMBER_RESERVE_RELEASE, release, &(struct reserve_release_request){.reservation = search.found});
-    draft->is_approved = true;
+    struct reservation approved;
+    const struct reserve_line *lines;
+    if (!reserve_load (call, &search.found, &approved))
+        return;
+    approved.lines_count = reserve_price_borrow_lines (call, &approved, false, &lines);
+    approved.lines = (struct reserve_line *) lines;
+    draft->approved = &approved;
     handler (draft);
     draft_end (call, draft);
 }

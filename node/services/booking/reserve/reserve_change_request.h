@@ -18,7 +18,7 @@ struct change_request_move {
     size_t count;
 };
 
-/* Runs the handler of the move, with the approval and the stock of a request that covers it. */
+/* Runs the handler of the move, with the approval, the stock and the prices of a request that covers it. */
 void reserve_change_request_run (
     struct service_call *call, const struct change_request_move *move, service_apply *handler);
 

@@ -13,6 +13,8 @@
 #include "node/services/messaging/events/events.h"
 #include "schemas/runtime/assert.h"
 
+#define CHANGE_REQUESTS_ENDED_MAX 4
+
 /* ---- Confirm */
 
 static void refuse_part (struct service_call *call)
@@ -282,6 +284,30 @@ void reserve_release_apply (struct service_call *call)
         reserve_give_back (call, &reservation, RESERVE_STAGE_RELEASED);
 }
 
+static enum service_row find_open_request (struct service_call *call, void *argument, const struct id *id)
+{
+    struct reservation *found = argument, asked;
+    if (!reserve_load (call, id, &asked) || asked.state != RESERVE_STATE_HELD || asked.has_whole ||
+        !id_equal (&asked.customer, &found->customer))
+        return SERVICE_ROW_SKIPPED;
+    found->reservation = *id;
+    return SERVICE_ROW_FULL;
+}
+
+/* A cancelled booking needs no other dates. Further requests, and those in another shard, expire. */
+static void end_change_requests (struct service_call *call, const struct reservation *booked)
+{
+    struct key prefix = key_entity (TABLE_CHANGE_REQUEST, &booked->reservation);
+    size_t mark = call->arena->used;
+    for (size_t i = 0; i < CHANGE_REQUESTS_ENDED_MAX; i++, call->arena->used = mark) {
+        struct reservation found = {.customer = booked->customer}, asked;
+        (void) service_list (call, &(struct service_page){.limit = 1}, &prefix, true, find_open_request, &found);
+        if (id_is_zero (&found.reservation) || !reserve_load (call, &found.reservation, &asked))
+            return;
+        reserve_end (call, &asked, RESERVE_STAGE_RELEASED, &call->principal.id);
+    }
+}
+
 void reserve_cancel_apply (struct service_call *call)
 {
     const struct reserve_cancel_request *request = call->request;
@@ -310,6 +336,8 @@ void reserve_cancel_apply (struct service_call *call)
     stay_keep_charges (call, &mine, after);
     if (!reserve_price_is_expected (call, &mine, after, true, NULL, expected_fee))
         return;
+    if (!withdraws && id_equal (&call->principal.id, &reservation.customer))
+        end_change_requests (call, &reservation);
     if (withdraws)
         withdraw (call, &reservation, &mine, &others);
     else

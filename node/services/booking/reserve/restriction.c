@@ -21,16 +21,32 @@ struct restrictions {
     struct offer_head head;
     struct offer offer; /* only its policy, sessions, closures and group rules */
     struct group_customer customer;
+    const struct opening *opening; /* whose closed dates apply, or NULL */
     const struct time_zone *zone;
     uint32_t bucket_s, phase_s;
     uint64_t now_ms, today;
     uint64_t last_set_day; /* only the policy applies after it */
 };
 
+/* A hall, band or club that is closed on a date is not let by the day either. A hotel's hours are those of its kitchen. */
+static const struct opening *opening_by_day (struct service_call *call, const struct offer_head *head)
+{
+    if (head->bucket_kind != BUCKET_KIND_NIGHT || (head->features & OFFER_IGNORES_HOURS) != 0 ||
+        (head->kind != OFFER_KIND_HALL && head->kind != OFFER_KIND_BAND && head->kind != OFFER_KIND_SPORT))
+        return NULL;
+    struct key key = key_entity (TABLE_PROVIDER, &head->provider);
+    struct provider *provider = service_alloc (call, sizeof *provider);
+    bool applies = service_load (call, &key, &provider_type, provider) && provider->opening.exceptions_count > 0 &&
+                   provider->kind != PROVIDER_KIND_HOTEL && provider->kind != PROVIDER_KIND_RESTAURANT;
+    return applies ? &provider->opening : NULL;
+}
+
 static struct restrictions *open_for (
     struct service_call *call, const struct offer_head *head, const struct id *customer)
 {
-    if ((head->features & OFFER_HAS_RESTRICTIONS) == 0 || rights_may (call, &head->provider, RIGHT_APPROVE))
+    const struct opening *opening = opening_by_day (call, head);
+    if (((head->features & OFFER_HAS_RESTRICTIONS) == 0 && opening == NULL) ||
+        rights_may (call, &head->provider, RIGHT_APPROVE))
         return NULL;
     struct restrictions *restrictions = service_alloc (call, sizeof *restrictions);
     struct key key = key_entity (TABLE_OFFER, &head->offer);
@@ -43,6 +59,7 @@ static struct restrictions *open_for (
     if (offer.use.sessions_count + offer.closures_count + offer.group_rules_count == 0)
         call->arena->used = mark; /* the offer's texts and lists are not needed */
     *restrictions = (struct restrictions){.head = *head,
+        .opening = opening,
         .offer = offer,
         .bucket_s = calendar_bucket_s (head),
         .phase_s = calendar_phase_s (head),
@@ -90,14 +107,15 @@ static const struct offer_closure *closure_in (const struct restrictions *restri
 {
     if (restrictions->offer.closures_count == 0)
         return NULL;
-    return schedule_closure (&restrictions->offer,
-        schedule_seconds (&restrictions->head, restrictions->zone, (struct range){first, first + count}));
+    return schedule_closure (&restrictions->offer, schedule_booked (&restrictions->offer, &restrictions->head,
+                                                       restrictions->zone, (struct range){first, first + count}));
 }
 
 static bool is_closed (struct restrictions *restrictions, uint64_t bucket)
 {
     return days_get (restrictions->days, day_of (restrictions, bucket)).closed ||
-           closure_in (restrictions, bucket, 1) != NULL;
+           closure_in (restrictions, bucket, 1) != NULL ||
+           (restrictions->opening != NULL && hours_closes_date (restrictions->opening, bucket));
 }
 
 static struct range next_session (const struct restrictions *restrictions, uint64_t bucket)
@@ -404,8 +422,8 @@ static uint64_t next_candidate (struct restrictions *restrictions, uint64_t firs
     if (misses_session (restrictions, first, count))
         return amount_min (next_session (restrictions, first + 1).begin, next_day (restrictions, first));
     const struct offer_closure *closure = closure_in (restrictions, first, count);
-    if (closure != NULL) /* the last bucket that it may touch */
-        return amount_max (first + 1, amount_less (closure->ends_ms / 1000 / restrictions->bucket_s, 1));
+    if (closure != NULL) /* the margin covers time zones and day periods */
+        return amount_max (first + 1, amount_less (closure->ends_ms / 1000 / restrictions->bucket_s, 3));
     uint64_t deadline_ms = booking_deadline_ms (restrictions, first);
     if (restrictions->now_ms > deadline_ms) {
         uint64_t bucket_ms = (uint64_t) restrictions->bucket_s * 1000, tomorrow = next_day (restrictions, first);

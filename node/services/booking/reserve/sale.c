@@ -141,7 +141,7 @@ static enum rule broken_by_adding (struct service_call *call, const struct sale 
         return RULE_ORDER_ONLY;
     if (adds_sold_out (call, sale))
         return RULE_SOLD_OUT_TODAY;
-    if (head->approval && sale->kind != SALE_REQUEST && !call->is_approved &&
+    if (head->approval && sale->kind != SALE_REQUEST && call->approved == NULL &&
         (sale->kind == SALE_WAITED || !is_seller (call, sale)))
         return RULE_APPROVAL;
     if (quota_state (call, head) != OFFER_STATE_OPEN)

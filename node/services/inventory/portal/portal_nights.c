@@ -186,7 +186,7 @@ static void count_taken (const struct nights_export *work, struct range nights, 
     const struct time_zone *zone = days_zone (call, &head->provider);
     for (uint64_t night = nights.begin; night < nights.end; night++)
         page->awaited_in_room[night % PAGE] +=
-            schedule_closure (&offer, schedule_seconds (head, zone, (struct range){night, night + 1})) != NULL;
+            schedule_closure (&offer, schedule_booked (&offer, head, zone, (struct range){night, night + 1})) != NULL;
 }
 
 static void load_page (const struct nights_export *work, uint64_t number, struct page *page)

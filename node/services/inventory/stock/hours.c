@@ -190,6 +190,11 @@ uint64_t hours_next_ms (const struct hours *hours, uint64_t time_ms)
     return time_ms + (minute - now) * MINUTE_MS; /* in the hour that spring leaves out */
 }
 
+bool hours_closes_date (const struct opening *opening, uint64_t day)
+{
+    return is_exception (opening, day) && latest_end (opening, day, DAY_MINUTES) == 0;
+}
+
 static uint64_t day_start_minute (const struct provider *provider, uint64_t day)
 {
     uint64_t closing = day > 0 ? latest_end (&provider->opening, day - 1, DAY_MINUTES) : 0;

@@ -46,6 +46,9 @@ bool hours_is_open (const struct hours *hours, uint64_t bucket);
 /* True when it may not, and an exception covers the bucket's day. */
 bool hours_is_closed_by_date (const struct hours *hours, uint64_t bucket);
 
+/* Whether an exception closes the whole day. */
+bool hours_closes_date (const struct opening *opening, uint64_t day);
+
 /* Whether a provider's record may have these exceptions. */
 bool hours_has_valid_exceptions (const struct opening *opening);
 

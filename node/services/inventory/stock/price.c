@@ -3,6 +3,7 @@
 #include "node/services/base/amount.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/schedule.h"
+#include "schemas/generated/reserve.h"
 #include "schemas/runtime/assert.h"
 
 #define WHOLE_RATE 10000 /* hundredths of a percent */
@@ -11,6 +12,8 @@ void price_list_open (struct service_call *call, const struct offer_head *head, 
 {
     *list = (struct price_list){.usual_minor = head->price_minor, .bucket_s = calendar_bucket_s (head)};
     list->phase_s = calendar_phase_s (head);
+    list->approved = call->approved;
+    list->offer = head->offer;
     if (!head->has_prices)
         return;
     struct offer *offer = service_alloc (call, sizeof *offer);
@@ -64,6 +67,12 @@ static uint64_t price_at (const struct price_list *list, uint64_t bucket, uint64
 
 uint64_t price_list_at (const struct price_list *list, uint64_t bucket)
 {
+    for (size_t i = 0; list->approved != NULL && i < list->approved->lines_count; i++) {
+        const struct reserve_line *line = &list->approved->lines[i];
+        if (line->kind == RESERVE_LINE_KIND_ITEM && bucket - line->first < line->count &&
+            id_equal (&line->offer, &list->offer))
+            return line->has_base_price_minor ? line->base_price_minor : line->unit_price_minor;
+    }
     if (list->days != NULL) {
         struct offer_day day = days_get (list->days, day_of (list, bucket));
         if (day.has_price_minor)

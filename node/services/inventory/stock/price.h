@@ -13,7 +13,9 @@ struct price_list {
     uint32_t bucket_s, phase_s;       /* calendar.h */
     const struct offer_price *prices; /* the last that fits counts */
     size_t count;
-    struct days_reader *days;     /* a day's own price comes first; NULL: there are none */
+    struct days_reader *days;           /* a day's own price comes first; NULL: there are none */
+    const struct reservation *approved; /* whose prices for `offer` come before all others; or NULL */
+    struct id offer;
     const struct time_zone *zone; /* whose weekdays they are; NULL: UTC's */
 };
 

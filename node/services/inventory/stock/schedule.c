@@ -84,6 +84,15 @@ bool schedule_postpone (
                zone_local (zone, (int64_t) calendar_start_s (head, first)) + (int64_t) days * ZONE_DAY_S, bucket);
 }
 
+struct range schedule_booked (
+    const struct offer *offer, const struct offer_head *head, const struct time_zone *zone, struct range buckets)
+{
+    const struct opening_period *period = &offer->use.day_period;
+    return offer->use.has_day_period ? (struct range){schedule_time_s (zone, buckets.begin, period->from_minute),
+                                           schedule_time_s (zone, buckets.end - 1, period->to_minute)}
+                                     : schedule_seconds (head, zone, buckets);
+}
+
 const struct offer_closure *schedule_closure (const struct offer *offer, struct range seconds)
 {
     for (size_t i = 0; i < offer->closures_count; i++)

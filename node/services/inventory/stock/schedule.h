@@ -57,6 +57,10 @@ bool schedule_bucket_at (
 bool schedule_postpone (
     const struct offer_head *head, const struct time_zone *zone, uint64_t first, uint64_t days, uint64_t *bucket);
 
+/* The seconds that a booking of these buckets lasts, by the offer's day_period if it has one. */
+struct range schedule_booked (
+    const struct offer *offer, const struct offer_head *head, const struct time_zone *zone, struct range buckets);
+
 /* One of the offer's closures that overlaps these seconds, or NULL. */
 const struct offer_closure *schedule_closure (const struct offer *offer, struct range seconds);
 
