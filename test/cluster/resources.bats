@@ -134,10 +134,9 @@ says() {
   maitre pay create Eve desk
   maitre reserve confirm Eve
   says 'venue: The Barn start time: 19:30' reserve get Eve
-  unset MAITRE_PROVIDER # a customer finds names among their own bookings
-  request=$(as "$eve" ask reservation reserve create "Evening:$(on 11)" --replaces Eve)
+  request=$(ask reservation reserve create "Evening:$(on 11)" --replaces Eve --customer eve)
   says 'other dates for booking *; take them' reserve decide "$request" approve
-  as "$eve" says 'confirmed' reserve move "Eve, $(on 4)" "Evening:$(on 11)"
+  says confirmed reserve move "Eve, $(on 4)" "Evening:$(on 11)"
 }
 
 @test "200 customers race for a hall, its halves and series while nodes are killed" {
