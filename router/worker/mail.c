@@ -109,6 +109,7 @@ static void free_names (struct mail_about *about)
     for (size_t i = 0; i < MAIL_ITEMS_MAX; i++) {
         free (about->offers[i]);
         free (about->others[i]);
+        free (about->removed[i].offer);
     }
     free (about->provider);
 }
@@ -250,7 +251,8 @@ static enum task_end tell_guest (struct run *run, const struct maitred_task *tas
     if (!has_address (&reader))
         return TASK_DONE;
     if ((about->news == MAIL_REMINDER && !look_up (run, &task->provider, &about->provider)) ||
-        !find_names (run, about) || (about->news == MAIL_CANCELLED && !find_refund (run, about)))
+        !find_names (run, about) || !mail_removed_find (run, about) ||
+        (about->news == MAIL_CANCELLED && !find_refund (run, about)))
         return fail (run);
     enum task_end end = write_and_send (run, &reader, about);
     if (end == TASK_DONE && (describes || about->news == MAIL_CANCELLED))
@@ -478,7 +480,7 @@ static enum task_end tell_receipt (struct run *run, const struct maitred_task *t
                 (!has_address (&reader) || look_up (run, &task->provider, &about.provider));
     enum task_end end = good ? TASK_DONE : fail (run);
     for (size_t i = 0; good && has_address (&reader) && i < receipts->receipts_count; i++)
-        if (receipts->receipts[i].number == number) {
+        if ((uint32_t) receipts->receipts[i].number == number) { /* a task has the low 32 bits */
             about.receipt = &receipts->receipts[i];
             about.news = about.receipt->refund ? MAIL_CREDIT_NOTE : MAIL_RECEIPT;
             end = write_and_send (run, &reader, &about);

@@ -243,7 +243,9 @@ struct worker {
     uint64_t round; /* from 1; grows when a task ends, which may have caused events */
     /* lead.c */
     uint64_t lead_until_ms, lead_next_ms, lead_asked_ms, lead_answered_ms;
-    uint64_t lead_unnamed_until_ms; /* the cluster cannot take the name of this machine before its upgrade */
+    uint64_t lead_unnamed_until_ms;      /* the cluster cannot take the name of this machine before its upgrade */
+    uint64_t lead_mail_unknown_until_ms; /* nor whether this worker sends mail */
+    bool lead_lacks_mail;                /* the last answer refused this worker for that */
     bool lead_asking;
     atomic_bool leads;
     /* hooks.c */
@@ -318,6 +320,8 @@ void mail_hear_reminder (struct heard *heard);
 bool mail_task_is_notification (const struct maitred_task *task);
 /* Through the operator's server, to this address. */
 enum task_end mail_send (struct run *run, const char *to, const char *text);
+/* Sets the removed items of a mail about a reservation. False: the cluster did not answer. */
+bool mail_removed_find (struct run *run, struct mail_about *about);
 /* Begins a mail and abandons it. False, with run->error set: the server does not take mail. */
 bool mail_check (struct run *run);
 enum task_end payment_run (struct run *run, const struct maitred_task *task);

@@ -10,21 +10,6 @@
 #include "schemas/generated/members.h"
 #include "test/support/portal_rig.h"
 
-/* The events after the placeholder, as "R1-3 N5-6": reserved or not available, from and to. */
-static const char *exported (const struct id *calendar)
-{
-    static char text[200];
-    struct calendar_export_reply reply = read_export (calendar);
-    size_t used = 0;
-    text[0] = '\0';
-    assert_true (reply.events[0].departure < today - 1000);
-    for (size_t i = 1; i < reply.events_count; i++)
-        used += (size_t) snprintf (text + used, sizeof text - used, "%s%c%d-%d", i > 1 ? " " : "",
-            reply.events[i].summary.data[0], (int) (reply.events[i].arrival - today),
-            (int) (reply.events[i].departure - today));
-    return text;
-}
-
 /* Imports one calendar's export into another, as a worker would. */
 static struct calendar_sync_reply subscribe (const struct id *to, const struct id *from)
 {
@@ -97,6 +82,24 @@ static void test_export__closes_nights_that_are_held_closed_or_not_on_sale (void
     portal = connect_portal (&cottage, NULL);
     (void) book (&alice, &cottage, today + 1900, 2);
     assert_string_equal (exported (&portal), "R1900-1902");
+}
+
+static void test_export__closes_nights_that_another_offer_takes (void **state)
+{
+    (void) state;
+    struct id rooms = nights (&hotel, 2);
+    struct bytes taken = BYTES_LITERAL ("A");
+    struct patch_offer_request patch = {
+        .offer = cottage, .has_use = true, .use = {.has_resources = true, .resources = &taken, .resources_count = 1}};
+    assert_int_equal (add_units (&rooms, "AB"), STATUS_OK);
+    assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_PATCH_OFFER, &admin, &patch), STATUS_OK);
+    struct id whole = connect_portal (&cottage, NULL), a = connect_portal (&rooms, "A"),
+              b = connect_portal (&rooms, "B");
+    (void) book (&alice, &cottage, today + 1900, 2);
+    assert_int_equal (block (&rooms, "A", today + 3, 1), STATUS_OK);
+    assert_string_equal (exported (&whole), "N3-4 R1900-1902");
+    assert_string_equal (exported (&a), "N3-4 N1900-1902");
+    assert_string_equal (exported (&b), "");
 }
 
 static void test_export__two_providers_settle_without_an_echo (void **state)

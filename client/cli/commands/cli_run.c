@@ -61,7 +61,7 @@ static void make_id (json_t *request, const char *make, const struct seed *seed)
         set_id (request, field, maitre_id_derive (time_ms, &parent, seed->name));
 }
 
-/* What a health question answers decides the exit code too. */
+/* What a health question answers, or that a list is incomplete, decides the exit code too. */
 static int verdict (const struct method *method, const json_t *reply)
 {
     if (method->number == METHOD_NUMBER_CLUSTER_STATUS)
@@ -70,6 +70,9 @@ static int verdict (const struct method *method, const json_t *reply)
         const char *status = json_string_value (json_object_get (reply, "status"));
         return status != NULL && strcmp (status, "serving") == 0 ? CLI_OK : CLI_FAILED;
     }
+    if (json_object_get (reply, "missing_shards") != NULL)
+        return cli_complain (CLI_UNAVAILABLE,
+            "this list is incomplete, because some businesses are unavailable; see maitre cluster status");
     return CLI_OK;
 }
 
@@ -90,7 +93,8 @@ static int show (
         return code;
     }
     if (directory->cli->csv) {
-        code = show_csv (directory, method, request, object);
+        int shown = show_csv (directory, method, request, object);
+        code = shown == CLI_OK && method->class == METHOD_FANOUT ? code : shown;
         json_decref (object);
         return code;
     }
@@ -148,6 +152,8 @@ int cli_invoke (struct cli *cli, const struct method *method, json_t *request, c
             code = calendars_fill_request (&directory, method, request);
         if (code == CLI_OK && verb != NULL)
             code = resolve_request (&directory, method->request, request, verb->make);
+        if (code == CLI_OK && verb != NULL && method->number == METHOD_NUMBER_PAY_REFUND)
+            code = order_words_resolve_line (&directory, request);
         if (code == CLI_OK && cli->expected_currency[0] != '\0')
             code = check_expected_currency (&directory, request);
         if (verb != NULL && method->number == METHOD_NUMBER_CLUSTER_STATUS)
@@ -211,11 +217,15 @@ static bool set_price (
         (prices->type == &offer_price_type ||
             prices->type == &offer_option_type)) /* words until the offer's currency and days are known */
         return json_object_set_new (request, prices->name, json_string (value)) == 0;
-    if (prices != NULL && strcmp (prices->name, "tax_rate") == 0 && value[strcspn (value, "%")] == '%') {
+    if (prices != NULL && strstr (prices->name, "tax_rate") != NULL && value[strcspn (value, "%")] == '%') {
         snprintf (field, sizeof field, "%.*s", (int) strcspn (value, "%"), value);
         strcpy (currency, "GBP"); /* hundredths of a percent, as pence are of a pound */
-        return money_read (field, MONEY_POINT_DOT, &minor, currency) == MONEY_FINE &&
-               json_object_set_new (request, "tax_rate", json_integer ((json_int_t) minor)) == 0;
+        if (money_read (field, MONEY_POINT_DOT, &minor, currency) != MONEY_FINE) {
+            snprintf (error->text, sizeof error->text, "%.60s must be a percentage such as 5.5%%", name);
+            return false;
+        }
+        snprintf (field, sizeof field, "%llu", (unsigned long long) minor);
+        return json_value_set (type, request, name, field, error);
     }
     snprintf (field, sizeof field, "%.60s_minor", name);
     if (json_value_field (type, field) == NULL)
@@ -282,7 +292,7 @@ static bool fill_request (struct cli *cli, const struct verb *verb, json_t *requ
             cli_complain (CLI_USAGE, "%s", error.text);
             return false;
         }
-        if (strncmp (name, "expected", 8) == 0 && !keep_expected_currency (cli, value))
+        if ((strncmp (name, "expected", 8) == 0 || strcmp (name, "tip") == 0) && !keep_expected_currency (cli, value))
             return false;
     }
     if (type == &put_offer_request_type)
@@ -396,6 +406,9 @@ int cli_verb (struct cli *cli, const char *group)
     json_t *request = json_object ();
     if (strcmp (verb->group, "series") == 0 && strstr (verb->name, "cancel") != NULL)
         json_object_set_new (request, "cancel", json_true ());
+    if ((verb->method == METHOD_NUMBER_AVAIL_SEARCH || verb->method == METHOD_NUMBER_CATALOG_LIST) && !cli->json &&
+        !cli->csv)
+        json_object_set_new (request, "partial", json_true ()); /* a program has to ask for it */
     if (verb->method == METHOD_NUMBER_UNITS_LOCK && strcmp (verb->name, "unlock") == 0)
         json_object_set_new (request, "unlock", json_true ());
     json_t *choices = cli_prices_take (cli, method_by_number (verb->method)->request, request);

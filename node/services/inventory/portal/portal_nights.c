@@ -2,6 +2,7 @@
 #include "node/services/inventory/portal/portal.h"
 
 #include "node/services/booking/reserve/reserve.h"
+#include "node/services/inventory/resource/resource.h"
 #include "node/services/inventory/stock/counter_page.h"
 #include "node/services/inventory/stock/days.h"
 #include "node/services/inventory/units/units.h"
@@ -35,10 +36,12 @@ struct nights_export {
     struct portal portal;
     struct calendar_export_reply *reply;
     struct offer_head quota;
+    const struct resources *resources; /* NULL: the offer has no rivals */
     bool on_sale;
     struct own_stay *own;
     struct calendar_nights *blocks; /* of all portals */
-    struct awaited *awaited;        /* by the stays of other portals */
+    struct awaited *awaited;        /* or withheld by other portals */
+    struct night_set shown;         /* invariant 6 */
     size_t own_count, blocks_count, awaited_count;
     struct units_occupant occupant; /* the room's next one */
     enum night_state occupant_state;
@@ -87,15 +90,43 @@ static void list_own (struct nights_export *work)
     }
 }
 
-static void add_awaited (struct nights_export *work, const struct calendar *other, const struct calendar_import *import)
+/* The nights that the portal's own feed shows as taken. */
+static struct night_set list_shown (const struct portal *portal)
 {
-    const struct calendar *own = &work->portal.calendar;
-    struct calendar_nights *periods =
-        service_alloc (work->portal.call, (2 * import->stays_count + 1) * sizeof *periods);
-    size_t count = portal_awaited (work->portal.call, import, periods);
-    bool in_room = own->has_unit && other->has_unit && own->unit_number == other->unit_number;
+    struct service_call *call = portal->call;
+    const struct calendar_import *import = &portal->import;
+    const struct calendar_taken *taken = &import->taken;
+    struct calendar_nights *stays = service_alloc (call, import->stays_count * sizeof *stays);
+    size_t count = 0;
+    if (!portal->calendar.has_url)
+        return (struct night_set){0};
+    for (size_t i = 0; i < import->stays_count; i++)
+        if (!import->stays[i].gone)
+            stays[count++] = (struct calendar_nights){import->stays[i].arrival, import->stays[i].departure};
+    return night_set_union (call, night_set_union (call, night_set_of (stays, count), taken->tentative),
+        night_set_union (call, taken->closures, taken->echoes));
+}
+
+static void add_periods (struct nights_export *work, const struct calendar_nights *periods, size_t count, bool in_room)
+{
     for (size_t i = 0; i < count && work->awaited_count < AWAITED_MAX; i++)
         work->awaited[work->awaited_count++] = (struct awaited){periods[i], in_room};
+}
+
+/* A stay needs a room of its own. A withheld night may repeat a booking, so it counts only where it has blocked one. */
+static void add_awaited (struct nights_export *work, const struct portal *other, struct night_set blocked)
+{
+    struct service_call *call = work->portal.call;
+    const struct calendar *own = &work->portal.calendar;
+    struct calendar_nights *periods = service_alloc (call, (2 * other->import.stays_count + 1) * sizeof *periods);
+    bool in_room = own->has_unit && other->calendar.has_unit ? own->unit_number == other->calendar.unit_number
+                                                             : work->portal.head.capacity == 1;
+    struct night_set withheld = portal_withheld (other, work->shown);
+    withheld = night_set_minus (call, withheld, work->portal.import.taken.closures);
+    if (!in_room)
+        withheld = night_set_common (call, withheld, blocked);
+    add_periods (work, periods, portal_awaited (other, periods), in_room);
+    add_periods (work, withheld.runs, withheld.runs_count, in_room);
 }
 
 static void list_blocks (struct nights_export *work)
@@ -105,17 +136,20 @@ static void list_blocks (struct nights_export *work)
     size_t count = portal_ids (call, &work->portal.calendar.provider, &work->portal.calendar.offer, &ids);
     work->blocks = service_alloc (call, count * PORTAL_BLOCKS_MAX * sizeof *work->blocks);
     work->awaited = service_alloc (call, AWAITED_MAX * sizeof *work->awaited);
+    work->shown = list_shown (&work->portal);
     for (size_t i = 0; i < count; i++) {
         size_t mark = call->arena->used;
-        struct calendar calendar;
-        struct calendar_import import = {0};
-        if (!portal_load (call, &ids[i], &calendar))
+        struct portal other = {.call = call, .head = work->portal.head, .today = work->portal.today};
+        if (!portal_load (call, &ids[i], &other.calendar))
             continue;
-        if (!calendar.has_unit || calendar.conflicts > 0)
-            portal_import_load (call, &ids[i], &import);
-        if (calendar.conflicts > 0 && !id_equal (&ids[i], &work->portal.calendar.calendar))
-            add_awaited (work, &calendar, &import);
-        work->blocks_count += portal_blocks_held (call, &calendar, &import, work->blocks + work->blocks_count);
+        bool awaits = other.calendar.awaits || other.calendar.conflicts > 0;
+        if (!other.calendar.has_unit || awaits)
+            portal_import_load (call, &ids[i], &other.import);
+        struct calendar_nights *held = work->blocks + work->blocks_count;
+        struct night_set blocked = night_set_of (held, portal_blocks_held (call, &other.calendar, &other.import, held));
+        work->blocks_count += blocked.runs_count;
+        if (awaits && !id_equal (&ids[i], &work->portal.calendar.calendar))
+            add_awaited (work, &other, blocked);
         call->arena->used = mark;
     }
 }
@@ -125,6 +159,34 @@ static void count_nights (const struct calendar_nights *nights, uint64_t base, u
     for (uint64_t night = nights->begin > base ? nights->begin : base; night < nights->end && night < base + PAGE;
          night++)
         counts[night - base]++;
+}
+
+/* Rooms that other offers take, and closures, count like nights that another portal awaits. */
+static void count_taken (const struct nights_export *work, struct range nights, struct page *page)
+{
+    struct service_call *call = work->portal.call;
+    const struct offer_head *head = &work->portal.head;
+    const struct calendar *calendar = &work->portal.calendar;
+    struct key key = key_entity (TABLE_OFFER, &head->offer);
+    struct units_layout layout = {0};
+    struct offer offer;
+    if (work->resources != NULL)
+        units_layout_load (call, &head->offer, 0, &layout);
+    for (uint32_t unit = 0; work->resources != NULL && unit <= layout.count; unit++) {
+        bool taken[PAGE] = {false}, is_whole = unit == layout.count;
+        resources_mark (work->resources, is_whole ? RESOURCE_WHOLE : unit, nights, taken);
+        for (size_t i = 0; i < PAGE; i++) {
+            page->awaited[i] += taken[i];
+            page->awaited_in_room[i] += taken[i] && (is_whole || (calendar->has_unit && calendar->unit_number == unit));
+        }
+    }
+    if ((head->features & OFFER_HAS_RESTRICTIONS) == 0 || !service_load (call, &key, &offer_type, &offer) ||
+        !offer.has_closures)
+        return;
+    const struct time_zone *zone = days_zone (call, &head->provider);
+    for (uint64_t night = nights.begin; night < nights.end; night++)
+        page->awaited_in_room[night % PAGE] +=
+            schedule_closure (&offer, schedule_seconds (head, zone, (struct range){night, night + 1})) != NULL;
 }
 
 static void load_page (const struct nights_export *work, uint64_t number, struct page *page)
@@ -138,6 +200,8 @@ static void load_page (const struct nights_export *work, uint64_t number, struct
         counter_page_load (call, &head->quota, (uint32_t) number, &page->quota);
     if ((head->features & OFFER_HAS_RESTRICTIONS) != 0)
         days_page_load (call, &head->offer, number, page->days);
+    if ((number + 1) * PAGE > work->portal.today)
+        count_taken (work, (struct range){number * PAGE, (number + 1) * PAGE}, page);
     for (size_t i = 0; i < work->own_count; i++)
         count_nights (&work->own[i].nights, number * PAGE, page->own);
     for (size_t i = 0; i < work->blocks_count; i++)
@@ -277,22 +341,32 @@ static bool number_visit (void *argument, struct bytes key, struct bytes value)
     return false;
 }
 
+static void find_page (const struct nights_export *work, const struct id *counter, uint64_t from, uint64_t *found)
+{
+    struct key start, end;
+    if (from > DAY_NUMBER_MAX / PAGE || id_is_zero (counter))
+        return;
+    counter_page_range (counter, (uint32_t) from, DAY_NUMBER_MAX / PAGE, &start, &end);
+    state_scan (work->portal.call->state, key_of (&start), key_of (&end), false, number_visit, found);
+}
+
 /* The next page with anything to export, from `from` on; UINT64_MAX if there is none. */
 static uint64_t next_page (const struct nights_export *work, uint64_t from)
 {
-    const struct id *counters[] = {&work->portal.head.offer, &work->portal.head.quota};
     uint64_t found = UINT64_MAX;
     if (from <= (work->portal.today + CLOSED_DAYS) / PAGE)
         return from;
-    for (size_t i = 0; i < 2 && from <= DAY_NUMBER_MAX / PAGE && !id_is_zero (counters[i]); i++) {
-        struct key start, end;
-        counter_page_range (counters[i], (uint32_t) from, DAY_NUMBER_MAX / PAGE, &start, &end);
-        state_scan (work->portal.call->state, key_of (&start), key_of (&end), false, number_visit, &found);
-    }
+    find_page (work, &work->portal.head.offer, from, &found);
+    find_page (work, &work->portal.head.quota, from, &found);
+    for (const struct resource_rival *rival = work->resources != NULL ? work->resources->rivals : NULL; rival != NULL;
+         rival = rival->next)
+        if (rival->side->head.bucket_kind == BUCKET_KIND_NIGHT)
+            find_page (work, &rival->side->head.offer, from, &found);
     return found;
 }
 
-bool portal_nights_export (
+/* False at a limit, or if stored data is corrupt. */
+static bool list_events (
     struct service_call *call, const struct calendar *calendar, struct calendar_export_reply *reply)
 {
     struct nights_export work = {.reply = reply, .quota.state = OFFER_STATE_OPEN};
@@ -306,13 +380,33 @@ bool portal_nights_export (
     work.on_sale = head->state == OFFER_STATE_OPEN && work.quota.state == OFFER_STATE_OPEN &&
                    head->bucket_kind == BUCKET_KIND_NIGHT &&
                    (!calendar->has_unit || portal_unit_name (call, calendar, &name));
+    work.resources = head->bucket_kind == BUCKET_KIND_NIGHT ? resources_open (call, head, NULL) : NULL;
     list_own (&work);
     list_blocks (&work);
     uint64_t today = work.portal.today, pages = 0;
     uint64_t number = (today > COUNTER_RUN_BUCKETS_MAX ? today - COUNTER_RUN_BUCKETS_MAX : 0) / PAGE;
     for (; number != UINT64_MAX && pages++ < PAGES_MAX && add_page (&work, number, page);)
         number = next_page (&work, number + 1);
-    if (number == UINT64_MAX && end_run (&work))
+    return number == UINT64_MAX && end_run (&work);
+}
+
+struct night_set portal_nights_closed (struct service_call *call, const struct calendar *calendar)
+{
+    struct calendar_nights *nights = service_alloc (call, CALENDAR_EXPORT_REPLY_EVENTS_COUNT_MAX * sizeof *nights);
+    size_t mark = call->arena->used;
+    struct calendar_export_reply reply = {
+        .events = service_alloc (call, CALENDAR_EXPORT_REPLY_EVENTS_COUNT_MAX * sizeof *reply.events)};
+    (void) list_events (call, calendar, &reply);
+    for (size_t i = 0; i < reply.events_count; i++)
+        nights[i] = (struct calendar_nights){reply.events[i].arrival, reply.events[i].departure};
+    call->arena->used = mark;
+    return night_set_of (nights, reply.events_count);
+}
+
+bool portal_nights_export (
+    struct service_call *call, const struct calendar *calendar, struct calendar_export_reply *reply)
+{
+    if (list_events (call, calendar, reply) || call->damaged)
         return !call->damaged;
     service_refuse (call, STATUS_RESOURCE_EXHAUSTED, "CALENDAR_TOO_LARGE",
         "the calendar would have more than 2,000 events, or span more than 80 years; sell fewer years ahead", NULL);

@@ -2,6 +2,7 @@
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
 import { isEmbedded } from "@/app/embedded";
+import { localZone } from "@/lib/dates";
 import { read } from "./client";
 import type { Provider } from "./types";
 
@@ -14,6 +15,9 @@ export async function readProviderId(name: string): Promise<string> {
 export async function readProvider(name: string): Promise<Provider> {
   return read("/v1/providers/{id}", { id: await readProviderId(name) });
 }
+
+/** A club, a hall, a band or the like. Its staff work with a diary, and have no guests who stay or dine. */
+export const isVenue = ({ kind }: Provider) => kind !== "hotel" && kind !== "restaurant";
 
 type Named = Pick<Provider, "id" | "short_name">;
 
@@ -31,4 +35,10 @@ export function useProvider(): Provider {
   const provider = useContext(ProviderContext);
   if (!provider) throw new Error("this page is not inside a provider's frame");
   return provider;
+}
+
+/** The provider's time zone inside its frame, and elsewhere the visitor's own. */
+export function useZone(): string | undefined {
+  const provider = useContext(ProviderContext);
+  return provider ? provider.zone : localZone;
 }

@@ -3,10 +3,12 @@ import { read } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
-import { addDays, addMinutes, clockOf, dayOf, daysBetween, isDay, timeAt, today } from "@/lib/dates";
+import { hasSessions, sessionMinutes } from "@/guest/shared/items";
+import { addDays, addMinutes, clockOf, dayOf, isDay, timeAt, today } from "@/lib/dates";
 import { money } from "@/lib/money";
+import { periodNoun } from "@/owner/parts/words";
 import { Checkbox, MoneyField, NumberField, SelectField } from "@/ui/fields";
-import { unitWord, type Item, type Period } from "./bookings";
+import { isByDay, unitWord, type Item, type Period } from "./bookings";
 import { stepMinutes } from "./offers";
 import { PeriodFields } from "./period-fields";
 import "./desk.css";
@@ -22,7 +24,8 @@ export function firstPeriod(offer: Offer, near: string | undefined, zone?: strin
   if (!step) return offer.bucket_kind === "pool" ? {} : { from: "0", to: "1" };
   const nextHour = `${clockOf(addMinutes(new Date().toISOString(), 60), zone).slice(0, 2)}:00`;
   const from = near?.includes("T") ? near : timeAt(day, nextHour, zone);
-  return { from, to: addMinutes(from, Math.ceil((offer.kind === "table" ? 90 : 60) / step) * step) };
+  const session = sessionMinutes(offer, from, zone);
+  return { from, to: addMinutes(from, session ?? Math.ceil((offer.kind === "table" ? 90 : 60) / step) * step) };
 }
 
 /** How many of each offer are free throughout the period. Undefined if the search cannot tell. */
@@ -49,6 +52,7 @@ function Guests({ item, offer, onChange }: { item: Item; offer: Offer; onChange:
       <NumberField label="Guests" min={1} required={offer.kind === "table"} value={item.people} onChange={setPeople} />
     );
   }
+  const isPricedByGuests = Boolean(offer.occupancy ?? offer.extras?.some(extra => extra.per.startsWith("person")));
   const setCount = (length = 0) =>
     length >= 0 &&
     length <= CHILDREN_MAX &&
@@ -58,7 +62,13 @@ function Guests({ item, offer, onChange }: { item: Item; offer: Offer; onChange:
     );
   return (
     <>
-      <NumberField label="Adults" min={1} value={adults} onChange={next => set(next, children)} />
+      <NumberField
+        label="Adults"
+        min={1}
+        required={isPricedByGuests}
+        value={adults}
+        onChange={next => set(next, children)}
+      />
       <NumberField label="Children" max={CHILDREN_MAX} value={children.length || undefined} onChange={setCount} />
       {children.map((age, index) => (
         <SelectField
@@ -123,12 +133,12 @@ function ItemFields({ item, offers, legend, onChange, onRemove }: FieldsProps) {
   };
   const offerText = (other: Offer) =>
     free && isAlike(other) ? `${other.name} (${free.get(other.id) ?? "none"} free)` : other.name;
-  const nights = isDay(item.from) && isDay(item.to) && daysBetween(item.from, item.to) > 0;
+
   return (
     <fieldset class="desk-item">
       <legend class={legend ? undefined : "visually-hidden"}>{legend ?? word}</legend>
       <div class="desk-fields">
-        <PeriodFields period={item} step={stepMinutes(offer)} onChange={change} />
+        <PeriodFields period={item} byDay={isByDay(offer)} step={stepMinutes(offer)} onChange={change} />
         <div class="desk-wide">
           <SelectField
             label={`${word} type`}
@@ -138,7 +148,7 @@ function ItemFields({ item, offers, legend, onChange, onRemove }: FieldsProps) {
           />
         </div>
         <NumberField
-          label={`${word}s`}
+          label={hasSessions(offer) ? "Places" : `${word}s`}
           min={1}
           required
           value={item.quantity ?? 1}
@@ -157,7 +167,7 @@ function ItemFields({ item, offers, legend, onChange, onRemove }: FieldsProps) {
         ) : null}
         <div class="desk-wide">
           <MoneyField
-            label={`Agreed price per ${nights ? "night" : offer.bucket_kind === "pool" ? "unit" : offer.bucket_kind}`}
+            label={`Agreed price per ${offer.bucket_kind === "pool" ? "unit" : periodNoun(offer)}`}
             currency={offer.currency}
             value={item.agreed_price_minor}
             onChange={agreed_price_minor => change({ agreed_price_minor })}

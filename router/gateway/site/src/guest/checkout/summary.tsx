@@ -1,5 +1,4 @@
 // The parts of the checkout's summary.
-import { useState } from "preact/hooks";
 import { businessUrl, useProvider } from "@/api/provider";
 import { loginUrl, useSession } from "@/api/session";
 import type { Provider } from "@/api/types";
@@ -7,11 +6,11 @@ import { isEmbedded } from "@/app/embedded";
 import { useQueryString } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
-import { TextField } from "@/ui/fields";
-import { payLaterText } from "../payment/bills";
+import { payAfterApprovalText, payLaterText } from "../payment/bills";
 import { PriceLines } from "../shared/price-lines";
 import type { Quote } from "../shared/quote";
 import { Terms } from "../shared/terms";
+import { CodeField } from "./code-field";
 
 export function Summary({ quote, providers }: { quote: Quote; providers: Provider[] }) {
   const { cards, login } = useSession();
@@ -26,8 +25,16 @@ export function Summary({ quote, providers }: { quote: Quote; providers: Provide
     );
   return (
     <>
-      <PriceLines lines={quote.lines} total={total} tax={quote.tax_minor} currency={currency} />
-      {prepay > 0 ? (
+      <PriceLines
+        zone={providers[0]?.zone}
+        lines={quote.lines}
+        total={total}
+        tax={quote.tax_minor}
+        currency={currency}
+      />
+      {quote.pay_later && (quote.deposit_minor || prepay) ? (
+        <p class="notice info">{payAfterApprovalText(quote.deposit_minor || prepay, currency)}</p>
+      ) : prepay > 0 ? (
         <p class="notice info">
           {t("You pay {amount} in the next step. We hold your booking meanwhile.", { amount: money(prepay, currency) })}
         </p>
@@ -50,28 +57,9 @@ export function Summary({ quote, providers }: { quote: Quote; providers: Provide
   );
 }
 
-/** It is inside the checkout's form, so Enter must apply the code and not book. */
 export function PromotionCode() {
   const [{ code = "" }, change] = useQueryString();
-  const [typed, setTyped] = useState(code);
-  const apply = () => change({ code: typed.trim() });
-  const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key !== "Enter") return;
-    event.preventDefault();
-    apply();
-  };
-  const [openAtFirst] = useState(code !== "");
-  return (
-    <details open={openAtFirst || undefined}>
-      <summary>{t("I have a promotion code")}</summary>
-      <div class="checkout-code" onKeyDown={onKeyDown}>
-        <TextField label={t("Promotion code")} hideLabel maxLength={24} value={typed} onChange={setTyped} />
-        <button type="button" onClick={apply}>
-          {t("Apply")}
-        </button>
-      </div>
-    </details>
-  );
+  return <CodeField code={code} onApply={next => change({ code: next })} />;
 }
 
 /** A framed page has no cookies, so a login needs a tab of its own. */

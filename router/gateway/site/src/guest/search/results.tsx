@@ -14,6 +14,7 @@ import { countedName, dotted, nightsText, partyText, whenText } from "../shared/
 import { TermsLine } from "../shared/terms";
 import { wholeNumber, wishQuery } from "../shared/wish";
 import { searchParams, type Criteria } from "./criteria";
+import { Hourly, useHourly } from "./hourly";
 
 type Result = Schemas["AvailResult"] & { business?: Provider; offer?: Offer };
 
@@ -103,7 +104,7 @@ export function Results({ criteria }: { criteria: Criteria }) {
   const sort = query.sort === "price_descending" ? query.sort : "price";
   const limit = query.currency ? wholeNumber(query.max, 0, 1e12) : undefined;
   const filter = limit === undefined ? {} : { price_max_minor: limit, currency: query.currency };
-  const params = { ...searchParams(criteria), ...filter, sort } as const;
+  const params = { ...searchParams(criteria), ...filter, sort, partial: true } as const;
   const pages = usePages<Result>(
     async page_token => {
       const page = await read("/v1/search", { ...params, page_size: 40, page_token, expand: ["provider", "offer"] });
@@ -112,10 +113,11 @@ export function Results({ criteria }: { criteria: Criteria }) {
         business: page.expanded?.providers?.[result.provider],
         offer: page.expanded?.offers?.[result.option.item.offer],
       }));
-      return { rows, page_token: page.page_token };
+      return { rows, page_token: page.page_token, missing_shards: page.missing_shards };
     },
     [params],
   );
+  const hourly = useHourly(criteria);
   const currency = filter.currency ?? pages.data?.[0]?.option.currency;
   return (
     <section class="stack">
@@ -142,10 +144,14 @@ export function Results({ criteria }: { criteria: Criteria }) {
       <PagedList
         pages={pages}
         empty={
-          <>
-            <p>{t("Nothing is free for this search. Try other dates, or join a business's waiting list.")}</p>
-            <a href="/">{t("See all businesses")}</a>
-          </>
+          hourly.data?.length ? (
+            t("Nothing is on sale for the whole day, but you can book by the hour.")
+          ) : (
+            <>
+              <p>{t("Nothing is free for this search. Try other dates, or join a business's waiting list.")}</p>
+              <a href="/">{t("See all businesses")}</a>
+            </>
+          )
         }
       >
         {results =>
@@ -161,6 +167,7 @@ export function Results({ criteria }: { criteria: Criteria }) {
             ))
         }
       </PagedList>
+      <Hourly pages={hourly} day={criteria.from} />
     </section>
   );
 }
