@@ -53,9 +53,9 @@ static bool spell_british (struct spelling *postcode)
 /* British areas and districts differ in length: E is not the beginning of EC1, nor E1 of E14. */
 static bool begins_british (const char *postcode, const char *prefix)
 {
-    size_t len = strlen (prefix);
+    size_t len = strlen (prefix), district_len = strlen (postcode) - strlen (" 1AA");
     return strncmp (postcode, prefix, len) == 0 &&
-           (len >= strcspn (postcode, " ") || is_digit (postcode[len]) != is_digit (postcode[len - 1]));
+           (len >= district_len || is_digit (postcode[len]) != is_digit (postcode[len - 1]));
 }
 
 struct bytes delivery_zone_postcode (struct service_call *call, struct bytes text)
