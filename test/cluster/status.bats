@@ -149,8 +149,8 @@ start_worker() {
 @test "a gateway that is killed is reported, and one that is shut down is forgotten" {
   local key pids=()
   key=$(ask token auth api-key create gateway '' --scope gateway)
-  for port in 21 22; do
-    MAITRE_GATEWAY_KEY=$key "$BIN/maitre-gateway" --listen "127.0.0.1:$((PORT + port))" >>"$CLUSTER/gateway.log" 2>&1 3>&- &
+  for offset in 21 22; do
+    MAITRE_GATEWAY_KEY=$key "$BIN/maitre-gateway" --listen "127.0.0.1:$((PORT + offset))" >>"$CLUSTER/gateway.log" 2>&1 3>&- &
     pids+=($!)
   done
   for node in 1 2 3; do until_true 20 status_has '.gateways | length == 2' --node $node; done
