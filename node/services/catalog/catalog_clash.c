@@ -125,7 +125,8 @@ static void check_sessions (struct service_call *call, struct check *check, cons
                 resource_session (call, offer, zone, i, amount_max (today, offer->use.sessions[i].first_day) + day));
 }
 
-bool catalog_clash_check (struct service_call *call, const struct offer *offer, const struct reserve_ids *coming)
+bool catalog_clash_check (
+    struct service_call *call, const struct offer *offer, const struct reserve_ids *coming, bool with_sessions)
 {
     size_t mark = call->arena->used;
     struct offer_head head;
@@ -144,7 +145,8 @@ bool catalog_clash_check (struct service_call *call, const struct offer *offer, 
             check_reservation (draft, &check, &coming->ids[i]);
         if (check.times != NULL && check.count <= TIMES_MAX)
             check_distances (&check);
-        check_sessions (draft, &check, offer);
+        if (with_sessions)
+            check_sessions (draft, &check, offer);
     }
     call->damaged = draft->damaged;
     call->arena->used = mark;

@@ -119,7 +119,7 @@ bool catalog_use_plan (
     return !plan->changes ||
            (plan_users (call, offer, &plan->users) &&
                (present == NULL || catalog_clash_list (call, &offer->provider, "use", &plan->coming)) &&
-               catalog_clash_check (call, offer, &plan->coming));
+               catalog_clash_check (call, offer, &plan->coming, true));
 }
 
 void catalog_use_commit (struct service_call *call, const struct offer *offer, const struct catalog_use *plan)

@@ -34,6 +34,7 @@ bool catalog_clash_list (
 void catalog_clash_demand (struct service_call *call, const struct id *reservation, struct units_demand *demand);
 
 /* False after refusing (RESOURCE_CLASH) an offer whose coming bookings or sessions overlap what its rivals use. */
-bool catalog_clash_check (struct service_call *call, const struct offer *offer, const struct reserve_ids *coming);
+bool catalog_clash_check (
+    struct service_call *call, const struct offer *offer, const struct reserve_ids *coming, bool with_sessions);
 
 #endif

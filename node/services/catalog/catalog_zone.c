@@ -96,7 +96,7 @@ static enum service_row find_clock_offer (struct service_call *call, void *argum
     return zone_on_clock (calendar_bucket_s (&head)) ? SERVICE_ROW_FULL : SERVICE_ROW_SKIPPED;
 }
 
-/* Days and sessions follow the zone, and may then overlap hours that do not. */
+/* Days follow the zone, and may then overlap hours that do not. */
 static void check_resources (struct service_call *draft, const struct id *provider)
 {
     struct resource_users users;
@@ -106,7 +106,8 @@ static void check_resources (struct service_call *draft, const struct id *provid
         return;
     for (size_t i = 0, mark = draft->arena->used; i < users.users_count; i++, draft->arena->used = mark) {
         struct offer offer;
-        if (catalog_offer_load (draft, &users.users[i].offer, &offer) && !catalog_clash_check (draft, &offer, &coming))
+        if (catalog_offer_load (draft, &users.users[i].offer, &offer) &&
+            (!draft_has_room (draft) || !catalog_clash_check (draft, &offer, &coming, false)))
             return;
     }
 }

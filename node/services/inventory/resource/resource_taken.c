@@ -6,6 +6,7 @@
 #include "node/services/inventory/stock/days.h"
 
 #define USE_WORK 10
+#define SESSION_WORK 150
 
 /* ---- buckets and seconds */
 
@@ -142,6 +143,7 @@ struct range resource_session (
         return (struct range){0};
     size_t mark = call->arena->used;
     struct offer_head head;
+    meter_charge (SESSION_WORK);
     offer_head_make (offer, &head);
     struct range buckets = schedule_buckets (&offer->use.sessions[session], &head, zone, day);
     bool takes_place = buckets.begin < buckets.end &&
@@ -152,18 +154,31 @@ struct range resource_session (
     return takes_place ? buckets : (struct range){0};
 }
 
+/* Local times rule out most sessions cheaply. Their margin covers a change of the clocks. */
 static void add_sessions (const struct survey *survey)
 {
     const struct resources *self = survey->self;
-    const struct offer_head *head = &survey->rival->head;
-    struct key key = key_entity (TABLE_OFFER, &head->offer);
+    const struct resource_side *rival = survey->rival;
+    const struct range seconds = schedule_seconds (&rival->head, self->zone, survey->theirs);
+    const struct range minutes = {
+        amount_less (schedule_minute (self->zone, seconds.begin), 60), schedule_minute (self->zone, seconds.end) + 60};
+    struct key key = key_entity (TABLE_OFFER, &rival->head.offer);
     struct offer offer;
-    if (!service_load (self->call, &key, &offer_type, &offer))
-        return;
-    uint64_t last_day = schedule_day (head, self->zone, survey->theirs.end);
-    for (uint64_t day = amount_less (schedule_day (head, self->zone, survey->theirs.begin), 1); day <= last_day; day++)
-        for (size_t i = 0; i < offer.use.sessions_count; i++)
-            add_use (survey, resource_session (self->call, &offer, self->zone, i, day), true);
+    bool loaded = false;
+    for (uint64_t day = amount_less (minutes.begin / SCHEDULE_DAY_MINUTES, 1);
+         day <= minutes.end / SCHEDULE_DAY_MINUTES; day++)
+        for (size_t i = 0; i < rival->use.sessions_count; i++) {
+            const struct weekly_period *session = &rival->use.sessions[i];
+            uint64_t midnight = day * SCHEDULE_DAY_MINUTES;
+            meter_add (2);
+            if (!range_overlaps (
+                    minutes, (struct range){midnight + session->from_minute, midnight + session->to_minute}) ||
+                !schedule_begins_on (session, day))
+                continue;
+            loaded = loaded || service_load (self->call, &key, &offer_type, &offer);
+            if (loaded && i < offer.use.sessions_count)
+                add_use (survey, resource_session (self->call, &offer, self->zone, i, day), true);
+        }
 }
 
 static bool has_unit (const struct units_set *units, uint32_t unit)
