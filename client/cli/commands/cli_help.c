@@ -92,8 +92,7 @@ static void print_fields (const struct codec_type *request, const struct codec_t
 {
     for (uint32_t i = 0; i < type->field_count; i++) {
         const struct codec_field *field = &type->fields[i];
-        if (strcmp (field->name, "contact_defaults") == 0 || strcmp (field->name, "name_fence") == 0 ||
-            strcmp (field->name, "login_users") == 0)
+        if (strcmp (field->name, "contact_defaults") == 0 || strcmp (field->name, "name_fence") == 0)
             continue; /* the node sets it */
         if (strcmp (field->name, "page_token") == 0 && field->max == REPORT_TOKEN_LEN_MAX)
             continue; /* a report is always fetched whole */
