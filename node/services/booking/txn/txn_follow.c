@@ -131,7 +131,9 @@ static void follow_contact (struct service_call *call, struct reservation *part,
 static void follow_fees (struct service_call *call, const struct txn_news *news)
 {
     struct reservation whole;
-    if ((!news->has_fee_minor && !news->has_waived_minor) || !reserve_load (call, &news->to, &whole) || whole.has_whole)
+    /* No part is in the shard of its whole, where the id of a fee's receiver stands for a provider. */
+    if ((!news->has_fee_minor && !news->has_waived_minor) || service_is_local (call, &news->from) ||
+        !reserve_load (call, &news->to, &whole) || whole.has_whole)
         return;
     uint64_t more = amount_less (news->fee_minor, fee_charged (&whole, &news->from));
     fee_add (call, &whole, (struct reservation_fee){.to = news->from, .cause = FEE_CAUSE_CHANGE, .fee_minor = more});
