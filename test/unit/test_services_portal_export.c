@@ -88,15 +88,15 @@ static void test_export__closes_nights_that_another_offer_takes (void **state)
 {
     (void) state;
     struct id rooms = nights (&hotel, 2);
-    struct bytes taken = BYTES_LITERAL ("A");
+    struct bytes taken = BYTES_LITERAL ("C");
     struct patch_offer_request patch = {
         .offer = cottage, .has_use = true, .use = {.has_resources = true, .resources = &taken, .resources_count = 1}};
-    assert_int_equal (add_units (&rooms, "AB"), STATUS_OK);
+    assert_int_equal (add_units (&rooms, "CD"), STATUS_OK);
     assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_PATCH_OFFER, &admin, &patch), STATUS_OK);
-    struct id whole = connect_portal (&cottage, NULL), a = connect_portal (&rooms, "A"),
-              b = connect_portal (&rooms, "B");
+    struct id whole = connect_portal (&cottage, NULL), a = connect_portal (&rooms, "C"),
+              b = connect_portal (&rooms, "D");
     (void) book (&alice, &cottage, today + 1900, 2);
-    assert_int_equal (block (&rooms, "A", today + 3, 1), STATUS_OK);
+    assert_int_equal (block (&rooms, "C", today + 3, 1), STATUS_OK);
     assert_string_equal (exported (&whole), "N3-4 R1900-1902");
     assert_string_equal (exported (&a), "N3-4 N1900-1902");
     assert_string_equal (exported (&b), "");

@@ -180,6 +180,28 @@ static void test_series__a_day_is_closed_by_its_date_or_within_its_hours (void *
     assert_ok (try_book (&hall, TUESDAY - 1, 1, &id));
 }
 
+static void test_series__a_closure_reaches_the_offers_that_need_the_closed_one (void **state)
+{
+    (void) state;
+    struct id half = venue (OFFER_KIND_HALL, 1440, 1), whole = venue (OFFER_KIND_HALL, 1440, 1), id;
+    assert_ok (take (&half, "A"));
+    assert_ok (take (&whole, "AB"));
+    struct id wedding = book (&alice, &whole, TUESDAY, 1), meeting = book (&alice, &half, TUESDAY + 1, 1);
+    struct closure_request close = {.provider = hotel,
+        .has_offers = true,
+        .offers = &half,
+        .offers_count = 1,
+        .starts_ms = second_at (TUESDAY, 8) * 1000,
+        .ends_ms = second_at (TUESDAY, 20) * 1000};
+    assert_ok (world_call (w, METHOD_NUMBER_CATALOG_CLOSE, &desk, &close));
+    assert_int_equal (world_reservation (w, &wedding).stage, RESERVE_STAGE_CANCELLED);
+    assert_refused (try_book (&whole, TUESDAY, 1, &id), REFUSED, "DAY_CLOSED");
+    close.offers = &whole;
+    close.ends_ms += DAY_MS;
+    assert_ok (world_call (w, METHOD_NUMBER_CATALOG_CLOSE, &desk, &close));
+    assert_int_equal (world_reservation (w, &meeting).stage, RESERVE_STAGE_CONFIRMED);
+}
+
 static void approve (const struct id *id)
 {
     assert_ok (world_call (w, METHOD_NUMBER_RESERVE_DECIDE, &desk,
@@ -251,6 +273,7 @@ int main (void)
         TEST (played_hours_do_not_count_against_the_limit),
         TEST (rain_cancels_without_a_fee),
         TEST (a_day_is_closed_by_its_date_or_within_its_hours),
+        TEST (a_closure_reaches_the_offers_that_need_the_closed_one),
         TEST (an_approved_request_lets_a_booking_move),
         TEST (a_deposit_can_follow_the_approval),
     };

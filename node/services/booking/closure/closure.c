@@ -7,6 +7,7 @@
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/catalog/catalog.h"
+#include "node/services/inventory/resource/resource.h"
 #include "node/services/inventory/stock/days.h"
 #include "node/services/inventory/stock/schedule.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
@@ -54,6 +55,27 @@ static enum service_row add_offer (struct service_call *call, void *argument, co
         return SERVICE_ROW_FULL;
     closing->offers[closing->offers_count++] = *id;
     return SERVICE_ROW_SKIPPED;
+}
+
+/* Adds the offers that cannot take place without a named one. False if they are too many. */
+static bool add_dependents (struct service_call *call, struct closing *closing)
+{
+    struct resource_users users;
+    resource_users_load (call, &closing->request->provider, &users);
+    for (size_t i = 0, named = closing->request->has_offers ? closing->offers_count : 0; i < named; i++) {
+        struct resource_side closed = {
+            offer_head_of (call, &closing->offers[i]), resource_use_of (&users, &closing->offers[i])};
+        for (size_t k = 0; k < users.users_count && closed.use.sessions_count == 0; k++) {
+            const struct resource_user *user = &users.users[k];
+            if (is_among (closing->offers, closing->offers_count, &user->offer) ||
+                !resource_use_needs (call, &user->use, &closed))
+                continue;
+            if (closing->offers_count == OFFERS_MAX)
+                return false;
+            closing->offers[closing->offers_count++] = user->offer;
+        }
+    }
+    return true;
 }
 
 /* Cuts the request's period out of the offer's closures, drops the past ones, and adds the new one. */
@@ -109,9 +131,10 @@ static bool open_offers (struct service_call *call, struct closing *closing)
         request->ends_ms / DAY_MS >= DAY_NUMBER_MAX)
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
             "a closure must end after it begins, within 366 days; correct it", "ends_ms");
-    else if (service_list (call, &(struct service_page){.limit = 1}, &prefix, false, add_offer, closing).len > 0)
+    else if (service_list (call, &(struct service_page){.limit = 1}, &prefix, false, add_offer, closing).len > 0 ||
+             !add_dependents (call, closing))
         service_refuse_field (
-            call, STATUS_INVALID_ARGUMENT, "TOO_MANY", "at most 64 offers are closed at once; name them", "offers");
+            call, STATUS_INVALID_ARGUMENT, "TOO_MANY", "at most 64 offers are closed at once; name fewer", "offers");
     bool missing = closing->offers_count == 0;
     for (size_t i = 0; i < request->offers_count; i++)
         missing = missing || !is_among (closing->offers, closing->offers_count, &request->offers[i]);

@@ -47,10 +47,14 @@ struct resources {
 /* ---- resource_rivals.c */
 
 void resource_users_load (struct service_call *call, const struct id *provider, struct resource_users *users);
+struct resource_use resource_use_of (const struct resource_users *users, const struct id *offer);
 bool resource_use_names (const struct resource_use *use, struct bytes name);
 
 /* Whether an offer of the provider takes a resource of this name. */
 bool resource_is_named (struct service_call *call, const struct id *provider, struct bytes name);
+
+/* Whether an offer with this use takes one of the other offer's units, or everything that the other takes. */
+bool resource_use_needs (struct service_call *call, const struct resource_use *use, const struct resource_side *other);
 
 /* NULL if the offer has no rival. `use` replaces its stored one, unless it is NULL. */
 struct resources *resources_open (

@@ -29,6 +29,19 @@ bool resource_is_named (struct service_call *call, const struct id *provider, st
     return false;
 }
 
+bool resource_use_needs (struct service_call *call, const struct resource_use *use, const struct resource_side *other)
+{
+    struct id offer;
+    uint32_t number;
+    bool needs = other->use.resources_count > 0;
+    for (size_t i = 0; needs && i < other->use.resources_count; i++)
+        needs = resource_use_names (use, other->use.resources[i]);
+    for (size_t i = 0; !needs && (other->head.features & OFFER_HAS_UNITS) != 0 && i < use->resources_count; i++)
+        needs = units_locate (call, &other->head.provider, use->resources[i], &offer, &number) &&
+                id_equal (&offer, &other->head.offer);
+    return needs;
+}
+
 struct opening_period resource_day_period (const struct resource_side *side)
 {
     uint64_t from = side->head.kind == OFFER_KIND_ROOM ? SCHEDULE_DAY_MINUTES / 2 : 0;
@@ -37,7 +50,7 @@ struct opening_period resource_day_period (const struct resource_side *side)
                : (struct opening_period){.from_minute = from, .to_minute = from + SCHEDULE_DAY_MINUTES};
 }
 
-static struct resource_use use_of (const struct resource_users *users, const struct id *offer)
+struct resource_use resource_use_of (const struct resource_users *users, const struct id *offer)
 {
     for (size_t i = 0; i < users->users_count; i++)
         if (id_equal (&users->users[i].offer, offer))
@@ -52,7 +65,7 @@ static void add_rival (struct resources *self, const struct resource_users *user
         self->rivals, self->rivals != NULL ? self->rivals->side : &self->own, unit, own_unit};
     if (!id_equal (&rival.side->head.offer, offer))
         rival.side = service_clone (self->call,
-            &(struct resource_side){offer_head_of (self->call, offer), use_of (users, offer)}, 1, 0,
+            &(struct resource_side){offer_head_of (self->call, offer), resource_use_of (users, offer)}, 1, 0,
             sizeof *rival.side);
     if (calendar_bucket_s (&rival.side->head) > 0)
         self->rivals = service_clone (self->call, &rival, 1, 0, sizeof rival);
@@ -84,7 +97,8 @@ struct resources *resources_open (
     struct id offer;
     resource_users_load (call, &head->provider, &users);
     struct resources *self = service_alloc (call, sizeof *self);
-    *self = (struct resources){.call = call, .own = {*head, use != NULL ? *use : use_of (&users, &head->offer)}};
+    *self =
+        (struct resources){.call = call, .own = {*head, use != NULL ? *use : resource_use_of (&users, &head->offer)}};
     uint32_t number;
     if (resource_use_separates (&self->own.use)) {
         number = units_offer_has_some (call, head) ? RESOURCE_EACH : RESOURCE_WHOLE;
