@@ -808,11 +808,17 @@ static const struct codec_field reservation_part_fields[] = {
      .optional = true, .has_offset = offsetof (struct reservation_part, has_no_show_minor),
      .rules = 3,
      .min = UINT64_C (0), .max = UINT64_C (1000000000000)},
+    {.name = "deposit_paid", .key = 410, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct reservation_part, deposit_paid), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct reservation_part, has_deposit_paid),
+     .rules = 4,
+     .min = UINT64_C (0), .max = UINT64_C (1)},
 };
 const struct codec_type reservation_part_type = {
     .name = "reservation_part",
     .fields = reservation_part_fields,
-    .field_count = 19,
+    .field_count = 20,
     .size = sizeof (struct reservation_part),
     .depth = 3,
     .rules = 4,

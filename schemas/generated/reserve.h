@@ -427,6 +427,8 @@ struct reservation_part {
     uint64_t deposit_minor; /* as in a reservation; absent: 0 */
     bool has_no_show_minor;
     uint64_t no_show_minor; /* as in a reservation; absent: the total */
+    bool has_deposit_paid;
+    bool deposit_paid; /* only for a held part of a request with pay_later */
 };
 #define RESERVATION_PART_ITEMS_COUNT_MAX 16
 #define RESERVATION_PART_PRICES_MINOR_COUNT_MAX 16
@@ -436,7 +438,7 @@ struct reservation_part {
 #define RESERVATION_PART_STAGES_COUNT_MAX 16
 #define RESERVATION_PART_FREED_COUNT_MAX 16
 #define RESERVATION_PART_LINES_COUNT_MAX 32
-#define RESERVATION_PART_ENCODED_MAX 23039
+#define RESERVATION_PART_ENCODED_MAX 23043
 #define RESERVATION_PART_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -610,7 +612,7 @@ struct reservation {
 #define RESERVATION_UNIT_MOVES_COUNT_MAX 16
 #define RESERVATION_STAYS_COUNT_MAX 16
 #define RESERVATION_COMMITMENTS_COUNT_MAX 256
-#define RESERVATION_ENCODED_MAX 421709
+#define RESERVATION_ENCODED_MAX 421737
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -677,7 +679,7 @@ struct reserve_create_request {
     bool has_unit;
     struct bytes unit; /* the court or other unit to have, for one item with the quantity 1. Only the desk chooses rooms and tables */
     bool has_pay_later;
-    bool pay_later; /* with the mode request: providers approve before their deposits are paid. It then becomes a hold, to be paid and confirmed */
+    bool pay_later; /* with the mode request: providers approve before their deposits are paid. It then becomes a hold, which the last deposit confirms */
     bool has_replaces;
     struct id replaces; /* with the mode request: the booking that is to move to these items. Once approved it becomes a hold, and reserve.Move of that booking takes it over */
 };
@@ -935,7 +937,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 421711
+#define RESERVE_GET_REPLY_ENCODED_MAX 421739
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -1011,7 +1013,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 421726693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 421754693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \
@@ -1049,7 +1051,7 @@ struct reserve_list_day_reply {
     uint64_t overdue_days; /* the number of earlier days that were searched for overdue guests */
 };
 #define RESERVE_LIST_DAY_REPLY_RESERVATIONS_COUNT_MAX 1000
-#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 421709667
+#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 421737667
 #define RESERVE_LIST_DAY_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX)

@@ -3852,6 +3852,7 @@ const char schema_text[] =
     "  ? &(lines: 120) => [1*32 reserve-line] .feature \"rules-3\",\n"
     "  ? &(deposit_minor: 140) => minor-units .feature \"rules-3\",\n"
     "  ? &(no_show_minor: 141) => minor-units .feature \"rules-3\",\n"
+    "  ? &(deposit_paid: 410) => bool .feature \"rules-4\",\n"
     "}\n"
     "reservation = {\n"
     "  &(reservation: 1) => own-id,\n"

@@ -2821,6 +2821,7 @@ static const struct web_field reservation_part_fields[] = {
     {.name = "lines", .doc = "absent if it is older than cluster version 3, or has more lines", .form = WEB_PLAIN, .type = &reserve_line_web},
     {.name = "deposit_minor", .doc = "as in a reservation; absent: 0", .form = WEB_PLAIN},
     {.name = "no_show_minor", .doc = "as in a reservation; absent: the total", .form = WEB_PLAIN},
+    {.name = "deposit_paid", .doc = "only for a held part of a request with pay_later", .form = WEB_PLAIN},
 };
 static const struct web_type reservation_part_web = {&reservation_part_type, reservation_part_fields, "The part of a reservation that is in another shard, as it was when it was booked. In that shard it is a separate reservation, which its providers see."};
 
@@ -3274,7 +3275,7 @@ static const struct web_field reserve_create_request_fields[] = {
     {.name = "imported", .doc = "it comes from another system, and no mail is to be sent about it. Only the provider's staff set it, with the mode book", .form = WEB_PLAIN},
     {.name = "agreed_total_minor", .doc = "the agreed price of all units and nights of the only item, without extras. Only the provider's staff set it, with the mode book", .form = WEB_PLAIN},
     {.name = "unit", .doc = "the court or other unit to have, for one item with the quantity 1. Only the desk chooses rooms and tables", .form = WEB_PLAIN},
-    {.name = "pay_later", .doc = "with the mode request: providers approve before their deposits are paid. It then becomes a hold, to be paid and confirmed", .form = WEB_PLAIN},
+    {.name = "pay_later", .doc = "with the mode request: providers approve before their deposits are paid. It then becomes a hold, which the last deposit confirms", .form = WEB_PLAIN},
     {.name = "replaces", .doc = "with the mode request: the booking that is to move to these items. Once approved it becomes a hold, and reserve.Move of that booking takes it over", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_create_request_web = {&reserve_create_request_type, reserve_create_request_fields, ""};

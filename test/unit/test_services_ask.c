@@ -5,6 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include "schemas/generated/pay.h"
 #include "test/support/two_shards.h"
 
 #define APPROVE RESERVE_DECISION_APPROVE
@@ -202,6 +203,68 @@ static void test_services_ask__a_restore_approves_nothing (void **state)
     assert_int_equal (stage (w, &id), RESERVE_STAGE_CONFIRMED);
 }
 
+static void prepay (struct world *at, const struct id *offer)
+{
+    struct principal admin = world_admin ();
+    struct patch_offer_request patch = {.offer = *offer,
+        .has_policy = true,
+        .policy = {.has_approval = true, .approval = true, .has_prepaid = true, .prepaid = true}};
+    assert_int_equal (world_call (at, METHOD_NUMBER_CATALOG_PATCH_OFFER, &admin, &patch), STATUS_OK);
+}
+
+static void pay (struct world *at, const struct principal *who, const struct id *about, uint64_t way)
+{
+    struct pay_bill_reply bill;
+    assert_int_equal (
+        world_read (at, METHOD_NUMBER_PAY_BILL, who, &(struct pay_bill_request){.about = *about}), STATUS_OK);
+    world_reply (at, &pay_bill_reply_type, &bill);
+    struct pay_create_request create = {.payment = id_make (at->now_ms, id_hash (about), ++at->serial),
+        .about = *about,
+        .way = way,
+        .has_provider = true,
+        .provider = bill.bill.provider};
+    struct pay_report_request report = {.payment = create.payment, .step = 1, .result = PAY_RESULT_DONE};
+    assert_int_equal (world_call (at, METHOD_NUMBER_PAY_CREATE, who, &create), STATUS_OK);
+    assert_int_equal (world_call (at, METHOD_NUMBER_PAY_REPORT, &node, &report), STATUS_OK);
+}
+
+/* Two approvals and two payments, with each of them coming last. */
+static void test_services_ask__with_pay_later_the_last_step_books_it (void **state)
+{
+    (void) state;
+    prepay (w, &hall);
+    prepay (o, &music);
+    for (int first = 0; first < 4; first++) {
+        struct reserve_item items[2];
+        struct reserve_create_request request = both (items, RESERVE_MODE_REQUEST);
+        request.has_pay_later = request.pay_later = true;
+        arena_reset (&arena);
+        struct id call = world_id (w), id = request.reservation;
+        struct txn_ask ask = prepare (&request, &call, ++w->serial);
+        assert_int_equal (deliver (o, &ask), STATUS_OK);
+        assert_int_equal (world_call_as (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &call, &request, vote ()), STATUS_OK);
+        struct id part = ask.about;
+        tell (w, o);
+        for (int step = first; step < first + 4; step++) {
+            assert_int_equal (world_reservation (w, &id).state, RESERVE_STATE_HELD);
+            if (step % 4 == 0)
+                assert_int_equal (decide (w, &clerk, &id, APPROVE), STATUS_OK);
+            else if (step % 4 == 1)
+                assert_int_equal (decide (o, &drummer, &part, APPROVE), STATUS_OK);
+            else if (step % 4 == 2)
+                pay (w, &alice, &id, PAY_WAY_CARD);
+            else
+                pay (o, &drummer, &part, PAY_WAY_DESK);
+            tell (o, w);
+            tell (w, o);
+        }
+        assert_int_equal (stage (w, &id), RESERVE_STAGE_CONFIRMED);
+        assert_int_equal (stage (o, &part), RESERVE_STAGE_CONFIRMED);
+        assert_int_equal (world_resolve (w, METHOD_NUMBER_RESERVE_CANCEL, &alice, &id), STATUS_OK);
+        tell (w, o);
+    }
+}
+
 int main (void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown (name, setup_by_hand, teardown)
@@ -212,6 +275,7 @@ int main (void)
         TEST (test_services_ask__nobody_answers_and_all_of_it_runs_out),
         TEST (test_services_ask__who_sells_without_approval_is_not_asked),
         TEST (test_services_ask__providers_of_one_shard_answer_each_for_himself),
+        TEST (test_services_ask__with_pay_later_the_last_step_books_it),
         TEST (test_services_ask__a_restore_approves_nothing),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

@@ -271,6 +271,8 @@ struct maitred_reservation_part {
     uint64_t deposit_minor; /* as in a reservation; absent: 0 */
     bool has_no_show_minor;
     uint64_t no_show_minor; /* as in a reservation; absent: the total */
+    bool has_deposit_paid;
+    bool deposit_paid; /* only for a held part of a request with pay_later */
 };
 
 /* charge: a posted charge of a provider that has no item left */
@@ -1625,8 +1627,9 @@ MAITRE_FIELDS maitred_reservation_part_fields[] = {
     {120, sizeof (struct maitred_reserve_line), offsetof (struct maitred_reservation_part, lines), offsetof (struct maitred_reservation_part, lines_count), &maitred_reserve_line_layout},
     {140, sizeof (uint64_t), offsetof (struct maitred_reservation_part, deposit_minor), offsetof (struct maitred_reservation_part, has_deposit_minor), NULL},
     {141, sizeof (uint64_t), offsetof (struct maitred_reservation_part, no_show_minor), offsetof (struct maitred_reservation_part, has_no_show_minor), NULL},
+    {410, sizeof (bool), offsetof (struct maitred_reservation_part, deposit_paid), offsetof (struct maitred_reservation_part, has_deposit_paid), NULL},
 };
-MAITRE_LAYOUT maitred_reservation_part_layout = {sizeof (struct maitred_reservation_part), 19, maitred_reservation_part_fields};
+MAITRE_LAYOUT maitred_reservation_part_layout = {sizeof (struct maitred_reservation_part), 20, maitred_reservation_part_fields};
 MAITRE_FIELDS maitred_reservation_fee_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation_fee, to), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_reservation_fee, fee_minor), MAITRE_ALONE, NULL},

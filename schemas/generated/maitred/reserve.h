@@ -31,7 +31,7 @@ struct maitred_reserve_create_request {
     uint64_t agreed_total_minor; /* the agreed price of all units and nights of the only item, without extras. Only the provider's staff set it, with the mode book */
     const char *unit; /* optional; the court or other unit to have, for one item with the quantity 1. Only the desk chooses rooms and tables */
     bool has_pay_later;
-    bool pay_later; /* with the mode request: providers approve before their deposits are paid. It then becomes a hold, to be paid and confirmed */
+    bool pay_later; /* with the mode request: providers approve before their deposits are paid. It then becomes a hold, which the last deposit confirms */
     struct maitre_id replaces; /* optional; with the mode request: the booking that is to move to these items. Once approved it becomes a hold, and reserve.Move of that booking takes it over */
 };
 

@@ -57,9 +57,33 @@ void reserve_ask (struct service_call *call, const struct offer_head *heads, str
     reserve_answers_put (request, stages);
 }
 
+/* A part's word is enough: once its provider has approved, its payments cannot be cancelled. */
+static bool deposits_are_paid (struct service_call *call, const struct reservation *whole)
+{
+    for (size_t i = 0; i < whole->parts_count; i++)
+        if (whole->parts[i].has_deposit_minor && !whole->parts[i].deposit_paid)
+            return false;
+    return reserve_customer_has_paid (call, whole);
+}
+
+void reserve_heard_payment (struct service_call *call, struct reservation *held, const struct id *actor)
+{
+    struct reservation booked = *held;
+    if (!held->pay_later || held->has_replaces || held->state != RESERVE_STATE_HELD)
+        return;
+    if (held->has_whole) {
+        reserve_store_update (call, held); /* which tells the whole */
+    } else if (held->stage == RESERVE_STAGE_HELD && held->hold_expires_ms > call->time_ms &&
+               deposits_are_paid (call, held)) {
+        if (!reserve_book_held (call, held, &booked, actor))
+            service_damage (call);
+        reserve_parts_pass_on (call, &booked);
+    }
+}
+
 bool reserve_await_customer (struct service_call *call, struct reservation *approved, const struct id *actor)
 {
-    if (!approved->has_replaces && !(approved->pay_later && reserve_deposit_total (call, approved) > 0))
+    if (!approved->has_replaces && (!approved->pay_later || deposits_are_paid (call, approved)))
         return false;
     hold_remove (call, approved);
     approved->hold_expires_ms += call->time_ms - approved->created_ms;

@@ -67,6 +67,9 @@ void reserve_deposit_describe (
     uint64_t not_owed = folio_saved_by_no_show (call, part);
     described->deposit_minor = amount_min (reserve_deposit_total (call, part), MINOR_UNITS_MAX);
     described->has_deposit_minor = described->deposit_minor > 0;
+    described->has_deposit_paid = described->deposit_paid = described->has_deposit_minor && part->pay_later &&
+                                                            part->state == RESERVE_STATE_HELD &&
+                                                            reserve_customer_has_paid (call, part);
     described->has_no_show_minor = not_owed > 0 && part->total_minor <= MINOR_UNITS_MAX;
     described->no_show_minor = described->has_no_show_minor ? part->total_minor - not_owed : 0;
 }

@@ -50,6 +50,8 @@ void reserve_parts_change (struct service_call *call, struct reservation *whole,
         part->has_version = true;
         part->version = changed->version;
         service_store (call, &key, &reservation_type, whole);
+        if (changed->deposit_paid)
+            reserve_heard_payment (call, whole, &whole->customer);
         return;
     }
     uint64_t others_minor = whole->total_minor - part->total_minor;
