@@ -183,6 +183,18 @@ static void put_closure (struct text *text, const struct mail_about *about, size
     }
 }
 
+/* The days of a hall, a band or the like, and the hours that each of them takes. */
+static void put_days (struct text *text, const struct maitred_offer *offer, uint32_t first, unsigned count)
+{
+    put_day_number (text, ", ", first);
+    if (count > 1)
+        put_day_number (text, " - ", first + count - 1);
+    if (offer->use != NULL && offer->use->day_period != NULL) {
+        unsigned from = offer->use->day_period->from_minute, to = offer->use->day_period->to_minute;
+        put (text, ", %02u:%02u - %02u:%02u", from / 60, from % 60, to / 60 % 24, to % 60);
+    }
+}
+
 static void put_item (struct text *text, const struct mail_about *about, size_t i)
 {
     const struct maitred_reserve_item *item = &about->reservation->items[i];
@@ -194,13 +206,13 @@ static void put_item (struct text *text, const struct mail_about *about, size_t 
     put_units (text, about, i);
     if (quantity > 1)
         put (text, " x %u", quantity);
-    if (offer->bucket_kind == MAITRE_BUCKET_NIGHT) {
+    if (offer->bucket_kind == MAITRE_BUCKET_NIGHT && offer->kind == MAITRED_OFFER_KIND_ROOM) {
         put (text, ", %u %s", count, word (text, count > 1 ? MAIL_WORD_NIGHTS : MAIL_WORD_NIGHT));
         put_day_number (text, " ", item->first);
-        if (offer->kind == MAITRED_OFFER_KIND_ROOM) {
-            put (text, "\r\n    %s", word (text, MAIL_WORD_DEPARTURE));
-            put_day_number (text, ": ", item->first + count);
-        }
+        put (text, "\r\n    %s", word (text, MAIL_WORD_DEPARTURE));
+        put_day_number (text, ": ", item->first + count);
+    } else if (offer->bucket_kind == MAITRE_BUCKET_NIGHT) {
+        put_days (text, offer, item->first, count);
     } else if (offer->bucket_kind == MAITRE_BUCKET_HOUR || offer->slot_minutes > 0) {
         uint64_t minutes = offer->bucket_kind == MAITRE_BUCKET_HOUR ? 60 : offer->slot_minutes;
         put (text, ", ");
@@ -407,14 +419,17 @@ static void put_order (struct text *text, const struct mail_about *about)
         put (text, "\r\n%s: %s\r\n", about->provider->provider->name, last->note);
 }
 
-static void put_receipt_booking (struct text *text, const struct maitred_receipt *receipt)
+static void put_receipt_booking (struct text *text, const struct mail_about *about)
 {
+    const struct maitred_receipt *receipt = about->receipt;
+    bool by_day = about->provider->provider->kind == MAITRED_PROVIDER_KIND_BAND ||
+                  about->provider->provider->kind == MAITRED_PROVIDER_KIND_CONFERENCE_HALL;
     if (receipt->reference == NULL)
         return;
     put (text, "%s: %s", word (text, MAIL_WORD_REFERENCE), receipt->reference);
     if (receipt->has_first_day)
         put_day_number (text, ", ", receipt->first_day);
-    uint32_t end = receipt->has_departure ? receipt->departure : receipt->last_day;
+    uint32_t end = receipt->has_departure && !by_day ? receipt->departure : receipt->last_day;
     if (end > receipt->first_day)
         put_day_number (text, " - ", end);
     put (text, "\r\n");
@@ -430,7 +445,7 @@ static void put_receipt (struct text *text, const struct mail_about *about)
         put (text, "%s\r\n", receipt->address);
     if (receipt->tax_number != NULL && receipt->tax_number[0] != '\0')
         put (text, "%s: %s\r\n", word (text, MAIL_WORD_TAX_NUMBER), receipt->tax_number);
-    put_receipt_booking (text, receipt);
+    put_receipt_booking (text, about);
     put (text, "%s %llu, ", word (text, MAIL_WORD_NUMBER), (unsigned long long) receipt->number);
     put_time (text, about->provider->provider->zone, receipt->at_ms);
     put (text, "\r\n\r\n");
@@ -550,7 +565,7 @@ static void put_failing_feed (struct text *text, const struct mail_about *about,
 static void put_payment_alert (struct text *text, const struct mail_about *about, struct mail_body *body)
 {
     put_customer (text, about);
-    put_receipt_booking (text, about->receipt);
+    put_receipt_booking (text, about);
     put_amount (text, MAIL_WORD_AMOUNT, about->amount_minor, about->receipt->currency);
     put (text, "\r\n%s\r\n\r\n",
         word (text, about->news == MAIL_DISPUTED ? MAIL_WORD_DISPUTED_ADVICE : MAIL_WORD_REFUND_FAILED_ADVICE));

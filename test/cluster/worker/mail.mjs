@@ -89,12 +89,14 @@ test ("mails go to the contact, in its language; a correction sends none, and re
 
 test ("a guest without an account gets a link that proves the booking", async () => {
   const hall = beside (id), key = `guest.${randomBytes (32).toString ("base64url")}`, address = `ben${random (4)}@example.com`;
-  await ask ("catalog.PutOffer", { offer: hall, provider: id, kind: "hall", name: "Hall", price_minor: 100, currency: "GBP", bucket_kind: "night", first_bucket: 25000, last_bucket: 25100, capacity: 9, policy: { guests: true } });
+  await ask ("catalog.PutOffer", { offer: hall, provider: id, kind: "hall", name: "Hall", price_minor: 100, currency: "GBP", bucket_kind: "night", first_bucket: 25000, last_bucket: 25100, capacity: 9, policy: { guests: true },
+    use: { day_period: { from_minute: 480, to_minute: 1500 } } });
   const reservation = beside (id);
   await ask ("reserve.Create", { reservation, mode: "book", items: [{ offer: hall, first: 25001 }], email: address }, key);
   const { text } = await until (() => mails.find (one => one.to === address), "a mail to the guest");
   const link = /https:\/\/book\.example\.com\/bookings\/(\w+)#key=(\S+)\r\nAnyone with this link/.exec (text) ?? [];
   assert.equal (link[1], reservation);
+  assert.match (text, /Hall, Mon,? 14 Jun 2038, 08:00 - 01:00\r\n/);
   const second = beside (id);
   await ask ("reserve.Create", { reservation: second, mode: "book", items: [{ offer: hall, first: 25002 }] }, key);
   await assert.rejects (ask ("reserve.Get", { reservation: second }, link[2]), /NO_TOKEN/, "the link opens one booking");

@@ -29,7 +29,7 @@ static struct maitred_reservation reservation;
 static struct mail_about booking (enum mail_news news, const char *name)
 {
     provider = (struct maitred_provider){.name = name, .address = name, .telephone = "01632 960001"};
-    room = (struct maitred_offer){.name = name, .bucket_kind = MAITRE_BUCKET_NIGHT};
+    room = (struct maitred_offer){.name = name, .kind = MAITRED_OFFER_KIND_ROOM, .bucket_kind = MAITRE_BUCKET_NIGHT};
     contact = (struct maitred_contact){.name = name, .telephone = "07700 900123"};
     items[0] = (struct maitred_reserve_item){.first = JULY_2050, .count = 2, .people = 3};
     items[1] = (struct maitred_reserve_item){.first = JULY_2050 * 24 + 19, .count = 3};
