@@ -3,6 +3,7 @@ import { account, api, unique, visit } from "./browser.mjs";
 import { business, inDays, press, visitByPhone, zone } from "./guest_town.mjs";
 
 export const CONFIRMED = "Your booking is confirmed";
+export const FEE_FROM_START = [{ hours_before: 0, kind: "percent", value: 100 }];
 const timezoneId = "America/Denver";
 
 export async function venue (kind, more = {}) {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { account, api, checkPage, task } from "./browser.mjs";
 import { book, card, fillContact, follow, inDays, offer, press, see, seeHeading, storedBooking } from "./guest_town.mjs";
 import { dialog, enter, save, section } from "./owner_helpers.mjs";
-import { at, button, CONFIRMED, daysTo, group, inSlots, local, nameUnits, payFromWallet, slot, venue, withWallet } from "./venue.mjs";
+import { at, button, CONFIRMED, daysTo, FEE_FROM_START, group, inSlots, local, nameUnits, payFromWallet, slot, venue, withWallet } from "./venue.mjs";
 
 /** Three courts at £8 for each half hour. */
 async function tennisClub (more, terms) {
@@ -72,8 +72,10 @@ task ("V3: members pay less, book further ahead, and have at most two coming boo
   const club = await tennisClub (), member = await account (), owner = await club.staff ();
   await follow (owner, "Members");
   await press (owner, "Add members");
-  await enter (owner, { Logins: member.login, "Last day of membership": inDays (30) });
+  await enter (owner, { Logins: `nobody-here\n${member.login}`, "Last day of membership": inDays (30) });
   await press (owner, "Save");
+  await see (owner, /no account for nobody-here\. .* The others have been added/);
+  await owner.keyboard.press ("Escape");
   await owner.getByRole ("rowheader", { name: member.login }).waitFor ();
   await checkPage (owner, "venue-members");
   await follow (owner, "Tennis");
@@ -89,6 +91,11 @@ task ("V3: members pay less, book further ahead, and have at most two coming boo
   await press (stranger, "Continue");
   await see (stranger, "Book for £16.00");
   assert.equal (await stranger.getByLabel ("Rate", { exact: true }).count (), 0);
+
+  await save (owner, "Members' price and limits", { "Require an account to book": true });
+  await owner.getByText ("Anybody can avoid the limit").waitFor ({ state: "detached" });
+  const { policy } = await api ("GET", `/v1/offers/${club.courts}`);
+  assert.ok (!policy.guests && policy.opening_hours);
 
   const page = await club.guest (on (14), { user: member });
   for (const clock of ["10:00", "12:00"]) {
@@ -169,6 +176,16 @@ task ("V4: the desk books a season for a member", async () => {
   assert.deepEqual ([customer, assignments[0].units], [member.id, ["3"]]);
 });
 
+task ("V4: a series leaves out the dates after the end of a membership", async () => {
+  const club = await tennisClub (), user = await account ();
+  await api ("POST", `/v1/providers/${club.id}/groups`, { group: "Members", logins: [user.login], last_day: inDays (60) });
+  await api ("PATCH", `/v1/offers/${club.courts}`, { rate_plans: [{ code: "members", name: "Members", group: "Members", percent: -50 }] });
+  const page = await club.guest (on (2), { user });
+  await press (page, "19:00, Court 2, £8.00");
+  await press (page, "Repeat weekly");
+  await see (page, "The members' price does not apply on this date.");
+});
+
 task ("V5: close all courts for rain, see who is affected, and refund them without a fee", async () => {
   const club = await tennisClub ({}, { cancellation: [{ kind: "percent", value: 100 }] });
   const morning = await club.play ("Ben Okri", "1", 1, "09:00", "10:00");
@@ -187,6 +204,7 @@ task ("V5: close all courts for rain, see who is affected, and refund them witho
   await checkPage (desk, "venue-close");
   await press (desk, "Close and cancel 2 bookings");
   await seeHeading (page, "This booking is cancelled");
+  await see (page, "Closed · Rain");
   await see (page, /^Refunded\s*£16\.00$/);
   assert.equal ((await api ("GET", `/v1/reservations/${morning.id}`)).state, "confirmed");
   await page.goto (club.path + on (1));
@@ -224,6 +242,15 @@ task ("V6: a class has eight places and takes a court", async () => {
   await enter (owner, { Date: inDays (monday + 7) });
   await owner.getByRole ("link", { name: "Add a participant" }).click ();
   await button (owner, "Book for £10.00").waitFor ();
+  const { id, terms } = (await api ("GET", `/v1/offers?provider=${club.id}`)).offers.find (one => one.name === "Beginners");
+  assert.deepEqual (terms.cancellation, FEE_FROM_START);
+  await api ("PATCH", `/v1/offers/${id}`, { price_minor: 100 });
+  await owner.goto (`/staff/${club.id}/new?from=${at (monday + 1, "10:00")}`);
+  await button (owner, "Book for £16.00").waitFor ();
+  await owner.getByLabel ("Court type").selectOption (id);
+  await button (owner, "Book for £1.00").waitFor ();
+  for (const [label, value] of [["Date", inDays (monday + 7)], ["Time", "18:00"]])
+    assert.equal (await owner.getByLabel (label, { exact: true }).inputValue (), value);
 });
 
 task ("V9: a club's diary by day, week and month, and the hours used", async () => {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { api, checkPage, settled, task, visit } from "./browser.mjs";
 import { book, card, fillContact, follow, inDays, offer, press, see, seeHeading, select, stay, storedBooking } from "./guest_town.mjs";
 import { enter, save } from "./owner_helpers.mjs";
-import { button, CONFIRMED, group, payFromWallet, slot, venue, withWallet } from "./venue.mjs";
+import { at, button, CONFIRMED, daysTo, FEE_FROM_START, group, inSlots, payFromWallet, slot, venue, withWallet } from "./venue.mjs";
 
 const wizard = ({ id, user }) => visit (`/setup/${id}?step=offers`, { user });
 const offersOf = async ({ id }) => Object.fromEntries ((await api ("GET", `/v1/offers?provider=${id}`)).offers.map (one => [one.name, one.id]));
@@ -51,6 +51,14 @@ task ("V7: one hall is sold by the day and by the hour, whole or in halves, with
   await checkPage (owner, "venue-calendar");
   await press (page, "Previous day");
   await button (card (page, "East"), "14:00 £60.00").waitFor ();
+
+  assert.deepEqual ((await api ("GET", `/v1/offers/${offers.East}`)).terms.cancellation, FEE_FROM_START);
+  await page.goto (`${hall.path}?from=${inDays (8)}`);
+  await see (card (page, "Great hall"), /Free cancellation until .*8:00/);
+  await see (card (page, "Great hall"), "8:00 – 23:00");
+  await select (page, "Great hall");
+  await follow (page, "Continue");
+  await see (page, /· 0?8:00 – 23:00/);
 });
 
 task ("V7: a whole hall that is added after its halves takes both", async () => {
@@ -69,6 +77,7 @@ task ("V7: the wizard puts a band's two packages on one calendar", async () => {
   const band = await venue ("band"), owner = await wizard (band);
   await add (owner, "offer", { Name: "Evening", "Price per day": "800" });
   await add (owner, "offer", { Name: "All day", "Price per day": "1400" });
+  await see (card (await band.guest (`?from=${inDays (tenth + 1)}`), "Evening"), /Free cancellation until .* 10 .*23:59/);
   await book ([stay ((await offersOf (band)).Evening, 20)]);
   await see (card (await band.guest (`?from=${inDays (20)}`), "All day"), "Sold out");
 });
@@ -134,6 +143,8 @@ task ("V8: request a hall and a band for a free day, pay both deposits, and requ
   await see (page, "£720.00");
   await desks[1].goto (`/staff/${band.id}/diary?day=${inDays (tenth)}`);
   await desks[1].getByRole ("link", { name: `19:30 Ann Daly Evening · ${hall.name}` }).waitFor ();
+  await follow (page, "Receipts and invoices");
+  await see (page, /^Ann Daly · \w+,? 13 \w+ \d{4}$/);
 });
 
 task ("V8: a guest without an account requests another date", async () => {
@@ -172,6 +183,45 @@ task ("V9: a band sees venue and start time, and no hotel's words", async () => 
   await enter (desk, { Date: inDays (tenth) });
   await desk.getByRole ("link", { name: "19:30 Ann Daly Evening · Town Hall" }).waitFor ();
   await checkPage (desk, "venue-diary-band");
+});
+
+task ("V9: the hours after midnight are in the diary of the evening before", async () => {
+  for (const times of [[[480, 1560]], [[480, 1440], [0, 120]]]) {
+    const hall = await venue ("conference_hall", { opening: { times: times.map (([from_minute, to_minute]) => ({ from_minute, to_minute })) } });
+    const room = await gig (hall, "Studio", { kind: "hall", ...inSlots (30) }), day = daysTo (3);
+    await book ([{ offer: room, from: at (day, "20:00"), to: at (day + 1, "01:00") }], undefined, { contact: { name: "Ben Okri" } });
+    const desk = await hall.staff (`/diary?view=day&day=${inDays (day)}`);
+    await desk.getByRole ("row", { name: /^00:00 Ben Okri/ }).waitFor ();
+    const hours = await desk.getByRole ("rowheader").allTextContents ();
+    assert.deepEqual ([hours[0], hours.at (-1)], ["08:00", "01:00"]);
+    await checkPage (desk, "venue-diary-night");
+    await desk.clock.setFixedTime (at (day + 1, "00:30"));
+    await desk.goto (`/staff/${hall.id}/diary?view=day`);
+    await desk.getByRole ("row", { name: /^00:00 Ben Okri/ }).waitFor ();
+    await press (desk, "Week");
+    await desk.getByRole ("listitem").getByText ("Ben Okri").waitFor ();
+  }
+});
+
+task ("the hour that repeats when the clocks go back has two names", async () => {
+  const hall = await venue ("conference_hall", { opening: undefined });
+  await gig (hall, "Studio", { kind: "hall", ...inSlots (30) });
+  let day = daysTo (0);
+  while (at (day - 1, "12:00").slice (11) >= at (day, "12:00").slice (11)) day += 7;
+  const page = await hall.guest (`?from=${inDays (day)}`);
+  for (const name of [/^0?1:00 BST/, /^0?1:00 GMT/]) await button (page, name).waitFor ();
+});
+
+task ("confirming a hold that has just been confirmed is no error", async () => {
+  const band = await venue ("band");
+  const { id } = await book ([stay (await gig (band, "Evening"), 20)], undefined, { mode: "hold", contact: { name: "Ben Okri" } });
+  const desk = await band.staff (`/bookings/${id}`);
+  await desk.route ("**/confirm", async route => {
+    await api ("POST", `/v1/reservations/${id}/confirm`, {});
+    await route.continue ();
+  });
+  await press (desk, "Confirm");
+  await see (desk, "The booking of Ben Okri is confirmed.");
 });
 
 task ("a hall for any time of day is sold at night, and a search for whole days finds it", async () => {

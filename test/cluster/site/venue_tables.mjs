@@ -106,6 +106,8 @@ task ("T3: parties of six or more pay a deposit for each person, at tables that 
   await see (owner, "The deposit is saved.");
   const page = await house.guest (`/table?day=${inDays (3)}&people=5`, { user: await withWallet (9000) });
   await bookTable (page);
+  await see (page, "Free cancellation");
+  assert.equal (await page.getByText ("Free cancellation").count (), 1);
   await page.goto (`${house.path}/table?day=${inDays (4)}&people=7`);
   await see (page, "You pay £70.00 now.");
   await checkPage (page, "venue-deposit");
@@ -113,6 +115,8 @@ task ("T3: parties of six or more pay a deposit for each person, at tables that 
   await payFromWallet (page, "£70.00");
   await seeHeading (page, CONFIRMED);
   await checkPage (page, "venue-deposit-paid");
+  await see (page, /Free cancellation until .*19:00/);
+  await see (page, "it costs £70.00");
   await see (await house.staff (`/tables?day=${inDays (4)}`), "Deposit £70.00");
   await enter (owner, { "Ask large parties for a deposit": false });
   await press (owner, "Save deposit");

@@ -96,7 +96,7 @@ test ("a guest without an account gets a link that proves the booking", async ()
   const { text } = await until (() => mails.find (one => one.to === address), "a mail to the guest");
   const link = /https:\/\/book\.example\.com\/bookings\/(\w+)#key=(\S+)\r\nAnyone with this link/.exec (text) ?? [];
   assert.equal (link[1], reservation);
-  assert.match (text, /Hall, Mon,? 14 Jun 2038, 08:00 - 01:00\r\n/);
+  assert.match (text, /Hall, Mon 14 June 2038, 08:00 - 01:00\r\n/);
   const second = beside (id);
   await ask ("reserve.Create", { reservation: second, mode: "book", items: [{ offer: hall, first: 25002 }] }, key);
   await assert.rejects (ask ("reserve.Get", { reservation: second }, link[2]), /NO_TOKEN/, "the link opens one booking");

@@ -1,6 +1,7 @@
 // A day is "2027-01-31" and belongs to no time zone. A time is an ISO 8601 instant, shown on the provider's clocks.
 import { locale } from "./i18n";
 
+const HOUR_MS = 3_600_000;
 const DAY_MS = 86_400_000;
 const formats = new Map<string, Intl.DateTimeFormat>();
 
@@ -28,8 +29,14 @@ const clockParts = { hour: "numeric", minute: "2-digit" } as const;
 export const formatDay = (value: string, zone?: string) => formatAs(value, { ...dayParts, year: "numeric" }, zone);
 /** "Fri 8 Jan" */
 export const formatShortDay = (value: string, zone?: string) => formatAs(value, dayParts, zone);
-/** "19:30" */
-export const formatClock = (time: string, zone?: string) => formatAs(time, clockParts, zone);
+/** "19:30". In the hour that repeats when the clocks go back, it also names the zone: "1:30 BST". */
+export function formatClock(time: string, zone?: string): string {
+  const at = Date.parse(time);
+  const repeats = !Number.isNaN(at) && [-HOUR_MS, HOUR_MS].some(by => wallClock(at + by, zone) === wallClock(at, zone));
+  return formatAs(time, { ...clockParts, timeZoneName: repeats ? "short" : undefined }, zone);
+}
+/** A minute since midnight, as "19:30". */
+export const formatMinute = (minute: number) => formatAs(new Date(minute * 60_000).toISOString(), clockParts);
 /** "Fri, 8 Jan 2027, 19:30", or only the day if `value` is one. */
 export const formatTime = (value: string, zone?: string) =>
   isDay(value) ? formatDay(value) : formatAs(value, { ...dayParts, year: "numeric", ...clockParts }, zone);
@@ -51,6 +58,12 @@ export function timeAt(day: string, clock: string, zone?: string): string {
   const wanted = Date.parse(`${day}T${clock}Z`);
   const offsetAt = (at: number) => Date.parse(`${wallClock(at, zone).replace(" ", "T")}Z`) - at;
   return new Date(wanted - offsetAt(wanted - offsetAt(wanted))).toISOString().replace(".000", "");
+}
+
+/** The same for a minute since the day's midnight, which may be on the next day. */
+export function timeAtMinute(day: string, minute: number, zone?: string): string {
+  const shown = addMinutes(day, minute);
+  return timeAt(shown.slice(0, 10), shown.slice(11, 16), zone);
 }
 
 export const addDays = (day: string, days: number) =>

@@ -1,6 +1,7 @@
 // What the desk can do with a booking at its stage.
 import type { ComponentChildren } from "preact";
 import { write } from "@/api/client";
+import { confirmHold } from "@/api/confirm-hold";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { dayOf, today } from "@/lib/dates";
@@ -79,8 +80,8 @@ export function StageButtons({ booking, onTask, inRow = false }: Props) {
     await write("post", "/v1/reservations/{id}/decide", { id }, { decision, version });
     toast(`The request of ${name} is ${decision}d.`);
   };
-  const confirmHold = async () => {
-    await write("post", "/v1/reservations/{id}/confirm", { id }, { version });
+  const book = async () => {
+    await confirmHold(id, version);
     toast(`The booking of ${name} is confirmed.`);
   };
   const release = async (title: string, button: string) => {
@@ -111,7 +112,7 @@ export function StageButtons({ booking, onTask, inRow = false }: Props) {
     ],
     held: [
       [
-        !booking.replaces && button("Confirm", confirmHold, "primary"),
+        !booking.replaces && button("Confirm", book, "primary"),
         task("Extend", "extend"),
         button("Release", () => release(`Release the hold of ${name}?`, "Release the hold")),
       ],

@@ -27,19 +27,21 @@ function Notices({ booking }: { booking: Booking }) {
   const { zone } = useProvider();
   const { stage, hold_expires_at, place, whole, own, items } = booking;
   const until = momentText(hold_expires_at, zone);
+  const isJoint = whole !== undefined || own.length < items.length;
   const notices = [
     booking.replaces &&
       "The guest has asked to move an existing booking to this date. It moves once this is approved and the guest confirms it.",
     stage === "held" &&
       booking.pay_later &&
       !booking.replaces &&
-      "The request is approved, and waits for the guest's deposit.",
+      (isJoint
+        ? "You have approved. It is booked once the other businesses have approved too and the guest has paid the deposits."
+        : "The request is approved, and waits for the guest's deposit."),
     stage === "held" && `This hold ends on ${until}, unless it is confirmed or extended.`,
     stage === "requested" && `This request waits for your answer until ${until}.`,
     stage === "waiting" &&
       `${place ? `Number ${place} on` : "On"} the waiting list. The guest gets a hold when there is space.`,
-    (whole !== undefined || own.length < items.length) &&
-      "This is your part of a joint booking with other businesses. They handle their own parts and payments.",
+    isJoint && "This is your part of a joint booking with other businesses. They handle their own parts and payments.",
   ];
   return (
     <>

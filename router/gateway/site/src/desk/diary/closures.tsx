@@ -152,6 +152,9 @@ export function CloseDialog({ offers, day, onClose }: { offers: Offer[]; day: st
                 />
               ))}
             </div>
+            {offers.some(offer => offer.use?.resources?.length) && (
+              <small>Closing a part also closes the offers that contain it, such as the whole hall.</small>
+            )}
           </fieldset>
         )}
         <Loaded query={preview}>{affected => <AffectedList affected={affected} offers={offers} />}</Loaded>

@@ -1,48 +1,33 @@
 // One day of the diary: a column for each court or hall, and a row for each hour that is open or booked.
 import { staffUrl, useProvider } from "@/api/provider";
 import type { Offer, Provider } from "@/api/types";
-import { minuteOf } from "@/guest/shared/item-fields";
-import { hasSessions, unitText } from "@/guest/shared/items";
+import { hasSessions, minutesBetween, timesOf, unitText } from "@/guest/shared/items";
 import { withQuery } from "@/lib/address";
-import { addDays, addMinutes, daysBetween, formatClock, isDay, timeAt } from "@/lib/dates";
-import { appliesOn } from "@/lib/weekly";
+import { addMinutes, clockOf, formatClock, isDay, timeAtMinute } from "@/lib/dates";
 import { resourcesOf } from "@/owner/resources/sharing";
 import { Empty, Table } from "@/ui/page";
-import { hourAxis, ms, overlaps, type Unit } from "../plan/model";
-import type { Period } from "../shared/bookings";
+import { ms, overlaps, type Unit } from "../plan/model";
 import { stepMinutes } from "../shared/offers";
-import { EntryCard, type Entry } from "./entries";
+import { businessDay, openingOn } from "./business-day";
+import { entriesOn, EntryCard, type Entry } from "./entries";
 
 interface Column {
   offer: Offer;
   unit?: string;
 }
 
-/** The opening hours that begin on a day, in minutes since its midnight. */
-function openingOn({ opening: { times = [], exceptions = [] } = {} }: Provider, day: string) {
-  const special = exceptions.filter(({ first_day, last_day = first_day }) => first_day <= day && day <= last_day);
-  if (special.length > 0) return special.some(({ to_minute }) => to_minute === undefined) ? [] : special;
-  return times.length > 0 ? times.filter(time => appliesOn(time, day)) : [{ from_minute: 0, to_minute: 1440 }];
-}
-
 function hoursOf(provider: Provider, day: string, entries: Entry[]) {
-  const isOpen = (on: string, minute: number) =>
-    openingOn(provider, on).some(
-      ({ from_minute = 0, to_minute = 0 }) => from_minute < minute + 60 && minute < to_minute,
-    );
-  const midnight = timeAt(day, "00:00", provider.zone);
-  return hourAxis(day, provider.zone)
-    .columns.map(({ label }, index) => ({
-      label,
-      from: addMinutes(midnight, index * 60),
-      to: addMinutes(midnight, (index + 1) * 60),
-    }))
-    .filter(
-      hour =>
-        isOpen(day, minuteOf(hour.label)) ||
-        isOpen(addDays(day, -1), minuteOf(hour.label) + 1440) ||
-        entries.some(entry => !isDay(entry.from) && overlaps(entry, hour)),
-    );
+  const at = (minute = 0) => timeAtMinute(day, minute, provider.zone);
+  const whole = businessDay(provider, day);
+  const shown = [
+    ...openingOn(provider, day).map(time => ({ from: at(time.from_minute), to: at(time.to_minute) })),
+    ...entries.filter(entry => !isDay(entry.from)),
+  ];
+  return Array.from({ length: Math.ceil(minutesBetween(at(), whole.to) / 60) }, (_, hour) =>
+    addMinutes(at(), hour * 60),
+  )
+    .map(from => ({ label: clockOf(from, provider.zone), from, to: addMinutes(from, 60) }))
+    .filter(hour => overlaps(hour, whole) && shown.some(period => overlaps(hour, period)));
 }
 
 const isIn = (entry: Entry, { offer, unit }: Column) =>
@@ -57,27 +42,20 @@ const reaches = (entry: Entry, { offer, unit }: Column) =>
 
 const titleOf = ({ offer, unit }: Column) => (unit ? unitText(unit, offer) : offer.name);
 
-function isDuring(entry: Entry, hour: Period & { label: string }): boolean {
-  if (!isDay(entry.from)) return overlaps(entry, hour);
-  const { from_minute = 0, to_minute = 1440 } = entry.offer.use?.day_period ?? {};
-  return (
-    daysBetween(entry.from, entry.to) > 1 ||
-    (from_minute < minuteOf(hour.label) + 60 && minuteOf(hour.label) < to_minute)
-  );
-}
-
 export function DiaryDay({
   day,
   offers,
   units,
-  entries,
+  nearby,
 }: {
   day: string;
   offers: Offer[];
   units: Unit[];
-  entries: Entry[];
+  /** The entries of this day and of the days beside it. */
+  nearby: Entry[];
 }) {
   const provider = useProvider();
+  const entries = entriesOn(nearby, day, provider);
   const columns = offers
     .filter(offer => stepMinutes(offer) && (!hasSessions(offer) || entries.some(entry => entry.offer.id === offer.id)))
     .flatMap((offer): Column[] =>
@@ -88,7 +66,10 @@ export function DiaryDay({
   const hours = columns.length > 0 ? hoursOf(provider, day, entries) : [];
   const apart = entries.filter(entry => isDay(entry.from) || !columns.some(column => isIn(entry, column)));
   const cell = (column: Column, hour: (typeof hours)[number]) => {
-    const here = entries.filter(entry => isDuring(entry, hour) && (isIn(entry, column) || reaches(entry, column)));
+    const here = nearby.filter(
+      entry =>
+        (isIn(entry, column) || reaches(entry, column)) && overlaps(timesOf(entry, entry.offer, provider.zone), hour),
+    );
     const isClosed = column.offer.closures?.some(closure =>
       overlaps(hour, { from: closure.starts_at, to: closure.ends_at }),
     );

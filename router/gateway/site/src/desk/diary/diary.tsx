@@ -10,9 +10,10 @@ import { capitalised, hasDates } from "@/owner/parts/words";
 import { UnsharedNotice } from "@/owner/resources/unshared";
 import { Loaded, Page } from "@/ui/page";
 import { count, readBookings } from "../shared/bookings";
-import { DayPicker, useDay, useToday } from "../shared/days";
+import { DayPicker, useDay } from "../shared/days";
 import { stepMinutes, useOffers } from "../shared/offers";
 import { Refunds } from "../today/today";
+import { useBusinessToday } from "./business-day";
 import { CloseDialog, closingTitle, Closures } from "./closures";
 import { DiaryDay } from "./day";
 import { entriesOn, EntryCard, readDiary, type Entry } from "./entries";
@@ -25,12 +26,12 @@ const ENTRIES_IN_MONTH = 3;
 
 function Days({ days, entries }: { days: string[]; entries: Entry[] }) {
   const provider = useProvider();
-  const present = useToday();
+  const present = useBusinessToday(provider);
   const most = days.length > 7 ? ENTRIES_IN_MONTH : Infinity;
   return (
     <ol class="plain-list diary-days">
       {days.map(day => {
-        const own = entriesOn(entries, day, provider.zone);
+        const own = entriesOn(entries, day, provider);
         const url = withQuery(staffUrl(provider, "/diary"), { view: "day", day });
         return (
           <li key={day} style={{ "--weekday": weekdayOf(day) + 1 }} aria-current={day === present ? "date" : undefined}>
@@ -67,7 +68,8 @@ function DiaryPage({ offers }: { offers: Offer[] }) {
   const provider = useProvider();
   const [query, setQuery] = useQueryString();
   const [closing, setClosing] = useState(false);
-  const day = useDay();
+  const present = useBusinessToday(provider);
+  const day = useDay(present);
   const usual: View = !offers.some(stepMinutes) ? "month" : provider.kind === "sports_club" ? "day" : "week";
   const view = views.find(one => one === query.view) ?? usual;
   const monday = addDays(day, -weekdayOf(day));
@@ -88,7 +90,7 @@ function DiaryPage({ offers }: { offers: Offer[] }) {
           {capitalised(one)}
         </button>
       ))}
-      <DayPicker step={view === "month" ? view : days.length} />
+      <DayPicker step={view === "month" ? view : days.length} usual={present} />
       {offers.length > 0 && <button onClick={() => setClosing(true)}>{closingTitle(provider)}</button>}
     </>
   );
@@ -102,13 +104,19 @@ function DiaryPage({ offers }: { offers: Offer[] }) {
       <Loaded query={diary}>
         {({ entries, units }) =>
           view === "day" ? (
-            <DiaryDay day={day} offers={offers} units={units} entries={entriesOn(entries, day, provider.zone)} />
+            <DiaryDay day={day} offers={offers} units={units} nearby={entries} />
           ) : (
             <Days days={days} entries={entries} />
           )
         }
       </Loaded>
-      {closing && <CloseDialog offers={offers} day={day} onClose={() => setClosing(false)} />}
+      {closing && (
+        <CloseDialog
+          offers={offers}
+          day={day === present ? today(provider.zone) : day}
+          onClose={() => setClosing(false)}
+        />
+      )}
     </Page>
   );
 }

@@ -1,14 +1,14 @@
 // What a diary shows: bookings, the sessions of classes, and blocks.
 import { staffUrl, useProvider } from "@/api/provider";
 import type { Offer, Provider } from "@/api/types";
-import { clockText } from "@/guest/shared/item-fields";
 import { countedName, dotted, hasSessions, unitText } from "@/guest/shared/items";
 import { withQuery } from "@/lib/address";
-import { addDays, formatClock, isDay, timeAt } from "@/lib/dates";
+import { addDays, daysFrom, formatClock, isDay, timeAtMinute } from "@/lib/dates";
 import { appliesOn } from "@/lib/weekly";
 import { hasDates } from "@/owner/parts/words";
 import { ms, overlaps, readPlan } from "../plan/model";
 import { count, readBookings, stages, type Booking } from "../shared/bookings";
+import { businessDay } from "./business-day";
 
 export interface Entry {
   offer: Offer;
@@ -43,7 +43,7 @@ function entriesOf(booking: Booking): Entry[] {
 
 function sessionsOn(day: string, offer: Offer, zone?: string): Entry[] {
   if (offer.state !== "open") return [];
-  const at = (minute: number) => timeAt(addDays(day, Math.floor(minute / 1440)), clockText(minute), zone);
+  const at = (minute: number) => timeAtMinute(day, minute, zone);
   return (offer.use?.sessions ?? [])
     .filter(session => appliesOn(session, day))
     .map(session => ({
@@ -64,7 +64,9 @@ function sessionsOn(day: string, offer: Offer, zone?: string): Entry[] {
 /** The entries in order of time. A single day also has its units and their blocks. */
 export async function readDiary({ id, zone }: Provider, offers: Offer[], days: string[]) {
   const [first_day = ""] = days;
-  const range = { first_day, last_day: days.at(-1) };
+  // A hire by the day or a session can take hours of the business day before or after its date.
+  const nearby = daysFrom(addDays(first_day, -1), days.length + 2);
+  const range = { first_day: nearby[0], last_day: nearby.at(-1) };
   const [confirmed, held, plan] = await Promise.all([
     readBookings(id, { ...range, state: "confirmed" }),
     readBookings(id, { ...range, state: "held" }),
@@ -82,7 +84,7 @@ export async function readDiary({ id, zone }: Provider, offers: Offer[], days: s
         units: [unit],
       })),
   );
-  const sessions = days.flatMap(day => offers.flatMap(offer => sessionsOn(day, offer, zone)));
+  const sessions = nearby.flatMap(day => offers.flatMap(offer => sessionsOn(day, offer, zone)));
   const entries = [...blocks, ...sessions, ...[...confirmed, ...held].flatMap(entriesOf)];
   return {
     entries: entries.sort((a, b) => Number(isDay(b.from)) - Number(isDay(a.from)) || ms(a.from) - ms(b.from)),
@@ -90,8 +92,8 @@ export async function readDiary({ id, zone }: Provider, offers: Offer[], days: s
   };
 }
 
-export const entriesOn = (entries: Entry[], day: string, zone?: string) => {
-  const whole = { from: timeAt(day, "00:00", zone), to: timeAt(addDays(day, 1), "00:00", zone) };
+export const entriesOn = (entries: Entry[], day: string, provider: Provider) => {
+  const whole = businessDay(provider, day);
   return entries.filter(entry => (isDay(entry.from) ? entry.from <= day && day < entry.to : overlaps(entry, whole)));
 };
 

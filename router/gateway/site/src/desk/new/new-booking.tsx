@@ -7,7 +7,7 @@ import { useQuery } from "@/api/query";
 import { useSession } from "@/api/session";
 import type { Offer } from "@/api/types";
 import { NewSeries } from "@/guest/series/new-series";
-import { firstDayOf } from "@/guest/shared/items";
+import { firstDayOf, hasSessions } from "@/guest/shared/items";
 import { useNavigate, useQueryString } from "@/lib/address";
 import { money } from "@/lib/money";
 import { useDebounced } from "@/lib/timers";
@@ -230,6 +230,7 @@ export default function NewBooking() {
   const offers = useOffers();
   const first =
     offers.data?.find(({ id }) => id === offer) ??
+    offers.data?.find(one => one.state === "open" && !hasSessions(one)) ??
     offers.data?.find(({ state }) => state === "open") ??
     offers.data?.[0];
   return (

@@ -18,11 +18,11 @@ export function useToday(): string {
   return today(useProvider().zone);
 }
 
-/** The day in the page's address, or today. */
-export function useDay(): string {
+/** The day in the page's address, or else `usual`, or today. */
+export function useDay(usual?: string): string {
   const [{ day }] = useQueryString();
   const present = useToday();
-  return isUsableDay(day) ? day : present;
+  return isUsableDay(day) ? day : (usual ?? present);
 }
 
 interface Props {
@@ -46,9 +46,9 @@ export function DayField({ value, min = FIRST_DAY, onChange, ...rest }: Props) {
 }
 
 /** Moves the day in the page's address by `step` days, or by a month. */
-export function DayPicker({ step }: { step: number | "month" }) {
+export function DayPicker({ step, usual }: { step: number | "month"; usual?: string }) {
   const [, setQuery] = useQueryString();
-  const day = useDay();
+  const day = useDay(usual);
   const moved = (sign: number) => (step === "month" ? monthOf(day, sign) : addDays(day, sign * step));
   const go = (next: string | undefined) => setQuery({ day: next, page: undefined });
   return (

@@ -4,8 +4,9 @@ import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
 import { hasSessions, sessionMinutes } from "@/guest/shared/items";
-import { addDays, addMinutes, clockOf, dayOf, isDay, timeAt, today } from "@/lib/dates";
+import { addDays, addMinutes, clockOf, dayOf, daysFrom, isDay, timeAt, timeAtMinute, today } from "@/lib/dates";
 import { money } from "@/lib/money";
+import { appliesOn } from "@/lib/weekly";
 import { periodNoun } from "@/owner/parts/words";
 import { Checkbox, MoneyField, NumberField, SelectField } from "@/ui/fields";
 import { isByDay, unitWord, type Item, type Period } from "./bookings";
@@ -16,6 +17,16 @@ import "./desk.css";
 const ITEMS_MAX = 16;
 const CHILDREN_MAX = 16;
 
+/** The start of a class's first session from this time on, within a year. */
+function nextSession({ use: { sessions = [] } = {} }: Offer, from: string, zone?: string): string | undefined {
+  for (const day of daysFrom(dayOf(from, zone), 366)) {
+    const starts = sessions.filter(one => appliesOn(one, day)).map(one => timeAtMinute(day, one.from_minute, zone));
+    const next = starts.sort().find(start => Date.parse(start) >= Date.parse(from));
+    if (next) return next;
+  }
+  return undefined;
+}
+
 /** One night, hour or sitting of the offer, beginning as near to `near` as its kind of calendar allows. */
 export function firstPeriod(offer: Offer, near: string | undefined, zone?: string): Period {
   const step = stepMinutes(offer);
@@ -23,7 +34,8 @@ export function firstPeriod(offer: Offer, near: string | undefined, zone?: strin
   if (offer.bucket_kind === "night") return { from: day, to: addDays(day, 1) };
   if (!step) return offer.bucket_kind === "pool" ? {} : { from: "0", to: "1" };
   const nextHour = `${clockOf(addMinutes(new Date().toISOString(), 60), zone).slice(0, 2)}:00`;
-  const from = near?.includes("T") ? near : timeAt(day, nextHour, zone);
+  const wanted = near?.includes("T") ? near : timeAt(day, nextHour, zone);
+  const from = nextSession(offer, wanted, zone) ?? wanted;
   const session = sessionMinutes(offer, from, zone);
   return { from, to: addMinutes(from, session ?? Math.ceil((offer.kind === "table" ? 90 : 60) / step) * step) };
 }
@@ -120,9 +132,10 @@ function ItemFields({ item, offers, legend, onChange, onRemove }: FieldsProps) {
     other.bucket_kind === offer.bucket_kind && stepMinutes(other) === stepMinutes(offer);
   const chooseOffer = (id: string) => {
     const next = offers.find(other => other.id === id) ?? offer;
-    const period = isAlike(next)
-      ? {}
-      : { from: undefined, to: undefined, ...firstPeriod(next, item.from, provider.zone) };
+    const period =
+      isAlike(next) && !hasSessions(next)
+        ? {}
+        : { from: undefined, to: undefined, ...firstPeriod(next, item.from, provider.zone) };
     const extras = item.extras?.filter(({ code }) => next.extras?.some(extra => extra.code === code));
     const keepsPlan = !item.rate_plan || next.rate_plans?.some(plan => plan.code === item.rate_plan);
     change({ offer: id, ...period, extras, rate_plan: keepsPlan ? item.rate_plan : "", agreed_price_minor: undefined });

@@ -5,7 +5,7 @@ import { isEmbedded } from "@/app/embedded";
 import { withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { ItemSummary, Telephone } from "../shared/item-summary";
-import { dotted, providerOf, providersOf, type Expanded, type Item } from "../shared/items";
+import { dotted, providerOf, providersOf, timesOf, type Expanded, type Item } from "../shared/items";
 import { StageBadge } from "./stage";
 
 function Place({ provider, booking }: { provider: Provider; booking: Reservation }) {
@@ -29,8 +29,22 @@ function Place({ provider, booking }: { provider: Provider; booking: Reservation
   );
 }
 
+/** Why the business is closed at the time of these items. */
+function closureReasons(items: Item[], expanded: Expanded): string[] {
+  const reasons = items.flatMap(item => {
+    const offer = expanded.offers?.[item.offer];
+    if (!offer?.closures) return [];
+    const { from, to } = timesOf(item, offer, providerOf(item, expanded)?.zone);
+    return offer.closures
+      .filter(one => Date.parse(one.starts_at) < Date.parse(to) && Date.parse(from) < Date.parse(one.ends_at))
+      .flatMap(one => one.reason || []);
+  });
+  return [...new Set(reasons)];
+}
+
 export function Details({ booking, expanded }: { booking: Reservation; expanded: Expanded }) {
   const { items, stages, withdrawn = [], contact, note } = booking;
+  const isEnded = booking.state === "cancelled" || booking.state === "released";
   const unitsOf = ({ offer, from = "", to = "" }: Item) =>
     booking.assignments
       ?.filter(one => one.offer === offer && (one.from ?? "") < to && from < (one.to ?? ""))
@@ -60,6 +74,11 @@ export function Details({ booking, expanded }: { booking: Reservation; expanded:
             {withdrawn.map(summary)}
           </div>
         )}
+        {closureReasons(isEnded ? items : withdrawn, expanded).map(reason => (
+          <p key={reason} class="notice warning user-text">
+            {dotted(t("Closed"), reason)}
+          </p>
+        ))}
         {contact?.name && (
           <div>
             <h3>{t("Booked for {name}", { name: contact.name })}</h3>

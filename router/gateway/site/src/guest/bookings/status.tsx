@@ -1,6 +1,7 @@
 // Where a booking stands, and the guest's next step.
 import { useEffect } from "preact/hooks";
 import { write } from "@/api/client";
+import { confirmHold } from "@/api/confirm-hold";
 import type { Reservation } from "@/api/types";
 import { formatTime } from "@/lib/dates";
 import { t } from "@/lib/i18n";
@@ -77,11 +78,10 @@ export function Status({ booking, zone }: { booking: Reservation; zone: string |
 /** For a hold that needs no further payment. If the guest has paid for it, they have already said that they want it. */
 export function ConfirmHold({ booking, isPaid }: { booking: Reservation; isPaid: boolean }) {
   const { id, version, total_minor, currency } = booking;
-  const confirmHold = () => write("post", "/v1/reservations/{id}/confirm", { id }, { version });
-  // If this fails, the server was first, or the button stays and explains it.
-  useEffect(() => void (isPaid && confirmHold().catch(() => {})), [isPaid]);
+  // If this fails, the button stays and explains it.
+  useEffect(() => void (isPaid && confirmHold(id, version).catch(() => {})), [isPaid]);
   return (
-    <ActionButton class="primary wide" onClick={confirmHold}>
+    <ActionButton class="primary wide" onClick={() => confirmHold(id, version)}>
       {t("Book for {price}", { price: money(total_minor, currency) })}
     </ActionButton>
   );

@@ -10,7 +10,7 @@ import { money } from "@/lib/money";
 import { Loaded } from "@/ui/page";
 import { explain } from "@/ui/refusals";
 import type { Basket } from "../shared/basket";
-import { dotted, type Item } from "../shared/items";
+import { dayHoursText, dotted, type Item } from "../shared/items";
 import { answerOf, quoteItems } from "../shared/quote";
 import { TermsLine } from "../shared/terms";
 import { Gallery } from "./gallery";
@@ -22,6 +22,7 @@ export function OfferCard({ offer, children }: { offer: Offer; children: Compone
         {offer.photos && <Gallery photos={offer.photos} name={offer.name} />}
         <div class="stack tight">
           <h3>{offer.name}</h3>
+          {dayHoursText(offer) && <p>{dayHoursText(offer)}</p>}
           {offer.people !== undefined && (
             <small>{t("{count, plural, one {For # guest} other {For up to # guests}}", { count: offer.people })}</small>
           )}

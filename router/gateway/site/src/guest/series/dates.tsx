@@ -16,6 +16,14 @@ export const includedCount = (series: Series | undefined) =>
 export const seriesDateText = ({ day, item }: Schemas["SeriesDate"], zone?: string) =>
   item ? whenText(item, undefined, zone) : formatDay(day);
 
+/** Whoever books a series is logged in, so the usual advice to log in would not help. */
+function clashText({ item, obstacle }: Schemas["SeriesDate"]) {
+  if (obstacle?.reason !== "NOT_IN_GROUP") return obstacle && explainObstacle(obstacle);
+  return item?.rate_plan
+    ? t("The members' price does not apply on this date.")
+    : t("This needs a membership that is valid on this date.");
+}
+
 interface Props {
   series: Series;
   zone: string | undefined;
@@ -35,8 +43,8 @@ export function SeriesDates({ series: { dates, currency }, zone, skip, onSkip }:
               { count: clashes.length },
             )}
           </strong>
-          {clashes.map(({ day, obstacle }) => (
-            <p key={day}>{dotted(formatDay(day), obstacle && explainObstacle(obstacle))}</p>
+          {clashes.map(date => (
+            <p key={date.day}>{dotted(formatDay(date.day), clashText(date))}</p>
           ))}
         </div>
       )}

@@ -1,6 +1,6 @@
 import type { Offer, Provider } from "@/api/types";
 import { Photo } from "@/ui/page";
-import { countedName, dotted, partyText, unitText, whenText, type Item } from "./items";
+import { countedName, dayHoursText, dotted, partyText, unitText, whenText, type Item } from "./items";
 import "./shared.css";
 
 /** What, where, when and for whom, beside a picture. */
@@ -22,7 +22,9 @@ export function ItemSummary({
       {photo && <Photo photo={photo} />}
       <div>
         <h3>{dotted(countedName(offer?.name ?? "", item.quantity), unit && unitText(unit, offer), plan?.name)}</h3>
-        {offer?.bucket_kind !== "pool" && <p>{whenText(item, offer?.kind, provider?.zone)}</p>}
+        {offer?.bucket_kind !== "pool" && (
+          <p>{dotted(whenText(item, offer?.kind, provider?.zone), dayHoursText(offer))}</p>
+        )}
         <p class="muted">{dotted(provider?.name, partyText(item))}</p>
       </div>
     </div>

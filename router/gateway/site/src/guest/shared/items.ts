@@ -9,9 +9,11 @@ import {
   formatAs,
   formatClock,
   formatDay,
+  formatMinute,
   formatShortDay,
   isDay,
   timeAt,
+  timeAtMinute,
 } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { appliesOn } from "@/lib/weekly";
@@ -82,6 +84,19 @@ export function sessionMinutes({ use }: Offer, from: string, zone?: string): num
 }
 
 export const isForEvents = (offer: Offer | undefined) => offer?.kind === "hall" || offer?.kind === "band";
+
+/** When an item begins and ends on the clock, also if it is sold by the night or day. */
+export function timesOf({ from = "", to = "" }: Pick<Item, "from" | "to">, { kind, use }: Offer, zone?: string) {
+  if (!isDay(from)) return { from, to };
+  const { from_minute = kind === "room" ? 720 : 0, to_minute = from_minute + 1440 } = use?.day_period ?? {};
+  return { from: timeAtMinute(from, from_minute, zone), to: timeAtMinute(addDays(to, -1), to_minute, zone) };
+}
+
+/** The hours of an offer by the day, if it has any: "8:00 – 23:00". */
+export function dayHoursText(offer: Offer | undefined): string {
+  const period = offer?.kind !== "room" && offer?.use?.day_period;
+  return period ? `${formatMinute(period.from_minute)} – ${formatMinute(period.to_minute)}` : "";
+}
 
 export function whenText({ from, to }: Item, kind: Offer["kind"] | undefined, zone?: string): string {
   if (from === undefined || to === undefined) return "";

@@ -3,10 +3,20 @@ import type { ComponentChildren } from "preact";
 import { useProvider } from "@/api/provider";
 import type { Offer, Schemas } from "@/api/types";
 import { useQueryString } from "@/lib/address";
-import { clockOf, dayOf, daysBetween, daysFrom, formatAs, formatClock, formatShortDay } from "@/lib/dates";
+import {
+  clockOf,
+  dayOf,
+  daysBetween,
+  daysFrom,
+  formatAs,
+  formatClock,
+  formatMinute,
+  formatShortDay,
+} from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Table } from "@/ui/page";
+import { minuteOf } from "../shared/item-fields";
 import { dotted, unitText } from "../shared/items";
 
 export type TimeGrid = Schemas["AvailGridReply"];
@@ -115,7 +125,7 @@ export function WeekGrid({ offer, grid, onChoose }: Props) {
       {[...rows]
         .sort(([a], [b]) => a.localeCompare(b))
         .map(([key, starts]) => {
-          const clock = formatClock(starts[0]?.starts_at ?? "", zone);
+          const clock = formatMinute(minuteOf(key.slice(-5)));
           return (
             <tr key={key}>
               <th scope="row">{clock}</th>
@@ -123,13 +133,15 @@ export function WeekGrid({ offer, grid, onChoose }: Props) {
                 <td key={day}>
                   {starts
                     .filter(start => start.day === day)
-                    .map(start => (
+                    .map((start, _, all) => (
                       <Cell
                         key={start.starts_at}
                         start={start}
-                        label={`${formatShortDay(day)}, ${clock}`}
+                        label={`${formatShortDay(day)}, ${formatClock(start.starts_at, zone)}`}
                         onClick={() => onChoose(start)}
-                      />
+                      >
+                        {all.length > 1 && formatClock(start.starts_at, zone)}
+                      </Cell>
                     ))}
                 </td>
               ))}

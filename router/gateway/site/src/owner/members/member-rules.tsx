@@ -2,7 +2,7 @@
 import { useState } from "preact/hooks";
 import { staffUrl, useProvider } from "@/api/provider";
 import type { Offer, Schemas } from "@/api/types";
-import { NumberField } from "@/ui/fields";
+import { Checkbox, NumberField } from "@/ui/fields";
 import { Loaded } from "@/ui/page";
 import { pick, saveOffer } from "../parts/patch";
 import { FormSection } from "../parts/section";
@@ -45,9 +45,12 @@ function RulesForm({ offer, groups }: { offer: Offer; groups: string[] }) {
       ...offer.group_rules?.find(rule => rule.group === group),
     })),
   );
+  const [needsAccount, setNeedsAccount] = useState(false);
+  const isAvoidable = offer.policy?.guests && rules.some(rule => rule.max_bookings) && rules.at(-1)?.max_bookings !== 0;
   const save = () =>
     saveOffer(offer.id, {
       version: offer.version,
+      ...(isAvoidable && needsAccount && { policy: { guests: false } }),
       rate_plans: plansWith(offer, rules),
       group_rules: rules
         .filter(rule => (rule.days_ahead ?? rule.max_bookings) !== undefined)
@@ -87,10 +90,16 @@ function RulesForm({ offer, groups }: { offer: Offer; groups: string[] }) {
           </fieldset>
         );
       })}
-      {offer.policy?.guests && rules.some(rule => rule.max_bookings) && (
-        <p class="notice">
-          Bookings without an account cannot be counted for one person. To require an account, see Booking rules.
-        </p>
+      {isAvoidable && (
+        <div class="notice warning stack tight">
+          <p>Anybody can avoid the limit on coming bookings by booking without an account.</p>
+          <Checkbox
+            label="Require an account to book"
+            hint="The booking form on your own web site then cannot sell this offer."
+            value={needsAccount}
+            onChange={setNeedsAccount}
+          />
+        </div>
       )}
     </FormSection>
   );

@@ -1,6 +1,6 @@
 // /staff/PROVIDER/members: who is in which customer group, and until when.
 import { useState } from "preact/hooks";
-import { write } from "@/api/client";
+import { isRefusal, write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useRole } from "@/api/role";
@@ -25,7 +25,7 @@ type Membership = Schemas["GroupMembership"] & { customer: string; login: string
 
 function MemberForm({ groups, member, onClose }: { groups: string[]; member?: Membership; onClose: () => void }) {
   const provider = useProvider().id;
-  const { draft, bind } = useDraft({
+  const { draft, change, bind } = useDraft({
     logins: "",
     group: member?.group ?? groups[0] ?? "",
     newGroup: "",
@@ -35,14 +35,25 @@ function MemberForm({ groups, member, onClose }: { groups: string[]; member?: Me
     const logins = member ? [member.login] : [...new Set(draft.logins.split(/[\s,;]+/).filter(Boolean))];
     if (logins.length === 0) throw new InputError("Enter at least one login.");
     const values = { group: draft.group || draft.newGroup.trim(), last_day: draft.last_day || undefined };
-    for (let at = 0; at < logins.length; at += LOGINS_PER_CALL)
-      await write(
-        "post",
-        "/v1/providers/{provider}/groups",
-        { provider },
-        { ...values, logins: logins.slice(at, at + LOGINS_PER_CALL) },
-      );
-    onClose();
+    const unknown: string[] = [];
+    // A refusal does not say which login is wrong, so a refused list is halved until that is known.
+    const add = async (some: string[]) => {
+      try {
+        await write("post", "/v1/providers/{provider}/groups", { provider }, { ...values, logins: some });
+      } catch (error) {
+        if (!isRefusal(error, "NO_USER", "BAD_LOGIN")) throw error;
+        const half = Math.floor(some.length / 2);
+        if (half === 0) unknown.push(...some);
+        else for (const part of [some.slice(0, half), some.slice(half)]) await add(part);
+      }
+    };
+    for (let at = 0; at < logins.length; at += LOGINS_PER_CALL) await add(logins.slice(at, at + LOGINS_PER_CALL));
+    if (unknown.length === 0) return onClose();
+    change({ logins: unknown.join("\n") });
+    const others = unknown.length < logins.length ? " The others have been added." : "";
+    throw new InputError(
+      `There is no account for ${unknown.join(", ")}. Check the spelling, or ask them to register.${others}`,
+    );
   };
   return (
     <Form onSubmit={save} submit="Save">

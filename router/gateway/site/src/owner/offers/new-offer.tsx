@@ -12,6 +12,7 @@ import { capitalised, offerNoun, periodNoun, unitNoun } from "../parts/words";
 import { DayPeriodField, sharingOptions } from "../resources/fields";
 import { sellsOneThing, shareCalendar, type Sharing } from "../resources/sharing";
 import { longRange, unitNames } from "./offers";
+import { feeFromStart, FeeFromStartField } from "./usual-terms";
 
 type Period = "night" | "slot" | "hour";
 
@@ -40,6 +41,7 @@ interface Draft {
   capacity?: number;
   units: string;
   approval: boolean;
+  lateFee: boolean;
   anyTime?: boolean;
   sharing?: Sharing;
   after_minutes?: number;
@@ -59,6 +61,7 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
   const { kind, ...usual } = defaults[provider.kind];
   const [like] = others;
   const isTable = kind === "table";
+  const hasTerms = !isTable && kind !== "room";
   const { draft, bind } = useDraft<Draft>({
     name: "",
     period: usual.period,
@@ -67,6 +70,7 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
     people: kind === "room" ? 2 : undefined,
     capacity: 1,
     units: "",
+    lateFee: hasTerms,
     approval: kind === "band",
     after_minutes: kind === "hall" ? like?.use?.after_minutes : undefined,
     day_period: { from_minute: 8 * 60, to_minute: 23 * 60 },
@@ -81,6 +85,8 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
   );
   const sharing = draft.sharing ?? calendars[0]?.[0] ?? "own";
   const needsDayPeriod = draft.period === "night" && Boolean(draft.after_minutes);
+  const startMinute = needsDayPeriod ? (draft.day_period?.from_minute ?? 0) : 0;
+  const deadline_hour = draft.period === "night" ? Math.floor(startMinute / 60) : undefined;
 
   // It stays paused until it has its rooms. If their names are refused, the next attempt completes the same offer.
   const add = async () => {
@@ -99,6 +105,7 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
       tax_rate,
       people,
       use,
+      terms: draft.lateFee ? { cancellation: feeFromStart, deadline_hour } : undefined,
       policy: { guests: true, approval, opening_hours },
     };
     const range = longRange(draft.period === "night", provider.zone);
@@ -167,6 +174,7 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
         />
       )}
       {!isTable && <Checkbox label="I approve each booking myself" {...bind("approval")} />}
+      {hasTerms && <FeeFromStartField hour={deadline_hour} {...bind("lateFee")} />}
     </Form>
   );
 }

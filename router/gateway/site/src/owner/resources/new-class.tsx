@@ -7,6 +7,7 @@ import { CurrencyField, likelyCurrency } from "@/ui/currency";
 import { MoneyField, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
 import { InputError } from "@/ui/refusals";
 import { longRange } from "../offers/offers";
+import { feeFromStart, FeeFromStartField } from "../offers/usual-terms";
 import { VatField } from "../parts/fields";
 import { periodNoun } from "../parts/words";
 import { ResourcesField, SessionsField, usualSession } from "./fields";
@@ -15,6 +16,7 @@ interface Draft {
   name: string;
   capacity?: number;
   step: number;
+  lateFee: boolean;
   price_minor?: number;
   currency: string;
   tax_rate?: number;
@@ -34,11 +36,12 @@ export function NewClass({ like, onAdded }: { like?: Offer; onAdded: (id: string
     name: "",
     capacity: 8,
     step: 60,
+    lateFee: true,
     currency: like?.currency ?? likelyCurrency(zone),
     tax_rate: like?.tax_rate,
     sessions: [usualSession],
   });
-  const { step, resources, sessions, capacity = 1, price_minor = 0, ...values } = draft;
+  const { step, lateFee, resources, sessions, capacity = 1, price_minor = 0, ...values } = draft;
   const timing = {
     kind: "slot",
     bucket_kind: step === 60 ? "hour" : "slot",
@@ -50,7 +53,8 @@ export function NewClass({ like, onAdded }: { like?: Offer; onAdded: (id: string
       throw new InputError(
         `Sessions must start and end with a full ${periodNoun(timing)}. Change their times, or “Priced by the”.`,
       );
-    const sale = { capacity, price_minor, sale_days: 730, policy: { guests: true }, ...longRange(false, zone) };
+    const terms = lateFee ? { cancellation: feeFromStart } : undefined;
+    const sale = { terms, capacity, price_minor, sale_days: 730, policy: { guests: true }, ...longRange(false, zone) };
     onAdded(
       (await write("post", "/v1/offers", {}, { provider, ...values, ...timing, ...sale, use: { resources, sessions } }))
         .id,
@@ -78,6 +82,7 @@ export function NewClass({ like, onAdded }: { like?: Offer; onAdded: (id: string
       </div>
       <SessionsField {...bind("sessions")} />
       <ResourcesField label="Keep free for the class" {...bind("resources")} />
+      <FeeFromStartField {...bind("lateFee")} />
     </Form>
   );
 }

@@ -89,7 +89,7 @@ export function OffersStep({ onNext }: StepProps) {
       : "What can guests book?";
   const help = restaurant
     ? "Add the tables of one size at a time. A party keeps its table for 90 to 150 minutes until you change that."
-    : `Add one ${offerNoun(provider)} at a time. Guests can book it at once, pay when they come, and cancel free of charge until you set other terms.`;
+    : `Add one ${offerNoun(provider)} at a time. Guests can book it at once, pay when they come, and cancel beforehand free of charge, unless you set other terms.`;
   return (
     <Loaded query={query}>
       {offers => (

@@ -1,6 +1,7 @@
 // A deposit for each guest of a large party. It is set on every size of table, because small ones can be joined.
 import { useSession } from "@/api/session";
 import type { Offer, Schemas } from "@/api/types";
+import { feeFromStart } from "@/owner/offers/usual-terms";
 import { saveOffer } from "@/owner/parts/patch";
 import { Form } from "@/ui/action";
 import { Checkbox, MoneyField, NumberField, useDraft } from "@/ui/fields";
@@ -18,11 +19,12 @@ export function PartyDeposit({ types }: { types: Offer[] }) {
   const save = async () => {
     const { asked, least_people = 1, person_minor = 0 } = draft;
     if (asked && person_minor === 0) throw new InputError("Enter a deposit above 0.");
-    for (const { id, party_price } of types) {
+    for (const { id, party_price, terms, policy } of types) {
+      const hasOwnTerms = terms?.cancellation || policy?.cancel_window_buckets || policy?.cancel_window_ms;
       if (asked)
         await saveOffer(id, {
           party_price: { least_people, person_minor },
-          terms: { deposit: { kind: "percent", value: 100 } },
+          terms: { deposit: { kind: "percent", value: 100 }, ...(!hasOwnTerms && { cancellation: feeFromStart }) },
         });
       else if (party_price) await saveOffer(id, { party_price: null, terms: { deposit: null } });
     }
@@ -33,7 +35,8 @@ export function PartyDeposit({ types }: { types: Offer[] }) {
       <h2>Deposit for large parties</h2>
       <p class="muted">
         Guests pay it when they book, and you deduct it from the bill for the meal. Unless your booking rules say
-        otherwise, it is refunded if they cancel, and you keep it if they do not come.
+        otherwise, it is refunded if they cancel before the booked time. You keep it if they cancel later or do not
+        come.
       </p>
       <Form onSubmit={save} submit="Save deposit">
         <Checkbox label="Ask large parties for a deposit" {...bind("asked")} />
