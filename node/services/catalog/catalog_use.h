@@ -6,7 +6,7 @@
 #define MAITRED_NODE_SERVICES_CATALOG_CATALOG_USE_H
 
 #include "node/services/booking/lookup/reserve_lookup.h"
-#include "node/services/inventory/resource/resource.h"
+#include "node/services/inventory/units/resource.h"
 
 #define CATALOG_USE_RESERVATIONS_MAX 5000
 

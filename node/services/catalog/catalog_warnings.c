@@ -2,7 +2,7 @@
 #include "node/services/catalog/catalog.h"
 
 #include "node/services/base/rights.h"
-#include "node/services/inventory/resource/resource.h"
+#include "node/services/inventory/units/resource.h"
 
 static bool charges (const struct sale_terms *terms)
 {

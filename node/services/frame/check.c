@@ -1,6 +1,6 @@
 /* services_check: one line per service, and the frame around them. */
 #include "node/services/pricing/promotion.h"
-#include "node/services/inventory/resource/resource.h"
+#include "node/services/inventory/units/resource.h"
 #include "node/services/services.h"
 
 #include "node/services/accounts/auth/auth.h"

@@ -3,7 +3,7 @@
 
 #include "node/services/billing/folio/folio.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
-#include "node/services/inventory/resource/resource.h"
+#include "node/services/inventory/units/resource.h"
 #include "node/services/inventory/stock/price.h"
 #include "node/services/inventory/stock/supply.h"
 #include "node/services/pricing/pricing_discount.h"

@@ -1,7 +1,7 @@
 #include "node/services/booking/reserve/reserve_units.h"
 
 #include "node/services/base/rights.h"
-#include "node/services/inventory/resource/resource.h"
+#include "node/services/inventory/units/resource.h"
 #include "node/services/inventory/units/units_join.h"
 #include "schemas/generated/txn.h"
 

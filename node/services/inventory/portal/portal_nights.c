@@ -2,7 +2,7 @@
 #include "node/services/inventory/portal/portal.h"
 
 #include "node/services/booking/reserve/reserve.h"
-#include "node/services/inventory/resource/resource.h"
+#include "node/services/inventory/units/resource.h"
 #include "node/services/inventory/stock/counter_page.h"
 #include "node/services/inventory/stock/days.h"
 #include "node/services/inventory/units/units.h"

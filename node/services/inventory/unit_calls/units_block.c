@@ -1,6 +1,6 @@
 /* units.Block and Unblock. A block is an occupant that cannot be moved, and lowers its offer's capacity. */
 #include "node/services/inventory/unit_calls/unit_calls.h"
-#include "node/services/inventory/resource/resource.h"
+#include "node/services/inventory/units/resource.h"
 
 static bool open_unit (
     struct service_call *call, const struct id *offer, struct bytes name, struct offer_head *head, uint32_t *number)

@@ -3,7 +3,7 @@
 
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/catalog/catalog.h"
-#include "node/services/inventory/resource/resource.h"
+#include "node/services/inventory/units/resource.h"
 #include "node/services/inventory/stock/calendar.h"
 
 #define UNASSIGNED_COUNTED_MAX 100000

@@ -1,7 +1,7 @@
 #include "node/services/inventory/units/units_board.h"
 
 #include "node/services/base/amount.h"
-#include "node/services/inventory/resource/resource.h"
+#include "node/services/inventory/units/resource.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "schemas/runtime/assert.h"
 

@@ -1,5 +1,5 @@
 /* Which offers and units stand in each other's way. */
-#include "node/services/inventory/resource/resource.h"
+#include "node/services/inventory/units/resource.h"
 
 #include "node/services/inventory/stock/days.h"
 

@@ -1,5 +1,5 @@
 /* Translates what the rivals use into the buckets of one offer. */
-#include "node/services/inventory/resource/resource.h"
+#include "node/services/inventory/units/resource.h"
 
 #include "node/services/base/amount.h"
 #include "node/services/inventory/stock/counter_page.h"

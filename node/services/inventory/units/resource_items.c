@@ -1,5 +1,5 @@
 /* The index of the items of offers that have a `use`. */
-#include "node/services/inventory/resource/resource.h"
+#include "node/services/inventory/units/resource.h"
 
 #include "node/services/base/amount.h"
 

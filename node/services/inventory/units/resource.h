@@ -1,6 +1,6 @@
 /* Resources: what several offers share, such as a band, half of a hall, or a named unit of one of them.
  *
- * Module: node/services/inventory/resource, pure; internal to the services. Ownership: everything lives in the call's arena.
+ * Module: node/services/inventory/units, pure; internal to the services. Ownership: everything lives in the call's arena.
  *
  * A resource has no calendar of its own. It is taken whenever an offer that takes it has a booking, so a sale looks at its
  * offer's rivals. Their bookings are indexed by bucket, and become times only when they are compared. A change of buffers,
@@ -12,8 +12,8 @@
  *      the offer got its `use`.
  *   3. No sale adds a bucket that overlaps a rival's booking, block or session, buffers included.
  */
-#ifndef MAITRED_NODE_SERVICES_INVENTORY_RESOURCE_RESOURCE_H
-#define MAITRED_NODE_SERVICES_INVENTORY_RESOURCE_RESOURCE_H
+#ifndef MAITRED_NODE_SERVICES_INVENTORY_UNITS_RESOURCE_H
+#define MAITRED_NODE_SERVICES_INVENTORY_UNITS_RESOURCE_H
 
 #include "node/services/inventory/stock/schedule.h"
 #include "node/services/inventory/units/units.h"
