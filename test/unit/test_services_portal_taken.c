@@ -141,6 +141,57 @@ static void test_taken__stays_are_closed_before_their_entry_books_them (void **s
     assert_string_equal (free_nights (&cottage), "1000000000");
 }
 
+/* ---- the cottage is the rooms C and D of three */
+
+static struct id share_rooms (void)
+{
+    struct id rooms = nights (&hotel, 3);
+    struct bytes names[] = {BYTES_LITERAL ("C"), BYTES_LITERAL ("D")};
+    struct patch_offer_request patch = {
+        .offer = cottage, .has_use = true, .use = {.has_resources = true, .resources = names, .resources_count = 2}};
+    assert_int_equal (add_units (&rooms, "CDE"), STATUS_OK);
+    assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_PATCH_OFFER, &admin, &patch), STATUS_OK);
+    return rooms;
+}
+
+static void test_taken__a_block_without_a_room_keeps_one_from_every_offer (void **state)
+{
+    (void) state;
+    struct id rooms = share_rooms (), portal = connect_portal (&rooms, NULL);
+    (void) book (&alice, &cottage, today + 2, 2);
+    (void) IMPORT (&portal, event ("a", BLOCKED, 3, 6));
+    assert_string_equal (free_nights (&cottage), "1100001111");
+    assert_string_equal (free_nights (&rooms), "3310223333");
+}
+
+static void test_taken__a_conflict_with_another_offer_keeps_the_remaining_nights_and_rooms (void **state)
+{
+    (void) state;
+    struct id rooms = share_rooms (), c = connect_portal (&rooms, "C"), d = connect_portal (&rooms, "D");
+    struct id whole = connect_portal (&cottage, NULL), direct = book (&alice, &cottage, today + 2, 1);
+    assert_changes (IMPORT (&c, event ("a", BOOKED, 1, 4), event ("b", BOOKED, 7, 8)), 1, 0, 0, 1);
+    assert_string_equal (free_nights (&cottage), "1000111011");
+    assert_int_equal (world_resolve (w, CANCEL, &alice, &direct), STATUS_OK);
+    assert_string_equal (free_nights (&cottage), "1000111011");
+    assert_string_equal (exported (&whole), "N1-4 N7-8");
+    assert_changes (IMPORT (&whole, event ("c", BOOKED, 7, 9)), 0, 0, 0, 1);
+    assert_string_equal (free_nights (&rooms), "3222333113");
+    assert_string_equal (exported (&d), "N7-9");
+}
+
+static void test_taken__the_echo_of_one_room_does_not_close_the_others (void **state)
+{
+    (void) state;
+    struct id rooms = share_rooms (), c = connect_portal (&rooms, "C"), whole = connect_portal (&cottage, NULL);
+    struct id direct = book (&alice, &rooms, today + 2, 2);
+    assert_int_equal (assign (&direct, "C"), STATUS_OK);
+    (void) IMPORT (&whole, event ("a", BLOCKED, 2, 4));
+    assert_string_equal (free_nights (&rooms), "3322333333");
+    assert_int_equal (world_resolve (w, CANCEL, &alice, &direct), STATUS_OK);
+    (void) IMPORT (&whole, event ("a", BLOCKED, 2, 4));
+    assert_string_equal (exported (&c), "");
+}
+
 /* ---- three simulated portals that sell one room */
 
 #define NIGHTS 128
@@ -406,6 +457,9 @@ int main (void)
         TEST (test_taken__tentative_and_transparent_events_make_no_booking_and_cancel_none),
         TEST (test_taken__the_desk_frees_a_portals_nights_only_by_dismissing_the_conflict),
         TEST (test_taken__stays_are_closed_before_their_entry_books_them),
+        TEST (test_taken__a_block_without_a_room_keeps_one_from_every_offer),
+        TEST (test_taken__a_conflict_with_another_offer_keeps_the_remaining_nights_and_rooms),
+        TEST (test_taken__the_echo_of_one_room_does_not_close_the_others),
         TEST (test_taken__random_feeds_free_no_taken_night_and_leave_none_closed),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

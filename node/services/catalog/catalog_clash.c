@@ -109,7 +109,8 @@ static void check_distances (struct check *check)
     for (size_t i = 1, latest = 0; i < check->count; i++) {
         const struct booked_time *before = &check->times[latest], *time = &check->times[i];
         if (time->buckets.end > check->now && !id_equal (before->reservation, time->reservation) &&
-            range_overlaps (resources_with_buffers (check->resources, before->buckets), time->buckets))
+            range_overlaps (
+                resources_kept_by (check->resources, &check->resources->own, before->buckets), time->buckets))
             check->clash = amount_min (check->clash, time->buckets.begin);
         latest = time->buckets.end > before->buckets.end ? i : latest;
     }

@@ -7,6 +7,7 @@
 #include "node/services/inventory/stock/counter_page.h"
 #include "node/services/inventory/stock/supply.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
+#include "node/services/inventory/units/resource.h"
 
 #define NIGHTS_MAX COUNTER_SET_BUCKETS_MAX /* of all blocks of one calendar */
 
@@ -55,8 +56,37 @@ struct survey {
     size_t held_count;
     uint64_t page_number; /* UINT64_MAX: none is loaded */
     struct counter_page page;
-    struct units_occupant occupant; /* the room's next one */
+    struct units_occupant occupant;   /* the room's next one */
+    bool taken[COUNTER_PAGE_BUCKETS]; /* by other offers, in that page */
+    struct night_set stays;           /* the nights that are awaited */
 };
+
+static void find_taken (struct survey *survey)
+{
+    const struct portal *portal = survey->portal;
+    struct service_call *call = portal->call;
+    size_t mark = call->arena->used;
+    const struct resources *resources = resources_open (call, &portal->head, NULL);
+    uint64_t first = survey->page_number * COUNTER_PAGE_BUCKETS;
+    uint32_t left[COUNTER_PAGE_BUCKETS];
+    memset (left, UINT8_MAX, sizeof left);
+    units_limit_by_rivals (call, &portal->head, first, COUNTER_PAGE_BUCKETS, left);
+    for (size_t i = 0; i < COUNTER_PAGE_BUCKETS; i++)
+        survey->taken[i] = left[i] == 0;
+    if (resources != NULL && portal->calendar.has_unit)
+        resources_mark (resources, (uint32_t) portal->calendar.unit_number,
+            (struct range){first, first + COUNTER_PAGE_BUCKETS}, survey->taken);
+    call->arena->used = mark;
+}
+
+/* A guest of the whole house needs its other rooms too, while one of them is sold here. */
+static bool needs_the_rest (struct survey *survey, uint64_t night)
+{
+    struct night_set *stays = &survey->stays;
+    for (; stays->runs_count > 0 && stays->runs->end <= night; stays->runs_count--)
+        stays->runs++;
+    return !survey->portal->calendar.has_unit && stays->runs_count > 0 && stays->runs->begin <= night;
+}
 
 static bool can_block (struct survey *survey, uint64_t night)
 {
@@ -70,7 +100,10 @@ static bool can_block (struct survey *survey, uint64_t night)
     if (survey->page_number != night / COUNTER_PAGE_BUCKETS) {
         survey->page_number = night / COUNTER_PAGE_BUCKETS;
         counter_page_load (portal->call, &head->offer, (uint32_t) survey->page_number, &survey->page);
+        find_taken (survey);
     }
+    if (survey->taken[i] && !needs_the_rest (survey, night))
+        return false;
     if (portal->calendar.has_unit && survey->occupant.end <= night &&
         !units_occupant_next (
             portal->call, &head->offer, (uint32_t) portal->calendar.unit_number, night, &survey->occupant))
@@ -104,6 +137,7 @@ static bool choose (struct survey *survey, const struct calendar_nights *spared,
     struct calendar_nights *periods =
         service_alloc (portal->call, (2 * import->stays_count + import->wanted_count + 1) * sizeof *periods);
     size_t count = portal_awaited (portal, periods);
+    survey->stays = night_set_of (service_clone (portal->call, periods, count, 1, sizeof *periods), count);
     for (size_t i = 0; i < import->wanted_count; i++)
         periods[count++] = import->wanted[i];
     struct night_set all =
@@ -130,6 +164,15 @@ static bool is_among (const struct calendar_nights *runs, size_t count, const st
     return false;
 }
 
+static void tell_rivals (const struct portal *portal, const struct calendar_nights *run, bool blocked)
+{
+    size_t mark = portal->call->arena->used;
+    const struct resources *resources = resources_open (portal->call, &portal->head, NULL);
+    if (resources != NULL)
+        resources_tell (resources, (struct range){run->begin, run->end}, blocked);
+    portal->call->arena->used = mark;
+}
+
 static void release (struct portal *portal, struct bytes unit, const struct calendar_nights *run)
 {
     const struct id *offer = &portal->calendar.offer;
@@ -140,6 +183,7 @@ static void release (struct portal *portal, struct bytes unit, const struct cale
     }
     counter_add_blocked (portal->call, offer, run->begin, run->end - run->begin, -1);
     unit_calls_publish (portal->call, offer, run->begin, run->end);
+    tell_rivals (portal, run, false);
 }
 
 static void block (struct portal *portal, struct bytes unit, const struct calendar_nights *run)
@@ -155,6 +199,7 @@ static void block (struct portal *portal, struct bytes unit, const struct calend
     if (!calendar->has_unit) {
         counter_add_blocked (call, &calendar->offer, request.first, request.count, 1);
         counter_publish (call, &portal->head, true, (uint32_t) run->begin, (uint32_t) (run->end - 1));
+        tell_rivals (portal, run, true);
         return;
     }
     struct key key =

@@ -36,7 +36,7 @@ struct nights_export {
     struct portal portal;
     struct calendar_export_reply *reply;
     struct offer_head quota;
-    const struct resources *resources; /* NULL: the offer has no rivals */
+    struct resources *resources; /* NULL: the offer has no rivals */
     bool on_sale;
     struct own_stay *own;
     struct calendar_nights *blocks; /* of all portals */
@@ -113,6 +113,12 @@ static void add_periods (struct nights_export *work, const struct calendar_night
         work->awaited[work->awaited_count++] = (struct awaited){periods[i], in_room};
 }
 
+static struct night_set list_withheld (const struct nights_export *work, const struct portal *other)
+{
+    return night_set_minus (
+        work->portal.call, portal_withheld (other, work->shown), work->portal.import.taken.closures);
+}
+
 /* A stay needs a room of its own. A withheld night may repeat a booking, so it counts only where it has blocked one. */
 static void add_awaited (struct nights_export *work, const struct portal *other, struct night_set blocked)
 {
@@ -121,8 +127,7 @@ static void add_awaited (struct nights_export *work, const struct portal *other,
     struct calendar_nights *periods = service_alloc (call, (2 * other->import.stays_count + 1) * sizeof *periods);
     bool in_room = own->has_unit && other->calendar.has_unit ? own->unit_number == other->calendar.unit_number
                                                              : work->portal.head.capacity == 1;
-    struct night_set withheld = portal_withheld (other, work->shown);
-    withheld = night_set_minus (call, withheld, work->portal.import.taken.closures);
+    struct night_set withheld = list_withheld (work, other);
     if (!in_room)
         withheld = night_set_common (call, withheld, blocked);
     add_periods (work, periods, portal_awaited (other, periods), in_room);
@@ -151,6 +156,50 @@ static void list_blocks (struct nights_export *work)
         if (awaits && !id_equal (&ids[i], &work->portal.calendar.calendar))
             add_awaited (work, &other, blocked);
         call->arena->used = mark;
+    }
+}
+
+/* The same for a calendar of another offer, once for each of our rooms that its guests would take. */
+static void add_awaited_by_rival (struct nights_export *work, const struct resource_rival *rivals, const struct id *id)
+{
+    struct service_call *call = work->portal.call;
+    const struct calendar *own = &work->portal.calendar;
+    struct portal other = {.call = call, .head = rivals->side->head, .today = work->portal.today};
+    if (!portal_load (call, id, &other.calendar) || !(other.calendar.awaits || other.calendar.conflicts > 0))
+        return;
+    portal_import_load (call, id, &other.import);
+    struct calendar_nights *held = service_alloc (call, PORTAL_BLOCKS_MAX * sizeof *held);
+    struct calendar_nights *stays = service_alloc (call, (2 * other.import.stays_count + 1) * sizeof *stays);
+    struct night_set blocked = night_set_of (held, portal_blocks_held (call, &other.calendar, &other.import, held));
+    struct night_set all = night_set_union (call, night_set_of (stays, portal_awaited (&other, stays)),
+        night_set_common (call, list_withheld (work, &other), blocked));
+    for (size_t i = 0; i < all.runs_count; i++) {
+        struct range kept =
+            resources_kept_by (work->resources, rivals->side, (struct range){all.runs[i].begin, all.runs[i].end});
+        for (const struct resource_rival *rival = rivals; rival != NULL && rival->side == rivals->side;
+             rival = rival->next)
+            if (rival->unit == RESOURCE_WHOLE || !other.calendar.has_unit || other.calendar.unit_number == rival->unit)
+                add_periods (work, &(struct calendar_nights){kept.begin, kept.end}, 1,
+                    rival->own_unit == RESOURCE_WHOLE || (own->has_unit && own->unit_number == rival->own_unit));
+    }
+}
+
+/* The blocks that other offers have imported follow the rules for our own, or they would echo for ever. */
+static void list_rivals (struct nights_export *work)
+{
+    struct service_call *call = work->portal.call;
+    const struct resource_side *last = NULL;
+    work->resources->ignores_imported = true;
+    for (const struct resource_rival *rival = work->resources->rivals; rival != NULL;
+         last = rival->side, rival = rival->next) {
+        if (rival->side == last || rival->side == &work->resources->own)
+            continue;
+        struct id *ids;
+        size_t begin = call->arena->used,
+               count = portal_ids (call, &work->portal.calendar.provider, &rival->side->head.offer, &ids);
+        for (size_t i = 0, mark = call->arena->used; i < count; i++, call->arena->used = mark)
+            add_awaited_by_rival (work, rival, &ids[i]);
+        call->arena->used = begin;
     }
 }
 
@@ -383,6 +432,8 @@ static bool list_events (
     work.resources = head->bucket_kind == BUCKET_KIND_NIGHT ? resources_open (call, head, NULL) : NULL;
     list_own (&work);
     list_blocks (&work);
+    if (work.resources != NULL)
+        list_rivals (&work);
     uint64_t today = work.portal.today, pages = 0;
     uint64_t number = (today > COUNTER_RUN_BUCKETS_MAX ? today - COUNTER_RUN_BUCKETS_MAX : 0) / PAGE;
     for (; number != UINT64_MAX && pages++ < PAGES_MAX && add_page (&work, number, page);)

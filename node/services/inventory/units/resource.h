@@ -41,6 +41,7 @@ struct resources {
     struct resource_side own;
     struct resource_rival *rivals;
     struct units_set blocked; /* a unit that is being blocked: no session that nobody has booked prevents that */
+    bool ignores_imported;    /* leave out the blocks that come from portals */
     const struct units_demand *demand; /* counts in place of what its reservation has stored; or NULL */
 };
 
@@ -77,8 +78,12 @@ void resources_mark (const struct resources *self, uint32_t unit, struct range b
 /* The first of these buckets that it would mark, or their end. */
 uint64_t resources_first_taken (const struct resources *self, uint32_t unit, struct range buckets);
 
-/* The offer's own buckets that a booking of these keeps from other customers. */
-struct range resources_with_buffers (const struct resources *self, struct range buckets);
+/* The offer's own buckets that a booking of a rival, or of the offer itself, keeps from other customers. */
+struct range resources_kept_by (const struct resources *self, const struct resource_side *side, struct range buckets);
+
+/* For each night of a page: how many rooms portals have blocked without naming them. */
+void resource_unnamed_blocks (
+    struct service_call *call, const struct id *offer, uint64_t page, uint32_t counts[COUNTER_PAGE_BUCKETS]);
 
 /* Publishes that the rivals have less or more to sell, and in that case serves their waiting lists. */
 void resources_tell (const struct resources *self, struct range buckets, bool sold);

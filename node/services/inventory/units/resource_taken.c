@@ -47,9 +47,9 @@ static struct range translate (const struct resources *self, const struct resour
     return found;
 }
 
-struct range resources_with_buffers (const struct resources *self, struct range buckets)
+struct range resources_kept_by (const struct resources *self, const struct resource_side *side, struct range buckets)
 {
-    return translate (self, &self->own, buckets, &self->own, true);
+    return translate (self, side, buckets, &self->own, true);
 }
 
 static struct range common (struct range a, struct range b)
@@ -104,6 +104,20 @@ static void add_items (struct survey *survey)
     state_scan (survey->self->call->state, key_of (&from), key_of (&to), false, add_item_row, survey);
 }
 
+static bool add_staff_block_row (void *argument, struct bytes key, struct bytes value)
+{
+    const struct survey *survey = argument;
+    struct service_call *call = survey->self->call;
+    size_t mark = call->arena->used;
+    struct unit_block block;
+    (void) key;
+    bool matters = service_read_value (call, value, &unit_block_type, &block) && block.first < survey->theirs.end;
+    if (matters && !block.has_calendar)
+        add_use (survey, (struct range){block.first, block.first + block.count}, false);
+    call->arena->used = mark;
+    return matters;
+}
+
 static bool add_occupant_row (void *argument, struct bytes key, struct bytes value)
 {
     const struct survey *survey = argument;
@@ -111,27 +125,60 @@ static bool add_occupant_row (void *argument, struct bytes key, struct bytes val
     if (!units_occupant_parse (key, value, &occupant))
         return false;
     bool is_block = (occupant.flags & UNITS_FLAG_BLOCK) != 0;
-    if (is_block || !is_demand (survey, occupant.reservation.b))
+    if (is_block ? !survey->self->ignores_imported : !is_demand (survey, occupant.reservation.b))
         add_use (survey, (struct range){occupant.begin, occupant.end}, !is_block);
     return occupant.end < survey->theirs.end;
 }
 
-static void add_occupants (struct survey *survey, uint32_t unit)
+static void scan_unit (struct survey *survey, enum table table, uint32_t unit, state_visit *visit)
 {
-    struct key from = units_period_key (TABLE_UNIT_OCCUPANT, &survey->rival->head.offer, unit, survey->theirs.begin);
-    struct key to = units_unit_key (TABLE_UNIT_OCCUPANT, &survey->rival->head.offer, unit + 1);
-    state_scan (survey->self->call->state, key_of (&from), key_of (&to), false, add_occupant_row, survey);
+    struct key from = units_period_key (table, &survey->rival->head.offer, unit, survey->theirs.begin);
+    struct key to = units_unit_key (table, &survey->rival->head.offer, unit + 1);
+    state_scan (survey->self->call->state, key_of (&from), key_of (&to), false, visit, survey);
 }
 
-/* A portal also blocks nights of an offer that has no named units. */
-static void add_blocked (const struct survey *survey)
+static void add_occupants (struct survey *survey, uint32_t unit)
 {
-    struct counter_page page = {0};
+    scan_unit (survey, TABLE_UNIT_OCCUPANT, unit, add_occupant_row);
+    if (survey->self->ignores_imported)
+        scan_unit (survey, TABLE_UNIT_BLOCK, unit, add_staff_block_row);
+}
+
+void resource_unnamed_blocks (
+    struct service_call *call, const struct id *offer, uint64_t page, uint32_t counts[COUNTER_PAGE_BUCKETS])
+{
+    const struct range nights = {page * COUNTER_PAGE_BUCKETS, (page + 1) * COUNTER_PAGE_BUCKETS};
+    size_t mark = call->arena->used;
+    struct counter_page counters;
+    struct units_layout layout = {0};
+    struct units_occupant next;
+    bool any = false;
+    counter_page_load (call, offer, (uint32_t) page, &counters);
+    for (size_t i = 0; i < COUNTER_PAGE_BUCKETS; i++) {
+        counts[i] = counters.blocked[i];
+        any = any || counts[i] > 0;
+    }
+    if (any)
+        units_layout_load (call, offer, 0, &layout);
+    for (uint32_t unit = 0; unit < layout.count; unit++)
+        for (uint64_t from = nights.begin; from < nights.end && units_occupant_next (call, offer, unit, from, &next);
+             from = next.end) {
+            struct range named = common (nights, (struct range){next.begin, next.end});
+            for (uint64_t night = named.begin; night < named.end && (next.flags & UNITS_FLAG_BLOCK) != 0; night++)
+                counts[night - nights.begin] -= counts[night - nights.begin] > 0;
+        }
+    call->arena->used = mark;
+}
+
+/* A block that names no room may mean any of them. */
+static void add_unnamed_blocks (const struct survey *survey)
+{
+    uint32_t counts[COUNTER_PAGE_BUCKETS] = {0};
     for (uint64_t night = survey->theirs.begin; night < survey->theirs.end; night++) {
         if (night == survey->theirs.begin || night % COUNTER_PAGE_BUCKETS == 0)
-            counter_page_load (
-                survey->self->call, &survey->rival->head.offer, (uint32_t) (night / COUNTER_PAGE_BUCKETS), &page);
-        if (page.blocked[night % COUNTER_PAGE_BUCKETS] > 0)
+            resource_unnamed_blocks (
+                survey->self->call, &survey->rival->head.offer, night / COUNTER_PAGE_BUCKETS, counts);
+        if (counts[night % COUNTER_PAGE_BUCKETS] > 0)
             add_use (survey, (struct range){night, night + 1}, false);
     }
 }
@@ -230,13 +277,12 @@ static void add_whole (struct survey *survey)
         units_layout_load (survey->self->call, &survey->rival->head.offer, 0, &layout);
     for (uint32_t unit = 0; unit < layout.count; unit++)
         add_occupants (survey, unit);
-    if (survey->rival->head.bucket_kind == BUCKET_KIND_NIGHT)
-        add_blocked (survey);
 }
 
 void resources_mark (const struct resources *self, uint32_t unit, struct range buckets, bool *taken)
 {
     size_t mark = self->call->arena->used;
+    const struct resource_side *last = NULL;
     for (const struct resource_rival *rival = self->rivals; rival != NULL && buckets.begin < buckets.end;
          rival = rival->next) {
         meter_charge (1);
@@ -254,6 +300,10 @@ void resources_mark (const struct resources *self, uint32_t unit, struct range b
         if (rival->unit == RESOURCE_WHOLE && rival->side->use.sessions_count > 0 &&
             (unit == RESOURCE_WHOLE || !has_unit (&self->blocked, unit)))
             add_sessions (&survey);
+        if (rival->side != last && rival->unit != RESOURCE_EACH && rival->side->head.bucket_kind == BUCKET_KIND_NIGHT &&
+            !self->ignores_imported)
+            add_unnamed_blocks (&survey);
+        last = rival->side;
         if (self->demand != NULL && rival->side != &self->own)
             add_demand (&survey, rival->unit);
         self->call->arena->used = mark;

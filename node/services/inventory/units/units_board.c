@@ -124,16 +124,34 @@ static uint32_t rivals_bits (const struct units_board *board, uint32_t unit, uin
     return bits;
 }
 
+/* The counters keep a room for a block that names none. They cannot on these nights, when rivals have rooms too. */
+static void page_keep_for_blocks (const struct units_board *board, struct units_page *page, uint32_t nights)
+{
+    _Static_assert(PAGE_BUCKETS == COUNTER_PAGE_BUCKETS, "boards and counters have pages of the same nights");
+    uint32_t counts[PAGE_BUCKETS];
+    resource_unnamed_blocks (board->change->call, &board->head.offer, page->number, counts);
+    for (unsigned i = 0; i < PAGE_BUCKETS; i++)
+        for (size_t unit = board->layout.count; (nights >> i & 1) != 0 && counts[i] > 0 && unit-- > 0;)
+            if (!board->layout.specs[unit].removed && (page->masks[unit] >> i & 1) == 0) {
+                page->lent[unit] |= UINT32_C (1) << i;
+                page->masks[unit] |= page->lent[unit];
+                counts[i]--;
+            }
+}
+
 /* A stored stay keeps what it has, also where a session has been opened again since. */
 static void page_lend (struct units_board *board, struct units_page *page)
 {
-    uint32_t all = rivals_bits (board, RESOURCE_WHOLE, page->number);
+    uint32_t all = rivals_bits (board, RESOURCE_WHOLE, page->number), any = 0;
     if (page->lent == NULL)
         page->lent = units_change_alloc (board->change, sizeof page->masks);
     for (uint32_t unit = 0; unit < board->layout.count; unit++) {
         page->lent[unit] = (all | rivals_bits (board, unit, page->number)) & ~page->masks[unit];
         page->masks[unit] |= page->lent[unit];
+        any |= page->lent[unit];
     }
+    if (any != 0 && board->head.bucket_kind == BUCKET_KIND_NIGHT)
+        page_keep_for_blocks (board, page, any);
     board->change->steps += board->layout.count;
 }
 
