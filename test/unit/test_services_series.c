@@ -100,6 +100,9 @@ static void test_series__members_have_their_price_and_limits (void **state)
         .has_group_rules = true, .group_rules = rules, .group_rules_count = 2));
     assert_refused (world_call (w, METHOD_NUMBER_GROUPS_ADD, &alice, &add), STATUS_PERMISSION_DENIED, "NOT_YOURS");
     assert_ok (world_call (w, METHOD_NUMBER_GROUPS_ADD, &desk, &add));
+    struct principal guest = {.id = id_make (7, 7, 7), .kind = PRINCIPAL_KIND_GUEST, .roles = ROLE_CUSTOMER};
+    assert_ok (PATCH (courts, .has_policy = true, .policy = {.has_guests = true, .guests = true}));
+    assert_refused (world_reserve (w, &guest, RESERVE_MODE_HOLD, &item, 1, &id), STATUS_PERMISSION_DENIED, "NO_GUESTS");
     strangers = book_items (&bob, &item, 1);
     assert_refused (move (&bob, &strangers, &courts, half_at (today + 4, 10), 2), REFUSED, "TOO_FAR_AHEAD");
     item.has_rate_plan = true;

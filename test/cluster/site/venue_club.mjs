@@ -84,18 +84,13 @@ task ("V3: members pay less, book further ahead, and have at most two coming boo
   await save (owner, "Members' price and limits");
   await checkPage (owner, "venue-member-rules");
 
-  const stranger = await club.guest (on (4));
+  const stranger = await club.guest (on (4), { user: await account () });
   await see (stranger, "This day cannot be booked yet.");
   await press (stranger, "Previous day");
   await press (stranger, "10:00, Court 1, £16.00");
   await press (stranger, "Continue");
   await see (stranger, "Book for £16.00");
   assert.equal (await stranger.getByLabel ("Rate", { exact: true }).count (), 0);
-
-  await save (owner, "Members' price and limits", { "Require an account to book": true });
-  await owner.getByText ("Anybody can avoid the limit").waitFor ({ state: "detached" });
-  const { policy } = await api ("GET", `/v1/offers/${club.courts}`);
-  assert.ok (!policy.guests && policy.opening_hours);
 
   const page = await club.guest (on (14), { user: member });
   for (const clock of ["10:00", "12:00"]) {

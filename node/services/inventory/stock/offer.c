@@ -48,6 +48,15 @@ static uint16_t schedule_features (const struct offer *offer)
     return (uint16_t) features;
 }
 
+/* Without an account, a customer would be a new one each time. */
+static bool limits_everybody (const struct offer *offer)
+{
+    for (size_t i = 0; i < offer->group_rules_count; i++)
+        if (!offer->group_rules[i].has_group && offer->group_rules[i].max_bookings > 0)
+            return true;
+    return false;
+}
+
 void offer_head_make (const struct offer *offer, struct offer_head *head)
 {
     maitre_assert (offer->currency.len == sizeof head->currency);
@@ -102,7 +111,7 @@ void offer_head_make (const struct offer *offer, struct offer_head *head)
     head->least_buckets = policy->has_least_buckets ? (uint16_t) policy->least_buckets : 0;
     head->answer_ttl_ms = policy->has_answer_ttl_ms ? policy->answer_ttl_ms : 0;
     head->cancel_hour = policy->has_cancel_hour ? (uint8_t) policy->cancel_hour : 0;
-    head->guests = policy->has_guests && policy->guests;
+    head->guests = policy->has_guests && policy->guests && !limits_everybody (offer);
     head->prepaid = policy->has_prepaid && policy->prepaid;
 }
 

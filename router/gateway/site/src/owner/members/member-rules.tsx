@@ -2,7 +2,7 @@
 import { useState } from "preact/hooks";
 import { staffUrl, useProvider } from "@/api/provider";
 import type { Offer, Schemas } from "@/api/types";
-import { Checkbox, NumberField } from "@/ui/fields";
+import { NumberField } from "@/ui/fields";
 import { Loaded } from "@/ui/page";
 import { pick, saveOffer } from "../parts/patch";
 import { FormSection } from "../parts/section";
@@ -45,12 +45,9 @@ function RulesForm({ offer, groups }: { offer: Offer; groups: string[] }) {
       ...offer.group_rules?.find(rule => rule.group === group),
     })),
   );
-  const [needsAccount, setNeedsAccount] = useState(false);
-  const isAvoidable = offer.policy?.guests && rules.some(rule => rule.max_bookings) && rules.at(-1)?.max_bookings !== 0;
   const save = () =>
     saveOffer(offer.id, {
       version: offer.version,
-      ...(isAvoidable && needsAccount && { policy: { guests: false } }),
       rate_plans: plansWith(offer, rules),
       group_rules: rules
         .filter(rule => (rule.days_ahead ?? rule.max_bookings) !== undefined)
@@ -79,7 +76,7 @@ function RulesForm({ offer, groups }: { offer: Offer; groups: string[] }) {
               <NumberField label="Days ahead that they can book" hint={empty} max={3660} {...bind("days_ahead")} />
               <NumberField
                 label="Most coming bookings"
-                hint={`${empty} With 0, they cannot book.`}
+                hint={`${empty} With 0, they cannot book.${rule.group ? "" : " With a limit, they need an account."}`}
                 max={1000}
                 {...bind("max_bookings")}
               />
@@ -90,17 +87,6 @@ function RulesForm({ offer, groups }: { offer: Offer; groups: string[] }) {
           </fieldset>
         );
       })}
-      {isAvoidable && (
-        <div class="notice warning stack tight">
-          <p>Anybody can avoid the limit on coming bookings by booking without an account.</p>
-          <Checkbox
-            label="Require an account to book"
-            hint="The booking form on your own web site then cannot sell this offer."
-            value={needsAccount}
-            onChange={setNeedsAccount}
-          />
-        </div>
-      )}
     </FormSection>
   );
 }
