@@ -94,7 +94,7 @@ struct report_covers_row {
     uint64_t no_shows; /* parties that did not come */
     uint64_t no_show_covers; /* their guests */
     bool has_minutes;
-    uint64_t minutes; /* the time booked, times the quantity, without no-shows. A night or day counts as 24 hours */
+    uint64_t minutes; /* the time booked, times the quantity, without no-shows. A day counts as its day_period, and a class once */
 };
 #define REPORT_COVERS_ROW_ENCODED_MAX 210
 #define REPORT_COVERS_ROW_ARENA_MAX (UINT64_C (0))

@@ -3181,7 +3181,7 @@ static const struct web_field report_covers_row_fields[] = {
     {.name = "parties_without_size", .doc = "those of the parties that gave no number of guests, and add no covers", .form = WEB_PLAIN},
     {.name = "no_shows", .doc = "parties that did not come", .form = WEB_PLAIN},
     {.name = "no_show_covers", .doc = "their guests", .form = WEB_PLAIN},
-    {.name = "minutes", .doc = "the time booked, times the quantity, without no-shows. A night or day counts as 24 hours", .form = WEB_PLAIN},
+    {.name = "minutes", .doc = "the time booked, times the quantity, without no-shows. A day counts as its day_period, and a class once", .form = WEB_PLAIN},
 };
 static const struct web_type report_covers_row_web = {&report_covers_row_type, report_covers_row_fields, ""};
 

@@ -62,6 +62,29 @@ static void test_resources__the_house_takes_its_rooms (void **state)
     assert_refused (world_call (w, METHOD_NUMBER_UNITS_UPDATE, &admin, &rename), REFUSED, "IN_USE");
 }
 
+static uint64_t minutes_used (uint64_t kind)
+{
+    struct report_covers_reply report;
+    assert_ok (world_read (w, METHOD_NUMBER_REPORT_COVERS, &desk,
+        &(struct report_bookings_request){
+            .provider = hotel, .first_day = TUESDAY, .last_day = TUESDAY, .has_kind = true, .kind = kind}));
+    world_reply (w, &report_covers_reply_type, &report);
+    return report.totals->minutes;
+}
+
+static void test_resources__a_hire_of_days_has_only_their_hours (void **state)
+{
+    (void) state;
+    struct id hall = venue (OFFER_KIND_HALL, 1440, 1);
+    assert_ok (take_with (&hall, "H", (struct resource_use){.day_period = {.from_minute = 540, .to_minute = 1020}}));
+    struct id id = book (&alice, &hall, TUESDAY, 2);
+    struct closure_request late = {
+        .provider = hotel, .starts_ms = second_at (TUESDAY, 18) * 1000, .ends_ms = second_at (TUESDAY, 22) * 1000};
+    assert_ok (world_call (w, METHOD_NUMBER_CATALOG_CLOSE, &desk, &late));
+    assert_int_equal (world_reservation (w, &id).state, RESERVE_STATE_CONFIRMED);
+    assert_int_equal (minutes_used (OFFER_KIND_HALL), 2 * 8 * 60);
+}
+
 static void test_resources__a_class_keeps_its_court (void **state)
 {
     (void) state;
@@ -81,6 +104,7 @@ static void test_resources__a_class_keeps_its_court (void **state)
     assert_refused (move (&alice, &id, &lesson, hour_at (TUESDAY, 18), 1), REFUSED, "NO_SESSION");
     assert_refused (try_book (&lesson, hour_at (TUESDAY, 18), 2, &id), REFUSED, "SOLD_OUT");
     assert_int_equal (w->refusal.next_free, hour_at (TUESDAY + 7, 18));
+    assert_int_equal (minutes_used (OFFER_KIND_SPORT), 60 + 120);
     assert_refused (block (&courts, "1", half_at (TUESDAY, 0), 48), REFUSED, "UNIT_TAKEN");
     assert_ok (block (&courts, "1", half_at (TUESDAY + 7, 0), 48));
     assert_refused (try_book (&lesson, hour_at (TUESDAY + 7, 18), 2, &id), REFUSED, "SOLD_OUT");
@@ -246,6 +270,7 @@ int main (void)
     const struct CMUnitTest tests[] = {
         TEST (two_packages_share_a_band),
         TEST (the_house_takes_its_rooms),
+        TEST (a_hire_of_days_has_only_their_hours),
         TEST (a_class_keeps_its_court),
         TEST (bad_settings_are_refused),
         TEST (an_overdue_guest_keeps_the_room),

@@ -422,14 +422,12 @@ static void put_order (struct text *text, const struct mail_about *about)
 static void put_receipt_booking (struct text *text, const struct mail_about *about)
 {
     const struct maitred_receipt *receipt = about->receipt;
-    bool by_day = about->provider->provider->kind == MAITRED_PROVIDER_KIND_BAND ||
-                  about->provider->provider->kind == MAITRED_PROVIDER_KIND_CONFERENCE_HALL;
     if (receipt->reference == NULL)
         return;
     put (text, "%s: %s", word (text, MAIL_WORD_REFERENCE), receipt->reference);
     if (receipt->has_first_day)
         put_day_number (text, ", ", receipt->first_day);
-    uint32_t end = receipt->has_departure && !by_day ? receipt->departure : receipt->last_day;
+    uint32_t end = receipt->has_departure ? receipt->departure : receipt->last_day;
     if (end > receipt->first_day)
         put_day_number (text, " - ", end);
     put (text, "\r\n");

@@ -59,7 +59,7 @@ struct maitred_report_covers_row {
     uint64_t no_shows; /* parties that did not come */
     uint64_t no_show_covers; /* their guests */
     bool has_minutes;
-    uint64_t minutes; /* the time booked, times the quantity, without no-shows. A night or day counts as 24 hours */
+    uint64_t minutes; /* the time booked, times the quantity, without no-shows. A day counts as its day_period, and a class once */
 };
 
 struct maitred_report_covers_reply {

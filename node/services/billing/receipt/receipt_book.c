@@ -77,7 +77,7 @@ static void add_departure (struct receipt_book *book, const struct reservation *
         struct offer_head head;
         if (item->first + reserve_item_count (item) == balance->departure &&
             offer_head_load (book->call, &item->offer, &head) && head.bucket_kind == BUCKET_KIND_NIGHT &&
-            id_equal (&head.provider, &book->bill.provider))
+            !offer_is_by_day (&head) && id_equal (&head.provider, &book->bill.provider))
             balance->has_departure = true;
     }
 }

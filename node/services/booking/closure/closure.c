@@ -158,11 +158,14 @@ static uint64_t start_within (
     struct offer offer = {0};
     if (head.bucket_kind == BUCKET_KIND_NIGHT)
         (void) catalog_offer_load (call, &item->offer, &offer);
-    struct range seconds =
-        schedule_booked (&offer, &head, closing->zone, (struct range){item->first, reserve_item_end (item)});
-    return seconds.begin * 1000 < closing->request->ends_ms && closing->request->starts_ms < seconds.end * 1000
-               ? seconds.begin
-               : UINT64_MAX;
+    uint64_t step = offer.use.has_day_period ? 1 : reserve_item_count (item); /* its days have gaps between them */
+    for (uint64_t at = item->first; at < reserve_item_end (item); at += step) {
+        struct range seconds = schedule_booked (&offer, &head, closing->zone, (struct range){at, at + step});
+        meter_add (2);
+        if (seconds.begin * 1000 < closing->request->ends_ms && closing->request->starts_ms < seconds.end * 1000)
+            return seconds.begin;
+    }
+    return UINT64_MAX;
 }
 
 static enum service_row add_affected (struct service_call *call, void *argument, const struct id *id)

@@ -31,8 +31,7 @@ struct restrictions {
 /* A hall, band or club that is closed on a date is not let by the day either. A hotel's hours are those of its kitchen. */
 static const struct opening *opening_by_day (struct service_call *call, const struct offer_head *head)
 {
-    if (head->bucket_kind != BUCKET_KIND_NIGHT || (head->features & OFFER_IGNORES_HOURS) != 0 ||
-        (head->kind != OFFER_KIND_HALL && head->kind != OFFER_KIND_BAND && head->kind != OFFER_KIND_SPORT))
+    if (!offer_is_by_day (head) || (head->features & OFFER_IGNORES_HOURS) != 0)
         return NULL;
     struct key key = key_entity (TABLE_PROVIDER, &head->provider);
     struct provider *provider = service_alloc (call, sizeof *provider);

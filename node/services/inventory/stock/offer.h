@@ -96,4 +96,11 @@ bool offer_has_range (const struct offer_head *head, uint64_t first, uint64_t co
 /* The number of decimals of an offer's currency. */
 unsigned offer_decimals (struct bytes currency);
 
+/* The "nights" of a hall, band or court are days. */
+static inline bool offer_is_by_day (const struct offer_head *head)
+{
+    return head->bucket_kind == BUCKET_KIND_NIGHT &&
+           (head->kind == OFFER_KIND_HALL || head->kind == OFFER_KIND_BAND || head->kind == OFFER_KIND_SPORT);
+}
+
 #endif

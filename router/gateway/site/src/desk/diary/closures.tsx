@@ -157,6 +157,12 @@ export function CloseDialog({ offers, day, onClose }: { offers: Offer[]; day: st
             )}
           </fieldset>
         )}
+        {offers.some(offer => offer.units) && (
+          <small>
+            To close a single {provider.kind === "sports_club" ? "court" : "room"}, block it in the{" "}
+            <a href={staffUrl(provider, "/plan")}>plan</a>.
+          </small>
+        )}
         <Loaded query={preview}>{affected => <AffectedList affected={affected} offers={offers} />}</Loaded>
       </Form>
     </Dialog>

@@ -1,6 +1,6 @@
 // A receipt or an invoice as it is printed.
 import type { ComponentChildren } from "preact";
-import type { Provider, Schemas } from "@/api/types";
+import type { Schemas } from "@/api/types";
 import { formatDay, formatShortDay, formatTime } from "@/lib/dates";
 import { locale, t } from "@/lib/i18n";
 import { money } from "@/lib/money";
@@ -70,9 +70,7 @@ const Paper = ({ title, facts, children }: { title: string; facts: string; child
 
 const referenceText = (reference?: string) => reference && `${t("Reference")} ${reference}`;
 
-export function Receipt({ receipt, provider }: { receipt: Schemas["Receipt"]; provider?: Provider }) {
-  const isByDay = provider?.kind === "band" || provider?.kind === "conference_hall";
-  const end = isByDay ? receipt.last_day : (receipt.departure ?? receipt.last_day);
+export function Receipt({ receipt, zone }: { receipt: Schemas["Receipt"]; zone?: string }) {
   const { number, currency } = receipt;
   const ways = { card: t("Card"), wallet: t("Wallet"), desk: t("At the business") };
   const tenders = { cash: ways.desk, terminal: ways.desk, transfer: t("Bank transfer"), imported: t("Paid earlier") };
@@ -84,10 +82,10 @@ export function Receipt({ receipt, provider }: { receipt: Schemas["Receipt"]; pr
   return (
     <Paper
       title={receipt.refund ? t("Credit note {number}", { number }) : t("Receipt {number}", { number })}
-      facts={dotted(formatTime(receipt.at, provider?.zone), referenceText(receipt.reference))}
+      facts={dotted(formatTime(receipt.at, zone), referenceText(receipt.reference))}
     >
       <Party name={receipt.name} address={receipt.address} taxNumber={receipt.tax_number} />
-      <p>{dotted(receipt.customer_name, daysText(receipt.first_day, end))}</p>
+      <p>{dotted(receipt.customer_name, daysText(receipt.first_day, receipt.departure ?? receipt.last_day))}</p>
       <Lines lines={lines} currency={currency} />
       <dl class="stack tight">
         <Amount

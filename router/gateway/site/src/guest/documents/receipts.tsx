@@ -15,7 +15,7 @@ async function readDocuments(whole: string) {
   const ids = [whole, ...(bill?.parts ?? [])];
   const receiptsOf = (about: string) =>
     readAll("/v1/receipts/{about}", { about, expand: ["provider"] }, ({ receipts, expanded }) =>
-      receipts.map(receipt => ({ receipt, provider: expanded?.providers?.[receipt.provider] })),
+      receipts.map(receipt => ({ receipt, zone: expanded?.providers?.[receipt.provider]?.zone })),
     );
   const invoicesOf = async (about: string) => (bill ? readAll("/v1/invoices", { about }, page => page.invoices) : []);
   const [receipts, invoices] = await Promise.all([Promise.all(ids.map(receiptsOf)), Promise.all(ids.map(invoicesOf))]);
@@ -35,8 +35,8 @@ export default function Receipts({ about }: PageProps<"about">) {
             {invoices.map(invoice => (
               <Invoice key={`${invoice.provider} ${invoice.number}`} invoice={invoice} />
             ))}
-            {receipts.map(({ receipt, provider }) => (
-              <Receipt key={`${receipt.provider} ${receipt.number}`} receipt={receipt} provider={provider} />
+            {receipts.map(({ receipt, zone }) => (
+              <Receipt key={`${receipt.provider} ${receipt.number}`} receipt={receipt} zone={zone} />
             ))}
             {invoices.length === 0 && (
               <p class="muted no-print">{t("If you need an invoice, ask the business for one.")}</p>
