@@ -4,6 +4,7 @@
 #include "node/services/billing/billing.h"
 #include "schemas/runtime/assert.h"
 #include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/reserve/reserve_price.h"
 
 bool reserve_deposit_is_asked (
     struct service_call *call, const struct reservation *reservation, const struct id *provider)
@@ -49,6 +50,76 @@ uint64_t reserve_deposit_total (struct service_call *call, const struct reservat
         call->arena->used = mark;
     }
     return sum + reserve_deposit_of_parts (reservation);
+}
+
+/* ---- what must be paid before it is booked */
+
+static bool has_prepaid (struct service_call *call, const struct reservation *reservation)
+{
+    struct offer_head head;
+    for (size_t i = 0; i < reservation->items_count; i++)
+        if (offer_head_load (call, &reservation->items[i].offer, &head) && head.prepaid)
+            return true;
+    return false;
+}
+
+static uint64_t total_with_fees (const struct reservation *reservation)
+{
+    uint64_t total_minor, fee_minor = reservation->has_fee_minor ? reservation->fee_minor : 0;
+    if (__builtin_add_overflow (reservation->total_minor, fee_minor, &total_minor))
+        total_minor = UINT64_MAX;
+    return total_minor;
+}
+
+bool reserve_can_be_paid (struct service_call *call, const struct reservation *reservation)
+{
+    return bill_check_total (call, total_with_fees (reservation), "items");
+}
+
+static bool adds_to (const struct reserve_basket *basket, const struct id *provider)
+{
+    for (size_t i = 0; i < basket->count; i++)
+        if ((basket->adds[i] || reserve_bill_adds (basket->bill, i)) && id_equal (&basket->heads[i].provider, provider))
+            return true;
+    return false;
+}
+
+/* With `exempts_desk`, a provider for whom the caller may approve bookings asks for nothing. */
+static uint64_t prepayment (struct service_call *call, const struct reservation *reservation,
+    const struct reserve_basket *basket, bool exempts_desk)
+{
+    struct id payees[RESERVE_PAYEES_MAX];
+    uint64_t due_minor = 0;
+    if ((!reservation->has_stays && !has_prepaid (call, reservation)) || PLANTED (MONEY_FOR_NOTHING))
+        return 0;
+    struct reservation booked = *reservation;
+    booked.state = RESERVE_STATE_CONFIRMED;
+    size_t count = reserve_payees (call, reservation, payees);
+    for (size_t i = 0; i < count; i++) {
+        if (exempts_desk && !reserve_pays_first (call, reservation, &payees[i]))
+            continue;
+        bool adds = basket == NULL || adds_to (basket, &payees[i]);
+        if (!reserve_has_prepaid_offer (call, reservation, &payees[i])) {
+            if (adds || reserve_deposit_grows (call, reservation, &payees[i]))
+                due_minor += reserve_deposit_unpaid (call, reservation, &payees[i]);
+        } else if (adds) {
+            struct bill bill;
+            reserve_owes (call, &booked, &payees[i], &bill);
+            due_minor += bill_due (call, &reservation->reservation, &payees[i], bill.price_minor, bill.currency);
+        }
+    }
+    return due_minor;
+}
+
+uint64_t reserve_prepayment (
+    struct service_call *call, const struct reservation *reservation, const struct reserve_basket *basket)
+{
+    return prepayment (call, reservation, basket, true);
+}
+
+bool reserve_customer_has_paid (struct service_call *call, const struct reservation *reservation)
+{
+    return total_with_fees (reservation) <= MINOR_UNITS_MAX && prepayment (call, reservation, NULL, false) == 0;
 }
 
 /* ---- parts in other shards */

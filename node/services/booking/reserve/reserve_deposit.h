@@ -26,7 +26,7 @@ bool reserve_deposit_may_cancel (
 uint64_t reserve_deposit_unpaid (
     struct service_call *call, const struct reservation *reservation, const struct id *provider);
 
-/* Whether its customer has paid enough to confirm it, whoever the caller is. Refuses nothing. In reserve_pay.c. */
+/* Whether its customer has paid enough to confirm it, whoever the caller is. Refuses nothing. */
 bool reserve_customer_has_paid (struct service_call *call, const struct reservation *reservation);
 
 /* Whether the provider's deposit is higher than in the stored version of the reservation. */
