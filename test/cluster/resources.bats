@@ -132,7 +132,7 @@ says() {
   as "$eve" says 'due after the approval' reserve create "Evening:$(on 4)" --pay-later --name Eve --venue "The Barn" --start-time 19:30
   says 'approved: pay the deposit' reserve decide Eve approve
   maitre pay create Eve desk
-  maitre reserve confirm Eve
+  says confirmed reserve get Eve
   says 'venue: The Barn start time: 19:30' reserve get Eve
   request=$(ask reservation reserve create "Evening:$(on 11)" --replaces Eve --customer eve)
   says 'other dates for booking *; take them' reserve decide "$request" approve

@@ -172,7 +172,7 @@ static void print_booking (struct directory *directory, const struct reservation
         printf ("  other dates for booking %s%s\n", booking_reference (&reservation->replaces, digits),
             reservation->stage == RESERVE_STAGE_HELD ? "; take them with maitre reserve move" : "");
     else if (reservation->pay_later && reservation->state == RESERVE_STATE_HELD)
-        puts (reservation->stage == RESERVE_STAGE_HELD ? "  approved: pay the deposit, then confirm it"
+        puts (reservation->stage == RESERVE_STAGE_HELD ? "  approved: pay the deposit to confirm it"
                                                        : "  any deposit is due after the approval");
     printf ("  ref %s\n", booking_reference (&reservation->reservation, digits));
 }

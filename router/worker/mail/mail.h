@@ -256,5 +256,6 @@ enum mail_word {
 };
 
 const char *mail_word (const char *language, enum mail_word word);
+enum mail_word mail_subject (enum mail_news news);
 
 #endif

@@ -1,4 +1,4 @@
-/* The subject and the text part of each kind of mail. */
+/* The text part of each kind of mail. */
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
@@ -235,71 +235,6 @@ static void put_line (struct text *text, const struct maitred_order_line *line)
     if (line->quantity > 1)
         put (text, " x %u", line->quantity);
     put (text, "\r\n");
-}
-
-static enum mail_word subject_of (enum mail_news news)
-{
-    switch (news) {
-    case MAIL_CONFLICTS:
-        return MAIL_WORD_CONFLICTS;
-    case MAIL_FEED_FAILING:
-        return MAIL_WORD_FEED_FAILING;
-    case MAIL_REFUND_FAILED:
-        return MAIL_WORD_REFUND_FAILED;
-    case MAIL_DISPUTED:
-        return MAIL_WORD_DISPUTED;
-    case MAIL_CHANGED:
-        return MAIL_WORD_CHANGED;
-    case MAIL_CANCELLED:
-        return MAIL_WORD_CANCELLED;
-    case MAIL_DECLINED:
-        return MAIL_WORD_DECLINED;
-    case MAIL_PLACE:
-        return MAIL_WORD_PLACE;
-    case MAIL_ORDER:
-        return MAIL_WORD_ORDER;
-    case MAIL_ACCEPTED:
-        return MAIL_WORD_ACCEPTED;
-    case MAIL_ORDER_CHANGED:
-        return MAIL_WORD_ORDER_CHANGED;
-    case MAIL_NOT_ACCEPTED:
-        return MAIL_WORD_NOT_ACCEPTED;
-    case MAIL_CALLED_OFF:
-        return MAIL_WORD_CALLED_OFF;
-    case MAIL_READY:
-        return MAIL_WORD_READY;
-    case MAIL_ON_ITS_WAY:
-        return MAIL_WORD_ON_ITS_WAY;
-    case MAIL_NOT_DELIVERED:
-        return MAIL_WORD_NOT_DELIVERED;
-    case MAIL_RECEIPT:
-        return MAIL_WORD_RECEIPT;
-    case MAIL_CREDIT_NOTE:
-        return MAIL_WORD_CREDIT_NOTE;
-    case MAIL_REQUESTED:
-        return MAIL_WORD_REQUESTED;
-    case MAIL_UNANSWERED:
-        return MAIL_WORD_UNANSWERED;
-    case MAIL_APPROVED:
-        return MAIL_WORD_APPROVED;
-    case MAIL_REMINDER:
-        return MAIL_WORD_REMINDER;
-    case MAIL_RESET:
-        return MAIL_WORD_RESET;
-    case MAIL_NOTIFY_BOOKED:
-        return MAIL_WORD_NOTIFY_BOOKED;
-    case MAIL_NOTIFY_REQUESTED:
-        return MAIL_WORD_NOTIFY_REQUESTED;
-    case MAIL_NOTIFY_CHANGED:
-        return MAIL_WORD_NOTIFY_CHANGED;
-    case MAIL_NOTIFY_CANCELLED:
-        return MAIL_WORD_NOTIFY_CANCELLED;
-    case MAIL_MISSED:
-    case MAIL_NONE:
-    case MAIL_BOOKED:
-        break;
-    }
-    return MAIL_WORD_BOOKED;
 }
 
 static void put_money (struct text *text, const struct mail_about *about)
@@ -590,7 +525,7 @@ bool mail_body_write (const struct mail_about *about, struct mail_body *body)
         return false;
     bool resets = about->news == MAIL_RESET;
     snprintf (subject, sizeof subject, "%s%s%s", resets ? "" : about->provider->provider->name, resets ? "" : ": ",
-        word (&text, subject_of (about->news)));
+        word (&text, mail_subject (about->news)));
     mail_one_line (subject, body->subject, sizeof body->subject);
     put (&text, "%s\r\n\r\n", body->subject);
     body->rest_at = (size_t) ftell (text.out);

@@ -83,9 +83,8 @@ test ("an approved request says what to do by when, and a move takes its hold ov
     return { reservation, email, text: (await mail (email, "was approved")).text };
   }
   const { reservation, email, text } = await approved (50, { pay_later: true });
-  assert.match (text, /Deposit: EUR 3.00[^]*pay the deposit and confirm by \w+ \d+/);
+  assert.match (text, /Deposit: EUR 3.00[^]*pay the deposit by \w+ \d+/);
   await ask ("pay.Create", { payment: beside (id), about: reservation, way: "desk" });
-  await ask ("reserve.Confirm", { reservation });
   await mail (email, "your booking");
 
   const dropped = await approved (55, { replaces: reservation });
