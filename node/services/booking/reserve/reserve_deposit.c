@@ -4,7 +4,6 @@
 #include "node/services/billing/billing.h"
 #include "schemas/runtime/assert.h"
 #include "node/services/booking/reserve/reserve.h"
-#include "node/services/booking/reserve/reserve_price.h"
 
 bool reserve_deposit_is_asked (
     struct service_call *call, const struct reservation *reservation, const struct id *provider)
@@ -79,7 +78,7 @@ bool reserve_can_be_paid (struct service_call *call, const struct reservation *r
 static bool adds_to (const struct reserve_basket *basket, const struct id *provider)
 {
     for (size_t i = 0; i < basket->count; i++)
-        if ((basket->adds[i] || reserve_bill_adds (basket->bill, i)) && id_equal (&basket->heads[i].provider, provider))
+        if (basket->adds[i] && id_equal (&basket->heads[i].provider, provider))
             return true;
     return false;
 }

@@ -64,7 +64,10 @@ bool reserve_is_paid (struct service_call *call, const struct reservation *reser
 bool reserve_move_is_paid (
     struct service_call *call, const struct reservation *moved, const struct reserve_basket *basket)
 {
-    return check_paid (call, moved, basket);
+    struct reserve_basket priced = *basket; /* guests and extras count as added too */
+    for (size_t i = 0; i < priced.count; i++)
+        priced.adds[i] = priced.adds[i] || reserve_bill_adds (basket->bill, i);
+    return check_paid (call, moved, &priced);
 }
 
 bool reserve_deposit_may_cancel (
