@@ -3,17 +3,23 @@ import { createHash } from "node:crypto";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { build, type Metafile } from "esbuild";
-import { languages, readTranslations, translationFaults } from "./translations.ts";
+import { guestMessages, languages, readTranslations, translationFaults } from "./translations.ts";
 
 const [source = "", packages = "", output = "", option] = process.argv.slice(2);
 const assets = "/assets/immutable"; // the gateway lets browsers keep these files for a year
 const translations = Object.entries(readTranslations(join(source, "src")));
 
-const catalogues = languages.map(language => {
-  const text = JSON.stringify(Object.fromEntries(translations.map(([message, all]) => [message, all[language]])));
-  const hash = createHash("sha256").update(text).digest("hex").slice(0, 8);
-  return { language, text, url: `${assets}/${language}-${hash}.json` };
-});
+const forGuests = guestMessages(join(source, "src"));
+const audiences = { all: translations, guest: translations.filter(([message]) => forGuests.has(message)) };
+
+const catalogues = languages.flatMap(language =>
+  Object.entries(audiences).map(([audience, entries]) => {
+    const name = `${language}-${audience}`;
+    const text = JSON.stringify(Object.fromEntries(entries.map(([message, all]) => [message, all[language]])));
+    const hash = createHash("sha256").update(text).digest("hex").slice(0, 8);
+    return { name, text, url: `${assets}/${name}-${hash}.json` };
+  }),
+);
 
 /** The tags that load the entry point, with its styles and everything that it imports at once. */
 function assetTags({ outputs }: Metafile): string {
@@ -38,7 +44,7 @@ const { metafile } = await build({
   publicPath: assets,
   entryNames: "[name]-[hash]",
   loader: { ".webp": "file", ".png": "file" },
-  define: { CATALOGUES: JSON.stringify(Object.fromEntries(catalogues.map(({ language, url }) => [language, url]))) },
+  define: { CATALOGUES: JSON.stringify(Object.fromEntries(catalogues.map(({ name, url }) => [name, url]))) },
   bundle: true,
   splitting: true,
   minify: true,

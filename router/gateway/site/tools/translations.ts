@@ -1,6 +1,7 @@
 // Collects the translations of all folders, and compares them with the messages that the sources pass to t().
 import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, relative } from "node:path";
+import { IntlMessageFormat } from "intl-messageformat";
 
 export const languages = ["de", "fr", "es"] as const;
 type Translations = Record<string, Partial<Record<(typeof languages)[number], string>>>;
@@ -18,10 +19,37 @@ export function readTranslations(folder: string): Translations {
   return Object.fromEntries(translationFiles(folder).flatMap(file => Object.entries(readFile(file))));
 }
 
-/** The names of a message's arguments: "{count, plural, one {night} ...} at {name}" has "count name". */
+const sourceFiles = (folder: string) => filesUnder(folder).filter(name => /\.tsx?$/.test(name));
+
+const messagesIn = (file: string) =>
+  Array.from(
+    readFileSync(file, "utf8").matchAll(/\bt\(\s*(?:("(?:[^"\\]|\\.)*")|'([^']*)')/g),
+    ([, double, single]) => single ?? (JSON.parse(double ?? "") as string),
+  );
+
+const staffSource = /^(desk\/|owner\/|restaurant\/(deliveries|floor|kitchen|orders|settings)\/)|\/staff-/;
+
+/** The messages that a guest's page can show. */
+export const guestMessages = (folder: string) =>
+  new Set(
+    sourceFiles(folder)
+      .filter(file => !staffSource.test(relative(folder, file)))
+      .flatMap(messagesIn),
+  );
+
+function namesIn(parts: ReturnType<IntlMessageFormat["getAst"]>): string[] {
+  const LITERAL = 0;
+  return parts.flatMap(part => [
+    ...("value" in part && part.type !== LITERAL ? [part.value] : []),
+    ...("options" in part ? Object.values(part.options).flatMap(({ value }) => namesIn(value)) : []),
+    ...("children" in part ? namesIn(part.children) : []),
+  ]);
+}
+
+/** The names of a message's arguments and tags. The forms of a noun count as one. Throws if the syntax is wrong. */
 function argumentsOf(message: string): string {
-  const withoutBranches = message.replace(/\b(one|other|many|\d+) \{/g, "");
-  return [...new Set(Array.from(withoutBranches.matchAll(/\{(\w+)[,}]/g), match => match[1]))].sort().join(" ");
+  const names = namesIn(new IntlMessageFormat(message, "en").getAst());
+  return [...new Set(names.map(name => name.replace(/^(nouns?|gender)$/i, "noun")))].sort().join(" ");
 }
 
 /** One line for each translation that is missing, unused, or has other arguments than its message. */
@@ -29,11 +57,8 @@ export function translationFaults(folder: string): string[] {
   const translations = readTranslations(folder);
   const used = new Set<string>();
   const faults: string[] = [];
-  for (const file of filesUnder(folder).filter(name => /\.tsx?$/.test(name))) {
-    for (const [, double, single] of readFileSync(file, "utf8").matchAll(
-      /\bt\(\s*(?:("(?:[^"\\]|\\.)*")|'([^']*)')/g,
-    )) {
-      const message = single ?? (JSON.parse(double ?? "") as string);
+  for (const file of sourceFiles(folder)) {
+    for (const message of messagesIn(file)) {
       used.add(message);
       for (const language of languages) {
         const translation = translations[message]?.[language];

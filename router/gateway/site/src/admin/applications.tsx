@@ -64,7 +64,7 @@ function Review({ application, onClose }: { application: Application; onClose: (
       <Loaded query={applicant}>
         {text => (
           <p>
-            {kindNames[kind]}. From {text}.
+            {kindNames()[kind]}. From {text}.
           </p>
         )}
       </Loaded>
@@ -135,7 +135,7 @@ function Content() {
                 {applications.map(application => (
                   <tr key={application.user}>
                     <th scope="row">{application.name}</th>
-                    <td>{kindNames[application.kind]}</td>
+                    <td>{kindNames()[application.kind]}</td>
                     <td class="wide-only">{formatDay(application.applied_at, localZone)}</td>
                     <td class="owner-actions">
                       <ActionButton

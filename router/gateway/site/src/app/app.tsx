@@ -4,7 +4,7 @@ import { useLocation } from "preact-iso/router";
 import { apiEvents, read, write } from "@/api/client";
 import { SessionContext } from "@/api/session";
 import type { Session } from "@/api/types";
-import { isStaffPage, language, languages, loadLanguage, t, type Language } from "@/lib/i18n";
+import { isEnglishPage, isStaffPage, language, languages, loadLanguage, t, type Language } from "@/lib/i18n";
 import { preferences } from "@/lib/storage";
 import { ConfirmHost } from "@/ui/dialog";
 import { SelectField } from "@/ui/fields";
@@ -77,11 +77,7 @@ export function App({ firstSession }: { firstSession: Session }) {
           <ConfirmHost />
         </main>
         <footer class="site-footer no-print">
-          {forStaff ? (
-            <a href="/help/index.html#owners-and-staff" target="_blank">
-              Help
-            </a>
-          ) : (
+          {!isEnglishPage() && (
             <SelectField
               label={t("Language")}
               hideLabel
@@ -89,6 +85,11 @@ export function App({ firstSession }: { firstSession: Session }) {
               options={Object.entries(languages) as [Language, string][]}
               onChange={next => void chooseLanguage(next)}
             />
+          )}
+          {forStaff && (
+            <a href="/help/index.html#owners-and-staff" target="_blank">
+              {t("Help")}
+            </a>
           )}
           {!forStaff && !isEmbedded && <a href="/setup">{t("List your business")}</a>}
         </footer>

@@ -4,7 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { exec, useLocation } from "preact-iso/router";
 import { loginUrl, useSession } from "@/api/session";
 import { useNavigate } from "@/lib/address";
-import { t } from "@/lib/i18n";
+import { loadPageTexts, t } from "@/lib/i18n";
 import { Loading, NotFound, Page } from "@/ui/page";
 
 /** The :parameters of the route's path. */
@@ -55,8 +55,8 @@ function LazyPage({ route, params }: { route: Route; params: PageProps<string> }
   const Component = loaded.get(route);
   useEffect(() => {
     if (Component) return;
-    route.load().then(
-      module => setStatus(loaded.set(route, module.default).size),
+    Promise.all([route.load(), loadPageTexts()]).then(
+      ([module]) => setStatus(loaded.set(route, module.default).size),
       () => setFailed(true),
     );
   }, [route]);

@@ -6,6 +6,7 @@ import { useQuery } from "@/api/query";
 import { readRole, RoleContext, type Role } from "@/api/role";
 import { useSession } from "@/api/session";
 import type { Provider } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { useTrades, type Trades } from "@/restaurant/trades";
 import { DeskTools } from "@/desk/bookings/desk-tools";
 import { Loaded, Page, Tabs } from "@/ui/page";
@@ -17,22 +18,22 @@ function tabsOf(provider: Provider, role: Role, trades: Trades): [path: string, 
   const desk = role === "owner" || role === "staff";
   const restaurant = kind === "restaurant";
   const tabs: [shown: boolean, path: string, text: string][] = [
-    [desk && isVenue(provider), "/diary", "Diary"],
-    [desk && !restaurant, "/today", "Today"],
-    [desk && !restaurant && kind !== "band", "/plan", kind === "hotel" ? "Room plan" : "Plan"],
-    [desk && trades.tables, "/tables", "Tables"],
-    [role === "kitchen" || (desk && trades.dishes), "/kitchen", "Kitchen"],
-    [role === "kitchen" || (desk && trades.dishes), "/dishes", "Dishes"],
-    [role === "kitchen" || (desk && trades.dishes), "/orders", "Orders"],
-    [role === "courier" || role === "kitchen" || (desk && trades.dishes), "/deliveries", "Deliveries"],
-    [desk, "/bookings", "Bookings"],
-    [desk && kind === "hotel", "/housekeeping", "Housekeeping"],
-    [desk && !restaurant, "/rates", "Rates"],
-    [desk && isVenue(provider) && kind !== "band", "/members", "Members"],
-    [desk, "/messages", "Messages"],
-    [desk, "/reports", "Reports"],
-    [role === "staff" || (desk && restaurant), "/calendars", "Calendars"], // other owners have them in the settings
-    [role === "owner", "/settings", "Settings"],
+    [desk && isVenue(provider), "/diary", t("Diary")],
+    [desk && !restaurant, "/today", t("Today")],
+    [desk && !restaurant && kind !== "band", "/plan", kind === "hotel" ? t("Room plan") : t("Plan")],
+    [desk && trades.tables, "/tables", t("Tables")],
+    [role === "kitchen" || (desk && trades.dishes), "/kitchen", t("Kitchen")],
+    [role === "kitchen" || (desk && trades.dishes), "/dishes", t("Dishes")],
+    [role === "kitchen" || (desk && trades.dishes), "/orders", t("Orders")],
+    [role === "courier" || role === "kitchen" || (desk && trades.dishes), "/deliveries", t("Deliveries")],
+    [desk, "/bookings", t("Bookings")],
+    [desk && kind === "hotel", "/housekeeping", t("Housekeeping")],
+    [desk && !restaurant, "/rates", t("Rates")],
+    [desk && isVenue(provider) && kind !== "band", "/members", t("Members")],
+    [desk, "/messages", t("Messages")],
+    [desk, "/reports", t("Reports")],
+    [role === "staff" || (desk && restaurant), "/calendars", t("Calendars")], // other owners have them in the settings
+    [role === "owner", "/settings", t("Settings")],
   ];
   return tabs.filter(([shown]) => shown).map(([, path, text]) => [path, text]);
 }
@@ -50,7 +51,7 @@ function Workplace({ provider, role }: { provider: Provider; role: Role }) {
           <a class="staff-name" href={businessUrl(provider)}>
             {provider.name}
           </a>
-          <Tabs label="Staff pages" tabs={tabs} current={staffUrl(provider, `/${section}`)} />
+          <Tabs label={t("Staff pages")} tabs={tabs} current={staffUrl(provider, `/${section}`)} />
           {(role === "owner" || role === "staff") && <DeskTools />}
         </div>
         <Live about={provider.id} background={section === "kitchen"}>
@@ -74,8 +75,8 @@ export default function StaffFrame({ name }: PageProps<"name">) {
         role ? (
           <Workplace provider={provider} role={role} />
         ) : (
-          <Page title={`You do not work for ${provider.name}`} class="narrow">
-            <p>Ask its owner to add your login, {session.login}, to the staff.</p>
+          <Page title={t("You do not work for {name}", { name: provider.name })} class="narrow">
+            <p>{t("Ask its owner to add your login, {login}, to the staff.", { login: session.login })}</p>
           </Page>
         )
       }

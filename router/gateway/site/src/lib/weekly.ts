@@ -1,7 +1,12 @@
 // Periods that repeat every week, such as opening hours and the sessions of a class.
-import { weekdayOf } from "./dates";
+import { addDays, formatAs, weekdayOf } from "./dates";
 
 export const WEEKDAYS = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"] as const;
+
+const A_MONDAY = "2024-01-01";
+/** "Mon" */
+export const weekdayName = (day: (typeof WEEKDAYS)[number]) =>
+  formatAs(addDays(A_MONDAY, WEEKDAYS.indexOf(day)), { weekday: "short" });
 
 interface Days {
   days?: readonly string[];

@@ -3,6 +3,7 @@ import { read, recentWrites } from "@/api/client";
 import { staffUrl } from "@/api/provider";
 import { usePages } from "@/api/query";
 import { Redirect } from "@/app/routing";
+import { t } from "@/lib/i18n";
 import { Page, PagedList, Photo } from "@/ui/page";
 import { kindNames } from "./parts/words";
 
@@ -17,16 +18,18 @@ export default function Businesses() {
   if (only && !second && !pages.more && !pages.incomplete) return <Redirect to={staffUrl(only)} />;
   return (
     <Page
-      title="My businesses"
+      title={t("My businesses")}
       actions={
         <a class="button primary" href="/setup">
-          Open a business
+          {t("Open a business")}
         </a>
       }
     >
       <PagedList
         pages={pages}
-        empty="You do not work for any business yet. Open your own, or ask its owner to add your login to the staff."
+        empty={t(
+          "You do not work for any business yet. Open your own, or ask its owner to add your login to the staff.",
+        )}
       >
         {providers => (
           <ul class="plain-list cards">
@@ -36,7 +39,7 @@ export default function Businesses() {
                 <h2>
                   <a href={staffUrl(provider)}>{provider.name}</a>
                 </h2>
-                <span class="muted">{kindNames[provider.kind]}</span>
+                <span class="muted">{kindNames()[provider.kind]}</span>
               </li>
             ))}
           </ul>

@@ -5,6 +5,7 @@ import { confirmHold } from "@/api/confirm-hold";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { dayOf, today } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { Loaded } from "@/ui/page";
@@ -14,16 +15,16 @@ import { Cancel, ExtendHold, NoShow } from "./endings";
 import { Change } from "./change";
 import { CheckOut } from "./check-out";
 
-const dialogs = {
-  checkOut: { title: "Check out", Body: CheckOut },
-  noShow: { title: "No-show:", Body: NoShow },
-  cancel: { title: "Cancel the booking of", Body: Cancel },
-  change: { title: "Change the booking of", Body: Change },
-  extend: { title: "Extend the hold of", Body: ExtendHold },
-};
+const dialogs = () => ({
+  checkOut: { title: t("Check out"), Body: CheckOut },
+  noShow: { title: t("No-show:"), Body: NoShow },
+  cancel: { title: t("Cancel the booking of"), Body: Cancel },
+  change: { title: t("Change the booking of"), Body: Change },
+  extend: { title: t("Extend the hold of"), Body: ExtendHold },
+});
 
 export interface Task {
-  kind: keyof typeof dialogs;
+  kind: keyof ReturnType<typeof dialogs>;
   booking: Pick<Booking, "id" | "name">;
 }
 
@@ -31,7 +32,7 @@ export interface Task {
 export function TaskDialog({ task: { kind, booking }, onClose }: { task: Task; onClose: () => void }) {
   const provider = useProvider();
   const query = useQuery(() => readBooking(booking.id, provider.id), [booking.id]);
-  const { title, Body } = dialogs[kind];
+  const { title, Body } = dialogs()[kind];
   if (query.loading) return null; // the dialog focuses its first field as it opens
   return (
     <Dialog title={`${title} ${booking.name}`} wide={kind === "change"} onClose={onClose}>
@@ -50,7 +51,7 @@ interface Props {
 export function StageButtons({ booking, onTask, inRow = false }: Props) {
   const provider = useProvider();
   const { id, name, version, stage, from } = booking;
-  const word = unitWord(provider).toLowerCase();
+  const word = unitWord(provider);
   const hasBegun = !from || !/^\d{4}-/.test(from) || dayOf(from, provider.zone) <= today(provider.zone);
 
   const button = (text: string, onClick: () => unknown, classes = "") => (
@@ -71,55 +72,74 @@ export function StageButtons({ booking, onTask, inRow = false }: Props) {
     document.activeElement?.closest("tr")?.querySelector("a")?.focus();
     const now = await write("post", "/v1/reservations/{id}/check-in", { id }, { version });
     const units = unitsText(now);
-    const dirty = now.assignments?.some(one => one.dirty) ? " It is not clean yet." : "";
-    toast(`${name} is checked in${units && `: ${word} ${units}`}.${dirty}`, { undo: () => undo(now.version) });
+    const dirty = now.assignments?.some(one => one.dirty) ? ` ${t("It is not clean yet.")}` : "";
+    toast(
+      (units
+        ? t("{name} is checked in: {noun} {units}.", { ...word, name, units })
+        : t("{name} is checked in.", { name })) + dirty,
+      { undo: () => undo(now.version) },
+    );
   };
   const decide = async (decision: "approve" | "decline") => {
-    const question = { title: `Decline the request of ${name}?`, button: "Decline the request", danger: true };
+    const question = {
+      title: t("Decline the request of {name}?", { name }),
+      button: t("Decline the request"),
+      danger: true,
+    };
     if (decision === "decline" && !(await confirm(question))) return;
     await write("post", "/v1/reservations/{id}/decide", { id }, { decision, version });
-    toast(`The request of ${name} is ${decision}d.`);
+    toast(
+      decision === "approve"
+        ? t("The request of {name} is approved.", { name })
+        : t("The request of {name} is declined.", { name }),
+    );
   };
   const book = async () => {
     await confirmHold(id, version);
-    toast(`The booking of ${name} is confirmed.`);
+    toast(t("The booking of {name} is confirmed.", { name }));
   };
   const release = async (title: string, button: string) => {
     if (await confirm({ title, button, danger: true }))
       await write("post", "/v1/reservations/{id}/release", { id }, { version });
   };
   const reinstate = async () => {
-    const text = "It gets its old price and terms back, and the cancellation fee is dropped.";
-    if (await confirm({ title: `Reinstate the booking of ${name}?`, text, button: "Reinstate" }))
+    const text = t("It gets its old price and terms back, and the cancellation fee is dropped.");
+    if (await confirm({ title: t("Reinstate the booking of {name}?", { name }), text, button: t("Reinstate") }))
       await write("post", "/v1/reservations/{id}/reinstate", { id }, { version });
   };
 
-  const change = task("Change booking", "change");
+  const change = task(t("Change booking"), "change");
   const buttons: Partial<Record<Booking["stage"], [everyday: ComponentChildren[], others: ComponentChildren[]]>> = {
     confirmed: [
-      hasBegun ? [button("Check in", checkIn, "primary"), task("No-show", "noShow")] : [],
-      [change, task("Cancel booking", "cancel", "danger")],
+      hasBegun ? [button(t("Check in"), checkIn, "primary"), task(t("No-show"), "noShow")] : [],
+      [change, task(t("Cancel booking"), "cancel", "danger")],
     ],
-    checked_in: [[task("Check out", "checkOut", "primary")], [change, button("Undo check-in", () => undo(version))]],
-    completed: [[button("Undo check-out", () => undo(version))], []],
+    checked_in: [
+      [task(t("Check out"), "checkOut", "primary")],
+      [change, button(t("Undo check-in"), () => undo(version))],
+    ],
+    completed: [[button(t("Undo check-out"), () => undo(version))], []],
     no_show: [
-      [button("Came after all", checkIn)],
-      [button("Undo no-show", () => undo(version)), change, task(`Free the ${word}`, "cancel")],
+      [button(t("Came after all"), checkIn)],
+      [button(t("Undo no-show"), () => undo(version)), change, task(t("Free the {noun}", word), "cancel")],
     ],
     requested: [
-      [button("Approve", () => decide("approve"), "primary"), button("Decline", () => decide("decline"))],
+      [button(t("Approve"), () => decide("approve"), "primary"), button(t("Decline"), () => decide("decline"))],
       [],
     ],
     held: [
       [
-        !booking.replaces && button("Confirm", book, "primary"),
-        task("Extend", "extend"),
-        button("Release", () => release(`Release the hold of ${name}?`, "Release the hold")),
+        !booking.replaces && button(t("Confirm"), book, "primary"),
+        task(t("Extend"), "extend"),
+        button(t("Release"), () => release(t("Release the hold of {name}?", { name }), t("Release the hold"))),
       ],
       [change],
     ],
-    waiting: [[button("Remove", () => release(`Take ${name} off the waiting list?`, "Take off the list"))], []],
-    cancelled: [[], [button("Reinstate", reinstate)]],
+    waiting: [
+      [button(t("Remove"), () => release(t("Take {name} off the waiting list?", { name }), t("Take off the list")))],
+      [],
+    ],
+    cancelled: [[], [button(t("Reinstate"), reinstate)]],
   };
   const [everyday, others] = buttons[stage] ?? [[], []];
   return <>{inRow ? everyday : [...everyday, ...others]}</>;

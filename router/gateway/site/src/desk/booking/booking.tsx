@@ -5,6 +5,8 @@ import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { PageProps } from "@/app/routing";
 import { SeriesCard } from "@/guest/series/series";
+import { t } from "@/lib/i18n";
+import { nouns } from "@/owner/parts/nouns";
 import { Loaded, Page } from "@/ui/page";
 import { StageBadge } from "../bookings/table";
 import { Folio } from "../money/folio";
@@ -30,18 +32,24 @@ function Notices({ booking }: { booking: Booking }) {
   const isJoint = whole !== undefined || own.length < items.length;
   const notices = [
     booking.replaces &&
-      "The guest has asked to move an existing booking to this date. It moves once this is approved and the guest confirms it.",
+      t(
+        "The guest has asked to move an existing booking to this date. It moves once this is approved and the guest confirms it.",
+      ),
     stage === "held" &&
       booking.pay_later &&
       !booking.replaces &&
       (isJoint
-        ? "You have approved. It is booked once the other businesses have approved too and the guest has paid the deposits."
-        : "The request is approved, and waits for the guest's deposit."),
-    stage === "held" && `This hold ends on ${until}, unless it is confirmed or extended.`,
-    stage === "requested" && `This request waits for your answer until ${until}.`,
-    stage === "waiting" &&
-      `${place ? `Number ${place} on` : "On"} the waiting list. The guest gets a hold when there is space.`,
-    isJoint && "This is your part of a joint booking with other businesses. They handle their own parts and payments.",
+        ? t(
+            "You have approved. It is booked once the other businesses have approved too and the guest has paid the deposits.",
+          )
+        : t("The request is approved, and waits for the guest's deposit.")),
+    stage === "held" && t("This hold ends on {until}, unless it is confirmed or extended.", { until }),
+    stage === "requested" && t("This request waits for your answer until {until}.", { until }),
+    stage === "waiting" && place
+      ? t("Number {place} on the waiting list. The guest gets a hold when there is space.", { place })
+      : t("On the waiting list. The guest gets a hold when there is space."),
+    isJoint &&
+      t("This is your part of a joint booking with other businesses. They handle their own parts and payments."),
   ];
   return (
     <>
@@ -58,17 +66,22 @@ function History({ booking: { history, unit_moves = [], customer, offers } }: { 
   const provider = useProvider();
   const stageAt = (index: number) => history[index]?.stage ?? history[index]?.state;
   const steps = history.map(({ at, actor, stage, state }, index) => {
-    const name = stageAt(index) === stageAt(index - 1) ? "Changed" : stages[stage ?? state].name;
-    return { at, text: actor === customer ? `${name}, by the guest` : name };
+    const name = stageAt(index) === stageAt(index - 1) ? t("Changed") : stages()[stage ?? state].name;
+    return { at, text: actor === customer ? t("{name}, by the guest", { name }) : name };
   });
   const moves = unit_moves.map(({ at, offer, old_units, new_units }) => {
-    const word = offers[offer]?.kind === "table" ? "table" : unitWord(provider).toLowerCase();
-    const from = old_units.length > 0 ? `from ${word} ${old_units.join("+")} ` : "";
-    return { at, text: `Moved ${from}to ${word} ${new_units.join("+")}` };
+    const word = offers[offer]?.kind === "table" ? nouns.table() : unitWord(provider);
+    const [from, to] = [old_units.join("+"), new_units.join("+")];
+    return {
+      at,
+      text: from
+        ? t("Moved from {noun} {from} to {noun} {to}", { ...word, from, to })
+        : t("Moved to {noun} {to}", { ...word, to }),
+    };
   });
   return (
     <section class="card stack">
-      <h2>History</h2>
+      <h2>{t("History")}</h2>
       <ol class="plain-list">
         {[...steps, ...moves]
           .sort((a, b) => Date.parse(a.at) - Date.parse(b.at))
@@ -88,8 +101,8 @@ export default function BookingPage({ id }: PageProps<"id">) {
   const query = useQuery(() => readBooking(id, provider.id), [id]);
   if ((isRefusal(query.error) && [400, 404].includes(query.error.problem.status)) || query.data?.own.length === 0) {
     return (
-      <Page title="Booking not found" class="narrow">
-        <p>{provider.name} has no such booking, or no part in it any more.</p>
+      <Page title={t("Booking not found")} class="narrow">
+        <p>{t("{name} has no such booking, or no part in it any more.", { name: provider.name })}</p>
         {query.data && <Folio about={id} />}
       </Page>
     );

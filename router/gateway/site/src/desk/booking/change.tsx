@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { ask, write } from "@/api/client";
 import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ActionButton, ErrorMessage, Form } from "@/ui/action";
 import { Checkbox } from "@/ui/fields";
@@ -17,7 +18,8 @@ import type { TaskProps } from "./check-out";
 
 /** What a change costs, for the button that makes it. */
 export const priceText = ({ total_minor, fee_minor, currency }: Quote) =>
-  money(total_minor, currency) + (fee_minor > 0 ? ` plus a fee of ${money(fee_minor, currency)}` : "");
+  money(total_minor, currency) +
+  (fee_minor > 0 ? ` ${t("plus a fee of {amount}", { amount: money(fee_minor, currency) })}` : "");
 
 /** Quotes the move of a booking to `own` in place of this provider's items, and makes it at the quoted price. */
 export function useMove(booking: Booking, own: Item[] | undefined) {
@@ -39,14 +41,14 @@ export function useMove(booking: Booking, own: Item[] | undefined) {
       <ErrorMessage error={query.error} />
       {query.error !== undefined && booking.assignments?.some(one => one.locked) && (
         <p class="row">
-          The booking is locked to its room, which may be what is in the way.
-          <ActionButton onClick={unlock}>Unlock</ActionButton>
+          {t("The booking is locked to its room, which may be what is in the way.")}
+          <ActionButton onClick={unlock}>{t("Unlock")}</ActionButton>
         </p>
       )}
       {query.error === undefined && query.data && <ChangeSums quote={query.data} before={booking} />}
       {change && <InvoiceWarning about={id} />}
       {(waive || (query.data?.fee_minor ?? 0) > 0) && (
-        <Checkbox label="Waive the fee" value={waive} onChange={setWaive} />
+        <Checkbox label={t("Waive the fee")} value={waive} onChange={setWaive} />
       )}
     </div>
   );
@@ -67,11 +69,15 @@ function ChangeForm({ booking, offers, onClose }: TaskProps & { offers: Offer[] 
   );
   const save = async () => {
     await move();
-    toast(`The booking of ${booking.name} is changed.`);
+    toast(t("The booking of {name} is changed.", { name: booking.name }));
     onClose();
   };
   return (
-    <Form onSubmit={save} submit={quote ? `Change for ${priceText(quote)}` : "Change"} disabled={!quote}>
+    <Form
+      onSubmit={save}
+      submit={quote ? t("Change for {price}", { price: priceText(quote) }) : t("Change")}
+      disabled={!quote}
+    >
       <div class="stack" ref={fields}>
         <ItemEditor items={items} offers={[...offers, ...new Set(sold)]} onChange={setItems} />
       </div>

@@ -4,14 +4,16 @@ import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import type { Offer, Schemas } from "@/api/types";
 import { minutesBetween } from "@/guest/shared/items";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
+import { counted } from "@/owner/parts/nouns";
 import { periodNoun } from "@/owner/parts/words";
 import { ActionButton, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { MoneyField, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
 import { Badge, Table } from "@/ui/page";
 import { percent } from "../money/methods";
-import { count, lengthText, momentText, type Booking, type Period } from "../shared/bookings";
+import { lengthText, momentText, type Booking, type Period } from "../shared/bookings";
 import type { TaskProps } from "./check-out";
 
 type Line = Schemas["ReserveLine"];
@@ -45,24 +47,28 @@ function PostCharge({ booking: { id, own, offers, currency }, onClose }: TaskPro
     onClose();
   };
   return (
-    <Dialog title="Post a charge" onClose={onClose}>
+    <Dialog title={t("Post a charge")} onClose={onClose}>
       <Form
         onSubmit={post}
-        submit={draft.price ? `Post ${draft.quantity ?? 1} × ${money(draft.price, currency)}` : "Post"}
+        submit={
+          draft.price
+            ? t("Post {quantity} × {amount}", { quantity: draft.quantity ?? 1, amount: money(draft.price, currency) })
+            : t("Post")
+        }
       >
         {extras.length > 0 && (
           <SelectField
-            label="Extra"
-            options={[["", "Something else"], ...extras.map(({ code, name }) => [code, name] as const)]}
+            label={t("Extra")}
+            options={[["", t("Something else")], ...extras.map(({ code, name }) => [code, name] as const)]}
             value={draft.extra}
             onChange={choose}
           />
         )}
-        <TextField label="Description" required maxLength={120} placeholder="Minibar" {...bind("name")} />
+        <TextField label={t("Description")} required maxLength={120} placeholder={t("Minibar")} {...bind("name")} />
         <div class="columns">
-          <MoneyField label="Price, including VAT" required currency={currency} {...bind("price")} />
-          <NumberField label="Quantity" required min={1} max={1000} {...bind("quantity")} />
-          <NumberField label="VAT %" required max={100} step={0.01} {...bind("vat")} />
+          <MoneyField label={t("Price, including VAT")} required currency={currency} {...bind("price")} />
+          <NumberField label={t("Quantity")} required min={1} max={1000} {...bind("quantity")} />
+          <NumberField label={t("VAT %")} required max={100} step={0.01} {...bind("vat")} />
         </div>
       </Form>
     </Dialog>
@@ -78,11 +84,11 @@ function WaiveFees({ booking: { id, fee_minor, currency, version }, onClose }: T
     onClose();
   };
   return (
-    <Dialog title="Waive fees" onClose={onClose}>
-      <Form onSubmit={waive} submit={`Waive ${money(amount ?? 0, currency)}`} danger>
+    <Dialog title={t("Waive fees")} onClose={onClose}>
+      <Form onSubmit={waive} submit={t("Waive {amount}", { amount: money(amount ?? 0, currency) })} danger>
         <MoneyField
-          label="Amount"
-          hint="This cannot be undone."
+          label={t("Amount")}
+          hint={t("This cannot be undone.")}
           required
           currency={currency}
           value={amount}
@@ -96,7 +102,7 @@ function WaiveFees({ booking: { id, fee_minor, currency, version }, onClose }: T
 /** In the periods that the unit price is for: one hour of slots is "2 half hours". */
 function pricedLengthText({ from = "", to = "" }: Period, offer: Offer | undefined): string {
   return offer?.slot_minutes
-    ? count(minutesBetween(from, to) / offer.slot_minutes, periodNoun(offer))
+    ? counted(minutesBetween(from, to) / offer.slot_minutes, periodNoun(offer))
     : lengthText({ from, to }, offer);
 }
 
@@ -106,45 +112,51 @@ export function Charges({ booking }: { booking: Booking }) {
   const { id, currency, state, offers, fee_minor: fees = 0 } = booking;
   const lines = (booking.lines ?? []).filter(line => offers[line.offer]?.provider === provider.id);
   const voidCharge = async ({ number = 0, name, amount_minor }: Line) => {
-    const text = "The line stays visible. Anything that the guest has then paid too much is refunded.";
-    const question = { title: `Void ${name}?`, text, button: `Void ${money(amount_minor, currency)}`, danger: true };
+    const text = t("The line stays visible. Anything that the guest has then paid too much is refunded.");
+    const question = {
+      title: t("Void {name}?", { name }),
+      text,
+      button: t("Void {amount}", { amount: money(amount_minor, currency) }),
+      danger: true,
+    };
     if (await confirm(question)) await write("post", "/v1/reservations/{id}/charges/{number}/void", { id, number }, {});
   };
   const isPerNight = ({ kind, per }: Line) => kind === "item" || per === "night" || per === "person_night";
   return (
     <section class="card stack">
       <div class="row between">
-        <h2>Charges</h2>
+        <h2>{t("Charges")}</h2>
         {state === "confirmed" && (
           <button class="no-print" onClick={() => setOpen("post")}>
-            Post a charge
+            {t("Post a charge")}
           </button>
         )}
       </div>
-      <Table label="Charges">
+      <Table label={t("Charges")}>
         <thead>
           <tr>
-            <th>Item</th>
-            <th class="wide-only">Date</th>
-            <th class="number">Quantity</th>
-            <th class="number wide-only">Price</th>
-            <th class="number wide-only">VAT</th>
-            <th class="number">Amount</th>
+            <th>{t("Item")}</th>
+            <th class="wide-only">{t("Date")}</th>
+            <th class="number">{t("Quantity")}</th>
+            <th class="number wide-only">{t("Price")}</th>
+            <th class="number wide-only">{t("VAT")}</th>
+            <th class="number">{t("Amount")}</th>
           </tr>
         </thead>
         <tbody>
           {lines.map((line, index) => (
             <tr key={index}>
               <td>
-                {line.name} {line.agreed && <Badge>Agreed price</Badge>} {line.included && <Badge>Included</Badge>}
-                {line.voided_at && <Badge>Voided</Badge>}
+                {line.name} {line.agreed && <Badge>{t("Agreed price")}</Badge>}{" "}
+                {line.included && <Badge>{t("Included")}</Badge>}
+                {line.voided_at && <Badge>{t("Voided")}</Badge>}
                 {line.number !== undefined && !line.voided_at && (
                   <ActionButton
                     class="quiet small no-print"
-                    label={`Void ${line.name}`}
+                    label={t("Void {name}", { name: line.name })}
                     onClick={() => voidCharge(line)}
                   >
-                    Void
+                    {t("Void")}
                   </ActionButton>
                 )}
               </td>
@@ -162,9 +174,9 @@ export function Charges({ booking }: { booking: Booking }) {
           {fees > 0 && (
             <tr>
               <td colSpan={2}>
-                Fees for changes, cancellation or no-show
+                {t("Fees for changes, cancellation or no-show")}
                 <button class="quiet small no-print" onClick={() => setOpen("waive")}>
-                  Waive
+                  {t("Waive")}
                 </button>
               </td>
               <td class="wide-only" colSpan={3} />
@@ -174,7 +186,7 @@ export function Charges({ booking }: { booking: Booking }) {
         </tbody>
       </Table>
       {(state === "cancelled" || booking.stage === "no_show") && (
-        <small>The folio shows what is still owed of this.</small>
+        <small>{t("The folio shows what is still owed of this.")}</small>
       )}
       {open === "post" && <PostCharge booking={booking} onClose={() => setOpen(undefined)} />}
       {open === "waive" && <WaiveFees booking={booking} onClose={() => setOpen(undefined)} />}

@@ -4,6 +4,7 @@ import { ask, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { addDays, isDay, today } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ActionButton, Form } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
@@ -36,9 +37,9 @@ function Shorten({ booking, end }: { booking: Booking; end: string }) {
   if (!quote) return null;
   const shorten = async () => {
     const question = {
-      title: "Shorten the stay?",
-      text: `It then ends on ${momentText(end)}. Anything paid beyond the new total is refunded.`,
-      button: `Shorten it for ${money(quote.total_minor, quote.currency)}`,
+      title: t("Shorten the stay?"),
+      text: t("It then ends on {time}. Anything paid beyond the new total is refunded.", { time: momentText(end) }),
+      button: t("Shorten it for {amount}", { amount: money(quote.total_minor, quote.currency) }),
     };
     const body = { ...change, version, expected_total_minor: quote.total_minor };
     if (await confirm(question)) await write("post", "/v1/reservations/{id}/move", { id }, body);
@@ -47,7 +48,7 @@ function Shorten({ booking, end }: { booking: Booking; end: string }) {
     <>
       <p>
         <ActionButton onClick={shorten}>
-          Charge only the nights used: {money(quote.total_minor, quote.currency)}
+          {t("Charge only the nights used: {amount}", { amount: money(quote.total_minor, quote.currency) })}
         </ActionButton>
       </p>
       <InvoiceWarning about={id} />
@@ -66,7 +67,7 @@ export function CheckOut({ booking, onClose }: TaskProps) {
   const checkOut = async () => {
     const now = await write("post", "/v1/reservations/{id}/check-out", { id }, { version });
     const undo = () => write("post", "/v1/reservations/{id}/undo", { id }, { version: now.version });
-    toast(`${name} is checked out.`, { undo });
+    toast(t("{name} is checked out.", { name }), { undo });
     onClose();
   };
   return (
@@ -74,23 +75,27 @@ export function CheckOut({ booking, onClose }: TaskProps) {
       <p>{[unitsText(booking), typesText(booking), periodText(booking, provider.zone)].filter(Boolean).join(" · ")}</p>
       {isDay(to) && to > day && to <= end && (
         <p class="notice info">
-          The guest leaves without staying the night. One night is charged, and the total is{" "}
-          {money(booking.total_minor, currency)}.
+          {t("The guest leaves without staying the night. One night is charged, and the total is {amount}.", {
+            amount: money(booking.total_minor, currency),
+          })}
         </p>
       )}
       {isDay(to) && to > end && (
         <div class="notice warning stack tight">
           <p>
-            <strong>Early departure.</strong> The stay is booked until {momentText(to)}. The remaining nights go on sale
-            again, and the price stays {money(booking.total_minor, currency)}.
+            <strong>{t("Early departure.")}</strong>{" "}
+            {t(
+              "The stay is booked until {date}. The remaining nights go on sale again, and the price stays {amount}.",
+              { date: momentText(to), amount: money(booking.total_minor, currency) },
+            )}
           </p>
           <Shorten booking={booking} end={end} />
         </div>
       )}
       {due > 0 && (
         <div class="notice danger row between">
-          <strong>Open balance: {money(due, currency)}</strong>
-          {folio.data && <button onClick={() => setPaying(true)}>Take payment</button>}
+          <strong>{t("Open balance: {amount}", { amount: money(due, currency) })}</strong>
+          {folio.data && <button onClick={() => setPaying(true)}>{t("Take payment")}</button>}
         </div>
       )}
       {folio.data?.payments.filter(needsAttention).map(payment => (
@@ -98,10 +103,10 @@ export function CheckOut({ booking, onClose }: TaskProps) {
           <PaymentRow payment={payment} />
         </ul>
       ))}
-      {(booking.assignments?.length ?? 0) > 1 && <small>This checks out everybody in the booking.</small>}
+      {(booking.assignments?.length ?? 0) > 1 && <small>{t("This checks out everybody in the booking.")}</small>}
       <Form
         onSubmit={checkOut}
-        submit={due > 0 ? "Check out unpaid" : "Check out"}
+        submit={due > 0 ? t("Check out unpaid") : t("Check out")}
         danger={due > 0}
         disabled={folio.loading}
       />

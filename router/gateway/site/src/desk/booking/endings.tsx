@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { ask, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { sentences, t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ErrorMessage, Form } from "@/ui/action";
 import { Checkbox, SelectField } from "@/ui/fields";
@@ -20,10 +21,11 @@ export function Cancel({ booking, onClose }: TaskProps) {
   const fee = quote?.fee_minor ?? 0;
   const cancel = async () => {
     await write("post", "/v1/reservations/{id}/cancel", { id }, { version, waive_fee: waive, expected_fee_minor: fee });
-    toast(`The booking of ${booking.name} is cancelled.`);
+    toast(t("The booking of {name} is cancelled.", { name: booking.name }));
     onClose();
   };
-  const submit = fee > 0 ? `Cancel with a fee of ${money(fee, currency)}` : "Cancel the booking";
+  const submit =
+    fee > 0 ? t("Cancel with a fee of {amount}", { amount: money(fee, currency) }) : t("Cancel the booking");
   return (
     <Form onSubmit={cancel} submit={submit} danger disabled={!quote}>
       <p>
@@ -32,18 +34,18 @@ export function Cancel({ booking, onClose }: TaskProps) {
       <ErrorMessage error={query.error} />
       {quote && (
         <p>
-          {fee > 0 ? `The fee is ${money(fee, currency)}.` : "There is no fee for this."}{" "}
-          {quote.due_minor ? `The guest will owe ${money(quote.due_minor, currency)}.` : ""} Anything paid beyond what
-          is owed is refunded.
+          {fee > 0 ? t("The fee is {amount}.", { amount: money(fee, currency) }) : t("There is no fee for this.")}{" "}
+          {quote.due_minor ? t("The guest will owe {amount}.", { amount: money(quote.due_minor, currency) }) : ""}{" "}
+          {t("Anything paid beyond what is owed is refunded.")}
         </p>
       )}
-      {(fee > 0 || waive) && <Checkbox label="Waive the fee" value={waive} onChange={setWaive} />}
+      {(fee > 0 || waive) && <Checkbox label={t("Waive the fee")} value={waive} onChange={setWaive} />}
     </Form>
   );
 }
 
 export function NoShow({ booking, onClose }: TaskProps) {
-  const word = unitWord(useProvider()).toLowerCase();
+  const word = unitWord(useProvider());
   const { id, currency, own, offers } = booking;
   const isTable = own.every(item => offers[item.offer]?.kind === "table"); // it is free again by itself
   const owed = booking.no_show_minor ?? booking.total_minor;
@@ -56,45 +58,54 @@ export function NoShow({ booking, onClose }: TaskProps) {
         ? booking
         : await write("post", "/v1/reservations/{id}/no-show", { id }, { ...terms, version: booking.version });
     if (free) await write("post", "/v1/reservations/{id}/cancel", { id }, { ...terms, version });
-    toast(`${booking.name} is a no-show.${free || isTable ? ` The ${word} is on sale again.` : ""}`);
+    toast(
+      sentences(
+        t("{name} is a no-show.", { name: booking.name }),
+        (free || isTable) && t("The {noun} is on sale again.", word),
+      ),
+    );
     onClose();
   };
   return (
-    <Form onSubmit={mark} submit="Mark as no-show" danger>
+    <Form onSubmit={mark} submit={t("Mark as no-show")} danger>
       <p>
         {owed > 0 && !waive
-          ? `A no-show costs the guest ${money(owed, currency)}.`
-          : "The guest owes nothing for the stay."}{" "}
-        Anything paid beyond that is refunded.
+          ? t("A no-show costs the guest {amount}.", { amount: money(owed, currency) })
+          : t("The guest owes nothing for the stay.")}{" "}
+        {t("Anything paid beyond that is refunded.")}
       </p>
       {!isTable && (
         <Checkbox
-          label={`Free the ${word}`}
-          hint="This also cancels the booking. You can reinstate it while there is space."
+          label={t("Free the {noun}", word)}
+          hint={t("This also cancels the booking. You can reinstate it while there is space.")}
           value={free}
           onChange={setFree}
         />
       )}
-      {(owed > 0 || waive) && <Checkbox label="Waive the fee" value={waive} onChange={setWaive} />}
+      {(owed > 0 || waive) && <Checkbox label={t("Waive the fee")} value={waive} onChange={setWaive} />}
     </Form>
   );
 }
 
 const HOUR_MS = 3_600_000;
 
-export const holdTimes = [
-  [HOUR_MS, "1 hour"],
-  [4 * HOUR_MS, "4 hours"],
-  [24 * HOUR_MS, "1 day"],
-  [72 * HOUR_MS, "3 days"],
-  [168 * HOUR_MS, "1 week"],
-] as const;
+export const holdTimes = () =>
+  [
+    [HOUR_MS, t("1 hour")],
+    [4 * HOUR_MS, t("4 hours")],
+    [24 * HOUR_MS, t("1 day")],
+    [72 * HOUR_MS, t("3 days")],
+    [168 * HOUR_MS, t("1 week")],
+  ] as const;
 
 export function holdText(
   { hold_expires_at, hold_cut }: { hold_expires_at?: string; hold_cut?: boolean },
   zone?: string,
 ) {
-  return `It is held until ${momentText(hold_expires_at, zone)}.${hold_cut ? " Your terms allow no longer hold." : ""}`;
+  return sentences(
+    t("It is held until {time}.", { time: momentText(hold_expires_at, zone) }),
+    hold_cut && t("Your terms allow no longer hold."),
+  );
 }
 
 export function ExtendHold({ booking: { id, version }, onClose }: TaskProps) {
@@ -107,8 +118,8 @@ export function ExtendHold({ booking: { id, version }, onClose }: TaskProps) {
     onClose();
   };
   return (
-    <Form onSubmit={extend} submit="Extend the hold">
-      <SelectField<number> label="Hold from now for" options={holdTimes} value={ttlMs} onChange={setTtlMs} />
+    <Form onSubmit={extend} submit={t("Extend the hold")}>
+      <SelectField<number> label={t("Hold from now for")} options={holdTimes()} value={ttlMs} onChange={setTtlMs} />
     </Form>
   );
 }

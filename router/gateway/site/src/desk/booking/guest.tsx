@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { withQuery } from "@/lib/address";
+import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { TextField, useDraft } from "@/ui/fields";
@@ -39,18 +40,24 @@ function EditGuest({ booking: { id, contact, metadata }, onClose }: TaskProps) {
     onClose();
   };
   return (
-    <Dialog title="Edit the guest" onClose={onClose}>
-      <Form onSubmit={save} submit="Save">
-        <TextField label="Name" maxLength={120} autocomplete="off" {...bind("name")} />
-        <TextField label="Telephone" type="tel" maxLength={40} autocomplete="off" {...bind("telephone")} />
-        <TextField label="E-mail" type="email" autocomplete="off" {...bind("email")} />
+    <Dialog title={t("Edit the guest")} onClose={onClose}>
+      <Form onSubmit={save} submit={t("Save")}>
+        <TextField label={t("Name")} maxLength={120} autocomplete="off" {...bind("name")} />
+        <TextField label={t("Telephone")} type="tel" maxLength={40} autocomplete="off" {...bind("telephone")} />
+        <TextField label={t("E-mail")} type="email" autocomplete="off" {...bind("email")} />
         {kind === "band" && (
           <>
-            <TextField label="Venue" maxLength={200} {...bind("venue")} />
-            <TextField label="Start time" maxLength={40} {...bind("start_time")} />
+            <TextField label={t("Venue")} maxLength={200} {...bind("venue")} />
+            <TextField label={t("Start time")} maxLength={40} {...bind("start_time")} />
           </>
         )}
-        <TextField label="Desk note" hint="It is not shown to the guest." rows={3} maxLength={500} {...bind("note")} />
+        <TextField
+          label={t("Desk note")}
+          hint={t("It is not shown to the guest.")}
+          rows={3}
+          maxLength={500}
+          {...bind("note")}
+        />
       </Form>
     </Dialog>
   );
@@ -61,17 +68,17 @@ export function Guest({ booking }: { booking: Booking }) {
   const [editing, setEditing] = useState(false);
   const { contact: { name, telephone, email = booking.email } = {}, note, metadata } = booking;
   const facts = [
-    ["Name", name],
-    ["Telephone", telephone && <a href={`tel:${telephone.replace(/[^\d+]/g, "")}`}>{telephone}</a>],
-    ["E-mail", email && <a href={`mailto:${encodeURIComponent(email).replace("%40", "@")}`}>{email}</a>],
-    ["Venue", booking.contact?.venue],
-    ["Start time", booking.contact?.start_time],
-    ["Note", note],
-    ["Desk note", metadata?.desk_note],
+    [t("Name"), name],
+    [t("Telephone"), telephone && <a href={`tel:${telephone.replace(/[^\d+]/g, "")}`}>{telephone}</a>],
+    [t("E-mail"), email && <a href={`mailto:${encodeURIComponent(email).replace("%40", "@")}`}>{email}</a>],
+    [t("Venue"), booking.contact?.venue],
+    [t("Start time"), booking.contact?.start_time],
+    [t("Note"), note],
+    [t("Desk note"), metadata?.desk_note],
   ] as const;
   return (
-    <section class="card stack" aria-label="Guest">
-      <h2>Guest</h2>
+    <section class="card stack" aria-label={t("Guest")}>
+      <h2>{t("Guest")}</h2>
       <dl class="desk-facts">
         {facts
           .filter(([, value]) => value)
@@ -83,9 +90,9 @@ export function Guest({ booking }: { booking: Booking }) {
           ])}
       </dl>
       <div class="row no-print">
-        <button onClick={() => setEditing(true)}>Edit guest</button>
+        <button onClick={() => setEditing(true)}>{t("Edit guest")}</button>
         <a class="button" href={withQuery(staffUrl(provider, "/new"), { again: booking.id })}>
-          Book again
+          {t("Book again")}
         </a>
       </div>
       {editing && <EditGuest booking={booking} onClose={() => setEditing(false)} />}

@@ -5,13 +5,15 @@ import { isVenue, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Schemas } from "@/api/types";
 import { dayOf, daysBetween, isDay, today } from "@/lib/dates";
+import { sentences, t } from "@/lib/i18n";
+import { counted, nouns } from "@/owner/parts/nouns";
 import { ActionButton, Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { Checkbox, SelectField, useDraft } from "@/ui/fields";
 import { Badge, Loaded } from "@/ui/page";
 import { toast } from "@/ui/toast";
 import { overlaps, readPlan, type Plan } from "../plan/model";
-import { count, periodText, presentAssignments, unitWord, type Booking, type Item } from "../shared/bookings";
+import { periodText, presentAssignments, unitWord, type Booking, type Item } from "../shared/bookings";
 import { CancellationTerms } from "../shared/quote";
 import type { TaskProps } from "./check-out";
 
@@ -41,7 +43,10 @@ function AssignForm({
   const options = units.map(({ name, offer, dirty }) => {
     const other = occupant(name);
     const type = plan.offers.find(one => one.offer === offer)?.name;
-    return [name, `${name}: ${type}, ${other ? (other.guest ?? "taken") : "free"}${dirty ? ", dirty" : ""}`] as const;
+    return [
+      name,
+      `${name}: ${type}, ${other ? (other.guest ?? t("taken")) : t("free")}${dirty ? `, ${t("dirty")}` : ""}`,
+    ] as const;
   });
   const other = occupant(draft.unit);
   const chosen = units.find(unit => unit.name === draft.unit);
@@ -49,18 +54,32 @@ function AssignForm({
     const body = { units: [draft.unit], stay: assignment.stay, lock: draft.lock, swap: other && draft.swap };
     const { moved } = await write("post", "/v1/reservations/{id}/assign", { id: booking.id }, body);
     toast(
-      `${booking.name} has ${word.toLowerCase()} ${draft.unit}.${moved ? ` ${count(moved, "other stay")} moved.` : ""}`,
+      sentences(
+        t("{name} has {noun} {unit}.", { ...word, name: booking.name, unit: draft.unit }),
+        moved && t("{moved, plural, one {# other stay} other {# other stays}} moved.", { moved }),
+      ),
     );
     onClose();
   };
   return (
-    <Form onSubmit={assign} submit="Assign">
-      <SelectField label={word} required options={chosen ? options : [["", "Choose"], ...options]} {...bind("unit")} />
+    <Form onSubmit={assign} submit={t("Assign")}>
+      <SelectField
+        label={word.Noun}
+        required
+        options={chosen ? options : [["", t("Choose")], ...options]}
+        {...bind("unit")}
+      />
       {chosen && chosen.offer !== (assignment.sold_offer ?? assignment.offer) && (
-        <p class="notice info">This is another type than was booked. The price stays the same.</p>
+        <p class="notice info">{t("This is another type than was booked. The price stays the same.")}</p>
       )}
-      {other && <Checkbox label={`Swap with ${other.guest ?? other.reference}`} {...bind("swap")} />}
-      <Checkbox label="Lock" hint="A locked stay is never moved to make space for others." {...bind("lock")} />
+      {other && (
+        <Checkbox label={t("Swap with {guest}", { guest: other.guest ?? other.reference })} {...bind("swap")} />
+      )}
+      <Checkbox
+        label={t("Lock")}
+        hint={t("A locked stay is never moved to make space for others.")}
+        {...bind("lock")}
+      />
     </Form>
   );
 }
@@ -76,7 +95,7 @@ function Assign(props: TaskProps & { assignment: Assignment }) {
   const query = useQuery(() => readPlan(provider.id, day, days), [day, days]);
   if (query.loading) return null; // the dialog focuses its first field as it opens
   return (
-    <Dialog title={`${unitWord(provider)} for ${props.booking.name}`} onClose={props.onClose}>
+    <Dialog title={t("{Noun} for {name}", { ...unitWord(provider), name: props.booking.name })} onClose={props.onClose}>
       <Loaded query={query}>{plan => <AssignForm {...props} rest={rest} plan={plan} />}</Loaded>
     </Dialog>
   );
@@ -85,8 +104,8 @@ function Assign(props: TaskProps & { assignment: Assignment }) {
 function detailsText({ offer, people, adults, children = [], rate_plan, extras = [] }: Item, { offers }: Booking) {
   const sold = offers[offer];
   return [
-    adults ? count(adults, "adult") : people && count(people, "guest"),
-    children.length > 0 && `children aged ${children.join(", ")}`,
+    adults ? counted(adults, nouns.adult()) : people && counted(people, nouns.guest()),
+    children.length > 0 && t("children aged {ages}", { ages: children.join(", ") }),
     rate_plan && (sold?.rate_plans?.find(({ code }) => code === rate_plan)?.name ?? rate_plan),
     ...extras.map(({ code }) => sold?.extras?.find(extra => extra.code === code)?.name ?? code),
   ];
@@ -97,7 +116,7 @@ export function Stay({ booking }: { booking: Booking }) {
   const [assigning, setAssigning] = useState<Assignment | undefined>(undefined);
   const { id, own, offers, stage, assignments = [], cancellation } = booking;
   const word = unitWord(provider);
-  const title = isVenue(provider) ? "Booked" : "Stay";
+  const title = isVenue(provider) ? t("Booked") : t("Stay");
   const movable = ["held", "requested", "confirmed", "checked_in"].includes(stage)
     ? presentAssignments(assignments)
     : [];
@@ -117,23 +136,23 @@ export function Stay({ booking }: { booking: Booking }) {
         </p>
       ))}
       {assignments.length > 0 && (
-        <ul class="plain-list folio-list" aria-label={`${word}s`}>
+        <ul class="plain-list folio-list" aria-label={word.Nouns}>
           {assignments.map((one, index) => (
             <li key={index} class="row">
-              <strong>{one.units.length > 0 ? `${word} ${one.units.join(" + ")}` : "Unassigned"}</strong>
+              <strong>{one.units.length > 0 ? `${word.Noun} ${one.units.join(" + ")}` : t("Unassigned")}</strong>
               <span class="muted">{periodText(one, provider.zone, offers[one.offer])}</span>
-              {one.sold_offer && <Badge tone="info">Moved to {offers[one.offer]?.name}</Badge>}
-              {one.locked && <Badge>Locked</Badge>}
-              {one.dirty && <Badge tone="warning">Dirty</Badge>}
+              {one.sold_offer && <Badge tone="info">{t("Moved to {name}", { name: offers[one.offer]?.name })}</Badge>}
+              {one.locked && <Badge>{t("Locked")}</Badge>}
+              {one.dirty && <Badge tone="warning">{t("Dirty")}</Badge>}
               <span class="grow" />
               {movable.includes(one) && (
                 <span class="desk-buttons no-print">
                   <button class="small" onClick={() => setAssigning(one)}>
-                    Change {word.toLowerCase()}
+                    {t("Change {noun}", word)}
                   </button>
                   {one.units.length > 0 && stage !== "checked_in" && (
                     <ActionButton class="small" onClick={() => lock(one)}>
-                      {one.locked ? "Unlock" : "Lock"}
+                      {one.locked ? t("Unlock") : t("Lock")}
                     </ActionButton>
                   )}
                 </span>

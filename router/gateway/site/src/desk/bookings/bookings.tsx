@@ -2,6 +2,7 @@
 import { isVenue, useProvider } from "@/api/provider";
 import { usePages } from "@/api/query";
 import { useQueryString } from "@/lib/address";
+import { t } from "@/lib/i18n";
 import { useDebounced } from "@/lib/timers";
 import { SelectField, TextField } from "@/ui/fields";
 import { Page, PagedList } from "@/ui/page";
@@ -12,7 +13,7 @@ import { BookingTable, saveBookings } from "./table";
 
 const PAGE_ROWS = 50;
 
-const isStage = (text = ""): text is Stage => Object.hasOwn(stages, text);
+const isStage = (text = ""): text is Stage => Object.hasOwn(stages(), text);
 
 export default function Bookings() {
   const provider = useProvider();
@@ -34,22 +35,22 @@ export default function Bookings() {
   // The newest come first, but a range of dates has no order that people would recognise.
   const sortsByArrival = (filter.first_day ?? filter.last_day) !== undefined && !pages.more;
   return (
-    <Page title="Bookings" actions={<ExportButton onClick={save} />}>
+    <Page title={t("Bookings")} actions={<ExportButton onClick={save} />}>
       <div class="row end no-print">
-        <TextField label="Name, telephone or reference" type="search" maxLength={60} {...bind("find")} />
+        <TextField label={t("Name, telephone or reference")} type="search" maxLength={60} {...bind("find")} />
         <SelectField
-          label="Status"
-          options={[["", "Any"], ...Object.entries(stages).map(([stage, { name }]) => [stage, name] as const)]}
+          label={t("Status")}
+          options={[["", t("Any")], ...Object.entries(stages()).map(([stage, { name }]) => [stage, name] as const)]}
           {...bind("stage")}
         />
-        <TextField label={isVenue(provider) ? "From" : "Staying from"} type="date" {...bind("from")} />
-        <TextField label={isVenue(provider) ? "Until" : "Staying until"} type="date" {...bind("to")} />
+        <TextField label={isVenue(provider) ? t("From") : t("Staying from")} type="date" {...bind("from")} />
+        <TextField label={isVenue(provider) ? t("Until") : t("Staying until")} type="date" {...bind("to")} />
       </div>
       <div class="stack" aria-busy={pages.loading}>
-        <PagedList pages={pages} empty={isFiltered ? "No booking matches." : "There are no bookings yet."}>
+        <PagedList pages={pages} empty={isFiltered ? t("No booking matches.") : t("There are no bookings yet.")}>
           {rows => (
             <BookingTable
-              label="Bookings"
+              label={t("Bookings")}
               bookings={sortsByArrival ? [...rows].sort((a, b) => byText(a.from ?? "", b.from ?? "")) : rows}
             />
           )}

@@ -5,6 +5,7 @@ import { useQuery } from "@/api/query";
 import type { Provider } from "@/api/types";
 import { useNavigate, withQuery } from "@/lib/address";
 import { addDays, today } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { useDebounced } from "@/lib/timers";
 import { explain } from "@/ui/refusals";
 import { bookedPeriodText, readBookings, stages, unitsText } from "../shared/bookings";
@@ -54,14 +55,16 @@ export function DeskTools() {
       details: [
         bookedPeriodText(booking, provider.zone),
         unitsText(booking),
-        stages[booking.stage].name,
+        stages()[booking.stage].name,
         booking.reference,
       ],
     })),
     {
       url: withQuery(staffUrl(provider, "/bookings"), { find: text.trim() }),
-      title: "Show all matching bookings",
-      details: [query.error ? explain(query.error) : !found ? "Searching…" : found.length === 0 && "Nobody was found."],
+      title: t("Show all matching bookings"),
+      details: [
+        query.error ? explain(query.error) : !found ? t("Searching…") : found.length === 0 && t("Nobody was found."),
+      ],
     },
   ];
   const open = (url: string) => {
@@ -85,12 +88,12 @@ export function DeskTools() {
         <input
           ref={input}
           role="combobox"
-          aria-label="Find a guest"
+          aria-label={t("Find a guest")}
           aria-keyshortcuts="/"
           aria-expanded={isOpen}
           aria-controls={list}
           aria-activedescendant={isOpen ? `${list}-${active}` : undefined}
-          placeholder="Find a guest  ( / )"
+          placeholder={t("Find a guest  ( / )")}
           autocomplete="off"
           maxLength={60}
           value={text}
@@ -102,7 +105,7 @@ export function DeskTools() {
           onBlur={() => setFocused(false)}
           onKeyDown={onKeyDown}
         />
-        <ul id={list} class="plain-list" role="listbox" aria-label="Matching bookings" hidden={!isOpen}>
+        <ul id={list} class="plain-list" role="listbox" aria-label={t("Matching bookings")} hidden={!isOpen}>
           {choices.map(({ url, title, details }, index) => (
             <li
               key={url}
@@ -117,8 +120,8 @@ export function DeskTools() {
           ))}
         </ul>
       </div>
-      <a class="button primary" href={staffUrl(provider, "/new")} aria-keyshortcuts="N" title="Key: N">
-        New booking
+      <a class="button primary" href={staffUrl(provider, "/new")} aria-keyshortcuts="N" title={t("Key: N")}>
+        {t("New booking")}
       </a>
     </div>
   );

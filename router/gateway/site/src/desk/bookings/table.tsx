@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { staffUrl, useProvider } from "@/api/provider";
 import type { Provider } from "@/api/types";
 import { isDay } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Badge, Table } from "@/ui/page";
 import {
@@ -20,12 +21,12 @@ import { csvAmount, csvMoment, saveCsv, type CsvColumn } from "../shared/export"
 import "../shared/desk.css";
 
 export const StageBadge = ({ booking: { stage } }: { booking: Booking }) => (
-  <Badge tone={stages[stage].tone}>{stages[stage].name}</Badge>
+  <Badge tone={stages()[stage].tone}>{stages()[stage].name}</Badge>
 );
 
 function Balance({ booking: { due_minor, total_minor, currency, state } }: { booking: Booking }) {
   if (due_minor) return <span class={state === "held" ? undefined : "desk-due"}>{money(due_minor, currency)}</span>;
-  return due_minor === 0 && total_minor > 0 && state === "confirmed" ? <span class="muted">Paid</span> : null;
+  return due_minor === 0 && total_minor > 0 && state === "confirmed" ? <span class="muted">{t("Paid")}</span> : null;
 }
 
 export function followArrowKeys(event: KeyboardEvent) {
@@ -55,16 +56,16 @@ export function BookingTable({ label, bookings, remark, actions }: Props) {
       <Table label={label}>
         <thead>
           <tr>
-            <th>Guest</th>
-            <th>{provider.kind === "band" ? "Venue" : unitWord(provider)}</th>
-            <th class="wide-only">Type</th>
-            <th class={startClass}>{nightly ? "Arrival" : "Start"}</th>
-            <th class="wide-only">Length</th>
-            {nightly && <th class="wide-only">Departure</th>}
-            <th class="number wide-only">Guests</th>
-            <th class="number">Balance</th>
-            <th>Status</th>
-            {actions ? <th class="desk-actions no-print">Actions</th> : <th>Reference</th>}
+            <th>{t("Guest")}</th>
+            <th>{provider.kind === "band" ? t("Venue") : unitWord(provider).Noun}</th>
+            <th class="wide-only">{t("Type")}</th>
+            <th class={startClass}>{nightly ? t("Arrival") : t("Start")}</th>
+            <th class="wide-only">{t("Length")}</th>
+            {nightly && <th class="wide-only">{t("Departure")}</th>}
+            <th class="number wide-only">{t("Guests")}</th>
+            <th class="number">{t("Balance")}</th>
+            <th>{t("Status")}</th>
+            {actions ? <th class="desk-actions no-print">{t("Actions")}</th> : <th>{t("Reference")}</th>}
           </tr>
         </thead>
         <tbody>
@@ -74,14 +75,14 @@ export function BookingTable({ label, bookings, remark, actions }: Props) {
                 <a href={staffUrl(provider, `/bookings/${booking.id}`)}>{booking.name}</a>{" "}
                 {(booking.note || booking.metadata?.desk_note) && (
                   <span class="badge" title={booking.note || (booking.metadata?.desk_note ?? "")}>
-                    Note
+                    {t("Note")}
                   </span>
                 )}
               </th>
               <td class="desk-clip">
                 {provider.kind === "band" ? booking.contact?.venue : unitsText(booking)}{" "}
                 {booking.stage === "confirmed" && booking.assignments?.some(one => one.dirty) && actions && (
-                  <Badge tone="warning">Dirty</Badge>
+                  <Badge tone="warning">{t("Dirty")}</Badge>
                 )}
               </td>
               <td class="desk-clip wide-only">{typesText(booking)}</td>
@@ -117,22 +118,22 @@ export function BookingTable({ label, bookings, remark, actions }: Props) {
 
 export function saveBookings(name: string, bookings: Booking[], provider: Provider) {
   const columns: CsvColumn<Booking>[] = [
-    ["Reference", row => row.reference],
-    ["Guest", row => row.contact?.name],
-    ["Telephone", row => row.contact?.telephone],
-    ["E-mail", row => row.contact?.email ?? row.email],
-    ["Status", row => stages[row.stage].name],
-    ["Arrival", row => csvMoment(row.from, provider.zone)],
-    ["Departure", row => csvMoment(row.to, provider.zone)],
-    ["Type", typesText],
-    [unitWord(provider), unitsText],
-    ["Guests", guestCount],
-    ["Total", row => csvAmount(row.total_minor, row.currency)],
-    ["Fees", row => csvAmount(row.fee_minor, row.currency)],
-    ["Balance", row => csvAmount(row.due_minor, row.currency)],
-    ["Currency", row => row.currency],
-    ["Booked", row => csvMoment(row.created_at, provider.zone)],
-    ["Note", row => row.note],
+    [t("Reference"), row => row.reference],
+    [t("Guest"), row => row.contact?.name],
+    [t("Telephone"), row => row.contact?.telephone],
+    [t("E-mail"), row => row.contact?.email ?? row.email],
+    [t("Status"), row => stages()[row.stage].name],
+    [t("Arrival"), row => csvMoment(row.from, provider.zone)],
+    [t("Departure"), row => csvMoment(row.to, provider.zone)],
+    [t("Type"), typesText],
+    [unitWord(provider).Noun, unitsText],
+    [t("Guests"), guestCount],
+    [t("Total"), row => csvAmount(row.total_minor, row.currency)],
+    [t("Fees"), row => csvAmount(row.fee_minor, row.currency)],
+    [t("Balance"), row => csvAmount(row.due_minor, row.currency)],
+    [t("Currency"), row => row.currency],
+    [t("Booked"), row => csvMoment(row.created_at, provider.zone)],
+    [t("Note"), row => row.note],
   ];
   saveCsv(name, columns, bookings);
 }

@@ -6,36 +6,42 @@ import { useQuery } from "@/api/query";
 import type { Offer, Provider, Schemas } from "@/api/types";
 import { dotted } from "@/guest/shared/items";
 import { addDays, clockOf, daysBetween, timeAt, today } from "@/lib/dates";
+import { sentences, t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { Checkbox, TextField, useDraft } from "@/ui/fields";
+import { Linked } from "@/ui/linked";
 import { Loaded, Table } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
-import { count, periodText } from "../shared/bookings";
+import { periodText } from "../shared/bookings";
 import { DayField } from "../shared/days";
 
 type Affected = Schemas["ClosureReply"];
 
-const outcomes = { cancelled: "Is cancelled", shortened: "Loses this time", kept: "Stays: decide yourself" };
+const outcomes = () => ({
+  cancelled: t("Is cancelled"),
+  shortened: t("Loses this time"),
+  kept: t("Stays: decide yourself"),
+});
 
 export const closingTitle = ({ kind }: Provider) =>
-  kind === "sports_club" ? "Close courts" : kind === "band" ? "Take time off" : "Close for a time";
+  kind === "sports_club" ? t("Close courts") : kind === "band" ? t("Take time off") : t("Close for a time");
 
 const endedCount = ({ bookings }: Affected) => bookings.filter(({ outcome }) => outcome !== "kept").length;
 
 function AffectedList({ affected: { bookings, remaining, kept }, offers }: { affected: Affected; offers: Offer[] }) {
   const provider = useProvider();
   const unlisted = remaining + kept - bookings.filter(({ outcome }) => outcome === "kept").length;
-  if (bookings.length + unlisted === 0) return <p class="notice success">No booking is affected.</p>;
+  if (bookings.length + unlisted === 0) return <p class="notice success">{t("No booking is affected.")}</p>;
   return (
     <>
-      <Table label="Affected bookings">
+      <Table label={t("Affected bookings")}>
         <thead>
           <tr>
-            <th>Guest</th>
-            <th>Booking</th>
-            <th>What happens</th>
+            <th>{t("Guest")}</th>
+            <th>{t("Booking")}</th>
+            <th>{t("What happens")}</th>
           </tr>
         </thead>
         <tbody>
@@ -49,16 +55,19 @@ function AffectedList({ affected: { bookings, remaining, kept }, offers }: { aff
                   </a>
                 </th>
                 <td>{dotted(offer?.name, periodText(booking, provider.zone, offer))}</td>
-                <td>{outcomes[booking.outcome]}</td>
+                <td>{outcomes()[booking.outcome]}</td>
               </tr>
             );
           })}
         </tbody>
       </Table>
-      {unlisted > 0 && <p>And {count(unlisted, "more booking")}.</p>}
+      {unlisted > 0 && (
+        <p>{t("And {count, plural, one {# more booking} other {# more bookings}}.", { count: unlisted })}</p>
+      )}
       <p class="notice warning">
-        Nobody pays a fee. Online payments are refunded, and the diary lists what you have to hand back. Guests who gave
-        an e-mail address are notified.
+        {t(
+          "Nobody pays a fee. Online payments are refunded, and the diary lists what you have to hand back. Guests who gave an e-mail address are notified.",
+        )}
       </p>
     </>
   );
@@ -84,8 +93,8 @@ export function CloseDialog({ offers, day, onClose }: { offers: Offer[]; day: st
     offers: draft.offers,
   };
   const preview = useQuery(async () => {
-    if (closure.offers.length === 0) throw new InputError("Choose what to close.");
-    if (closure.ends_at <= closure.starts_at) throw new InputError("The end must be after the start.");
+    if (closure.offers.length === 0) throw new InputError(t("Choose what to close."));
+    if (closure.ends_at <= closure.starts_at) throw new InputError(t("The end must be after the start."));
     return ask("/v1/providers/{provider}/closures/preview", params, closure);
   }, [closure]);
   const close = async () => {
@@ -100,7 +109,10 @@ export function CloseDialog({ offers, day, onClose }: { offers: Offer[]; day: st
     } while (done.remaining > 0 && endedCount(done) > 0);
     const left = done.kept + done.remaining;
     toast(
-      `Closed. ${count(ended, "booking")} cancelled.${left ? ` ${count(left, "booking")} left for you to decide.` : ""}`,
+      sentences(
+        t("Closed. {count, plural, one {# booking} other {# bookings}} cancelled.", { count: ended }),
+        left && t("{count, plural, one {# booking} other {# bookings}} left for you to decide.", { count: left }),
+      ),
       { danger: left > 0 },
     );
     onClose();
@@ -112,18 +124,22 @@ export function CloseDialog({ offers, day, onClose }: { offers: Offer[]; day: st
         danger
         onSubmit={close}
         disabled={!preview.data}
-        submit={ending > 0 ? `Close and cancel ${count(ending, "booking")}` : "Close for this time"}
+        submit={
+          ending > 0
+            ? t("Close and cancel {count, plural, one {# booking} other {# bookings}}", { count: ending })
+            : t("Close for this time")
+        }
       >
         <TextField
-          label="Reason"
-          hint="Guests see it."
-          placeholder={provider.kind === "sports_club" ? "Rain" : "Holiday"}
+          label={t("Reason")}
+          hint={t("Guests see it.")}
+          placeholder={provider.kind === "sports_club" ? t("Rain") : t("Holiday")}
           maxLength={120}
           {...bind("reason")}
         />
         <div class="columns">
           <DayField
-            label="First day"
+            label={t("First day")}
             value={draft.first}
             onChange={first =>
               change({
@@ -133,13 +149,13 @@ export function CloseDialog({ offers, day, onClose }: { offers: Offer[]; day: st
               })
             }
           />
-          <TextField label="From" hint="Empty: the start of the day." type="time" {...bind("start")} />
-          <DayField label="Last day" min={draft.first} {...bind("last")} />
-          <TextField label="Until" hint="Empty: midnight." type="time" {...bind("end")} />
+          <TextField label={t("From")} hint={t("Empty: the start of the day.")} type="time" {...bind("start")} />
+          <DayField label={t("Last day")} min={draft.first} {...bind("last")} />
+          <TextField label={t("Until")} hint={t("Empty: midnight.")} type="time" {...bind("end")} />
         </div>
         {offers.length > 1 && (
           <fieldset>
-            <legend>What is closed</legend>
+            <legend>{t("What is closed")}</legend>
             <div class="row">
               {offers.map(({ id, name }) => (
                 <Checkbox
@@ -153,14 +169,20 @@ export function CloseDialog({ offers, day, onClose }: { offers: Offer[]; day: st
               ))}
             </div>
             {offers.some(offer => offer.use?.resources?.length) && (
-              <small>Closing a part also closes the offers that contain it, such as the whole hall.</small>
+              <small>{t("Closing a part also closes the offers that contain it, such as the whole hall.")}</small>
             )}
           </fieldset>
         )}
         {offers.some(offer => offer.units) && (
           <small>
-            To close a single {provider.kind === "sports_club" ? "court" : "room"}, block it in the{" "}
-            <a href={staffUrl(provider, "/plan")}>plan</a>.
+            <Linked
+              href={staffUrl(provider, "/plan")}
+              text={
+                provider.kind === "sports_club"
+                  ? t("To close a single court, block it in the <a>plan</a>.")
+                  : t("To close a single room, block it in the <a>plan</a>.")
+              }
+            />
           </small>
         )}
         <Loaded query={preview}>{affected => <AffectedList affected={affected} offers={offers} />}</Loaded>
@@ -186,7 +208,7 @@ export function Closures({ offers }: { offers: Offer[] }) {
         .map(([key, { starts_at, ends_at, reason, closed }]) => (
           <p key={key} class="notice row between">
             {dotted(
-              `Closed ${periodText({ from: starts_at, to: ends_at }, zone)}`,
+              t("Closed {period}", { period: periodText({ from: starts_at, to: ends_at }, zone) }),
               reason,
               closed.map(({ name }) => name).join(", "),
             )}
@@ -201,7 +223,7 @@ export function Closures({ offers }: { offers: Offer[] }) {
                 )
               }
             >
-              Open again
+              {t("Open again")}
             </ActionButton>
           </p>
         ))}

@@ -4,6 +4,7 @@ import type { Offer, Provider } from "@/api/types";
 import { hasSessions, minutesBetween, timesOf, unitText } from "@/guest/shared/items";
 import { withQuery } from "@/lib/address";
 import { addMinutes, clockOf, formatClock, isDay, timeAtMinute } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { resourcesOf } from "@/owner/resources/sharing";
 import { Empty, Table } from "@/ui/page";
 import { ms, overlaps, type Unit } from "../plan/model";
@@ -80,16 +81,16 @@ export function DiaryDay({
         ) : (
           <p key={index} class="notice diary-entry">
             {entry.title}
-            {!isDay(entry.to) && `, until ${formatClock(entry.to, provider.zone)}`}
+            {!isDay(entry.to) && `, ${t("until {time}", { time: formatClock(entry.to, provider.zone) })}`}
           </p>
         ),
       );
-    if (isClosed) return <small>Closed</small>;
+    if (isClosed) return <small>{t("Closed")}</small>;
     return (
       !hasSessions(column.offer) && (
         <a
           class="diary-add no-print"
-          aria-label={`Book ${titleOf(column)} at ${hour.label}`}
+          aria-label={t("Book {title} at {label}", { title: titleOf(column), label: hour.label })}
           href={withQuery(staffUrl(provider, "/new"), { offer: column.offer.id, unit: column.unit, from: hour.from })}
         >
           +
@@ -103,14 +104,14 @@ export function DiaryDay({
         <EntryCard key={index} entry={entry} />
       ))}
       {hours.length + apart.length === 0 && (
-        <Empty>{columns.length > 0 ? "You are closed on this day." : "Nothing is booked on this day."}</Empty>
+        <Empty>{columns.length > 0 ? t("You are closed on this day.") : t("Nothing is booked on this day.")}</Empty>
       )}
       {hours.length > 0 && (
         <div class="diary-hours">
-          <Table label="Hours of the day">
+          <Table label={t("Hours of the day")}>
             <thead>
               <tr>
-                <th>Time</th>
+                <th>{t("Time")}</th>
                 {columns.map((column, index) => (
                   <th key={index} style={{ width: `${100 / columns.length}%` }}>
                     {titleOf(column)}

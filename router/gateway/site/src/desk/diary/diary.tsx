@@ -5,11 +5,12 @@ import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
 import { useQueryString, withQuery } from "@/lib/address";
 import { addDays, daysFrom, daysOfMonth, formatDay, formatMonth, formatShortDay, today, weekdayOf } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { ConflictNotice } from "@/owner/calendars/conflicts";
-import { capitalised, hasDates } from "@/owner/parts/words";
+import { hasDates } from "@/owner/parts/words";
 import { UnsharedNotice } from "@/owner/resources/unshared";
 import { Loaded, Page } from "@/ui/page";
-import { count, readBookings } from "../shared/bookings";
+import { readBookings } from "../shared/bookings";
 import { DayPicker, useDay } from "../shared/days";
 import { stepMinutes, useOffers } from "../shared/offers";
 import { Refunds } from "../today/today";
@@ -41,7 +42,7 @@ function Days({ days, entries }: { days: string[]; entries: Entry[] }) {
             {own.slice(0, most).map((entry, index) => (
               <EntryCard key={index} entry={entry} />
             ))}
-            {own.length > most && <a href={url}>{own.length - most} more</a>}
+            {own.length > most && <a href={url}>{t("{count} more", { count: own.length - most })}</a>}
           </li>
         );
       })}
@@ -59,7 +60,9 @@ function Requests() {
   if (waiting === 0) return null;
   return (
     <p class="notice warning no-print">
-      <a href={staffUrl(provider, "/today?list=requests")}>{count(waiting, "request")} to answer</a>
+      <a href={staffUrl(provider, "/today?list=requests")}>
+        {t("{count, plural, one {# request} other {# requests}} to answer", { count: waiting })}
+      </a>
     </p>
   );
 }
@@ -87,7 +90,7 @@ function DiaryPage({ offers }: { offers: Offer[] }) {
     <>
       {views.map(one => (
         <button key={one} aria-pressed={one === view} onClick={() => setQuery({ view: one })}>
-          {capitalised(one)}
+          {{ day: t("Day"), week: t("Week"), month: t("Month") }[one]}
         </button>
       ))}
       <DayPicker step={view === "month" ? view : days.length} usual={present} />
@@ -95,7 +98,7 @@ function DiaryPage({ offers }: { offers: Offer[] }) {
     </>
   );
   return (
-    <Page title="Diary" subtitle={subtitle} actions={actions}>
+    <Page title={t("Diary")} subtitle={subtitle} actions={actions}>
       <ConflictNotice />
       <UnsharedNotice />
       <Requests />

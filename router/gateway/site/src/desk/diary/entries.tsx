@@ -4,10 +4,12 @@ import type { Offer, Provider } from "@/api/types";
 import { countedName, dotted, hasSessions, unitText } from "@/guest/shared/items";
 import { withQuery } from "@/lib/address";
 import { addDays, daysFrom, formatClock, isDay, timeAtMinute } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { appliesOn } from "@/lib/weekly";
+import { counted, nouns } from "@/owner/parts/nouns";
 import { hasDates } from "@/owner/parts/words";
 import { ms, overlaps, readPlan } from "../plan/model";
-import { count, readBookings, stages, type Booking } from "../shared/bookings";
+import { readBookings, stages, type Booking } from "../shared/bookings";
 import { businessDay } from "./business-day";
 
 export interface Entry {
@@ -34,8 +36,8 @@ function entriesOf(booking: Booking): Entry[] {
     const details = dotted(
       units.map(unit => unitText(unit, offer)).join(", ") || countedName(offer.name, quantity),
       offer.kind === "band" && contact?.venue,
-      people !== undefined && count(people, "guest"),
-      stage !== "confirmed" && stages[stage].name,
+      people !== undefined && counted(people, nouns.guest()),
+      stage !== "confirmed" && stages()[stage].name,
     );
     return [{ offer, from, to, title: booking.name, details, units, booking }];
   });
@@ -51,7 +53,7 @@ function sessionsOn(day: string, offer: Offer, zone?: string): Entry[] {
       from: at(session.from_minute),
       to: at(session.to_minute),
       title: offer.name,
-      details: count(offer.capacity, "place"),
+      details: counted(offer.capacity, nouns.place()),
       units: [],
     }))
     .filter(
@@ -79,7 +81,7 @@ export async function readDiary({ id, zone }: Provider, offers: Offer[], days: s
         offer,
         from,
         to,
-        title: "Blocked",
+        title: t("Blocked"),
         details: reason,
         units: [unit],
       })),
@@ -110,12 +112,12 @@ export function EntryCard({ entry: { offer, from, to, title, details, booking } 
   if (!booking && hasSessions(offer))
     return (
       <a class="notice diary-entry" href={withQuery(staffUrl(provider, "/new"), { offer: offer.id, from })}>
-        {content} Add a participant
+        {content} {t("Add a participant")}
       </a>
     );
   return booking ? (
     <a
-      class={`notice diary-entry ${stages[booking.stage].tone ?? ""}`}
+      class={`notice diary-entry ${stages()[booking.stage].tone ?? ""}`}
       href={staffUrl(provider, `/bookings/${booking.id}`)}
     >
       {content}

@@ -5,6 +5,7 @@ import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useQueryString, withQuery } from "@/lib/address";
 import { addDays, isDay } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { Badge, Empty, Loaded, Page, Table, Tabs } from "@/ui/page";
 import { toast } from "@/ui/toast";
@@ -26,23 +27,23 @@ function roomsOf(plan: Plan, today: string) {
         ({ from = "", to = "", stage }) => from <= today && today < to && stage !== "completed",
       );
       const events = [
-        leaving && (leaving.stage === "checked_in" ? "Due out" : leaving.stage === "completed" && "Checked out"),
-        tonight && (tonight.stage === "checked_in" ? "Occupied" : "Arrival"),
+        leaving && (leaving.stage === "checked_in" ? t("Due out") : leaving.stage === "completed" && t("Checked out")),
+        tonight && (tonight.stage === "checked_in" ? t("Occupied") : t("Arrival")),
       ];
       const block = plan.blocks.find(({ unit: name, to = "" }) => name === unit.name && today < to);
-      return [{ ...unit, type: offer.name, block, today: events.filter(Boolean).join(", ") || "Vacant" }];
+      return [{ ...unit, type: offer.name, block, today: events.filter(Boolean).join(", ") || t("Vacant") }];
     })
     .sort((a, b) => byText(a.name, b.name));
 }
 
 type Room = ReturnType<typeof roomsOf>[number];
 
-const columns: CsvColumn<Room>[] = [
-  ["Room", room => room.name],
-  ["Type", room => room.type],
-  ["Area", room => room.area],
-  ["Today", room => (room.block ? `Blocked: ${room.block.reason}` : room.today)],
-  ["Condition", room => (room.dirty ? "Dirty" : "Clean")],
+const columns = (): CsvColumn<Room>[] => [
+  [t("Room"), room => room.name],
+  [t("Type"), room => room.type],
+  [t("Area"), room => room.area],
+  [t("Today"), room => (room.block ? t("Blocked: {reason}", { reason: room.block.reason }) : room.today)],
+  [t("Condition"), room => (room.dirty ? t("Dirty") : t("Clean"))],
 ];
 
 export default function Housekeeping() {
@@ -58,46 +59,48 @@ export default function Housekeeping() {
     write("post", "/v1/providers/{provider}/housekeeping", { provider: provider.id }, { units: [name], dirty });
   const toggle = async ({ name, dirty = false }: Room) => {
     await mark(name, !dirty);
-    toast(`Room ${name} is ${dirty ? "clean" : "dirty"}.`, { undo: () => mark(name, dirty) });
+    toast(dirty ? t("Room {name} is clean.", { name }) : t("Room {name} is dirty.", { name }), {
+      undo: () => mark(name, dirty),
+    });
   };
   const urlOf = (show?: string) => withQuery(staffUrl(provider, "/housekeeping"), { show });
   const actions = all.length > 0 && (
     <>
-      <button onClick={() => setBlock("new")}>Block a room</button>
-      <button onClick={() => print()}>Print</button>
-      <ExportButton onClick={() => saveCsv(`housekeeping-${today}`, columns, rooms)} />
+      <button onClick={() => setBlock("new")}>{t("Block a room")}</button>
+      <button onClick={() => print()}>{t("Print")}</button>
+      <ExportButton onClick={() => saveCsv(`housekeeping-${today}`, columns(), rooms)} />
     </>
   );
   return (
-    <Page title="Housekeeping" class="desk-page" actions={actions}>
+    <Page title={t("Housekeeping")} class="desk-page" actions={actions}>
       <Loaded query={query}>
         {plan => (
           <>
             <Tabs
-              label="Rooms"
+              label={t("Rooms")}
               tabs={[
-                [urlOf(), `All rooms (${all.length})`],
-                [urlOf("dirty"), `To clean (${dirty.length})`],
+                [urlOf(), t("All rooms ({count})", { count: all.length })],
+                [urlOf("dirty"), t("To clean ({count})", { count: dirty.length })],
               ]}
               current={urlOf(show === "dirty" ? show : undefined)}
             />
             {rooms.length === 0 ? (
               <Empty>
                 {all.length > 0
-                  ? "Every room is clean."
-                  : "Your rooms appear here once the owner has named them in the settings."}
+                  ? t("Every room is clean.")
+                  : t("Your rooms appear here once the owner has named them in the settings.")}
               </Empty>
             ) : (
               <div class="desk-rows" onKeyDown={followArrowKeys}>
-                <Table label="Housekeeping">
+                <Table label={t("Housekeeping")}>
                   <thead>
                     <tr>
-                      <th>Room</th>
-                      <th>Condition</th>
-                      <th class="no-print">Action</th>
-                      <th>Today</th>
-                      <th>Type</th>
-                      <th>Area</th>
+                      <th>{t("Room")}</th>
+                      <th>{t("Condition")}</th>
+                      <th class="no-print">{t("Action")}</th>
+                      <th>{t("Today")}</th>
+                      <th>{t("Type")}</th>
+                      <th>{t("Area")}</th>
                     </tr>
                   </thead>
                   <tbody>
@@ -105,21 +108,25 @@ export default function Housekeeping() {
                       <tr key={room.name}>
                         <th scope="row">{room.name}</th>
                         <td>
-                          {room.dirty ? <Badge tone="warning">Dirty</Badge> : <Badge tone="success">Clean</Badge>}
+                          {room.dirty ? (
+                            <Badge tone="warning">{t("Dirty")}</Badge>
+                          ) : (
+                            <Badge tone="success">{t("Clean")}</Badge>
+                          )}
                         </td>
                         <td class="no-print">
                           <ActionButton
                             class="small"
-                            label={`Mark ${room.dirty ? "clean" : "dirty"}: ${room.name}`}
+                            label={`${room.dirty ? t("Mark clean") : t("Mark dirty")}: ${room.name}`}
                             onClick={() => toggle(room)}
                           >
-                            Mark {room.dirty ? "clean" : "dirty"}
+                            {room.dirty ? t("Mark clean") : t("Mark dirty")}
                           </ActionButton>
                         </td>
                         <td class="desk-clip">
                           {room.block ? (
                             <button class="quiet small" onClick={() => setBlock(room.block)}>
-                              Blocked: {room.block.reason}
+                              {t("Blocked: {reason}", { reason: room.block.reason })}
                             </button>
                           ) : (
                             room.today

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { read } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Loaded } from "@/ui/page";
 import { Invoices } from "./invoices";
@@ -24,8 +25,8 @@ export function Folio({ about }: { about: string }) {
   const [paying, setPaying] = useState(false);
   const query = useQuery(() => readBill(about, provider.id), [about, provider.id]);
   return (
-    <section class="card stack" aria-label="Folio">
-      <h2>Folio</h2>
+    <section class="card stack" aria-label={t("Folio")}>
+      <h2>{t("Folio")}</h2>
       <Loaded query={query}>
         {({ bill, payments }) => {
           const { currency, due_minor: due = 0 } = bill;
@@ -38,28 +39,28 @@ export function Folio({ about }: { about: string }) {
           return (
             <>
               <dl class="folio-sums">
-                {row("Total", bill.open ? bill.price_minor : bill.owed_minor)}
-                {bill.given_minor > 0 && row("Goodwill refunds", -bill.given_minor)}
-                {row("Paid", bill.paid_minor)}
-                {bill.refunding_minor ? row("Refund pending", -bill.refunding_minor) : null}
-                {bill.authorized_minor > 0 && row("Authorised", bill.authorized_minor)}
-                {bill.deposit_due_minor ? row("Deposit due", bill.deposit_due_minor) : null}
-                {row("Balance", due, "folio-total")}
+                {row(t("Total"), bill.open ? bill.price_minor : bill.owed_minor)}
+                {bill.given_minor > 0 && row(t("Goodwill refunds"), -bill.given_minor)}
+                {row(t("Paid"), bill.paid_minor)}
+                {bill.refunding_minor ? row(t("Refund pending"), -bill.refunding_minor) : null}
+                {bill.authorized_minor > 0 && row(t("Authorised"), bill.authorized_minor)}
+                {bill.deposit_due_minor ? row(t("Deposit due"), bill.deposit_due_minor) : null}
+                {row(t("Balance"), due, "folio-total")}
               </dl>
               <div class="row no-print">
                 {due > 0 && (
                   <button class="primary" onClick={() => setPaying(true)}>
-                    Take payment
+                    {t("Take payment")}
                   </button>
                 )}
                 {payments.some(payment => payment.captured_minor > 0) && (
                   <a class="button" href={`/receipts/${about}`}>
-                    Receipts
+                    {t("Receipts")}
                   </a>
                 )}
               </div>
               {payments.length > 0 && (
-                <ul class="plain-list folio-list" aria-label="Payments">
+                <ul class="plain-list folio-list" aria-label={t("Payments")}>
                   {payments.map(payment => (
                     <PaymentRow key={payment.id} payment={payment} />
                   ))}

@@ -4,10 +4,12 @@ import { apiUrl, ask, isRefusal, readAll, write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ErrorMessage, Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { TextField, useDraft } from "@/ui/fields";
+import { Linked } from "@/ui/linked";
 import { Badge, Loaded, Table } from "@/ui/page";
 import { toast } from "@/ui/toast";
 import { percent } from "./methods";
@@ -29,8 +31,14 @@ export function InvoiceWarning({ about }: { about: string }) {
   if (valid.length === 0) return null;
   return (
     <p class="notice warning user-text">
-      Already invoiced: {valid.map(({ number, buyer_name }) => `invoice ${number} to ${buyer_name}`).join(", ")}. If
-      this changes anything on an invoice, a credit note reverses it. Issue a new invoice afterwards.
+      {t(
+        "Already invoiced: {invoices}. If this changes anything on an invoice, a credit note reverses it. Issue a new invoice afterwards.",
+        {
+          invoices: valid
+            .map(({ number, buyer_name }) => t("invoice {number} to {name}", { number, name: buyer_name }))
+            .join(", "),
+        },
+      )}
     </p>
   );
 }
@@ -51,7 +59,7 @@ function IssueInvoice({ about, replaces, onClose }: { about: string; replaces?: 
   });
   const sale = { about, provider: provider.id };
   // The lines do not depend on the buyer, but a booking without a contact has no preview without one.
-  const preview = useQuery(() => ask("/v1/invoices/preview", {}, { ...sale, buyer_name: "Buyer" }), [about]);
+  const preview = useQuery(() => ask("/v1/invoices/preview", {}, { ...sale, buyer_name: t("Buyer") }), [about]);
   const invoice = preview.error === undefined ? preview.data : undefined;
   const issue = async () => {
     const buyer = {
@@ -60,34 +68,43 @@ function IssueInvoice({ about, replaces, onClose }: { about: string; replaces?: 
       buyer_tax_number: draft.taxNumber.trim() || undefined,
     };
     const { number } = await write("post", "/v1/invoices", {}, { ...sale, ...buyer, note: draft.note || undefined });
-    toast(`Invoice ${number} is issued.`);
+    toast(t("Invoice {number} is issued.", { number }));
     onClose();
   };
-  const submit = invoice ? `Issue invoice for ${money(invoice.total_minor, invoice.currency)}` : "Issue invoice";
+  const submit = invoice
+    ? t("Issue invoice for {amount}", { amount: money(invoice.total_minor, invoice.currency) })
+    : t("Issue invoice");
   return (
-    <Dialog title="New invoice" onClose={onClose}>
+    <Dialog title={t("New invoice")} onClose={onClose}>
       <Form onSubmit={issue} submit={submit} disabled={!invoice}>
-        <TextField label="Company or name" hint="Leave it empty for the guest." maxLength={120} {...bind("name")} />
-        <TextField label="Address" rows={2} maxLength={300} {...bind("address")} />
+        <TextField
+          label={t("Company or name")}
+          hint={t("Leave it empty for the guest.")}
+          maxLength={120}
+          {...bind("name")}
+        />
+        <TextField label={t("Address")} rows={2} maxLength={300} {...bind("address")} />
         <div class="columns">
-          <TextField label="VAT number" maxLength={40} {...bind("taxNumber")} />
-          <TextField label="Note on the invoice" maxLength={500} {...bind("note")} />
+          <TextField label={t("VAT number")} maxLength={40} {...bind("taxNumber")} />
+          <TextField label={t("Note on the invoice")} maxLength={500} {...bind("note")} />
         </div>
         {isRefusal(preview.error) && !provider.address ? (
           <p class="notice warning">
-            An invoice needs your address. The owner enters it in the{" "}
-            <a href={staffUrl(provider, "/settings")}>settings</a>.
+            <Linked
+              href={staffUrl(provider, "/settings")}
+              text={t("An invoice needs your address. The owner enters it in the <a>settings</a>.")}
+            />
           </p>
         ) : (
           <ErrorMessage error={preview.error} />
         )}
         {invoice && (
-          <Table label="Lines of the invoice">
+          <Table label={t("Lines of the invoice")}>
             <thead>
               <tr>
-                <th>Item</th>
-                <th class="number">VAT</th>
-                <th class="number">Amount</th>
+                <th>{t("Item")}</th>
+                <th class="number">{t("VAT")}</th>
+                <th class="number">{t("Amount")}</th>
               </tr>
             </thead>
             <tbody>
@@ -103,7 +120,7 @@ function IssueInvoice({ about, replaces, onClose }: { about: string; replaces?: 
             </tbody>
           </Table>
         )}
-        <small>An invoice cannot be changed. It can only be reversed by a credit note.</small>
+        <small>{t("An invoice cannot be changed. It can only be reversed by a credit note.")}</small>
       </Form>
     </Dialog>
   );
@@ -117,10 +134,10 @@ function CreditInvoice({ number, onClose }: { number: number; onClose: () => voi
     onClose();
   };
   return (
-    <Dialog title={`Reverse invoice ${number}?`} onClose={onClose}>
-      <Form onSubmit={credit} submit="Issue credit note" danger>
-        <p>A credit note reverses the whole invoice, so that you can issue a new one. No money moves.</p>
-        <TextField label="Reason" maxLength={500} value={note} onChange={setNote} />
+    <Dialog title={t("Reverse invoice {number}?", { number })} onClose={onClose}>
+      <Form onSubmit={credit} submit={t("Issue credit note")} danger>
+        <p>{t("A credit note reverses the whole invoice, so that you can issue a new one. No money moves.")}</p>
+        <TextField label={t("Reason")} maxLength={500} value={note} onChange={setNote} />
       </Form>
     </Dialog>
   );
@@ -137,14 +154,16 @@ export function Invoices({ about, canIssue }: { about: string; canIssue: boolean
       <Loaded query={query}>
         {invoices =>
           invoices.length > 0 && (
-            <ul class="plain-list folio-list" aria-label="Invoices">
+            <ul class="plain-list folio-list" aria-label={t("Invoices")}>
               {invoices.map(({ number = 0, kind, credited_by, buyer_name, total_minor, currency }) => (
                 <li key={number} class="row">
                   <span class="grow">
                     <a href={apiUrl("/v1/invoices/{provider}/{number}.html", { provider, number })} target="_blank">
-                      Print {kind === "invoice" ? "invoice" : "credit note"} {number}
+                      {kind === "invoice"
+                        ? t("Print invoice {number}", { number })
+                        : t("Print credit note {number}", { number })}
                     </a>{" "}
-                    {credited_by && <Badge>Reversed</Badge>}
+                    {credited_by && <Badge>{t("Reversed")}</Badge>}
                     <br />
                     <small>
                       {money(total_minor, currency)} · {buyer_name}
@@ -152,7 +171,7 @@ export function Invoices({ about, canIssue }: { about: string; canIssue: boolean
                   </span>
                   {kind === "invoice" && !credited_by && (
                     <button class="small no-print" onClick={() => setCrediting(number)}>
-                      Reverse
+                      {t("Reverse")}
                     </button>
                   )}
                 </li>
@@ -164,9 +183,11 @@ export function Invoices({ about, canIssue }: { about: string; canIssue: boolean
       {canIssue && (
         <p class="no-print">
           <button disabled={query.loading} onClick={() => setIssuing(true)}>
-            New invoice
+            {t("New invoice")}
           </button>{" "}
-          {replaces && <small>Invoice {replaces.number} is reversed and has no replacement yet.</small>}
+          {replaces && (
+            <small>{t("Invoice {number} is reversed and has no replacement yet.", { number: replaces.number })}</small>
+          )}
         </p>
       )}
       {issuing && <IssueInvoice about={about} replaces={replaces} onClose={() => setIssuing(false)} />}

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { formatClock, formatShortDay } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ActionButton, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
@@ -12,22 +13,24 @@ import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { methodName, needsAttention, type Payment } from "./methods";
 
-const stateNames: Partial<Record<Payment["state"], string>> = {
-  created: "In progress",
-  action_required: "Waiting for the guest",
-  authorized: "Authorised",
-  voided: "Voided",
-  declined: "Declined",
-};
+const stateNames = (): Partial<Record<Payment["state"], string>> => ({
+  created: t("In progress"),
+  action_required: t("Waiting for the guest"),
+  authorized: t("Authorised"),
+  voided: t("Voided"),
+  declined: t("Declined"),
+});
 
 const resolve = (id: string, step: number, by_hand: boolean) =>
   write("post", "/v1/payments/{id}/resolve", { id }, { step, by_hand });
 
 /** What the desk has to do for a refund. */
 function byHand(tender: Payment["tender"], amount: string): string {
-  if (tender === "terminal") return `Refund ${amount} at your card terminal.`;
-  if (tender === "transfer") return `Transfer ${amount} back to the guest's bank account.`;
-  return tender === "imported" ? `Pay ${amount} back to the guest.` : `Hand ${amount} back to the guest.`;
+  if (tender === "terminal") return t("Refund {amount} at your card terminal.", { amount });
+  if (tender === "transfer") return t("Transfer {amount} back to the guest's bank account.", { amount });
+  return tender === "imported"
+    ? t("Pay {amount} back to the guest.", { amount })
+    : t("Hand {amount} back to the guest.", { amount });
 }
 
 function Refund({ payment, onClose }: { payment: Payment; onClose: () => void }) {
@@ -35,27 +38,39 @@ function Refund({ payment, onClose }: { payment: Payment; onClose: () => void })
   const left = payment.captured_minor - payment.refunded_minor;
   const [amount, setAmount] = useState<number | undefined>(undefined);
   const refund = async () => {
-    if (!amount || amount > left) throw new InputError(`Enter an amount of at most ${money(left, currency)}.`);
+    if (!amount || amount > left)
+      throw new InputError(t("Enter an amount of at most {amount}.", { amount: money(left, currency) }));
     const { step } = await write("post", "/v1/payments/{id}/refund", { id }, { amount_minor: amount });
     onClose(); // if the next write fails, the folio still asks for the money to be handed back
     if (payment.way === "desk" && step) await resolve(id, step.number, true);
-    toast(`The refund of ${money(amount, currency)} is ${payment.way === "desk" ? "recorded" : "on its way"}.`);
+    toast(
+      payment.way === "desk"
+        ? t("The refund of {amount} is recorded.", { amount: money(amount, currency) })
+        : t("The refund of {amount} is on its way.", { amount: money(amount, currency) }),
+    );
   };
   return (
-    <Dialog title="Refund" onClose={onClose}>
-      <Form onSubmit={refund} submit={amount ? `Refund ${money(amount, currency)}` : "Refund"} danger>
+    <Dialog title={t("Refund")} onClose={onClose}>
+      <Form
+        onSubmit={refund}
+        submit={amount ? t("Refund {amount}", { amount: money(amount, currency) }) : t("Refund")}
+        danger
+      >
         <MoneyField
-          label="Amount to refund"
-          hint={`At most ${money(left, currency)}.`}
+          label={t("Amount to refund")}
+          hint={t("At most {amount}.", { amount: money(left, currency) })}
           currency={currency}
           required
           value={amount}
           onChange={setAmount}
         />
         <p>
-          {payment.way === "desk" ? byHand(payment.tender, "the amount") : "The amount goes back the way it was paid."}{" "}
-          The guest will not owe it again. If you cancel something or void a charge instead, its refund starts by
-          itself. An invoice that is already issued stays as it is: reverse it and issue a new one to show the refund.
+          {payment.way === "desk"
+            ? byHand(payment.tender, t("the amount"))
+            : t("The amount goes back the way it was paid.")}{" "}
+          {t(
+            "The guest will not owe it again. If you cancel something or void a charge instead, its refund starts by itself. An invoice that is already issued stays as it is: reverse it and issue a new one to show the refund.",
+          )}
         </p>
       </Form>
     </Dialog>
@@ -67,10 +82,13 @@ function Attention({ payment: { id, way, tender, step, currency } }: { payment: 
   const amount = money(step.amount_minor, currency);
   const isReturn = step.kind === "refund" || step.kind === "void";
   const settle = async () => {
-    const question = { title: `Has the guest received ${amount}?`, button: `Yes, ${amount} is handed back` };
+    const question = {
+      title: t("Has the guest received {amount}?", { amount }),
+      button: t("Yes, {amount} is handed back", { amount }),
+    };
     const text =
       way === "card" &&
-      "If you refunded it in Stripe's dashboard, go back. That refund arrives by itself, and would count twice.";
+      t("If you refunded it in Stripe's dashboard, go back. That refund arrives by itself, and would count twice.");
     if (await confirm({ ...question, text })) await resolve(id, step.number, true);
   };
   return (
@@ -78,16 +96,18 @@ function Attention({ payment: { id, way, tender, step, currency } }: { payment: 
       <span>
         {way === "desk"
           ? byHand(tender, amount)
-          : `The ${isReturn ? "refund" : "payment"} of ${amount} failed: ${step.problem ?? "it was refused"}.`}
+          : isReturn
+            ? t("The refund of {amount} failed: {problem}.", { amount, problem: step.problem ?? t("it was refused") })
+            : t("The payment of {amount} failed: {problem}.", { amount, problem: step.problem ?? t("it was refused") })}
       </span>
       {way !== "desk" && (
         <ActionButton class="small" onClick={() => resolve(id, step.number, false)}>
-          Try again
+          {t("Try again")}
         </ActionButton>
       )}
       {isReturn && (
         <ActionButton class="small" onClick={settle}>
-          Mark as handed back
+          {t("Mark as handed back")}
         </ActionButton>
       )}
     </div>
@@ -101,14 +121,18 @@ function Reversals({ payment: { reversals = [], currency } }: { payment: Payment
     if (kind === "refund") {
       return (
         <small key={reference}>
-          {amount} was refunded in Stripe{returned_at && ", but that refund failed"}.
+          {returned_at
+            ? t("{amount} was refunded in Stripe, but that refund failed.", { amount })
+            : t("{amount} was refunded in Stripe.", { amount })}
         </small>
       );
     }
     return (
       <p class={returned_at ? "notice success" : "notice warning"} key={reference}>
-        The cardholder disputed {amount}.{" "}
-        {returned_at ? "You won, and have the money again." : "Their bank has taken it back. See Stripe's dashboard."}
+        {t("The cardholder disputed {amount}.", { amount })}{" "}
+        {returned_at
+          ? t("You won, and have the money again.")
+          : t("Their bank has taken it back. See Stripe's dashboard.")}
       </p>
     );
   });
@@ -120,7 +144,11 @@ export function PaymentRow({ payment }: { payment: Payment }) {
   const { id, currency, state, step, captured_minor: captured, refunded_minor: refunded } = payment;
   const amount = money(captured || payment.amount_minor, currency);
   const cancel = async () => {
-    const question = { title: `Void the payment of ${amount}?`, button: "Void the payment", danger: true };
+    const question = {
+      title: t("Void the payment of {amount}?", { amount }),
+      button: t("Void the payment"),
+      danger: true,
+    };
     if (await confirm(question)) await write("post", "/v1/payments/{id}/cancel", { id });
   };
   const canVoid = state === "action_required" || (state === "authorized" && !step);
@@ -128,25 +156,25 @@ export function PaymentRow({ payment }: { payment: Payment }) {
     <li class="stack tight">
       <div class="row">
         <span class="grow">
-          <strong>{amount}</strong> {methodName(payment)} {stateNames[state] && <Badge>{stateNames[state]}</Badge>}
+          <strong>{amount}</strong> {methodName(payment)} {stateNames()[state] && <Badge>{stateNames()[state]}</Badge>}
           <br />
           <small>
             {formatShortDay(payment.created_at, zone)}, {formatClock(payment.created_at, zone)}
-            {refunded > 0 && ` · ${money(refunded, currency)} refunded`}
-            {step?.kind === "refund" && !needsAttention(payment) && " · a refund is on its way"}
+            {refunded > 0 && ` · ${t("{amount} refunded", { amount: money(refunded, currency) })}`}
+            {step?.kind === "refund" && !needsAttention(payment) && ` · ${t("a refund is on its way")}`}
           </small>
         </span>
         {payment.reversals?.some(one => one.kind === "dispute" && !one.returned_at) && (
-          <Badge tone="danger">Disputed</Badge>
+          <Badge tone="danger">{t("Disputed")}</Badge>
         )}
         {state === "captured" && !step && captured > refunded && (
           <button class="small no-print" onClick={() => setRefunding(true)}>
-            Refund
+            {t("Refund")}
           </button>
         )}
         {canVoid && (
           <ActionButton class="small no-print" onClick={cancel}>
-            Void
+            {t("Void")}
           </ActionButton>
         )}
       </div>

@@ -1,6 +1,7 @@
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import type { Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
@@ -8,7 +9,11 @@ import { MoneyField, RadioGroup, useDraft } from "@/ui/fields";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 
-const phrases = { cash: "in cash", terminal: "by terminal", transfer: "by bank transfer" };
+const phrases = {
+  cash: (amount: string) => t("Record {amount} in cash", { amount }),
+  terminal: (amount: string) => t("Record {amount} by terminal", { amount }),
+  transfer: (amount: string) => t("Record {amount} by bank transfer", { amount }),
+};
 
 type Draft = { method: keyof typeof phrases; amount: number | undefined };
 
@@ -20,10 +25,10 @@ export function TakePayment({ bill, onClose }: { bill: Schemas["Bill"]; onClose:
   const isCash = draft.method === "cash";
   const given = draft.amount ?? 0;
   const amount = Math.min(given, due);
-  const change = given > due && isCash ? `Give ${money(given - due, currency)} in change.` : "";
+  const change = given > due && isCash ? t("Give {amount} in change.", { amount: money(given - due, currency) }) : "";
   const record = async () => {
-    if (amount === 0) throw new InputError(due === 0 ? "Nothing is due any more." : "Enter the amount.");
-    if (!isCash && given > due) throw new InputError(`Only ${money(due, currency)} is due.`);
+    if (amount === 0) throw new InputError(due === 0 ? t("Nothing is due any more.") : t("Enter the amount."));
+    if (!isCash && given > due) throw new InputError(t("Only {amount} is due.", { amount: money(due, currency) }));
     const payment = {
       about,
       provider: provider.id,
@@ -32,25 +37,25 @@ export function TakePayment({ bill, onClose }: { bill: Schemas["Bill"]; onClose:
       tender: isCash ? undefined : draft.method,
     };
     await write("post", "/v1/payments", {}, { ...payment, way: "desk" });
-    toast(`${money(amount, currency)} is recorded. ${change}`);
+    toast(t("{amount} is recorded. {change}", { amount: money(amount, currency), change }));
     onClose();
   };
   return (
-    <Dialog title="Take payment" onClose={onClose}>
-      <Form onSubmit={record} submit={`Record ${money(amount, currency)} ${phrases[draft.method]}`}>
+    <Dialog title={t("Take payment")} onClose={onClose}>
+      <Form onSubmit={record} submit={phrases[draft.method](money(amount, currency))}>
         <MoneyField
-          label="Amount received"
-          hint={`The balance is ${money(due, currency)}.`}
+          label={t("Amount received")}
+          hint={t("The balance is {amount}.", { amount: money(due, currency) })}
           currency={currency}
           required
           {...bind("amount")}
         />
         <RadioGroup<Draft["method"]>
-          label="Payment method"
+          label={t("Payment method")}
           options={[
-            ["cash", "Cash"],
-            ["terminal", "Card terminal"],
-            ["transfer", "Bank transfer"],
+            ["cash", t("Cash")],
+            ["terminal", t("Card terminal")],
+            ["transfer", t("Bank transfer")],
           ]}
           {...bind("method")}
         />

@@ -9,12 +9,14 @@ import type { Offer } from "@/api/types";
 import { NewSeries } from "@/guest/series/new-series";
 import { firstDayOf, hasSessions } from "@/guest/shared/items";
 import { useNavigate, useQueryString } from "@/lib/address";
+import { sentences, t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { useDebounced } from "@/lib/timers";
 import { readGroupCustomers } from "@/owner/members/groups";
 import { ErrorMessage, Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { SelectField, TextField, useDraft } from "@/ui/fields";
+import { Linked } from "@/ui/linked";
 import { Empty, Loaded, Page } from "@/ui/page";
 import { explain } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
@@ -59,8 +61,8 @@ function Price({
             currency={currency}
           />
         ))}
-        <Sum name="Total" minor={total_minor} currency={currency} total />
-        {deposit_minor ? <Sum name="Usual deposit" minor={deposit_minor} currency={currency} /> : null}
+        <Sum name={t("Total")} minor={total_minor} currency={currency} total />
+        {deposit_minor ? <Sum name={t("Usual deposit")} minor={deposit_minor} currency={currency} /> : null}
       </dl>
       <CancellationTerms periods={cancellation} currency={currency} />
     </>
@@ -113,7 +115,7 @@ function BookingForm({ offers, first, earlier }: Props) {
   const quote = code === draft.code.trim() ? currentQuote(query) : undefined;
   const soldOut = isRefusal(query.error, "SOLD_OUT") ? query.error.problem : undefined;
   const wantedUnit = items.length === 1 && items[0]?.offer === first.id ? unit : undefined;
-  const word = unitWord(provider).toLowerCase();
+  const word = unitWord(provider);
 
   const contact = {
     name: draft.name.trim(),
@@ -131,8 +133,10 @@ function BookingForm({ offers, first, earlier }: Props) {
     const body = { ...wanted, ...how, contact, note: draft.note.trim() || undefined };
     const made = await write("post", "/v1/reservations", {}, { ...body, expected_total_minor: quote?.total_minor });
     const status =
-      made.stage === "held" ? holdText(made, provider.zone) : `Status: ${stages[made.stage ?? made.state].name}.`;
-    toast(`The reference is ${made.reference}. ${status}`);
+      made.stage === "held"
+        ? holdText(made, provider.zone)
+        : t("Status: {name}.", { name: stages()[made.stage ?? made.state].name });
+    toast(t("The reference is {reference}. {status}", { reference: made.reference, status }));
     if (wantedUnit && !soldOut) {
       await write(
         "post",
@@ -140,18 +144,21 @@ function BookingForm({ offers, first, earlier }: Props) {
         { id: made.id },
         { units: [wantedUnit], stay: 1, lock: isVenue(provider) },
       ).catch((error: unknown) =>
-        toast(`It is booked, but not in ${word} ${wantedUnit}. ${explain(error)}`, { danger: true }),
+        toast(sentences(t("It is booked, but not in {noun} {unit}.", { ...word, unit: wantedUnit }), explain(error)), {
+          danger: true,
+        }),
       );
     }
     navigate(staffUrl(provider, `/bookings/${made.id}`), true);
   };
-  const verb = draft.holdMs ? "Hold" : "Book";
-  const submit = quote?.total_minor ? `${verb} for ${money(quote.total_minor, quote.currency)}` : verb;
+  const verb = draft.holdMs ? t("Hold") : t("Book");
+  const price = quote?.total_minor && money(quote.total_minor, quote.currency);
+  const submit = price ? (draft.holdMs ? t("Hold for {price}", { price }) : t("Book for {price}", { price })) : verb;
   return (
     <div class="with-side">
       <Form
         onSubmit={book}
-        submit={soldOut ? "Put on the waiting list" : submit}
+        submit={soldOut ? t("Put on the waiting list") : submit}
         disabled={!quote && !soldOut}
         class="card"
         buttons={
@@ -161,28 +168,34 @@ function BookingForm({ offers, first, earlier }: Props) {
               disabled={Boolean(draft.holdMs || code)}
               onClick={event => event.currentTarget.form?.reportValidity() && setRepeating(true)}
             >
-              Repeat weekly
+              {t("Repeat weekly")}
             </button>
           )
         }
       >
         <div class="columns" ref={fields}>
-          <TextField label="Name" required maxLength={120} autocomplete="off" {...bind("name")} />
-          <TextField label="Telephone" type="tel" maxLength={40} autocomplete="off" {...bind("telephone")} />
-          <TextField label="E-mail" type="email" hint="For the confirmation." autocomplete="off" {...bind("email")} />
+          <TextField label={t("Name")} required maxLength={120} autocomplete="off" {...bind("name")} />
+          <TextField label={t("Telephone")} type="tel" maxLength={40} autocomplete="off" {...bind("telephone")} />
+          <TextField
+            label={t("E-mail")}
+            type="email"
+            hint={t("For the confirmation.")}
+            autocomplete="off"
+            {...bind("email")}
+          />
         </div>
         {provider.kind === "band" && (
           <div class="columns">
-            <TextField label="Venue" maxLength={200} {...bind("venue")} />
-            <TextField label="Start time" type="time" {...bind("start_time")} />
+            <TextField label={t("Venue")} maxLength={200} {...bind("venue")} />
+            <TextField label={t("Start time")} type="time" {...bind("start_time")} />
           </div>
         )}
         {members.length > 0 && (
           <SelectField
-            label="Member"
-            hint="The booking appears in their account. Choose their price as the rate plan."
+            label={t("Member")}
+            hint={t("The booking appears in their account. Choose their price as the rate plan.")}
             options={[
-              ["", "Not a member"],
+              ["", t("Not a member")],
               ...members.toSorted((a, b) => byText(a.login, b.login)).map(one => [one.customer, one.login] as const),
             ]}
             {...bind("member")}
@@ -190,24 +203,29 @@ function BookingForm({ offers, first, earlier }: Props) {
         )}
         <ItemEditor items={items} offers={offers} onChange={setItems} />
         <div class="columns">
-          <TextField label="Note" maxLength={1000} autocomplete="off" {...bind("note")} />
-          <TextField label="Promotion code" minLength={3} maxLength={24} autocomplete="off" {...bind("code")} />
+          <TextField label={t("Note")} maxLength={1000} autocomplete="off" {...bind("note")} />
+          <TextField label={t("Promotion code")} minLength={3} maxLength={24} autocomplete="off" {...bind("code")} />
           <SelectField<number>
-            label="Status"
-            options={[[0, "Confirmed"], ...holdTimes.map(([ms, text]) => [ms, `On hold for ${text}`] as const)]}
+            label={t("Status")}
+            options={[
+              [0, t("Confirmed")],
+              ...holdTimes().map(([ms, text]) => [ms, t("On hold for {text}", { text })] as const),
+            ]}
             {...bind("holdMs")}
           />
         </div>
       </Form>
-      <section class="card stack" aria-label="Price" aria-live="polite" aria-busy={query.loading}>
-        <h2>Price</h2>
-        {wantedUnit && <p>{`In ${word} ${wantedUnit}.`}</p>}
+      <section class="card stack" aria-label={t("Price")} aria-live="polite" aria-busy={query.loading}>
+        <h2>{t("Price")}</h2>
+        {wantedUnit && <p>{t("In {noun} {unit}.", { ...word, unit: wantedUnit })}</p>}
         <ErrorMessage error={query.error} />
-        {soldOut?.next_free && <p>The same stay is free from {momentText(soldOut.next_free, provider.zone)}.</p>}
+        {soldOut?.next_free && (
+          <p>{t("The same stay is free from {time}.", { time: momentText(soldOut.next_free, provider.zone) })}</p>
+        )}
         {query.error === undefined && query.data && <Price quote={query.data} offers={offers} />}
       </section>
       {repeating && repeatable && (
-        <Dialog title={`Series for ${contact.name}`} onClose={() => setRepeating(false)}>
+        <Dialog title={t("Series for {name}", { name: contact.name })} onClose={() => setRepeating(false)}>
           <NewSeries
             wanted={{ item: repeatable, unit: wantedUnit, customer }}
             details={{ contact, note: draft.note.trim() || undefined }}
@@ -234,7 +252,7 @@ export default function NewBooking() {
     offers.data?.find(({ state }) => state === "open") ??
     offers.data?.[0];
   return (
-    <Page title="New booking" class="desk-page">
+    <Page title={t("New booking")} class="desk-page">
       <Loaded query={offers}>
         {all =>
           first ? (
@@ -243,8 +261,10 @@ export default function NewBooking() {
             </Loaded>
           ) : (
             <Empty>
-              There is nothing to book yet. The owner adds it in the{" "}
-              <a href={staffUrl(provider, "/settings")}>settings</a>.
+              <Linked
+                href={staffUrl(provider, "/settings")}
+                text={t("There is nothing to book yet. The owner adds it in the <a>settings</a>.")}
+              />
             </Empty>
           )
         }

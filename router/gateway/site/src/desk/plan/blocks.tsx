@@ -2,11 +2,12 @@
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { addDays, addMinutes, isDay, timeAt, today } from "@/lib/dates";
+import { sentences, t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { SelectField, TextField, useDraft } from "@/ui/fields";
 import { toast } from "@/ui/toast";
-import { count, periodText, unitWord, type Period } from "../shared/bookings";
+import { periodText, unitWord, type Period } from "../shared/bookings";
 import { PeriodFields } from "../shared/period-fields";
 import { overlaps, stayKey, stepMs, type Block, type Plan } from "./model";
 import "../shared/desk.css";
@@ -33,14 +34,19 @@ export function NewBlock({ plan, day, onClose }: { plan: Plan; day: string; onCl
   const block = async () => {
     const body = { unit: draft.unit, reason: draft.reason.trim(), ...draft[kind] };
     const { moved } = await write("post", "/v1/offers/{offer}/blocks", { offer: offer?.offer ?? "" }, body);
-    toast(`${word} ${draft.unit} is blocked.${moved ? ` ${count(moved, "stay")} moved.` : ""}`);
+    toast(
+      sentences(
+        t("{Noun} {unit} is blocked.", { ...word, unit: draft.unit }),
+        moved && t("{moved, plural, one {# stay} other {# stays}} moved.", { moved }),
+      ),
+    );
     onClose();
   };
   return (
-    <Dialog title={`Block a ${word.toLowerCase()}`} onClose={onClose}>
-      <Form onSubmit={block} submit="Block">
+    <Dialog title={t("Block a {noun}", word)} onClose={onClose}>
+      <Form onSubmit={block} submit={t("Block")}>
         <SelectField
-          label={word}
+          label={word.Noun}
           options={units.map(({ name }) => [name, `${name}: ${offerOf(name)?.name}`] as const)}
           {...bind("unit")}
         />
@@ -48,19 +54,23 @@ export function NewBlock({ plan, day, onClose }: { plan: Plan; day: string; onCl
           <PeriodFields
             period={draft[kind]}
             step={offer && stepMs(offer) / 60_000}
-            labels={["From", "On sale again"]}
+            labels={[t("From"), t("On sale again")]}
             onChange={period => change({ [kind]: period })}
           />
         </div>
         {stays.map(stay => (
           <p key={stayKey(stay)} class="notice warning user-text">
-            {stay.guest ?? stay.reference} has this {word.toLowerCase()}, {periodText(stay, provider.zone)}.{" "}
+            {t("{guest} has this {noun}, {period}.", {
+              ...word,
+              guest: stay.guest ?? stay.reference,
+              period: periodText(stay, provider.zone),
+            })}{" "}
             {stay.locked || stay.stage === "checked_in"
-              ? "Move this stay first."
-              : "The stay moves to another one if it can."}
+              ? t("Move this stay first.")
+              : t("The stay moves to another one if it can.")}
           </p>
         ))}
-        <TextField label="Reason" required maxLength={200} placeholder="Repair" {...bind("reason")} />
+        <TextField label={t("Reason")} required maxLength={200} placeholder={t("Repair")} {...bind("reason")} />
       </Form>
     </Dialog>
   );
@@ -72,20 +82,22 @@ export function EndBlock({ block, onClose }: { block: Block; onClose: () => void
   const day = today(provider.zone);
   const unblock = async (at: string, keep_earlier: boolean) => {
     await write("post", "/v1/offers/{offer}/unblock", { offer }, { unit, at, keep_earlier });
-    toast(`${unitWord(provider)} ${unit} is on sale again.`);
+    toast(t("{Noun} {unit} is on sale again.", { ...unitWord(provider), unit }));
     onClose();
   };
   const endToday = isDay(from) && from < day && day < to && (
-    <ActionButton onClick={() => unblock(day, true)}>End it today</ActionButton>
+    <ActionButton onClick={() => unblock(day, true)}>{t("End it today")}</ActionButton>
   );
   return (
-    <Dialog title={`${unitWord(provider)} ${unit} is blocked`} onClose={onClose}>
-      <Form onSubmit={() => unblock(from, false)} submit="Remove the block" buttons={endToday}>
+    <Dialog title={t("{Noun} {unit} is blocked", { ...unitWord(provider), unit })} onClose={onClose}>
+      <Form onSubmit={() => unblock(from, false)} submit={t("Remove the block")} buttons={endToday}>
         <p class="user-text">
           {periodText(block, provider.zone)}: {block.reason}
         </p>
         {block.calendar && (
-          <p class="notice warning">This comes from a portal's calendar. Cancel it there, or it will come back.</p>
+          <p class="notice warning">
+            {t("This comes from a portal's calendar. Cancel it there, or it will come back.")}
+          </p>
         )}
       </Form>
     </Dialog>

@@ -3,14 +3,16 @@ import { useState } from "preact/hooks";
 import { write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { sentences, t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { Checkbox, RadioGroup } from "@/ui/fields";
+import { Linked } from "@/ui/linked";
 import { Loaded } from "@/ui/page";
 import { explain } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { priceText, useMove } from "../booking/change";
-import { count, periodText, readBooking, unitWord, type Booking, type Item } from "../shared/bookings";
+import { periodText, readBooking, unitWord, type Booking, type Item } from "../shared/bookings";
 import { changesDates, changesUnit, ms, overlaps, stayKey, type Move } from "./model";
 
 const occupantOf = (move: Move) =>
@@ -24,13 +26,19 @@ export const isHarmless = (move: Move) =>
   !occupantOf(move);
 
 export async function assignDropped(move: Move, swap = false) {
-  const { reservation: id, stay, guest = "The guest", unit: before, locked = false } = move.stay;
+  const { reservation: id, stay, guest = t("The guest"), unit: before, locked = false } = move.stay;
   const assign = (unit: string, lock: boolean) =>
     write("post", "/v1/reservations/{id}/assign", { id }, { units: [unit], stay, lock, swap });
   const unit = move.row.unit?.name ?? "";
   const { moved } = await assign(unit, true);
   const undo = before !== undefined && isHarmless(move) ? () => assign(before, locked) : undefined;
-  toast(`${guest} is now in ${unit}.${moved ? ` ${count(moved, "other stay")} moved.` : ""}`, { undo });
+  toast(
+    sentences(
+      t("{guest} is now in {unit}.", { guest, unit }),
+      moved && t("{moved, plural, one {# other stay} other {# other stays}} moved.", { moved }),
+    ),
+    { undo },
+  );
 }
 
 /**
@@ -65,7 +73,7 @@ function movedItems({ own }: Booking, { stay, from, to }: Move, offer: string): 
 function DropForm({ move, booking, onClose }: { move: Move; booking: Booking; onClose: () => void }) {
   const provider = useProvider();
   const { stay, row } = move;
-  const word = unitWord(provider).toLowerCase();
+  const word = unitWord(provider);
   const sold = stay.sold_offer ?? stay.offer;
   const isOtherType = row.offer.offer !== sold && changesUnit(move);
   const occupant = occupantOf(move);
@@ -79,53 +87,62 @@ function DropForm({ move, booking, onClose }: { move: Move; booking: Booking; on
     const now = await moveBooking();
     if (!now) return assignDropped(move, swap).then(onClose);
     onClose();
-    toast(`The booking of ${booking.name} is changed.`);
+    toast(t("The booking of {name} is changed.", { name: booking.name }));
     const unit = row.unit?.name;
     const candidates = now.assignments?.filter(one => ms(one.to) === ms(move.to) && overlaps(one, move)) ?? [];
     const assignment = candidates.find(one => one.stay === stay.stay) ?? candidates.at(-1);
     if (unit === undefined || !assignment || candidates.some(one => one.units.includes(unit))) return;
     const body = { units: [unit], stay: assignment.stay, lock: changesUnit(move) || stay.locked === true };
     await write("post", "/v1/reservations/{id}/assign", { id: booking.id }, body).catch((error: unknown) =>
-      toast(`The booking is changed, but has ${word} ${assignment.units.join("+")}. ${explain(error)}`, {
-        danger: true,
-      }),
+      toast(
+        sentences(
+          t("The booking is changed, but has {noun} {unit}.", { ...word, unit: assignment.units.join("+") }),
+          explain(error),
+        ),
+        { danger: true },
+      ),
     );
   };
-  const submit = quote ? `Move for ${priceText(quote)}` : "Move";
+  const submit = quote ? t("Move for {price}", { price: priceText(quote) }) : t("Move");
   return (
     <Form onSubmit={save} submit={submit} disabled={needsMove && !quote}>
       <dl class="desk-facts">
-        <dt>From</dt>
-        <dd>{`${stay.unit === undefined ? "Unassigned" : `${unitWord(provider)} ${stay.unit}`}, ${periodText(stay, provider.zone)}`}</dd>
-        <dt>To</dt>
+        <dt>{t("From")}</dt>
+        <dd>{`${stay.unit === undefined ? t("Unassigned") : `${unitWord(provider).Noun} ${stay.unit}`}, ${periodText(stay, provider.zone)}`}</dd>
+        <dt>{t("To")}</dt>
         <dd>
-          <strong>{`${row.unit ? `${unitWord(provider)} ${row.unit.name}` : "Unassigned"}, ${periodText(move, provider.zone)}`}</strong>
+          <strong>{`${row.unit ? `${unitWord(provider).Noun} ${row.unit.name}` : t("Unassigned")}, ${periodText(move, provider.zone)}`}</strong>
         </dd>
       </dl>
-      {stay.stage === "checked_in" && changesUnit(move) && <p>The guest changes {word}s from now on.</p>}
+      {stay.stage === "checked_in" && changesUnit(move) && <p>{t("The guest changes {nouns} from now on.", word)}</p>}
       {isOtherType && stay.stage !== "checked_in" && (
         <RadioGroup<"same" | "new">
-          label={`${row.offer.name} is another type than was booked`}
+          label={t("{name} is another type than was booked", { name: row.offer.name })}
           value={price}
           onChange={setPrice}
           options={[
-            ["same", "Keep the booked price"],
-            ["new", `Charge the price of ${row.offer.name}`],
+            ["same", t("Keep the booked price")],
+            ["new", t("Charge the price of {name}", { name: row.offer.name })],
           ]}
         />
       )}
       {occupant && (
         <p class="notice warning">
-          {occupant.guest ?? occupant.reference} has this {word}, and gets another one unless locked or checked in.
+          {t("{guest} has this {noun}, and gets another one unless locked or checked in.", {
+            ...word,
+            guest: occupant.guest ?? occupant.reference,
+          })}
         </p>
       )}
       {occupant && !needsMove && stay.unit !== undefined && (
-        <Checkbox label={`Swap the two ${word}s`} value={swap} onChange={setSwap} />
+        <Checkbox label={t("Swap the two {nouns}", word)} value={swap} onChange={setSwap} />
       )}
       {needsMove && !items && (
         <p class="notice warning">
-          This stay consists of several parts.{" "}
-          <a href={staffUrl(provider, `/bookings/${booking.id}`)}>Open the booking</a> to change its dates.
+          <Linked
+            href={staffUrl(provider, `/bookings/${booking.id}`)}
+            text={t("This stay consists of several parts. <a>Open the booking</a> to change its dates.")}
+          />
         </p>
       )}
       {summary}
@@ -138,7 +155,7 @@ export function DropDialog({ move, onClose }: { move: Move; onClose: () => void 
   const query = useQuery(() => readBooking(move.stay.reservation, provider.id), [move.stay.reservation]);
   if (query.loading) return null; // the dialog focuses its first field as it opens
   return (
-    <Dialog title={`Move ${move.stay.guest ?? move.stay.reference}`} onClose={onClose}>
+    <Dialog title={t("Move {guest}", { guest: move.stay.guest ?? move.stay.reference })} onClose={onClose}>
       <Loaded query={query}>{booking => <DropForm move={move} booking={booking} onClose={onClose} />}</Loaded>
     </Dialog>
   );

@@ -3,6 +3,7 @@ import { Fragment } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useNavigate, withQuery } from "@/lib/address";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { lengthText, periodText, stages, unitWord } from "../shared/bookings";
 import { isSameRow, useCarry } from "./carry";
@@ -33,14 +34,16 @@ function cachedPeriodText(axis: Axis, stay: PlanStay, zone?: string): string {
 function StayBar({ stay, index, axis }: { stay: PlanStay; index: number; axis: Axis }) {
   const provider = useProvider();
   const name = stay.guest || stay.reference;
-  const due = stay.due_minor ? `${money(stay.due_minor, stay.currency)} due` : stay.due_minor === 0 && "paid";
+  const due = stay.due_minor
+    ? t("{amount} due", { amount: money(stay.due_minor, stay.currency) })
+    : stay.due_minor === 0 && t("paid");
   const label = [
     name,
     due,
     cachedPeriodText(axis, stay, provider.zone),
-    stages[stay.stage].name,
-    stay.locked && "locked",
-    stay.sold_offer && "other type than booked",
+    stages()[stay.stage].name,
+    stay.locked && t("locked"),
+    stay.sold_offer && t("other type than booked"),
   ]
     .filter(Boolean)
     .join(", ");
@@ -97,7 +100,10 @@ function UnitRow({ row, index, axis, ghost, onBlock }: RowProps) {
           class="plan-bar plan-block"
           style={placeOn(axis, block)}
           tabIndex={-1}
-          aria-label={`${block.reason}, blocked, ${periodText(block, provider.zone)}`}
+          aria-label={t("{reason}, blocked, {period}", {
+            reason: block.reason,
+            period: periodText(block, provider.zone),
+          })}
           onClick={() => onBlock(block)}
         >
           <span>{block.reason}</span>
@@ -119,12 +125,12 @@ function UnitRow({ row, index, axis, ghost, onBlock }: RowProps) {
     <div
       class="plan-row"
       role="group"
-      aria-label={unit ? `${unitWord(provider)} ${unit.name}` : "Unassigned"}
+      aria-label={unit ? `${unitWord(provider).Noun} ${unit.name}` : t("Unassigned")}
       data-row={index}
     >
       <div class="plan-name">
-        {unit ? <span>{unit.name}</span> : <span class="badge danger">Unassigned</span>}
-        {unit?.dirty && <span class="badge warning">Dirty</span>}
+        {unit ? <span>{unit.name}</span> : <span class="badge danger">{t("Unassigned")}</span>}
+        {unit?.dirty && <span class="badge warning">{t("Dirty")}</span>}
       </div>
       <div class="plan-track" onClick={book}>
         {bars}
@@ -137,10 +143,10 @@ function UnitRow({ row, index, axis, ghost, onBlock }: RowProps) {
 function FreeRow({ offer, axis }: { offer: PlanOffer; axis: Axis }) {
   const step = stepMs(offer);
   return (
-    <div class="plan-row plan-free" role="group" aria-label={`${offer.name}, free`}>
+    <div class="plan-row plan-free" role="group" aria-label={t("{name}, free", { name: offer.name })}>
       <div class="plan-name" title={offer.name}>
         <span>{offer.name}</span>
-        <small>free</small>
+        <small>{t("free")}</small>
       </div>
       <div class="plan-track">
         {offer.free.map((free, index) => {
@@ -192,7 +198,7 @@ export function Grid({ rows, axis, onDrop, onBlock }: Props) {
         ref={grid}
         class="plan"
         role="region"
-        aria-label="Plan"
+        aria-label={t("Plan")}
         aria-describedby="plan-keys"
         tabIndex={0}
         {...handlers}
@@ -201,7 +207,7 @@ export function Grid({ rows, axis, onDrop, onBlock }: Props) {
           style={{ "--plan-columns": String(axis.columns.length), minWidth: `calc(var(--plan-name) + ${widthPx}px)` }}
         >
           <div class="plan-row plan-head">
-            <div class="plan-name">{unitWord(provider)}</div>
+            <div class="plan-name">{unitWord(provider).Noun}</div>
             <div class="plan-track">
               {axis.columns.map(({ label, marked, current }, index) => (
                 <span key={index} class={current ? "plan-current" : marked ? "plan-weekend" : undefined}>
@@ -223,8 +229,17 @@ export function Grid({ rows, axis, onDrop, onBlock }: Props) {
       </div>
       <p id="plan-keys" class="muted no-print" aria-live="polite">
         {carried
-          ? `${carried.stay.guest ?? "Stay"} to ${carried.row.unit?.name ?? "no unit"}, ${periodText(carried, provider.zone)}. Arrows move it, Shift and arrows change its length, Enter drops it, Escape cancels.`
-          : "Drag a stay or its right edge, or click an empty place to book it. Keyboard: arrows choose a stay, Enter opens it, Space picks it up."}
+          ? t(
+              "{guest} to {unit}, {period}. Arrows move it, Shift and arrows change its length, Enter drops it, Escape cancels.",
+              {
+                guest: carried.stay.guest ?? t("Stay"),
+                unit: carried.row.unit?.name ?? t("no unit"),
+                period: periodText(carried, provider.zone),
+              },
+            )
+          : t(
+              "Drag a stay or its right edge, or click an empty place to book it. Keyboard: arrows choose a stay, Enter opens it, Space picks it up.",
+            )}
       </p>
     </>
   );

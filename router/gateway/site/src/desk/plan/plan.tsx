@@ -4,7 +4,9 @@ import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useQueryString } from "@/lib/address";
 import { addDays, isDay } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { SelectField } from "@/ui/fields";
+import { Linked } from "@/ui/linked";
 import { Empty, Loaded, Page } from "@/ui/page";
 import { explain } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
@@ -16,19 +18,20 @@ import { assignDropped, DropDialog, isHarmless } from "./drop";
 import { Grid } from "./grid";
 import { hourAxis, nightAxis, readPlan, rowsOf, type Block, type Move } from "./model";
 
-const nightViews = [
-  [7, "1 week"],
-  [14, "2 weeks"],
-  [28, "4 weeks"],
-] as const;
-const hourView = [1, "By the hour"] as const;
+const nightViews = () =>
+  [
+    [7, t("1 week")],
+    [14, t("2 weeks")],
+    [28, t("4 weeks")],
+  ] as const;
+const hourView = () => [1, t("By the hour")] as const;
 
 function PlanPage({ views, unnamed }: { views: (readonly [number, string])[]; unnamed: string[] }) {
   const provider = useProvider();
   const [query, setQuery] = useQueryString();
   const day = useDay();
   const today = useToday();
-  const [days] = views.find(([length]) => length === Number(query.days)) ?? views[1] ?? hourView;
+  const [days] = views.find(([length]) => length === Number(query.days)) ?? views[1] ?? hourView();
   const [dropped, setDropped] = useState<Move | undefined>(undefined);
   const [block, setBlock] = useState<Block | "new" | undefined>(undefined);
   // Guests who leave today have their last night yesterday.
@@ -46,24 +49,24 @@ function PlanPage({ views, unnamed }: { views: (readonly [number, string])[]; un
     if (isHarmless(move)) assignDropped(move).catch((error: unknown) => toast(explain(error), { danger: true }));
     else setDropped(move);
   };
-  const word = unitWord(provider).toLowerCase();
-  const settings = <a href={staffUrl(provider, "/settings")}>settings</a>;
+  const word = unitWord(provider);
+  const settings = staffUrl(provider, "/settings");
   const actions = (
     <>
       {(["confirmed", "checked_in", "held", "completed"] as const).map(stage => (
         <span key={stage} class={`badge plan-key plan-${stage}`}>
-          {stages[stage].name}
+          {stages()[stage].name}
         </span>
       ))}
       <DayPicker step={Math.min(days, 7)} />
       {views.length > 1 && (
-        <SelectField label="Period" hideLabel value={days} options={views} onChange={days => setQuery({ days })} />
+        <SelectField label={t("Period")} hideLabel value={days} options={views} onChange={days => setQuery({ days })} />
       )}
-      {shown?.rows.length ? <button onClick={() => setBlock("new")}>Block a {word}</button> : null}
+      {shown?.rows.length ? <button onClick={() => setBlock("new")}>{t("Block a {noun}", word)}</button> : null}
     </>
   );
   return (
-    <Page title={provider.kind === "hotel" ? "Room plan" : "Plan"} actions={actions}>
+    <Page title={provider.kind === "hotel" ? t("Room plan") : t("Plan")} actions={actions}>
       <div class="stack tight" aria-busy={loaded.loading}>
         <Loaded query={{ ...loaded, data: shown }}>
           {({ rows, axis }) =>
@@ -71,14 +74,26 @@ function PlanPage({ views, unnamed }: { views: (readonly [number, string])[]; un
               <Grid rows={rows} axis={axis} onDrop={drop} onBlock={setBlock} />
             ) : (
               <Empty>
-                The plan shows your {word}s once they have names or numbers. The owner enters them in the {settings}.
+                <Linked
+                  href={settings}
+                  text={t(
+                    "The plan shows your {nouns} once they have names or numbers. The owner enters them in the <a>settings</a>.",
+                    word,
+                  )}
+                />
               </Empty>
             )
           }
         </Loaded>
         {unnamed.length > 0 && shown?.rows.length ? (
           <small>
-            Not shown until their {word}s have names in the {settings}: {unnamed.join(", ")}.
+            <Linked
+              href={settings}
+              text={t("Not shown until their {nouns} have names in the <a>settings</a>: {names}.", {
+                ...word,
+                names: unnamed.join(", "),
+              })}
+            />
           </small>
         ) : null}
       </div>
@@ -99,7 +114,7 @@ export default function Plan() {
         const named = offers.filter(offer => offer.units);
         const hourly = named.some(stepMinutes);
         const nightly = !hourly || named.some(offer => offer.bucket_kind === "night");
-        const views = [...(nightly ? nightViews : []), ...(hourly ? [hourView] : [])];
+        const views = [...(nightly ? nightViews() : []), ...(hourly ? [hourView()] : [])];
         return <PlanPage views={views} unnamed={offers.filter(offer => !offer.units).map(offer => offer.name)} />;
       }}
     </Loaded>

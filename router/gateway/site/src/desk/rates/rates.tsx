@@ -5,7 +5,10 @@ import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer, Schemas } from "@/api/types";
 import { addDays, formatAs, formatShortDay } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { amountText } from "@/lib/money";
+import { nouns } from "@/owner/parts/nouns";
+import { Linked } from "@/ui/linked";
 import { Empty, Loaded, Page, Table } from "@/ui/page";
 import { DayPicker, isWeekend, useDay } from "../shared/days";
 import { csvAmount, ExportButton, saveCsv } from "../shared/export";
@@ -34,13 +37,13 @@ async function readCells(offer: Offer, first: string): Promise<Cell[]> {
 
 function restrictionsOf({ effective }: Cell): string[] {
   const { closed, closed_to_arrival, min_stay = 1, max_stay, min_notice_minutes, max_notice_days } = effective;
-  if (closed) return ["Closed"];
+  if (closed) return [t("Closed")];
   return [
-    closed_to_arrival && "No arrival",
-    min_stay > 1 && `Min ${min_stay}`,
-    max_stay && `Max ${max_stay}`,
-    min_notice_minutes && `${Math.round(min_notice_minutes / 6) / 10} h notice`,
-    max_notice_days !== undefined && `≤ ${max_notice_days} d ahead`,
+    closed_to_arrival && t("No arrival"),
+    min_stay > 1 && t("Min {min_stay}", { min_stay }),
+    max_stay && t("Max {max_stay}", { max_stay }),
+    min_notice_minutes && t("{hours} h notice", { hours: Math.round(min_notice_minutes / 6) / 10 }),
+    max_notice_days !== undefined && t("≤ {days} d ahead", { days: max_notice_days }),
   ].filter(text => typeof text === "string");
 }
 
@@ -72,10 +75,10 @@ function Grid({ rows, onChoose }: { rows: Cell[][]; onChoose: (range: Range) => 
   };
   return (
     <div class="rates" onKeyDown={followArrows} onMouseUp={finish} onMouseLeave={() => setDrag(undefined)}>
-      <Table label="Prices and restrictions">
+      <Table label={t("Prices and restrictions")}>
         <thead>
           <tr>
-            <th>Type</th>
+            <th>{t("Type")}</th>
             {rows[0]?.map(({ effective: { day } }) => (
               <th key={day} class={isWeekend(day) ? "rates-weekend" : undefined}>
                 {formatAs(day, { weekday: "short" })}
@@ -92,13 +95,17 @@ function Grid({ rows, onChoose }: { rows: Cell[][]; onChoose: (range: Range) => 
                 {cells[0]?.offer.name}
                 <br />
                 <small>
-                  {cells[0]?.offer.currency} per {cells[0]?.offer.bucket_kind}
+                  {cells[0] &&
+                    t("{amount} per {noun}", {
+                      ...nouns[cells[0].offer.bucket_kind === "pool" ? "item" : cells[0].offer.bucket_kind](),
+                      amount: cells[0].offer.currency,
+                    })}
                 </small>
               </th>
               {cells.map((cell, index) => {
                 const { offer, effective, own, free, onSale } = cell;
                 const price = effective.price_minor;
-                const notes = onSale ? restrictionsOf(cell) : ["Not on sale"];
+                const notes = onSale ? restrictionsOf(cell) : [t("Not on sale")];
                 return (
                   <td
                     key={effective.day}
@@ -112,9 +119,9 @@ function Grid({ rows, onChoose }: { rows: Cell[][]; onChoose: (range: Range) => 
                     >
                       <span class="visually-hidden">{`${offer.name}, ${formatShortDay(effective.day)}:`}</span>
                       <span class={own?.price_minor === undefined ? undefined : "rates-own"}>
-                        {price === undefined ? "Usual" : amountText(price, offer.currency)}
+                        {price === undefined ? t("Usual") : amountText(price, offer.currency)}
                       </span>
-                      {free !== undefined && <small>{free} free</small>}
+                      {free !== undefined && <small>{t("{free} free", { free })}</small>}
                       {notes.map(note => (
                         <small key={note} class="rates-note">
                           {note}
@@ -136,12 +143,12 @@ const saveRates = (day: string, cells: Cell[]) =>
   saveCsv<Cell>(
     `rates-${day}`,
     [
-      ["Type", cell => cell.offer.name],
-      ["Day", cell => cell.effective.day],
-      ["Price", cell => csvAmount(cell.effective.price_minor, cell.offer.currency)],
-      ["Currency", cell => cell.offer.currency],
-      ["Free", cell => cell.free],
-      ["Restrictions", cell => restrictionsOf(cell).join(", ")],
+      [t("Type"), cell => cell.offer.name],
+      [t("Day"), cell => cell.effective.day],
+      [t("Price"), cell => csvAmount(cell.effective.price_minor, cell.offer.currency)],
+      [t("Currency"), cell => cell.offer.currency],
+      [t("Free"), cell => cell.free],
+      [t("Restrictions"), cell => restrictionsOf(cell).join(", ")],
     ],
     cells,
   );
@@ -159,22 +166,26 @@ function RatesPage({ offers }: { offers: Offer[] }) {
       <DayPicker step={DAYS} />
       <ExportButton onClick={() => saveRates(day, query.data?.flat() ?? [])} />
       <button class="primary" onClick={() => setRange({ offers: ids, first: day, last: addDays(day, DAYS - 1) })}>
-        Set a range of dates
+        {t("Set a range of dates")}
       </button>
     </>
   );
   return (
-    <Page title="Rates" actions={actions}>
+    <Page title={t("Rates")} actions={actions}>
       {offers.length === 0 ? (
         <Empty>
-          You sell nothing by date yet. The owner adds it in the <a href={staffUrl(provider, "/settings")}>settings</a>.
+          <Linked
+            href={staffUrl(provider, "/settings")}
+            text={t("You sell nothing by date yet. The owner adds it in the <a>settings</a>.")}
+          />
         </Empty>
       ) : (
         <div class="stack" aria-busy={query.loading}>
           <Loaded query={query}>{rows => <Grid rows={rows} onChoose={setRange} />}</Loaded>
           <p class="muted no-print">
-            Click a day, or drag across several. A price in bold was set for that day. Rate plans follow these prices.
-            Restrictions bind guests, not the desk.
+            {t(
+              "Click a day, or drag across several. A price in bold was set for that day. Rate plans follow these prices. Restrictions bind guests, not the desk.",
+            )}
           </p>
         </div>
       )}

@@ -2,6 +2,8 @@
 import { write } from "@/api/client";
 import { useRole } from "@/api/role";
 import type { Body, Offer } from "@/api/types";
+import { t } from "@/lib/i18n";
+import { weekdayName } from "@/lib/weekly";
 import { Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { Checkbox, MoneyField, NumberField, SelectField, useDraft } from "@/ui/fields";
@@ -29,19 +31,21 @@ interface Draft extends Range {
   clear: string;
 }
 
-const openings = [
-  ["", "No change"],
-  ["open", "Open"],
-  ["closed", "Closed"],
-] as const;
+const openings = () =>
+  [
+    ["", t("No change")],
+    ["open", t("Open")],
+    ["closed", t("Closed")],
+  ] as const;
 
-const clearings = [
-  ["", "Nothing"],
-  ["price_minor", "The price"],
-  ["min_stay max_stay", "Minimum and maximum stay"],
-  ["min_notice_minutes max_notice_days", "Notice"],
-  ["all", "Everything"],
-] as const;
+const clearings = () =>
+  [
+    ["", t("Nothing")],
+    ["price_minor", t("The price")],
+    ["min_stay max_stay", t("Minimum and maximum stay")],
+    ["min_notice_minutes max_notice_days", t("Notice")],
+    ["all", t("Everything")],
+  ] as const;
 
 const toggled = <T,>(list: T[], value: T, on: boolean) => (on ? [...list, value] : list.filter(one => one !== value));
 
@@ -67,52 +71,53 @@ export function SetDays({ range, offers, onClose }: { range: Range; offers: Offe
   const save = async () => {
     const changes = changesOf(draft);
     if (chosen.length === 0 || draft.weekdays.length === 0)
-      throw new InputError("Choose at least one type and one weekday.");
-    if (Object.values(changes).every(value => value === undefined)) throw new InputError("Enter what should change.");
+      throw new InputError(t("Choose at least one type and one weekday."));
+    if (Object.values(changes).every(value => value === undefined))
+      throw new InputError(t("Enter what should change."));
     if (draft.price !== undefined && chosen.some(offer => offer.currency !== currency))
-      throw new InputError("These types have different currencies. Set their prices separately.");
+      throw new InputError(t("These types have different currencies. Set their prices separately."));
     const days = { first_day: draft.first, last_day: draft.last, weekdays: draft.weekdays };
     for (const [index, { id, name }] of chosen.entries()) {
       const body = { ...days, ...changes, currency: draft.price === undefined ? undefined : currency };
       await write("patch", "/v1/offers/{id}/days", { id }, body).catch((error: unknown) => {
-        throw new InputError(`${name}: ${explain(error)}${index > 0 ? " The types before it are saved." : ""}`);
+        throw new InputError(`${name}: ${explain(error)}${index > 0 ? ` ${t("The types before it are saved.")}` : ""}`);
       });
     }
-    toast("The rates are saved. Existing bookings keep their price.");
+    toast(t("The rates are saved. Existing bookings keep their price."));
     onClose();
   };
   return (
-    <Dialog title="Set prices and restrictions" wide onClose={onClose}>
-      <Form onSubmit={save} submit="Save">
+    <Dialog title={t("Set prices and restrictions")} wide onClose={onClose}>
+      <Form onSubmit={save} submit={t("Save")}>
         <div class="columns">
-          {isOwner && <MoneyField label="Price" currency={currency} {...bind("price")} />}
+          {isOwner && <MoneyField label={t("Price")} currency={currency} {...bind("price")} />}
           <DayField
-            label="First day"
+            label={t("First day")}
             value={draft.first}
             onChange={first => change({ first, last: first > draft.last ? first : draft.last })}
           />
-          <DayField label="Last day" min={draft.first} {...bind("last")} />
-          <SelectField<string> label="Sales" options={openings} {...bind("sales")} />
-          <SelectField<string> label="Arrivals" options={openings} {...bind("arrival")} />
+          <DayField label={t("Last day")} min={draft.first} {...bind("last")} />
+          <SelectField<string> label={t("Sales")} options={openings()} {...bind("sales")} />
+          <SelectField<string> label={t("Arrivals")} options={openings()} {...bind("arrival")} />
         </div>
         <fieldset>
-          <legend>Weekdays</legend>
+          <legend>{t("Weekdays")}</legend>
           <div class="row rates-choices">
             {week.map(day => (
               <Checkbox
                 key={day}
-                label={day.charAt(0).toUpperCase() + day.slice(1, 3)}
+                label={weekdayName(day)}
                 value={draft.weekdays.includes(day)}
                 onChange={on => change({ weekdays: toggled(draft.weekdays, day, on) })}
               />
             ))}
             <button type="button" class="quiet small" onClick={() => change({ weekdays: ["friday", "saturday"] })}>
-              Only weekend nights
+              {t("Only weekend nights")}
             </button>
           </div>
         </fieldset>
         <fieldset>
-          <legend>Types</legend>
+          <legend>{t("Types")}</legend>
           <div class="row rates-choices">
             {offers.map(({ id, name }) => (
               <Checkbox
@@ -126,16 +131,16 @@ export function SetDays({ range, offers, onClose }: { range: Range; offers: Offe
         </fieldset>
         {isOwner ? (
           <div class="columns">
-            <NumberField label="Minimum stay" min={1} max={366} {...bind("minStay")} />
-            <NumberField label="Maximum stay" min={1} max={366} {...bind("maxStay")} />
-            <NumberField label="Least notice, hours" max={8784} step={0.25} {...bind("noticeHours")} />
-            <NumberField label="Most days ahead" max={3660} {...bind("daysAhead")} />
-            <SelectField<string> label="Put back to the usual" options={clearings} {...bind("clear")} />
+            <NumberField label={t("Minimum stay")} min={1} max={366} {...bind("minStay")} />
+            <NumberField label={t("Maximum stay")} min={1} max={366} {...bind("maxStay")} />
+            <NumberField label={t("Least notice, hours")} max={8784} step={0.25} {...bind("noticeHours")} />
+            <NumberField label={t("Most days ahead")} max={3660} {...bind("daysAhead")} />
+            <SelectField<string> label={t("Put back to the usual")} options={clearings()} {...bind("clear")} />
           </div>
         ) : (
-          <p class="muted">Only an owner changes prices, lengths of stay and notice.</p>
+          <p class="muted">{t("Only an owner changes prices, lengths of stay and notice.")}</p>
         )}
-        <small>Empty fields stay as they are.</small>
+        <small>{t("Empty fields stay as they are.")}</small>
       </Form>
     </Dialog>
   );

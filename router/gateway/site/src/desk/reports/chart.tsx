@@ -12,6 +12,7 @@ import {
   Tooltip,
 } from "chart.js";
 import { useEffect, useRef } from "preact/hooks";
+import { t } from "@/lib/i18n";
 
 Chart.register(
   BarController,
@@ -80,7 +81,7 @@ export function ReportChart({ chart: { title, type, labels, series, format, top 
     <section class="card stack">
       <h2>{title}</h2>
       <div class="report-chart">
-        <canvas ref={canvas} role="img" aria-label={`Chart: ${title}`} />
+        <canvas ref={canvas} role="img" aria-label={t("Chart: {title}", { title })} />
       </div>
     </section>
   );

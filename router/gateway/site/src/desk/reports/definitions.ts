@@ -2,6 +2,7 @@
 import { read, readFile } from "@/api/client";
 import type { Offer, Schemas } from "@/api/types";
 import { addDays, daysBetween, formatAs, formatDay } from "@/lib/dates";
+import { locale, t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { methodName, percent } from "../money/methods";
 import type { ChartData } from "./chart";
@@ -36,11 +37,13 @@ function cellOf<Row extends Base>([, form, valueOf]: Column<Row>, row: Row) {
   const value = valueOf(row);
   if (value === undefined) return "–";
   if (form === "money") return money(value, row.currency);
-  return form === "percent" ? percent(Math.round(value / 10) * 10) : String(value);
+  return form === "percent"
+    ? percent(Math.round(value / 10) * 10)
+    : value.toLocaleString(locale(), { useGrouping: false });
 }
 
 function tableOf<Row extends Base>(
-  head: string,
+  [head, title]: [string, string],
   columns: Column<Row>[],
   rows: Row[],
   readCsv: ReportTable["readCsv"],
@@ -48,7 +51,7 @@ function tableOf<Row extends Base>(
 ): ReportTable {
   const first = (row: Row) => (row.day ? formatDay(row.day) : nameOf(row));
   return {
-    title: `By ${head.replace(/^[A-Z][a-z]/, start => start.toLowerCase())}`,
+    title,
     heads: [head, ...columns.map(([title]) => title)],
     rows: rows.map(row => [first(row), ...columns.map(column => cellOf(column, row))]),
     readCsv,
@@ -88,15 +91,14 @@ export async function readOccupancy(span: Span, kind: Offer["kind"]): Promise<Re
     (rest = {}) =>
     () =>
       readFile("/v1/reports/{provider}/occupancy.csv", { ...span, kind, ...rest });
-  const nights = kind === "room" ? "Nights" : "Days";
   const columns: Column<Schemas["ReportOccupancyRow"]>[] = [
-    ["Occupancy", "percent", row => row.occupancy],
+    [t("Occupancy"), "percent", row => row.occupancy],
     ["ADR", "money", row => row.adr_minor],
-    ["RevPAR", "money", row => row.revpar_minor],
-    ["Net revenue", "money", row => row.revenue_minor],
-    [`${nights} sold`, "count", row => row.sold],
-    [`${nights} available`, "count", row => row.available],
-    [`No-show ${nights.toLowerCase()}`, "count", row => row.no_shows],
+    [t("RevPAR"), "money", row => row.revpar_minor],
+    [t("Net revenue"), "money", row => row.revenue_minor],
+    [kind === "room" ? t("Nights sold") : t("Days sold"), "count", row => row.sold],
+    [kind === "room" ? t("Nights available") : t("Days available"), "count", row => row.available],
+    [kind === "room" ? t("No-show nights") : t("No-show days"), "count", row => row.no_shows],
   ];
   return all.totals.map(total => {
     const days = alike(total, all.days);
@@ -105,25 +107,25 @@ export async function readOccupancy(span: Span, kind: Offer["kind"]): Promise<Re
       figures: figuresOf(columns.slice(0, 5), total),
       charts: [
         {
-          title: "Occupancy",
+          title: t("Occupancy"),
           type: "bar",
           format: percent,
           top: 10_000,
-          ...daily(span, [["Occupancy", days, row => row.occupancy]]),
+          ...daily(span, [[t("Occupancy"), days, row => row.occupancy]]),
         },
         {
-          title: "ADR and RevPAR, without VAT",
+          title: t("ADR and RevPAR, without VAT"),
           type: "line",
           format: inMoney(total),
           ...daily(span, [
             ["ADR", days, row => row.adr_minor],
-            ["RevPAR", days, row => row.revpar_minor],
+            [t("RevPAR"), days, row => row.revpar_minor],
           ]),
         },
       ],
       tables: [
-        tableOf("Type", columns, alike(total, types.totals), csv(byOffer)),
-        tableOf("Day", columns, days, csv()),
+        tableOf([t("Type"), t("By type")], columns, alike(total, types.totals), csv(byOffer)),
+        tableOf([t("Day"), t("By day")], columns, days, csv()),
       ],
     };
   });
@@ -134,13 +136,13 @@ export async function readCovers(span: Span, kind: Offer["kind"]): Promise<Repor
     read("/v1/reports/{provider}/covers", { ...span, kind }),
     read("/v1/reports/{provider}/covers", { ...span, kind, ...byOffer }),
   ]);
-  const [parties, covers] = kind === "table" ? ["Parties", "Covers"] : ["Bookings", "Guests"];
+  const [parties, covers] = kind === "table" ? [t("Parties"), t("Covers")] : [t("Bookings"), t("Guests")];
   const csv =
     (rest = {}) =>
     () =>
       readFile("/v1/reports/{provider}/covers.csv", { ...span, kind, ...rest });
   const hours: Column<Schemas["ReportCoversRow"]> = [
-    "Hours used",
+    t("Hours used"),
     "count",
     row => row.minutes && Number((row.minutes / 60).toFixed(2)),
   ];
@@ -148,18 +150,21 @@ export async function readCovers(span: Span, kind: Offer["kind"]): Promise<Repor
     ...(kind === "table" || kind === "band" ? [] : [hours]),
     [covers, "count", row => row.covers],
     [parties, "count", row => row.parties],
-    ["No-shows", "count", row => row.no_shows],
-    ["No-show guests", "count", row => row.no_show_covers],
+    [t("No-shows"), "count", row => row.no_shows],
+    [t("No-show guests"), "count", row => row.no_show_covers],
   ];
   const title = kind === "table" ? covers : parties;
   const series = daily(span, [
     [title, days, row => (kind === "table" ? row.covers : row.parties)],
-    ["No-shows", days, row => (kind === "table" ? row.no_show_covers : row.no_shows)],
+    [t("No-shows"), days, row => (kind === "table" ? row.no_show_covers : row.no_shows)],
   ]);
   return totals.map(total => ({
     figures: figuresOf(columns, total),
     charts: [{ title, type: "bar", format: String, ...series }],
-    tables: [tableOf("Type", columns, types.totals, csv(byOffer)), tableOf("Day", columns, days, csv())],
+    tables: [
+      tableOf([t("Type"), t("By type")], columns, types.totals, csv(byOffer)),
+      tableOf([t("Day"), t("By day")], columns, days, csv()),
+    ],
   }));
 }
 
@@ -173,14 +178,14 @@ export async function readSales(span: Span): Promise<Report[]> {
     () =>
       readFile("/v1/reports/{provider}/sales.csv", { ...span, ...rest });
   const columns: Column<Schemas["ReportSalesRow"]>[] = [
-    ["Sales", "money", row => row.amount_minor],
-    ["Orders", "count", row => row.orders],
-    ["Portions", "count", row => row.quantity],
-    ["Net", "money", row => row.net_minor],
-    ["VAT", "money", row => row.tax_minor],
-    ["Delivery fees", "money", row => row.delivery_minor],
-    ["VAT in delivery fees", "money", row => row.delivery_tax_minor],
-    ["Tips", "money", row => row.tips_minor],
+    [t("Sales"), "money", row => row.amount_minor],
+    [t("Orders"), "count", row => row.orders],
+    [t("Portions"), "count", row => row.quantity],
+    [t("Net"), "money", row => row.net_minor],
+    [t("VAT"), "money", row => row.tax_minor],
+    [t("Delivery fees"), "money", row => row.delivery_minor],
+    [t("VAT in delivery fees"), "money", row => row.delivery_tax_minor],
+    [t("Tips"), "money", row => row.tips_minor],
   ];
   return all.totals.map(total => {
     const days = alike(total, all.days);
@@ -190,13 +195,16 @@ export async function readSales(span: Span): Promise<Report[]> {
       figures: figuresOf(columns, total),
       charts: [
         {
-          title: "Sales, including VAT",
+          title: t("Sales, including VAT"),
           type: "bar",
           format: inMoney(total),
-          ...daily(span, [["Sales", days, row => row.amount_minor]]),
+          ...daily(span, [[t("Sales"), days, row => row.amount_minor]]),
         },
       ],
-      tables: [tableOf("Dish", columns.slice(0, 5), best, csv(byOffer)), tableOf("Day", columns, days, csv())],
+      tables: [
+        tableOf([t("Dish"), t("By dish")], columns.slice(0, 5), best, csv(byOffer)),
+        tableOf([t("Day"), t("By day")], columns, days, csv()),
+      ],
     };
   });
 }
@@ -213,11 +221,11 @@ export async function readTakings(span: Span): Promise<Report[]> {
       readFile("/v1/reports/{provider}/takings.csv", { ...span, ...rest });
   type Row = Schemas["ReportTakingsRow"];
   const columns: Column<Row>[] = [
-    ["Takings", "money", row => row.amount_minor],
-    ["Received", "money", row => row.captured_minor],
-    ["Refunded", "money", row => row.refunded_minor],
-    ["VAT", "money", row => row.tax_minor],
-    ["Net", "money", row => row.net_minor],
+    [t("Takings"), "money", row => row.amount_minor],
+    [t("Received"), "money", row => row.captured_minor],
+    [t("Refunded"), "money", row => row.refunded_minor],
+    [t("VAT"), "money", row => row.tax_minor],
+    [t("Net"), "money", row => row.net_minor],
   ];
   return all.totals.map(total => {
     const byMethod = alike(total, methods.totals);
@@ -229,13 +237,23 @@ export async function readTakings(span: Span): Promise<Report[]> {
     return {
       currency: total.currency,
       figures: figuresOf(columns, total),
-      charts: [{ title: "Takings, including VAT", type: "bar", format: inMoney(total), ...series }],
+      charts: [{ title: t("Takings, including VAT"), type: "bar", format: inMoney(total), ...series }],
       tables: [
-        tableOf("Payment method", columns, byMethod, csv({ by_way: true, totals_only: true }), methodName),
-        tableOf("VAT rate", columns, alike(total, rates.totals), csv({ by_tax_rate: true, totals_only: true }), row =>
-          percent(row.tax_rate ?? 0),
+        tableOf(
+          [t("Payment method"), t("By payment method")],
+          columns,
+          byMethod,
+          csv({ by_way: true, totals_only: true }),
+          methodName,
         ),
-        tableOf("Day", columns, alike(total, all.days), csv()),
+        tableOf(
+          [t("VAT rate"), t("By VAT rate")],
+          columns,
+          alike(total, rates.totals),
+          csv({ by_tax_rate: true, totals_only: true }),
+          row => percent(row.tax_rate ?? 0),
+        ),
+        tableOf([t("Day"), t("By day")], columns, alike(total, all.days), csv()),
       ],
     };
   });

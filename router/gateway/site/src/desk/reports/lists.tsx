@@ -3,6 +3,7 @@ import { read, readAll } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import type { Offer, Order, Provider, Schemas } from "@/api/types";
 import { dayOf } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { saveBookings } from "../bookings/table";
 import { methodName, percent } from "../money/methods";
@@ -48,16 +49,16 @@ async function saveReceipts({ id, zone }: Provider, span: Span) {
     return taxes.map(tax => ({ ...receipt, ...tax, sign: receipt.refund ? -1 : 1 }));
   });
   const columns: CsvColumn<(typeof rows)[number]>[] = [
-    ["Number", row => row.number],
-    ["Time", row => csvMoment(row.at, zone)],
-    ["Kind", row => (row.correction || row.mistake ? "Correction" : row.refund ? "Refund" : "Payment")],
-    ["Reference", row => row.reference],
-    ["Guest", row => row.customer_name],
-    ["Payment method", methodName],
-    ["VAT rate", row => percent(row.tax_rate)],
-    ["Amount", row => csvAmount(row.sign * row.amount_minor, row.currency)],
-    ["Included VAT", row => csvAmount(row.sign * row.tax_minor, row.currency)],
-    ["Currency", row => row.currency],
+    [t("Number"), row => row.number],
+    [t("Time"), row => csvMoment(row.at, zone)],
+    [t("Kind"), row => (row.correction || row.mistake ? t("Correction") : row.refund ? t("Refund") : t("Payment"))],
+    [t("Reference"), row => row.reference],
+    [t("Guest"), row => row.customer_name],
+    [t("Payment method"), methodName],
+    [t("VAT rate"), row => percent(row.tax_rate)],
+    [t("Amount"), row => csvAmount(row.sign * row.amount_minor, row.currency)],
+    [t("Included VAT"), row => csvAmount(row.sign * row.tax_minor, row.currency)],
+    [t("Currency"), row => row.currency],
   ];
   saveCsv(nameOf("receipts", span), columns, rows);
 }
@@ -67,35 +68,35 @@ async function saveInvoices(span: Span) {
   const invoices = await readAll("/v1/invoices", span, page => page.invoices);
   const rows = invoices.flatMap(invoice => invoice.taxes.map(tax => ({ ...invoice, ...tax })));
   const columns: CsvColumn<(typeof rows)[number]>[] = [
-    ["Number", row => row.number],
-    ["Date", row => row.day],
-    ["Kind", row => (row.kind === "invoice" ? "Invoice" : "Credit note")],
-    ["Reference", row => row.reference],
-    ["Buyer", row => row.buyer_name],
-    ["Buyer's VAT number", row => row.buyer_tax_number],
-    ["VAT rate", row => percent(row.tax_rate)],
-    ["Net", row => csvAmount(row.net_minor, row.currency)],
+    [t("Number"), row => row.number],
+    [t("Date"), row => row.day],
+    [t("Kind"), row => (row.kind === "invoice" ? t("Invoice") : t("Credit note"))],
+    [t("Reference"), row => row.reference],
+    [t("Buyer"), row => row.buyer_name],
+    [t("Buyer's VAT number"), row => row.buyer_tax_number],
+    [t("VAT rate"), row => percent(row.tax_rate)],
+    [t("Net"), row => csvAmount(row.net_minor, row.currency)],
     ["VAT", row => csvAmount(row.tax_minor, row.currency)],
-    ["Gross", row => csvAmount(row.amount_minor, row.currency)],
-    ["Currency", row => row.currency],
+    [t("Gross"), row => csvAmount(row.amount_minor, row.currency)],
+    [t("Currency"), row => row.currency],
   ];
   saveCsv(nameOf("invoices", span), columns, rows);
 }
 
 async function saveOrders({ zone }: Provider, span: Span) {
   const columns: CsvColumn<Order>[] = [
-    ["Number", row => row.number],
-    ["Placed", row => csvMoment(row.created_at, zone)],
-    ["Guest", row => row.contact?.name],
-    ["Telephone", row => row.contact?.telephone],
-    ["Status", row => row.state],
-    ["Dishes", row => row.lines.map(line => `${line.quantity} × ${line.name}`).join(", ")],
-    ["Total", row => csvAmount(row.total_minor, row.currency)],
-    ["Currency", row => row.currency],
-    ["Discount", row => csvAmount(row.discount_minor, row.currency)],
-    ["Delivery fee", row => csvAmount(row.delivery_minor, row.currency)],
-    ["Tip", row => csvAmount(row.tip_minor, row.currency)],
-    ["Refunded dishes", row => csvAmount(row.refunded_minor, row.currency)],
+    [t("Number"), row => row.number],
+    [t("Placed"), row => csvMoment(row.created_at, zone)],
+    [t("Guest"), row => row.contact?.name],
+    [t("Telephone"), row => row.contact?.telephone],
+    [t("Status"), row => row.state],
+    [t("Dishes"), row => row.lines.map(line => `${line.quantity} × ${line.name}`).join(", ")],
+    [t("Total"), row => csvAmount(row.total_minor, row.currency)],
+    [t("Currency"), row => row.currency],
+    [t("Discount"), row => csvAmount(row.discount_minor, row.currency)],
+    [t("Delivery fee"), row => csvAmount(row.delivery_minor, row.currency)],
+    [t("Tip"), row => csvAmount(row.tip_minor, row.currency)],
+    [t("Refunded dishes"), row => csvAmount(row.refunded_minor, row.currency)],
   ];
   const orders = await readSpan<Order>(
     span,
@@ -110,14 +111,14 @@ async function saveOrders({ zone }: Provider, span: Span) {
 
 async function saveOffers({ id }: Provider) {
   const columns: CsvColumn<Offer>[] = [
-    ["Name", row => row.name],
-    ["Kind", row => row.kind],
-    ["Section", row => row.dish?.section],
-    ["Price", row => csvAmount(row.price_minor, row.currency)],
-    ["Currency", row => row.currency],
-    ["VAT rate", row => percent(row.tax_rate ?? 0)],
-    ["Status", row => row.state],
-    ["Description", row => row.description],
+    [t("Name"), row => row.name],
+    [t("Kind"), row => row.kind],
+    [t("Section"), row => row.dish?.section],
+    [t("Price"), row => csvAmount(row.price_minor, row.currency)],
+    [t("Currency"), row => row.currency],
+    [t("VAT rate"), row => percent(row.tax_rate ?? 0)],
+    [t("Status"), row => row.state],
+    [t("Description"), row => row.description],
   ];
   saveCsv("price-list", columns, await readAll("/v1/offers", { provider: id }, page => page.offers));
 }
@@ -128,23 +129,23 @@ export function Lists({ span }: { span: Span }) {
   const saveStays = async () =>
     saveBookings(nameOf("bookings", span), await readBookings(provider.id, { first_day, last_day }), provider);
   const lists: [name: string, text: string, save: () => Promise<void>][] = [
-    ["Bookings", "Every booking that includes one of these days, with its guest, total and balance.", saveStays],
-    ["Receipts", "Every payment and refund of these days, by VAT rate.", () => saveReceipts(provider, span)],
-    ["Invoices", "The invoices and credit notes of these days, by VAT rate.", () => saveInvoices(span)],
-    ["Orders", "The food orders that were placed on these days.", () => saveOrders(provider, span)],
-    ["Price list", "Everything that you sell, with its usual price.", () => saveOffers(provider)],
+    [t("Bookings"), t("Every booking that includes one of these days, with its guest, total and balance."), saveStays],
+    [t("Receipts"), t("Every payment and refund of these days, by VAT rate."), () => saveReceipts(provider, span)],
+    [t("Invoices"), t("The invoices and credit notes of these days, by VAT rate."), () => saveInvoices(span)],
+    [t("Orders"), t("The food orders that were placed on these days."), () => saveOrders(provider, span)],
+    [t("Price list"), t("Everything that you sell, with its usual price."), () => saveOffers(provider)],
   ];
   return (
     <section class="card stack">
-      <h2>Export a list as CSV</h2>
+      <h2>{t("Export a list as CSV")}</h2>
       <ul class="plain-list folio-list">
         {lists.map(([name, text, save]) => (
           <li key={name} class="row">
             <span class="grow">
               <strong>{name}</strong> <span class="muted">{text}</span>
             </span>
-            <ActionButton label={`Export ${name}`} onClick={save}>
-              Export
+            <ActionButton label={t("Export {name}", { name })} onClick={save}>
+              {t("Export")}
             </ActionButton>
           </li>
         ))}

@@ -6,6 +6,7 @@ import type { Offer } from "@/api/types";
 import { useQueryString, withQuery } from "@/lib/address";
 import { addDays } from "@/lib/dates";
 import { download } from "@/lib/download";
+import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { SelectField } from "@/ui/fields";
 import { Empty, Loaded, Page, Table, Tabs } from "@/ui/page";
@@ -31,35 +32,35 @@ interface Choice {
   load?: (span: Span) => Promise<Report[]>;
 }
 
-const kindNames: Partial<Record<Offer["kind"], string>> = {
-  room: "Rooms",
-  sport: "Courts",
-  hall: "Halls",
-  band: "Engagements",
-  seat: "Seats",
-  slot: "Classes and appointments",
-};
+const kindNames = (): Partial<Record<Offer["kind"], string>> => ({
+  room: t("Rooms"),
+  sport: t("Courts"),
+  hall: t("Halls"),
+  band: t("Engagements"),
+  seat: t("Seats"),
+  slot: t("Classes and appointments"),
+});
 
 /** The reports that suit what the provider sells. */
 function choicesOf(offers: Offer[], hasDishes: boolean): Choice[] {
   const kinds = (nightly: boolean) => [
     ...new Set(offers.filter(offer => (offer.bucket_kind === "night") === nightly).map(offer => offer.kind)),
   ];
-  const nameOf = (kind: Offer["kind"]) => kindNames[kind] ?? "Other bookings";
+  const nameOf = (kind: Offer["kind"]) => kindNames()[kind] ?? t("Other bookings");
   return [
     ...kinds(true).map(kind => ({
       key: `occupancy-${kind}`,
-      name: kind === "room" ? "Occupancy" : `${nameOf(kind)}: occupancy`,
+      name: kind === "room" ? t("Occupancy") : t("{name}: occupancy", { name: nameOf(kind) }),
       load: (span: Span) => readOccupancy(span, kind),
     })),
     ...[...new Set([...kinds(false), ...kinds(true).filter(kind => kind !== "room")])].map(kind => ({
       key: `covers-${kind}`,
-      name: kind === "table" ? "Covers" : nameOf(kind),
+      name: kind === "table" ? t("Covers") : nameOf(kind),
       load: (span: Span) => readCovers(span, kind),
     })),
-    ...(hasDishes ? [{ key: "sales", name: "Sales", load: readSales }] : []),
-    { key: "takings", name: "Takings", load: readTakings },
-    { key: "lists", name: "Export lists" },
+    ...(hasDishes ? [{ key: "sales", name: t("Sales"), load: readSales }] : []),
+    { key: "takings", name: t("Takings"), load: readTakings },
+    { key: "lists", name: t("Export lists") },
   ];
 }
 
@@ -68,12 +69,12 @@ function periodsOf(today: string): [days: string, name: string][] {
   const endOfMonth = addDays(`${addDays(month, 31).slice(0, 8)}01`, -1);
   const year = today.slice(0, 4);
   return [
-    [`${month} ${endOfMonth}`, "This month"],
-    [`${today} ${today}`, "Today"],
-    [`${addDays(today, -6)} ${today}`, "Last 7 days"],
-    [`${addDays(month, -1).slice(0, 8)}01 ${addDays(month, -1)}`, "Last month"],
-    [`${today} ${addDays(today, 29)}`, "Next 30 days"],
-    [`${year}-01-01 ${year}-12-31`, "This year"],
+    [`${month} ${endOfMonth}`, t("This month")],
+    [`${today} ${today}`, t("Today")],
+    [`${addDays(today, -6)} ${today}`, t("Last 7 days")],
+    [`${addDays(month, -1).slice(0, 8)}01 ${addDays(month, -1)}`, t("Last month")],
+    [`${today} ${addDays(today, 29)}`, t("Next 30 days")],
+    [`${year}-01-01 ${year}-12-31`, t("This year")],
   ];
 }
 
@@ -83,8 +84,8 @@ function Figures({ table: { title, heads, rows, readCsv }, file }: { table: Repo
     <section class="stack tight report-table">
       <div class="row between">
         <h2>{title}</h2>
-        <ActionButton class="small no-print" label={`Export CSV: ${title}`} onClick={save}>
-          Export CSV
+        <ActionButton class="small no-print" label={t("Export CSV: {title}", { title })} onClick={save}>
+          {t("Export CSV")}
         </ActionButton>
       </div>
       <Table label={title}>
@@ -126,7 +127,7 @@ function ReportView({ load, name, span }: { load: NonNullable<Choice["load"]>; n
             {reports.length > 1 && (
               <div class="row">
                 <SelectField
-                  label="Currency"
+                  label={t("Currency")}
                   value={report.currency}
                   options={reports.map(({ currency = "" }) => [currency, currency] as const)}
                   onChange={currency => setQuery({ currency })}
@@ -151,7 +152,7 @@ function ReportView({ load, name, span }: { load: NonNullable<Choice["load"]>; n
             ))}
           </>
         ) : (
-          <Empty>There is nothing to report for these days.</Empty>
+          <Empty>{t("There is nothing to report for these days.")}</Empty>
         )
       }
     </Loaded>
@@ -176,19 +177,19 @@ export default function Reports() {
   const actions = (
     <>
       <SelectField
-        label="Period"
+        label={t("Period")}
         hideLabel
         value={days}
-        options={periods.some(([value]) => value === days) ? periods : [...periods, [days, "Other days"]]}
+        options={periods.some(([value]) => value === days) ? periods : [...periods, [days, t("Other days")]]}
         onChange={value => setQuery({ from: value.slice(0, 10), to: value.slice(11) })}
       />
-      <DayField label="First day" hideLabel value={first} onChange={from => setQuery({ from })} />
-      <DayField label="Last day" hideLabel min={first} value={last} onChange={to => setQuery({ to })} />
+      <DayField label={t("First day")} hideLabel value={first} onChange={from => setQuery({ from })} />
+      <DayField label={t("Last day")} hideLabel min={first} value={last} onChange={to => setQuery({ to })} />
     </>
   );
   const urlOf = (report = "") => withQuery(staffUrl(provider, "/reports"), { report, from: query.from, to: query.to });
   return (
-    <Page title="Reports" class="desk-page" actions={actions}>
+    <Page title={t("Reports")} class="desk-page" actions={actions}>
       <Loaded query={offers}>
         {all => {
           const choices = choicesOf(all, hasDishes);
@@ -199,7 +200,7 @@ export default function Reports() {
           return (
             <>
               <Tabs
-                label="Reports"
+                label={t("Reports")}
                 tabs={choices.map(({ key, name }) => [urlOf(key), name])}
                 current={urlOf(choice?.key)}
               />

@@ -2,6 +2,8 @@
 import { read } from "@/api/client";
 import type { Offer, Params, Provider, Reservation, Schemas } from "@/api/types";
 import { addDays, daysBetween, formatClock, formatShortDay, isDay } from "@/lib/dates";
+import { t } from "@/lib/i18n";
+import { counted, nouns, type Noun } from "@/owner/parts/nouns";
 import type { Tone } from "@/ui/page";
 
 export type Item = Schemas["ReserveItem"];
@@ -26,7 +28,7 @@ export function toBooking(reservation: Reservation, offers: Booking["offers"], p
     offers,
     own,
     stage: reservation.stages?.[first] ?? reservation.stage ?? reservation.state,
-    name: reservation.contact?.name ?? `Guest ${reservation.reference}`,
+    name: reservation.contact?.name ?? t("Guest {reference}", { reference: reservation.reference }),
     from: own.flatMap(item => item.from ?? []).sort()[0],
     to: own
       .flatMap(item => item.to ?? [])
@@ -58,44 +60,42 @@ export async function readBookings(provider: string, filter: Filter, enough = In
   return rows;
 }
 
-export const stages: Record<Stage, { name: string; tone?: Tone }> = {
-  confirmed: { name: "Confirmed", tone: "info" },
-  checked_in: { name: "Checked in", tone: "success" },
-  completed: { name: "Checked out" },
-  requested: { name: "Requested", tone: "warning" },
-  held: { name: "On hold", tone: "warning" },
-  waiting: { name: "Waiting list", tone: "warning" },
-  no_show: { name: "No-show", tone: "danger" },
-  cancelled: { name: "Cancelled", tone: "danger" },
-  declined: { name: "Declined" },
-  released: { name: "Released" },
-  expired: { name: "Expired" },
-  left: { name: "Left the waiting list" },
-};
+export const stages = (): Record<Stage, { name: string; tone?: Tone }> => ({
+  confirmed: { name: t("Confirmed"), tone: "info" },
+  checked_in: { name: t("Checked in"), tone: "success" },
+  completed: { name: t("Checked out") },
+  requested: { name: t("Requested"), tone: "warning" },
+  held: { name: t("On hold"), tone: "warning" },
+  waiting: { name: t("Waiting list"), tone: "warning" },
+  no_show: { name: t("No-show"), tone: "danger" },
+  cancelled: { name: t("Cancelled"), tone: "danger" },
+  declined: { name: t("Declined") },
+  released: { name: t("Released") },
+  expired: { name: t("Expired") },
+  left: { name: t("Left the waiting list") },
+});
 
-export const count = (number: number, word: string) => `${number} ${word}${number === 1 ? "" : "s"}`;
-
-const unitWords: Record<Provider["kind"], string> = {
-  hotel: "Room",
-  restaurant: "Table",
-  sports_club: "Court",
-  conference_hall: "Hall",
-  band: "Package",
-  other: "Unit",
+const unitWords: Record<Provider["kind"], () => Noun> = {
+  hotel: nouns.room,
+  restaurant: nouns.table,
+  sports_club: nouns.court,
+  conference_hall: nouns.hall,
+  band: nouns.package,
+  other: nouns.unit,
 };
 
 /** What the provider's units are called. */
-export const unitWord = ({ kind }: Provider) => unitWords[kind];
+export const unitWord = ({ kind }: Provider) => unitWords[kind]();
 
 /** A hall or a band is booked for days, and has no nights and no day of departure. */
 export const isByDay = (offer: Offer | undefined) => offer?.bucket_kind === "night" && offer.kind !== "room";
 
 /** "3 nights", "2 hours" or "90 minutes" */
 export function lengthText({ from = "", to = "" }: Period, offer?: Offer): string {
-  if (isDay(from) && isDay(to)) return count(daysBetween(from, to), isByDay(offer) ? "day" : "night");
+  if (isDay(from) && isDay(to)) return counted(daysBetween(from, to), isByDay(offer) ? nouns.day() : nouns.night());
   if (!from.includes("T") || !to.includes("T")) return "";
   const minutes = (Date.parse(to) - Date.parse(from)) / 60_000;
-  return minutes % 60 === 0 ? count(minutes / 60, "hour") : count(minutes, "minute");
+  return minutes % 60 === 0 ? counted(minutes / 60, nouns.hour()) : counted(minutes, nouns.minute());
 }
 
 /** "Fri 8 Jan", or "Fri 8 Jan, 19:30". Another year than the present one is named. */
@@ -134,7 +134,10 @@ export function bookedLengthText(booking: Booking): string {
 
 export function bookedPeriodText(booking: Booking, zone?: string): string {
   const [first, ...later] = periodsOf(booking);
-  return periodText(first ?? {}, zone, first?.offer) + (later.length > 0 ? ` and ${later.length} more` : "");
+  return (
+    periodText(first ?? {}, zone, first?.offer) +
+    (later.length > 0 ? ` ${t("and {count, number} more", { count: later.length })}` : "")
+  );
 }
 
 /** "2 × Double, Suite" */
@@ -151,8 +154,8 @@ export const presentAssignments = (assignments: Reservation["assignments"] = [])
 
 export const unitsText = ({ assignments }: Pick<Reservation, "assignments">) =>
   presentAssignments(assignments)
-    .map(({ units }) => units.join("+") || "unassigned")
-    .filter((name, index, all) => name === "unassigned" || all.indexOf(name) === index)
+    .map(({ units }) => units.join("+") || t("unassigned"))
+    .filter((name, index, all) => name === t("unassigned") || all.indexOf(name) === index)
     .join(", ");
 
 /** The guests who arrive first. Later items are usually the same people in another room. */

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { useProvider } from "@/api/provider";
 import { useQueryString } from "@/lib/address";
 import { addDays, isDay, monthOf, today } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { useNow } from "@/lib/timers";
 import { TextField } from "@/ui/fields";
 
@@ -53,14 +54,14 @@ export function DayPicker({ step, usual }: { step: number | "month"; usual?: str
   const go = (next: string | undefined) => setQuery({ day: next, page: undefined });
   return (
     <div class="row">
-      <button aria-label="Earlier" onClick={() => go(moved(-1))}>
+      <button aria-label={t("Earlier")} onClick={() => go(moved(-1))}>
         ‹
       </button>
-      <DayField label="Date" hideLabel value={day} onChange={go} />
-      <button aria-label="Later" onClick={() => go(moved(1))}>
+      <DayField label={t("Date")} hideLabel value={day} onChange={go} />
+      <button aria-label={t("Later")} onClick={() => go(moved(1))}>
         ›
       </button>
-      <button onClick={() => go(undefined)}>Today</button>
+      <button onClick={() => go(undefined)}>{t("Today")}</button>
     </div>
   );
 }

@@ -2,6 +2,7 @@
 // a list has one page of raw records, with ids in place of names, so only the reports are downloaded from it.
 import { clockOf, dayOf } from "@/lib/dates";
 import { download } from "@/lib/download";
+import { t } from "@/lib/i18n";
 import { amountText } from "@/lib/money";
 import { ActionButton } from "@/ui/action";
 
@@ -29,5 +30,5 @@ export const csvMoment = (value: string | undefined, zone?: string) =>
   value?.includes("T") ? `${dayOf(value, zone)} ${clockOf(value, zone)}` : value;
 
 export const ExportButton = ({ onClick }: { onClick: () => unknown }) => (
-  <ActionButton onClick={onClick}>Export CSV</ActionButton>
+  <ActionButton onClick={onClick}>{t("Export CSV")}</ActionButton>
 );

@@ -5,8 +5,10 @@ import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
 import { hasSessions, sessionMinutes } from "@/guest/shared/items";
 import { addDays, addMinutes, clockOf, dayOf, daysFrom, isDay, timeAt, timeAtMinute, today } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { appliesOn } from "@/lib/weekly";
+import { nouns } from "@/owner/parts/nouns";
 import { periodNoun } from "@/owner/parts/words";
 import { Checkbox, MoneyField, NumberField, SelectField } from "@/ui/fields";
 import { isByDay, unitWord, type Item, type Period } from "./bookings";
@@ -61,7 +63,13 @@ function Guests({ item, offer, onChange }: { item: Item; offer: Offer; onChange:
   if (offer.kind !== "room") {
     const setPeople = (people: number | undefined) => onChange({ people, adults: undefined });
     return (
-      <NumberField label="Guests" min={1} required={offer.kind === "table"} value={item.people} onChange={setPeople} />
+      <NumberField
+        label={t("Guests")}
+        min={1}
+        required={offer.kind === "table"}
+        value={item.people}
+        onChange={setPeople}
+      />
     );
   }
   const isPricedByGuests = Boolean(offer.occupancy ?? offer.extras?.some(extra => extra.per.startsWith("person")));
@@ -75,17 +83,17 @@ function Guests({ item, offer, onChange }: { item: Item; offer: Offer; onChange:
   return (
     <>
       <NumberField
-        label="Adults"
+        label={t("Adults")}
         min={1}
         required={isPricedByGuests}
         value={adults}
         onChange={next => set(next, children)}
       />
-      <NumberField label="Children" max={CHILDREN_MAX} value={children.length || undefined} onChange={setCount} />
+      <NumberField label={t("Children")} max={CHILDREN_MAX} value={children.length || undefined} onChange={setCount} />
       {children.map((age, index) => (
         <SelectField
           key={index}
-          label={`Age ${index + 1}`}
+          label={t("Age {number}", { number: index + 1 })}
           value={age}
           options={Array.from({ length: 18 }, (_, years) => [years, String(years)] as const)}
           onChange={next => set(adults, children.with(index, next))}
@@ -145,23 +153,27 @@ function ItemFields({ item, offers, legend, onChange, onRemove }: FieldsProps) {
     change({ rate_plan, extras: item.extras?.filter(({ code }) => !included.includes(code)) });
   };
   const offerText = (other: Offer) =>
-    free && isAlike(other) ? `${other.name} (${free.get(other.id) ?? "none"} free)` : other.name;
+    free && isAlike(other)
+      ? free.has(other.id)
+        ? t("{name} ({count} free)", { name: other.name, count: free.get(other.id) })
+        : t("{name} (none free)", { name: other.name })
+      : other.name;
 
   return (
     <fieldset class="desk-item">
-      <legend class={legend ? undefined : "visually-hidden"}>{legend ?? word}</legend>
+      <legend class={legend ? undefined : "visually-hidden"}>{legend ?? word.Noun}</legend>
       <div class="desk-fields">
         <PeriodFields period={item} byDay={isByDay(offer)} step={stepMinutes(offer)} onChange={change} />
         <div class="desk-wide">
           <SelectField
-            label={`${word} type`}
+            label={t("{Noun} type", word)}
             value={item.offer}
             options={offers.map(other => [other.id, offerText(other)] as const)}
             onChange={chooseOffer}
           />
         </div>
         <NumberField
-          label={hasSessions(offer) ? "Places" : `${word}s`}
+          label={hasSessions(offer) ? t("Places") : word.Nouns}
           min={1}
           required
           value={item.quantity ?? 1}
@@ -171,16 +183,16 @@ function ItemFields({ item, offers, legend, onChange, onRemove }: FieldsProps) {
         {offer.rate_plans?.length ? (
           <div class="desk-wide">
             <SelectField
-              label="Rate plan"
+              label={t("Rate plan")}
               value={item.rate_plan ?? ""}
-              options={[["", "Standard rate"], ...offer.rate_plans.map(plan => [plan.code, plan.name] as const)]}
+              options={[["", t("Standard rate")], ...offer.rate_plans.map(plan => [plan.code, plan.name] as const)]}
               onChange={choosePlan}
             />
           </div>
         ) : null}
         <div class="desk-wide">
           <MoneyField
-            label={`Agreed price per ${offer.bucket_kind === "pool" ? "unit" : periodNoun(offer)}`}
+            label={t("Agreed price per {noun}", offer.bucket_kind === "pool" ? nouns.unit() : periodNoun(offer))}
             currency={offer.currency}
             value={item.agreed_price_minor}
             onChange={agreed_price_minor => change({ agreed_price_minor })}
@@ -191,7 +203,7 @@ function ItemFields({ item, offers, legend, onChange, onRemove }: FieldsProps) {
         <Extras item={item} offer={offer} onChange={change} />
         {onRemove && (
           <button type="button" class="quiet small" onClick={onRemove}>
-            Remove
+            {t("Remove")}
           </button>
         )}
       </div>
@@ -210,7 +222,7 @@ export function ItemEditor(props: { items: Item[]; offers: Offer[]; onChange: (i
           key={`${index} of ${items.length}`}
           item={item}
           offers={offers}
-          legend={items.length > 1 ? `Item ${index + 1}` : undefined}
+          legend={items.length > 1 ? t("Item {number}", { number: index + 1 }) : undefined}
           onChange={next => onChange(items.with(index, next))}
           onRemove={items.length > 1 ? () => onChange(items.filter(other => other !== item)) : undefined}
         />
@@ -221,7 +233,7 @@ export function ItemEditor(props: { items: Item[]; offers: Offer[]; onChange: (i
             type="button"
             onClick={() => onChange([...items, { offer: last.offer, from: last.from, to: last.to }])}
           >
-            Add another {word.toLowerCase()}
+            {t("Add another {noun}", word)}
           </button>
         </p>
       )}

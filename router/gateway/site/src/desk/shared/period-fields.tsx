@@ -1,5 +1,6 @@
 import { useProvider } from "@/api/provider";
 import { addDays, addMinutes, clockOf, dayOf, daysBetween, isDay, timeAt } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { NumberField, TextField } from "@/ui/fields";
 import type { Period } from "./bookings";
 import { DayField } from "./days";
@@ -19,7 +20,7 @@ interface Props {
 export function PeriodFields({
   period: { from, to },
   step = 60,
-  labels = ["Arrival", "Departure"],
+  labels = [t("Arrival"), t("Departure")],
   byDay,
   onChange,
 }: Props) {
@@ -31,8 +32,8 @@ export function PeriodFields({
       first >= 0 && slots > 0 && onChange({ from: String(first), to: String(first + slots) });
     return (
       <>
-        <NumberField label="First slot" required value={Number(from)} onChange={first => set(first, length)} />
-        <NumberField label="Slots" required min={1} value={length} onChange={slots => set(Number(from), slots)} />
+        <NumberField label={t("First slot")} required value={Number(from)} onChange={first => set(first, length)} />
+        <NumberField label={t("Slots")} required min={1} value={length} onChange={slots => set(Number(from), slots)} />
       </>
     );
   }
@@ -45,17 +46,17 @@ export function PeriodFields({
     return (
       <>
         <div class="desk-wide">
-          <DayField label="Date" value={dayOf(from, zone)} onChange={day => begin(day, clockOf(from, zone))} />
+          <DayField label={t("Date")} value={dayOf(from, zone)} onChange={day => begin(day, clockOf(from, zone))} />
         </div>
         <TextField
-          label="Time"
+          label={t("Time")}
           type="time"
           required
           value={clockOf(from, zone)}
           onChange={clock => clock && begin(dayOf(from, zone), clock)}
         />
         <NumberField
-          label="Minutes"
+          label={t("Minutes")}
           required
           min={step}
           max={366 * step}
@@ -71,13 +72,13 @@ export function PeriodFields({
     <>
       <div class="desk-wide">
         <DayField
-          label={byDay ? "Date" : labels[0]}
+          label={byDay ? t("Date") : labels[0]}
           value={from}
           onChange={day => onChange({ from: day, to: addDays(day, nights) })}
         />
       </div>
       <NumberField
-        label={byDay ? "Days" : "Nights"}
+        label={byDay ? t("Days") : t("Nights")}
         required
         min={1}
         max={3660}

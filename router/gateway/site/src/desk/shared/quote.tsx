@@ -2,6 +2,7 @@
 import { useProvider } from "@/api/provider";
 import type { Query } from "@/api/query";
 import type { Result, Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { momentText } from "./bookings";
 import "../money/folio.css";
@@ -22,10 +23,12 @@ export const Sum = (props: { name: string; minor: number; currency: string; tota
 export function CancellationTerms(props: { periods: Schemas["ReserveCancelPeriod"][]; currency: string }) {
   const { zone } = useProvider();
   const steps = props.periods.map(({ fee_minor, ends_at }) => {
-    const cost = fee_minor > 0 ? money(fee_minor, props.currency) : "free";
-    return ends_at ? `${cost} until ${momentText(ends_at, zone)}` : cost;
+    const cost = fee_minor > 0 ? money(fee_minor, props.currency) : t("free ## of charge");
+    return ends_at ? t("{cost} until {time}", { cost, time: momentText(ends_at, zone) }) : cost;
   });
-  return <small>Cancellation: {steps.join(", then ") || "only through the desk"}.</small>;
+  return (
+    <small>{t("Cancellation: {terms}.", { terms: steps.join(`, ${t("then")} `) || t("only through the desk") })}</small>
+  );
 }
 
 /** A change of a booking: its totals before and after, and the fee. */
@@ -33,10 +36,12 @@ export function ChangeSums({ quote, before }: { quote: Quote; before: { total_mi
   const { currency } = quote;
   return (
     <dl class="folio-sums">
-      <Sum name="Present total" minor={before.total_minor} currency={before.currency} />
-      <Sum name="New total" minor={quote.total_minor} currency={currency} />
-      {quote.fee_minor > 0 && <Sum name="Fee for this change" minor={quote.fee_minor} currency={currency} />}
-      {quote.due_minor !== undefined && <Sum name="New balance" minor={quote.due_minor} currency={currency} total />}
+      <Sum name={t("Present total")} minor={before.total_minor} currency={before.currency} />
+      <Sum name={t("New total")} minor={quote.total_minor} currency={currency} />
+      {quote.fee_minor > 0 && <Sum name={t("Fee for this change")} minor={quote.fee_minor} currency={currency} />}
+      {quote.due_minor !== undefined && (
+        <Sum name={t("New balance")} minor={quote.due_minor} currency={currency} total />
+      )}
     </dl>
   );
 }

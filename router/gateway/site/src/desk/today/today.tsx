@@ -5,6 +5,7 @@ import { isVenue, staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useQueryString, withQuery } from "@/lib/address";
 import { formatDay } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ConflictNotice } from "@/owner/calendars/conflicts";
 import { Badge, Empty, Loaded, Page, Tabs } from "@/ui/page";
@@ -19,23 +20,24 @@ import { isBefore, readDay, readOpen, type DayList } from "./lists";
 const PAGE_ROWS = 20;
 const PAGES_MAX = 5000; // the server takes no larger offset
 
-const lists = [
-  { key: "arrivals", name: "Arrivals", empty: "Nobody arrives on this day." },
-  { key: "house", name: "In house", empty: "Nobody is in the house." },
-  { key: "departures", name: "Departures", empty: "Nobody leaves on this day." },
-  { key: "requests", name: "Requests", empty: "No request waits for your answer." },
-  { key: "holds", name: "Holds", empty: "Nothing is on hold." },
-  { key: "waiting", name: "Waiting list", empty: "Nobody is on the waiting list." },
-] as const;
+const lists = () =>
+  [
+    { key: "arrivals", name: t("Arrivals"), empty: t("Nobody arrives on this day.") },
+    { key: "house", name: t("In house"), empty: t("Nobody is in the house.") },
+    { key: "departures", name: t("Departures"), empty: t("Nobody leaves on this day.") },
+    { key: "requests", name: t("Requests"), empty: t("No request waits for your answer.") },
+    { key: "holds", name: t("Holds"), empty: t("Nothing is on hold.") },
+    { key: "waiting", name: t("Waiting list"), empty: t("Nobody is on the waiting list.") },
+  ] as const;
 
-type Key = (typeof lists)[number]["key"];
+type Key = ReturnType<typeof lists>[number]["key"];
 const dayLists: Partial<Record<Key, DayList>> = { arrivals: "arrivals", house: "in_house", departures: "departures" };
 
-const venueWords: Partial<Record<Key, { name: string; empty: string }>> = {
-  arrivals: { name: "Starting", empty: "No booking starts on this day." },
-  house: { name: "In progress", empty: "No booking is in progress." },
-  departures: { name: "Ending", empty: "No booking ends on this day." },
-};
+const venueWords = (): Partial<Record<Key, { name: string; empty: string }>> => ({
+  arrivals: { name: t("Starting"), empty: t("No booking starts on this day.") },
+  house: { name: t("In progress"), empty: t("No booking is in progress.") },
+  departures: { name: t("Ending"), empty: t("No booking ends on this day.") },
+});
 
 function Pager({ page, rows }: { page: number; rows: number }) {
   const [, setQuery] = useQueryString();
@@ -43,14 +45,12 @@ function Pager({ page, rows }: { page: number; rows: number }) {
   const last = Math.min(page * PAGE_ROWS, rows);
   return (
     <div class="row no-print">
-      <span>
-        {(page - 1) * PAGE_ROWS + 1}–{last} of {rows}
-      </span>
+      <span>{t("{number}–{last} of {rows}", { number: (page - 1) * PAGE_ROWS + 1, last, rows })}</span>
       <button class="small" disabled={page === 1} onClick={() => setQuery({ page: page - 1 })}>
-        Previous
+        {t("Previous")}
       </button>
       <button class="small" disabled={last === rows} onClick={() => setQuery({ page: page + 1 })}>
-        Next
+        {t("Next")}
       </button>
     </div>
   );
@@ -64,7 +64,7 @@ export function Refunds() {
   if (!payments?.length) return null;
   return (
     <p class="notice warning row no-print">
-      Refunds to hand back:
+      {t("Refunds to hand back:")}
       {payments.map(({ id, kind, about, step, currency }) => (
         <a key={id} href={staffUrl(provider, `/${kind === "order" ? "orders" : "bookings"}/${about}`)}>
           {money(step?.amount_minor ?? 0, currency)}
@@ -80,8 +80,8 @@ export default function Today() {
   const [task, setTask] = useState<Task | undefined>(undefined);
   const day = useDay();
   const today = useToday();
-  const worded = lists.map(one => ({ ...one, ...(isVenue(provider) && venueWords[one.key]) }));
-  const list = worded.find(({ key }) => key === query.list) ?? worded[0] ?? lists[0];
+  const worded = lists().map(one => ({ ...one, ...(isVenue(provider) && venueWords()[one.key]) }));
+  const list = worded.find(({ key }) => key === query.list) ?? worded[0] ?? lists()[0];
   const dayList = dayLists[list.key];
   const asked = Math.min(Math.max(1, Math.floor(Number(query.page)) || 1), PAGES_MAX);
   const offset = dayList ? (asked - 1) * PAGE_ROWS : 0;
@@ -115,13 +115,15 @@ export default function Today() {
     lengthOf(key) === undefined ? name : `${name} (${lengthOf(key)})`,
   ]);
   const remark = ({ stage, from, to, hold_expires_at, replaces }: Booking) => {
-    if (stage === "confirmed" && isBefore(from, today, provider.zone)) return <Badge tone="warning">Late</Badge>;
-    if (stage === "checked_in" && isBefore(to, today, provider.zone)) return <Badge tone="warning">Overdue</Badge>;
+    if (stage === "confirmed" && isBefore(from, today, provider.zone)) return <Badge tone="warning">{t("Late")}</Badge>;
+    if (stage === "checked_in" && isBefore(to, today, provider.zone))
+      return <Badge tone="warning">{t("Overdue")}</Badge>;
     const expires = (stage === "held" || stage === "requested") && hold_expires_at;
     return (
       expires && (
         <small>
-          {replaces && "change of date, "}until {momentText(expires, provider.zone)}
+          {replaces && `${t("change of date")}, `}
+          {t("until {time}", { time: momentText(expires, provider.zone) })}
         </small>
       )
     );
@@ -133,12 +135,15 @@ export default function Today() {
     );
   return (
     <Page
-      title={day === today ? `Today: ${formatDay(day)}` : formatDay(day)}
+      title={day === today ? t("Today: {date}", { date: formatDay(day) }) : formatDay(day)}
       actions={
         <>
           {day === today && counts && (
             <span class="muted">
-              {counts.to_check_in} to check in, {counts.to_check_out} to check out
+              {t("{to_check_in} to check in, {to_check_out} to check out", {
+                to_check_in: counts.to_check_in,
+                to_check_out: counts.to_check_out,
+              })}
             </span>
           )}
           <DayPicker step={1} />
@@ -148,7 +153,7 @@ export default function Today() {
     >
       <ConflictNotice />
       <div class="row between desk-lists">
-        <Tabs label="Lists of the day" tabs={tabs} current={urlOf(list.key)} />
+        <Tabs label={t("Lists of the day")} tabs={tabs} current={urlOf(list.key)} />
         <Pager page={page} rows={length ?? 0} />
       </div>
       <Loaded query={{ ...source, data: rows }}>
@@ -161,7 +166,9 @@ export default function Today() {
         }
       </Loaded>
       {day === today && list.key === "departures" && counts && counts.overdue_days <= 1 && (
-        <small>Guests who should have left on earlier days may be missing here. Look for them under Bookings.</small>
+        <small>
+          {t("Guests who should have left on earlier days may be missing here. Look for them under Bookings.")}
+        </small>
       )}
       <Refunds />
       {task && <TaskDialog task={task} onClose={() => setTask(undefined)} />}

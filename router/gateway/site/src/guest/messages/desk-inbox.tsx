@@ -4,6 +4,7 @@ import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useQueryString } from "@/lib/address";
 import { addDays, today } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { Checkbox } from "@/ui/fields";
 import { Loaded, Page } from "@/ui/page";
 import { TalkList } from "./talk-list";
@@ -21,18 +22,18 @@ export default function DeskInbox() {
   });
   return (
     <Page
-      title="Messages"
-      subtitle={!older && `Unread, or from the last ${RECENT_DAYS} days`}
+      title={t("Messages")}
+      subtitle={!older && t("Unread, or from the last {limit} days", { limit: RECENT_DAYS })}
       class="messages"
-      actions={<Checkbox label="Include older ones" value={!!older} onChange={older => change({ older })} />}
+      actions={<Checkbox label={t("Include older ones")} value={!!older} onChange={older => change({ older })} />}
     >
       <Loaded query={talks}>
         {all => (
           <TalkList
             talks={all.filter(talk => talk.latest)}
             base={staffUrl(provider, "/messages")}
-            nameOf={({ logins }) => logins[0] ?? "Guest"}
-            empty="No messages. Guests with an account can write to you from your page and from their booking."
+            nameOf={({ logins }) => logins[0] ?? t("Guest")}
+            empty={t("No messages. Guests with an account can write to you from your page and from their booking.")}
           />
         )}
       </Loaded>

@@ -91,7 +91,7 @@ function ChangeDialog({
                 />
               </dl>
               {mayWaive && (draft.waive_fee || series.fee_minor > 0) && (
-                <Checkbox label="Waive the fee" {...bind("waive_fee")} />
+                <Checkbox label={t("Waive the fee")} {...bind("waive_fee")} />
               )}
             </>
           )}

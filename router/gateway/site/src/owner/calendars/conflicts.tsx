@@ -5,6 +5,7 @@ import { staffUrl, useProvider } from "@/api/provider";
 import { usePages, useQuery } from "@/api/query";
 import type { Schemas } from "@/api/types";
 import { formatDay } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { Badge, PagedList } from "@/ui/page";
@@ -14,34 +15,35 @@ type Conflict = Schemas["CalendarConflict"];
 
 const REFRESH_MS = 30_000; // another conflict may take the place of one without an event
 
-const wording: Record<Conflict["kind"], [title: string, advice: string]> = {
-  not_booked: ["Not booked", "Make room and it is booked at the next fetch, or cancel it on the portal."],
-  not_moved: ["Not moved", "The booking here still has its old dates. Make room, or change it yourself."],
-  not_cancelled: ["Gone from the portal", "It has begun, or was paid for or changed here. Cancel or shorten it."],
+const wording = (): Record<Conflict["kind"], [title: string, advice: string]> => ({
+  not_booked: [t("Not booked"), t("Make room and it is booked at the next fetch, or cancel it on the portal.")],
+  not_moved: [t("Not moved"), t("The booking here still has its old dates. Make room, or change it yourself.")],
+  not_cancelled: [t("Gone from the portal"), t("It has begun, or was paid for or changed here. Cancel or shorten it.")],
   cancelled_here: [
-    "Cancelled or shortened only here",
-    "Its nights stay closed. Change it on the portal, or dismiss this to reinstate it or to sell them.",
+    t("Cancelled or shortened only here"),
+    t("Its nights stay closed. Change it on the portal, or dismiss this to reinstate it or to sell them."),
   ],
-};
+});
 
-const EXISTS_ADVICE = "If it is another guest, book this stay yourself. Then, or if it is the same, dismiss this.";
+const existsAdvice = () =>
+  t("If it is another guest, book this stay yourself. Then, or if it is the same, dismiss this.");
 
-const reasons: Record<string, string> = {
-  SOLD_OUT: "The room is taken.",
-  CLOSED: "The room type is not open for booking.",
-  OUT_OF_RANGE: "These dates are not on sale.",
-  NO_UNIT: "The room was removed.",
-  EXISTS: "An imported booking has the same dates.",
-};
+const reasons = (): Record<string, string> => ({
+  SOLD_OUT: t("The room is taken."),
+  CLOSED: t("The room type is not open for booking."),
+  OUT_OF_RANGE: t("These dates are not on sale."),
+  NO_UNIT: t("The room was removed."),
+  EXISTS: t("An imported booking has the same dates."),
+});
 
 function ConflictRow({ conflict }: { conflict: Conflict }) {
   const provider = useProvider();
   const { calendar: id, number, portal, unit, offer_name, arrival, departure, reservation, reason } = conflict;
-  const [title, advice] = wording[conflict.kind];
-  const stay = `${portal}, ${offer_name}${unit ? ` ${unit}` : ""}: ${formatDay(arrival)} to ${formatDay(departure)}`;
+  const [title, advice] = wording()[conflict.kind];
+  const stay = `${portal}, ${offer_name}${unit ? ` ${unit}` : ""}: ${t("{from} to {to}", { from: formatDay(arrival), to: formatDay(departure) })}`;
   async function dismiss() {
-    const text = `${stay}. This stay is then left as it is, until the portal changes it.`;
-    if (await confirm({ title: "Have you dealt with it?", text, button: "Dismiss the conflict" }))
+    const text = t("{stay}. This stay is then left as it is, until the portal changes it.", { stay });
+    if (await confirm({ title: t("Have you dealt with it?"), text, button: t("Dismiss the conflict") }))
       await write("post", "/v1/calendars/{id}/conflicts/{number}/dismiss", { id, number });
   }
   return (
@@ -49,15 +51,16 @@ function ConflictRow({ conflict }: { conflict: Conflict }) {
       <div>
         <Badge tone="danger">{title}</Badge> <strong>{stay}</strong>
         <div class="muted">
-          {reason && (reasons[reason] ?? `It was refused (${reason}).`)} {reason === "EXISTS" ? EXISTS_ADVICE : advice}
+          {reason && (reasons()[reason] ?? t("It was refused ({reason}).", { reason }))}{" "}
+          {reason === "EXISTS" ? existsAdvice() : advice}
         </div>
       </div>
       <div class="row">
         <a class="button" href={staffUrl(provider, reservation ? `/bookings/${reservation}` : `/plan?day=${arrival}`)}>
-          {reservation ? "Open the booking" : "Open the room plan"}
+          {reservation ? t("Open the booking") : t("Open the room plan")}
         </a>
-        <ActionButton label={`Dismiss ${stay}`} onClick={dismiss}>
-          Dismiss
+        <ActionButton label={t("Dismiss {stay}", { stay })} onClick={dismiss}>
+          {t("Dismiss")}
         </ActionButton>
       </div>
     </li>
@@ -75,7 +78,7 @@ export function ConflictList() {
     { refreshMs: REFRESH_MS },
   );
   return (
-    <PagedList pages={pages} empty="No conflicts.">
+    <PagedList pages={pages} empty={t("No conflicts.")}>
       {conflicts => (
         <ul class="card plain-list calendar-conflicts">
           {conflicts.map(conflict => (
@@ -102,14 +105,18 @@ export function ConflictNotice() {
     <>
       {stopped && (
         <p class="notice danger" role="alert">
-          A booking portal can no longer see which nights are taken. An owner must replace its link under Settings,
-          Calendars.
+          {t(
+            "A booking portal can no longer see which nights are taken. An owner must replace its link under Settings, Calendars.",
+          )}
         </p>
       )}
       {count > 0 && (
         <p class="notice danger" role="alert">
-          {count === 1 ? "A stay from a booking portal does" : `${count} stays from booking portals do`} not match your
-          bookings. <a href={staffUrl(provider, "/calendars")}>See the conflicts</a>
+          {t(
+            "{count, plural, one {A stay from a booking portal does} other {# stays from booking portals do}} not match your bookings.",
+            { count },
+          )}{" "}
+          <a href={staffUrl(provider, "/calendars")}>{t("See the conflicts")}</a>
         </p>
       )}
     </>

@@ -3,6 +3,7 @@ import { readAll, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { Checkbox, MoneyField, SelectField, TextField, useDraft } from "@/ui/fields";
@@ -39,23 +40,23 @@ function ImportFields({ bind, offer }: { bind: Bind; offer: Offer | undefined })
   return (
     <>
       <TextField
-        label="The portal's calendar link"
+        label={t("The portal's calendar link")}
         type="url"
         maxLength={1000}
         placeholder="https://"
-        hint="On the portal, look for “Export calendar”. Leave this empty to send your dates only."
+        hint={t("On the portal, look for “Export calendar”. Leave this empty to send your dates only.")}
         {...bind("url")}
       />
       <Checkbox
-        label="Close dates that are blocked on the portal"
-        hint="Switch this off if the portal has a notice period, or sells only a few months ahead."
+        label={t("Close dates that are blocked on the portal")}
+        hint={t("Switch this off if the portal has a notice period, or sells only a few months ahead.")}
         {...bind("closes")}
       />
       {offer && (
         <MoneyField
-          label="Price per night"
+          label={t("Price per night")}
           currency={offer.currency}
-          hint="Calendars have no prices. Leave this empty if the portal collects the money."
+          hint={t("Calendars have no prices. Leave this empty if the portal collects the money.")}
           {...bind("price")}
         />
       )}
@@ -83,17 +84,17 @@ export function ConnectDialog({ offers, onClose, onConnected }: ConnectProps) {
     onConnected(await write("post", "/v1/calendars", {}, body));
   }
   return (
-    <Dialog title="Connect a portal" onClose={onClose}>
-      <Form submit="Connect" onSubmit={connect} disabled={units.loading}>
-        <TextField label="Portal" required maxLength={60} placeholder="Airbnb" {...bind("name")} />
+    <Dialog title={t("Connect a portal")} onClose={onClose}>
+      <Form submit={t("Connect")} onSubmit={connect} disabled={units.loading}>
+        <TextField label={t("Portal")} required maxLength={60} placeholder={t("Airbnb")} {...bind("name")} />
         <SelectField
-          label="Room type"
+          label={t("Room type")}
           options={offers.map(({ id, name }) => [id, name] as const)}
           value={offer}
           onChange={next => change({ offer: next, unit: "" })}
         />
         {rooms.length > 0 && (
-          <SelectField label="Room" options={[["", "Any room of this type"], ...rooms]} {...bind("unit")} />
+          <SelectField label={t("Room")} options={[["", t("Any room of this type")], ...rooms]} {...bind("unit")} />
         )}
         <ImportFields bind={bind as Bind} offer={offers.find(({ id }) => id === offer)} />
       </Form>
@@ -116,19 +117,26 @@ export function PortalDialog({ calendar, offer, title, onClose }: EditProps) {
     onClose();
   }
   async function disconnect() {
-    const text = "Its bookings stay, but no longer follow the portal, and the portal no longer learns of yours.";
-    if (!(await confirm({ title: `Disconnect ${title}?`, text, button: "Disconnect", danger: true }))) return;
+    const text = t("Its bookings stay, but no longer follow the portal, and the portal no longer learns of yours.");
+    if (!(await confirm({ title: t("Disconnect {title}?", { title }), text, button: t("Disconnect"), danger: true })))
+      return;
     await write("delete", "/v1/calendars/{id}", { id });
     onClose();
   }
   return (
     <Dialog title={title} onClose={onClose}>
       <p class="notice info">
-        On the portal, choose “Import calendar” and enter this link. It shows which nights are taken, without names.
+        {t(
+          "On the portal, choose “Import calendar” and enter this link. It shows which nights are taken, without names.",
+        )}
       </p>
-      <ExportAddress calendar={calendar} label="Your link for the portal" />
-      <Form submit="Save" onSubmit={save} buttons={<ActionButton onClick={disconnect}>Disconnect</ActionButton>}>
-        <TextField label="Portal" required maxLength={60} {...bind("name")} />
+      <ExportAddress calendar={calendar} label={t("Your link for the portal")} />
+      <Form
+        submit={t("Save")}
+        onSubmit={save}
+        buttons={<ActionButton onClick={disconnect}>{t("Disconnect")}</ActionButton>}
+      >
+        <TextField label={t("Portal")} required maxLength={60} {...bind("name")} />
         <ImportFields bind={bind} offer={offer} />
       </Form>
     </Dialog>

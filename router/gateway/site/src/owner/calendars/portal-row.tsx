@@ -2,6 +2,7 @@
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { formatTime } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { Badge } from "@/ui/page";
@@ -11,20 +12,22 @@ import type { Calendar } from "./address";
 function Status({ calendar }: { calendar: Calendar }) {
   const { zone } = useProvider();
   const { url, requested, fetched_at, synced_at, error, conflicts } = calendar;
-  if (!url) return <Badge>Export only</Badge>;
+  if (!url) return <Badge>{t("Export only")}</Badge>;
   return (
     <>
       {requested ? (
-        <Badge tone="info">Waiting for a fetch</Badge>
+        <Badge tone="info">{t("Waiting for a fetch")}</Badge>
       ) : error ? (
-        <Badge tone="warning">Problem</Badge>
+        <Badge tone="warning">{t("Problem")}</Badge>
       ) : (
-        conflicts === 0 && <Badge tone="success">Up to date</Badge>
+        conflicts === 0 && <Badge tone="success">{t("Up to date")}</Badge>
       )}{" "}
-      {conflicts > 0 && <Badge tone="danger">{conflicts === 1 ? "1 conflict" : `${conflicts} conflicts`}</Badge>}
+      {conflicts > 0 && (
+        <Badge tone="danger">{conflicts === 1 ? t("1 conflict") : t("{conflicts} conflicts", { conflicts })}</Badge>
+      )}
       {error && <small class="user-text">{error.charAt(0).toUpperCase() + error.slice(1)}.</small>}
-      {fetched_at && <small>Last fetch: {formatTime(fetched_at, zone)}</small>}
-      {error && synced_at && <small>Last success: {formatTime(synced_at, zone)}</small>}
+      {fetched_at && <small>{t("Last fetch: {time}", { time: formatTime(fetched_at, zone) })}</small>}
+      {error && synced_at && <small>{t("Last success: {time}", { time: formatTime(synced_at, zone) })}</small>}
     </>
   );
 }
@@ -34,29 +37,30 @@ export function PortalRow({ calendar, title, onOpen }: { calendar: Calendar; tit
   const stopped = useLinkStopped(id, maker !== undefined);
   const fetchNow = (accept_empty = false) => write("post", "/v1/calendars/{id}/fetch", { id }, { accept_empty });
   async function acceptEmpty() {
-    const text =
-      "If the portal's calendar is still empty, its future bookings are cancelled here and go on sale again.";
-    if (await confirm({ title: "Is the portal really empty?", text, button: "Free the dates", danger: true }))
+    const text = t(
+      "If the portal's calendar is still empty, its future bookings are cancelled here and go on sale again.",
+    );
+    if (await confirm({ title: t("Is the portal really empty?"), text, button: t("Free the dates"), danger: true }))
       await fetchNow(true);
   }
   return (
     <tr class="calendar-row">
       <th scope="row">{title}</th>
       <td class="calendar-status">
-        {stopped && <Badge tone="danger">Your link has stopped</Badge>} {key && !maker && <Badge>Maker unknown</Badge>}{" "}
-        <Status calendar={calendar} />
+        {stopped && <Badge tone="danger">{t("Your link has stopped")}</Badge>}{" "}
+        {key && !maker && <Badge>{t("Maker unknown")}</Badge>} <Status calendar={calendar} />
       </td>
       <td class="number">{stays}</td>
       <td>
         <div class="row end">
-          {empty && <ActionButton onClick={acceptEmpty}>It really is empty</ActionButton>}
+          {empty && <ActionButton onClick={acceptEmpty}>{t("It really is empty")}</ActionButton>}
           {url && (
-            <ActionButton label={`Fetch now: ${title}`} onClick={() => fetchNow()}>
-              Fetch now
+            <ActionButton label={t("Fetch now: {title}", { title })} onClick={() => fetchNow()}>
+              {t("Fetch now")}
             </ActionButton>
           )}
-          <button type="button" aria-label={`Links and settings: ${title}`} onClick={onOpen}>
-            Links and settings
+          <button type="button" aria-label={t("Links and settings: {title}", { title })} onClick={onOpen}>
+            {t("Links and settings")}
           </button>
         </div>
       </td>

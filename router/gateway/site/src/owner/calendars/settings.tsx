@@ -4,6 +4,7 @@ import { readAll } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { SettingsPage } from "@/owner/settings/frame";
 import { Empty, Loaded, Table } from "@/ui/page";
 import type { Calendar } from "./address";
@@ -20,35 +21,36 @@ function Portals({ calendars, offers }: { calendars: Calendar[]; offers: Offer[]
   const portals = calendars.filter(({ offer }) => offer);
   const offerOf = (calendar: Calendar) => offers.find(({ id }) => id === calendar.offer);
   const titleOf = (calendar: Calendar) =>
-    `${calendar.name}, ${offerOf(calendar)?.name ?? "archived room type"} ${calendar.unit ?? ""}`.trim();
+    `${calendar.name}, ${offerOf(calendar)?.name ?? t("archived room type")} ${calendar.unit ?? ""}`.trim();
   const edited = portals.find(({ id }) => id === opened);
   return (
     <section class="stack">
       <div class="row between">
-        <h2>Booking portals</h2>
+        <h2>{t("Booking portals")}</h2>
         <button type="button" class="primary" disabled={nightly.length === 0} onClick={() => setOpened("new")}>
-          Connect a portal
+          {t("Connect a portal")}
         </button>
       </div>
       <p class="muted">
-        Portals read your calendar only every 1 to 12 hours. Until then they can sell a night that you have just sold.
-        That cannot be prevented: you get a conflict here and on the Today page, and an e-mail.
+        {t(
+          "Portals read your calendar only every 1 to 12 hours. Until then they can sell a night that you have just sold. That cannot be prevented: you get a conflict here and on the Today page, and an e-mail.",
+        )}
       </p>
       {portals.length === 0 ? (
         <Empty>
           {nightly.length === 0
-            ? "Add a room type that is sold by the night first."
-            : "No portal is connected yet. Connect each listing on Airbnb, Booking.com or another portal once."}
+            ? t("Add a room type that is sold by the night first.")
+            : t("No portal is connected yet. Connect each listing on Airbnb, Booking.com or another portal once.")}
         </Empty>
       ) : (
-        <Table label="Connected portals">
+        <Table label={t("Connected portals")}>
           <thead>
             <tr>
-              <th>Portal and room</th>
-              <th>Status</th>
-              <th class="number">Stays</th>
+              <th>{t("Portal and room")}</th>
+              <th>{t("Status")}</th>
+              <th class="number">{t("Stays")}</th>
               <th>
-                <span class="visually-hidden">Actions</span>
+                <span class="visually-hidden">{t("Actions")}</span>
               </th>
             </tr>
           </thead>
@@ -76,10 +78,10 @@ export default function CalendarSettings() {
   const offers = useQuery(() => readAll("/v1/offers", { provider }, page => page.offers), [provider]);
   const conflicts = calendars.data?.reduce((sum, calendar) => sum + calendar.conflicts, 0) ?? 0;
   return (
-    <SettingsPage title="Calendars">
+    <SettingsPage title={t("Calendars")}>
       {conflicts > 0 && (
         <section class="stack">
-          <h2>Conflicts</h2>
+          <h2>{t("Conflicts")}</h2>
           <ConflictList key={conflicts} />
         </section>
       )}

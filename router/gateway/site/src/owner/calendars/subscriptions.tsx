@@ -2,6 +2,7 @@
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useSession } from "@/api/session";
+import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { type Calendar, ExportAddress, newKey } from "./address";
@@ -9,15 +10,22 @@ import { type Calendar, ExportAddress, newKey } from "./address";
 function Subscription({ calendar }: { calendar: Calendar }) {
   const { id, name } = calendar;
   async function remove() {
-    const text = "Calendar programs that use this link get no more bookings.";
-    if (await confirm({ title: `Delete the link of ${name}?`, text, button: "Delete the link", danger: true }))
+    const text = t("Calendar programs that use this link get no more bookings.");
+    if (
+      await confirm({
+        title: t("Delete the link of {name}?", { name }),
+        text,
+        button: t("Delete the link"),
+        danger: true,
+      })
+    )
       await write("delete", "/v1/calendars/{id}", { id });
   }
   return (
     <div class="card calendar-address">
-      <ExportAddress calendar={calendar} label={`Link of ${name}`} />
-      <ActionButton label={`Delete the link of ${name}`} onClick={remove}>
-        Delete
+      <ExportAddress calendar={calendar} label={t("Link of {name}", { name })} />
+      <ActionButton label={t("Delete the link of {name}", { name })} onClick={remove}>
+        {t("Delete")}
       </ActionButton>
     </div>
   );
@@ -26,14 +34,15 @@ function Subscription({ calendar }: { calendar: Calendar }) {
 /** The server shows a link's key only to its own member and to owners. */
 export function Subscriptions({ calendars }: { calendars: Calendar[] }) {
   const { id: provider } = useProvider();
-  const name = (useSession().login ?? "Staff").slice(0, 30);
+  const name = (useSession().login ?? t("Staff")).slice(0, 30);
   const links = calendars.filter(({ offer, key }) => !offer && key);
   return (
     <section class="stack">
-      <h2>Bookings in your own calendar</h2>
+      <h2>{t("Bookings in your own calendar")}</h2>
       <p class="muted">
-        Subscribe to a link in Google Calendar, Outlook or Apple Calendar. It shows the guests' names, so keep it to
-        yourself.
+        {t(
+          "Subscribe to a link in Google Calendar, Outlook or Apple Calendar. It shows the guests' names, so keep it to yourself.",
+        )}
       </p>
       {links.map(calendar => (
         <Subscription key={calendar.id} calendar={calendar} />
@@ -41,7 +50,7 @@ export function Subscriptions({ calendars }: { calendars: Calendar[] }) {
       {!links.some(link => link.name === name) && (
         <div>
           <ActionButton onClick={() => write("post", "/v1/calendars", {}, { provider, name, key: newKey() })}>
-            Create my link
+            {t("Create my link")}
           </ActionButton>
         </div>
       )}

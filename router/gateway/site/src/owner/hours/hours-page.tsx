@@ -2,9 +2,12 @@ import { write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import type { Schemas } from "@/api/types";
 import { formatDay, today } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
 import { NumberField, TextField, useDraft } from "@/ui/fields";
+import { Linked } from "@/ui/linked";
 import { Table } from "@/ui/page";
+import { nounOf } from "../parts/nouns";
 import { saveProvider } from "../parts/patch";
 import { FormSection, Rows, Section } from "../parts/section";
 import { SettingsPage } from "../settings/frame";
@@ -16,7 +19,7 @@ function rangesOf(exceptions: Schemas["OpeningException"][]) {
   for (const { first_day, last_day = first_day, from_minute, to_minute } of exceptions) {
     const range = ranges.get(first_day + last_day) ?? { first_day, last_day, hours: [] };
     const closed = from_minute === undefined || to_minute === undefined;
-    range.hours.push(closed ? "Closed" : `${clockText(from_minute)}–${clockText(to_minute)}`);
+    range.hours.push(closed ? t("Closed") : `${clockText(from_minute)}–${clockText(to_minute)}`);
     ranges.set(first_day + last_day, range);
   }
   return [...ranges.values()].sort((a, b) => a.first_day.localeCompare(b.first_day));
@@ -39,14 +42,17 @@ function SpecialDays() {
   };
   return (
     <Section
-      title="Closed days and special hours"
-      help="They replace the weekly hours. Existing bookings stay, so check them yourself."
+      title={t("Closed days and special hours")}
+      help={t("They replace the weekly hours. Existing bookings stay, so check them yourself.")}
     >
       {ranges.length > 0 && (
-        <Table label="Special days">
+        <Table label={t("Special days")}>
           <tbody>
             {ranges.map(({ first_day, last_day, hours }) => {
-              const days = formatDay(first_day) + (last_day === first_day ? "" : ` to ${formatDay(last_day)}`);
+              const days =
+                last_day === first_day
+                  ? formatDay(first_day)
+                  : t("{from} to {to}", { from: formatDay(first_day), to: formatDay(last_day) });
               const remove = () =>
                 write("post", "/v1/providers/{id}/hours", { id }, { first_day, last_day, usual: true });
               return (
@@ -54,8 +60,8 @@ function SpecialDays() {
                   <th scope="row">{days}</th>
                   <td>{hours.join(", ")}</td>
                   <td class="owner-actions">
-                    <ActionButton class="small" label={`Remove ${days}`} onClick={remove}>
-                      Remove
+                    <ActionButton class="small" label={t("Remove {days}", { days })} onClick={remove}>
+                      {t("Remove")}
                     </ActionButton>
                   </td>
                 </tr>
@@ -64,13 +70,19 @@ function SpecialDays() {
           </tbody>
         </Table>
       )}
-      <Form onSubmit={add} submit={draft.periods.length > 0 ? "Set these hours" : "Close on these days"}>
+      <Form onSubmit={add} submit={draft.periods.length > 0 ? t("Set these hours") : t("Close on these days")}>
         <div class="owner-fields">
-          <TextField label="First day" type="date" required min={today(zone)} {...bind("first")} />
-          <TextField label="Last day" hint="Empty: only one day." type="date" min={draft.first} {...bind("last")} />
+          <TextField label={t("First day")} type="date" required min={today(zone)} {...bind("first")} />
+          <TextField
+            label={t("Last day")}
+            hint={t("Empty: only one day.")}
+            type="date"
+            min={draft.first}
+            {...bind("last")}
+          />
         </div>
         <Rows
-          noun="special hours"
+          noun={nounOf(t("special hours|special hours"))}
           max={4}
           blank={{ opens: "12:00", closes: "16:00" }}
           rows={draft.periods}
@@ -90,23 +102,29 @@ export default function HoursPage() {
   const save = () =>
     saveProvider(id, { opening: { times: timesOf(draft.periods), last_orders_minutes: draft.last_orders_minutes } });
   return (
-    <SettingsPage title="Opening hours">
+    <SettingsPage title={t("Opening hours")}>
       {kind !== "restaurant" && (
         <p class="notice info">
-          These hours limit what is booked by the hour or in shorter slots, unless its booking rules say otherwise. To
-          stop selling nights or days, close the dates under <a href={staffUrl(provider, "/rates")}>Rates</a>.
+          <Linked
+            href={staffUrl(provider, "/rates")}
+            text={t(
+              "These hours limit what is booked by the hour or in shorter slots, unless its booking rules say otherwise. To stop selling nights or days, close the dates under <a>Rates</a>.",
+            )}
+          />
         </p>
       )}
       <FormSection
-        title="Weekly hours"
-        help={`In the time zone ${provider.zone ?? "UTC"}. Closing can be after midnight. For a break, add a second row.`}
+        title={t("Weekly hours")}
+        help={t("In the time zone {zone}. Closing can be after midnight. For a break, add a second row.", {
+          zone: provider.zone ?? "UTC",
+        })}
         onSave={save}
       >
         <WeeklyHours {...bind("periods")} />
         <div class="owner-fields">
           <NumberField
-            label={kind === "restaurant" ? "Last orders" : "Last start"}
-            hint="Minutes before closing."
+            label={kind === "restaurant" ? t("Last orders") : t("Last start")}
+            hint={t("Minutes before closing.")}
             max={720}
             {...bind("last_orders_minutes")}
           />

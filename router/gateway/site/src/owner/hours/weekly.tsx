@@ -1,8 +1,10 @@
 // The weekly opening hours.
 import { useState } from "preact/hooks";
 import type { Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { TextField } from "@/ui/fields";
 import { weekdays, WeekdaysField, type Weekday } from "../parts/fields";
+import { nounOf } from "../parts/nouns";
 import { Rows } from "../parts/section";
 
 const DAY_MINUTES = 1440;
@@ -35,16 +37,22 @@ export const timesOf = (periods: Period[]) => periods.map(period => ({ days: per
 
 export const PeriodFields = ({ period, change }: { period: Period; change: (changes: Partial<Period>) => void }) => (
   <>
-    <TextField label="Opens" type="time" required value={period.opens} onChange={opens => change({ opens })} />
-    <TextField label="Closes" type="time" required value={period.closes} onChange={closes => change({ closes })} />
+    <TextField label={t("Opens")} type="time" required value={period.opens} onChange={opens => change({ opens })} />
+    <TextField label={t("Closes")} type="time" required value={period.closes} onChange={closes => change({ closes })} />
   </>
 );
 
 export function WeeklyHours({ value = [], onChange }: { value?: Period[]; onChange: (periods: Period[]) => void }) {
   return (
     <>
-      {value.length === 0 && <p class="notice">No hours are set, so you are always open.</p>}
-      <Rows<Period> noun="hours" max={21} blank={{ opens: "09:00", closes: "22:00" }} rows={value} onChange={onChange}>
+      {value.length === 0 && <p class="notice">{t("No hours are set, so you are always open.")}</p>}
+      <Rows<Period>
+        noun={nounOf(t("hours|hours"))}
+        max={21}
+        blank={{ opens: "09:00", closes: "22:00" }}
+        rows={value}
+        onChange={onChange}
+      >
         {(period, change) => (
           <>
             <WeekdaysField value={period.days} onChange={days => change({ days })} />
@@ -76,8 +84,18 @@ export function ClockRange({ value: { from_minute, to_minute } = {}, required, o
   const shared = { type: "time", required: required || Boolean(typed.opens || typed.closes) } as const;
   return (
     <>
-      <TextField label="Start time" {...shared} value={typed.opens} onChange={opens => change({ ...typed, opens })} />
-      <TextField label="End time" {...shared} value={typed.closes} onChange={closes => change({ ...typed, closes })} />
+      <TextField
+        label={t("Start time")}
+        {...shared}
+        value={typed.opens}
+        onChange={opens => change({ ...typed, opens })}
+      />
+      <TextField
+        label={t("End time")}
+        {...shared}
+        value={typed.closes}
+        onChange={closes => change({ ...typed, closes })}
+      />
     </>
   );
 }

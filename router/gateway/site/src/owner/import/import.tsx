@@ -2,11 +2,13 @@
 import "./import.css";
 import { useState } from "preact/hooks";
 import { staffUrl, useProvider } from "@/api/provider";
+import { t } from "@/lib/i18n";
 import { SettingsPage } from "@/owner/settings/frame";
 import { ErrorMessage, Form, useAction } from "@/ui/action";
 import { Checkbox, Field, RadioGroup } from "@/ui/fields";
 import { Loading } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
+import { counted, nouns } from "../parts/nouns";
 import { Changes, countLines, Remarks } from "./outcome";
 import { Columns, Questions, Reading, Statuses, VatRate } from "./questions";
 import {
@@ -20,8 +22,8 @@ import {
   type Upload,
 } from "./request";
 
-const counted = (count: number, contents: Contents) =>
-  `${count.toLocaleString("en")} ${contents === "offers" ? "offer" : "booking"}${count === 1 ? "" : "s"}`;
+const rowsText = (count: number, contents: Contents) =>
+  counted(count, contents === "offers" ? nouns.offer() : nouns.booking());
 
 interface PreviewProps {
   upload: Upload;
@@ -34,18 +36,22 @@ function Preview({ upload: { answers, contents }, report, onChange, onImport }: 
   const problems = countLines(report.problems);
   return (
     <section class="card stack">
-      <h2>Preview</h2>
+      <h2>{t("Preview")}</h2>
       <p role="status">
-        {report.new} new, {report.changed} to change, {report.same} already there. Nothing has been imported yet.
+        {t("{new} new, {changed} to change, {same} already there. Nothing has been imported yet.", {
+          new: report.new,
+          changed: report.changed,
+          same: report.same,
+        })}
       </p>
-      <Remarks title="Rows that cannot be read" tone="danger" remarks={report.problems} />
-      <Remarks title="Rows that do not fit, and are left out" tone="warning" remarks={report.unfit} />
+      <Remarks title={t("Rows that cannot be read")} tone="danger" remarks={report.problems} />
+      <Remarks title={t("Rows that do not fit, and are left out")} tone="warning" remarks={report.unfit} />
       <Changes changes={report.changes} />
-      <Remarks title="Rows that need no import" tone="info" remarks={report.skipped} />
-      <Remarks title="Please check" tone="info" remarks={report.notes} />
+      <Remarks title={t("Rows that need no import")} tone="info" remarks={report.skipped} />
+      <Remarks title={t("Please check")} tone="info" remarks={report.notes} />
       {report.changes.length > 0 && (
         <Form
-          submit={`Import ${counted(report.changes.length, contents)}`}
+          submit={t("Import {rows}", { rows: rowsText(report.changes.length, contents) })}
           disabled={problems > 0 && !answers.partial}
           onSubmit={onImport}
         >
@@ -53,15 +59,15 @@ function Preview({ upload: { answers, contents }, report, onChange, onImport }: 
             <Checkbox
               label={
                 problems === 1
-                  ? "Leave out the row that cannot be read"
-                  : `Leave out the ${problems} rows that cannot be read`
+                  ? t("Leave out the row that cannot be read")
+                  : t("Leave out the {problems} rows that cannot be read", { problems })
               }
-              hint="Or correct the file and choose it again."
+              hint={t("Or correct the file and choose it again.")}
               value={answers.partial}
               onChange={partial => onChange({ ...answers, partial })}
             />
           )}
-          {contents === "reservations" && <p class="muted">No mail is sent about imported bookings.</p>}
+          {contents === "reservations" && <p class="muted">{t("No mail is sent about imported bookings.")}</p>}
         </Form>
       )}
     </section>
@@ -72,18 +78,19 @@ function Done({ report, contents }: { report: Report; contents: Contents }) {
   const provider = useProvider();
   const [path, text] =
     contents === "reservations"
-      ? ["/bookings", "See the bookings"]
+      ? ["/bookings", t("See the bookings")]
       : provider.kind === "restaurant"
-        ? ["/settings/menu", "See the menu"]
-        : ["/settings/offers", "See the offers"];
+        ? ["/settings/menu", t("See the menu")]
+        : ["/settings/offers", t("See the offers")];
   return (
     <section class="card stack">
-      <h2>Result</h2>
+      <h2>{t("Result")}</h2>
       <p class="notice success" role="status">
-        Imported {counted(report.written, contents)}. <a href={staffUrl(provider, path)}>{text}</a>
+        {t("Imported {rows}.", { rows: rowsText(report.written, contents) })}{" "}
+        <a href={staffUrl(provider, path)}>{text}</a>
       </p>
       <Remarks
-        title="Rows that were not imported in full"
+        title={t("Rows that were not imported in full")}
         tone="warning"
         remarks={[...report.unfit, ...report.problems]}
       />
@@ -117,7 +124,7 @@ export default function Import() {
       if (!file) return;
       setReport(undefined);
       setUpload(undefined);
-      if (file.size > FILE_BYTES_MAX) throw new InputError("The file is larger than 8 MiB. Split it into several.");
+      if (file.size > FILE_BYTES_MAX) throw new InputError(t("The file is larger than 8 MiB. Split it into several."));
       const bytes = new Blob([await file.arrayBuffer()]);
 
       await show({ contents, name: file.name, bytes, answers: noAnswers });
@@ -139,23 +146,34 @@ export default function Import() {
   }
 
   const offers =
-    provider.kind === "hotel" ? "Rooms and prices" : provider.kind === "restaurant" ? "A menu" : "Offers and prices";
+    provider.kind === "hotel"
+      ? t("Rooms and prices")
+      : provider.kind === "restaurant"
+        ? t("A menu")
+        : t("Offers and prices");
   return (
-    <SettingsPage title="Import" subtitle="Bring in a spreadsheet as it is. You see a preview before anything changes.">
-      <fieldset class="stack import" disabled={busy || importing} aria-label="Import">
+    <SettingsPage
+      title={t("Import")}
+      subtitle={t("Bring in a spreadsheet as it is. You see a preview before anything changes.")}
+    >
+      <fieldset class="stack import" disabled={busy || importing} aria-label={t("Import")}>
         <section class="card stack">
           <RadioGroup
-            label="What is in the file?"
+            label={t("What is in the file?")}
             options={[
               ["offers", offers],
-              ["reservations", "Existing bookings"],
+              ["reservations", t("Existing bookings")],
             ]}
             value={contents}
             onChange={changeContents}
           />
           <Field
-            label="Spreadsheet"
-            hint={`An .xlsx or CSV file with ${contents === "offers" ? "a name and a price" : "a room and dates"} in each row. Importing it twice doubles nothing.`}
+            label={t("Spreadsheet")}
+            hint={
+              contents === "offers"
+                ? t("An .xlsx or CSV file with a name and a price in each row. Importing it twice doubles nothing.")
+                : t("An .xlsx or CSV file with a room and dates in each row. Importing it twice doubles nothing.")
+            }
           >
             {control => (
               <input
@@ -170,7 +188,7 @@ export default function Import() {
           {upload && (
             <>
               <p>
-                Showing <strong>{upload.name}</strong>
+                {t("Showing")} <strong>{upload.name}</strong>
               </p>
               <Reading sheets={report?.sheets ?? []} answers={upload.answers} onChange={answer} />
               {contents === "offers" && <VatRate answers={upload.answers} onChange={answer} />}

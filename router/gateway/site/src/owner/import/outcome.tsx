@@ -1,6 +1,7 @@
 // The rows of a report: what changes, and what is left out and why.
 import { useState } from "preact/hooks";
 import type { Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { Badge, Table, type Tone } from "@/ui/page";
 import type { Report } from "./request";
 
@@ -15,7 +16,7 @@ function useFirst<Row>(rows: Row[]) {
   const [count, setCount] = useState(PAGE_ROWS);
   const more = rows.length > count && (
     <button type="button" class="show-more" onClick={() => setCount(count * 4)}>
-      Show more ({(rows.length - count).toLocaleString("en")} not shown)
+      {t("Show more ({count, number} not shown)", { count: rows.length - count })}
     </button>
   );
   return [rows.slice(0, count), more] as const;
@@ -28,11 +29,11 @@ function Lines({ lines }: { lines: number[] }) {
   return (
     <>
       <strong>
-        {lines.length > 1 ? "Lines" : "Line"} {(hidden > 0 ? lines.slice(0, LINES_SHOWN) : lines).join(", ")}
+        {lines.length > 1 ? t("Lines") : t("Line")} {(hidden > 0 ? lines.slice(0, LINES_SHOWN) : lines).join(", ")}
       </strong>
       {hidden > 0 && (
         <button type="button" class="quiet small" onClick={() => setAll(true)}>
-          and {hidden.toLocaleString("en")} more
+          {t("and {count, number} more", { count: hidden })}
         </button>
       )}
       {": "}
@@ -64,12 +65,12 @@ export function Changes({ changes }: Pick<Report, "changes">) {
   if (changes.length === 0) return null;
   return (
     <>
-      <Table label="Changes">
+      <Table label={t("Changes")}>
         <thead>
           <tr>
-            <th class="number">Line</th>
-            <th>Offer</th>
-            <th>Details</th>
+            <th class="number">{t("Line")}</th>
+            <th>{t("Offer")}</th>
+            <th>{t("Details")}</th>
           </tr>
         </thead>
         <tbody>
@@ -77,7 +78,8 @@ export function Changes({ changes }: Pick<Report, "changes">) {
             <tr key={change.line}>
               <td class="number">{change.line}</td>
               <td>
-                {change.offer} <Badge tone={change.new ? "success" : "info"}>{change.new ? "New" : "Changed"}</Badge>
+                {change.offer}{" "}
+                <Badge tone={change.new ? "success" : "info"}>{change.new ? t("New") : t("Changed")}</Badge>
               </td>
               <td>{change.words.replaceAll(" -> ", " → ")}</td>
             </tr>

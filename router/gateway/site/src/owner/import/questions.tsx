@@ -1,7 +1,9 @@
 // What the file leaves open, and the columns and statuses with what each was taken for.
 import { useState } from "preact/hooks";
+import { t } from "@/lib/i18n";
 import { SelectField, TextField } from "@/ui/fields";
 import { Table } from "@/ui/page";
+import { capitalised } from "../parts/nouns";
 import { type Answers, noAnswers, type Report, withChoice, withMeaning } from "./request";
 
 interface Props {
@@ -9,8 +11,6 @@ interface Props {
   answers: Answers;
   onChange: (answers: Answers) => void;
 }
-
-const capitalised = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 
 function OtherCurrency({ onChoose }: { onChoose: (code: string) => void }) {
   const [code, setCode] = useState("");
@@ -20,8 +20,8 @@ function OtherCurrency({ onChoose }: { onChoose: (code: string) => void }) {
   };
   return (
     <TextField
-      label="Another currency"
-      hint="Three letters, such as SEK"
+      label={t("Another currency")}
+      hint={t("Three letters, such as SEK")}
       maxLength={3}
       value={code}
       onChange={change}
@@ -55,12 +55,12 @@ export function Columns({ report, answers, onChange }: Props) {
   const meanings = report.meanings.map(({ name, label }) => [name, capitalised(label)] as const);
   return (
     <section class="card stack import-columns">
-      <h2>Columns</h2>
-      <Table label="Columns of the file">
+      <h2>{t("Columns")}</h2>
+      <Table label={t("Columns of the file")}>
         <thead>
           <tr>
-            <th>In the file</th>
-            <th>Taken for</th>
+            <th>{t("In the file")}</th>
+            <th>{t("Taken for")}</th>
           </tr>
         </thead>
         <tbody>
@@ -72,10 +72,10 @@ export function Columns({ report, answers, onChange }: Props) {
               </td>
               <td>
                 <SelectField
-                  label={`Meaning of ${heading}`}
+                  label={t("Meaning of {heading}", { heading })}
                   hideLabel
                   hint={reason && capitalised(reason)}
-                  options={meaning === undefined ? [["", "Choose"], ...meanings] : meanings}
+                  options={meaning === undefined ? [["", t("Choose")], ...meanings] : meanings}
                   value={meaning ?? ""}
                   onChange={chosen => chosen !== "" && onChange(withMeaning(answers, number, chosen))}
                 />
@@ -83,10 +83,10 @@ export function Columns({ report, answers, onChange }: Props) {
                   <button
                     type="button"
                     class="import-suggestion"
-                    aria-label={`Use as ${suggestion.label}: ${heading}`}
+                    aria-label={t("Use as {label}: {heading}", { label: suggestion.label, heading })}
                     onClick={() => onChange(withChoice(answers, suggestion.option, suggestion.value))}
                   >
-                    Use as {suggestion.label}
+                    {t("Use as {label}", { label: suggestion.label })}
                   </button>
                 )}
               </td>
@@ -102,12 +102,12 @@ export function Statuses({ report, answers, onChange }: Props) {
   if (report.statuses.length === 0) return null;
   return (
     <section class="card stack import-columns">
-      <h2>Statuses</h2>
-      <Table label="Statuses in the file">
+      <h2>{t("Statuses")}</h2>
+      <Table label={t("Statuses in the file")}>
         <thead>
           <tr>
-            <th>In the file</th>
-            <th>Taken for</th>
+            <th>{t("In the file")}</th>
+            <th>{t("Taken for")}</th>
           </tr>
         </thead>
         <tbody>
@@ -121,9 +121,9 @@ export function Statuses({ report, answers, onChange }: Props) {
                 </td>
                 <td>
                   <SelectField
-                    label={`Meaning of ${value} in ${heading}`}
+                    label={t("Meaning of {value} in {heading}", { value, heading })}
                     hideLabel
-                    options={meaning === undefined ? [["", "Choose"], ...options] : options}
+                    options={meaning === undefined ? [["", t("Choose")], ...options] : options}
                     value={meaning === undefined ? "" : `${value}=${meaning}`}
                     onChange={chosen => chosen !== "" && onChange(withChoice(answers, "status", chosen))}
                   />
@@ -137,31 +137,32 @@ export function Statuses({ report, answers, onChange }: Props) {
   );
 }
 
-const encodings = [
-  ["", "Detect automatically"],
-  ["windows-1252", "Western European"],
-  ["windows-1250", "Central European"],
-  ["windows-1251", "Cyrillic"],
-  ["windows-1253", "Greek"],
-  ["windows-1254", "Turkish"],
-  ["windows-1257", "Baltic"],
-] as const;
+const encodings = () =>
+  [
+    ["", t("Detect automatically")],
+    ["windows-1252", t("Western European")],
+    ["windows-1250", t("Central European")],
+    ["windows-1251", t("Cyrillic")],
+    ["windows-1253", t("Greek")],
+    ["windows-1254", t("Turkish")],
+    ["windows-1257", t("Baltic")],
+  ] as const;
 
 /** Also shown when the file was refused, since another sheet or encoding may be the remedy. */
 export function Reading({ sheets, answers, onChange }: Omit<Props, "report"> & { sheets: string[] }) {
   if (sheets.length === 1) return null;
   return sheets.length > 1 ? (
     <SelectField
-      label="Sheet"
-      options={[["", "The first with cells"], ...sheets.map(name => [name, name] as const)]}
+      label={t("Sheet")}
+      options={[["", t("The first with cells")], ...sheets.map(name => [name, name] as const)]}
       value={answers.sheet ?? ""}
       onChange={sheet => onChange({ ...noAnswers, sheet })}
     />
   ) : (
     <SelectField
-      label="Character encoding"
-      hint="Change it if accents look wrong."
-      options={encodings}
+      label={t("Character encoding")}
+      hint={t("Change it if accents look wrong.")}
+      options={encodings()}
       value={answers.encoding ?? ""}
       onChange={encoding => onChange({ ...answers, encoding })}
     />
@@ -175,15 +176,15 @@ export function VatRate({ answers, onChange }: Omit<Props, "report">) {
   return (
     <>
       <TextField
-        label="VAT rate in percent"
-        hint="For offers that have no rate, here or in the file."
+        label={t("VAT rate in percent")}
+        hint={t("For offers that have no rate, here or in the file.")}
         value={typed}
         onChange={setTyped}
       />
       {vat !== answers.vat && (
         <div class="row">
           <button type="button" onClick={() => onChange({ ...answers, vat })}>
-            Use this rate
+            {t("Use this rate")}
           </button>
         </div>
       )}

@@ -2,9 +2,10 @@
 import { readAll } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { t } from "@/lib/i18n";
 import { readOffers } from "../offers/offers";
 
-export const USUAL_GROUP = "Members";
+export const usualGroup = () => t("Members");
 
 export const readGroupCustomers = (provider: string) =>
   readAll("/v1/providers/{provider}/groups", { provider }, page => page.customers);

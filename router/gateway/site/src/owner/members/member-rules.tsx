@@ -2,12 +2,14 @@
 import { useState } from "preact/hooks";
 import { staffUrl, useProvider } from "@/api/provider";
 import type { Offer, Schemas } from "@/api/types";
+import { sentences, t } from "@/lib/i18n";
 import { NumberField } from "@/ui/fields";
+import { Linked } from "@/ui/linked";
 import { Loaded } from "@/ui/page";
 import { pick, saveOffer } from "../parts/patch";
 import { FormSection } from "../parts/section";
 import { newCode } from "../parts/words";
-import { useGroupNames, USUAL_GROUP } from "./groups";
+import { useGroupNames, usualGroup } from "./groups";
 
 type Rule = Schemas["GroupRule"] & { discount?: number };
 
@@ -55,33 +57,46 @@ function RulesForm({ offer, groups }: { offer: Offer; groups: string[] }) {
     });
   const help = (
     <>
-      They apply to those on your <a href={staffUrl(provider, "/members")}>list of members</a> once they log in. For a
-      fixed reduction or other terms, give the group a rate plan.
+      <Linked
+        href={staffUrl(provider, "/members")}
+        text={t(
+          "They apply to those on your <a>list of members</a> once they log in. For a fixed reduction or other terms, give the group a rate plan.",
+        )}
+      />
     </>
   );
   return (
-    <FormSection title="Members' price and limits" help={help} onSave={save}>
+    <FormSection title={t("Members' price and limits")} help={help} onSave={save}>
       {rules.map((rule, index) => {
         const bind = (name: Exclude<keyof Rule, "group">) => ({
           value: rule[name],
           onChange: (value?: number) => setRules(rules.with(index, { ...rule, [name]: value })),
         });
-        const empty = rule.group ? "Empty: as for everybody else." : "Empty: no limit.";
+        const empty = rule.group ? t("Empty: as for everybody else.") : t("Empty: no limit.");
         return (
           <fieldset key={index}>
             <legend>
-              <h3>{rule.group ?? "Everybody else"}</h3>
+              <h3>{rule.group ?? t("Everybody else")}</h3>
             </legend>
             <div class="owner-fields">
-              <NumberField label="Days ahead that they can book" hint={empty} max={3660} {...bind("days_ahead")} />
+              <NumberField label={t("Days ahead that they can book")} hint={empty} max={3660} {...bind("days_ahead")} />
               <NumberField
-                label="Most coming bookings"
-                hint={`${empty} With 0, they cannot book.${rule.group ? "" : " With a limit, they need an account."}`}
+                label={t("Most coming bookings")}
+                hint={sentences(
+                  empty,
+                  t("With 0, they cannot book."),
+                  !rule.group && t("With a limit, they need an account."),
+                )}
                 max={1000}
                 {...bind("max_bookings")}
               />
               {rule.group && (
-                <NumberField label="Discount (%)" hint="With 100, they pay nothing." max={100} {...bind("discount")} />
+                <NumberField
+                  label={t("Discount (%)")}
+                  hint={t("With 100, they pay nothing.")}
+                  max={100}
+                  {...bind("discount")}
+                />
               )}
             </div>
           </fieldset>
@@ -94,7 +109,7 @@ function RulesForm({ offer, groups }: { offer: Offer; groups: string[] }) {
 export function MemberRules({ offer }: { offer: Offer }) {
   return (
     <Loaded query={useGroupNames()}>
-      {groups => <RulesForm offer={offer} groups={groups.length > 0 ? groups : [USUAL_GROUP]} />}
+      {groups => <RulesForm offer={offer} groups={groups.length > 0 ? groups : [usualGroup()]} />}
     </Loaded>
   );
 }

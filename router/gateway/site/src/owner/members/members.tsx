@@ -9,6 +9,7 @@ import { byText } from "@/desk/shared/bookings";
 import { useOffers } from "@/desk/shared/offers";
 import { useQueryString } from "@/lib/address";
 import { formatDay, today } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { matches } from "@/restaurant/menu/menu";
 import { ActionButton, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
@@ -16,7 +17,7 @@ import { SelectField, TextField, useDraft } from "@/ui/fields";
 import { Badge, Empty, Loaded, Page, Table } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { hasDates } from "../parts/words";
-import { readGroupCustomers, useGroupNames, USUAL_GROUP } from "./groups";
+import { readGroupCustomers, useGroupNames, usualGroup } from "./groups";
 import "../parts/parts.css";
 
 const LOGINS_PER_CALL = 64;
@@ -33,7 +34,7 @@ function MemberForm({ groups, member, onClose }: { groups: string[]; member?: Me
   });
   const save = async () => {
     const logins = member ? [member.login] : [...new Set(draft.logins.split(/[\s,;]+/).filter(Boolean))];
-    if (logins.length === 0) throw new InputError("Enter at least one login.");
+    if (logins.length === 0) throw new InputError(t("Enter at least one login."));
     const values = { group: draft.group || draft.newGroup.trim(), last_day: draft.last_day || undefined };
     const unknown: string[] = [];
     // A refusal does not say which login is wrong, so a refused list is halved until that is known.
@@ -50,33 +51,48 @@ function MemberForm({ groups, member, onClose }: { groups: string[]; member?: Me
     for (let at = 0; at < logins.length; at += LOGINS_PER_CALL) await add(logins.slice(at, at + LOGINS_PER_CALL));
     if (unknown.length === 0) return onClose();
     change({ logins: unknown.join("\n") });
-    const others = unknown.length < logins.length ? " The others have been added." : "";
+    const others = unknown.length < logins.length ? ` ${t("The others have been added.")}` : "";
     throw new InputError(
-      `There is no account for ${unknown.join(", ")}. Check the spelling, or ask them to register.${others}`,
+      t("There is no account for {logins}. Check the spelling, or ask them to register.", {
+        logins: unknown.join(", "),
+      }) + others,
     );
   };
   return (
-    <Form onSubmit={save} submit="Save">
+    <Form onSubmit={save} submit={t("Save")}>
       {!member && (
         <>
           <TextField
-            label="Logins"
-            hint={`One on each line. Members first create an account at ${location.origin}/register.`}
+            label={t("Logins")}
+            hint={t("One on each line. Members first create an account at {origin}/register.", {
+              origin: location.origin,
+            })}
             rows={4}
             required
             {...bind("logins")}
           />
           <SelectField
-            label="Group"
-            options={[...groups.map(name => [name, name] as const), ["", "A new group"]]}
+            label={t("Group")}
+            options={[...groups.map(name => [name, name] as const), ["", t("A new group")]]}
             {...bind("group")}
           />
           {!draft.group && (
-            <TextField label="Name of the group" required maxLength={40} placeholder="Juniors" {...bind("newGroup")} />
+            <TextField
+              label={t("Name of the group")}
+              required
+              maxLength={40}
+              placeholder={t("Juniors")}
+              {...bind("newGroup")}
+            />
           )}
         </>
       )}
-      <TextField label="Last day of membership" hint="Empty: it does not end." type="date" {...bind("last_day")} />
+      <TextField
+        label={t("Last day of membership")}
+        hint={t("Empty: it does not end.")}
+        type="date"
+        {...bind("last_day")}
+      />
     </Form>
   );
 }
@@ -87,7 +103,7 @@ function RuleLinks() {
   if (offers.length === 0) return null;
   return (
     <p class="notice info row">
-      Set the members' price and how far ahead they book:{" "}
+      {t("Set the members' price and how far ahead they book:")}{" "}
       {offers.map(({ id, name }) => (
         <a key={id} href={staffUrl(provider, `/settings/offers/${id}?tab=members`)}>
           {name}
@@ -111,9 +127,9 @@ export default function Members() {
   const remove = async ({ login, group, customer }: Membership) => {
     if (
       await confirm({
-        title: `Remove ${login} from ${group}?`,
-        text: "Their bookings stay.",
-        button: "Remove member",
+        title: t("Remove {login} from {group}?", { login, group }),
+        text: t("Their bookings stay."),
+        button: t("Remove member"),
         danger: true,
       })
     )
@@ -123,33 +139,33 @@ export default function Members() {
   const actions = (
     <>
       <TextField
-        label="Find a member"
-        placeholder="Find a member"
+        label={t("Find a member")}
+        placeholder={t("Find a member")}
         hideLabel
         type="search"
         value={find}
         onChange={text => setQuery({ find: text })}
       />
       <button class="primary" disabled={!groups} onClick={() => setEditing({})}>
-        Add members
+        {t("Add members")}
       </button>
     </>
   );
   return (
-    <Page title="Members" class="desk-page" actions={actions}>
+    <Page title={t("Members")} class="desk-page" actions={actions}>
       {role === "owner" && <RuleLinks />}
       <Loaded query={query}>
         {() =>
           members.length === 0 ? (
-            <Empty>{find ? "No member matches." : "There are no members yet."}</Empty>
+            <Empty>{find ? t("No member matches.") : t("There are no members yet.")}</Empty>
           ) : (
-            <Table label="Memberships">
+            <Table label={t("Memberships")}>
               <thead>
                 <tr>
-                  <th>Login</th>
-                  <th>Group</th>
-                  <th>Last day</th>
-                  <th class="owner-actions">Actions</th>
+                  <th>{t("Login")}</th>
+                  <th>{t("Group")}</th>
+                  <th>{t("Last day")}</th>
+                  <th class="owner-actions">{t("Actions")}</th>
                 </tr>
               </thead>
               <tbody>
@@ -158,23 +174,23 @@ export default function Members() {
                     <th scope="row">{member.login}</th>
                     <td>{member.group}</td>
                     <td>
-                      {member.last_day ? formatDay(member.last_day) : "No end"}{" "}
-                      {member.last_day && member.last_day < today(zone) && <Badge tone="warning">Ended</Badge>}
+                      {member.last_day ? formatDay(member.last_day) : t("No end")}{" "}
+                      {member.last_day && member.last_day < today(zone) && <Badge tone="warning">{t("Ended")}</Badge>}
                     </td>
                     <td class="owner-actions">
                       <ActionButton
                         class="small"
-                        label={`Change last day: ${member.login}`}
+                        label={t("Change last day: {login}", { login: member.login })}
                         onClick={() => setEditing({ member })}
                       >
-                        Change last day
+                        {t("Change last day")}
                       </ActionButton>
                       <ActionButton
                         class="small danger"
-                        label={`Remove ${member.login}`}
+                        label={t("Remove {login}", { login: member.login })}
                         onClick={() => remove(member)}
                       >
-                        Remove
+                        {t("Remove")}
                       </ActionButton>
                     </td>
                   </tr>
@@ -185,8 +201,8 @@ export default function Members() {
         }
       </Loaded>
       {editing && (
-        <Dialog title={editing.member?.login ?? "Add members"} onClose={close}>
-          <MemberForm groups={groups?.length ? groups : [USUAL_GROUP]} member={editing.member} onClose={close} />
+        <Dialog title={editing.member?.login ?? t("Add members")} onClose={close}>
+          <MemberForm groups={groups?.length ? groups : [usualGroup()]} member={editing.member} onClose={close} />
         </Dialog>
       )}
     </Page>

@@ -1,6 +1,7 @@
 import { useProvider } from "@/api/provider";
 import type { Offer } from "@/api/types";
 import { addDays, dayOf, timeAt } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { CurrencyField } from "@/ui/currency";
 import { MoneyField, NumberField, TextField, useDraft } from "@/ui/fields";
 import { VatField } from "../parts/fields";
@@ -23,17 +24,17 @@ function SalePeriod({ offer, from, to }: { offer: Offer; from: string; to: strin
       to: draft.last === stored.last ? to : startOfDay(offer, addDays(draft.last, 1), zone),
     });
   return (
-    <FormSection title="Period on sale" onSave={save}>
+    <FormSection title={t("Period on sale")} onSave={save}>
       <div class="owner-fields">
         <NumberField
-          label="Days that guests can book"
-          hint="Counted from today. Empty: up to the last day."
+          label={t("Days that guests can book")}
+          hint={t("Counted from today. Empty: up to the last day.")}
           min={1}
           max={3660}
           {...bind("sale_days")}
         />
-        <TextField label="First day" type="date" required {...bind("first")} />
-        <TextField label="Last day" type="date" required min={draft.first} {...bind("last")} />
+        <TextField label={t("First day")} type="date" required {...bind("first")} />
+        <TextField label={t("Last day")} type="date" required min={draft.first} {...bind("last")} />
       </div>
     </FormSection>
   );
@@ -44,22 +45,22 @@ export function Basics({ offer }: { offer: Offer }) {
   return (
     <>
       <FormSection
-        title="Name and price"
-        help="Existing bookings keep the price that they were sold at."
+        title={t("Name and price")}
+        help={t("Existing bookings keep the price that they were sold at.")}
         onSave={() => saveOffer(offer.id, draft)}
       >
-        <TextField label="Name" required maxLength={120} {...bind("name")} />
-        <TextField label="Description" rows={3} maxLength={2000} {...bind("description")} />
+        <TextField label={t("Name")} required maxLength={120} {...bind("name")} />
+        <TextField label={t("Description")} rows={3} maxLength={2000} {...bind("description")} />
         <div class="owner-fields">
           <MoneyField
-            label={`Price per ${periodNoun(offer)}`}
+            label={t("Price per {noun}", periodNoun(offer))}
             required
             currency={draft.currency ?? offer.currency}
             {...bind("price_minor")}
           />
           <CurrencyField {...bind("currency")} />
           <VatField {...bind("tax_rate")} />
-          <NumberField label={`Most guests per ${unitNoun(offer)}`} min={1} max={10000} {...bind("people")} />
+          <NumberField label={t("Most guests per {noun}", unitNoun(offer))} min={1} max={10000} {...bind("people")} />
         </div>
       </FormSection>
       {hasDates(offer) && offer.from && offer.to && <SalePeriod offer={offer} from={offer.from} to={offer.to} />}

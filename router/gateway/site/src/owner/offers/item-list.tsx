@@ -1,11 +1,13 @@
 // A list inside an offer, such as its extras, whose entries are edited in a dialog.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { Empty, Table } from "@/ui/page";
+import { type Noun } from "../parts/nouns";
 import { Section } from "../parts/section";
-import { capitalised, newCode } from "../parts/words";
+import { newCode } from "../parts/words";
 
 interface Coded {
   code: string;
@@ -18,7 +20,7 @@ export interface EditorProps<Item> {
 }
 
 interface Props<Item> {
-  noun: string;
+  noun: Noun;
   help: string;
   items: Item[];
   max: number;
@@ -37,34 +39,46 @@ export function ItemList<Item extends Coded>({ noun, help, items, max, describe,
     setEditing(undefined);
   };
   const remove = async ({ code, name }: Item) => {
-    const question = { title: `Delete ${name}?`, text: "Existing bookings keep it.", button: `Delete ${noun}` };
+    const question = {
+      title: t("Delete {name}?", { name }),
+      text: t("Existing bookings keep it."),
+      button: t("Delete {noun}", noun),
+    };
     if (await confirm({ ...question, danger: true })) await onChange(items.filter(item => item.code !== code));
   };
   const add =
     items.length < max ? (
       <button class="primary" onClick={() => setEditing({})}>
-        New {noun}
+        {t("New {noun}", noun)}
       </button>
     ) : (
-      <small>You have the most that are possible: {max}.</small>
+      <small>{t("You have the most that are possible: {max}.", { max })}</small>
     );
   return (
-    <Section title={`${capitalised(noun)}s`} help={help} action={add}>
+    <Section title={noun.Nouns} help={help} action={add}>
       {items.length === 0 ? (
-        <Empty>No {noun}s yet.</Empty>
+        <Empty>{t("No {nouns} yet.", noun)}</Empty>
       ) : (
-        <Table label={`List of ${noun}s`}>
+        <Table label={t("List of {nouns}", noun)}>
           <tbody>
             {items.map(item => (
               <tr key={item.code}>
                 <th scope="row">{item.name}</th>
                 <td>{describe(item)}</td>
                 <td class="owner-actions">
-                  <ActionButton class="small" label={`Edit ${item.name}`} onClick={() => setEditing({ item })}>
-                    Edit
+                  <ActionButton
+                    class="small"
+                    label={t("Edit {name}", { name: item.name })}
+                    onClick={() => setEditing({ item })}
+                  >
+                    {t("Edit")}
                   </ActionButton>
-                  <ActionButton class="small danger" label={`Delete ${item.name}`} onClick={() => remove(item)}>
-                    Delete
+                  <ActionButton
+                    class="small danger"
+                    label={t("Delete {name}", { name: item.name })}
+                    onClick={() => remove(item)}
+                  >
+                    {t("Delete")}
                   </ActionButton>
                 </td>
               </tr>
@@ -73,7 +87,7 @@ export function ItemList<Item extends Coded>({ noun, help, items, max, describe,
         </Table>
       )}
       {editing && (
-        <Dialog title={editing.item?.name ?? `New ${noun}`} wide onClose={() => setEditing(undefined)}>
+        <Dialog title={editing.item?.name ?? t("New {noun}", noun)} wide onClose={() => setEditing(undefined)}>
           {children({ item: editing.item, onSave })}
         </Dialog>
       )}

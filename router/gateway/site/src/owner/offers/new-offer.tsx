@@ -3,12 +3,13 @@ import { useRef } from "preact/hooks";
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import type { Offer, Provider, Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { CurrencyField, likelyCurrency } from "@/ui/currency";
 import { Checkbox, MoneyField, NumberField, RadioGroup, SelectField, TextField, useDraft } from "@/ui/fields";
 import { VatField } from "../parts/fields";
 import { saveOffer } from "../parts/patch";
-import { capitalised, offerNoun, periodNoun, unitNoun } from "../parts/words";
+import { offerNoun, periodNoun, unitNoun } from "../parts/words";
 import { DayPeriodField, sharingOptions } from "../resources/fields";
 import { sellsOneThing, shareCalendar, type Sharing } from "../resources/sharing";
 import { longRange, unitNames } from "./offers";
@@ -16,20 +17,24 @@ import { feeFromStart, FeeFromStartField } from "./usual-terms";
 
 type Period = "night" | "slot" | "hour";
 
-const defaults: Record<Provider["kind"], { kind: Offer["kind"]; period: Period; name: string; units?: string }> = {
-  hotel: { kind: "room", period: "night", name: "Double room", units: "101-108, 201" },
-  restaurant: { kind: "table", period: "slot", name: "Table for 4", units: "1-6" },
-  sports_club: { kind: "sport", period: "slot", name: "Tennis court", units: "1-3" },
-  conference_hall: { kind: "hall", period: "slot", name: "Great hall" },
-  band: { kind: "band", period: "night", name: "An evening of music" },
+const defaults = (): Record<
+  Provider["kind"],
+  { kind: Offer["kind"]; period: Period; name: string; units?: string }
+> => ({
+  hotel: { kind: "room", period: "night", name: t("Double room"), units: "101-108, 201" },
+  restaurant: { kind: "table", period: "slot", name: t("Table for 4"), units: "1-6" },
+  sports_club: { kind: "sport", period: "slot", name: t("Tennis court"), units: "1-3" },
+  conference_hall: { kind: "hall", period: "slot", name: t("Great hall") },
+  band: { kind: "band", period: "night", name: t("An evening of music") },
   other: { kind: "other", period: "night", name: "" },
-};
+});
 
-const periods = [
-  ["night", "Day"],
-  ["slot", "Half hour"],
-  ["hour", "Hour"],
-] as const;
+const periods = () =>
+  [
+    ["night", t("Day")],
+    ["slot", t("Half hour")],
+    ["hour", t("Hour")],
+  ] as const;
 
 interface Draft {
   name: string;
@@ -58,7 +63,7 @@ interface Props {
 
 export function NewOffer({ others, prepare, onAdded }: Props) {
   const provider = useProvider();
-  const { kind, ...usual } = defaults[provider.kind];
+  const { kind, ...usual } = defaults()[provider.kind];
   const [like] = others;
   const isTable = kind === "table";
   const hasTerms = !isTable && kind !== "room";
@@ -92,7 +97,7 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
   const add = async () => {
     const { tax_rate, people, approval, price_minor = 0, capacity = 1 } = draft;
     const names = usual.units ? unitNames(draft.units) : [];
-    const name = isTable ? `Table for ${people}` : draft.name.trim();
+    const name = isTable ? t("Table for {people}", { people }) : draft.name.trim();
     // A band plays elsewhere, and a table has the rule of last orders.
     const opening_hours = draft.period === "night" || isTable || kind === "band" ? undefined : !draft.anyTime;
     const use = draft.after_minutes
@@ -123,34 +128,47 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
 
   const unit = unitNoun({ kind });
   return (
-    <Form onSubmit={add} submit={isTable ? "Add tables" : `Add ${offerNoun(provider)}`}>
+    <Form onSubmit={add} submit={isTable ? t("Add tables") : t("Add {noun}", offerNoun(provider))}>
       <div class="owner-fields">
-        {!isTable && <TextField label="Name" required maxLength={120} placeholder={usual.name} {...bind("name")} />}
+        {!isTable && (
+          <TextField label={t("Name")} required maxLength={120} placeholder={usual.name} {...bind("name")} />
+        )}
         {kind !== "band" && (
-          <NumberField label={`Most guests per ${unit}`} required={isTable} min={1} max={10000} {...bind("people")} />
+          <NumberField
+            label={t("Most guests per {noun}", unit)}
+            required={isTable}
+            min={1}
+            max={10000}
+            {...bind("people")}
+          />
         )}
         {usual.units ? (
           <TextField
-            label={`${capitalised(unit)} numbers`}
-            hint={`Numbers, ranges or names, such as ${usual.units}.`}
+            label={t("{Noun} numbers", unit)}
+            hint={t("Numbers, ranges or names, such as {units}.", { units: usual.units })}
             required
             {...bind("units")}
           />
         ) : (
-          kind === "other" && <NumberField label="How many you have" required min={1} {...bind("capacity")} />
+          kind === "other" && <NumberField label={t("How many you have")} required min={1} {...bind("capacity")} />
         )}
         {!isTable && kind !== "room" && kind !== "band" && (
-          <SelectField label="Booked by the" options={periods} {...bind("period")} />
+          <SelectField label={t("Booked by the")} options={periods()} {...bind("period")} />
         )}
         {!isTable && (
-          <MoneyField label={`Price per ${periodNoun(timing)}`} required currency={currency} {...bind("price_minor")} />
+          <MoneyField
+            label={t("Price per {noun}", periodNoun(timing))}
+            required
+            currency={currency}
+            {...bind("price_minor")}
+          />
         )}
         {!like && <CurrencyField {...bind("currency")} />}
         {!isTable && <VatField {...bind("tax_rate")} />}
         {kind === "hall" && (
           <NumberField
-            label="Cleaning after (minutes)"
-            hint="Kept free after each booking."
+            label={t("Cleaning after (minutes)")}
+            hint={t("Kept free after each booking.")}
             max={2880}
             {...bind("after_minutes")}
           />
@@ -159,8 +177,8 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
       {needsDayPeriod && <DayPeriodField required {...bind("day_period")} />}
       {sellsOneThing(provider) && calendars.length > 1 && (
         <RadioGroup
-          label="What does it take?"
-          hint="Offers that take the same thing share one calendar, so it is never booked twice."
+          label={t("What does it take?")}
+          hint={t("Offers that take the same thing share one calendar, so it is never booked twice.")}
           options={calendars}
           value={sharing}
           onChange={bind("sharing").onChange}
@@ -168,12 +186,12 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
       )}
       {!isTable && draft.period !== "night" && (
         <Checkbox
-          label="Guests can book at any time of day"
-          hint="Also outside your opening hours and on closed days."
+          label={t("Guests can book at any time of day")}
+          hint={t("Also outside your opening hours and on closed days.")}
           {...bind("anyTime")}
         />
       )}
-      {!isTable && <Checkbox label="I approve each booking myself" {...bind("approval")} />}
+      {!isTable && <Checkbox label={t("I approve each booking myself")} {...bind("approval")} />}
       {hasTerms && <FeeFromStartField hour={deadline_hour} {...bind("lateFee")} />}
     </Form>
   );

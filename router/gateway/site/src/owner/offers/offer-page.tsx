@@ -7,12 +7,15 @@ import type { Offer } from "@/api/types";
 import type { PageProps } from "@/app/routing";
 import { hasSessions } from "@/guest/shared/items";
 import { useQueryString } from "@/lib/address";
+import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
+import { Linked } from "@/ui/linked";
 import { Loaded, NotFound, Tabs } from "@/ui/page";
 import { MemberRules } from "../members/member-rules";
+import { capitalised } from "../parts/nouns";
 import { Section } from "../parts/section";
-import { capitalised, hasDates, unitNoun } from "../parts/words";
+import { hasDates, unitNoun } from "../parts/words";
 import { PhotoEditor } from "../photos/photos";
 import { CalendarTab } from "../resources/calendar-tab";
 import { SettingsPage } from "../settings/frame";
@@ -26,7 +29,7 @@ import { Terms } from "./terms";
 import { Units } from "./units";
 
 const Photos = ({ offer }: { offer: Offer }) => (
-  <Section title="Photos" help="Guests see the cover photo in search results.">
+  <Section title={t("Photos")} help={t("Guests see the cover photo in search results.")}>
     <PhotoEditor of="offer" subject={offer} />
   </Section>
 );
@@ -36,34 +39,36 @@ type Tab = [name: string, text: string, content: ComponentType<{ offer: Offer }>
 function tabsOf(offer: Offer): Tab[] {
   const booked = offer.kind !== "dish" && offer.kind !== "quota";
   const tabs: Tab[] = [
-    ["basics", "Basics", Basics],
-    ["units", `${capitalised(unitNoun(offer))}s`, Units, offer.kind !== "table" && offer.kind !== "band"],
-    ["calendar", hasSessions(offer) ? "Sessions" : "Shared calendar", CalendarTab, booked && hasDates(offer)],
-    ["photos", "Photos", Photos],
-    ["prices", "Prices", Prices, booked],
-    ["plans", "Rate plans", RatePlans, booked],
-    ["members", "Members' rules", MemberRules, booked && hasDates(offer)],
-    ["extras", "Extras", Extras, booked],
-    ["terms", "Deposit and cancellation", Terms, booked],
-    ["rules", "Booking rules", Rules],
+    ["basics", t("Basics"), Basics],
+    ["units", unitNoun(offer).Nouns, Units, offer.kind !== "table" && offer.kind !== "band"],
+    ["calendar", hasSessions(offer) ? t("Sessions") : t("Shared calendar"), CalendarTab, booked && hasDates(offer)],
+    ["photos", t("Photos"), Photos],
+    ["prices", t("Prices"), Prices, booked],
+    ["plans", t("Rate plans"), RatePlans, booked],
+    ["members", t("Members' rules"), MemberRules, booked && hasDates(offer)],
+    ["extras", t("Extras"), Extras, booked],
+    ["terms", t("Deposit and cancellation"), Terms, booked],
+    ["rules", t("Booking rules"), Rules],
   ];
   return tabs.filter(([, , , shown = true]) => shown);
 }
 
 function Actions({ offer: { id, name, state, archived } }: { offer: Offer }) {
   const archive = async () => {
-    const text = "Guests can no longer book it. Existing bookings stay, and you can restore it later.";
-    if (await confirm({ title: `Archive ${name}?`, text, button: "Archive it", danger: true }))
+    const text = t("Guests can no longer book it. Existing bookings stay, and you can restore it later.");
+    if (await confirm({ title: t("Archive {name}?", { name }), text, button: t("Archive it"), danger: true }))
       await write("post", "/v1/offers/{id}/archive", { id }, {});
   };
   const setState = () => write("put", "/v1/offers/{id}/state", { id }, { state: state === "open" ? "paused" : "open" });
   if (archived)
-    return <ActionButton onClick={() => write("post", "/v1/offers/{id}/restore", { id }, {})}>Restore</ActionButton>;
+    return (
+      <ActionButton onClick={() => write("post", "/v1/offers/{id}/restore", { id }, {})}>{t("Restore")}</ActionButton>
+    );
   return (
     <>
-      <ActionButton onClick={setState}>{state === "open" ? "Pause sales" : "Put on sale"}</ActionButton>
+      <ActionButton onClick={setState}>{state === "open" ? t("Pause sales") : t("Put on sale")}</ActionButton>
       <ActionButton class="danger" onClick={archive}>
-        Archive
+        {t("Archive")}
       </ActionButton>
     </>
   );
@@ -78,13 +83,21 @@ function Editor({ offer }: { offer: Offer }) {
   const Content = tabs.find(([name]) => name === tab)?.[2] ?? Basics;
   return (
     <SettingsPage title={offer.name} subtitle={<StateBadge offer={offer} />} actions={<Actions offer={offer} />}>
-      <Tabs label="Parts of the offer" tabs={tabs.map(([name, text]) => [urlOf(name), text])} current={urlOf(tab)} />
+      <Tabs
+        label={t("Parts of the offer")}
+        tabs={tabs.map(([name, text]) => [urlOf(name), text])}
+        current={urlOf(tab)}
+      />
       {offer.warnings?.map(({ field, message }) => (
         <p key={field} class="notice warning" role="status">
           {field === "use" ? (
             <>
-              This offer can be booked at the same time as all your others. To prevent that,{" "}
-              <a href={urlOf("calendar")}>choose what it shares with them</a>
+              <Linked
+                href={urlOf("calendar")}
+                text={t(
+                  "This offer can be booked at the same time as all your others. To prevent that, <a>choose what it shares with them</a>",
+                )}
+              />
             </>
           ) : (
             capitalised(message)
@@ -92,7 +105,7 @@ function Editor({ offer }: { offer: Offer }) {
           {field === "policy.opening_hours" && (
             <>
               {" "}
-              under <a href={urlOf("rules")}>Booking rules</a>
+              <Linked href={urlOf("rules")} text={t("under <a>Booking rules</a>")} />
             </>
           )}
           .

@@ -1,25 +1,27 @@
 import type { ComponentChildren } from "preact";
 import type { Offer } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Badge, Photo, Table } from "@/ui/page";
-import { counted, periodNoun, unitNoun } from "../parts/words";
+import { counted } from "../parts/nouns";
+import { periodNoun, unitNoun } from "../parts/words";
 import { UNLIMITED } from "./offers";
 
 export function StateBadge({ offer }: { offer: Offer }) {
-  if (offer.archived) return <Badge>Archived</Badge>;
-  if (offer.state === "open") return <Badge tone="success">On sale</Badge>;
-  return <Badge tone="warning">{offer.state === "paused" ? "Paused" : "Closed"}</Badge>;
+  if (offer.archived) return <Badge>{t("Archived")}</Badge>;
+  if (offer.state === "open") return <Badge tone="success">{t("On sale")}</Badge>;
+  return <Badge tone="warning">{offer.state === "paused" ? t("Paused") : t("Closed")}</Badge>;
 }
 
 export function OfferTable({ offers, name }: { offers: Offer[]; name: (offer: Offer) => ComponentChildren }) {
   return (
-    <Table label="Offers">
+    <Table label={t("Offers")}>
       <thead>
         <tr>
-          <th>Name</th>
-          <th>Number</th>
-          <th>Price</th>
-          <th>Status</th>
+          <th>{t("Name")}</th>
+          <th>{t("Number")}</th>
+          <th>{t("Price")}</th>
+          <th>{t("Status")}</th>
         </tr>
       </thead>
       <tbody>
@@ -31,9 +33,11 @@ export function OfferTable({ offers, name }: { offers: Offer[]; name: (offer: Of
                 {name(offer)}
               </span>
             </th>
-            <td>{offer.capacity === UNLIMITED ? "Unlimited" : counted(offer.capacity, unitNoun(offer))}</td>
+            <td>{offer.capacity === UNLIMITED ? t("Unlimited") : counted(offer.capacity, unitNoun(offer))}</td>
             <td>
-              {offer.price_minor ? `${money(offer.price_minor, offer.currency)} per ${periodNoun(offer)}` : "Free"}
+              {offer.price_minor
+                ? t("{amount} per {noun}", { ...periodNoun(offer), amount: money(offer.price_minor, offer.currency) })
+                : t("Free")}
             </td>
             <td>
               <StateBadge offer={offer} />

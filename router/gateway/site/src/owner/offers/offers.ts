@@ -1,6 +1,7 @@
 import { read, readAll } from "@/api/client";
 import type { Offer, Provider } from "@/api/types";
 import { addDays, addMinutes, timeAt, today } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { InputError } from "@/ui/refusals";
 
 export const UNLIMITED = 4294967295;
@@ -34,7 +35,7 @@ export function longRange(byDay: boolean, zone: string | undefined): { from: str
 
 /** The name is a part of the API's paths for changing and removing the unit. */
 export function checkedUnitName(name: string): string {
-  if (name.includes("/")) throw new InputError(`${name}: a name cannot contain a slash.`);
+  if (name.includes("/")) throw new InputError(t("{name}: a name cannot contain a slash.", { name }));
   return name;
 }
 
@@ -45,9 +46,10 @@ export function unitNames(text: string): string[] {
     const [, prefix = "", first = "", repeated, last] = /^(\D*)(\d+)\s*[-–]\s*(\D*)(\d+)$/.exec(part) ?? [];
     if (last === undefined || (repeated !== "" && repeated !== prefix)) return [part];
     const length = Number(last) - Number(first) + 1;
-    if (length < 1 || length > UNITS_MAX) throw new InputError(`${part} is not a range of up to ${UNITS_MAX} numbers.`);
+    if (length < 1 || length > UNITS_MAX)
+      throw new InputError(t("{part} is not a range of up to {limit} numbers.", { part, limit: UNITS_MAX }));
     return Array.from({ length }, (_, index) => prefix + String(Number(first) + index).padStart(first.length, "0"));
   });
-  if (names.length === 0) throw new InputError("Enter at least one name or number.");
+  if (names.length === 0) throw new InputError(t("Enter at least one name or number."));
   return names.map(checkedUnitName);
 }

@@ -3,9 +3,12 @@ import { staffUrl, useProvider } from "@/api/provider";
 import type { Offer, Schemas } from "@/api/types";
 import { stepOf } from "@/guest/shared/items";
 import { addDays, dayOf } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { Checkbox, MoneyField, NumberField, TextField, useDraft } from "@/ui/fields";
+import { Linked } from "@/ui/linked";
 import { ClockRange } from "../hours/weekly";
 import { WeekdaysField, type Weekday } from "../parts/fields";
+import { nounOf } from "../parts/nouns";
 import { pick, saveOffer } from "../parts/patch";
 import { FormSection, Rows } from "../parts/section";
 import { hasDates, periodNoun } from "../parts/words";
@@ -25,27 +28,33 @@ function Occupancy({ offer }: { offer: Offer }) {
     return saveOffer(offer.id, { occupancy: used ? { ...amounts, base_adults, children } : null });
   };
   return (
-    <FormSection title="Prices by guests" help={`All amounts are per ${periodNoun(offer)}.`} onSave={save}>
-      <Checkbox label="The price depends on the number of guests" {...bind("used")} />
+    <FormSection title={t("Prices by guests")} help={t("All amounts are per {noun}.", periodNoun(offer))} onSave={save}>
+      <Checkbox label={t("The price depends on the number of guests")} {...bind("used")} />
       {draft.used && (
         <>
           <div class="owner-fields">
-            <NumberField label="Adults included in the price" required min={1} {...bind("base_adults")} />
-            <MoneyField label="Each further adult" currency={currency} {...bind("extra_adult_minor")} />
-            <MoneyField label="Reduction for single use" currency={currency} {...bind("single_reduction_minor")} />
+            <NumberField label={t("Adults included in the price")} required min={1} {...bind("base_adults")} />
+            <MoneyField label={t("Each further adult")} currency={currency} {...bind("extra_adult_minor")} />
+            <MoneyField label={t("Reduction for single use")} currency={currency} {...bind("single_reduction_minor")} />
           </div>
-          <Rows noun="child price" max={6} blank={{}} rows={draft.children} onChange={bind("children").onChange}>
+          <Rows
+            noun={nounOf(t("child price|child prices"))}
+            max={6}
+            blank={{}}
+            rows={draft.children}
+            onChange={bind("children").onChange}
+          >
             {(band, change) => (
               <>
                 <NumberField
-                  label="Up to age"
+                  label={t("Up to age")}
                   required
                   max={17}
                   value={band.max_age}
                   onChange={max_age => change({ max_age })}
                 />
                 <MoneyField
-                  label="Price per child"
+                  label={t("Price per child")}
                   required
                   currency={currency}
                   value={band.price_minor}
@@ -54,7 +63,7 @@ function Occupancy({ offer }: { offer: Offer }) {
               </>
             )}
           </Rows>
-          <small>A child who is older than every age here counts as an adult.</small>
+          <small>{t("A child who is older than every age here counts as an adult.")}</small>
         </>
       )}
     </FormSection>
@@ -86,16 +95,24 @@ function Seasons({ offer }: { offer: Offer }) {
   const help = (
     <>
       {isTimed
-        ? "Prices for weekdays and times of day. Without times, a price applies all day. A booking pays each part at its own price."
-        : "Standing prices, such as for weekends or the summer."}{" "}
-      If several match, the last one applies. A price set under <a href={staffUrl(provider, "/rates")}>Rates</a>{" "}
-      replaces them all.
+        ? t(
+            "Prices for weekdays and times of day. Without times, a price applies all day. A booking pays each part at its own price.",
+          )
+        : t("Standing prices, such as for weekends or the summer.")}{" "}
+      <Linked
+        href={staffUrl(provider, "/rates")}
+        text={t("If several match, the last one applies. A price set under <a>Rates</a> replaces them all.")}
+      />
     </>
   );
   return (
-    <FormSection title={isTimed ? "Peak and off-peak prices" : "Weekend and season prices"} help={help} onSave={save}>
+    <FormSection
+      title={isTimed ? t("Peak and off-peak prices") : t("Weekend and season prices")}
+      help={help}
+      onSave={save}
+    >
       <Rows<Season>
-        noun="price"
+        noun={nounOf(t("price|prices"))}
         max={64}
         blank={isTimed ? ALL_DAY : {}}
         rows={draft.prices}
@@ -104,7 +121,7 @@ function Seasons({ offer }: { offer: Offer }) {
         {({ price_minor, days, from, to, ...times }, change) => (
           <>
             <MoneyField
-              label={`Price per ${periodNoun(offer)}`}
+              label={t("Price per {noun}", periodNoun(offer))}
               required
               currency={offer.currency}
               value={price_minor}
@@ -119,12 +136,12 @@ function Seasons({ offer }: { offer: Offer }) {
               />
             )}
             <DayField
-              label="From (optional)"
+              label={t("From (optional)")}
               day={from && dayOf(from, zone)}
               onChange={day => change({ from: bound(day, 0) })}
             />
             <DayField
-              label="Until (optional)"
+              label={t("Until (optional)")}
               day={to && lastDay(to)}
               onChange={day => change({ to: bound(day, 1) })}
             />

@@ -1,8 +1,10 @@
 import type { Offer, Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Form } from "@/ui/action";
 import { Checkbox, MoneyField, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
 import { useGroupNames } from "../members/groups";
+import { nounOf } from "../parts/nouns";
 import { saveOffer } from "../parts/patch";
 import { periodNoun, unitNoun } from "../parts/words";
 import { ItemList, type EditorProps } from "./item-list";
@@ -14,17 +16,19 @@ function describe(offer: Offer, { percent, amount_minor, adult_minor, includes =
   const signed = (value: number, text: string) => `${value < 0 ? "−" : "+"}${text}`;
   const amount = (minor: number) => signed(minor, money(Math.abs(minor), offer.currency));
   const parts = [
-    group && `only for ${group}`,
+    group && t("only for {group}", { group }),
     percent && signed(percent, `${Math.abs(percent)}%`),
-    amount_minor && `${amount(amount_minor)} per ${periodNoun(offer)}`,
-    adult_minor && `${amount(adult_minor)} per adult`,
-    ...includes.map(code => `includes ${offer.extras?.find(extra => extra.code === code)?.name ?? code}`),
-    terms?.deposit && "own deposit",
-    { default: "", free: "free cancellation", never: "non-refundable", steps: "own cancellation fees" }[
+    amount_minor && t("{amount} per {noun}", { ...periodNoun(offer), amount: amount(amount_minor) }),
+    adult_minor && t("{amount} per adult", { amount: amount(adult_minor) }),
+    ...includes.map(code =>
+      t("includes {name}", { name: offer.extras?.find(extra => extra.code === code)?.name ?? code }),
+    ),
+    terms?.deposit && t("own deposit"),
+    { default: "", free: t("free cancellation"), never: t("non-refundable"), steps: t("own cancellation fees") }[
       cancellationOf(terms)
     ],
   ];
-  return parts.filter(Boolean).join(", ") || "Same as the standard rate";
+  return parts.filter(Boolean).join(", ") || t("Same as the standard rate");
 }
 
 function PlanForm({ offer, item, onSave }: EditorProps<RatePlan> & { offer: Offer }) {
@@ -35,42 +39,42 @@ function PlanForm({ offer, item, onSave }: EditorProps<RatePlan> & { offer: Offe
   const groups = useGroupNames().data ?? [];
   const period = periodNoun(offer);
   return (
-    <Form onSubmit={save} submit="Save rate plan">
+    <Form onSubmit={save} submit={t("Save rate plan")}>
       <div class="columns">
-        <TextField label="Name" required maxLength={120} placeholder="Bed and breakfast" {...bind("name")} />
-        <TextField label="Description" maxLength={500} {...bind("description")} />
+        <TextField label={t("Name")} required maxLength={120} placeholder={t("Bed and breakfast")} {...bind("name")} />
+        <TextField label={t("Description")} maxLength={500} {...bind("description")} />
         {groups.length > 0 && (
           <SelectField
-            label="Who can book it"
-            options={[["", "Everybody"], ...groups.map(name => [name, name] as const)]}
+            label={t("Who can book it")}
+            options={[["", t("Everybody")], ...groups.map(name => [name, name] as const)]}
             value={draft.group}
             onChange={group => change({ group })}
           />
         )}
       </div>
-      <h3>Difference from the standard price</h3>
+      <h3>{t("Difference from the standard price")}</h3>
       <div class="owner-fields">
-        <NumberField label="Percent" hint="−10 is a tenth less." min={-100} max={1000} {...bind("percent")} />
+        <NumberField label={t("Percent")} hint={t("−10 is a tenth less.")} min={-100} max={1000} {...bind("percent")} />
         <MoneyField
-          label={`Per ${unitNoun(offer)} and ${period}`}
+          label={t("Per {noun} and {period}", { ...unitNoun(offer), period: period.noun })}
           negative
           currency={offer.currency}
           {...bind("amount_minor")}
         />
-        <MoneyField label={`Per adult and ${period}`} currency={offer.currency} {...bind("adult_minor")} />
+        <MoneyField label={t("Per adult and {noun}", period)} currency={offer.currency} {...bind("adult_minor")} />
       </div>
       {nightly.map(({ code, name }) => (
         <Checkbox
           key={code}
-          label={`Includes ${name}`}
+          label={t("Includes {name}", { name })}
           value={includes.includes(code)}
           onChange={on => change({ includes: on ? [...includes, code] : includes.filter(other => other !== code) })}
         />
       ))}
-      <h3>Terms</h3>
+      <h3>{t("Terms")}</h3>
       <TermsFields
         offer={offer}
-        inherited="As for the standard rate"
+        inherited={t("As for the standard rate")}
         value={terms}
         onChange={terms => change({ terms })}
       />
@@ -80,8 +84,10 @@ function PlanForm({ offer, item, onSave }: EditorProps<RatePlan> & { offer: Offe
 
 export const RatePlans = ({ offer }: { offer: Offer }) => (
   <ItemList
-    noun="rate plan"
-    help="Other ways to book besides the standard rate, such as with breakfast or non-refundable. To include breakfast, add it as an extra first."
+    noun={nounOf(t("rate plan|rate plans"))}
+    help={t(
+      "Other ways to book besides the standard rate, such as with breakfast or non-refundable. To include breakfast, add it as an extra first.",
+    )}
     items={offer.rate_plans ?? []}
     max={8}
     describe={plan => describe(offer, plan)}

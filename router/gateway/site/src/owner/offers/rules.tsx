@@ -2,6 +2,7 @@ import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { readAll } from "@/api/client";
 import type { Offer } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { Checkbox, NumberField, SelectField, useDraft } from "@/ui/fields";
 import { ScaledField } from "../parts/fields";
 import { pick, saveOffer } from "../parts/patch";
@@ -27,45 +28,50 @@ function WhoBooks({ offer }: { offer: Offer }) {
   const period = periodNoun(offer);
   return (
     <FormSection
-      title="Booking rules"
-      help="Lengths and notice bind guests, not your staff. An empty field means no limit."
+      title={t("Booking rules")}
+      help={t("Lengths and notice bind guests, not your staff. An empty field means no limit.")}
       onSave={() => saveOffer(offer.id, { policy: draft })}
     >
       <Checkbox
-        label="Guests can book without an account"
-        hint="The booking form on your own web site needs this."
+        label={t("Guests can book without an account")}
+        hint={t("The booking form on your own web site needs this.")}
         {...bind("guests")}
       />
-      <Checkbox label="I approve each booking myself" hint="Guests send a request." {...bind("approval")} />
+      <Checkbox label={t("I approve each booking myself")} hint={t("Guests send a request.")} {...bind("approval")} />
       {(offer.bucket_kind === "hour" || offer.slot_minutes !== undefined) && (
         <SelectField
-          label="Guests can book"
+          label={t("Guests can book")}
           options={[
-            ["", offer.bucket_kind === "hour" ? "At any time, except on closed days" : "To start within opening hours"],
-            ["true", "Only within opening hours"],
-            ["false", "At any time, also on closed days"],
+            [
+              "",
+              offer.bucket_kind === "hour"
+                ? t("At any time, except on closed days")
+                : t("To start within opening hours"),
+            ],
+            ["true", t("Only within opening hours")],
+            ["false", t("At any time, also on closed days")],
           ]}
           value={String(draft.opening_hours ?? "")}
           onChange={choice => change({ opening_hours: choice ? choice === "true" : undefined })}
         />
       )}
       <div class="owner-fields">
-        <NumberField label={`Minimum length (${period}s)`} min={1} max={366} {...bind("least_buckets")} />
+        <NumberField label={t("Minimum length ({nouns})", period)} min={1} max={366} {...bind("least_buckets")} />
         {hasDates(offer) && (
           <>
-            <NumberField label={`Maximum length (${period}s)`} min={1} max={366} {...bind("max_stay")} />
+            <NumberField label={t("Maximum length ({nouns})", period)} min={1} max={366} {...bind("max_stay")} />
             <ScaledField
-              label="Least notice (hours)"
-              hint={offer.bucket_kind === "night" ? "Before the day of arrival ends: 6 means by 18:00." : undefined}
+              label={t("Least notice (hours)")}
+              hint={offer.bucket_kind === "night" ? t("Before the day of arrival ends: 6 means by 18:00.") : undefined}
               unit={60}
               {...bind("min_notice_minutes")}
             />
-            <NumberField label="Most notice (days)" max={3660} {...bind("max_notice_days")} />
+            <NumberField label={t("Most notice (days)")} max={3660} {...bind("max_notice_days")} />
           </>
         )}
         <NumberField
-          label="Overbooking"
-          hint={`How many more ${unitNoun(offer)}s you sell than you have. Empty: none.`}
+          label={t("Overbooking")}
+          hint={t("How many more {nouns} you sell than you have. Empty: none.", unitNoun(offer))}
           {...bind("overbooking")}
         />
       </div>
@@ -94,47 +100,50 @@ function Limits({ offer }: { offer: Offer }) {
   });
   const { quota, ...policy } = draft;
   const others = quotas.data?.filter(({ id }) => id !== offer.id).map(({ id, name }) => [id, name] as const) ?? [];
-  const help = `The defaults suit most businesses. One ${unitNoun(offer)} for one ${periodNoun(offer)} counts as one unit.`;
+  const help = t("The defaults suit most businesses. One {noun} for one {period} counts as one unit.", {
+    ...unitNoun(offer),
+    period: periodNoun(offer).noun,
+  });
   return (
-    <FormSection title="Time limits and abuse" help={help} onSave={() => saveOffer(offer.id, { quota, policy })}>
+    <FormSection title={t("Time limits and abuse")} help={help} onSave={() => saveOffer(offer.id, { quota, policy })}>
       <div class="owner-fields">
         <ScaledField
-          label="Time to pay (minutes)"
-          hint="How long a hold lasts. Default: 10."
+          label={t("Time to pay (minutes)")}
+          hint={t("How long a hold lasts. Default: 10.")}
           unit={MINUTE_MS}
           {...bind("hold_ttl_ms")}
         />
         <ScaledField
-          label="Time to answer (hours)"
-          hint="Default: 24 for a request, 1 for a place from the waiting list."
+          label={t("Time to answer (hours)")}
+          hint={t("Default: 24 for a request, 1 for a place from the waiting list.")}
           unit={60 * MINUTE_MS}
           {...bind("answer_ttl_ms")}
         />
-        <NumberField label="Most units per customer" hint="Default: no limit." {...bind("customer_limit")} />
+        <NumberField label={t("Most units per customer")} hint={t("Default: no limit.")} {...bind("customer_limit")} />
         <NumberField
-          label="Most units in a booking without an account"
-          hint="Default: 30."
+          label={t("Most units in a booking without an account")}
+          hint={t("Default: 30.")}
           min={1}
           {...bind("guest_units")}
         />
         <NumberField
-          label="Most unpaid units a day without accounts"
-          hint="Default: depends on your size."
+          label={t("Most unpaid units a day without accounts")}
+          hint={t("Default: depends on your size.")}
           min={1}
           {...bind("guest_daily_units")}
         />
         <NumberField
-          label="Largest unpaid share without accounts (%)"
-          hint="Default: no limit."
+          label={t("Largest unpaid share without accounts (%)")}
+          hint={t("Default: no limit.")}
           min={1}
           max={100}
           {...bind("guest_percent")}
         />
         {others.length > 0 && (
-          <SelectField label="Shares the stock of" options={[["", "Nothing"], ...others]} {...bind("quota")} />
+          <SelectField label={t("Shares the stock of")} options={[["", t("Nothing")], ...others]} {...bind("quota")} />
         )}
       </div>
-      {offer.policy?.sell_past && <Checkbox label="Guests can book dates in the past" {...bind("sell_past")} />}
+      {offer.policy?.sell_past && <Checkbox label={t("Guests can book dates in the past")} {...bind("sell_past")} />}
     </FormSection>
   );
 }

@@ -1,7 +1,9 @@
 // The deposit, cancellation steps and no-show fee of an offer or a rate plan.
 import { useState } from "preact/hooks";
 import type { Offer, Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { MoneyField, NumberField, SelectField } from "@/ui/fields";
+import { nounOf } from "../parts/nouns";
 import { Rows } from "../parts/section";
 import { periodNoun, unitNoun } from "../parts/words";
 
@@ -40,9 +42,9 @@ function ChargeFields({ offer, label, none, value: charge, onChange }: ChargePro
   const period = periodNoun(offer);
   const options = [
     ...(none ? [["none", none] as const] : []),
-    ["percent", "A share of the price"],
-    ["nights", `The first ${period}s`],
-    ["amount", `An amount per ${unitNoun(offer)}`],
+    ["percent", t("A share of the price")],
+    ["nights", t("The first {nouns}", period)],
+    ["amount", t("An amount per {noun}", unitNoun(offer))],
   ] as const;
   const choose = (kind: Charge["kind"] | "none") =>
     onChange(kind === "none" ? undefined : { kind, value: { percent: 100, nights: 1, amount: 0 }[kind] });
@@ -54,9 +56,11 @@ function ChargeFields({ offer, label, none, value: charge, onChange }: ChargePro
   return (
     <>
       <SelectField label={label} options={options} value={charge?.kind ?? "none"} onChange={choose} />
-      {charge?.kind === "amount" && <MoneyField label={`${label}: amount`} currency={offer.currency} {...number} />}
-      {charge?.kind === "percent" && <NumberField label={`${label}: percent`} max={100} {...number} />}
-      {charge?.kind === "nights" && <NumberField label={`${label}: ${period}s`} max={366} {...number} />}
+      {charge?.kind === "amount" && (
+        <MoneyField label={t("{label}: amount", { label })} currency={offer.currency} {...number} />
+      )}
+      {charge?.kind === "percent" && <NumberField label={t("{label}: percent", { label })} max={100} {...number} />}
+      {charge?.kind === "nights" && <NumberField label={`${label}: ${period.nouns}`} max={366} {...number} />}
     </>
   );
 }
@@ -87,9 +91,9 @@ export function TermsFields({ offer, inherited, otherwise = inherited, value: te
   };
   const options = [
     ...(otherwise ? [["default", otherwise] as const] : []),
-    ["free", "Always free"],
-    ["steps", "Fees from a deadline on"],
-    ["never", "Non-refundable"],
+    ["free", t("Always free")],
+    ["steps", t("Fees from a deadline on")],
+    ["never", t("Non-refundable")],
   ] as const;
   const hours = Array.from({ length: 25 }, (_, hour) => [hour, `${String(hour).padStart(2, "0")}:00`] as const);
   const byDay = offer.bucket_kind === "night";
@@ -98,23 +102,23 @@ export function TermsFields({ offer, inherited, otherwise = inherited, value: te
       <div class="owner-fields">
         <ChargeFields
           offer={offer}
-          label="Deposit"
-          none={inherited ?? "None"}
+          label={t("Deposit")}
+          none={inherited ?? t("None")}
           value={terms.deposit}
           onChange={deposit => change({ deposit })}
         />
       </div>
       <div class="owner-fields">
         <SelectField
-          label="Cancellation"
+          label={t("Cancellation")}
           options={options}
           value={chosen === "default" && !otherwise ? "free" : chosen}
           onChange={choose}
         />
         {chosen === "steps" && byDay && (
           <SelectField
-            label="Count the hours back from"
-            hint="On the day of arrival."
+            label={t("Count the hours back from")}
+            hint={t("On the day of arrival.")}
             options={hours}
             value={terms.deadline_hour ?? (inherited ? offer.terms?.deadline_hour : undefined) ?? 24}
             onChange={deadline_hour => change({ deadline_hour })}
@@ -124,7 +128,7 @@ export function TermsFields({ offer, inherited, otherwise = inherited, value: te
       {chosen === "steps" && (
         <>
           <Rows<Step>
-            noun="step"
+            noun={nounOf(t("step|steps"))}
             max={4}
             blank={{ hours_before: 24, kind: "percent", value: 100 }}
             rows={terms.cancellation ?? []}
@@ -133,32 +137,41 @@ export function TermsFields({ offer, inherited, otherwise = inherited, value: te
             {(step, changeStep) => (
               <>
                 <NumberField
-                  label={byDay ? "Hours before arrival" : "Hours before the start"}
+                  label={byDay ? t("Hours before arrival") : t("Hours before the start")}
                   max={17568}
                   value={step.hours_before}
                   onChange={hours_before => changeStep({ hours_before })}
                 />
-                <ChargeFields offer={offer} label="Fee" value={step} onChange={charge => changeStep({ ...charge })} />
+                <ChargeFields
+                  offer={offer}
+                  label={t("Fee")}
+                  value={step}
+                  onChange={charge => changeStep({ ...charge })}
+                />
               </>
             )}
           </Rows>
           <small>
-            Cancelling is free until the first step begins. A step without hours applies from the moment of booking.
+            {t(
+              "Cancelling is free until the first step begins. A step without hours applies from the moment of booking.",
+            )}
           </small>
         </>
       )}
       <div class="owner-fields">
         <ChargeFields
           offer={offer}
-          label="No-show fee"
-          none={inherited ?? "The whole price"}
+          label={t("No-show fee")}
+          none={inherited ?? t("The whole price")}
           value={terms.no_show}
           onChange={no_show => change({ no_show })}
         />
       </div>
       {terms.no_show && (
         <small>
-          If the last cancellation fee is higher than the no-show fee, a guest who does not come owes that instead.
+          {t(
+            "If the last cancellation fee is higher than the no-show fee, a guest who does not come owes that instead.",
+          )}
         </small>
       )}
     </>

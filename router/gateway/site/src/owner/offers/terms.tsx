@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import { useSession } from "@/api/session";
 import type { Offer } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { Checkbox, MoneyField, NumberField, useDraft } from "@/ui/fields";
 import { ScaledField } from "../parts/fields";
 import { pick, saveOffer } from "../parts/patch";
@@ -19,34 +20,34 @@ export function Terms({ offer }: { offer: Offer }) {
   const hasDeadline = Boolean(cancel_window_buckets || cancel_window_ms || cancel_hour);
   return (
     <FormSection
-      title="Deposit and cancellation"
-      help="These are the terms of the standard rate. A booking keeps the terms that it was made with."
+      title={t("Deposit and cancellation")}
+      help={t("These are the terms of the standard rate. A booking keeps the terms that it was made with.")}
       onSave={() => saveOffer(offer.id, { terms: orderedTerms(terms), policy })}
     >
-      <Checkbox label="Guests pay the whole price when they book" {...bind("prepaid")} />
+      <Checkbox label={t("Guests pay the whole price when they book")} {...bind("prepaid")} />
       {!cards && (policy.prepaid || terms.deposit) && (
         <p class="notice warning">
-          This site takes no card payments. Only guests with money in their wallet could book online.
+          {t("This site takes no card payments. Only guests with money in their wallet could book online.")}
         </p>
       )}
       <TermsFields
         offer={offer}
-        otherwise={hasDeadline ? "One deadline, set below" : undefined}
+        otherwise={hasDeadline ? t("One deadline, set below") : undefined}
         value={terms}
         onChange={setTerms}
       />
       {hasDeadline && !terms.cancellation && (
         <>
-          <h3>Cancellation deadline</h3>
+          <h3>{t("Cancellation deadline")}</h3>
           <div class="owner-fields">
-            <NumberField label={`Notice period (${periodNoun(offer)}s)`} {...bind("cancel_window_buckets")} />
+            <NumberField label={t("Notice period ({nouns})", periodNoun(offer))} {...bind("cancel_window_buckets")} />
             {offer.bucket_kind === "night" && (
-              <NumberField label="Late from (hour of that day)" min={1} max={23} {...bind("cancel_hour")} />
+              <NumberField label={t("Late from (hour of that day)")} min={1} max={23} {...bind("cancel_hour")} />
             )}
-            <ScaledField label="Late after (hours since booking)" unit={3_600_000} {...bind("cancel_window_ms")} />
+            <ScaledField label={t("Late after (hours since booking)")} unit={3_600_000} {...bind("cancel_window_ms")} />
             <MoneyField
-              label="Fee for cancelling late"
-              hint="Without a fee, guests cannot cancel late."
+              label={t("Fee for cancelling late")}
+              hint={t("Without a fee, guests cannot cancel late.")}
               currency={offer.currency}
               {...bind("cancel_fee_minor")}
             />

@@ -6,20 +6,22 @@ import { useQuery } from "@/api/query";
 import type { Offer, Schemas } from "@/api/types";
 import { hasSessions } from "@/guest/shared/items";
 import { addDays } from "@/lib/dates";
+import { sentences, t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { NumberField, TextField, useDraft } from "@/ui/fields";
 import { Loaded } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
+import { counted, type Noun } from "../parts/nouns";
 import { FormSection, Section } from "../parts/section";
-import { capitalised, counted, hasDates, unitNoun } from "../parts/words";
+import { hasDates, unitNoun } from "../parts/words";
 import { startOfDay } from "./basics";
 import { checkedUnitName, unitNames } from "./offers";
 
 type Unit = Schemas["Unit"];
 
-function UnitDialog({ unit, noun, onClose }: { unit: Unit; noun: string; onClose: () => void }) {
+function UnitDialog({ unit, noun, onClose }: { unit: Unit; noun: Noun; onClose: () => void }) {
   const params = { provider: useProvider().id, unit: unit.name };
   const { draft, bind } = useDraft({ name: unit.name, area: unit.area ?? "", most: unit.most_people || undefined });
   const save = async () => {
@@ -28,23 +30,35 @@ function UnitDialog({ unit, noun, onClose }: { unit: Unit; noun: string; onClose
     onClose();
   };
   const remove = async () => {
-    const text = `Its future bookings move to another ${noun} of this type.`;
-    if (!(await confirm({ title: `Remove ${noun} ${unit.name}?`, text, button: `Remove ${noun}`, danger: true })))
+    const text = t("Its future bookings move to another {noun} of this type.", noun);
+    if (
+      !(await confirm({
+        title: t("Remove {noun} {name}?", { ...noun, name: unit.name }),
+        text,
+        button: t("Remove {noun}", noun),
+        danger: true,
+      }))
+    )
       return;
     await write("delete", "/v1/providers/{provider}/units/{unit}", params);
     onClose();
   };
   const removeButton = (
     <ActionButton class="danger" onClick={remove}>
-      Remove
+      {t("Remove")}
     </ActionButton>
   );
   return (
-    <Dialog title={`${capitalised(noun)} ${unit.name}`} onClose={onClose}>
-      <Form onSubmit={save} submit="Save" buttons={removeButton}>
-        <TextField label="Number or name" required maxLength={40} {...bind("name")} />
-        <TextField label="Floor or area" maxLength={40} {...bind("area")} />
-        <NumberField label="Most guests" hint="Only if it holds fewer than its type." min={1} {...bind("most")} />
+    <Dialog title={`${noun.Noun} ${unit.name}`} onClose={onClose}>
+      <Form onSubmit={save} submit={t("Save")} buttons={removeButton}>
+        <TextField label={t("Number or name")} required maxLength={40} {...bind("name")} />
+        <TextField label={t("Floor or area")} maxLength={40} {...bind("area")} />
+        <NumberField
+          label={t("Most guests")}
+          hint={t("Only if it holds fewer than its type.")}
+          min={1}
+          {...bind("most")}
+        />
       </Form>
     </Dialog>
   );
@@ -55,7 +69,7 @@ function Capacity({ offer }: { offer: Offer }) {
   const { draft, bind } = useDraft<{ capacity?: number; first: string; last: string }>({ first: "", last: "" });
   const save = () => {
     const { capacity = 0, first, last } = draft;
-    if (last && !first) throw new InputError("Enter the first day too, or leave both days empty.");
+    if (last && !first) throw new InputError(t("Enter the first day too, or leave both days empty."));
     const range = first
       ? { from: startOfDay(offer, first, zone), to: startOfDay(offer, addDays(last || first, 1), zone) }
       : {};
@@ -63,14 +77,18 @@ function Capacity({ offer }: { offer: Offer }) {
   };
   return (
     <FormSection
-      title="Number on sale"
-      help={`You normally sell ${counted(offer.capacity, unitNoun(offer))}. Change that for good, or only for some days.`}
+      title={t("Number on sale")}
+      help={t("You normally sell {units}. Change that for good, or only for some days.", {
+        units: counted(offer.capacity, unitNoun(offer)),
+      })}
       onSave={save}
     >
       <div class="owner-fields">
-        <NumberField label="New number" required {...bind("capacity")} />
-        {hasDates(offer) && <TextField label="First day" hint="Empty: for good." type="date" {...bind("first")} />}
-        {hasDates(offer) && <TextField label="Last day" type="date" min={draft.first} {...bind("last")} />}
+        <NumberField label={t("New number")} required {...bind("capacity")} />
+        {hasDates(offer) && (
+          <TextField label={t("First day")} hint={t("Empty: for good.")} type="date" {...bind("first")} />
+        )}
+        {hasDates(offer) && <TextField label={t("Last day")} type="date" min={draft.first} {...bind("last")} />}
       </div>
     </FormSection>
   );
@@ -86,15 +104,23 @@ export function Units({ offer }: { offer: Offer }) {
     const units = unitNames(draft.names).map(name => ({ name, area: draft.area || undefined }));
     const { unassigned } = await write("post", "/v1/offers/{offer}/units", { offer: offer.id }, { units });
     change({ names: "" });
-    toast(`${counted(units.length, noun)} added.${unassigned ? ` Bookings without a ${noun}: ${unassigned}.` : ""}`);
+    toast(
+      sentences(
+        t("{units} added.", { units: counted(units.length, noun) }),
+        unassigned && t("Bookings without a {noun}: {count}.", { ...noun, count: unassigned }),
+      ),
+    );
   };
   if (hasSessions(offer) && !offer.units) return <Capacity offer={offer} />;
   const help = offer.units
-    ? `Each booking gets one of these ${noun}s. Choose one to rename or remove it.`
-    : `Name your ${noun}s to see them in the plan. Add all of them at once: their number becomes the number on sale.`;
+    ? t("Each booking gets one of these {nouns}. Choose one to rename or remove it.", noun)
+    : t(
+        "Name your {nouns} to see them in the plan. Add all of them at once: their number becomes the number on sale.",
+        noun,
+      );
   return (
     <>
-      <Section title={`${capitalised(noun)}s`} help={help}>
+      <Section title={noun.Nouns} help={help}>
         <Loaded query={query}>
           {units => (
             <div class="row">
@@ -108,10 +134,15 @@ export function Units({ offer }: { offer: Offer }) {
             </div>
           )}
         </Loaded>
-        <Form onSubmit={add} submit={`Add ${noun}s`}>
+        <Form onSubmit={add} submit={t("Add {nouns}", noun)}>
           <div class="owner-fields">
-            <TextField label={`New ${noun}s`} hint="Such as 101-108, 201, Garden." required {...bind("names")} />
-            <TextField label="Their floor or area" maxLength={40} {...bind("area")} />
+            <TextField
+              label={t("New {nouns}", noun)}
+              hint={t("Such as 101-108, 201, Garden.")}
+              required
+              {...bind("names")}
+            />
+            <TextField label={t("Their floor or area")} maxLength={40} {...bind("area")} />
           </div>
         </Form>
       </Section>

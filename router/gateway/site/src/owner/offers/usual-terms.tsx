@@ -1,5 +1,6 @@
 // The terms of a new offer. Without any, a guest could cancel free of charge what they have already used.
 import type { Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { Checkbox } from "@/ui/fields";
 
 export const feeFromStart: Schemas["CancelStep"][] = [{ hours_before: 0, kind: "percent", value: 100 }];
@@ -14,8 +15,12 @@ export const FeeFromStartField = ({
   onChange: (on: boolean) => void;
 }) => (
   <Checkbox
-    label="Cancelling costs the whole price once a booking has begun"
-    hint={`It is free until ${hour === undefined ? "then" : `${hour}:00 on the first day`}. You can set other terms later.`}
+    label={t("Cancelling costs the whole price once a booking has begun")}
+    hint={
+      hour === undefined
+        ? t("It is free until then. You can set other terms later.")
+        : t("It is free until {hour}:00 on the first day. You can set other terms later.", { hour })
+    }
     {...field}
   />
 );

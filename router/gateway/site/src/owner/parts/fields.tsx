@@ -1,5 +1,7 @@
 // Fields whose values the API stores in another form than people think of.
 import type { Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
+import { weekdayName } from "@/lib/weekly";
 import { NumberField, SelectField } from "@/ui/fields";
 
 interface Props<T> {
@@ -22,7 +24,7 @@ export function ScaledField({ unit, value, onChange, ...rest }: ScaledProps & { 
 }
 
 export const VatField = (props: Props<number | undefined>) => (
-  <ScaledField label="VAT (%)" hint="Included in the price." unit={100} max={100} {...props} />
+  <ScaledField label={t("VAT (%)")} hint={t("Included in the price.")} unit={100} max={100} {...props} />
 );
 
 export type Weekday = NonNullable<Schemas["OpeningTime"]["days"]>[number];
@@ -35,10 +37,10 @@ export function WeekdaysField({ value = weekdays, onChange }: Props<Weekday[]>) 
     if (next.length > 0) onChange(next);
   };
   return (
-    <div class="owner-weekdays" role="group" aria-label="Days of the week">
+    <div class="owner-weekdays" role="group" aria-label={t("Days of the week")}>
       {weekdays.map(day => (
         <button key={day} type="button" aria-pressed={value.includes(day)} onClick={() => toggle(day)}>
-          {day.charAt(0).toUpperCase() + day.slice(1, 3)}
+          {weekdayName(day)}
         </button>
       ))}
     </div>
@@ -48,5 +50,5 @@ export function WeekdaysField({ value = weekdays, onChange }: Props<Weekday[]>) 
 export function ZoneField({ value = "UTC", onChange, hint }: Props<string> & { hint?: string }) {
   const zones = [...new Set([value, "UTC", ...Intl.supportedValuesOf("timeZone")])].sort();
   const options = zones.map(zone => [zone, zone.replaceAll("_", " ")] as const);
-  return <SelectField label="Time zone" {...{ value, onChange, hint, options }} />;
+  return <SelectField label={t("Time zone")} {...{ value, onChange, hint, options }} />;
 }

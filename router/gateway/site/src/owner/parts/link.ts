@@ -2,6 +2,7 @@
 import { isRefusal, read, readAll } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { t } from "@/lib/i18n";
 
 async function hasStopped(id: string): Promise<boolean> {
   try {
@@ -38,5 +39,5 @@ export async function linkWarning(provider: string, member: string): Promise<str
   const links = [...(await portalCalendars(provider)), ...hooks.map(({ url, maker }) => ({ name: url, maker }))];
   const theirs = links.filter(({ maker }) => maker?.who === member && maker.right === "member");
   const names = [...new Set(theirs.map(({ name }) => name))].join(", ");
-  return names && `These links stop until an owner renews them under Calendars or Webhooks: ${names}.`;
+  return names && t("These links stop until an owner renews them under Calendars or Webhooks: {names}.", { names });
 }

@@ -2,9 +2,11 @@
 import "./parts.css";
 import type { ComponentChildren } from "preact";
 import { useId } from "preact/hooks";
+import { t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
 import { Field } from "@/ui/fields";
 import { toast } from "@/ui/toast";
+import { type Noun } from "./nouns";
 
 interface Props {
   title: string;
@@ -33,11 +35,11 @@ export function Section({ title, help, action, children }: Props) {
 /** `onSave` returns false if the user decided against saving. */
 export function FormSection({ onSave, children, ...heading }: Props & { onSave: () => unknown }) {
   const save = async () => {
-    if ((await onSave()) !== false) toast(`${heading.title}: saved.`);
+    if ((await onSave()) !== false) toast(t("{title}: saved.", { title: heading.title }));
   };
   return (
     <Section {...heading}>
-      <Form onSubmit={save} submit="Save">
+      <Form onSubmit={save} submit={t("Save")}>
         {children}
       </Form>
     </Section>
@@ -59,16 +61,16 @@ export function CopyField({
   const copy = async (id: string) => {
     const field = document.getElementById(id);
     if (field instanceof HTMLTextAreaElement) field.select();
-    if (!isSecureContext) return toast("The text is selected. Copy it with Ctrl+C.");
+    if (!isSecureContext) return toast(t("The text is selected. Copy it with Ctrl+C."));
     await navigator.clipboard.writeText(value);
-    toast("Copied.");
+    toast(t("Copied."));
   };
   return (
     <Field label={label} hint={hint}>
       {control => (
         <span class="owner-copy">
           <textarea {...control} readOnly rows={rows} value={value} />
-          <ActionButton onClick={() => copy(control.id)}>Copy</ActionButton>
+          <ActionButton onClick={() => copy(control.id)}>{t("Copy")}</ActionButton>
         </span>
       )}
     </Field>
@@ -76,8 +78,8 @@ export function CopyField({
 }
 
 interface RowsProps<Row> {
-  /** What one row is called, in small letters. */
-  noun: string;
+  /** What one row is called. */
+  noun: Noun;
   rows: Row[];
   onChange: (rows: Row[]) => void;
   blank: Row;
@@ -93,17 +95,17 @@ export function Rows<Row>({ noun, rows, onChange, blank, max, children }: RowsPr
     <>
       {rows.map((row, index) => (
         // Fields keep typed text, so they start afresh when a removal shifts the rows.
-        <div key={`${rows.length} ${index}`} class="owner-row" role="group" aria-label={`${noun} ${index + 1}`}>
+        <div key={`${rows.length} ${index}`} class="owner-row" role="group" aria-label={`${noun.noun} ${index + 1}`}>
           {children(row, change(index), index)}
           <button type="button" class="quiet" onClick={() => onChange(rows.filter((_, at) => at !== index))}>
-            Remove
+            {t("Remove")}
           </button>
         </div>
       ))}
       {rows.length < max && (
         <div>
           <button type="button" class="small" onClick={() => onChange([...rows, blank])}>
-            Add {noun}
+            {t("Add {noun}", noun)}
           </button>
         </div>
       )}

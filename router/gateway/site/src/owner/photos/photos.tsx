@@ -3,6 +3,7 @@ import "./photos.css";
 import { useState } from "preact/hooks";
 import { write } from "@/api/client";
 import type { Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { ActionButton, ErrorMessage, Form, useAction } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { Field, TextField } from "@/ui/fields";
@@ -18,12 +19,12 @@ function CaptionDialog({ photo, onClose }: { photo: Picture; onClose: () => void
     onClose();
   };
   return (
-    <Dialog title="Describe the photo" onClose={onClose}>
+    <Dialog title={t("Describe the photo")} onClose={onClose}>
       <Photo photo={photo} />
-      <Form onSubmit={save} submit="Save caption">
+      <Form onSubmit={save} submit={t("Save caption")}>
         <TextField
-          label="Caption"
-          hint="Screen readers read it to guests who cannot see the photo."
+          label={t("Caption")}
+          hint={t("Screen readers read it to guests who cannot see the photo.")}
           maxLength={200}
           value={caption}
           onChange={setCaption}
@@ -38,30 +39,38 @@ function PhotoCard({ photo, position }: { photo: Picture; position: number }) {
   const { id } = photo;
   const moveTo = (to: number) => write("patch", "/v1/photos/{id}", { id }, { position: to });
   const remove = async () => {
-    if (await confirm({ title: "Delete this photo?", button: "Delete photo", danger: true }))
+    if (await confirm({ title: t("Delete this photo?"), button: t("Delete photo"), danger: true }))
       await write("delete", "/v1/photos/{id}", { id });
   };
   return (
     <li class="stack tight">
       <Photo photo={photo} />
-      {position === 1 && <Badge tone="info">Cover photo</Badge>}
+      {position === 1 && <Badge tone="info">{t("Cover photo")}</Badge>}
       {photo.caption && <small>{photo.caption}</small>}
       <div class="row">
-        <ActionButton class="small" label={`Caption of photo ${position}`} onClick={() => setDescribing(true)}>
-          Caption
+        <ActionButton
+          class="small"
+          label={t("Caption of photo {position}", { position })}
+          onClick={() => setDescribing(true)}
+        >
+          {t("Caption")}
         </ActionButton>
         {position > 1 && (
-          <ActionButton class="small" label={`Make cover: photo ${position}`} onClick={() => moveTo(1)}>
-            Make cover
+          <ActionButton class="small" label={t("Make cover: photo {position}", { position })} onClick={() => moveTo(1)}>
+            {t("Make cover")}
           </ActionButton>
         )}
         {position > 2 && (
-          <ActionButton class="small" label={`Earlier: photo ${position}`} onClick={() => moveTo(position - 1)}>
-            Earlier
+          <ActionButton
+            class="small"
+            label={t("Earlier: photo {position}", { position })}
+            onClick={() => moveTo(position - 1)}
+          >
+            {t("Earlier")}
           </ActionButton>
         )}
-        <ActionButton class="small danger" label={`Delete photo ${position}`} onClick={remove}>
-          Delete
+        <ActionButton class="small danger" label={t("Delete photo {position}", { position })} onClick={remove}>
+          {t("Delete")}
         </ActionButton>
       </div>
       {describing && <CaptionDialog photo={photo} onClose={() => setDescribing(false)} />}
@@ -86,7 +95,7 @@ export function PhotoEditor({ of, subject: { id, photos = [] }, sideMax }: Props
     input.value = "";
     void run(async () => {
       for (const [index, file] of files.entries()) {
-        setProgress(`Uploading photo ${index + 1} of ${files.length}…`);
+        setProgress(t("Uploading photo {number} of {count}…", { number: index + 1, count: files.length }));
         await write("post", path, { id }, await scaleDown(file, sideMax));
       }
     });
@@ -94,14 +103,18 @@ export function PhotoEditor({ of, subject: { id, photos = [] }, sideMax }: Props
   return (
     <div class="stack">
       {photos.length > 0 && (
-        <ul class="plain-list photo-editor" aria-label="Photos">
+        <ul class="plain-list photo-editor" aria-label={t("Photos")}>
           {photos.map((photo, index) => (
             <PhotoCard key={photo.id} photo={photo} position={index + 1} />
           ))}
         </ul>
       )}
       <div class="photo-upload" aria-busy={busy}>
-        <Field label="Add photos" hint={busy ? progress : "JPEG, PNG or WebP. The first is the cover."} disabled={busy}>
+        <Field
+          label={t("Add photos")}
+          hint={busy ? progress : t("JPEG, PNG or WebP. The first is the cover.")}
+          disabled={busy}
+        >
           {control => (
             <input {...control} type="file" accept="image/*" multiple onChange={event => upload(event.currentTarget)} />
           )}

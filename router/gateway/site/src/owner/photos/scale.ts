@@ -1,10 +1,12 @@
+import { t } from "@/lib/i18n";
 import { InputError } from "@/ui/refusals";
 
 const SIDE_MAX = 1600;
 
 /** The picture upright and at most `sideMax` pixels long, so that guests do not download a camera's whole file. */
 export async function scaleDown(file: File, sideMax = SIDE_MAX): Promise<Blob> {
-  const unreadable = () => new InputError(`${file.name} cannot be read as a picture. Use a JPEG, PNG or WebP file.`);
+  const unreadable = () =>
+    new InputError(t("{name} cannot be read as a picture. Use a JPEG, PNG or WebP file.", { name: file.name }));
   const picture = await createImageBitmap(file).catch(() => Promise.reject(unreadable()));
   const scale = Math.min(1, sideMax / Math.max(picture.width, picture.height));
   const canvas = document.createElement("canvas");

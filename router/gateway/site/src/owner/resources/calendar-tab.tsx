@@ -1,6 +1,7 @@
 // An offer's resources, buffers and sessions.
 import { useState } from "preact/hooks";
 import type { Offer } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { NumberField, TextField, useDraft } from "@/ui/fields";
 import { pick, saveOffer } from "../parts/patch";
 import { FormSection } from "../parts/section";
@@ -23,29 +24,31 @@ export function CalendarTab({ offer }: { offer: Offer }) {
   };
   return (
     <FormSection
-      title="Shared calendar"
-      help="Offers that take the same hall, court or band are never booked at the same time. A whole hall takes both of its halves."
+      title={t("Shared calendar")}
+      help={t(
+        "Offers that take the same hall, court or band are never booked at the same time. A whole hall takes both of its halves.",
+      )}
       onSave={save}
     >
-      <ResourcesField label="Each booking takes" offer={offer.id} {...bind("resources")} />
+      <ResourcesField label={t("Each booking takes")} offer={offer.id} {...bind("resources")} />
       <div class="row end">
         <TextField
-          label="Something else that it takes"
-          placeholder="East half"
+          label={t("Something else that it takes")}
+          placeholder={t("East half")}
           maxLength={40}
           value={typed}
           onChange={setTyped}
         />
         <button type="button" disabled={!typed.trim()} onClick={add}>
-          Add to the list
+          {t("Add to the list")}
         </button>
       </div>
-      <h3>Time between bookings</h3>
+      <h3>{t("Time between bookings")}</h3>
       <div class="owner-fields">
-        <NumberField label="Setting up before (minutes)" max={2880} {...bind("before_minutes")} />
+        <NumberField label={t("Setting up before (minutes)")} max={2880} {...bind("before_minutes")} />
         <NumberField
-          label="Cleaning after (minutes)"
-          hint="Guests do not pay for these times."
+          label={t("Cleaning after (minutes)")}
+          hint={t("Guests do not pay for these times.")}
           max={2880}
           {...bind("after_minutes")}
         />
@@ -54,9 +57,9 @@ export function CalendarTab({ offer }: { offer: Offer }) {
         <DayPeriodField required={Boolean(draft.before_minutes || draft.after_minutes)} {...bind("day_period")} />
       ) : (
         <>
-          <h3>Sessions of a class</h3>
+          <h3>{t("Sessions of a class")}</h3>
           <p class="muted">
-            With sessions, guests can book only these times, and what the offer takes is kept free for them.
+            {t("With sessions, guests can book only these times, and what the offer takes is kept free for them.")}
           </p>
           <SessionsField {...bind("sessions")} />
         </>

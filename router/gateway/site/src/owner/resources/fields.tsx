@@ -3,10 +3,12 @@ import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer, Provider, Schemas } from "@/api/types";
 import { isForEvents, unitText } from "@/guest/shared/items";
+import { t } from "@/lib/i18n";
 import { Checkbox, TextField } from "@/ui/fields";
 import { Loaded } from "@/ui/page";
 import { ClockRange } from "../hours/weekly";
 import { WeekdaysField } from "../parts/fields";
+import { nounOf } from "../parts/nouns";
 import { Rows } from "../parts/section";
 import { hasDates } from "../parts/words";
 import { readResources, resourcesOf, type Sharing } from "./sharing";
@@ -31,7 +33,7 @@ export function ResourcesField({
         <fieldset>
           <legend>{label}</legend>
           {names.length + value.length === 0 && (
-            <p class="muted">You have not named any courts, rooms or other resources yet.</p>
+            <p class="muted">{t("You have not named any courts, rooms or other resources yet.")}</p>
           )}
           <div class="owner-fields">
             {[...new Set([...names, ...value])].map(name => {
@@ -46,7 +48,11 @@ export function ResourcesField({
                 <Checkbox
                   key={name}
                   label={unitText(name, type)}
-                  hint={users.length > 0 ? `Also taken by ${users.map(user => user.name).join(", ")}` : undefined}
+                  hint={
+                    users.length > 0
+                      ? t("Also taken by {names}", { names: users.map(user => user.name).join(", ") })
+                      : undefined
+                  }
                   value={value.includes(name)}
                   onChange={on =>
                     onChange(on ? [...new Set([...value, name, ...parts])] : value.filter(other => other !== name))
@@ -66,19 +72,19 @@ type Session = Schemas["WeeklyPeriod"];
 export const usualSession: Session = { days: ["monday"], from_minute: 18 * 60, to_minute: 19 * 60 };
 
 export const SessionsField = ({ value = [], onChange }: Props<Session[]>) => (
-  <Rows noun="session" max={21} blank={usualSession} rows={value} onChange={onChange}>
+  <Rows noun={nounOf(t("session|sessions"))} max={21} blank={usualSession} rows={value} onChange={onChange}>
     {(session, change) => (
       <>
         <WeekdaysField value={session.days} onChange={days => change({ days })} />
         <ClockRange required value={session} onChange={range => change({ ...range })} />
         <TextField
-          label="First day (optional)"
+          label={t("First day (optional)")}
           type="date"
           value={session.first_day}
           onChange={day => change({ first_day: day || undefined })}
         />
         <TextField
-          label="Last day (optional)"
+          label={t("Last day (optional)")}
           type="date"
           min={session.first_day}
           value={session.last_day}
@@ -91,14 +97,14 @@ export const SessionsField = ({ value = [], onChange }: Props<Session[]>) => (
 
 export const DayPeriodField = (props: Props<Schemas["OpeningPeriod"] | undefined> & { required: boolean }) => (
   <fieldset>
-    <legend>Hours that a day's booking takes</legend>
+    <legend>{t("Hours that a day's booking takes")}</legend>
     <div class="owner-fields">
       <ClockRange {...props} />
     </div>
     <small>
       {props.required
-        ? "Leave enough time between one day's end and the next day's start for setting up and cleaning."
-        : "Empty: the whole day, or noon to noon for a room."}
+        ? t("Leave enough time between one day's end and the next day's start for setting up and cleaning.")
+        : t("Empty: the whole day, or noon to noon for a room.")}
     </small>
   </fieldset>
 );
@@ -112,13 +118,13 @@ export function sharingOptions({ kind }: Provider, offers: Offer[]): [Sharing, s
   const distinct = others.filter(offer => others.find(other => calendarOf(other) === calendarOf(offer)) === offer);
   const each = (how: "same" | "part", text: string) =>
     distinct.map(({ id, name }): [Sharing, string] => [`${how} ${id}`, `${text} ${name}`]);
-  const together: [Sharing, string][] = distinct.length > 1 ? [["all", "All these spaces together"]] : [];
+  const together: [Sharing, string][] = distinct.length > 1 ? [["all", t("All these spaces together")]] : [];
   return kind === "band"
-    ? [...each("same", "The same musicians as"), ["own", "Other musicians, who can play on the same day"]]
+    ? [...each("same", t("The same musicians as")), ["own", t("Other musicians, who can play on the same day")]]
     : [
-        ...each("same", "The same space as"),
-        ...each("part", "A half or other part of"),
+        ...each("same", t("The same space as")),
+        ...each("part", t("A half or other part of")),
         ...together,
-        ["own", "A separate space"],
+        ["own", t("A separate space")],
       ];
 }

@@ -2,6 +2,7 @@
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import type { Offer, Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { CurrencyField, likelyCurrency } from "@/ui/currency";
 import { MoneyField, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
@@ -24,11 +25,12 @@ interface Draft {
   sessions: Schemas["WeeklyPeriod"][];
 }
 
-const steps = [
-  [60, "Hour"],
-  [30, "Half hour"],
-  [15, "Quarter hour"],
-] as const;
+const steps = () =>
+  [
+    [60, t("Hour")],
+    [30, t("Half hour")],
+    [15, t("Quarter hour")],
+  ] as const;
 
 export function NewClass({ like, onAdded }: { like?: Offer; onAdded: (id: string) => void }) {
   const { id: provider, zone } = useProvider();
@@ -48,10 +50,13 @@ export function NewClass({ like, onAdded }: { like?: Offer; onAdded: (id: string
     slot_minutes: step === 60 ? undefined : step,
   } as const;
   const add = async () => {
-    if (sessions.length === 0) throw new InputError("Add at least one session.");
+    if (sessions.length === 0) throw new InputError(t("Add at least one session."));
     if (sessions.some(session => session.from_minute % step || session.to_minute % step))
       throw new InputError(
-        `Sessions must start and end with a full ${periodNoun(timing)}. Change their times, or “Priced by the”.`,
+        t(
+          "Sessions must start and end with a full {noun}. Change their times, or “Priced by the”.",
+          periodNoun(timing),
+        ),
       );
     const terms = lateFee ? { cancellation: feeFromStart } : undefined;
     const sale = { terms, capacity, price_minor, sale_days: 730, policy: { guests: true }, ...longRange(false, zone) };
@@ -61,18 +66,18 @@ export function NewClass({ like, onAdded }: { like?: Offer; onAdded: (id: string
     );
   };
   return (
-    <Form onSubmit={add} submit="Add class">
+    <Form onSubmit={add} submit={t("Add class")}>
       <div class="owner-fields">
-        <TextField label="Name" required maxLength={120} placeholder="Beginners' class" {...bind("name")} />
-        <NumberField label="Places" required min={1} {...bind("capacity")} />
+        <TextField label={t("Name")} required maxLength={120} placeholder={t("Beginners' class")} {...bind("name")} />
+        <NumberField label={t("Places")} required min={1} {...bind("capacity")} />
         <SelectField<number>
-          label="Priced by the"
-          hint="A class of 90 minutes is three half hours."
-          options={steps}
+          label={t("Priced by the")}
+          hint={t("A class of 90 minutes is three half hours.")}
+          options={steps()}
           {...bind("step")}
         />
         <MoneyField
-          label={`Price per place and ${periodNoun(timing)}`}
+          label={t("Price per place and {noun}", periodNoun(timing))}
           required
           currency={draft.currency}
           {...bind("price_minor")}
@@ -81,7 +86,7 @@ export function NewClass({ like, onAdded }: { like?: Offer; onAdded: (id: string
         <VatField {...bind("tax_rate")} />
       </div>
       <SessionsField {...bind("sessions")} />
-      <ResourcesField label="Keep free for the class" {...bind("resources")} />
+      <ResourcesField label={t("Keep free for the class")} {...bind("resources")} />
       <FeeFromStartField {...bind("lateFee")} />
     </Form>
   );

@@ -4,6 +4,7 @@ import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useRole } from "@/api/role";
 import type { Offer, Provider } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { toast } from "@/ui/toast";
@@ -26,28 +27,35 @@ export function UnsharedNotice() {
   const { data: unshared = [] } = useQuery(async () => (applies ? readUnshared(provider) : []), [provider.id, applies]);
   if (unshared.length === 0) return null;
   const share = async () => {
-    const text = `A booking of ${unshared.map(({ name }) => name).join(" or ")} will then block all your other offers at that time.`;
-    if (!(await confirm({ title: "Share one calendar?", text, button: "Share it" }))) return;
+    const text = t("A booking of {names} will then block all your other offers at that time.", {
+      names: unshared.map(({ name }) => name).join(` ${t("or")} `),
+    });
+    if (!(await confirm({ title: t("Share one calendar?"), text, button: t("Share it") }))) return;
     const { offers, names } = await readResources(provider);
     const taken = [...new Set(offers.flatMap(resourcesOf))];
     const resources = taken.length > 0 ? taken : [newResourceName(provider.name, names)];
     for (const { id } of unshared) await saveOffer(id, { use: { resources } });
-    toast("Your offers share one calendar.");
+    toast(t("Your offers share one calendar."));
   };
   return (
     <div class="notice warning stack tight no-print">
       <p>
-        These offers have a calendar of their own. If they sell the same {provider.kind === "band" ? "band" : "space"}{" "}
-        as another, it can be booked twice.
+        {provider.kind === "band"
+          ? t(
+              "These offers have a calendar of their own. If they sell the same band as another, it can be booked twice.",
+            )
+          : t(
+              "These offers have a calendar of their own. If they sell the same space as another, it can be booked twice.",
+            )}
       </p>
       <div class="row">
         {unshared.map(({ id, name }) => (
           <a key={id} href={staffUrl(provider, `/settings/offers/${id}?tab=calendar`)}>
-            Calendar of {name}
+            {t("Calendar of {name}", { name })}
           </a>
         ))}
         <ActionButton class="small" onClick={share}>
-          Share one calendar
+          {t("Share one calendar")}
         </ActionButton>
       </div>
     </div>

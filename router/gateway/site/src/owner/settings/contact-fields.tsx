@@ -1,5 +1,6 @@
 // The fields that the guided setup and the settings share.
 import type { Provider } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { TextField, useDraft } from "@/ui/fields";
 import { pick } from "../parts/patch";
 
@@ -9,19 +10,19 @@ export const useContactDraft = (provider: Provider) =>
 export const ContactFields = ({ bind }: Pick<ReturnType<typeof useContactDraft>, "bind">) => (
   <>
     <TextField
-      label="Description"
-      hint="Two or three sentences for guests."
+      label={t("Description")}
+      hint={t("Two or three sentences for guests.")}
       rows={3}
       maxLength={2000}
       {...bind("description")}
     />
-    <TextField label="Street address" maxLength={300} {...bind("address")} />
+    <TextField label={t("Street address")} maxLength={300} {...bind("address")} />
     <div class="columns">
-      <TextField label="Telephone" type="tel" maxLength={40} {...bind("telephone")} />
+      <TextField label={t("Telephone")} type="tel" maxLength={40} {...bind("telephone")} />
       <TextField
-        label="E-mail"
+        label={t("E-mail")}
         type="email"
-        hint="It is public, and gets your notifications."
+        hint={t("It is public, and gets your notifications.")}
         maxLength={254}
         {...bind("email")}
       />
@@ -31,8 +32,8 @@ export const ContactFields = ({ bind }: Pick<ReturnType<typeof useContactDraft>,
 
 export const ShortNameField = ({ value = "", onChange }: { value?: string; onChange: (name: string) => void }) => (
   <TextField
-    label="Short name"
-    hint={`Letters, digits and hyphens. Your page: ${location.origin}/${value || "…"}`}
+    label={t("Short name")}
+    hint={t("Letters, digits and hyphens. Your page: {url}", { url: `${location.origin}/${value || "…"}` })}
     required
     minLength={3}
     maxLength={40}

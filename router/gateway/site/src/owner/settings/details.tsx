@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { isRefusal, read, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
-import { languages } from "@/lib/i18n";
+import { languages, t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { NumberField, RadioGroup, SelectField, TextField, useDraft } from "@/ui/fields";
@@ -33,27 +33,31 @@ function About() {
     } catch (error) {
       if (asked || !isRefusal(error, "ZONE_SHIFTS_BOOKINGS")) throw error;
       setQuestion({ zone });
-      throw new InputError("Nothing is saved yet. Choose what your coming bookings keep, and save again.");
+      throw new InputError(t("Nothing is saved yet. Choose what your coming bookings keep, and save again."));
     }
   };
   return (
-    <FormSection title="Name and contact" help="Guests see this on your page, in mails and on receipts." onSave={save}>
+    <FormSection
+      title={t("Name and contact")}
+      help={t("Guests see this on your page, in mails and on receipts.")}
+      onSave={save}
+    >
       <div class="columns">
-        <TextField label="Name" required maxLength={120} {...bind("name")} />
-        <SelectField label="Kind of business" options={kindOptions} {...bind("kind")} />
+        <TextField label={t("Name")} required maxLength={120} {...bind("name")} />
+        <SelectField label={t("Kind of business")} options={kindOptions()} {...bind("kind")} />
       </div>
       <ContactFields bind={contact.bind} />
       <div class="columns">
-        <TextField label="VAT number" maxLength={40} {...bind("tax_number")} />
+        <TextField label={t("VAT number")} maxLength={40} {...bind("tax_number")} />
         <ZoneField {...bind("zone")} />
       </div>
       {asked && (
         <RadioGroup<"local_time" | "instant">
-          label="What do your coming bookings keep in the new time zone?"
+          label={t("What do your coming bookings keep in the new time zone?")}
           required
           options={[
-            ["local_time", "Their time on the clock: 18:00 stays 18:00. Choose this if the time zone was wrong."],
-            ["instant", "Their exact moment: they will show another time on the clock."],
+            ["local_time", t("Their time on the clock: 18:00 stays 18:00. Choose this if the time zone was wrong.")],
+            ["instant", t("Their exact moment: they will show another time on the clock.")],
           ]}
           value={asked.keep}
           onChange={keep => setQuestion({ zone, keep })}
@@ -68,14 +72,16 @@ function WebAddress() {
   const { draft, bind } = useDraft({ short_name: current ?? "" });
   const names = useQuery(() => read("/v1/providers/{id}/short-names", { id }), [id]).data?.short_names ?? [];
   const release = async (short_name: string) => {
-    const text = "Links with this name stop working, and any other business can take it.";
-    if (await confirm({ title: `Give up /${short_name}?`, text, button: "Give it up", danger: true }))
+    const text = t("Links with this name stop working, and any other business can take it.");
+    if (
+      await confirm({ title: t("Give up /{short_name}?", { short_name }), text, button: t("Give it up"), danger: true })
+    )
       await write("delete", "/v1/providers/{id}/short-names/{short_name}", { id, short_name });
   };
   return (
     <FormSection
-      title="Web address"
-      help="If you change it, the earlier address keeps leading to you."
+      title={t("Web address")}
+      help={t("If you change it, the earlier address keeps leading to you.")}
       onSave={() => write("put", "/v1/providers/{id}/short-name", { id }, draft)}
     >
       <ShortNameField {...bind("short_name")} />
@@ -83,9 +89,9 @@ function WebAddress() {
         .filter(name => name !== current)
         .map(name => (
           <div class="row" key={name}>
-            <span>Earlier address: /{name}</span>
-            <ActionButton class="small" label={`Give up /${name}`} onClick={() => release(name)}>
-              Give up
+            <span>{t("Earlier address: /{name}", { name })}</span>
+            <ActionButton class="small" label={t("Give up /{name}", { name })} onClick={() => release(name)}>
+              {t("Give up")}
             </ActionButton>
           </div>
         ))}
@@ -93,11 +99,12 @@ function WebAddress() {
   );
 }
 
-const notifications = [
-  ["all", "Every booking, change and request"],
-  ["requests", "Only requests"],
-  ["none", "Nothing"],
-] as const;
+const notifications = () =>
+  [
+    ["all", t("Every booking, change and request")],
+    ["requests", t("Only requests")],
+    ["none", t("Nothing")],
+  ] as const;
 
 function Mail() {
   const provider = useProvider();
@@ -105,27 +112,27 @@ function Mail() {
   const { draft, bind } = useDraft({ notify, language, ...pick(provider, "reminder_hours", "mails_per_day") });
   const options = Object.entries({ [language]: language, ...languages });
   const help = provider.email
-    ? `Notifications and guests' replies go to ${provider.email}.`
-    : "Enter an e-mail address above to get notifications and guests' replies.";
+    ? t("Notifications and guests' replies go to {email}.", { email: provider.email })
+    : t("Enter an e-mail address above to get notifications and guests' replies.");
   return (
-    <FormSection title="Mail" help={help} onSave={() => saveProvider(id, draft)}>
+    <FormSection title={t("Mail")} help={help} onSave={() => saveProvider(id, draft)}>
       <div class="owner-fields">
-        <SelectField label="Notify me of" options={notifications} {...bind("notify")} />
+        <SelectField label={t("Notify me of")} options={notifications()} {...bind("notify")} />
         <SelectField
-          label="Language of mails"
-          hint="For you, and for guests who name none."
+          label={t("Language of mails")}
+          hint={t("For you, and for guests who name none.")}
           options={options}
           {...bind("language")}
         />
         <NumberField
-          label="Remind guests (hours before)"
-          hint="Default: 24. With 0, never."
+          label={t("Remind guests (hours before)")}
+          hint={t("Default: 24. With 0, never.")}
           max={336}
           {...bind("reminder_hours")}
         />
         <NumberField
-          label="Most mails a day to one guest"
-          hint="Default: 10, or 50 with an account."
+          label={t("Most mails a day to one guest")}
+          hint={t("Default: 10, or 50 with an account.")}
           min={1}
           max={1000}
           {...bind("mails_per_day")}
@@ -140,18 +147,24 @@ function Privacy() {
   const { draft, bind } = useDraft({ days: stored || undefined });
   const save = async () => {
     const { days = 0 } = draft;
-    const text = `Names, telephone numbers and e-mail addresses are removed from all bookings and orders that ended more than ${days} days ago. This cannot be undone.`;
+    const text = t(
+      "Names, telephone numbers and e-mail addresses are removed from all bookings and orders that ended more than {days} days ago. This cannot be undone.",
+      { days },
+    );
     const sooner = days > 0 && (!stored || days < stored);
-    if (sooner && !(await confirm({ title: "Remove old guest details?", text, button: "Remove them", danger: true })))
+    if (
+      sooner &&
+      !(await confirm({ title: t("Remove old guest details?"), text, button: t("Remove them"), danger: true }))
+    )
       return false;
     return saveProvider(id, { contact_days: days });
   };
   return (
-    <FormSection title="Guests' privacy" onSave={save}>
+    <FormSection title={t("Guests' privacy")} onSave={save}>
       <div class="owner-fields">
         <NumberField
-          label="Keep guests' details (days)"
-          hint="After the visit. Empty: for ever."
+          label={t("Keep guests' details (days)")}
+          hint={t("After the visit. Empty: for ever.")}
           min={1}
           max={36500}
           {...bind("days")}
@@ -163,7 +176,7 @@ function Privacy() {
 
 export default function DetailsPage() {
   return (
-    <SettingsPage title="Details">
+    <SettingsPage title={t("Details")}>
       <About />
       <WebAddress />
       <Mail />

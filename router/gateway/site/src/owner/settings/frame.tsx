@@ -6,6 +6,7 @@ import { useLocation } from "preact-iso/router";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useRole } from "@/api/role";
 import type { Provider } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { Page } from "@/ui/page";
 
 type Entry = [path: string, text: string, shown?: boolean];
@@ -14,33 +15,33 @@ function menuOf({ kind }: Provider): [heading: string, entries: Entry[]][] {
   const restaurant = kind === "restaurant";
   return [
     [
-      "Business",
+      t("Business"),
       [
-        ["", "Overview"],
-        ["/details", "Details"],
-        ["/photos", "Photos"],
-        ["/hours", "Opening hours"],
+        ["", t("Overview")],
+        ["/details", t("Details")],
+        ["/photos", t("Photos")],
+        ["/hours", t("Opening hours")],
       ],
     ],
     [
-      "What you sell",
+      t("What you sell"),
       [
-        ["/menu", restaurant ? "Menu" : "Restaurant menu", restaurant || kind === "hotel"],
-        ["/tables", restaurant ? "Tables" : "Restaurant tables", restaurant || kind === "hotel"],
-        ["/delivery", "Delivery", restaurant],
-        ["/offers", kind === "hotel" ? "Room types" : restaurant ? "Booking rules" : "Offers"],
-        ["/promotions", "Promotion codes"],
-        ["/payments", "Card payments"],
+        ["/menu", restaurant ? t("Menu") : t("Restaurant menu"), restaurant || kind === "hotel"],
+        ["/tables", restaurant ? t("Tables") : t("Restaurant tables"), restaurant || kind === "hotel"],
+        ["/delivery", t("Delivery"), restaurant],
+        ["/offers", kind === "hotel" ? t("Room types") : restaurant ? t("Booking rules") : t("Offers")],
+        ["/promotions", t("Promotion codes")],
+        ["/payments", t("Card payments")],
       ],
     ],
     [
-      "People and connections",
+      t("People and connections"),
       [
-        ["/staff", "Staff"],
-        ["/website", "Your web site"],
-        ["/calendars", "Calendars", !restaurant],
-        ["/import", "Import"],
-        ["/webhooks", "Webhooks"],
+        ["/staff", t("Staff")],
+        ["/website", t("Your web site")],
+        ["/calendars", t("Calendars"), !restaurant],
+        ["/import", t("Import")],
+        ["/webhooks", t("Webhooks")],
       ],
     ],
   ];
@@ -64,7 +65,7 @@ export function SettingsPage({ children, ...heading }: Props) {
   if (useRole() !== "owner")
     return (
       <Page title={heading.title} class="narrow">
-        <p>Only an owner of {provider.name} can change its settings.</p>
+        <p>{t("Only an owner of {name} can change its settings.", { name: provider.name })}</p>
       </Page>
     );
   const link = ([path, text, shown = true]: Entry) => {
@@ -80,7 +81,7 @@ export function SettingsPage({ children, ...heading }: Props) {
   };
   return (
     <div class="settings">
-      <nav class="settings-menu no-print" aria-label="Settings">
+      <nav class="settings-menu no-print" aria-label={t("Settings")}>
         {menuOf(provider).map(([group, entries]) => [<small key={group}>{group}</small>, ...entries.map(link)])}
       </nav>
       <Page {...heading}>{children}</Page>

@@ -3,6 +3,7 @@ import { businessUrl, staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { read } from "@/api/client";
 import type { Provider } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { Badge, Loaded, Table } from "@/ui/page";
 import { readAnyOffer } from "../offers/offers";
 import { CopyField, Section } from "../parts/section";
@@ -19,18 +20,18 @@ async function readChecklist(provider: Provider) {
   ]);
   const timed = restaurant || offer?.slot_minutes !== undefined;
   const items: [path: string, text: string, done: unknown, shown?: boolean][] = [
-    ["/details", "Address, telephone and e-mail", provider.address && provider.telephone && provider.email],
-    ["/details", "A short web address", provider.short_name],
-    ["/hours", "Opening hours", provider.opening?.times?.length, timed],
+    ["/details", t("Address, telephone and e-mail"), provider.address && provider.telephone && provider.email],
+    ["/details", t("A short web address"), provider.short_name],
+    ["/hours", t("Opening hours"), provider.opening?.times?.length, timed],
     [
       restaurant ? "/tables" : "/offers",
-      restaurant ? "Tables" : kind === "hotel" ? "Room types" : "Something to book",
+      restaurant ? t("Tables") : kind === "hotel" ? t("Room types") : t("Something to book"),
       offer,
     ],
-    ["/menu", "A menu", dish, restaurant],
-    ["/photos", "Photos", provider.photos],
-    ["/staff", "Logins for your staff", members.length > 1],
-    ["/website", "The booking form on your own web site", provider.embed_origins],
+    ["/menu", t("A menu"), dish, restaurant],
+    ["/photos", t("Photos"), provider.photos],
+    ["/staff", t("Logins for your staff"), members.length > 1],
+    ["/website", t("The booking form on your own web site"), provider.embed_origins],
   ];
   return items
     .filter(([, , , shown = true]) => shown)
@@ -41,30 +42,32 @@ export default function Overview() {
   const provider = useProvider();
   const query = useQuery(() => readChecklist(provider), [provider.id, provider.version], { keepPrevious: true });
   return (
-    <SettingsPage title="Settings">
+    <SettingsPage title={t("Settings")}>
       <UnsharedNotice />
       <Section
-        title="Your page"
-        help="Guests book here. Print the address on cards and menus, or link to it."
+        title={t("Your page")}
+        help={t("Guests book here. Print the address on cards and menus, or link to it.")}
         action={
           <a class="button" href={businessUrl(provider)}>
-            View your page
+            {t("View your page")}
           </a>
         }
       >
-        <CopyField label="Address of your page" value={location.origin + businessUrl(provider)} />
+        <CopyField label={t("Address of your page")} value={location.origin + businessUrl(provider)} />
       </Section>
-      <Section title="Checklist" action={<a href={`/setup/${provider.id}`}>Open the guided setup</a>}>
+      <Section title={t("Checklist")} action={<a href={`/setup/${provider.id}`}>{t("Open the guided setup")}</a>}>
         <Loaded query={query}>
           {items => (
-            <Table label="Steps">
+            <Table label={t("Steps")}>
               <tbody>
                 {items.map(({ path, text, done }) => (
                   <tr key={text}>
                     <td>
                       <a href={staffUrl(provider, `/settings${path}`)}>{text}</a>
                     </td>
-                    <td class="owner-actions">{done ? <Badge tone="success">Done</Badge> : <Badge>To do</Badge>}</td>
+                    <td class="owner-actions">
+                      {done ? <Badge tone="success">{t("Done")}</Badge> : <Badge>{t("To do")}</Badge>}
+                    </td>
                   </tr>
                 ))}
               </tbody>

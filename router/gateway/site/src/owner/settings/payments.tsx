@@ -8,6 +8,7 @@ import type { Schemas } from "@/api/types";
 import { EnterMoney } from "@/admin/enter-money";
 import { LostPayments } from "@/admin/lost-payments";
 import { StuckPayments } from "@/admin/stuck-payments";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ActionButton, Form } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
@@ -16,26 +17,28 @@ import { Empty, Loaded, Table } from "@/ui/page";
 import { Section } from "../parts/section";
 import { SettingsPage } from "./frame";
 
-const accountNames: Partial<Record<Schemas["Account"]["kind"], string>> = {
-  provider: "Held for you by the operator",
-  direct: "Paid into your own Stripe account",
-  desk: "Taken at your desk",
-};
+const accountNames = (): Partial<Record<Schemas["Account"]["kind"], string>> => ({
+  provider: t("Held for you by the operator"),
+  direct: t("Paid into your own Stripe account"),
+  desk: t("Taken at your desk"),
+});
 
 function AccountForm({ current }: { current?: string }) {
   const { id, name } = useProvider();
   const [account, setAccount] = useState(current ?? "");
   const set = async (next?: string) => {
-    const title = `Send the card payments of ${name} to ${next ?? "the operator"}?`;
-    if (await confirm({ title, text: "This applies to new payments.", button: "Change the account" }))
+    const title = next
+      ? t("Send the card payments of {name} to {account}?", { name, account: next })
+      : t("Send the card payments of {name} to the operator?", { name });
+    if (await confirm({ title, text: t("This applies to new payments."), button: t("Change the account") }))
       await write("post", "/v1/providers/{id}/card-account", { id }, next ? { account: next } : { remove: true });
   };
-  const remove = current && <ActionButton onClick={() => set()}>Disconnect</ActionButton>;
+  const remove = current && <ActionButton onClick={() => set()}>{t("Disconnect")}</ActionButton>;
   return (
-    <Form onSubmit={() => set(account.trim())} submit="Connect account" buttons={remove}>
+    <Form onSubmit={() => set(account.trim())} submit={t("Connect account")} buttons={remove}>
       <TextField
-        label="Stripe account"
-        hint="It must be connected to your Stripe platform. Only operators can set it."
+        label={t("Stripe account")}
+        hint={t("It must be connected to your Stripe platform. Only operators can set it.")}
         placeholder="acct_…"
         required
         value={account}
@@ -52,18 +55,20 @@ export default function PaymentsPage() {
   const card = useQuery(() => read("/v1/providers/{id}/card-account", { id }), [id]);
   const statement = useQuery(() => read("/v1/accounts/{owner}", { owner: id, page_size: 1 }), [id]);
   return (
-    <SettingsPage title="Card payments">
-      <Section title="Where the money goes">
+    <SettingsPage title={t("Card payments")}>
+      <Section title={t("Where the money goes")}>
         {!session.cards && (
-          <p class="notice warning">This site takes no card payments. Ask its operator to set them up.</p>
+          <p class="notice warning">{t("This site takes no card payments. Ask its operator to set them up.")}</p>
         )}
         <Loaded query={card}>
           {({ account }) => (
             <>
               <p>
                 {account
-                  ? `Card payments go straight to your Stripe account ${account}.`
-                  : "Card payments go to the operator of this site, who pays them out to you. To be paid directly, ask the operator to connect your own Stripe account."}
+                  ? t("Card payments go straight to your Stripe account {account}.", { account })
+                  : t(
+                      "Card payments go to the operator of this site, who pays them out to you. To be paid directly, ask the operator to connect your own Stripe account.",
+                    )}
               </p>
               {isOperator && <AccountForm key={account} current={account} />}
             </>
@@ -71,19 +76,19 @@ export default function PaymentsPage() {
         </Loaded>
       </Section>
       <Section
-        title="Balances"
+        title={t("Balances")}
         action={isOperator && <EnterMoney owner={id} name={name} currency={statement.data?.accounts[0]?.currency} />}
       >
         <Loaded query={statement}>
           {({ accounts }) =>
             accounts.length === 0 ? (
-              <Empty>You have not been paid yet.</Empty>
+              <Empty>{t("You have not been paid yet.")}</Empty>
             ) : (
-              <Table label="Accounts">
+              <Table label={t("Accounts")}>
                 <tbody>
                   {accounts.map(({ kind, currency, balance_minor }) => (
                     <tr key={kind + currency}>
-                      <th scope="row">{accountNames[kind] ?? kind}</th>
+                      <th scope="row">{accountNames()[kind] ?? kind}</th>
                       <td class="number">{money(balance_minor, currency)}</td>
                     </tr>
                   ))}

@@ -4,6 +4,7 @@ import { useProvider } from "@/api/provider";
 import { usePages, useQuery } from "@/api/query";
 import type { Schemas } from "@/api/types";
 import { addDays, dayOf, formatDay, timeAt } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ActionButton, Form } from "@/ui/action";
 import { likelyCurrency } from "@/ui/currency";
@@ -54,11 +55,11 @@ function PromotionDialog({ stored, onClose }: { stored: Partial<Promotion>; onCl
     onClose();
   };
   return (
-    <Dialog title={stored.code ?? "New promotion code"} onClose={onClose}>
-      <Form onSubmit={save} submit="Save code" disabled={offer.loading}>
+    <Dialog title={stored.code ?? t("New promotion code")} onClose={onClose}>
+      <Form onSubmit={save} submit={t("Save code")} disabled={offer.loading}>
         <div class="owner-fields">
           <TextField
-            label="Code"
+            label={t("Code")}
             required
             disabled={Boolean(stored.code)}
             minLength={3}
@@ -66,29 +67,29 @@ function PromotionDialog({ stored, onClose }: { stored: Partial<Promotion>; onCl
             placeholder="SPRING"
             {...bind("code")}
           />
-          <TextField label="Name on the bill" maxLength={120} {...bind("name")} />
+          <TextField label={t("Name on the bill")} maxLength={120} {...bind("name")} />
           <SelectField<typeof kind>
-            label="Discount"
+            label={t("Discount")}
             options={[
-              ["percent", "A percentage"],
-              ["amount", "An amount per booking"],
+              ["percent", t("A percentage")],
+              ["amount", t("An amount per booking")],
             ]}
             {...bind("kind")}
           />
           {draft.kind === "percent" ? (
-            <NumberField label="Percent off" required min={1} max={100} {...bind("percent")} />
+            <NumberField label={t("Percent off")} required min={1} max={100} {...bind("percent")} />
           ) : (
-            <MoneyField label="Amount off" required currency={currency} {...bind("amount_minor")} />
+            <MoneyField label={t("Amount off")} required currency={currency} {...bind("amount_minor")} />
           )}
-          <TextField label="Can be entered from" type="date" {...bind("starts")} />
-          <TextField label="Can be entered until" type="date" min={draft.starts} {...bind("ends")} />
-          <TextField label="For stays from" type="date" {...bind("first_day")} />
-          <TextField label="For stays until" type="date" min={draft.first_day} {...bind("last_day")} />
-          <NumberField label="Most uses" hint="Empty dates and uses mean no limit." {...bind("max_uses")} />
+          <TextField label={t("Can be entered from")} type="date" {...bind("starts")} />
+          <TextField label={t("Can be entered until")} type="date" min={draft.starts} {...bind("ends")} />
+          <TextField label={t("For stays from")} type="date" {...bind("first_day")} />
+          <TextField label={t("For stays until")} type="date" min={draft.first_day} {...bind("last_day")} />
+          <NumberField label={t("Most uses")} hint={t("Empty dates and uses mean no limit.")} {...bind("max_uses")} />
         </div>
         <Checkbox
-          label="Also for food orders"
-          hint="It reduces the dishes, but not the delivery fee or the tip."
+          label={t("Also for food orders")}
+          hint={t("It reduces the dishes, but not the delivery fee or the tip.")}
           {...bind("for_orders")}
         />
       </Form>
@@ -97,16 +98,22 @@ function PromotionDialog({ stored, onClose }: { stored: Partial<Promotion>; onCl
 }
 
 const span = (what: string, from?: string, to?: string) =>
-  from || to ? [what, from && `from ${formatDay(from)}`, to && `until ${formatDay(to)}`].filter(Boolean).join(" ") : "";
+  from || to
+    ? [what, from && t("from {date}", { date: formatDay(from) }), to && t("until {date}", { date: formatDay(to) })]
+        .filter(Boolean)
+        .join(" ")
+    : "";
 
 function Row({ promotion, onEdit }: { promotion: Promotion; onEdit: () => void }) {
   const { id: provider, zone } = useProvider();
   const { code, discount, uses, max_uses } = promotion;
   const { starts, ends } = daysOf(promotion, zone);
-  const limits = [span("Book", starts, ends), span("Stay", discount.first_day, discount.last_day)].filter(Boolean);
+  const limits = [span(t("Book"), starts, ends), span(t("Stay"), discount.first_day, discount.last_day)].filter(
+    Boolean,
+  );
   const remove = async () => {
-    const text = "Bookings that have it keep their discount.";
-    if (await confirm({ title: `Delete ${code}?`, text, button: "Delete code", danger: true }))
+    const text = t("Bookings that have it keep their discount.");
+    if (await confirm({ title: t("Delete {code}?", { code }), text, button: t("Delete code"), danger: true }))
       await write("delete", "/v1/providers/{provider}/promotions/{code}", { provider, code });
   };
   return (
@@ -114,16 +121,16 @@ function Row({ promotion, onEdit }: { promotion: Promotion; onEdit: () => void }
       <th scope="row">{code}</th>
       <td>{discount.percent ? `${discount.percent}%` : money(discount.amount_minor ?? 0, discount.currency)}</td>
       <td>
-        {limits.join("; ") || "Always"}
-        {discount.for_orders && "; also for food orders"}
+        {limits.join("; ") || t("Always")}
+        {discount.for_orders && `; ${t("also for food orders")}`}
       </td>
-      <td class="nowrap">{max_uses === undefined ? uses : `${uses} of ${max_uses}`}</td>
+      <td class="nowrap">{max_uses === undefined ? uses : t("{uses} of {max_uses}", { uses, max_uses })}</td>
       <td class="owner-actions">
-        <ActionButton class="small" label={`Edit ${code}`} onClick={onEdit}>
-          Edit
+        <ActionButton class="small" label={t("Edit {code}", { code })} onClick={onEdit}>
+          {t("Edit")}
         </ActionButton>
-        <ActionButton class="small danger" label={`Delete ${code}`} onClick={remove}>
-          Delete
+        <ActionButton class="small danger" label={t("Delete {code}", { code })} onClick={remove}>
+          {t("Delete")}
         </ActionButton>
       </td>
     </tr>
@@ -142,27 +149,27 @@ export default function PromotionsPage() {
   );
   return (
     <SettingsPage
-      title="Promotion codes"
+      title={t("Promotion codes")}
       actions={
         <button class="primary" onClick={() => setEditing({})}>
-          New code
+          {t("New code")}
         </button>
       }
     >
       <Section
-        title="Your codes"
-        help="Guests enter a code when they book. It applies to food orders only if you say so."
+        title={t("Your codes")}
+        help={t("Guests enter a code when they book. It applies to food orders only if you say so.")}
       >
-        <PagedList pages={pages} empty="No promotion codes yet.">
+        <PagedList pages={pages} empty={t("No promotion codes yet.")}>
           {promotions => (
-            <Table label="Codes">
+            <Table label={t("Codes")}>
               <thead>
                 <tr>
-                  <th>Code</th>
-                  <th>Discount</th>
-                  <th>Valid</th>
-                  <th>Used</th>
-                  <th class="owner-actions">Actions</th>
+                  <th>{t("Code")}</th>
+                  <th>{t("Discount")}</th>
+                  <th>{t("Valid")}</th>
+                  <th>{t("Used")}</th>
+                  <th class="owner-actions">{t("Actions")}</th>
                 </tr>
               </thead>
               <tbody>

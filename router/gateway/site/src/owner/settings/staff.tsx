@@ -5,6 +5,7 @@ import type { Role } from "@/api/role";
 import { useSession } from "@/api/session";
 import type { Schemas } from "@/api/types";
 import { formatDay } from "@/lib/dates";
+import { sentences, t } from "@/lib/i18n";
 import { ActionButton, Form, useAction, ErrorMessage } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { RadioGroup, SelectField, TextField, useDraft } from "@/ui/fields";
@@ -15,11 +16,11 @@ import { linkWarning } from "../parts/link";
 import { Section } from "../parts/section";
 import { SettingsPage } from "./frame";
 
-const roles: [role: Role, name: string, rights: string][] = [
-  ["staff", "Front desk", "Bookings, orders, payments and reports."],
-  ["kitchen", "Kitchen", "Orders and sold-out dishes. No money."],
-  ["courier", "Courier", "Claims and delivers orders."],
-  ["owner", "Owner", "Everything, including prices, settings and staff."],
+const roles = (): [role: Role, name: string, rights: string][] => [
+  ["staff", t("Front desk"), t("Bookings, orders, payments and reports.")],
+  ["kitchen", t("Kitchen"), t("Orders and sold-out dishes. No money.")],
+  ["courier", t("Courier"), t("Claims and delivers orders.")],
+  ["owner", t("Owner"), t("Everything, including prices, settings and staff.")],
 ];
 
 function MemberRow({ member: { member, login, role, since_at } }: { member: Schemas["Member"] }) {
@@ -28,31 +29,35 @@ function MemberRow({ member: { member, login, role, since_at } }: { member: Sche
   const { error, run } = useAction();
   const isMe = member === session.user;
   const name = isMe
-    ? `${session.login} (you)`
-    : (login ?? (member === owner ? "The main owner" : `Account or API key …${member.slice(-6)}`));
+    ? t("{login} (you)", { login: session.login })
+    : (login ?? (member === owner ? t("The main owner") : t("Account or API key …{id}", { id: member.slice(-6) })));
   const setRole = async (next: Role) => {
     const question = {
-      title: "Give up your role as owner?",
-      text: "You can then no longer change the settings.",
-      button: "Give it up",
+      title: t("Give up your role as owner?"),
+      text: t("You can then no longer change the settings."),
+      button: t("Give it up"),
     };
     if (isMe && !(await confirm(question))) return;
     const text = role === "owner" && (await linkWarning(id, member));
-    if (text && !(await confirm({ title: `Change the role of ${name}?`, text, button: "Change the role" }))) return;
+    if (
+      text &&
+      !(await confirm({ title: t("Change the role of {name}?", { name }), text, button: t("Change the role") }))
+    )
+      return;
     await write(
       "post",
       "/v1/providers/{id}/members",
       { id },
       { members: [{ ...(login ? { login } : { member }), role: next }] },
     );
-    toast(`The role of ${name} is changed.`);
+    toast(t("The role of {name} is changed.", { name }));
   };
   const remove = async () => {
     if (
       await confirm({
-        title: `Remove ${name}?`,
-        text: `They lose access at once. ${await linkWarning(id, member)}`,
-        button: "Remove from staff",
+        title: t("Remove {name}?", { name }),
+        text: sentences(t("They lose access at once."), await linkWarning(id, member)),
+        button: t("Remove from staff"),
         danger: true,
       })
     )
@@ -63,12 +68,12 @@ function MemberRow({ member: { member, login, role, since_at } }: { member: Sche
       <th scope="row">{name}</th>
       <td>
         {member === owner ? (
-          "Owner"
+          t("Owner")
         ) : (
           <SelectField
-            label={`Role of ${name}`}
+            label={t("Role of {name}", { name })}
             hideLabel
-            options={roles.map(([value, text]) => [value, text])}
+            options={roles().map(([value, text]) => [value, text])}
             value={role}
             onChange={next => void run(() => setRole(next))}
           />
@@ -78,8 +83,8 @@ function MemberRow({ member: { member, login, role, since_at } }: { member: Sche
       <td class="wide-only">{formatDay(since_at, zone)}</td>
       <td class="owner-actions">
         {member !== owner && (
-          <ActionButton class="small danger" label={`Remove ${name}`} onClick={remove}>
-            Remove
+          <ActionButton class="small danger" label={t("Remove {name}", { name })} onClick={remove}>
+            {t("Remove")}
           </ActionButton>
         )}
       </td>
@@ -93,24 +98,35 @@ function AddMember() {
   const add = async () => {
     await write("post", "/v1/providers/{id}/members", { id }, { members: [draft] }).catch((error: unknown) => {
       throw isRefusal(error, "NO_USER")
-        ? new InputError(`Nobody has the login ${draft.login}. Check it, or ask them to register first.`)
+        ? new InputError(
+            t("Nobody has the login {login}. Check it, or ask them to register first.", { login: draft.login }),
+          )
         : error;
     });
-    toast(`${draft.login} is added. They find your business under “My business”.`);
+    toast(t("{login} is added. They find your business under “My business”.", { login: draft.login }));
     change({ login: "" });
   };
-  const offered = roles.filter(([role]) => kind === "restaurant" || role === "staff" || role === "owner");
+  const offered = roles().filter(([role]) => kind === "restaurant" || role === "staff" || role === "owner");
   return (
     <Section
-      title="Add somebody"
-      help={`They first create an account at ${location.origin}/register, and tell you their login.`}
+      title={t("Add somebody")}
+      help={t("They first create an account at {origin}/register, and tell you their login.", {
+        origin: location.origin,
+      })}
     >
-      <Form onSubmit={add} submit="Add to staff">
+      <Form onSubmit={add} submit={t("Add to staff")}>
         <div class="owner-fields">
-          <TextField label="Their login" required minLength={3} maxLength={64} autocomplete="off" {...bind("login")} />
+          <TextField
+            label={t("Their login")}
+            required
+            minLength={3}
+            maxLength={64}
+            autocomplete="off"
+            {...bind("login")}
+          />
         </div>
         <RadioGroup
-          label="Role"
+          label={t("Role")}
           options={offered.map(([role, name, rights]) => [
             role,
             <>
@@ -129,23 +145,24 @@ export default function StaffPage() {
   const { id } = useProvider();
   const query = useQuery(() => readAll("/v1/providers/{id}/members", { id }, page => page.members), [id]);
   return (
-    <SettingsPage title="Staff">
-      <Section title="Who works here">
+    <SettingsPage title={t("Staff")}>
+      <Section title={t("Who works here")}>
         <Loaded query={query}>
           {members =>
             members.length === 0 ? (
               <p class="notice warning">
-                No staff are listed yet, so every account with the role “staff” can work here. That ends when you add
-                the first person, so add everybody who needs access.
+                {t(
+                  "No staff are listed yet, so every account with the role “staff” can work here. That ends when you add the first person, so add everybody who needs access.",
+                )}
               </p>
             ) : (
-              <Table label="Members">
+              <Table label={t("Members")}>
                 <thead>
                   <tr>
-                    <th>Login</th>
-                    <th>Role</th>
-                    <th class="wide-only">Since</th>
-                    <th class="owner-actions">Actions</th>
+                    <th>{t("Login")}</th>
+                    <th>{t("Role")}</th>
+                    <th class="wide-only">{t("Since")}</th>
+                    <th class="owner-actions">{t("Actions")}</th>
                   </tr>
                 </thead>
                 <tbody>

@@ -4,9 +4,11 @@ import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Schemas } from "@/api/types";
 import { FailedTasks } from "@/admin/failed-tasks";
+import { t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { Checkbox, TextField, useDraft } from "@/ui/fields";
+import { Linked } from "@/ui/linked";
 import { Badge, Empty, Loaded, Table } from "@/ui/page";
 import { useLinkStopped } from "../parts/link";
 import { CopyField, Section } from "../parts/section";
@@ -15,15 +17,15 @@ import { SettingsPage } from "./frame";
 type Hook = Schemas["Hook"];
 type Kind = NonNullable<Hook["kinds"]>[number];
 
-const kinds: [Kind, string][] = [
-  ["reservation", "Bookings"],
-  ["order", "Orders"],
-  ["payment", "Payments"],
-  ["offer", "Offers and prices"],
-  ["provider", "Business details"],
-  ["members", "Staff"],
+const kinds = (): [Kind, string][] => [
+  ["reservation", t("Bookings")],
+  ["order", t("Orders")],
+  ["payment", t("Payments")],
+  ["offer", t("Offers and prices")],
+  ["provider", t("Business details")],
+  ["members", t("Staff")],
 ];
-const kindName = (kind: Kind) => kinds.find(([known]) => known === kind)?.[1] ?? kind;
+const kindName = (kind: Kind) => kinds().find(([known]) => known === kind)?.[1] ?? kind;
 
 function NewHook({ onClose, onAdded }: { onClose: () => void; onAdded: (hook: Hook) => void }) {
   const provider = useProvider().id;
@@ -38,20 +40,20 @@ function NewHook({ onClose, onAdded }: { onClose: () => void; onAdded: (hook: Ho
       ),
     );
   return (
-    <Dialog title="New webhook" onClose={onClose}>
-      <Form onSubmit={add} submit="Add webhook">
+    <Dialog title={t("New webhook")} onClose={onClose}>
+      <Form onSubmit={add} submit={t("Add webhook")}>
         <TextField
           label="URL"
           type="url"
-          hint="The operator of this site must allow its host."
+          hint={t("The operator of this site must allow its host.")}
           placeholder="https://"
           required
           maxLength={500}
           {...bind("url")}
         />
         <fieldset>
-          <legend>Send only these events</legend>
-          {kinds.map(([kind, name]) => (
+          <legend>{t("Send only these events")}</legend>
+          {kinds().map(([kind, name]) => (
             <Checkbox
               key={kind}
               label={name}
@@ -61,7 +63,7 @@ function NewHook({ onClose, onAdded }: { onClose: () => void; onAdded: (hook: Ho
               }
             />
           ))}
-          <small>With none ticked, it gets all events.</small>
+          <small>{t("With none ticked, it gets all events.")}</small>
         </fieldset>
       </Form>
     </Dialog>
@@ -73,7 +75,7 @@ function HookRow({ hook, onSecret }: { hook: Hook; onSecret: () => void }) {
   const stopped = useLinkStopped(id, hook.maker !== undefined);
   const off = stopped || hook.disabled_at !== undefined;
   const remove = async () => {
-    if (await confirm({ title: "Delete this webhook?", text: url, button: "Delete webhook", danger: true }))
+    if (await confirm({ title: t("Delete this webhook?"), text: url, button: t("Delete webhook"), danger: true }))
       await write("delete", "/v1/hooks/{id}", { id });
   };
   const enable = () => write("post", "/v1/hooks", {}, { id, provider, url, kinds: hook.kinds });
@@ -82,22 +84,24 @@ function HookRow({ hook, onSecret }: { hook: Hook; onSecret: () => void }) {
       <th scope="row" class="user-text">
         {url}{" "}
         {off && (
-          <Badge tone="warning">{stopped ? "Off: its maker has lost access" : "Off: it answered “410 Gone”"}</Badge>
+          <Badge tone="warning">
+            {stopped ? t("Off: its maker has lost access") : t("Off: it answered “410 Gone”")}
+          </Badge>
         )}{" "}
-        {!hook.maker && <Badge>Maker unknown</Badge>}
+        {!hook.maker && <Badge>{t("Maker unknown")}</Badge>}
       </th>
-      <td>{hook.kinds?.map(kindName).join(", ") ?? "All events"}</td>
+      <td>{hook.kinds?.map(kindName).join(", ") ?? t("All events")}</td>
       <td class="owner-actions">
         {off && (
-          <ActionButton class="small" label={`Switch on ${url}`} onClick={enable}>
-            Switch on
+          <ActionButton class="small" label={t("Switch on {url}", { url })} onClick={enable}>
+            {t("Switch on")}
           </ActionButton>
         )}
-        <ActionButton class="small" label={`Secret of ${url}`} onClick={onSecret}>
-          Secret
+        <ActionButton class="small" label={t("Secret of {url}", { url })} onClick={onSecret}>
+          {t("Secret")}
         </ActionButton>
-        <ActionButton class="small danger" label={`Delete ${url}`} onClick={remove}>
-          Delete
+        <ActionButton class="small danger" label={t("Delete {url}", { url })} onClick={remove}>
+          {t("Delete")}
         </ActionButton>
       </td>
     </tr>
@@ -111,29 +115,31 @@ export default function WebhooksPage() {
   const close = () => setDialog(undefined);
   const help = (
     <>
-      A webhook tells another program, such as your accounts, about each change. Its developer finds the format in the{" "}
-      <a href="/docs#events" target="_blank">
-        API reference
-      </a>
-      . A webhook stops when its maker is no longer an owner. One whose maker is unknown works until you delete it.
+      <Linked
+        href="/docs#events"
+        target="_blank"
+        text={t(
+          "A webhook tells another program, such as your accounts, about each change. Its developer finds the format in the <a>API reference</a>. A webhook stops when its maker is no longer an owner. One whose maker is unknown works until you delete it.",
+        )}
+      />
     </>
   );
   return (
     <SettingsPage
-      title="Webhooks"
+      title={t("Webhooks")}
       actions={
         <button class="primary" onClick={() => setDialog("new")}>
-          New webhook
+          {t("New webhook")}
         </button>
       }
     >
-      <Section title="Your webhooks" help={help}>
+      <Section title={t("Your webhooks")} help={help}>
         <Loaded query={query}>
           {hooks =>
             hooks.length === 0 ? (
-              <Empty>No webhooks yet.</Empty>
+              <Empty>{t("No webhooks yet.")}</Empty>
             ) : (
-              <Table label="List of webhooks">
+              <Table label={t("List of webhooks")}>
                 <tbody>
                   {hooks.map(hook => (
                     <HookRow key={hook.id} hook={hook} onSecret={() => setDialog(hook)} />
@@ -147,10 +153,10 @@ export default function WebhooksPage() {
       <FailedTasks provider={provider} />
       {dialog === "new" && <NewHook onClose={close} onAdded={setDialog} />}
       {typeof dialog === "object" && (
-        <Dialog title="Signing secret" onClose={close}>
+        <Dialog title={t("Signing secret")} onClose={close}>
           <CopyField
-            label="Secret"
-            hint={`With it, ${dialog.url} checks that a delivery comes from here.`}
+            label={t("Secret")}
+            hint={t("With it, {url} checks that a delivery comes from here.", { url: dialog.url })}
             rows={2}
             value={dialog.secret ?? ""}
           />

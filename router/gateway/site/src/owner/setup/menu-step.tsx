@@ -4,16 +4,19 @@ import { read, write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { usePages, useQuery } from "@/api/query";
 import type { Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
+import { allergenNames } from "@/restaurant/menu/allergens";
 import { OrderRulesDialog } from "@/restaurant/settings/order-rules";
 import { Form } from "@/ui/action";
 import { CurrencyField, likelyCurrency } from "@/ui/currency";
 import { Checkbox, MoneyField, TextField, useDraft } from "@/ui/fields";
+import { Linked } from "@/ui/linked";
 import { PagedList, Table } from "@/ui/page";
 import { readAnyOffer, UNLIMITED } from "../offers/offers";
 import { VatField } from "../parts/fields";
+import { capitalised } from "../parts/nouns";
 import { Section } from "../parts/section";
-import { capitalised } from "../parts/words";
 import { Continue, type StepProps } from "./steps";
 
 type Allergen = NonNullable<Schemas["Dish"]["allergens"]>[number];
@@ -48,7 +51,7 @@ interface Draft {
 function NewDish() {
   const { id: provider, zone } = useProvider();
   const like = useQuery(() => readAnyOffer(provider), [provider]);
-  const { draft, bind, change } = useDraft<Draft>({ name: "", section: "Mains", added: 0 });
+  const { draft, bind, change } = useDraft<Draft>({ name: "", section: t("Mains"), added: 0 });
   const currency = like.data?.currency ?? draft.currency ?? likelyCurrency(zone);
   const add = async () => {
     const { name, section, price_minor = 0, tax_rate } = draft;
@@ -76,26 +79,26 @@ function NewDish() {
     change({ allergens: next.length > 0 ? next : undefined });
   };
   return (
-    <Form onSubmit={add} submit="Add dish" disabled={like.loading}>
+    <Form onSubmit={add} submit={t("Add dish")} disabled={like.loading}>
       <div class="owner-fields" key={draft.added}>
-        <TextField label="Dish" required maxLength={120} placeholder="Fish and chips" {...bind("name")} />
-        <TextField label="Section of the menu" maxLength={120} {...bind("section")} />
-        <MoneyField label="Price" required currency={currency} {...bind("price_minor")} />
+        <TextField label={t("Dish")} required maxLength={120} placeholder={t("Fish and chips")} {...bind("name")} />
+        <TextField label={t("Section of the menu")} maxLength={120} {...bind("section")} />
+        <MoneyField label={t("Price")} required currency={currency} {...bind("price_minor")} />
         {!like.loading && !like.data && <CurrencyField value={currency} onChange={currency => change({ currency })} />}
         <VatField {...bind("tax_rate")} />
       </div>
       <fieldset>
-        <legend>Allergens</legend>
+        <legend>{t("Allergens")}</legend>
         <div class="columns setup-allergens">
           <Checkbox
-            label="None of these"
+            label={t("None of these")}
             value={draft.allergens?.length === 0}
             onChange={on => change({ allergens: on ? [] : undefined })}
           />
           {allergens.map(allergen => (
             <Checkbox
               key={allergen}
-              label={capitalised(allergen)}
+              label={capitalised(allergenNames()[allergen])}
               value={draft.allergens?.includes(allergen)}
               onChange={on => toggle(allergen, on)}
             />
@@ -110,11 +113,11 @@ function OrderRules() {
   const [open, setOpen] = useState(false);
   return (
     <Section
-      title="How can guests order?"
-      help="Unless you change it, guests need an account, and you offer free delivery to any address."
+      title={t("How can guests order?")}
+      help={t("Unless you change it, guests need an account, and you offer free delivery to any address.")}
     >
       <div>
-        <button onClick={() => setOpen(true)}>Choose collection, delivery and accounts</button>
+        <button onClick={() => setOpen(true)}>{t("Choose collection, delivery and accounts")}</button>
       </div>
       {open && <OrderRulesDialog onClose={() => setOpen(false)} />}
     </Section>
@@ -132,16 +135,18 @@ export function MenuStep({ onNext }: StepProps) {
   );
   const help = (
     <>
-      Add dishes if guests should order online. For a long menu,{" "}
-      <a href={staffUrl(provider, "/settings/import")}>import a spreadsheet</a>.
+      <Linked
+        href={staffUrl(provider, "/settings/import")}
+        text={t("Add dishes if guests should order online. For a long menu, <a>import a spreadsheet</a>.")}
+      />
     </>
   );
   return (
     <>
-      <Section title="What is on the menu?" help={help}>
-        <PagedList pages={pages} empty="No dishes yet.">
+      <Section title={t("What is on the menu?")} help={help}>
+        <PagedList pages={pages} empty={t("No dishes yet.")}>
           {dishes => (
-            <Table label="Dishes">
+            <Table label={t("Dishes")}>
               <tbody>
                 {dishes.map(({ id, name, dish, price_minor, currency }) => (
                   <tr key={id}>

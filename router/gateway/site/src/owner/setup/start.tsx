@@ -6,6 +6,7 @@ import { loginUrl, useSession } from "@/api/session";
 import type { Provider, Schemas } from "@/api/types";
 import { useNavigate } from "@/lib/address";
 import { formatDay, localZone } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
 import { RadioGroup, TextField, useDraft } from "@/ui/fields";
 import { Loaded, Page } from "@/ui/page";
@@ -31,18 +32,18 @@ function BusinessForm({ signup: { may_open, application } }: { signup: Signup })
   const apply = () => write("post", "/v1/signup/applications", {}, { kind, name, note: note || undefined });
   return (
     <Section
-      title="Your business"
-      help={may_open ? undefined : "The operator of this site approves each new business first."}
+      title={t("Your business")}
+      help={may_open ? undefined : t("The operator of this site approves each new business first.")}
     >
-      <Form onSubmit={may_open ? open : apply} submit={may_open ? "Create my business" : "Ask for approval"}>
-        <RadioGroup label="What kind of business is it?" options={kindOptions} {...bind("kind")} />
-        <TextField label="Name of the business" required maxLength={120} {...bind("name")} />
+      <Form onSubmit={may_open ? open : apply} submit={may_open ? t("Create my business") : t("Ask for approval")}>
+        <RadioGroup label={t("What kind of business is it?")} options={kindOptions()} {...bind("kind")} />
+        <TextField label={t("Name of the business")} required maxLength={120} {...bind("name")} />
         {may_open ? (
           <ZoneField {...bind("zone")} />
         ) : (
           <TextField
-            label="Note for the operator"
-            hint="Where you are, and how to reach you."
+            label={t("Note for the operator")}
+            hint={t("Where you are, and how to reach you.")}
             rows={3}
             maxLength={1000}
             {...bind("note")}
@@ -56,31 +57,36 @@ function BusinessForm({ signup: { may_open, application } }: { signup: Signup })
 function Waiting({ application: { user, name, applied_at } }: { application: Schemas["Application"] }) {
   const withdraw = () => write("post", "/v1/signup/applications/{user}/decision", { user }, { decision: "delete" });
   return (
-    <Section title="Waiting for approval">
+    <Section title={t("Waiting for approval")}>
       <p>
-        You applied for {name} on {formatDay(applied_at, localZone)}. The decision will appear on this page, so come
-        back to it under “List your business”.
+        {t(
+          "You applied for {name} on {date}. The decision will appear on this page, so come back to it under “List your business”.",
+          { name, date: formatDay(applied_at, localZone) },
+        )}
       </p>
       <div>
-        <ActionButton onClick={withdraw}>Withdraw the application</ActionButton>
+        <ActionButton onClick={withdraw}>{t("Withdraw the application")}</ActionButton>
       </div>
     </Section>
   );
 }
 
 const Welcome = ({ needsApproval }: { needsApproval: boolean }) => (
-  <Section title="Take bookings in ten minutes" help="For hotels, restaurants, bands, halls and sports clubs.">
+  <Section
+    title={t("Take bookings in ten minutes")}
+    help={t("For hotels, restaurants, bands, halls and sports clubs.")}
+  >
     <ol class="setup-points">
-      <li>Create an account{needsApproval && ", and have your business approved"}.</li>
-      <li>Enter your rooms, tables or courts, with prices and photos.</li>
-      <li>Share your page, or put the booking form on your own web site.</li>
+      <li>{needsApproval ? t("Create an account, and have your business approved.") : t("Create an account.")}</li>
+      <li>{t("Enter your rooms, tables or courts, with prices and photos.")}</li>
+      <li>{t("Share your page, or put the booking form on your own web site.")}</li>
     </ol>
     <div class="row">
       <a class="button primary" href="/register?back=/setup">
-        Create an account
+        {t("Create an account")}
       </a>
       <a class="button" href={loginUrl()}>
-        I have an account
+        {t("I have an account")}
       </a>
     </div>
   </Section>
@@ -89,31 +95,35 @@ const Welcome = ({ needsApproval }: { needsApproval: boolean }) => (
 function NextStep({ signup }: { signup: Signup }) {
   const { login } = useSession();
   const { policy, may_open, application } = signup;
-  const answer = application?.answer && <> The operator wrote: “{application.answer}”</>;
+  const answer = application?.answer ? ` ${t("The operator wrote: “{answer}”", { answer: application.answer })}` : "";
   if (may_open)
     return (
       <>
-        {application?.state === "approved" && <p class="notice success">You are approved.{answer}</p>}
+        {application?.state === "approved" && (
+          <p class="notice success">{t("You are approved.{answer}", { answer })}</p>
+        )}
         <BusinessForm key="open" signup={signup} />
       </>
     );
   if (!login && policy !== "closed") return <Welcome needsApproval={policy === "approval"} />;
   if (policy !== "approval" || application?.state === "approved")
     return (
-      <Section title="Ask the operator">
+      <Section title={t("Ask the operator")}>
         <p>
           {policy === "closed"
-            ? "On this site, the operator adds new businesses."
-            : "Your account cannot open another business."}{" "}
-          Ask the operator to give your account the role “staff”, then log in again and come back here.
+            ? t("On this site, the operator adds new businesses.")
+            : t("Your account cannot open another business.")}{" "}
+          {t("Ask the operator to give your account the role “staff”, then log in again and come back here.")}
         </p>
-        {!login && <a href={loginUrl()}>Log in or create an account</a>}
+        {!login && <a href={loginUrl()}>{t("Log in or create an account")}</a>}
       </Section>
     );
   if (application?.state === "pending") return <Waiting application={application} />;
   return (
     <>
-      {application && <p class="notice warning">Your application was declined.{answer} You can apply again.</p>}
+      {application && (
+        <p class="notice warning">{t("Your application was declined.{answer} You can apply again.", { answer })}</p>
+      )}
       <BusinessForm key="apply" signup={signup} />
     </>
   );
@@ -123,7 +133,7 @@ export default function Start() {
   const { user } = useSession();
   const query = useQuery(() => read("/v1/signup", {}), [user], { refreshMs: user ? POLL_MS : undefined });
   return (
-    <Page title="Open your business" class="setup">
+    <Page title={t("Open your business")} class="setup">
       <Loaded query={query}>{signup => <NextStep signup={signup} />}</Loaded>
     </Page>
   );

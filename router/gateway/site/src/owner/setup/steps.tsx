@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { write } from "@/api/client";
 import { businessUrl, staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { Loaded } from "@/ui/page";
 import { periodsOf, timesOf, WeeklyHours } from "../hours/weekly";
@@ -21,7 +22,7 @@ export interface StepProps {
 export const Continue = ({ done, onNext }: StepProps & { done: boolean }) => (
   <div>
     <button class={done ? "primary" : "quiet"} onClick={onNext}>
-      {done ? "Continue" : "Skip for now"}
+      {done ? t("Continue") : t("Skip for now")}
     </button>
   </div>
 );
@@ -37,8 +38,8 @@ export function DetailsStep({ onNext }: StepProps) {
     onNext();
   };
   return (
-    <Section title="How do guests find you?">
-      <Form onSubmit={save} submit="Save and continue">
+    <Section title={t("How do guests find you?")}>
+      <Form onSubmit={save} submit={t("Save and continue")}>
         <ContactFields bind={bind} />
         <ShortNameField value={short_name} onChange={setShortName} />
       </Form>
@@ -56,10 +57,10 @@ export function HoursStep({ onNext }: StepProps) {
   };
   return (
     <Section
-      title="When are you open?"
-      help="Switch off the days on which you are closed. For a break or other hours on some days, add a row."
+      title={t("When are you open?")}
+      help={t("Switch off the days on which you are closed. For a break or other hours on some days, add a row.")}
     >
-      <Form onSubmit={save} submit="Save and continue">
+      <Form onSubmit={save} submit={t("Save and continue")}>
         <WeeklyHours value={periods} onChange={setPeriods} />
       </Form>
     </Section>
@@ -83,20 +84,23 @@ export function OffersStep({ onNext }: StepProps) {
       await saveProvider(provider.id, { seating: { turn_times: usualTurnTimes } });
   };
   const title = restaurant
-    ? "Which tables do you have?"
+    ? t("Which tables do you have?")
     : provider.kind === "hotel"
-      ? "Which rooms do you have?"
-      : "What can guests book?";
+      ? t("Which rooms do you have?")
+      : t("What can guests book?");
   const help = restaurant
-    ? "Add the tables of one size at a time. A party keeps its table for 90 to 150 minutes until you change that."
-    : `Add one ${offerNoun(provider)} at a time. Guests can book it at once, pay when they come, and cancel beforehand free of charge, unless you set other terms.`;
+    ? t("Add the tables of one size at a time. A party keeps its table for 90 to 150 minutes until you change that.")
+    : t(
+        "Add one {noun} at a time. Guests can book it at once, pay when they come, and cancel beforehand free of charge, unless you set other terms.",
+        offerNoun(provider),
+      );
   return (
     <Loaded query={query}>
       {offers => (
         <>
           <Section title={title} help={help}>
             {offers.length > 0 && <OfferTable offers={offers} name={offer => offer.name} />}
-            {offers.length > 0 && <h3>Add more, or continue below</h3>}
+            {offers.length > 0 && <h3>{t("Add more, or continue below")}</h3>}
             <NewOffer key={added} others={offers} prepare={prepare} onAdded={setAdded} />
           </Section>
           <Continue done={offers.length > 0} onNext={onNext} />
@@ -110,7 +114,7 @@ export function PhotosStep({ onNext }: StepProps) {
   const provider = useProvider();
   return (
     <>
-      <Section title="What does it look like?" help="Guests see the first photo in search results.">
+      <Section title={t("What does it look like?")} help={t("Guests see the first photo in search results.")}>
         <PhotoEditor of="provider" subject={provider} />
       </Section>
       <Continue done={provider.photos !== undefined} onNext={onNext} />
@@ -124,29 +128,29 @@ export function DoneStep() {
   const restaurant = provider.kind === "restaurant";
   const ideas = [
     restaurant
-      ? ["/menu", "Add allergens, options and photos to your menu"]
-      : ["/offers", "Add photos, extras, a deposit and cancellation terms"],
-    ["/staff", "Give your staff their own logins"],
-    ["/website", "Put the booking form on your own web site"],
-    ["/import", "Import from a spreadsheet"],
+      ? ["/menu", t("Add allergens, options and photos to your menu")]
+      : ["/offers", t("Add photos, extras, a deposit and cancellation terms")],
+    ["/staff", t("Give your staff their own logins")],
+    ["/website", t("Put the booking form on your own web site")],
+    ["/import", t("Import from a spreadsheet")],
   ];
   return (
     <Loaded query={query}>
       {sells => (
         <>
-          <Section title={sells ? "You are open for bookings" : "There is nothing to book yet"}>
-            {!sells && <a href={`/setup/${provider.id}?step=offers`}>Add what guests can book</a>}
-            <CopyField label="Address of your page" value={location.origin + businessUrl(provider)} />
+          <Section title={sells ? t("You are open for bookings") : t("There is nothing to book yet")}>
+            {!sells && <a href={`/setup/${provider.id}?step=offers`}>{t("Add what guests can book")}</a>}
+            <CopyField label={t("Address of your page")} value={location.origin + businessUrl(provider)} />
             <div class="row">
               <a class="button primary" href={staffUrl(provider)}>
-                Go to your desk
+                {t("Go to your desk")}
               </a>
               <a class="button" href={businessUrl(provider)}>
-                View your page
+                {t("View your page")}
               </a>
             </div>
           </Section>
-          <Section title="When you have time">
+          <Section title={t("When you have time")}>
             <ul class="setup-points">
               {ideas.map(([path, text]) => (
                 <li key={path}>

@@ -8,6 +8,7 @@ import { useSession } from "@/api/session";
 import type { Provider } from "@/api/types";
 import type { PageProps } from "@/app/routing";
 import { useQueryString } from "@/lib/address";
+import { t } from "@/lib/i18n";
 import { Loaded, NotFound, Page } from "@/ui/page";
 import { MenuStep } from "./menu-step";
 import { DetailsStep, DoneStep, HoursStep, OffersStep, PhotosStep, type StepProps } from "./steps";
@@ -17,12 +18,12 @@ type Step = [name: string, text: string, content: ComponentType<StepProps>, show
 function stepsOf({ kind }: Provider): Step[] {
   const restaurant = kind === "restaurant";
   const steps: Step[] = [
-    ["details", "Details", DetailsStep],
-    ["hours", "Hours", HoursStep, restaurant || kind === "sports_club" || kind === "conference_hall"],
-    ["offers", restaurant ? "Tables" : kind === "hotel" ? "Rooms" : "Offers", OffersStep],
-    ["menu", "Menu", MenuStep, restaurant],
-    ["photos", "Photos", PhotosStep],
-    ["done", "Done", DoneStep],
+    ["details", t("Details"), DetailsStep],
+    ["hours", t("Hours"), HoursStep, restaurant || kind === "sports_club" || kind === "conference_hall"],
+    ["offers", restaurant ? t("Tables") : kind === "hotel" ? t("Rooms") : t("Offers"), OffersStep],
+    ["menu", t("Menu"), MenuStep, restaurant],
+    ["photos", t("Photos"), PhotosStep],
+    ["done", t("Done"), DoneStep],
   ];
   return steps.filter(([, , , shown = true]) => shown);
 }
@@ -41,11 +42,14 @@ function Steps({ provider }: { provider: Provider }) {
   };
   return (
     <Page
-      title={`Set up ${provider.name}`}
-      subtitle={`Step ${current + 1} of ${steps.length}. You can change everything later.`}
+      title={t("Set up {name}", { name: provider.name })}
+      subtitle={t("Step {number} of {count}. You can change everything later.", {
+        number: current + 1,
+        count: steps.length,
+      })}
       class="setup"
     >
-      <nav aria-label="Steps">
+      <nav aria-label={t("Steps")}>
         <ol class="plain-list setup-steps">
           {steps.map(([name, text], index) => (
             <li key={name}>

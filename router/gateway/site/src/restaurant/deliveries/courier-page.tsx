@@ -6,6 +6,7 @@ import { useQuery } from "@/api/query";
 import { hasRole, useSession } from "@/api/session";
 import type { Provider } from "@/api/types";
 import { useNavigate, useQueryString } from "@/lib/address";
+import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { SelectField } from "@/ui/fields";
 import { Empty, Loaded, Page } from "@/ui/page";
@@ -34,14 +35,14 @@ function OtherRestaurant() {
         <Form
           class="card"
           onSubmit={() => navigate(staffUrl({ id: restaurant }, "/deliveries"))}
-          submit="Show deliveries"
+          submit={t("Show deliveries")}
         >
           <SelectField
-            label="Another restaurant"
-            hint="You can deliver for a restaurant that has not listed its staff yet."
+            label={t("Another restaurant")}
+            hint={t("You can deliver for a restaurant that has not listed its staff yet.")}
             required
             value={restaurant}
-            options={[["", "Choose one"], ...names]}
+            options={[["", t("Choose one")], ...names]}
             onChange={id => setQuery({ restaurant: id })}
           />
         </Form>
@@ -54,11 +55,13 @@ export default function CourierPage() {
   const session = useSession();
   const query = useQuery(() => readWorkplaces(session.user), [session.user]);
   return (
-    <Page title="Whom do you deliver for?" class="narrow">
+    <Page title={t("Whom do you deliver for?")} class="narrow">
       <Loaded query={query}>
         {providers =>
           providers.length === 0 ? (
-            <Empty>Ask a restaurant's owner to add your login, {session.login}, as a courier.</Empty>
+            <Empty>
+              {t("Ask a restaurant's owner to add your login, {login}, as a courier.", { login: session.login })}
+            </Empty>
           ) : (
             providers.map(provider => (
               <a key={provider.id} class="button" href={staffUrl(provider, "/deliveries")}>

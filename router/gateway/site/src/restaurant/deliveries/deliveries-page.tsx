@@ -4,6 +4,7 @@ import { useQuery } from "@/api/query";
 import { useRole } from "@/api/role";
 import { useSession } from "@/api/session";
 import type { Order } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Badge, Empty, Loaded, Page } from "@/ui/page";
 import { lineName } from "../order/lines";
@@ -17,7 +18,7 @@ function Delivery({ order }: { order: Order }) {
   const role = useRole();
   const { contact, due_minor, promised_at, note } = order;
   return (
-    <article class="card stack delivery" aria-label={`Delivery ${numberOf(order)}`}>
+    <article class="card stack delivery" aria-label={t("Delivery {number}", { number: numberOf(order) })}>
       <div class="row between">
         <h3>
           {numberOf(order)} {contact?.name}
@@ -29,16 +30,16 @@ function Delivery({ order }: { order: Order }) {
       <p class="delivery-address user-text">{fullAddress(order)}</p>
       {contact?.telephone && (
         <a class="button" href={`tel:${contact.telephone}`}>
-          Call {contact.telephone}
+          {t("Call {telephone}", { telephone: contact.telephone })}
         </a>
       )}
       {note && <p class="notice user-text">{note}</p>}
       <p class="muted">{order.lines.map(line => `${line.quantity} × ${lineName(line)}`).join(", ")}</p>
       <p class="delivery-money">
         {due_minor ? (
-          <Badge tone="warning">Collect {money(due_minor, order.currency)}</Badge>
+          <Badge tone="warning">{t("Collect {amount}", { amount: money(due_minor, order.currency) })}</Badge>
         ) : (
-          <Badge tone="success">Paid</Badge>
+          <Badge tone="success">{t("Paid")}</Badge>
         )}
       </p>
       {(role === "courier" || order.state === "ready" || order.state === "in_transit") && <OrderSteps order={order} />}
@@ -71,32 +72,32 @@ export default function DeliveriesPage() {
   const orders = query.data?.filter(order => orderHandover(order) === "delivery" && order.state !== "placed") ?? [];
   const unclaimed = orders.filter(order => !order.courier);
   return (
-    <Page title="Deliveries">
+    <Page title={t("Deliveries")}>
       <Loaded query={query}>
         {() =>
           isCourier ? (
             <>
               <Group
-                title="My deliveries"
-                empty="Claim a delivery below."
+                title={t("My deliveries")}
+                empty={t("Claim a delivery below.")}
                 orders={orders.filter(order => order.courier === user)}
               />
               <Group
-                title="Waiting for a courier"
-                empty="Nothing is waiting."
+                title={t("Waiting for a courier")}
+                empty={t("Nothing is waiting.")}
                 orders={unclaimed.filter(order => order.state !== "in_transit")}
               />
             </>
           ) : (
             <>
               <Group
-                title="Without a courier"
-                empty="Accepted deliveries appear here. You can deliver them yourself."
+                title={t("Without a courier")}
+                empty={t("Accepted deliveries appear here. You can deliver them yourself.")}
                 orders={unclaimed}
               />
               <Group
-                title="With a courier"
-                empty="No courier has a delivery."
+                title={t("With a courier")}
+                empty={t("No courier has a delivery.")}
                 orders={orders.filter(order => order.courier)}
               />
             </>

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { ask, isRefusal, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { addMinutes, clockOf } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Form } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
@@ -28,8 +29,17 @@ export function AssignTables({ party, service, onDone }: Props) {
       await assign(false);
     } catch (error) {
       if (!isRefusal(error, "UNIT_TAKEN") || units.length > 1) throw error;
-      const text = `The party that has it cannot be moved elsewhere. It would get the table of ${party.name}.`;
-      if (!(await confirm({ title: `Table ${units.join()} is taken`, text, button: "Swap tables" }))) return;
+      const text = t("The party that has it cannot be moved elsewhere. It would get the table of {name}.", {
+        name: party.name,
+      });
+      if (
+        !(await confirm({
+          title: t("Table {tables} is taken", { tables: units.join() }),
+          text,
+          button: t("Swap tables"),
+        }))
+      )
+        return;
       await assign(true);
     }
     onDone();
@@ -38,12 +48,16 @@ export function AssignTables({ party, service, onDone }: Props) {
   return (
     <Form
       onSubmit={save}
-      submit={units.length > 1 ? `Join tables ${units.join(" + ")}` : `Move to table ${units.join()}`}
+      submit={
+        units.length > 1
+          ? t("Join tables {tables}", { tables: units.join(" + ") })
+          : t("Move to table {table}", { table: units.join() })
+      }
       disabled={units.length === 0}
     >
       <TablePicker
         service={service}
-        label="Choose a table, or several to join them"
+        label={t("Choose a table, or several to join them")}
         during={{ from, to: Date.parse(party.to), except: id }}
         value={units}
         onChange={setUnits}
@@ -77,25 +91,26 @@ export function ChangeParty({ party, service: { types, covers }, onDone }: Props
     const moved = { ...item, offer: draft.offer, from, to: addMinutes(from, draft.minutes ?? 0), people: draft.people };
     const request = { items: reservation.items.map(one => (one === item ? moved : one)), version: reservation.version };
     const { total_minor, fee_minor, currency } = await ask("/v1/reservations/{id}/move/quote", { id }, request);
-    const fee = fee_minor > 0 ? ` The change costs a fee of ${money(fee_minor, currency)}.` : "";
-    const text = `The total is now ${money(total_minor, currency)}.${fee}`;
+    const fee =
+      fee_minor > 0 ? ` ${t("The change costs a fee of {amount}.", { amount: money(fee_minor, currency) })}` : "";
+    const text = t("The total is now {amount}.{fee}", { amount: money(total_minor, currency), fee });
     const costs = total_minor !== before || fee_minor > 0;
-    if (costs && !(await confirm({ title: "The price changes", text, button: "Change the booking" }))) return;
+    if (costs && !(await confirm({ title: t("The price changes"), text, button: t("Change the booking") }))) return;
     const expected = { expected_total_minor: total_minor, expected_fee_minor: fee_minor };
     const after = await write("post", "/v1/reservations/{id}/move", { id }, { ...request, ...expected });
     if (after.assignments?.some(one => one.missing_seats))
-      toast(`The table is too small for ${party.name}. Add chairs, or join tables.`);
+      toast(t("The table is too small for {name}. Add chairs, or join tables.", { name: party.name }));
     onDone();
   };
   const step = type?.slot_minutes ?? 60;
   return (
-    <Form onSubmit={save} submit="Save changes">
+    <Form onSubmit={save} submit={t("Save changes")}>
       <div class="floor-fields">
-        <TextField label="Day" type="date" required {...bind("day")} />
-        <TextField label="Time" type="time" required {...bind("time")} />
-        <NumberField label="Minutes" min={step} step={step} required {...bind("minutes")} />
-        <NumberField label="Guests" min={1} value={draft.people} onChange={resize} />
-        <SelectField label="Size of table" options={types.map(({ id, name }) => [id, name])} {...bind("offer")} />
+        <TextField label={t("Day")} type="date" required {...bind("day")} />
+        <TextField label={t("Time")} type="time" required {...bind("time")} />
+        <NumberField label={t("Minutes")} min={step} step={step} required {...bind("minutes")} />
+        <NumberField label={t("Guests")} min={1} value={draft.people} onChange={resize} />
+        <SelectField label={t("Size of table")} options={types.map(({ id, name }) => [id, name])} {...bind("offer")} />
       </div>
     </Form>
   );

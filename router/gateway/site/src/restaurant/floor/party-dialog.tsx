@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import { staffUrl, useProvider } from "@/api/provider";
 import { formatClock } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ActionButton } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
@@ -16,13 +17,22 @@ export function PartyDialog({ party, service, onClose }: { party: Party; service
   const { contact, note, due_minor, currency } = reservation;
   const isActive = stage === "confirmed" || stage === "checked_in";
   const noShow = async () => {
-    const text = "The table becomes free at once. If the booking has a no-show fee, the guest owes it.";
-    if (!(await confirm({ title: `${name} did not come?`, text, button: "Mark as no-show", danger: true }))) return;
-    await attend(party, "no-show", "no-show");
+    const text = t("The table becomes free at once. If the booking has a no-show fee, the guest owes it.");
+    if (
+      !(await confirm({ title: t("{name} did not come?", { name }), text, button: t("Mark as no-show"), danger: true }))
+    )
+      return;
+    await attend(party, "no-show", t("no-show"));
     onClose();
   };
   const decline = async () => {
-    if (await confirm({ title: `Decline the request of ${name}?`, button: "Decline the request", danger: true }))
+    if (
+      await confirm({
+        title: t("Decline the request of {name}?", { name }),
+        button: t("Decline the request"),
+        danger: true,
+      })
+    )
       await decide(party, "decline");
   };
   const toggle = (part: typeof editing, text: string) => (
@@ -35,9 +45,12 @@ export function PartyDialog({ party, service, onClose }: { party: Party; service
     </button>
   );
   const facts = [
-    `${formatClock(party.from, provider.zone)} to ${formatClock(party.to, provider.zone)}`,
-    party.item.people && `party of ${party.item.people}`,
-    tablesText(party) && `table ${tablesText(party)}`,
+    t("{time} to {otherTime}", {
+      time: formatClock(party.from, provider.zone),
+      otherTime: formatClock(party.to, provider.zone),
+    }),
+    party.item.people && t("party of {count}", { count: party.item.people }),
+    tablesText(party) && t("table {table}", { table: tablesText(party) }),
   ];
   return (
     <Dialog title={name} onClose={onClose}>
@@ -45,29 +58,29 @@ export function PartyDialog({ party, service, onClose }: { party: Party; service
         <StageBadge party={party} />
         <strong>{facts.filter(Boolean).join(" · ")}</strong>
         <SeatsBadge party={party} />
-        {due_minor ? <Badge tone="warning">{money(due_minor, currency)} due</Badge> : null}
+        {due_minor ? <Badge tone="warning">{t("{amount} due", { amount: money(due_minor, currency) })}</Badge> : null}
       </p>
       {contact?.telephone && <a href={`tel:${contact.telephone}`}>{contact.telephone}</a>}
       {note && <p class="notice warning user-text">{note}</p>}
       <div class="row">
         <NextStep party={party} onDone={onClose} />
-        {isActive && party.assignment && toggle("tables", "Move or join tables")}
-        {isActive && toggle("booking", "Change time or size")}
+        {isActive && party.assignment && toggle("tables", t("Move or join tables"))}
+        {isActive && toggle("booking", t("Change time or size"))}
         {stage === "confirmed" && (
           <ActionButton class="danger" onClick={noShow}>
-            No-show
+            {t("No-show")}
           </ActionButton>
         )}
         {stage === "requested" && (
           <ActionButton class="danger" onClick={decline}>
-            Decline
+            {t("Decline")}
           </ActionButton>
         )}
       </div>
       {editing === "tables" && <AssignTables party={party} service={service} onDone={onClose} />}
       {editing === "booking" && <ChangeParty party={party} service={service} onDone={onClose} />}
       <a href={staffUrl(provider, `/bookings/${reservation.id}`)}>
-        Open booking {reservation.reference} to cancel it or take a payment
+        {t("Open booking {reference} to cancel it or take a payment", { reference: reservation.reference })}
       </a>
     </Dialog>
   );

@@ -1,5 +1,6 @@
 import type { Reservation } from "@/api/types";
 import { formatClock } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Badge, Empty, Table } from "@/ui/page";
 import { tablesText, type Party } from "./service";
@@ -13,23 +14,23 @@ interface Props {
 
 const Deposit = ({ reservation: { total_minor, due_minor, currency } }: { reservation: Reservation }) => (
   <Badge tone={due_minor ? "warning" : "success"}>
-    Deposit {money(total_minor, currency)}
-    {due_minor ? `, ${money(due_minor, currency)} unpaid` : ""}
+    {t("Deposit {amount}", { amount: money(total_minor, currency) })}
+    {due_minor ? `, ${t("{amount} unpaid", { amount: money(due_minor, currency) })}` : ""}
   </Badge>
 );
 
 export function PartyList({ parties, zone, onOpen }: Props) {
-  if (parties.length === 0) return <Empty>No parties to show.</Empty>;
+  if (parties.length === 0) return <Empty>{t("No parties to show.")}</Empty>;
   return (
-    <Table label="Parties">
+    <Table label={t("Parties")}>
       <thead>
         <tr>
-          <th>Time</th>
-          <th>Party</th>
-          <th>Table</th>
-          <th>Status</th>
+          <th>{t("Time")}</th>
+          <th>{t("Party")}</th>
+          <th>{t("Table")}</th>
+          <th>{t("Status")}</th>
           <th>
-            <span class="visually-hidden">Next step</span>
+            <span class="visually-hidden">{t("Next step")}</span>
           </th>
         </tr>
       </thead>

@@ -1,6 +1,7 @@
 // One day in the dining room: its parties, tables and covers.
 import { read, readAll } from "@/api/client";
 import type { Offer, Reservation, Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
 import type { Tone } from "@/ui/page";
 import { readTableTypes } from "../offers";
 
@@ -27,15 +28,15 @@ export interface Service extends Pick<Schemas["UnitsPlanReply"], "units" | "stay
   covers: Schemas["TablesCoversReply"];
 }
 
-export const stageLooks: Partial<Record<Stage, [text: string, tone?: Tone]>> = {
-  requested: ["Request", "warning"],
-  waiting: ["Waiting list", "warning"],
-  held: ["Held", "warning"],
-  confirmed: ["Booked", "info"],
-  checked_in: ["Seated", "success"],
-  completed: ["Finished"],
-  no_show: ["No-show", "danger"],
-};
+export const stageLooks = (): Partial<Record<Stage, [text: string, tone?: Tone]>> => ({
+  requested: [t("Request"), "warning"],
+  waiting: [t("Waiting list"), "warning"],
+  held: [t("Held"), "warning"],
+  confirmed: [t("Booked"), "info"],
+  checked_in: [t("Seated"), "success"],
+  completed: [t("Finished")],
+  no_show: [t("No-show"), "danger"],
+});
 
 function partiesOf(reservation: Reservation, tables: Map<string, Offer>): Party[] {
   const isTable = (offer: string) => tables.has(offer);
@@ -44,12 +45,12 @@ function partiesOf(reservation: Reservation, tables: Map<string, Offer>): Party[
   return reservation.items.flatMap((item, index) => {
     const stage = reservation.stages?.[index] ?? reservation.stage ?? reservation.state;
     const { from = "", to = "" } = item;
-    if (!isTable(item.offer) || !stageLooks[stage]) return [];
+    if (!isTable(item.offer) || !stageLooks()[stage]) return [];
     // A party that changed tables has several assignments, of which the last is the present one.
     const assignment = reservation.assignments
       ?.filter(one => isTable(one.offer) && Date.parse(one.from ?? "") < Date.parse(to))
       .at(-1);
-    const name = reservation.contact?.name || `Guest ${reservation.reference}`;
+    const name = reservation.contact?.name || t("Guest {reference}", { reference: reservation.reference });
     const hasDeposit = reservation.items.every(isFree) && (reservation.prices_minor[index] ?? 0) > 0;
     return [{ key: `${reservation.id}/${index}`, reservation, item, name, stage, from, to, hasDeposit, assignment }];
   });

@@ -1,5 +1,6 @@
 // What the host does with a party: seat it, finish it, answer its request.
 import { isRefusal, write } from "@/api/client";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { useNow } from "@/lib/timers";
 import { ActionButton } from "@/ui/action";
@@ -17,17 +18,20 @@ export async function attend(party: Party, step: "check-in" | "check-out" | "no-
   const after = await write("post", `/v1/reservations/{id}/${step}`, { id }, { version });
   const undo = () => write("post", "/v1/reservations/{id}/undo", { id }, { version: after.version });
   const tables = step === "check-in" && after.assignments?.at(-1)?.units.join(" + ");
-  toast(`${party.name}: ${done}${tables ? `, at table ${tables}` : ""}`, { undo });
+  toast(`${party.name}: ${done}${tables ? `, ${t("at table {tables}", { tables })}` : ""}`, { undo });
 }
 
 async function seat(party: Party) {
   const far = Date.parse(party.from) - Date.now() > ASK_EARLY_MS;
-  const text = "The booking is for a later time. It will be moved to now.";
-  if (far && !(await confirm({ title: `Seat ${party.name} now?`, text, button: "Seat now" }))) return;
-  await attend(party, "check-in", "seated").catch((error: unknown) => {
+  const text = t("The booking is for a later time. It will be moved to now.");
+  if (far && !(await confirm({ title: t("Seat {name} now?", { name: party.name }), text, button: t("Seat now") })))
+    return;
+  await attend(party, "check-in", t("seated")).catch((error: unknown) => {
     if (!isRefusal(error, "SOLD_OUT")) throw error;
     throw new InputError(
-      `No table of that size is free for ${party.name} now. Finish a party, or choose another size of table.`,
+      t("No table of that size is free for {name} now. Finish a party, or choose another size of table.", {
+        name: party.name,
+      }),
     );
   });
 }
@@ -37,17 +41,18 @@ export const decide = ({ reservation: { id, version } }: Party, decision: "appro
 
 async function finish(party: Party) {
   const { due_minor, currency } = party.reservation;
-  const title = `${party.name} still owes ${money(due_minor ?? 0, currency)}`;
-  if (!due_minor || (await confirm({ title, button: "Finish anyway" }))) await attend(party, "check-out", "finished");
+  const title = t("{name} still owes {amount}", { name: party.name, amount: money(due_minor ?? 0, currency) });
+  if (!due_minor || (await confirm({ title, button: t("Finish anyway") })))
+    await attend(party, "check-out", t("finished"));
 }
 
 /** The usual next step. Its version makes a second press fail instead of taking the step after it. */
 export function NextStep({ party, small, onDone }: { party: Party; small?: boolean; onDone?: () => void }) {
   const steps: Partial<Record<Party["stage"], [string, () => Promise<unknown>]>> = {
-    requested: ["Approve", () => decide(party, "approve")],
-    confirmed: ["Seat", () => seat(party)],
-    no_show: ["Seat", () => seat(party)],
-    checked_in: ["Finish", () => finish(party)],
+    requested: [t("Approve"), () => decide(party, "approve")],
+    confirmed: [t("Seat"), () => seat(party)],
+    no_show: [t("Seat"), () => seat(party)],
+    checked_in: [t("Finish"), () => finish(party)],
   };
   const step = steps[party.stage];
   if (!step) return null;
@@ -65,13 +70,15 @@ export function NextStep({ party, small, onDone }: { party: Party; small?: boole
 
 export function StageBadge({ party: { stage, from, to } }: { party: Party }) {
   const now = useNow(30_000);
-  if (stage === "confirmed" && now > Date.parse(from) + LATE_MS) return <Badge tone="danger">Late</Badge>;
-  if (stage === "checked_in" && now > Date.parse(to)) return <Badge tone="warning">Over time</Badge>;
-  const [text, tone] = stageLooks[stage] ?? [stage];
+  if (stage === "confirmed" && now > Date.parse(from) + LATE_MS) return <Badge tone="danger">{t("Late")}</Badge>;
+  if (stage === "checked_in" && now > Date.parse(to)) return <Badge tone="warning">{t("Over time")}</Badge>;
+  const [text, tone] = stageLooks()[stage] ?? [stage];
   return <Badge tone={tone}>{text}</Badge>;
 }
 
 export function SeatsBadge({ party }: { party: Party }) {
   const missing = party.assignment?.missing_seats;
-  return missing ? <Badge tone="danger">{`${missing} ${missing > 1 ? "seats" : "seat"} short`}</Badge> : null;
+  return missing ? (
+    <Badge tone="danger">{t("{count, plural, one {# seat} other {# seats}} short", { count: missing })}</Badge>
+  ) : null;
 }

@@ -1,5 +1,6 @@
 import { useProvider } from "@/api/provider";
 import { formatClock } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { freeUntil, seatsOf, type Service } from "./service";
 
 interface Props {
@@ -18,12 +19,12 @@ export function TablePicker({ service, label, value, onChange, during, showNext 
   const { zone } = useProvider();
   const overlaps = ({ from = "", to = "" }) => Date.parse(from) < during.to && Date.parse(to) > during.from;
   const occupancyOf = (unit: string) => {
-    if (service.blocks.some(block => block.unit === unit && overlaps(block))) return "blocked";
+    if (service.blocks.some(block => block.unit === unit && overlaps(block))) return t("blocked");
     const others = service.stays.filter(
       stay => stay.unit === unit && stay.reservation !== during.except && overlaps(stay),
     );
-    if (others.some(({ stage }) => stage === "checked_in")) return "seated";
-    return others.some(({ stage }) => stage !== "completed" && stage !== "no_show") ? "booked" : undefined;
+    if (others.some(({ stage }) => stage === "checked_in")) return t("seated");
+    return others.some(({ stage }) => stage !== "completed" && stage !== "no_show") ? t("booked") : undefined;
   };
   return (
     <fieldset>
@@ -43,8 +44,8 @@ export function TablePicker({ service, label, value, onChange, during, showNext 
                 aria-pressed={chosen}
                 onClick={() => onChange(chosen ? value.filter(name => name !== unit.name) : [...value, unit.name])}
               >
-                {unit.name} <span>{use ?? `for ${seatsOf(unit, service.types) ?? "any"}`}</span>
-                {next && <span> free until {formatClock(next, zone)}</span>}
+                {unit.name} <span>{use ?? t("for {seats}", { seats: seatsOf(unit, service.types) ?? t("any") })}</span>
+                {next && <span> {t("free until {time}", { time: formatClock(next, zone) })}</span>}
               </button>
             );
           })}

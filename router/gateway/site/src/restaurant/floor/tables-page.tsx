@@ -5,7 +5,9 @@ import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useQueryString } from "@/lib/address";
 import { addDays, formatDay, isDay, today } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { Checkbox, TextField } from "@/ui/fields";
+import { Linked } from "@/ui/linked";
 import { Empty, Loaded, Page } from "@/ui/page";
 import { matches } from "../menu/menu";
 import { PartyDialog } from "./party-dialog";
@@ -21,9 +23,16 @@ type Opened = { party?: string; walkIn?: string[]; booking?: boolean };
 function Floor({ service, isToday, open }: { service: Service; isToday: boolean; open: (what: Opened) => void }) {
   const provider = useProvider();
   const [{ q = "", active }, setQuery] = useQueryString();
-  const settings = <a href={staffUrl(provider, "/settings/tables")}>Settings, Tables</a>;
+  const settings = staffUrl(provider, "/settings/tables");
   if (service.types.length === 0 && service.parties.length === 0)
-    return <Empty>There are no tables yet. An owner adds them under {settings}.</Empty>;
+    return (
+      <Empty>
+        <Linked
+          href={settings}
+          text={t("There are no tables yet. An owner adds them under <a>Settings, Tables</a>.")}
+        />
+      </Empty>
+    );
   const parties = service.parties
     .filter(({ name, reservation }) => matches(q, name, reservation.reference, reservation.contact?.telephone))
     .filter(({ stage }) => !active || (stage !== "completed" && stage !== "no_show"));
@@ -33,14 +42,14 @@ function Floor({ service, isToday, open }: { service: Service; isToday: boolean;
       <div class="stack floor-list">
         <div class="row between">
           <TextField
-            label="Filter by name"
-            placeholder="Filter by name"
+            label={t("Filter by name")}
+            placeholder={t("Filter by name")}
             hideLabel
             type="search"
             value={q}
             onChange={text => setQuery({ q: text })}
           />
-          <Checkbox label="Hide finished" value={Boolean(active)} onChange={on => setQuery({ active: on })} />
+          <Checkbox label={t("Hide finished")} value={Boolean(active)} onChange={on => setQuery({ active: on })} />
         </div>
         <PartyList parties={parties} zone={provider.zone} onOpen={onOpen} />
       </div>
@@ -49,7 +58,14 @@ function Floor({ service, isToday, open }: { service: Service; isToday: boolean;
           {...{ service, provider, onOpen }}
           onWalkIn={isToday ? table => open({ walkIn: [table] }) : undefined}
         />
-        {service.units.length === 0 && <Empty>To see who sits where, name your tables under {settings}.</Empty>}
+        {service.units.length === 0 && (
+          <Empty>
+            <Linked
+              href={settings}
+              text={t("To see who sits where, name your tables under <a>Settings, Tables</a>.")}
+            />
+          </Empty>
+        )}
       </div>
     </div>
   );
@@ -72,27 +88,29 @@ export default function TablesPage() {
   const close = () => open({});
   const actions = (
     <>
-      <button type="button" aria-label="Previous day" onClick={() => show(addDays(day, -1))}>
+      <button type="button" aria-label={t("Previous day")} onClick={() => show(addDays(day, -1))}>
         ‹
       </button>
-      <TextField label="Show day" hideLabel type="date" value={day} onChange={show} />
-      <button type="button" aria-label="Next day" onClick={() => show(addDays(day, 1))}>
+      <TextField label={t("Show day")} hideLabel type="date" value={day} onChange={show} />
+      <button type="button" aria-label={t("Next day")} onClick={() => show(addDays(day, 1))}>
         ›
       </button>
       <button type="button" disabled={day === present} onClick={() => show(present)}>
-        Today
+        {t("Today")}
       </button>
       <button type="button" onClick={() => open({ booking: true })}>
-        Book a table
+        {t("Book a table")}
       </button>
       <button type="button" class="primary" disabled={day !== present} onClick={() => open({ walkIn: [] })}>
-        Walk-in
+        {t("Walk-in")}
       </button>
     </>
   );
-  const covers = data ? ` · ${data.covers.covers} ${data.covers.covers === 1 ? "cover" : "covers"}` : "";
+  const covers = data
+    ? ` · ${t("{count, plural, one {# cover} other {# covers}}", { count: data.covers.covers })}`
+    : "";
   return (
-    <Page title="Tables" subtitle={formatDay(day) + covers} actions={actions}>
+    <Page title={t("Tables")} subtitle={formatDay(day) + covers} actions={actions}>
       <Loaded query={service}>{loaded => <Floor service={loaded} isToday={day === present} open={open} />}</Loaded>
       {data && party && <PartyDialog party={party} service={data} onClose={close} />}
       {data && opened.walkIn && <WalkInDialog service={data} tables={opened.walkIn} onClose={close} />}

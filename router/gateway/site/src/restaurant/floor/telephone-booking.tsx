@@ -4,6 +4,7 @@ import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { nightText } from "@/guest/shared/items";
 import { clockOf, formatClock, formatTime, isDay } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ErrorMessage, Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
@@ -56,19 +57,38 @@ export function TelephoneBooking({ day, onClose }: { day: string; onClose: () =>
         expected_total_minor: table.total_minor,
       },
     );
-    toast(`Booked for ${name}, ${formatTime(table.item.from ?? "", zone)}. Reference ${reference}`);
+    toast(
+      t("Booked for {name}, {time}. Reference {reference}", {
+        name,
+        time: formatTime(table.item.from ?? "", zone),
+        reference,
+      }),
+    );
     onClose();
   };
-  const period = table && [table.item.from, table.item.to].map(time => formatClock(time ?? "", zone)).join(" to ");
-  const price = table?.total_minor ? ` for ${money(table.total_minor, table.currency)}` : "";
+  const period = table && {
+    from: formatClock(table.item.from ?? "", zone),
+    to: formatClock(table.item.to ?? "", zone),
+  };
+  const price = table?.total_minor ? money(table.total_minor, table.currency) : "";
   return (
-    <Dialog title="Book a table" onClose={onClose}>
-      <Form onSubmit={book} submit={period ? `Book ${period}${price}` : "Book"} disabled={found.loading || !table}>
+    <Dialog title={t("Book a table")} onClose={onClose}>
+      <Form
+        onSubmit={book}
+        submit={
+          period
+            ? price
+              ? t("Book {from} to {to} for {price}", { ...period, price })
+              : t("Book {from} to {to}", period)
+            : t("Book")
+        }
+        disabled={found.loading || !table}
+      >
         <div class="floor-fields">
-          <NumberField label="Guests" min={1} max={10000} required {...bind("people")} />
-          <NumberField label="Minutes" hint="Default: the turn time" min={1} max={720} {...bind("minutes")} />
-          <TextField label="Day" type="date" required {...bind("day")} />
-          <TextField label="Time" type="time" required {...bind("time")} />
+          <NumberField label={t("Guests")} min={1} max={10000} required {...bind("people")} />
+          <NumberField label={t("Minutes")} hint={t("Default: the turn time")} min={1} max={720} {...bind("minutes")} />
+          <TextField label={t("Day")} type="date" required {...bind("day")} />
+          <TextField label={t("Time")} type="time" required {...bind("time")} />
         </div>
         {at && nightText(at, zone) && <strong>{nightText(at, zone)}</strong>}
         <ErrorMessage error={obstacle ? refusalOf(obstacle.reason, obstacle.message) : found.error} />
@@ -81,10 +101,10 @@ export function TelephoneBooking({ day, onClose }: { day: string; onClose: () =>
           />
         )}
         <div class="floor-fields">
-          <TextField label="Name" autocomplete="off" maxLength={120} required {...bind("name")} />
-          <TextField label="Telephone" type="tel" autocomplete="off" maxLength={40} {...bind("telephone")} />
-          <TextField label="E-mail" type="email" autocomplete="off" maxLength={254} {...bind("email")} />
-          <TextField label="Note" maxLength={1000} {...bind("note")} />
+          <TextField label={t("Name")} autocomplete="off" maxLength={120} required {...bind("name")} />
+          <TextField label={t("Telephone")} type="tel" autocomplete="off" maxLength={40} {...bind("telephone")} />
+          <TextField label={t("E-mail")} type="email" autocomplete="off" maxLength={254} {...bind("email")} />
+          <TextField label={t("Note")} maxLength={1000} {...bind("note")} />
         </div>
       </Form>
     </Dialog>

@@ -2,6 +2,7 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Provider } from "@/api/types";
 import { clockOf, dayOf, formatClock } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { useNow } from "@/lib/timers";
 import { clockText } from "../table/times";
 import { seatsOf, stageLooks, type Party, type Service } from "./service";
@@ -46,9 +47,9 @@ export function Timeline({ service, provider, onOpen, onWalkIn }: Props) {
       .map(stay => {
         const parties = service.parties.filter(party => party.reservation.id === stay.reservation);
         const party = parties.find(({ to }) => Date.parse(to) > Date.parse(stay.from ?? "")) ?? parties[0];
-        const [stage, tone = ""] = stageLooks[stay.stage] ?? [];
+        const [stage, tone = ""] = stageLooks()[stay.stage] ?? [];
         const text = `${party?.name ?? stay.reference}${stay.people ? ` (${stay.people})` : ""}`;
-        const label = `${text}, ${formatClock(stay.from ?? "", zone)}, table ${unit ?? "not assigned"}, ${stage}`;
+        const label = `${text}, ${formatClock(stay.from ?? "", zone)}, ${unit === undefined ? t("table not assigned") : t("table {table}", { table: unit })}, ${stage}`;
         return (
           <button
             key={`${stay.reservation}/${stay.stay}/${stay.from}`}
@@ -66,7 +67,7 @@ export function Timeline({ service, provider, onOpen, onWalkIn }: Props) {
   const counts = (name: "arriving" | "seated", text: string) => (
     <div class="timeline-row timeline-counts">
       <span class="timeline-name">{text}</span>
-      <ol class="timeline-lane plain-list" aria-label={`Guests ${name}`}>
+      <ol class="timeline-lane plain-list" aria-label={name === "arriving" ? t("Guests arriving") : t("Guests seated")}>
         {quarters.map(quarter => (
           <li
             key={quarter.at}
@@ -84,7 +85,7 @@ export function Timeline({ service, provider, onOpen, onWalkIn }: Props) {
   );
   const unassigned = bars(undefined);
   return (
-    <div class="scroll timeline" role="region" aria-label="Timeline" tabIndex={0} ref={region}>
+    <div class="scroll timeline" role="region" aria-label={t("Timeline")} tabIndex={0} ref={region}>
       <div class="timeline-grid" style={{ "--quarters": quarters.length, "--now": share(now) }}>
         <div class="timeline-head">
           <div class="timeline-row timeline-hours">
@@ -93,15 +94,15 @@ export function Timeline({ service, provider, onOpen, onWalkIn }: Props) {
               {quarters.map(({ at }, index) => index % 4 === 0 && <span key={at}>{formatClock(at, zone)}</span>)}
             </div>
           </div>
-          {counts("arriving", "Arriving")}
-          {counts("seated", "Seated")}
+          {counts("arriving", t("Arriving"))}
+          {counts("seated", t("Seated"))}
         </div>
         {service.units.map(unit => {
           const seats = seatsOf(unit, service.types);
           const name = (
             <>
               <strong>{unit.name}</strong>{" "}
-              <small>{[seats && `for ${seats}`, unit.area].filter(Boolean).join(" · ")}</small>
+              <small>{[seats && t("for {seats}", { seats }), unit.area].filter(Boolean).join(" · ")}</small>
             </>
           );
           return (
@@ -110,7 +111,7 @@ export function Timeline({ service, provider, onOpen, onWalkIn }: Props) {
                 <button
                   type="button"
                   class="timeline-name"
-                  title={`Seat a walk-in at table ${unit.name}`}
+                  title={t("Seat a walk-in at table {table}", { table: unit.name })}
                   onClick={() => onWalkIn(unit.name)}
                 >
                   {name}
@@ -123,7 +124,7 @@ export function Timeline({ service, provider, onOpen, onWalkIn }: Props) {
                   .filter(block => block.unit === unit.name)
                   .map(block => (
                     <span key={block.from} class="timeline-bar timeline-block" style={position(block)}>
-                      Blocked: {block.reason}
+                      {t("Blocked: {reason}", { reason: block.reason })}
                     </span>
                   ))}
                 {bars(unit.name)}
@@ -133,7 +134,7 @@ export function Timeline({ service, provider, onOpen, onWalkIn }: Props) {
         })}
         {unassigned.map(bar => (
           <div class="timeline-row" key={String(bar.key)}>
-            <span class="timeline-name">No table</span>
+            <span class="timeline-name">{t("No table")}</span>
             <div class="timeline-lane">{bar}</div>
           </div>
         ))}

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { isRefusal, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { formatClock } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { ErrorMessage, useAction } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { NumberField, TextField, useDraft } from "@/ui/fields";
@@ -59,26 +60,31 @@ export function WalkInDialog({
           people,
           tables: tables.length > 0 ? tables : undefined,
           minutes,
-          contact: { name: draft.name?.trim() || "Walk-in" },
+          contact: { name: draft.name?.trim() || t("Walk-in") },
         },
       );
       const units = assignments?.[0]?.units.join(" + ");
-      toast(`Seated ${people}${units ? ` at table ${units}` : ""}`);
+      toast(
+        units ? t("Seated {people} at table {tables}", { people, tables: units }) : t("Seated {people}", { people }),
+      );
       onClose();
     });
   const isFull = isRefusal(error, "SOLD_OUT");
   const shorter = isFull ? shorterStay(service, draft.tables, tried) : undefined;
   return (
-    <Dialog title={tables.length > 0 ? `Walk-in at table ${tables.join(" + ")}` : "Walk-in"} onClose={onClose}>
+    <Dialog
+      title={tables.length > 0 ? t("Walk-in at table {tables}", { tables: tables.join(" + ") }) : t("Walk-in")}
+      onClose={onClose}
+    >
       <fieldset aria-busy={busy}>
-        <legend>Tap the number of guests to seat them now</legend>
+        <legend>{t("Tap the number of guests to seat them now")}</legend>
         <div class="floor-choices floor-sizes">
           {SIZES.map(size => (
             <button
               key={size}
               type="button"
               autofocus={size === 2}
-              aria-label={`Seat ${size}`}
+              aria-label={t("Seat {size}", { size })}
               onClick={() => seat(size)}
             >
               {size}
@@ -88,13 +94,21 @@ export function WalkInDialog({
       </fieldset>
       {isFull ? (
         <div class="notice warning stack tight" role="alert">
-          <p>No table for {tried} is free for the whole stay. Choose tables to join, or give fewer minutes.</p>
+          <p>
+            {t("No table for {people} is free for the whole stay. Choose tables to join, or give fewer minutes.", {
+              people: tried,
+            })}
+          </p>
           {shorter && (
             <button
               type="button"
               onClick={() => seat(tried, { tables: shorter.tables, minutes: minutesUntil(shorter.until) })}
             >
-              Seat {tried} at table {shorter.tables.join(" + ")} until {formatClock(shorter.until, provider.zone)}
+              {t("Seat {people} at table {tables} until {time}", {
+                people: tried,
+                tables: shorter.tables.join(" + "),
+                time: formatClock(shorter.until, provider.zone),
+              })}
             </button>
           )}
         </div>
@@ -104,7 +118,7 @@ export function WalkInDialog({
       {service.units.length > 0 && (
         <TablePicker
           service={service}
-          label="Tables (if you choose none, the smallest free one)"
+          label={t("Tables (if you choose none, the smallest free one)")}
           during={{ from: Date.now(), to: Date.now() + 1 }}
           showNext
           value={draft.tables}
@@ -112,13 +126,13 @@ export function WalkInDialog({
         />
       )}
       <div class="columns">
-        <TextField label="Name" maxLength={120} {...bind("name")} />
-        <NumberField label="Minutes" hint="Default: the turn time" min={1} max={720} {...bind("minutes")} />
+        <TextField label={t("Name")} maxLength={120} {...bind("name")} />
+        <NumberField label={t("Minutes")} hint={t("Default: the turn time")} min={1} max={720} {...bind("minutes")} />
       </div>
       <div class="row end">
-        <NumberField label="Larger party" min={1} max={10000} {...bind("people")} />
+        <NumberField label={t("Larger party")} min={1} max={10000} {...bind("people")} />
         <button type="button" disabled={!draft.people} onClick={() => draft.people && seat(draft.people)}>
-          Seat them
+          {t("Seat them")}
         </button>
       </div>
     </Dialog>

@@ -6,6 +6,7 @@ import { useQuery } from "@/api/query";
 import { useRole } from "@/api/role";
 import type { Offer } from "@/api/types";
 import { useQueryString } from "@/lib/address";
+import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { TextField } from "@/ui/fields";
@@ -17,7 +18,7 @@ import { StockDialog, stockText } from "./stock-dialog";
 import "./dishes.css";
 
 function SoldOutButton({ id, name, choice, isOut }: { id: string; name: string; choice?: string; isOut: boolean }) {
-  const text = isOut ? "Back on sale" : "Sold out today";
+  const text = isOut ? t("Back on sale") : t("Sold out today");
   return (
     <ActionButton
       class={isOut ? "small primary" : "small"}
@@ -31,14 +32,14 @@ function SoldOutButton({ id, name, choice, isOut }: { id: string; name: string; 
 
 function ChoicesDialog({ offer, day, onClose }: { offer: Offer; day: string; onClose: () => void }) {
   return (
-    <Dialog title={`Options of ${offer.name}`} onClose={onClose}>
+    <Dialog title={t("Options of {name}", { name: offer.name })} onClose={onClose}>
       {offer.options
         ?.flatMap(option => option.choices)
         .map(({ name, gone, sold_out_day }) => (
           <div class="row between" key={name}>
             {name}
             {gone ? (
-              <Badge>Off the menu</Badge>
+              <Badge>{t("Off the menu")}</Badge>
             ) : (
               <SoldOutButton id={offer.id} name={name} choice={name} isOut={sold_out_day === day} />
             )}
@@ -54,13 +55,15 @@ function Row({ offer, dish, day, open }: { offer: Offer; dish?: Dish; day: strin
   const { id, name, state } = offer;
   const isOut = offer.dish?.sold_out_day === day;
   const goneChoices = dish?.options?.flatMap(option => option.choices).filter(choice => choice.gone) ?? [];
-  const toggle = state === "open" ? "Take off sale" : "Put on sale";
+  const toggle = state === "open" ? t("Take off sale") : t("Put on sale");
   return (
     <tr>
       <td>
-        <strong>{name}</strong> {(isOut || dish?.sold_out) && <Badge tone="danger">Sold out</Badge>}{" "}
-        {state !== "open" && <Badge>Off sale</Badge>}{" "}
-        {goneChoices.length > 0 && <small>No {goneChoices.map(choice => choice.name).join(", ")}</small>}
+        <strong>{name}</strong> {(isOut || dish?.sold_out) && <Badge tone="danger">{t("Sold out")}</Badge>}{" "}
+        {state !== "open" && <Badge>{t("Off sale")}</Badge>}{" "}
+        {goneChoices.length > 0 && (
+          <small>{t("No {choices}", { choices: goneChoices.map(choice => choice.name).join(", ") })}</small>
+        )}
       </td>
       <td class="nowrap">
         <SoldOutButton id={id} name={name} isOut={isOut} />{" "}
@@ -68,18 +71,18 @@ function Row({ offer, dish, day, open }: { offer: Offer; dish?: Dish; day: strin
           <button
             type="button"
             class="small"
-            aria-label={`Options of ${name}`}
+            aria-label={t("Options of {name}", { name })}
             onClick={() => open({ id, dialog: "choices" })}
           >
-            Options
+            {t("Options")}
           </button>
         ) : null}
       </td>
       <td class="nowrap">
         <button type="button" class="small quiet" onClick={() => open({ id, dialog: "stock" })}>
-          <span class="visually-hidden">Stock of {name}:</span> {stockText(offer)}
+          <span class="visually-hidden">{t("Stock of {name}:", { name })}</span> {stockText(offer)}
         </button>
-        {!isOut && dish?.available !== undefined && `${dish.available} left`}
+        {!isOut && dish?.available !== undefined && t("{available} left", { available: dish.available })}
       </td>
       <td class="number">
         <ActionButton
@@ -109,10 +112,10 @@ export default function DishesPage() {
       const offers = new Map(dishes.map(offer => [offer.id, offer]));
       const shared = quotas.filter(quota => dishes.some(dish => dish.quota === quota.id));
       const rows: { section: string; offer: Offer; dish?: Dish }[] = [
-        ...shared.map(offer => ({ section: "Shared ingredients", offer })),
+        ...shared.map(offer => ({ section: t("Shared ingredients"), offer })),
         ...menu.dishes.flatMap(dish => {
           const offer = offers.get(dish.offer);
-          return offer ? [{ section: dish.section ?? "Other dishes", offer, dish }] : [];
+          return offer ? [{ section: dish.section ?? t("Other dishes"), offer, dish }] : [];
         }),
       ];
       return { day: menu.day, rows };
@@ -127,8 +130,8 @@ export default function DishesPage() {
   const actions = (
     <>
       <TextField
-        label="Find a dish"
-        placeholder="Find a dish"
+        label={t("Find a dish")}
+        placeholder={t("Find a dish")}
         hideLabel
         type="search"
         value={q}
@@ -137,19 +140,19 @@ export default function DishesPage() {
       <PauseOrders />
       {role === "owner" && (
         <a class="button" href={staffUrl(provider, "/settings/menu")}>
-          Edit the menu
+          {t("Edit the menu")}
         </a>
       )}
     </>
   );
   return (
-    <Page title="Dishes" subtitle="What is sold out today is back on sale tomorrow." actions={actions}>
+    <Page title={t("Dishes")} subtitle={t("What is sold out today is back on sale tomorrow.")} actions={actions}>
       <Loaded query={query}>
         {() =>
           shown.length === 0 ? (
-            <Empty>{q ? "No dish matches." : "There are no dishes yet."}</Empty>
+            <Empty>{q ? t("No dish matches.") : t("There are no dishes yet.")}</Empty>
           ) : (
-            <Table label="Dishes by section">
+            <Table label={t("Dishes by section")}>
               {bySection(shown, row => row.section).map(([section, those]) => (
                 <tbody key={section}>
                   <tr>

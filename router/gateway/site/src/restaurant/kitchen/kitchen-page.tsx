@@ -5,6 +5,7 @@ import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Order } from "@/api/types";
 import { useQueryString } from "@/lib/address";
+import { t } from "@/lib/i18n";
 import { useNow } from "@/lib/timers";
 import { Empty, Loaded, Page } from "@/ui/page";
 import { numberOf, readDueOrders } from "../orders/describe";
@@ -31,11 +32,11 @@ function viewsOf(orders: Order[], day: string, now: number) {
   const present = orders.filter(order => !isLater(order));
   const inStates = (...states: Order["state"][]) => present.filter(order => states.includes(order.state));
   return [
-    { key: "", text: "All", orders: present },
-    { key: "new", text: "New", orders: inStates("placed") },
-    { key: "cooking", text: "Cooking", orders: inStates("accepted", "preparing") },
-    { key: "ready", text: "Ready", orders: inStates("ready") },
-    { key: "later", text: "Later days", orders: orders.filter(isLater) },
+    { key: "", text: t("All"), orders: present },
+    { key: "new", text: t("New"), orders: inStates("placed") },
+    { key: "cooking", text: t("Cooking"), orders: inStates("accepted", "preparing") },
+    { key: "ready", text: t("Ready"), orders: inStates("ready") },
+    { key: "later", text: t("Later days"), orders: orders.filter(isLater) },
   ];
 }
 
@@ -65,7 +66,7 @@ export default function KitchenPage() {
   const shown = views.find(view => view.key === show) ?? views[0];
   const actions = (
     <>
-      <div class="kitchen-views" role="group" aria-label="Show">
+      <div class="kitchen-views" role="group" aria-label={t("Show")}>
         {views.map(view => (
           <button
             key={view.key}
@@ -78,14 +79,14 @@ export default function KitchenPage() {
         ))}
       </div>
       <button type="button" class={sound.on ? undefined : "danger"} onClick={sound.toggle}>
-        {sound.on ? "Turn sound off" : "Turn sound on"}
+        {sound.on ? t("Turn sound off") : t("Turn sound on")}
       </button>
       <PauseOrders />
     </>
   );
   return (
     <>
-      <Page title="Kitchen" actions={actions} class={printed && "no-print"}>
+      <Page title={t("Kitchen")} actions={actions} class={printed && "no-print"}>
         <Loaded query={board}>
           {() =>
             shown?.orders.length ? (
@@ -93,15 +94,19 @@ export default function KitchenPage() {
                 {shown.orders.map(order => (
                   <Ticket key={order.id} order={order} now={now}>
                     <OrderSteps order={order}>
-                      <button type="button" aria-label={`Print ${numberOf(order)}`} onClick={() => printTicket(order)}>
-                        Print
+                      <button
+                        type="button"
+                        aria-label={t("Print {number}", { number: numberOf(order) })}
+                        onClick={() => printTicket(order)}
+                      >
+                        {t("Print")}
                       </button>
                     </OrderSteps>
                   </Ticket>
                 ))}
               </div>
             ) : (
-              <Empty>No orders here. New ones appear by themselves.</Empty>
+              <Empty>{t("No orders here. New ones appear by themselves.")}</Empty>
             )
           }
         </Loaded>

@@ -1,5 +1,6 @@
 import { write } from "@/api/client";
 import type { Body, Offer } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { NumberField, RadioGroup, useDraft } from "@/ui/fields";
@@ -8,7 +9,11 @@ import { UNLIMITED } from "../offers";
 type Stock = Body<"post", "/v1/offers/{id}/stock">;
 
 export const stockText = ({ dish, capacity }: Offer) =>
-  dish?.daily_stock !== undefined ? `${dish.daily_stock} a day` : capacity === UNLIMITED ? "Unlimited" : "Limited";
+  dish?.daily_stock !== undefined
+    ? t("{daily_stock} a day", { daily_stock: dish.daily_stock })
+    : capacity === UNLIMITED
+      ? t("Unlimited")
+      : t("Limited");
 
 /** For a dish, or an ingredient that dishes share. */
 export function StockDialog({ offer, onClose }: { offer: Offer; onClose: () => void }) {
@@ -23,18 +28,20 @@ export function StockDialog({ offer, onClose }: { offer: Offer; onClose: () => v
     onClose();
   };
   return (
-    <Dialog title={`Stock of ${offer.name}`} onClose={onClose}>
-      <Form onSubmit={save} submit="Save stock">
+    <Dialog title={t("Stock of {name}", { name: offer.name })} onClose={onClose}>
+      <Form onSubmit={save} submit={t("Save stock")}>
         <RadioGroup<Stock["stock"]>
-          label="Limit"
+          label={t("Limit")}
           options={[
-            ["unlimited", "Unlimited"],
-            ["daily", "A number for each day"],
-            ["left", "A total that runs out"],
+            ["unlimited", t("Unlimited")],
+            ["daily", t("A number for each day")],
+            ["left", t("A total that runs out")],
           ]}
           {...bind("stock")}
         />
-        {draft.stock !== "unlimited" && <NumberField label="Portions" max={1000000} required {...bind("portions")} />}
+        {draft.stock !== "unlimited" && (
+          <NumberField label={t("Portions")} max={1000000} required {...bind("portions")} />
+        )}
       </Form>
     </Dialog>
   );

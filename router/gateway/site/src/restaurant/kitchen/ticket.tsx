@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { staffUrl, useProvider } from "@/api/provider";
 import type { Order } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Badge } from "@/ui/page";
 import { allergenText } from "../menu/allergens";
@@ -10,7 +11,7 @@ import { destinationOf, numberOf, PaidBadge, StateBadge } from "../orders/descri
 
 function ageOf({ created_at }: Order, now: number): string {
   const minutes = Math.max(0, Math.floor((now - Date.parse(created_at)) / 60_000));
-  return minutes < 120 ? `${minutes} min` : `${Math.floor(minutes / 60)} h`;
+  return minutes < 120 ? t("{minutes} min", { minutes }) : `${Math.floor(minutes / 60)} h`;
 }
 
 export function Ticket({ order, now, children }: { order: Order; now: number; children?: ComponentChildren }) {
@@ -18,7 +19,7 @@ export function Ticket({ order, now, children }: { order: Order; now: number; ch
   const { state, promised_at, note } = order;
   const isLate = state !== "ready" && Date.parse(promised_at ?? "") < now;
   return (
-    <article class={`ticket ticket-${state}`} aria-label={`Order ${numberOf(order)}`}>
+    <article class={`ticket ticket-${state}`} aria-label={t("Order {number}", { number: numberOf(order) })}>
       <div class="ticket-head">
         <h2>
           <a href={staffUrl(provider, `/orders/${order.id}`)}>
@@ -29,13 +30,13 @@ export function Ticket({ order, now, children }: { order: Order; now: number; ch
       </div>
       <p class="ticket-facts">
         <strong class={isLate ? "ticket-late" : undefined}>
-          {destinationOf(order)} {promised_at && nearTime(promised_at, provider.zone)} {isLate && "(late)"}
+          {destinationOf(order)} {promised_at && nearTime(promised_at, provider.zone)} {isLate && t("(late)")}
         </strong>
         <StateBadge order={order} />
         <span>
           {money(order.total_minor, order.currency)} <PaidBadge order={order} />
         </span>
-        {order.tip_minor && <span>with {money(order.tip_minor, order.currency)} tip</span>}
+        {order.tip_minor && <span>{t("with {amount} tip", { amount: money(order.tip_minor, order.currency) })}</span>}
       </p>
       {note && <p class="ticket-note user-text">{note}</p>}
       <ul class="plain-list">
@@ -54,10 +55,10 @@ export function Ticket({ order, now, children }: { order: Order; now: number; ch
       </ul>
       <p class="ticket-on-paper">{[fullAddress(order), order.contact?.telephone].filter(Boolean).join(" · ")}</p>
       {state === "placed" && order.prepaid && order.due_minor ? (
-        <Badge tone="danger">Waiting for the payment</Badge>
+        <Badge tone="danger">{t("Waiting for the payment")}</Badge>
       ) : null}
       {state === "ready" && orderHandover(order) === "delivery" && order.courier && (
-        <Badge tone="info">A courier is coming</Badge>
+        <Badge tone="info">{t("A courier is coming")}</Badge>
       )}
       {children}
     </article>

@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useNavigate } from "@/lib/address";
+import { t } from "@/lib/i18n";
 import { Dialog } from "@/ui/dialog";
 import { TextField } from "@/ui/fields";
 import { Loaded, Page } from "@/ui/page";
@@ -32,15 +33,15 @@ export default function NewOrderPage() {
   const next = (
     <div class="row">
       <button type="button" class="primary grow" onClick={() => setFinishing(true)}>
-        Continue
+        {t("Continue")}
       </button>
       <button type="button" onClick={state.clear}>
-        Start again
+        {t("Start again")}
       </button>
     </div>
   );
   return (
-    <Page title="New order">
+    <Page title={t("New order")}>
       <Loaded query={menu}>
         {data => (
           <Ordering
@@ -51,7 +52,7 @@ export default function NewOrderPage() {
         )}
       </Loaded>
       {finishing && (
-        <Dialog title="Who is it for?" onClose={() => setFinishing(false)}>
+        <Dialog title={t("Who is it for?")} onClose={() => setFinishing(false)}>
           <OrderForm
             {...{ state, request, quote }}
             currency={quote.data?.currency ?? menu.data?.dishes[0]?.currency}
@@ -59,13 +60,13 @@ export default function NewOrderPage() {
             onPlaced={({ id }) => navigate(staffUrl(provider, `/orders/${id}`))}
           >
             <TextField
-              label="Name"
+              label={t("Name")}
               autocomplete="off"
               maxLength={120}
               required={request.handover !== "table"}
               {...bind("name")}
             />
-            <TextField label="Telephone" type="tel" autocomplete="off" maxLength={40} {...bind("telephone")} />
+            <TextField label={t("Telephone")} type="tel" autocomplete="off" maxLength={40} {...bind("telephone")} />
           </OrderForm>
         </Dialog>
       )}

@@ -8,6 +8,7 @@ import type { Order } from "@/api/types";
 import type { PageProps } from "@/app/routing";
 import { Folio } from "@/desk/money/folio";
 import { useQueryString, withQuery } from "@/lib/address";
+import { t } from "@/lib/i18n";
 import { Loaded, NotFound, Page } from "@/ui/page";
 import { ChangeOrder } from "../order/change";
 import { OrderLines } from "../order/lines";
@@ -28,7 +29,10 @@ function StaffOrder({ order }: { order: Order }) {
   const isChangeable = role !== "courier" && !order.refunded_minor && (state === "placed" || state === "accepted");
   if (change && isChangeable)
     return (
-      <Page title={`Change order ${numberOf(order)}`} subtitle={<a href={url}>Back to the order</a>}>
+      <Page
+        title={t("Change order {number}", { number: numberOf(order) })}
+        subtitle={<a href={url}>{t("Back to the order")}</a>}
+      >
         <ChangeOrder key={order.version} order={order} onDone={() => setQuery({ change: undefined })} />
       </Page>
     );
@@ -36,28 +40,31 @@ function StaffOrder({ order }: { order: Order }) {
     <OrderSteps order={order}>
       {isChangeable && (
         <a class="button" href={withQuery(url, { change: 1 })}>
-          Change dishes
+          {t("Change dishes")}
         </a>
       )}
       {isDesk && isRefundable(order) && (
         <button type="button" onClick={() => setRefunding(true)}>
-          Refund a dish
+          {t("Refund a dish")}
         </button>
       )}
       <button type="button" onClick={() => print()}>
-        Print
+        {t("Print")}
       </button>
     </OrderSteps>
   );
   return (
-    <Page title={`Order ${numberOf(order)} ${contact?.name ?? ""}`} actions={actions}>
+    <Page title={`${t("Order {number}", { number: numberOf(order) })} ${contact?.name ?? ""}`} actions={actions}>
       <div class="with-side">
-        <section class="card stack" aria-label="Order">
+        <section class="card stack" aria-label={t("Order")}>
           <p class="row">
             <StateBadge order={order} />
             <PaidBadge order={order} />
             <strong>
-              {destinationOf(order)}, due {nearTime(order.due_at ?? order.created_at, provider.zone)}
+              {t("{destination}, due {time}", {
+                destination: destinationOf(order),
+                time: nearTime(order.due_at ?? order.created_at, provider.zone),
+              })}
             </strong>
           </p>
           <p class="row">
@@ -71,7 +78,7 @@ function StaffOrder({ order }: { order: Order }) {
         <div class="stack no-print">
           {isDesk && <Folio about={order.id} />}
           <section class="card stack">
-            <h2>Progress</h2>
+            <h2>{t("Progress")}</h2>
             <Progress order={order} zone={provider.zone} />
           </section>
         </div>

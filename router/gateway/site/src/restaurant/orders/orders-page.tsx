@@ -3,6 +3,7 @@ import { read } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { usePages } from "@/api/query";
 import { useQueryString } from "@/lib/address";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { useDebounced } from "@/lib/timers";
 import { SelectField, TextField } from "@/ui/fields";
@@ -43,8 +44,8 @@ export default function OrdersPage() {
   const actions = (
     <>
       <TextField
-        label="Find an order"
-        placeholder="No., name or phone"
+        label={t("Find an order")}
+        placeholder={t("No., name or phone")}
         hideLabel
         type="search"
         maxLength={120}
@@ -52,34 +53,34 @@ export default function OrdersPage() {
         onChange={q => setQuery({ q })}
       />
       <SelectField
-        label="Status"
+        label={t("Status")}
         hideLabel
         value={state ?? ""}
         options={[
-          ["", "Any status"],
-          ...states.map(one => [one, one === "placed" ? "New" : stateName(one, "collection")] as const),
+          ["", t("Any status")],
+          ...states.map(one => [one, one === "placed" ? t("New") : stateName(one, "collection")] as const),
         ]}
         onChange={next => setQuery({ state: next })}
       />
       <a class="button primary" href={staffUrl(provider, "/orders/new")}>
-        New order
+        {t("New order")}
       </a>
     </>
   );
   return (
-    <Page title="Orders" actions={actions}>
-      <PagedList pages={pages} empty={find || state ? "No order matches." : "There are no orders yet."}>
+    <Page title={t("Orders")} actions={actions}>
+      <PagedList pages={pages} empty={find || state ? t("No order matches.") : t("There are no orders yet.")}>
         {orders => (
-          <Table label="All orders">
+          <Table label={t("All orders")}>
             <thead>
               <tr>
-                <th>Order</th>
-                <th>Due</th>
-                <th>Status</th>
-                <th>Handover</th>
-                <th class="number">Total</th>
-                <th>Payment</th>
-                <th>Dishes</th>
+                <th>{t("Order")}</th>
+                <th>{t("Due")}</th>
+                <th>{t("Status")}</th>
+                <th>{t("Handover")}</th>
+                <th class="number">{t("Total")}</th>
+                <th>{t("Payment")}</th>
+                <th>{t("Dishes")}</th>
               </tr>
             </thead>
             <tbody>

@@ -3,6 +3,7 @@ import { write } from "@/api/client";
 import { useQuery } from "@/api/query";
 import type { Order } from "@/api/types";
 import { readBill } from "@/desk/money/folio";
+import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { NumberField, SelectField, useDraft } from "@/ui/fields";
@@ -32,22 +33,32 @@ export function RefundDish({ order, onClose }: { order: Order; onClose: () => vo
   const refund = async () => {
     if (!payment) return;
     await write("post", "/v1/payments/{id}/refund", { id: payment.id }, draft);
-    toast(payment.way === "desk" ? "The folio shows how much to hand back." : "The refund is on its way.");
+    toast(payment.way === "desk" ? t("The folio shows how much to hand back.") : t("The refund is on its way."));
     onClose();
   };
   return (
-    <Dialog title="Refund a dish" onClose={onClose}>
+    <Dialog title={t("Refund a dish")} onClose={onClose}>
       <Form
         onSubmit={refund}
-        submit={`Refund ${draft.quantity ?? 1} × ${dish?.name ?? ""}`}
+        submit={t("Refund {quantity} × {name}", { quantity: draft.quantity ?? 1, name: dish?.name })}
         danger
         disabled={!payment || !dish}
       >
-        <SelectField<number> label="Dish" options={dishes.map(({ line, name }) => [line, name])} {...bind("line")} />
-        <NumberField label="Portions" min={1} max={dish?.left} required {...bind("quantity")} />
-        <p>The guest gets back what they paid for it after any discount, with a credit note. This cannot be undone.</p>
+        <SelectField<number>
+          label={t("Dish")}
+          options={dishes.map(({ line, name }) => [line, name])}
+          {...bind("line")}
+        />
+        <NumberField label={t("Portions")} min={1} max={dish?.left} required {...bind("quantity")} />
+        <p>
+          {t(
+            "The guest gets back what they paid for it after any discount, with a credit note. This cannot be undone.",
+          )}
+        </p>
         {data && !payment && (
-          <p class="notice warning">An earlier refund is not finished, or nothing is left to refund. See the folio.</p>
+          <p class="notice warning">
+            {t("An earlier refund is not finished, or nothing is left to refund. See the folio.")}
+          </p>
         )}
       </Form>
     </Dialog>

@@ -7,6 +7,7 @@ import type { Order } from "@/api/types";
 import { readBill } from "@/desk/money/folio";
 import { TakePayment } from "@/desk/money/take-payment";
 import { addMinutes, clockOf, dayOf, timeAt } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ActionButton, Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
@@ -34,29 +35,29 @@ export function PromiseDialog({ order, event, text, onClose }: Props) {
     onClose();
   };
   return (
-    <Dialog title={`Promise a time for ${numberOf(order)}`} onClose={onClose}>
-      <Form onSubmit={promise} submit={`${text} for ${draft.time}`}>
+    <Dialog title={t("Promise a time for {number}", { number: numberOf(order) })} onClose={onClose}>
+      <Form onSubmit={promise} submit={t("{text} for {time}", { text, time: draft.time })}>
         <div class="row">
           {[10, 20, 30, 45, 60].map(minutes => (
             <button key={minutes} type="button" onClick={() => change(fields(inMinutes(minutes)))}>
-              In {minutes} min
+              {t("In {minutes} min", { minutes })}
             </button>
           ))}
         </div>
         <div class="columns">
-          <TextField label="Time" type="time" required {...bind("time")} />
-          <TextField label="Day" type="date" required {...bind("day")} />
+          <TextField label={t("Time")} type="time" required {...bind("time")} />
+          <TextField label={t("Day")} type="date" required {...bind("day")} />
         </div>
       </Form>
     </Dialog>
   );
 }
 
-const usualReasons: Partial<Record<OrderEvent, string[]>> = {
-  decline: ["We are too busy", "A dish has sold out", "We are about to close"],
-  cancel: ["The guest asked us to", "A dish has sold out"],
-  fail: ["Nobody was in", "The address is wrong"],
-};
+const usualReasons = (): Partial<Record<OrderEvent, string[]>> => ({
+  decline: [t("We are too busy"), t("A dish has sold out"), t("We are about to close")],
+  cancel: [t("The guest asked us to"), t("A dish has sold out")],
+  fail: [t("Nobody was in"), t("The address is wrong")],
+});
 
 export function ReasonDialog({ order, event, text, onClose }: Props) {
   const [note, setNote] = useState("");
@@ -69,16 +70,23 @@ export function ReasonDialog({ order, event, text, onClose }: Props) {
     <Dialog title={`${text}: ${numberOf(order)}`} onClose={onClose}>
       <Form onSubmit={send} submit={text} danger>
         <div class="row">
-          {usualReasons[event]?.map(reason => (
+          {usualReasons()[event]?.map(reason => (
             <button key={reason} type="button" aria-pressed={note === reason} onClick={() => setNote(reason)}>
               {reason}
             </button>
           ))}
         </div>
-        <TextField label="Reason" hint="The guest sees it." maxLength={200} required value={note} onChange={setNote} />
+        <TextField
+          label={t("Reason")}
+          hint={t("The guest sees it.")}
+          maxLength={200}
+          required
+          value={note}
+          onChange={setNote}
+        />
         <p>
-          This cannot be undone.{" "}
-          {refunds ? "Anything that was paid is refunded." : "Nothing is refunded automatically."}
+          {t("This cannot be undone.")}{" "}
+          {refunds ? t("Anything that was paid is refunded.") : t("Nothing is refunded automatically.")}
         </p>
       </Form>
     </Dialog>
@@ -99,17 +107,17 @@ export function HandOverDialog({ order, event, text, onClose }: Props) {
   return (
     <Dialog title={[numberOf(order), order.contact?.name].filter(Boolean).join(" ")} onClose={onClose}>
       <p class={due ? "notice warning" : "notice success"} role="status">
-        {due ? `Collect ${due}.` : "The order is paid."}{" "}
-        {due && !isDesk && "Give it to the desk, which records the payment."}
+        {due ? t("Collect {due}.", { due }) : t("The order is paid.")}{" "}
+        {due && !isDesk && t("Give it to the desk, which records the payment.")}
       </p>
       <div class="row">
         {due && isDesk && (
           <button type="button" class="primary" onClick={() => setPaying(true)}>
-            Take {due}
+            {t("Take {due}", { due })}
           </button>
         )}
         <ActionButton class={due && isDesk ? "" : "primary"} onClick={() => advance(order, event).then(onClose)}>
-          {due && isDesk ? `${text} unpaid` : text}
+          {due && isDesk ? t("{text} unpaid", { text }) : text}
         </ActionButton>
       </div>
       {paying && <PaymentDialog order={order} onClose={() => setPaying(false)} />}

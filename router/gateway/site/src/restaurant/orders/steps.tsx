@@ -4,6 +4,7 @@ import { useState } from "preact/hooks";
 import { useRole } from "@/api/role";
 import { useSession } from "@/api/session";
 import type { Order } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { orderHandover } from "../order/words";
 import { advance, type OrderEvent } from "./advance";
@@ -20,34 +21,34 @@ function deliverySteps({ state }: Order, pickUp: string): Step[] {
   if (state === "ready") return [{ event: "pick_up", text: pickUp }];
   if (state !== "in_transit") return [];
   return [
-    { event: "deliver", text: "Delivered", asks: "money" },
-    { event: "fail", text: "Could not deliver", asks: "reason" },
+    { event: "deliver", text: t("Delivered"), asks: "money" },
+    { event: "fail", text: t("Could not deliver"), asks: "reason" },
   ];
 }
 
 function courierSteps(order: Order, user: string | undefined): Step[] {
-  if (order.courier) return order.courier === user ? deliverySteps(order, "Picked up") : [];
-  return ["accepted", "preparing", "ready"].includes(order.state) ? [{ event: "claim", text: "Claim" }] : [];
+  if (order.courier) return order.courier === user ? deliverySteps(order, t("Picked up")) : [];
+  return ["accepted", "preparing", "ready"].includes(order.state) ? [{ event: "claim", text: t("Claim") }] : [];
 }
 
 /** The usual step first. */
 function restaurantSteps(order: Order): Step[] {
-  const cancel: Step = { event: "cancel", text: "Cancel order", asks: "reason" };
-  const decline: Step = { event: "decline", text: "Decline", asks: "reason" };
+  const cancel: Step = { event: "cancel", text: t("Cancel order"), asks: "reason" };
+  const decline: Step = { event: "decline", text: t("Decline"), asks: "reason" };
   switch (order.state) {
     case "placed":
-      return order.prepaid && order.due_minor ? [decline] : [{ event: "accept", text: "Accept" }, decline];
+      return order.prepaid && order.due_minor ? [decline] : [{ event: "accept", text: t("Accept") }, decline];
     case "accepted":
-      return [{ event: "prepare", text: "Start" }, cancel];
+      return [{ event: "prepare", text: t("Start") }, cancel];
     case "preparing":
-      return [{ event: "ready", text: "Ready" }, cancel];
+      return [{ event: "ready", text: t("Ready") }, cancel];
     case "ready":
     case "in_transit":
-      if (orderHandover(order) === "delivery") return order.courier ? [] : deliverySteps(order, "Send out");
-      return [{ event: "collect", text: order.table ? "Serve" : "Hand over", asks: "money" }];
+      if (orderHandover(order) === "delivery") return order.courier ? [] : deliverySteps(order, t("Send out"));
+      return [{ event: "collect", text: order.table ? t("Serve") : t("Hand over"), asks: "money" }];
     case "collected":
     case "delivered":
-      return [{ event: "return", text: "Take back", asks: "reason" }];
+      return [{ event: "return", text: t("Take back"), asks: "reason" }];
     default:
       return [];
   }
@@ -70,7 +71,7 @@ export function OrderSteps({ order, children }: { order: Order; children?: Compo
       label={`${step.text} ${numberOf(order)}`}
       onClick={() => take(step)}
     >
-      {step.event === "cancel" ? "Cancel" : step.text}
+      {step.event === "cancel" ? t("Cancel") : step.text}
     </ActionButton>
   );
   const Asking = asked?.asks && dialogs[asked.asks];
@@ -81,10 +82,10 @@ export function OrderSteps({ order, children }: { order: Order; children?: Compo
         {promising && (
           <button
             type="button"
-            aria-label={`Time for ${numberOf(order)}`}
+            aria-label={t("Time for {number}", { number: numberOf(order) })}
             onClick={() => setAsked({ ...promising, asks: "time" })}
           >
-            Time
+            {t("Time")}
           </button>
         )}
         {steps.slice(1).map(button)}

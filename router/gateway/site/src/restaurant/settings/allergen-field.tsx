@@ -1,3 +1,4 @@
+import { t } from "@/lib/i18n";
 import { Checkbox } from "@/ui/fields";
 import { AllergenChecks, type Allergen } from "../menu/allergens";
 
@@ -13,8 +14,8 @@ export const AllergenField = ({ label, value, onChange }: Props) => (
   <div>
     <AllergenChecks label={label} value={value ?? []} onChange={next => onChange(next.length > 0 ? next : undefined)} />
     <Checkbox
-      label="None of these"
-      hint={value ? undefined : 'Until you tick something, guests read "Allergens not stated".'}
+      label={t("None of these")}
+      hint={value ? undefined : t('Until you tick something, guests read "Allergens not stated".')}
       value={value?.length === 0}
       onChange={none => onChange(none ? [] : undefined)}
     />

@@ -1,6 +1,7 @@
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { Empty, Loaded } from "@/ui/page";
@@ -10,8 +11,8 @@ export function ArchiveDialog({ kind, onClose }: { kind: "dish" | "table"; onClo
   const provider = useProvider();
   const query = useQuery(() => readOffers(provider.id, kind, "only"), [provider.id, kind]);
   return (
-    <Dialog title="Archive" onClose={onClose}>
-      {query.data?.length === 0 && <Empty>Nothing is archived.</Empty>}
+    <Dialog title={t("Archive")} onClose={onClose}>
+      {query.data?.length === 0 && <Empty>{t("Nothing is archived.")}</Empty>}
       <Loaded query={query}>
         {offers =>
           offers.map(({ id, name }) => (
@@ -19,10 +20,10 @@ export function ArchiveDialog({ kind, onClose }: { kind: "dish" | "table"; onClo
               {name}
               <ActionButton
                 class="small"
-                label={`Restore ${name}`}
+                label={t("Restore {name}", { name })}
                 onClick={() => write("post", "/v1/offers/{id}/restore", { id }, {})}
               >
-                Restore
+                {t("Restore")}
               </ActionButton>
             </div>
           ))

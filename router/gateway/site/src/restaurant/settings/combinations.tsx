@@ -2,6 +2,7 @@
 import { read, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
 import { NumberField, TextField, useDraft } from "@/ui/fields";
 import { Loaded } from "@/ui/page";
@@ -17,43 +18,50 @@ export function Combinations() {
   const add = async () => {
     const { names, ...sizes } = draft;
     const tables = parseTableNames(names.replaceAll("+", ","));
-    if (tables.length < 2 || tables.length > 8) throw new InputError("Name two to eight tables, such as 1 + 2.");
+    if (tables.length < 2 || tables.length > 8) throw new InputError(t("Name two to eight tables, such as 1 + 2."));
     await write("post", "/v1/providers/{provider}/combinations", { provider }, { tables, ...sizes });
     change({ names: "", least_people: undefined, most_people: undefined });
   };
   return (
-    <section class="card stack editor-card" aria-label="Combinations">
-      <h2>Combinations</h2>
-      <p class="muted">Tables that you push together, so that larger parties can book online.</p>
+    <section class="card stack editor-card" aria-label={t("Combinations")}>
+      <h2>{t("Combinations")}</h2>
+      <p class="muted">{t("Tables that you push together, so that larger parties can book online.")}</p>
       <Loaded query={query}>
         {({ combinations }) =>
           combinations.map(({ tables, least_people, most_people }) => (
             <div class="row between" key={tables.join()}>
               <span>
-                <strong>{tables.join(" + ")}</strong> for {least_people} to {most_people} guests
+                <strong>{tables.join(" + ")}</strong>{" "}
+                {t("for {least} to {most} guests", { least: least_people, most: most_people })}
               </span>
               <ActionButton
                 class="small quiet"
-                label={`Remove ${tables.join(" + ")}`}
+                label={t("Remove {name}", { name: tables.join(" + ") })}
                 onClick={() => write("post", "/v1/providers/{provider}/combinations/remove", { provider }, { tables })}
               >
-                Remove
+                {t("Remove")}
               </ActionButton>
             </div>
           ))
         }
       </Loaded>
-      <Form onSubmit={add} submit="Add combination">
+      <Form onSubmit={add} submit={t("Add combination")}>
         <div class="columns">
-          <TextField label="Tables to join" placeholder="1 + 2" {...bind("names")} />
+          <TextField label={t("Tables to join")} placeholder="1 + 2" {...bind("names")} />
           <NumberField
-            label="From guests"
-            hint="Empty: too many for one"
+            label={t("From guests")}
+            hint={t("Empty: too many for one")}
             min={1}
             max={10000}
             {...bind("least_people")}
           />
-          <NumberField label="To guests" hint="Empty: all their seats" min={1} max={10000} {...bind("most_people")} />
+          <NumberField
+            label={t("To guests")}
+            hint={t("Empty: all their seats")}
+            min={1}
+            max={10000}
+            {...bind("most_people")}
+          />
         </div>
       </Form>
     </section>

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import type { Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
 import { Checkbox, MoneyField, NumberField, TextField, useDraft } from "@/ui/fields";
 import { InputError } from "@/ui/refusals";
@@ -44,14 +45,14 @@ function Locator({ onFound }: { onFound: (place: Schemas["Location"]) => void })
   const [postcode, setPostcode] = useState("");
   const find = async () => {
     const { place } = await lookUpPostcode(id, postcode.trim());
-    if (!place) throw new InputError("This postcode was not found. Check it, or enter the coordinates.");
+    if (!place) throw new InputError(t("This postcode was not found. Check it, or enter the coordinates."));
     onFound(place);
   };
   return (
     <div class="editor-row">
-      <TextField label="Your postcode" maxLength={16} value={postcode} onChange={setPostcode} />
+      <TextField label={t("Your postcode")} maxLength={16} value={postcode} onChange={setPostcode} />
       <ActionButton disabled={!postcode.trim()} onClick={find}>
-        Find the coordinates
+        {t("Find the coordinates")}
       </ActionButton>
     </div>
   );
@@ -68,22 +69,24 @@ export function DistanceForm() {
   const { areas } = draft;
   const save = async () => {
     await write("patch", "/v1/providers/{id}", { id }, { delivery: deliveryOf(draft) });
-    toast("The delivery areas are saved.");
+    toast(t("The delivery areas are saved."));
   };
   return (
-    <Form onSubmit={save} submit="Save delivery areas">
-      <h2>Where you are</h2>
+    <Form onSubmit={save} submit={t("Save delivery areas")}>
+      <h2>{t("Where you are")}</h2>
       <Locator onFound={place => change(degreesOf(place))} />
       <div class="columns">
-        <NumberField label="Latitude" min={-90} max={90} step={1 / MILLION} required {...bind("latitude")} />
-        <NumberField label="Longitude" min={-180} max={180} step={1 / MILLION} required {...bind("longitude")} />
+        <NumberField label={t("Latitude")} min={-90} max={90} step={1 / MILLION} required {...bind("latitude")} />
+        <NumberField label={t("Longitude")} min={-180} max={180} step={1 / MILLION} required {...bind("longitude")} />
       </div>
-      <h2>Areas</h2>
-      <p class="muted">Distances are in a straight line. They apply to postcodes that are in none of your zones.</p>
+      <h2>{t("Areas")}</h2>
+      <p class="muted">
+        {t("Distances are in a straight line. They apply to postcodes that are in none of your zones.")}
+      </p>
       {areas.map((area, index) => (
-        <div class="editor-row" key={index} role="group" aria-label={`Area ${index + 1}`}>
+        <div class="editor-row" key={index} role="group" aria-label={t("Area {number}", { number: index + 1 })}>
           <NumberField
-            label="Up to km"
+            label={t("Up to km")}
             min={0.001}
             max={1000}
             step={0.001}
@@ -92,25 +95,25 @@ export function DistanceForm() {
             onChange={km => change({ areas: replaced(areas, index, { km }) })}
           />
           <MoneyField
-            label="Fee"
+            label={t("Fee")}
             currency={currency.code}
             required
             value={area.fee_minor}
             onChange={fee_minor => change({ areas: replaced(areas, index, { fee_minor }) })}
           />
           <button type="button" class="quiet" onClick={() => change({ areas: without(areas, index) })}>
-            Remove
+            {t("Remove")}
           </button>
         </div>
       ))}
       <div>
         <button type="button" disabled={areas.length >= 16} onClick={() => change({ areas: [...areas, {}] })}>
-          Add area
+          {t("Add area")}
         </button>
       </div>
       <Checkbox
-        label="Also deliver when a postcode cannot be confirmed"
-        hint="If the lookup service is down, the fee then follows the postcode's district."
+        label={t("Also deliver when a postcode cannot be confirmed")}
+        hint={t("If the lookup service is down, the fee then follows the postcode's district.")}
         {...bind("unverified")}
       />
     </Form>

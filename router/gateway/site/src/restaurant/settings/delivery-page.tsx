@@ -2,9 +2,11 @@
 import { useState } from "preact/hooks";
 import { isRefusal, write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
+import { t } from "@/lib/i18n";
 import { SettingsPage } from "@/owner/settings/frame";
 import { Form } from "@/ui/action";
 import { MoneyField, TextField } from "@/ui/fields";
+import { Linked } from "@/ui/linked";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { needsPostcode } from "../menu/basket";
@@ -39,37 +41,40 @@ function ZonesForm() {
     try {
       await write("patch", "/v1/providers/{id}", { id }, { menu: { delivery_zones } });
     } catch (error) {
-      throw isRefusal(error, "BAD_POSTCODE") ? new InputError(`Not saved: ${error.problem.detail}.`) : error;
+      throw isRefusal(error, "BAD_POSTCODE")
+        ? new InputError(t("Not saved: {detail}.", { detail: error.problem.detail }))
+        : error;
     }
-    toast("The delivery zones are saved.");
+    toast(t("The delivery zones are saved."));
   };
   const bind = <Name extends keyof Zone>(index: number, name: Name) => ({
     value: zones[index]?.[name],
     onChange: (value: Zone[Name]) => setZones(replaced(zones, index, { [name]: value })),
   });
   return (
-    <Form class="card editor-card" onSubmit={save} submit="Save delivery zones">
-      <h2>Zones</h2>
+    <Form class="card editor-card" onSubmit={save} submit={t("Save delivery zones")}>
+      <h2>{t("Zones")}</h2>
       <p class="muted">
-        List whole postcodes or their beginnings, with commas between them: 101, 10243 or SW1, E14. If several fit a
-        guest's postcode, the longest counts.
+        {t(
+          "List whole postcodes or their beginnings, with commas between them: 101, 10243 or SW1, E14. If several fit a guest's postcode, the longest counts.",
+        )}
       </p>
       {zones.map((_, index) => (
         <fieldset key={index}>
-          <legend>Zone {index + 1}</legend>
-          <TextField label="Postcodes that begin with" required {...bind(index, "prefixes")} />
+          <legend>{t("Zone {number}", { number: index + 1 })}</legend>
+          <TextField label={t("Postcodes that begin with")} required {...bind(index, "prefixes")} />
           <div class="editor-row">
-            <MoneyField label="Fee" currency={code} required {...bind(index, "fee_minor")} />
-            <MoneyField label="Minimum order" currency={code} {...bind(index, "minimum_minor")} />
+            <MoneyField label={t("Fee")} currency={code} required {...bind(index, "fee_minor")} />
+            <MoneyField label={t("Minimum order")} currency={code} {...bind(index, "minimum_minor")} />
             <button type="button" class="quiet" onClick={() => setZones(without(zones, index))}>
-              Remove
+              {t("Remove")}
             </button>
           </div>
         </fieldset>
       ))}
       <div>
         <button type="button" disabled={zones.length >= ZONES_MAX} onClick={() => setZones([...zones, {}])}>
-          Add zone
+          {t("Add zone")}
         </button>
       </div>
     </Form>
@@ -78,21 +83,31 @@ function ZonesForm() {
 
 export default function DeliverySettings() {
   const provider = useProvider();
-  const rules = <a href={staffUrl(provider, "/settings/menu")}>Menu, Order rules</a>;
+  const rules = staffUrl(provider, "/settings/menu");
   return (
-    <SettingsPage title="Delivery" subtitle="A guest's postcode decides whether you deliver, and the fee.">
+    <SettingsPage title={t("Delivery")} subtitle={t("A guest's postcode decides whether you deliver, and the fee.")}>
       {provider.menu?.handovers?.includes("delivery") === false ? (
-        <p class="notice warning editor-card">Guests cannot choose delivery at present. Turn it on under {rules}.</p>
+        <p class="notice warning editor-card">
+          <Linked
+            href={rules}
+            text={t("Guests cannot choose delivery at present. Turn it on under <a>Menu, Order rules</a>.")}
+          />
+        </p>
       ) : (
         !needsPostcode(provider) && (
           <p class="notice warning editor-card">
-            Without zones, guests can order to any address and pay no fee. If you do not deliver, say so under {rules}.
+            <Linked
+              href={rules}
+              text={t(
+                "Without zones, guests can order to any address and pay no fee. If you do not deliver, say so under <a>Menu, Order rules</a>.",
+              )}
+            />
           </p>
         )
       )}
       <ZonesForm />
       <details class="card editor-card" open={Boolean(provider.delivery?.areas.length) || undefined}>
-        <summary>By distance (United Kingdom only)</summary>
+        <summary>{t("By distance (United Kingdom only)")}</summary>
         <DistanceForm />
       </details>
     </SettingsPage>

@@ -3,6 +3,7 @@ import { useId } from "preact/hooks";
 import { isRefusal, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import type { Offer } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { Checkbox, Field, MoneyField, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
@@ -82,32 +83,32 @@ export function DishForm({ offer, model, sections, quotas, onClose }: Props) {
     } catch (error) {
       if (!isRefusal(error, "STALE_VERSION")) throw error;
       change({ version: error.problem.version });
-      throw new InputError("Somebody has changed this dish meanwhile. Save again to replace their changes.");
+      throw new InputError(t("Somebody has changed this dish meanwhile. Save again to replace their changes."));
     }
-    toast(`${draft.name} is saved.`);
+    toast(t("{name} is saved.", { name: draft.name }));
     onClose();
   };
   const archive = async ({ id, name }: Offer) => {
     await write("post", "/v1/offers/{id}/archive", { id }, {});
-    toast(`${name} is archived.`, { undo: () => write("post", "/v1/offers/{id}/restore", { id }, {}) });
+    toast(t("{name} is archived.", { name }), { undo: () => write("post", "/v1/offers/{id}/restore", { id }, {}) });
     onClose();
   };
   return (
-    <Dialog title={offer ? `Edit ${offer.name}` : "New dish"} wide onClose={onClose}>
+    <Dialog title={offer ? t("Edit {name}", { name: offer.name }) : t("New dish")} wide onClose={onClose}>
       <Form
         onSubmit={save}
-        submit="Save dish"
+        submit={t("Save dish")}
         buttons={
           offer && (
             <ActionButton class="danger" onClick={() => archive(offer)}>
-              Archive dish
+              {t("Archive dish")}
             </ActionButton>
           )
         }
       >
         <div class="columns">
-          <TextField label="Name" maxLength={120} required {...bind("name")} />
-          <Field label="Section">
+          <TextField label={t("Name")} maxLength={120} required {...bind("name")} />
+          <Field label={t("Section")}>
             {control => (
               <input
                 {...control}
@@ -119,11 +120,17 @@ export function DishForm({ offer, model, sections, quotas, onClose }: Props) {
             )}
           </Field>
           <FirstCurrency {...currency} />
-          <MoneyField label="Price" hint="Including VAT" currency={currency.code} required {...bind("price_minor")} />
-          <NumberField label="VAT rate in %" max={100} step={0.01} {...bind("vat")} />
+          <MoneyField
+            label={t("Price")}
+            hint={t("Including VAT")}
+            currency={currency.code}
+            required
+            {...bind("price_minor")}
+          />
+          <NumberField label={t("VAT rate in %")} max={100} step={0.01} {...bind("vat")} />
           <NumberField
-            label="VAT for eating in, in %"
-            hint="Only if it differs."
+            label={t("VAT for eating in, in %")}
+            hint={t("Only if it differs.")}
             max={100}
             step={0.01}
             {...bind("eatInVat")}
@@ -134,33 +141,33 @@ export function DishForm({ offer, model, sections, quotas, onClose }: Props) {
             <option key={section} value={section} />
           ))}
         </datalist>
-        <TextField label="Description" rows={2} maxLength={2000} {...bind("description")} />
-        <AllergenField label="Allergens of the dish" {...bind("allergens")} />
+        <TextField label={t("Description")} rows={2} maxLength={2000} {...bind("description")} />
+        <AllergenField label={t("Allergens of the dish")} {...bind("allergens")} />
         <OptionsEditor currency={currency.code} {...bind("options")} />
         <div class="columns">
           <SelectField<Offer["state"]>
-            label="On the menu"
+            label={t("On the menu")}
             options={[
-              ["open", "On sale"],
-              ["paused", "Shown, but off sale"],
-              ["closed", "Hidden"],
+              ["open", t("On sale")],
+              ["paused", t("Shown, but off sale")],
+              ["closed", t("Hidden")],
             ]}
             {...bind("state")}
           />
           {quotas.length > 0 && (
             <SelectField
-              label="Shared ingredient"
-              options={[["", "None"], ...quotas.map(({ id, name }) => [id, name] as const)]}
+              label={t("Shared ingredient")}
+              options={[["", t("None")], ...quotas.map(({ id, name }) => [id, name] as const)]}
               {...bind("quota")}
             />
           )}
           <NumberField
-            label="Minutes to accept an order"
-            hint="Then it expires. Empty: no limit."
+            label={t("Minutes to accept an order")}
+            hint={t("Then it expires. Empty: no limit.")}
             min={1}
             {...bind("acceptMinutes")}
           />
-          <Checkbox label="Must be paid online first" {...bind("prepaid")} />
+          <Checkbox label={t("Must be paid online first")} {...bind("prepaid")} />
         </div>
       </Form>
     </Dialog>

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import type { Offer } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { NumberField, TextField, useDraft } from "@/ui/fields";
@@ -33,20 +34,22 @@ export function IngredientsDialog({
     change({ name: "", daily_stock: undefined });
   };
   return (
-    <Dialog title="Shared ingredients" onClose={onClose}>
-      <p class="muted">Add an ingredient that runs out, such as dough, and then choose it in each dish that uses it.</p>
+    <Dialog title={t("Shared ingredients")} onClose={onClose}>
+      <p class="muted">
+        {t("Add an ingredient that runs out, such as dough, and then choose it in each dish that uses it.")}
+      </p>
       {quotas.map(quota => (
         <div class="row between" key={quota.id}>
           <strong>{quota.name}</strong>
           <button type="button" class="small" onClick={() => setStocked(quota)}>
-            <span class="visually-hidden">Stock of {quota.name}:</span> {stockText(quota)}
+            <span class="visually-hidden">{t("Stock of {name}:", { name: quota.name })}</span> {stockText(quota)}
           </button>
         </div>
       ))}
-      <Form key={quotas.length} onSubmit={add} submit="Add ingredient">
+      <Form key={quotas.length} onSubmit={add} submit={t("Add ingredient")}>
         <div class="columns">
-          <TextField label="Ingredient" maxLength={120} required {...bind("name")} />
-          <NumberField label="Portions a day" max={1000000} required {...bind("daily_stock")} />
+          <TextField label={t("Ingredient")} maxLength={120} required {...bind("name")} />
+          <NumberField label={t("Portions a day")} max={1000000} required {...bind("daily_stock")} />
         </div>
       </Form>
       {stocked && <StockDialog offer={stocked} onClose={() => setStocked(undefined)} />}

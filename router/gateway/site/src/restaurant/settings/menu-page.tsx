@@ -5,12 +5,14 @@ import { businessUrl, staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
 import { useQueryString } from "@/lib/address";
+import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { PhotoEditor } from "@/owner/photos/photos";
 import { SettingsPage } from "@/owner/settings/frame";
 import { ActionButton } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { TextField } from "@/ui/fields";
+import { Linked } from "@/ui/linked";
 import { Badge, Empty, Loaded, Table } from "@/ui/page";
 import { StockDialog, stockText } from "../kitchen/stock-dialog";
 import { allergenText } from "../menu/allergens";
@@ -59,21 +61,26 @@ function DishRow({ offer, open, onRaise }: { offer: Offer; open: (what: Opened) 
   return (
     <tr>
       <td class="editor-name">
-        {button("dish", `Edit ${name}`, name)}{" "}
-        {state !== "open" && <Badge>{state === "paused" ? "Off sale" : "Hidden"}</Badge>}
+        {button("dish", t("Edit {name}", { name }), name)}{" "}
+        {state !== "open" && <Badge>{state === "paused" ? t("Off sale") : t("Hidden")}</Badge>}
       </td>
       <td class="number">{money(offer.price_minor, offer.currency)}</td>
       <td class="editor-name">
         {offer.dish?.allergens ? (
           <small>{allergenText(offer.dish)}</small>
         ) : (
-          <Badge tone="warning">Allergens not stated</Badge>
+          <Badge tone="warning">{t("Allergens not stated")}</Badge>
         )}
       </td>
       <td class="number">
-        {button("stock", `Stock of ${name}: ${stockText(offer)}`, stockText(offer))}
-        {button("photos", `Photo of ${name}`, offer.photos?.length ? "Photo ✓" : "Photo")}
-        <ActionButton class="small quiet" label={`Move up: ${name}`} disabled={!onRaise} onClick={() => onRaise?.()}>
+        {button("stock", t("Stock of {name}: {stock}", { name, stock: stockText(offer) }), stockText(offer))}
+        {button("photos", t("Photo of {name}", { name }), offer.photos?.length ? t("Photo ✓") : t("Photo"))}
+        <ActionButton
+          class="small quiet"
+          label={t("Move up: {name}", { name })}
+          disabled={!onRaise}
+          onClick={() => onRaise?.()}
+        >
           ↑
         </ActionButton>
       </td>
@@ -110,14 +117,14 @@ export default function MenuSettings() {
   );
   const isShown = (dish: Offer) => matches(q, dish.name, dish.dish?.section);
   const table = (
-    <Table label="Dishes by section">
+    <Table label={t("Dishes by section")}>
       {grouped
         .filter(([, rows]) => rows.some(isShown))
         .map(([section, rows]) => (
           <tbody key={section}>
             <tr>
               <th class="dishes-section" scope="rowgroup" colSpan={4}>
-                {section || "No section"}
+                {section || t("No section")}
               </th>
             </tr>
             {rows.map(
@@ -137,33 +144,36 @@ export default function MenuSettings() {
   );
   return (
     <SettingsPage
-      title="Menu"
-      subtitle={<a href={businessUrl(provider, "/menu")}>See it as a guest</a>}
-      actions={button("dish", "Add dish", query.data !== undefined)}
+      title={t("Menu")}
+      subtitle={<a href={businessUrl(provider, "/menu")}>{t("See it as a guest")}</a>}
+      actions={button("dish", t("Add dish"), query.data !== undefined)}
     >
       <div class="row">
         <TextField
-          label="Find a dish"
-          placeholder="Find a dish"
+          label={t("Find a dish")}
+          placeholder={t("Find a dish")}
           hideLabel
           type="search"
           value={q}
           onChange={text => setQuery({ q: text })}
         />
-        {button("sections", "Sections", sections.length > 0)}
-        {button("rules", "Order rules")}
-        {button("ingredients", "Shared ingredients", dishes.length > 0)}
-        {button("archive", "Archive")}
+        {button("sections", t("Sections"), sections.length > 0)}
+        {button("rules", t("Order rules"))}
+        {button("ingredients", t("Shared ingredients"), dishes.length > 0)}
+        {button("archive", t("Archive"))}
       </div>
       <Loaded query={query}>
         {() =>
           dishes.some(isShown) ? (
             table
           ) : dishes.length > 0 ? (
-            <Empty>No dish matches.</Empty>
+            <Empty>{t("No dish matches.")}</Empty>
           ) : (
             <Empty>
-              Add your first dish, or <a href={staffUrl(provider, "/settings/import")}>import a spreadsheet</a>.
+              <Linked
+                href={staffUrl(provider, "/settings/import")}
+                text={t("Add your first dish, or <a>import a spreadsheet</a>.")}
+              />
             </Empty>
           )
         }
@@ -171,7 +181,7 @@ export default function MenuSettings() {
       {opened?.dialog === "dish" && <DishForm model={newest} {...{ offer, sections, quotas, onClose }} />}
       {opened?.dialog === "stock" && offer && <StockDialog offer={offer} onClose={onClose} />}
       {opened?.dialog === "photos" && offer && (
-        <Dialog title={`Photo of ${offer.name}`} onClose={onClose}>
+        <Dialog title={t("Photo of {name}", { name: offer.name })} onClose={onClose}>
           <PhotoEditor of="offer" subject={offer} sideMax={PHOTO_SIDE_MAX} />
         </Dialog>
       )}

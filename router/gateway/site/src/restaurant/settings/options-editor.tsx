@@ -1,6 +1,7 @@
 // The questions that a guest answers for a dish, such as its size and extras.
 import { useState } from "preact/hooks";
 import type { Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { Checkbox, MoneyField, NumberField, TextField } from "@/ui/fields";
 import { allergenText } from "../menu/allergens";
 import { AllergenField } from "./allergen-field";
@@ -20,23 +21,23 @@ interface RowProps<Row> {
 function ChoiceRow({ row, number, currency, onChange, onRemove }: RowProps<Choice>) {
   const [open, setOpen] = useState(false);
   return (
-    <div class="editor-row" role="group" aria-label={`Choice ${number}`}>
-      <TextField label="Choice" maxLength={120} required value={row.name} onChange={name => onChange({ name })} />
+    <div class="editor-row" role="group" aria-label={t("Choice {number}", { number })}>
+      <TextField label={t("Choice")} maxLength={120} required value={row.name} onChange={name => onChange({ name })} />
       <MoneyField
-        label="Surcharge"
+        label={t("Surcharge")}
         currency={currency}
         value={row.price_minor}
         onChange={price_minor => onChange({ price_minor })}
       />
-      <Checkbox label="Unavailable" value={row.gone} onChange={gone => onChange({ gone })} />
+      <Checkbox label={t("Unavailable")} value={row.gone} onChange={gone => onChange({ gone })} />
       <button type="button" class="quiet" disabled={!onRemove} onClick={onRemove}>
-        Remove choice
+        {t("Remove choice")}
       </button>
       <details onToggle={event => setOpen(event.currentTarget.open)}>
         <summary>{allergenText(row)}</summary>
         {open && (
           <AllergenField
-            label="Allergens that this choice adds"
+            label={t("Allergens that this choice adds")}
             value={row.allergens}
             onChange={allergens => onChange({ allergens })}
           />
@@ -50,18 +51,24 @@ function OptionCard({ row, number, currency, onChange, onRemove }: RowProps<Opti
   const { choices } = row;
   return (
     <fieldset class="editor-option">
-      <legend>Option {number}</legend>
+      <legend>{t("Option {number}", { number })}</legend>
       <div class="editor-row">
         <TextField
-          label="Question"
-          placeholder="Size"
+          label={t("Question")}
+          placeholder={t("Size")}
           maxLength={120}
           required
           value={row.name}
           onChange={name => onChange({ name })}
         />
-        <NumberField label="Choose at least" max={16} value={row.least} onChange={least => onChange({ least })} />
-        <NumberField label="Choose at most" min={1} max={16} value={row.most} onChange={most => onChange({ most })} />
+        <NumberField label={t("Choose at least")} max={16} value={row.least} onChange={least => onChange({ least })} />
+        <NumberField
+          label={t("Choose at most")}
+          min={1}
+          max={16}
+          value={row.most}
+          onChange={most => onChange({ most })}
+        />
       </div>
       {choices.map((choice, index) => (
         <ChoiceRow
@@ -79,10 +86,10 @@ function OptionCard({ row, number, currency, onChange, onRemove }: RowProps<Opti
           disabled={choices.length >= 24}
           onClick={() => onChange({ choices: [...choices, { name: "" }] })}
         >
-          Add choice
+          {t("Add choice")}
         </button>
         <button type="button" class="quiet" onClick={onRemove}>
-          Remove option
+          {t("Remove option")}
         </button>
       </div>
     </fieldset>
@@ -113,9 +120,9 @@ export const OptionsEditor = ({ currency, value, onChange }: Props) => (
         disabled={value.length >= 12}
         onClick={() => onChange([...value, { name: "", least: 1, most: 1, choices: [{ name: "" }] }])}
       >
-        Add option
+        {t("Add option")}
       </button>
-      <small>Such as a size, a side dish or extras.</small>
+      <small>{t("Such as a size, a side dish or extras.")}</small>
     </div>
   </>
 );

@@ -1,6 +1,7 @@
 // How and when guests may order.
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
+import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { Checkbox, NumberField, TextField, useDraft } from "@/ui/fields";
@@ -25,7 +26,7 @@ export function OrderRulesDialog({ onClose }: { onClose: () => void }) {
   });
   const { handovers } = draft;
   const save = async () => {
-    if (handovers.length === 0) throw new InputError("Choose at least one way in which guests get their order.");
+    if (handovers.length === 0) throw new InputError(t("Choose at least one way in which guests get their order."));
     const [hours = 0, minutes = 0] = draft.dayStart.split(":").map(Number);
     const settings = { handovers, days_ahead: draft.daysAhead ?? null, day_start_minute: hours * 60 + minutes };
     await write(
@@ -41,14 +42,14 @@ export function OrderRulesDialog({ onClose }: { onClose: () => void }) {
         opening: { ready_minutes: draft.readyMinutes ?? null },
       },
     );
-    toast("The order rules are saved.");
+    toast(t("The order rules are saved."));
     onClose();
   };
   return (
-    <Dialog title="Order rules" onClose={onClose}>
-      <Form onSubmit={save} submit="Save order rules">
+    <Dialog title={t("Order rules")} onClose={onClose}>
+      <Form onSubmit={save} submit={t("Save order rules")}>
         <fieldset>
-          <legend>Guests can choose</legend>
+          <legend>{t("Guests can choose")}</legend>
           {allHandovers.map(handover => (
             <Checkbox
               key={handover}
@@ -61,34 +62,34 @@ export function OrderRulesDialog({ onClose }: { onClose: () => void }) {
           ))}
         </fieldset>
         <Checkbox
-          label="Guests can order without an account"
-          hint="They give their name, e-mail address and telephone number."
+          label={t("Guests can order without an account")}
+          hint={t("They give their name, e-mail address and telephone number.")}
           value={draft.guestOrders !== undefined}
           onChange={on => change({ guestOrders: on ? (menu?.guest_orders ?? GUEST_ORDERS) : undefined })}
         />
         <NumberField
-          label="Preparation time in minutes"
-          hint="An order is promised for this much later."
+          label={t("Preparation time in minutes")}
+          hint={t("An order is promised for this much later.")}
           min={1}
           max={1440}
           {...bind("readyMinutes")}
         />
         <NumberField
-          label="Most orders for each quarter hour"
-          hint="Guests are then offered other times. Empty means no limit."
+          label={t("Most orders for each quarter hour")}
+          hint={t("Guests are then offered other times. Empty means no limit.")}
           min={1}
           max={200}
           {...bind("perQuarter")}
         />
         <NumberField
-          label="Days that guests can order ahead"
-          hint="0 means today only. Empty means 7."
+          label={t("Days that guests can order ahead")}
+          hint={t("0 means today only. Empty means 7.")}
           max={365}
           {...bind("daysAhead")}
         />
         <TextField
-          label="The business day begins at"
-          hint="Daily stock and order numbers start again then, or at closing time if that is later."
+          label={t("The business day begins at")}
+          hint={t("Daily stock and order numbers start again then, or at closing time if that is later.")}
           type="time"
           max="12:00"
           required

@@ -1,6 +1,7 @@
 // A deposit for each guest of a large party. It is set on every size of table, because small ones can be joined.
 import { useSession } from "@/api/session";
 import type { Offer, Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { feeFromStart } from "@/owner/offers/usual-terms";
 import { saveOffer } from "@/owner/parts/patch";
 import { Form } from "@/ui/action";
@@ -18,7 +19,7 @@ export function PartyDeposit({ types }: { types: Offer[] }) {
   });
   const save = async () => {
     const { asked, least_people = 1, person_minor = 0 } = draft;
-    if (asked && person_minor === 0) throw new InputError("Enter a deposit above 0.");
+    if (asked && person_minor === 0) throw new InputError(t("Enter a deposit above 0."));
     for (const { id, party_price, terms, policy } of types) {
       const hasOwnTerms = terms?.cancellation || policy?.cancel_window_buckets || policy?.cancel_window_ms;
       if (asked)
@@ -28,24 +29,30 @@ export function PartyDeposit({ types }: { types: Offer[] }) {
         });
       else if (party_price) await saveOffer(id, { party_price: null, terms: { deposit: null } });
     }
-    toast("The deposit is saved.");
+    toast(t("The deposit is saved."));
   };
   return (
     <section class="card stack editor-card">
-      <h2>Deposit for large parties</h2>
+      <h2>{t("Deposit for large parties")}</h2>
       <p class="muted">
-        Guests pay it when they book, and you deduct it from the bill for the meal. Unless your booking rules say
-        otherwise, it is refunded if they cancel before the booked time. You keep it if they cancel later or do not
-        come.
+        {t(
+          "Guests pay it when they book, and you deduct it from the bill for the meal. Unless your booking rules say otherwise, it is refunded if they cancel before the booked time. You keep it if they cancel later or do not come.",
+        )}
       </p>
-      <Form onSubmit={save} submit="Save deposit">
-        <Checkbox label="Ask large parties for a deposit" {...bind("asked")} />
+      <Form onSubmit={save} submit={t("Save deposit")}>
+        <Checkbox label={t("Ask large parties for a deposit")} {...bind("asked")} />
         {draft.asked && (
           <>
             <div class="columns">
-              <NumberField label="For parties of at least" required min={1} max={10000} {...bind("least_people")} />
+              <NumberField
+                label={t("For parties of at least")}
+                required
+                min={1}
+                max={10000}
+                {...bind("least_people")}
+              />
               <MoneyField
-                label="Deposit per guest"
+                label={t("Deposit per guest")}
                 required
                 currency={types[0]?.currency ?? ""}
                 {...bind("person_minor")}
@@ -53,12 +60,14 @@ export function PartyDeposit({ types }: { types: Offer[] }) {
             </div>
             {types.some(type => type.price_minor > 0) && (
               <p class="notice warning">
-                Some of your tables have a price. Parties of any size will pay that in advance too.
+                {t("Some of your tables have a price. Parties of any size will pay that in advance too.")}
               </p>
             )}
             {!cards && (
               <p class="notice warning">
-                This site takes no card payments. Only guests with money in their wallet could pay the deposit online.
+                {t(
+                  "This site takes no card payments. Only guests with money in their wallet could pay the deposit online.",
+                )}
               </p>
             )}
           </>

@@ -2,6 +2,7 @@
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import type { Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { ClockRange } from "@/owner/hours/weekly";
 import { WeekdaysField } from "@/owner/parts/fields";
 import { Form } from "@/ui/action";
@@ -15,8 +16,8 @@ interface Rules {
 }
 type Shift = Rules & Pick<Schemas["SeatingShift"], "name" | "period">;
 
-const lunch: Shift = { name: "Lunch", period: { from_minute: 12 * 60, to_minute: 15 * 60 } };
-const dinner: Shift = { name: "Dinner", period: { from_minute: 18 * 60, to_minute: 23 * 60 } };
+const lunch = (): Shift => ({ name: t("Lunch"), period: { from_minute: 12 * 60, to_minute: 15 * 60 } });
+const dinner = (): Shift => ({ name: t("Dinner"), period: { from_minute: 18 * 60, to_minute: 23 * 60 } });
 
 const ordered = ({ turn_times = [] }: Rules) =>
   turn_times.map(({ people = 0, minutes = 0 }) => ({ people, minutes })).sort((a, b) => a.people - b.people);
@@ -37,9 +38,9 @@ function RuleFields({
   return (
     <>
       {rows.map((row, index) => (
-        <div class="editor-row" key={index} role="group" aria-label={`Turn time ${index + 1}`}>
+        <div class="editor-row" key={index} role="group" aria-label={t("Turn time {number}", { number: index + 1 })}>
           <NumberField
-            label="Up to guests"
+            label={t("Up to guests")}
             min={1}
             max={10000}
             required
@@ -47,7 +48,7 @@ function RuleFields({
             onChange={people => change({ turn_times: replaced(rows, index, { people }) })}
           />
           <NumberField
-            label="Minutes"
+            label={t("Minutes")}
             min={5}
             max={720}
             required
@@ -55,17 +56,17 @@ function RuleFields({
             onChange={minutes => change({ turn_times: replaced(rows, index, { minutes }) })}
           />
           <button type="button" class="quiet" onClick={() => change({ turn_times: without(rows, index) })}>
-            Remove
+            {t("Remove")}
           </button>
         </div>
       ))}
       <div>
         <button type="button" disabled={rows.length >= 16} onClick={add}>
-          Add turn time
+          {t("Add turn time")}
         </button>
       </div>
       <NumberField
-        label="Most guests who arrive in a quarter hour"
+        label={t("Most guests who arrive in a quarter hour")}
         hint={hint}
         min={1}
         max={10000}
@@ -91,27 +92,42 @@ export function Seating() {
     };
     await write("patch", "/v1/providers/{id}", { id }, { seating: { ...sorted, pacing } });
     change(sorted);
-    toast("Turn times and pacing are saved.");
+    toast(t("Turn times and pacing are saved."));
   };
   return (
     <section class="card stack editor-card">
-      <h2>Turn times and pacing</h2>
+      <h2>{t("Turn times and pacing")}</h2>
       <p class="muted">
-        A turn time says how long a party keeps its table. The last one also applies to larger parties. Without any, it
-        is 90 minutes.
+        {t(
+          "A turn time says how long a party keeps its table. The last one also applies to larger parties. Without any, it is 90 minutes.",
+        )}
       </p>
-      <Form onSubmit={save} submit="Save turn times and pacing">
-        <RuleFields rules={draft} hint="It limits online bookings, not your host. Empty: no limit." change={change} />
-        <h3>Shifts</h3>
+      <Form onSubmit={save} submit={t("Save turn times and pacing")}>
+        <RuleFields
+          rules={draft}
+          hint={t("It limits online bookings, not your host. Empty: no limit.")}
+          change={change}
+        />
+        <h3>{t("Shifts")}</h3>
         <p class="muted">
-          Give lunch or dinner its own turn times and pacing. A party has those of the shift in which it arrives.
+          {t("Give lunch or dinner its own turn times and pacing. A party has those of the shift in which it arrives.")}
         </p>
         {shifts.map((shift, index) => {
           const changeShift = (changes: Partial<Shift>) => change({ shifts: replaced(shifts, index, changes) });
           return (
-            <div key={`${shifts.length} ${index}`} class="card stack" role="group" aria-label={`Shift ${index + 1}`}>
+            <div
+              key={`${shifts.length} ${index}`}
+              class="card stack"
+              role="group"
+              aria-label={t("Shift {number}", { number: index + 1 })}
+            >
               <div class="owner-row">
-                <TextField label="Shift" maxLength={40} value={shift.name} onChange={name => changeShift({ name })} />
+                <TextField
+                  label={t("Shift")}
+                  maxLength={40}
+                  value={shift.name}
+                  onChange={name => changeShift({ name })}
+                />
                 <ClockRange
                   required
                   value={shift.period}
@@ -122,10 +138,10 @@ export function Seating() {
                   onChange={days => changeShift({ period: { ...shift.period, days } })}
                 />
                 <button type="button" class="quiet" onClick={() => change({ shifts: without(shifts, index) })}>
-                  Remove shift
+                  {t("Remove shift")}
                 </button>
               </div>
-              <RuleFields rules={shift} hint="Empty: as at other times." change={changeShift} />
+              <RuleFields rules={shift} hint={t("Empty: as at other times.")} change={changeShift} />
             </div>
           );
         })}
@@ -134,10 +150,12 @@ export function Seating() {
             type="button"
             disabled={shifts.length >= 16}
             onClick={() =>
-              change({ shifts: [...shifts, { ...(shifts.length > 0 ? dinner : lunch), turn_times: draft.turn_times }] })
+              change({
+                shifts: [...shifts, { ...(shifts.length > 0 ? dinner() : lunch()), turn_times: draft.turn_times }],
+              })
             }
           >
-            Add shift
+            {t("Add shift")}
           </button>
         </div>
       </Form>

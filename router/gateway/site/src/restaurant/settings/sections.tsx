@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import type { Offer } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { TextField } from "@/ui/fields";
@@ -32,13 +33,13 @@ export function SectionsDialog({
     onClose();
   };
   return (
-    <Dialog title="Sections" onClose={onClose}>
-      <Form onSubmit={save} submit="Save sections">
-        <p class="muted">To add a section, type its name in a dish.</p>
+    <Dialog title={t("Sections")} onClose={onClose}>
+      <Form onSubmit={save} submit={t("Save sections")}>
+        <p class="muted">{t("To add a section, type its name in a dish.")}</p>
         {rows.map(({ before, name }, index) => (
           <div class="editor-row" key={before}>
             <TextField
-              label={`Name of ${before}`}
+              label={t("Name of {before}", { before })}
               hideLabel
               maxLength={120}
               required
@@ -47,11 +48,11 @@ export function SectionsDialog({
             />
             <button
               type="button"
-              aria-label={`Move up: ${before}`}
+              aria-label={t("Move up: {before}", { before })}
               disabled={index === 0}
               onClick={() => setRows(raised(rows, index))}
             >
-              Move up
+              {t("Move up")}
             </button>
           </div>
         ))}

@@ -4,6 +4,7 @@ import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import type { Offer, Schemas } from "@/api/types";
 import { addDays, timeAt, today } from "@/lib/dates";
+import { t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { Checkbox, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
@@ -13,7 +14,7 @@ import { FirstCurrency, useCurrency } from "./currency";
 import { parseTableNames } from "./table-names";
 
 const YEARS_ON_SALE = 20;
-const NAMES_HINT = "Such as 1-6, 10, Window";
+const namesHint = () => t("Such as 1-6, 10, Window");
 
 export function NewTablesDialog({ types, onClose }: { types: Offer[]; onClose: () => void }) {
   const { id: provider, zone } = useProvider();
@@ -41,36 +42,40 @@ export function NewTablesDialog({ types, onClose }: { types: Offer[]; onClose: (
       "post",
       "/v1/offers",
       {},
-      { provider, kind: "table", name: `Table for ${people}`, people, ...slots, ...sale },
+      { provider, kind: "table", name: t("Table for {people}", { people }), people, ...slots, ...sale },
     );
     made.current.set(people, id);
     return id;
   };
   const add = async () => {
     const units = parseTableNames(draft.names).map(name => ({ name, area: draft.area || undefined }));
-    if (units.length === 0) throw new InputError("Enter the numbers or names of the tables.");
+    if (units.length === 0) throw new InputError(t("Enter the numbers or names of the tables."));
     const offer = types.find(type => type.people === people)?.id ?? made.current.get(people) ?? (await addType());
     const { unassigned } = await write("post", "/v1/offers/{offer}/units", { offer }, { units });
     if (unassigned > 0)
-      toast(`Bookings without a table: ${unassigned}. Add more tables of this size.`, { danger: true });
+      toast(t("Bookings without a table: {unassigned}. Add more tables of this size.", { unassigned }), {
+        danger: true,
+      });
     onClose();
   };
   const unnamed = types.find(type => type.people === people && !type.units && type.capacity > 0);
   return (
-    <Dialog title="Add tables" onClose={onClose}>
-      <Form onSubmit={add} submit="Save tables">
-        <NumberField label="Seats at each table" min={1} max={10000} required {...bind("people")} />
-        <TextField label="Numbers or names" hint={NAMES_HINT} required {...bind("names")} />
+    <Dialog title={t("Add tables")} onClose={onClose}>
+      <Form onSubmit={add} submit={t("Save tables")}>
+        <NumberField label={t("Seats at each table")} min={1} max={10000} required {...bind("people")} />
+        <TextField label={t("Numbers or names")} hint={namesHint()} required {...bind("names")} />
         {unnamed && (
           <p class="notice warning">
-            These replace your {unnamed.capacity} unnamed tables of this size, so name them all.
+            {t("These replace your {capacity} unnamed tables of this size, so name them all.", {
+              capacity: unnamed.capacity,
+            })}
           </p>
         )}
-        <TextField label="Area" hint="Such as Terrace. It is optional." maxLength={40} {...bind("area")} />
+        <TextField label={t("Area")} hint={t("Such as Terrace. It is optional.")} maxLength={40} {...bind("area")} />
         {types.length === 0 && (
           <SelectField
-            label="Bookings can start"
-            options={[15, 30].map(minutes => [minutes, `Every ${minutes} minutes`])}
+            label={t("Bookings can start")}
+            options={[15, 30].map(minutes => [minutes, t("Every {minutes} minutes", { minutes })])}
             {...bind("slot_minutes")}
           />
         )}
@@ -109,25 +114,25 @@ export function TypeDialog({ type, onClose }: { type: Offer; onClose: () => void
   };
   const archive = async () => {
     await write("post", "/v1/offers/{id}/archive", { id }, {});
-    toast(`${type.name} is archived. Its bookings stay.`, {
+    toast(t("{name} is archived. Its bookings stay.", { name: type.name }), {
       undo: () => write("post", "/v1/offers/{id}/restore", { id }, {}),
     });
     onClose();
   };
   const archiveButton = (
     <ActionButton class="danger" onClick={archive}>
-      Archive this size
+      {t("Archive this size")}
     </ActionButton>
   );
   return (
-    <Dialog title={`Edit ${type.name}`} onClose={onClose}>
-      <Form onSubmit={save} submit="Save size" buttons={archiveButton}>
-        <TextField label="Name" maxLength={120} required {...bind("name")} />
-        <NumberField label="Seats" min={1} max={10000} required {...bind("people")} />
-        {type.units === undefined && <NumberField label="Number of tables" required {...bind("capacity")} />}
-        <Checkbox label="On sale" {...bind("online")} />
-        <Checkbox label="Guests can book without an account" {...bind("guests")} />
-        <Checkbox label="We approve each booking" {...bind("approval")} />
+    <Dialog title={t("Edit {name}", { name: type.name })} onClose={onClose}>
+      <Form onSubmit={save} submit={t("Save size")} buttons={archiveButton}>
+        <TextField label={t("Name")} maxLength={120} required {...bind("name")} />
+        <NumberField label={t("Seats")} min={1} max={10000} required {...bind("people")} />
+        {type.units === undefined && <NumberField label={t("Number of tables")} required {...bind("capacity")} />}
+        <Checkbox label={t("On sale")} {...bind("online")} />
+        <Checkbox label={t("Guests can book without an account")} {...bind("guests")} />
+        <Checkbox label={t("We approve each booking")} {...bind("approval")} />
       </Form>
     </Dialog>
   );
@@ -152,29 +157,42 @@ export function UnitDialog({ unit, onClose }: { unit: Schemas["Unit"]; onClose: 
     onClose();
   };
   const remove = async () => {
-    const text = "Its future bookings get other tables, and its combinations are removed.";
-    if (!(await confirm({ title: `Remove table ${unit.name}?`, text, button: "Remove the table", danger: true })))
+    const text = t("Its future bookings get other tables, and its combinations are removed.");
+    if (
+      !(await confirm({
+        title: t("Remove table {table}?", { table: unit.name }),
+        text,
+        button: t("Remove the table"),
+        danger: true,
+      }))
+    )
       return;
     await write("delete", "/v1/providers/{provider}/units/{unit}", address);
     onClose();
   };
   const removeButton = (
     <ActionButton class="danger" onClick={remove}>
-      Remove
+      {t("Remove")}
     </ActionButton>
   );
   return (
-    <Dialog title={`Table ${unit.name}`} onClose={onClose}>
-      <Form onSubmit={save} submit="Save table" buttons={removeButton}>
+    <Dialog title={t("Table {table}", { table: unit.name })} onClose={onClose}>
+      <Form onSubmit={save} submit={t("Save table")} buttons={removeButton}>
         <div class="columns">
-          <TextField label="Number or name" required {...bind("name")} />
-          <TextField label="Area" maxLength={40} {...bind("area")} />
+          <TextField label={t("Number or name")} required {...bind("name")} />
+          <TextField label={t("Area")} maxLength={40} {...bind("area")} />
         </div>
         <div class="columns">
-          <NumberField label="Fewest guests" min={1} max={10000} {...bind("least_people")} />
-          <NumberField label="Most guests" hint="Empty: its seats" min={1} max={10000} {...bind("most_people")} />
+          <NumberField label={t("Fewest guests")} min={1} max={10000} {...bind("least_people")} />
+          <NumberField
+            label={t("Most guests")}
+            hint={t("Empty: its seats")}
+            min={1}
+            max={10000}
+            {...bind("most_people")}
+          />
         </div>
-        <Checkbox label="Keep it for walk-ins" hint="It is not booked in advance." {...bind("walk_in")} />
+        <Checkbox label={t("Keep it for walk-ins")} hint={t("It is not booked in advance.")} {...bind("walk_in")} />
       </Form>
     </Dialog>
   );

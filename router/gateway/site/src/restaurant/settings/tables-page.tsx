@@ -4,6 +4,7 @@ import { readAll } from "@/api/client";
 import { businessUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer, Schemas } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { SettingsPage } from "@/owner/settings/frame";
 import { Badge, Empty, Loaded } from "@/ui/page";
 import { readTableTypes } from "../offers";
@@ -22,19 +23,26 @@ function TypeCard({ type, units, open }: { type: Offer; units: Unit[]; open: (wh
     <section class="card stack editor-card" aria-label={type.name}>
       <div class="row between">
         <h2>
-          {type.name} {type.people && <small>{type.people} seats</small>}{" "}
-          {type.state !== "open" && <Badge>Off sale</Badge>}
+          {type.name} {type.people && <small>{t("{people} seats", { people: type.people })}</small>}{" "}
+          {type.state !== "open" && <Badge>{t("Off sale")}</Badge>}
         </h2>
-        <button type="button" class="small" aria-label={`Edit ${type.name}`} onClick={() => open({ type })}>
-          Edit
+        <button
+          type="button"
+          class="small"
+          aria-label={t("Edit {name}", { name: type.name })}
+          onClick={() => open({ type })}
+        >
+          {t("Edit")}
         </button>
       </div>
       <div class="row">
-        {units.length === 0 && <p class="muted">Tables without names: {type.capacity}</p>}
+        {units.length === 0 && (
+          <p class="muted">{t("Tables without names: {capacity}", { capacity: type.capacity })}</p>
+        )}
         {units.map(unit => (
           <button key={unit.name} type="button" onClick={() => open({ unit })}>
-            <span class="visually-hidden">Table</span> {unit.name} {unit.area && <small>{unit.area}</small>}
-            {unit.walk_in && <Badge tone="info">Walk-ins</Badge>}
+            <span class="visually-hidden">{t("Table")}</span> {unit.name} {unit.area && <small>{unit.area}</small>}
+            {unit.walk_in && <Badge tone="info">{t("Walk-ins")}</Badge>}
           </button>
         ))}
       </div>
@@ -58,23 +66,23 @@ export default function TableSettings() {
   const actions = (
     <>
       <button type="button" onClick={() => open({ archive: true })}>
-        Archive
+        {t("Archive")}
       </button>
       <button type="button" class="primary" disabled={!query.data} onClick={() => open({ add: true })}>
-        Add tables
+        {t("Add tables")}
       </button>
     </>
   );
   return (
     <SettingsPage
-      title="Tables"
-      subtitle={<a href={businessUrl(provider, "/table")}>See it as a guest</a>}
+      title={t("Tables")}
+      subtitle={<a href={businessUrl(provider, "/table")}>{t("See it as a guest")}</a>}
       actions={actions}
     >
       <Loaded query={query}>
         {() =>
           types.length === 0 ? (
-            <Empty>Add your tables, and guests can book them online.</Empty>
+            <Empty>{t("Add your tables, and guests can book them online.")}</Empty>
           ) : (
             <>
               {types.map(type => (
