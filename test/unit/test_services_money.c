@@ -375,10 +375,8 @@ static void test_money__a_payment_takes_what_the_bill_shows_while_a_refund_waits
     lead ();
     assert_int_equal (resolve (METHOD_NUMBER_RESERVE_CANCEL, &boss, id), STATUS_OK);
     assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_REINSTATE, &boss, &booking), STATUS_OK);
-    assert_int_equal (bill_for (&boss, id).bill.due_minor, PRICE);
-    assert_int_equal (pay (&boss, id, PAY_WAY_DESK, 0), STATUS_OK);
-    lead ();
-    assert_int_equal (get (&payment).captured_minor, PRICE);
+    assert_int_equal (bill_for (&boss, id).bill.due_minor, 0); /* the money has not left the till */
+    assert_false (get (&payment).has_step);
     assert_int_equal (refund (&boss, 1000), STATUS_OK);
     assert_int_equal (move_to (&boss, id, &room, 2), STATUS_OK);
     assert_int_equal (bill_for (&boss, id).bill.due_minor, PRICE);

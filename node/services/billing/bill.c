@@ -1,6 +1,7 @@
 /* What is owed for a booking, and the steps that follow from it. */
 #include "node/services/billing/billing.h"
 
+#include "node/services/base/amount.h"
 #include "node/services/base/ids.h"
 #include "schemas/runtime/assert.h"
 
@@ -158,6 +159,21 @@ static int64_t give_back (struct service_call *call, struct payment *payment, in
     return part;
 }
 
+/* A refund that the desk has not handed over yet shrinks when more is owed again. Returns by how much. */
+static int64_t keep_back (struct service_call *call, const struct bill *bill, struct payment *payment, int64_t missing)
+{
+    const struct pay_step was = payment->step;
+    if (missing <= 0 || bill->given_minor > 0 || payment->way != PAY_WAY_DESK || !counts (bill, payment) ||
+        !payment_is_stuck (payment) || was.kind != PAY_STEP_KIND_REFUND)
+        return 0;
+    uint64_t part = amount_min ((uint64_t) missing, was.amount_minor);
+    payment_end (call, payment, PAY_RESULT_REFUSED, 0, BYTES_LITERAL ("the bill has changed"));
+    if (part < was.amount_minor)
+        payment_begin (call, payment, PAY_STEP_KIND_REFUND, was.amount_minor - part);
+    payment_store (call, payment, &was);
+    return (int64_t) part;
+}
+
 static void settle (struct service_call *call, const struct bill *bill)
 {
     size_t mark = call->arena->used;
@@ -168,6 +184,8 @@ static void settle (struct service_call *call, const struct bill *bill)
         kept += counts (bill, &payments[i]) ? kept_of (&payments[i]) : 0;
     int64_t missing = owed - given - kept;
     int64_t excess = -missing;
+    for (size_t i = 0; i < count; i++)
+        missing -= keep_back (call, bill, &payments[i], missing);
     for (size_t i = 0; i < count; i++)
         missing -= take (call, bill, &payments[i], missing);
     for (size_t i = count; i-- > 0;) {
