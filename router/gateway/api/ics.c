@@ -60,10 +60,12 @@ static void add_item (struct ics_file *file, const json_t *reservation, size_t i
     const json_t *offer = json_object_get (json_object_get (expanded, "offers"), text_at (item, "offer"));
     const json_t *provider = json_object_get (json_object_get (expanded, "providers"), text_at (offer, "provider"));
     const char *changed = text_at (reservation, "changed_at");
+    const char *venue = text_at (json_object_get (reservation, "contact"), "venue");
     struct ics_item event = {.reservation = text_at (reservation, "id"),
         .provider = text_at (provider, "name"),
         .offer = text_at (offer, "name"),
-        .address = text_at (provider, "address"),
+        .address =
+            venue[0] != '\0' && strcmp (text_at (offer, "kind"), "band") == 0 ? venue : text_at (provider, "address"),
         .telephone = text_at (provider, "telephone"),
         .reference = text_at (reservation, "reference"),
         .position = index,

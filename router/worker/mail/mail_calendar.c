@@ -15,6 +15,7 @@ static void add_item (struct ics_file *file, const struct mail_about *about, siz
     const struct maitred_provider *provider =
         removed != NULL ? about->provider->provider : mail_item_provider (about, i);
     uint32_t bucket_s = zone_bucket_s (offer->bucket_kind, offer->slot_minutes);
+    const char *venue = reservation->contact != NULL ? reservation->contact->venue : NULL;
     char id[MAITRE_ID_TEXT_SIZE];
     if (bucket_s == 0)
         return;
@@ -23,7 +24,7 @@ static void add_item (struct ics_file *file, const struct mail_about *about, siz
     const struct ics_item event = {.reservation = id,
         .provider = provider->name,
         .offer = offer->name,
-        .address = provider->address,
+        .address = offer->kind == MAITRED_OFFER_KIND_BAND && venue != NULL ? venue : provider->address,
         .telephone = provider->telephone,
         .reference = reservation->reference,
         .reference_label = mail_word (about->language, MAIL_WORD_REFERENCE),

@@ -149,8 +149,11 @@ static void put_units (struct text *text, const struct mail_about *about, size_t
         return;
     for (size_t k = 0; k < about->reservation->assignments_count; k++) {
         const struct maitred_unit_assignment *stay = &about->reservation->assignments[k];
-        if (stay->locked && stay->units_count > 0 && stay->item == about->reservation->items[i].number)
-            put (text, " (%s)", stay->units[0]);
+        if (stay->locked && stay->units_count > 0 && stay->item == about->reservation->items[i].number) {
+            bool is_number = stay->units[0][0] >= '0' && stay->units[0][0] <= '9';
+            put (text, " (%s%s%s)", is_number ? word (text, MAIL_WORD_NUMBER) : "", is_number ? " " : "",
+                stay->units[0]);
+        }
     }
 }
 
@@ -216,7 +219,11 @@ static void put_item (struct text *text, const struct mail_about *about, size_t 
     } else if (offer->bucket_kind == MAITRE_BUCKET_HOUR || offer->slot_minutes > 0) {
         uint64_t minutes = offer->bucket_kind == MAITRE_BUCKET_HOUR ? 60 : offer->slot_minutes;
         put (text, ", ");
-        put_time (text, provider->zone, (item->first * minutes + offer->start_minute % minutes) * 60000);
+        uint64_t start_s = (item->first * minutes + offer->start_minute % minutes) * 60;
+        put_time (text, provider->zone, start_s * 1000);
+        int64_t end = local_s (provider->zone, (int64_t) (start_s + count * minutes * 60)) / 60;
+        if (offer->kind != MAITRED_OFFER_KIND_TABLE && provider->zone != NULL && count * minutes < 1440)
+            put (text, " - %02u:%02u", (unsigned) (end / 60 % 24), (unsigned) (end % 60));
     } else if (offer->bucket_kind == MAITRE_BUCKET_SLOT) {
         put (text, ", %s %u", word (text, MAIL_WORD_NUMBER), item->first);
     }
