@@ -446,17 +446,20 @@ static uint64_t skip_restricted (struct restrictions *restrictions, uint64_t fir
     return first;
 }
 
-/* The bucket after the last one of the run that another offer has taken, or `first`. */
-static uint64_t skip_taken (struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count)
+/* The first run among the next `span` buckets of which other offers have taken nothing, or where to look next. */
+static uint64_t skip_taken (
+    struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, uint64_t span)
 {
     uint32_t left[COUNTER_RUN_BUCKETS_MAX];
-    for (uint64_t i = 0; i < count; i++)
+    uint64_t begin = 0;
+    if (first > UINT32_MAX - span)
+        return first;
+    for (uint64_t i = 0; i < span; i++)
         left[i] = 1;
-    if (first + count <= UINT32_MAX && first <= UINT32_MAX)
-        units_limit_by_rivals (call, head, first, count, left);
-    while (count > 0 && left[count - 1] > 0)
-        count--;
-    return first + count;
+    units_limit_by_rivals (call, head, first, span, left);
+    for (uint64_t i = 0; i < span && i - begin < count; i++)
+        begin = left[i] > 0 ? begin : i + 1;
+    return first + begin;
 }
 
 bool restriction_search (
@@ -476,8 +479,10 @@ bool restriction_search (
                 query->count, found))
             break;
         first = *found;
+        uint64_t span = amount_min (query->count + (uint64_t) round * round, COUNTER_RUN_BUCKETS_MAX);
         for (size_t i = 0; i < query->heads_count; i++)
-            first = skip_taken (call, &query->heads[i], skip_restricted (all[i], first, query->count), query->count);
+            first =
+                skip_taken (call, &query->heads[i], skip_restricted (all[i], first, query->count), query->count, span);
         agreed = first == *found;
     }
     call->arena->used = begin;
