@@ -22,7 +22,7 @@ struct avail_option {
     uint64_t decimals; /* the currency's number of decimals */
     uint64_t free; /* the units that are free for the whole time */
 };
-#define AVAIL_OPTION_ENCODED_MAX 319
+#define AVAIL_OPTION_ENCODED_MAX 327
 #define AVAIL_OPTION_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVE_ITEM_ARENA_MAX)
 extern const struct codec_type avail_option_type;
@@ -94,7 +94,7 @@ struct avail_result {
     struct bytes provider_short_name;
 };
 #define AVAIL_RESULT_CANCELLATION_COUNT_MAX 8
-#define AVAIL_RESULT_ENCODED_MAX 1452
+#define AVAIL_RESULT_ENCODED_MAX 1460
 #define AVAIL_RESULT_ARENA_MAX (UINT64_C (0) \
     + 1 * AVAIL_OPTION_ARENA_MAX \
     + 8 * sizeof (struct reserve_cancel_period) + ARENA_ALIGNMENT)
@@ -109,7 +109,7 @@ struct avail_search_reply {
     uint64_t missing_shards; /* with `partial`: the number of shards that this page leaves out */
 };
 #define AVAIL_SEARCH_REPLY_RESULTS_COUNT_MAX 1000
-#define AVAIL_SEARCH_REPLY_ENCODED_MAX 1452615
+#define AVAIL_SEARCH_REPLY_ENCODED_MAX 1460615
 #define AVAIL_SEARCH_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct avail_result) + ARENA_ALIGNMENT \
     + 1000 * AVAIL_RESULT_ARENA_MAX)
@@ -154,7 +154,7 @@ struct avail_find_table_reply {
 };
 #define AVAIL_FIND_TABLE_REPLY_TIMES_COUNT_MAX 1400
 #define AVAIL_FIND_TABLE_REPLY_NEAREST_MS_COUNT_MAX 4
-#define AVAIL_FIND_TABLE_REPLY_ENCODED_MAX 447418
+#define AVAIL_FIND_TABLE_REPLY_ENCODED_MAX 458626
 #define AVAIL_FIND_TABLE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * AVAIL_OPTION_ARENA_MAX \
     + 1400 * sizeof (struct avail_option) + ARENA_ALIGNMENT \
@@ -193,7 +193,7 @@ struct grid_start {
     size_t units_count;
 };
 #define GRID_START_UNITS_COUNT_MAX 100
-#define GRID_START_ENCODED_MAX 683
+#define GRID_START_ENCODED_MAX 691
 #define GRID_START_ARENA_MAX (UINT64_C (0) \
     + 1 * AVAIL_OPTION_ARENA_MAX \
     + 100 * sizeof (uint64_t) + ARENA_ALIGNMENT)
@@ -208,7 +208,7 @@ struct avail_grid_reply {
 };
 #define AVAIL_GRID_REPLY_UNITS_COUNT_MAX 100
 #define AVAIL_GRID_REPLY_STARTS_COUNT_MAX 720
-#define AVAIL_GRID_REPLY_ENCODED_MAX 495974
+#define AVAIL_GRID_REPLY_ENCODED_MAX 501734
 #define AVAIL_GRID_REPLY_ARENA_MAX (UINT64_C (0) \
     + 100 * sizeof (struct bytes) + ARENA_ALIGNMENT \
     + 720 * sizeof (struct grid_start) + ARENA_ALIGNMENT \

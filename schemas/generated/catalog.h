@@ -564,6 +564,9 @@ struct offer {
     size_t closures_count;
     bool has_party_price;
     struct party_price party_price; /* for tables: what each guest of a large party pays */
+    bool has_tax_changes;
+    struct tax_change *tax_changes; /* 1..24; from catalog.ChangeTax; the last one that has begun applies */
+    size_t tax_changes_count;
 };
 #define OFFER_PRICES_COUNT_MAX 64
 #define OFFER_OPTIONS_COUNT_MAX 12
@@ -574,7 +577,8 @@ struct offer {
 #define OFFER_WARNINGS_COUNT_MAX 2
 #define OFFER_GROUP_RULES_COUNT_MAX 8
 #define OFFER_CLOSURES_COUNT_MAX 32
-#define OFFER_ENCODED_MAX 83873
+#define OFFER_TAX_CHANGES_COUNT_MAX 24
+#define OFFER_ENCODED_MAX 84766
 #define OFFER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -589,7 +593,8 @@ struct offer {
     + 2 * sizeof (struct offer_warning) + ARENA_ALIGNMENT \
     + 1 * RESOURCE_USE_ARENA_MAX \
     + 8 * sizeof (struct group_rule) + ARENA_ALIGNMENT \
-    + 32 * sizeof (struct offer_closure) + ARENA_ALIGNMENT)
+    + 32 * sizeof (struct offer_closure) + ARENA_ALIGNMENT \
+    + 24 * sizeof (struct tax_change) + ARENA_ALIGNMENT)
 extern const struct codec_type offer_type;
 
 struct put_provider_request {
@@ -735,7 +740,7 @@ struct put_offer_request {
 #define PUT_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
 #define PUT_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
 #define PUT_OFFER_REQUEST_GROUP_RULES_COUNT_MAX 8
-#define PUT_OFFER_REQUEST_ENCODED_MAX 78993
+#define PUT_OFFER_REQUEST_ENCODED_MAX 79185
 #define PUT_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -912,7 +917,7 @@ struct patch_offer_request {
 #define PATCH_OFFER_REQUEST_RATE_PLANS_COUNT_MAX 8
 #define PATCH_OFFER_REQUEST_EXTRAS_COUNT_MAX 16
 #define PATCH_OFFER_REQUEST_GROUP_RULES_COUNT_MAX 8
-#define PATCH_OFFER_REQUEST_ENCODED_MAX 78993
+#define PATCH_OFFER_REQUEST_ENCODED_MAX 79185
 #define PATCH_OFFER_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -992,7 +997,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 123481
+#define CATALOG_GET_REPLY_ENCODED_MAX 124374
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -1047,7 +1052,7 @@ struct catalog_list_reply {
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 123478687
+#define CATALOG_LIST_REPLY_ENCODED_MAX 124371687
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \

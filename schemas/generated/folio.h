@@ -59,7 +59,7 @@ struct folio_values {
 };
 #define FOLIO_VALUES_STAGES_COUNT_MAX 16
 #define FOLIO_VALUES_ITEMS_COUNT_MAX 16
-#define FOLIO_VALUES_ENCODED_MAX 5418
+#define FOLIO_VALUES_ENCODED_MAX 5546
 #define FOLIO_VALUES_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
@@ -92,7 +92,7 @@ struct folio_entry {
     struct bytes actor_login; /* in replies only: for the desk, while the actor is a member of the provider */
 };
 #define FOLIO_ENTRY_LINES_COUNT_MAX 400
-#define FOLIO_ENTRY_ENCODED_MAX 135440
+#define FOLIO_ENTRY_ENCODED_MAX 135696
 #define FOLIO_ENTRY_ARENA_MAX (UINT64_C (0) \
     + 1 * FOLIO_VALUES_ARENA_MAX \
     + 1 * FOLIO_VALUES_ARENA_MAX \
@@ -137,7 +137,7 @@ struct pay_folio_reply {
     struct bytes page_token;
 };
 #define PAY_FOLIO_REPLY_ENTRIES_COUNT_MAX 1000
-#define PAY_FOLIO_REPLY_ENCODED_MAX 135440609
+#define PAY_FOLIO_REPLY_ENCODED_MAX 135696609
 #define PAY_FOLIO_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct folio_entry) + ARENA_ALIGNMENT \
     + 1000 * FOLIO_ENTRY_ARENA_MAX)

@@ -742,6 +742,12 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "groups.List", .number = 330, .class = METHOD_READ,
      .request = &groups_list_request_type, .reply = &groups_list_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.ChangeTax", .number = 400, .class = METHOD_WRITE,
+     .request = &change_tax_request_type, .reply = &change_tax_reply_type,
+     .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "report.Guests", .number = 401, .class = METHOD_READ,
+     .request = &report_guests_request_type, .reply = &report_guests_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
 };
 
 /* Ascending names. */
@@ -798,6 +804,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     27, /* catalog.AdjustCapacity */
     81, /* catalog.Apply */
     220, /* catalog.ArchiveOffer */
+    242, /* catalog.ChangeTax */
     225, /* catalog.CheckLink */
     89, /* catalog.ClaimOpening */
     219, /* catalog.ClaimShortName */
@@ -928,6 +935,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     210, /* photo.Write */
     122, /* reflect.Schema */
     162, /* report.Covers */
+    243, /* report.Guests */
     161, /* report.Occupancy */
     163, /* report.Sales */
     164, /* report.Takings */
@@ -1234,6 +1242,8 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [328] = 240,
     [329] = 241,
     [330] = 242,
+    [400] = 243,
+    [401] = 244,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -282,12 +282,14 @@ enum method_number {
     METHOD_NUMBER_GROUPS_ADD = 328,
     METHOD_NUMBER_GROUPS_REMOVE = 329,
     METHOD_NUMBER_GROUPS_LIST = 330,
+    METHOD_NUMBER_CATALOG_CHANGE_TAX = 400,
+    METHOD_NUMBER_REPORT_GUESTS = 401,
 };
 
-#define METHOD_NUMBER_MAX 330
+#define METHOD_NUMBER_MAX 401
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 242
+#define METHOD_COUNT 244
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -67,14 +67,20 @@ struct export_row {
     struct ledger_entry money; /* an entry in the person's wallet */
     bool has_contact_changes;
     struct contact_changes contact_changes; /* with a reservation or an order: the contacts that it had */
+    bool has_guest_lists;
+    struct guest_list *guest_lists; /* 1..4; with a reservation: the guests that its providers have registered */
+    size_t guest_lists_count;
 };
-#define EXPORT_ROW_ENCODED_MAX 658797
+#define EXPORT_ROW_GUEST_LISTS_COUNT_MAX 4
+#define EXPORT_ROW_ENCODED_MAX 876118
 #define EXPORT_ROW_ARENA_MAX (UINT64_C (0) \
     + 1 * EXPORT_ACCOUNT_ARENA_MAX \
     + 1 * RESERVATION_ARENA_MAX \
     + 1 * ORDER_ARENA_MAX \
     + 1 * PAYMENT_ARENA_MAX \
-    + 1 * CONTACT_CHANGES_ARENA_MAX)
+    + 1 * CONTACT_CHANGES_ARENA_MAX \
+    + 4 * sizeof (struct guest_list) + ARENA_ALIGNMENT \
+    + 4 * GUEST_LIST_ARENA_MAX)
 extern const struct codec_type export_row_type;
 
 struct export_request {
@@ -108,7 +114,7 @@ struct export_reply {
 #define EXPORT_REPLY_INVOICES_COUNT_MAX 200
 #define EXPORT_REPLY_APPLICATIONS_COUNT_MAX 1
 #define EXPORT_REPLY_GROUPS_COUNT_MAX 200
-#define EXPORT_REPLY_ENCODED_MAX 144873795
+#define EXPORT_REPLY_ENCODED_MAX 188337995
 #define EXPORT_REPLY_ARENA_MAX (UINT64_C (0) \
     + 200 * sizeof (struct export_row) + ARENA_ALIGNMENT \
     + 200 * EXPORT_ROW_ARENA_MAX \

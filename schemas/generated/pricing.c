@@ -147,6 +147,29 @@ const struct codec_type party_price_type = {
     .arena_max = PARTY_PRICE_ARENA_MAX,
 };
 
+static const struct codec_field city_tax_rule_fields[] = {
+    {.name = "rate", .key = 1, .kind = CODEC_UINT,
+     .expected = "must be 0..10000",
+     .offset = offsetof (struct city_tax_rule, rate), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct city_tax_rule, has_rate),
+     .min = UINT64_C (0), .max = UINT64_C (10000)},
+    {.name = "max_nights", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be 1..366",
+     .offset = offsetof (struct city_tax_rule, max_nights), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct city_tax_rule, has_max_nights),
+     .min = UINT64_C (1), .max = UINT64_C (366)},
+};
+const struct codec_type city_tax_rule_type = {
+    .name = "city_tax_rule",
+    .fields = city_tax_rule_fields,
+    .field_count = 2,
+    .size = sizeof (struct city_tax_rule),
+    .depth = 1,
+    .required = UINT64_C (0x0),
+    .encoded_max = CITY_TAX_RULE_ENCODED_MAX,
+    .arena_max = CITY_TAX_RULE_ARENA_MAX,
+};
+
 static const struct codec_field extra_fields[] = {
     {.name = "code", .key = 1, .kind = CODEC_TEXT,
      .expected = "must be a text of 1..16 bytes",
@@ -185,13 +208,19 @@ static const struct codec_field extra_fields[] = {
      .optional = true, .has_offset = offsetof (struct extra, has_city_tax),
      .rules = 4,
      .min = UINT64_C (0), .max = UINT64_C (1)},
+    {.name = "rule", .key = 480, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct extra, rule), .element_size = sizeof (struct city_tax_rule),
+     .optional = true, .has_offset = offsetof (struct extra, has_rule),
+     .rules = 4,
+     .type = &city_tax_rule_type},
 };
 const struct codec_type extra_type = {
     .name = "extra",
     .fields = extra_fields,
-    .field_count = 8,
+    .field_count = 9,
     .size = sizeof (struct extra),
-    .depth = 1,
+    .depth = 2,
     .rules = 4,
     .required = UINT64_C (0xf),
     .encoded_max = EXTRA_ENCODED_MAX,
@@ -239,6 +268,96 @@ const struct codec_type offer_label_type = {
     .required = UINT64_C (0x3),
     .encoded_max = OFFER_LABEL_ENCODED_MAX,
     .arena_max = OFFER_LABEL_ARENA_MAX,
+};
+
+static const struct codec_field tax_change_fields[] = {
+    {.name = "first_day", .key = 1, .kind = CODEC_UINT,
+     .expected = "must be 0..3652058",
+     .offset = offsetof (struct tax_change, first_day), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (3652058)},
+    {.name = "tax_rate", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be 0..10000",
+     .offset = offsetof (struct tax_change, tax_rate), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (10000)},
+    {.name = "extra", .key = 3, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..16 bytes",
+     .offset = offsetof (struct tax_change, extra), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct tax_change, has_extra),
+     .min = UINT64_C (1), .max = UINT64_C (16)},
+};
+const struct codec_type tax_change_type = {
+    .name = "tax_change",
+    .fields = tax_change_fields,
+    .field_count = 3,
+    .size = sizeof (struct tax_change),
+    .depth = 1,
+    .required = UINT64_C (0x3),
+    .encoded_max = TAX_CHANGE_ENCODED_MAX,
+    .arena_max = TAX_CHANGE_ARENA_MAX,
+};
+
+static const struct codec_field change_tax_request_fields[] = {
+    {.name = "offer", .key = 1, .kind = CODEC_ID,
+     .expected = "must be an id of 16 bytes",
+     .offset = offsetof (struct change_tax_request, offer), .element_size = sizeof (struct id),
+     .min = UINT64_C (16), .max = UINT64_C (16)},
+    {.name = "first_day", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be 0..3652058",
+     .offset = offsetof (struct change_tax_request, first_day), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (3652058)},
+    {.name = "tax_rate", .key = 3, .kind = CODEC_UINT,
+     .expected = "must be 0..10000",
+     .offset = offsetof (struct change_tax_request, tax_rate), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (10000)},
+    {.name = "extra", .key = 4, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..16 bytes",
+     .offset = offsetof (struct change_tax_request, extra), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct change_tax_request, has_extra),
+     .min = UINT64_C (1), .max = UINT64_C (16)},
+    {.name = "resume", .key = 5, .kind = CODEC_BYTES,
+     .expected = "must be 1..96 bytes",
+     .offset = offsetof (struct change_tax_request, resume), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct change_tax_request, has_resume),
+     .min = UINT64_C (1), .max = UINT64_C (96)},
+};
+const struct codec_type change_tax_request_type = {
+    .name = "change_tax_request",
+    .fields = change_tax_request_fields,
+    .field_count = 5,
+    .size = sizeof (struct change_tax_request),
+    .depth = 1,
+    .required = UINT64_C (0x7),
+    .encoded_max = CHANGE_TAX_REQUEST_ENCODED_MAX,
+    .arena_max = CHANGE_TAX_REQUEST_ARENA_MAX,
+};
+
+static const struct codec_field change_tax_reply_fields[] = {
+    {.name = "changed", .key = 1, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct change_tax_reply, changed), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "failed", .key = 2, .kind = CODEC_ID,
+     .expected = "must be an id of 16 bytes",
+     .offset = offsetof (struct change_tax_reply, failed), .element_size = sizeof (struct id),
+     .array = true, .count_offset = offsetof (struct change_tax_reply, failed_count),
+     .count_min = 0, .count_max = 50,
+     .count_expected = "must have 0..50 elements",
+     .min = UINT64_C (16), .max = UINT64_C (16)},
+    {.name = "resume", .key = 3, .kind = CODEC_BYTES,
+     .expected = "must be 1..96 bytes",
+     .offset = offsetof (struct change_tax_reply, resume), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct change_tax_reply, has_resume),
+     .min = UINT64_C (1), .max = UINT64_C (96)},
+};
+const struct codec_type change_tax_reply_type = {
+    .name = "change_tax_reply",
+    .fields = change_tax_reply_fields,
+    .field_count = 3,
+    .size = sizeof (struct change_tax_reply),
+    .depth = 1,
+    .required = UINT64_C (0x3),
+    .encoded_max = CHANGE_TAX_REPLY_ENCODED_MAX,
+    .arena_max = CHANGE_TAX_REPLY_ARENA_MAX,
 };
 
 static const struct codec_field discount_fields[] = {

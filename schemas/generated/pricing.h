@@ -82,6 +82,17 @@ struct party_price {
 #define PARTY_PRICE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type party_price_type;
 
+/* How a city tax differs from a fixed price for every night. */
+struct city_tax_rule {
+    bool has_rate;
+    uint64_t rate; /* adds this share of the room's price, after discounts and without VAT and extras. Only with `per` night */
+    bool has_max_nights;
+    uint64_t max_nights; /* later nights of a stay are free */
+};
+#define CITY_TAX_RULE_ENCODED_MAX 9
+#define CITY_TAX_RULE_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type city_tax_rule_type;
+
 /* Something that is sold with an offer, such as breakfast, parking or a city tax. */
 struct extra {
     struct bytes code;
@@ -96,8 +107,10 @@ struct extra {
     uint64_t min_age; /* younger children are not counted as persons */
     bool has_city_tax;
     bool city_tax; /* it is not owed for nights that the guest does not sleep; absent in an update: as before */
+    bool has_rule;
+    struct city_tax_rule rule; /* of a nightly city tax. An update without `city_tax` keeps it */
 };
-#define EXTRA_ENCODED_MAX 166
+#define EXTRA_ENCODED_MAX 178
 #define EXTRA_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type extra_type;
 
@@ -118,6 +131,43 @@ struct offer_label {
 #define OFFER_LABEL_ENCODED_MAX 128
 #define OFFER_LABEL_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type offer_label_type;
+
+/* The VAT rate of what is provided from a day on. Prices include VAT, and stay the same. */
+struct tax_change {
+    uint64_t first_day;
+    uint64_t tax_rate;
+    bool has_extra;
+    struct bytes extra; /* default: the offer itself */
+};
+#define TAX_CHANGE_ENCODED_MAX 29
+#define TAX_CHANGE_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type tax_change_type;
+
+struct change_tax_request {
+    struct id offer;
+    uint64_t first_day; /* today or later. It replaces the changes that were entered for this day or later */
+    uint64_t tax_rate;
+    bool has_extra;
+    struct bytes extra; /* default: the offer itself */
+    bool has_resume;
+    struct bytes resume; /* from the previous reply */
+};
+#define CHANGE_TAX_REQUEST_ENCODED_MAX 146
+#define CHANGE_TAX_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type change_tax_request_type;
+
+struct change_tax_reply {
+    uint64_t changed; /* the bookings that this call has given the new rate */
+    struct id *failed; /* 0..50; bookings that keep the old rate, because they would have too many lines */
+    size_t failed_count;
+    bool has_resume;
+    struct bytes resume; /* there are further bookings: send the call again with this */
+};
+#define CHANGE_TAX_REPLY_FAILED_COUNT_MAX 50
+#define CHANGE_TAX_REPLY_ENCODED_MAX 963
+#define CHANGE_TAX_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 50 * sizeof (struct id) + ARENA_ALIGNMENT)
+extern const struct codec_type change_tax_reply_type;
 
 /* What a promotion code takes off: a percentage or an amount. */
 struct discount {

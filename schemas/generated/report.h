@@ -40,6 +40,21 @@ struct report_sales_request {
 #define REPORT_SALES_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type report_sales_request_type;
 
+struct report_guests_request {
+    struct id provider;
+    uint64_t first_day;
+    uint64_t last_day; /* inclusive; a report covers at most 1100 days */
+    bool has_totals_only;
+    bool totals_only; /* leave out the rows for single days */
+    bool has_by_country;
+    bool by_country; /* a row for each country of residence */
+    bool has_page_token;
+    struct bytes page_token; /* not used over HTTP, where the response has the whole report */
+};
+#define REPORT_GUESTS_REQUEST_ENCODED_MAX 160041
+#define REPORT_GUESTS_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type report_guests_request_type;
+
 struct report_takings_request {
     struct id provider;
     uint64_t first_day;
@@ -99,6 +114,25 @@ struct report_covers_row {
 #define REPORT_COVERS_ROW_ENCODED_MAX 210
 #define REPORT_COVERS_ROW_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type report_covers_row_type;
+
+struct report_guests_row {
+    bool has_day;
+    uint64_t day; /* the night; absent in a total */
+    bool has_country;
+    struct bytes country; /* with by_country; empty if it is not known */
+    uint64_t arrivals; /* persons */
+    uint64_t person_nights; /* without no-shows and the nights after a check-out */
+    uint64_t rooms_without_size; /* room nights whose number of guests is not known, and which add no persons */
+    bool has_taxed_nights;
+    uint64_t taxed_nights; /* the person-nights for which city tax is owed; absent with by_country */
+    bool has_city_tax_minor;
+    int64_t city_tax_minor; /* including any VAT; absent with by_country */
+    struct bytes currency;
+    uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+};
+#define REPORT_GUESTS_ROW_ENCODED_MAX 68
+#define REPORT_GUESTS_ROW_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type report_guests_row_type;
 
 struct report_sales_row {
     bool has_day;
@@ -177,6 +211,22 @@ struct report_covers_reply {
     + 1536 * sizeof (struct report_covers_row) + ARENA_ALIGNMENT \
     + 1024 * sizeof (struct report_covers_row) + ARENA_ALIGNMENT)
 extern const struct codec_type report_covers_reply_type;
+
+struct report_guests_reply {
+    struct report_guests_row *days; /* 0..1536 */
+    size_t days_count;
+    struct report_guests_row *totals; /* 0..1024 */
+    size_t totals_count;
+    bool has_page_token;
+    struct bytes page_token; /* absent on the last page, and always over HTTP */
+};
+#define REPORT_GUESTS_REPLY_DAYS_COUNT_MAX 1536
+#define REPORT_GUESTS_REPLY_TOTALS_COUNT_MAX 1024
+#define REPORT_GUESTS_REPLY_ENCODED_MAX 334095
+#define REPORT_GUESTS_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 1536 * sizeof (struct report_guests_row) + ARENA_ALIGNMENT \
+    + 1024 * sizeof (struct report_guests_row) + ARENA_ALIGNMENT)
+extern const struct codec_type report_guests_reply_type;
 
 struct report_sales_reply {
     struct report_sales_row *days; /* 0..1536 */

@@ -107,10 +107,12 @@ struct reserve_item {
     uint64_t agreed_price_minor; /* replaces the price of one unit for one night, hour or slot. Only the provider's staff set it */
     bool has_number;
     uint64_t number; /* for the provider's desk: names the item while the reservation has it. In a move, the item that this one continues */
+    bool has_tax_exempt;
+    uint64_t tax_exempt; /* how many of its guests owe no city tax. Only the provider's staff set it. Default in a move: as before */
 };
 #define RESERVE_ITEM_CHILDREN_COUNT_MAX 16
 #define RESERVE_ITEM_EXTRAS_COUNT_MAX 8
-#define RESERVE_ITEM_ENCODED_MAX 292
+#define RESERVE_ITEM_ENCODED_MAX 300
 #define RESERVE_ITEM_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT \
     + 8 * sizeof (struct extra_choice) + ARENA_ALIGNMENT)
@@ -381,9 +383,11 @@ struct reserve_line {
     uint64_t sum; /* of a sum of earlier charges, and of each of these: the number of the first */
     bool has_party_minor;
     uint64_t party_minor; /* of an item: the part of unit_price_minor that is the offer's party_price */
+    bool has_rule;
+    struct city_tax_rule rule; /* of a city tax that is not simply its list price, which is then in base_price_minor */
 };
 #define RESERVE_LINE_CHILDREN_COUNT_MAX 16
-#define RESERVE_LINE_ENCODED_MAX 312
+#define RESERVE_LINE_ENCODED_MAX 324
 #define RESERVE_LINE_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_line_type;
@@ -438,7 +442,7 @@ struct reservation_part {
 #define RESERVATION_PART_STAGES_COUNT_MAX 16
 #define RESERVATION_PART_FREED_COUNT_MAX 16
 #define RESERVATION_PART_LINES_COUNT_MAX 32
-#define RESERVATION_PART_ENCODED_MAX 23043
+#define RESERVATION_PART_ENCODED_MAX 23683
 #define RESERVATION_PART_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -452,6 +456,39 @@ struct reservation_part {
     + 32 * sizeof (struct reserve_line) + ARENA_ALIGNMENT \
     + 32 * RESERVE_LINE_ARENA_MAX)
 extern const struct codec_type reservation_part_type;
+
+/* A person who stays, as the provider's desk has registered them. */
+struct registered_guest {
+    struct bytes name;
+    bool has_item;
+    uint64_t item; /* the number of the item whose room they have; default: the provider's first item */
+    bool has_address;
+    struct bytes address;
+    bool has_country;
+    struct bytes country; /* of residence, in ISO 3166-1, such as "DE" */
+    bool has_nationality;
+    struct bytes nationality; /* also in ISO 3166-1 */
+    bool has_born;
+    struct bytes born; /* the date of birth, such as "1965-03-27" */
+    bool has_document;
+    struct bytes document; /* the number of a passport or identity card */
+    bool has_note;
+    struct bytes note; /* what the desk wants to remember for the next stay */
+};
+#define REGISTERED_GUEST_ENCODED_MAX 700
+#define REGISTERED_GUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type registered_guest_type;
+
+/* Stored for one provider of a reservation. */
+struct guest_list {
+    struct registered_guest *guests; /* 1..60 */
+    size_t guests_count;
+};
+#define GUEST_LIST_GUESTS_COUNT_MAX 60
+#define GUEST_LIST_ENCODED_MAX 42004
+#define GUEST_LIST_ARENA_MAX (UINT64_C (0) \
+    + 60 * sizeof (struct registered_guest) + ARENA_ALIGNMENT)
+extern const struct codec_type guest_list_type;
 
 /* A period in which cancelling costs the customer one fee. It begins when the previous period ends; the first begins now. */
 struct reserve_cancel_period {
@@ -590,6 +627,9 @@ struct reservation {
     bool pay_later; /* a request that becomes a hold when it is approved, if it has a deposit */
     bool has_replaces;
     struct id replaces; /* it asks for other dates for this booking */
+    bool has_guests;
+    struct registered_guest *guests; /* 1..60; in replies only: for the provider's desk: who stays, the lead guest first */
+    size_t guests_count;
 };
 #define RESERVATION_ITEMS_COUNT_MAX 16
 #define RESERVATION_HISTORY_COUNT_MAX 16
@@ -612,7 +652,8 @@ struct reservation {
 #define RESERVATION_UNIT_MOVES_COUNT_MAX 16
 #define RESERVATION_STAYS_COUNT_MAX 16
 #define RESERVATION_COMMITMENTS_COUNT_MAX 256
-#define RESERVATION_ENCODED_MAX 421737
+#define RESERVATION_GUESTS_COUNT_MAX 60
+#define RESERVATION_ENCODED_MAX 471038
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -645,7 +686,8 @@ struct reservation {
     + 16 * UNIT_MOVE_ARENA_MAX \
     + 16 * sizeof (struct sold_stay) + ARENA_ALIGNMENT \
     + 16 * SOLD_STAY_ARENA_MAX \
-    + 256 * sizeof (struct commitment) + ARENA_ALIGNMENT)
+    + 256 * sizeof (struct commitment) + ARENA_ALIGNMENT \
+    + 60 * sizeof (struct registered_guest) + ARENA_ALIGNMENT)
 extern const struct codec_type reservation_type;
 
 struct reserve_create_request {
@@ -685,7 +727,7 @@ struct reserve_create_request {
 };
 #define RESERVE_CREATE_REQUEST_ITEMS_COUNT_MAX 16
 #define RESERVE_CREATE_REQUEST_METADATA_COUNT_MAX 20
-#define RESERVE_CREATE_REQUEST_ENCODED_MAX 21591
+#define RESERVE_CREATE_REQUEST_ENCODED_MAX 21719
 #define RESERVE_CREATE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -743,7 +785,7 @@ struct reserve_confirm_request {
     uint64_t version; /* refuse (ABORTED) unless this is the current version */
 };
 #define RESERVE_CONFIRM_REQUEST_ITEMS_COUNT_MAX 16
-#define RESERVE_CONFIRM_REQUEST_ENCODED_MAX 4703
+#define RESERVE_CONFIRM_REQUEST_ENCODED_MAX 4831
 #define RESERVE_CONFIRM_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX)
@@ -791,9 +833,11 @@ struct reserve_move_request {
     bool guests_wish; /* for the desk of one of several providers: the guest has asked for this, so the fee applies */
     bool has_unit;
     struct bytes unit; /* the court or other unit to have, for one item with the quantity 1. Only the desk chooses rooms and tables */
+    bool has_usual_terms;
+    bool usual_terms; /* for the desk: the new dates get their usual deadlines and charges, even if those are stricter than before */
 };
 #define RESERVE_MOVE_REQUEST_ITEMS_COUNT_MAX 16
-#define RESERVE_MOVE_REQUEST_ENCODED_MAX 4804
+#define RESERVE_MOVE_REQUEST_ENCODED_MAX 4936
 #define RESERVE_MOVE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX)
@@ -808,11 +852,16 @@ struct reserve_update_request {
     bool has_metadata;
     struct metadata_entry *metadata; /* 0..20; the keys to change; an empty value removes one */
     size_t metadata_count;
+    bool has_guests;
+    struct registered_guest *guests; /* 0..60; for the provider's desk: replaces its list of those who stay */
+    size_t guests_count;
 };
 #define RESERVE_UPDATE_REQUEST_METADATA_COUNT_MAX 20
-#define RESERVE_UPDATE_REQUEST_ENCODED_MAX 11704
+#define RESERVE_UPDATE_REQUEST_GUESTS_COUNT_MAX 60
+#define RESERVE_UPDATE_REQUEST_ENCODED_MAX 53709
 #define RESERVE_UPDATE_REQUEST_ARENA_MAX (UINT64_C (0) \
-    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT)
+    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT \
+    + 60 * sizeof (struct registered_guest) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_update_request_type;
 
 struct reserve_post_charge_request {
@@ -892,16 +941,21 @@ struct reserve_quote_reply {
     uint64_t deposit_minor; /* the part of the total that a customer pays before it is confirmed */
     bool has_no_show_minor;
     uint64_t no_show_minor; /* what would be owed in place of the total after a no-show */
+    bool has_overrides;
+    struct bytes *overrides; /* 1..3; for the desk: why the customer could not book this themselves, such as DAY_CLOSED */
+    size_t overrides_count;
 };
 #define RESERVE_QUOTE_REPLY_LINES_COUNT_MAX 192
 #define RESERVE_QUOTE_REPLY_TAXES_COUNT_MAX 192
 #define RESERVE_QUOTE_REPLY_CANCELLATION_COUNT_MAX 265
-#define RESERVE_QUOTE_REPLY_ENCODED_MAX 70361
+#define RESERVE_QUOTE_REPLY_OVERRIDES_COUNT_MAX 3
+#define RESERVE_QUOTE_REPLY_ENCODED_MAX 72795
 #define RESERVE_QUOTE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 192 * sizeof (struct reserve_line) + ARENA_ALIGNMENT \
     + 192 * RESERVE_LINE_ARENA_MAX \
     + 192 * sizeof (struct reserve_tax) + ARENA_ALIGNMENT \
-    + 265 * sizeof (struct reserve_cancel_period) + ARENA_ALIGNMENT)
+    + 265 * sizeof (struct reserve_cancel_period) + ARENA_ALIGNMENT \
+    + 3 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_quote_reply_type;
 
 struct reserve_decide_request {
@@ -937,7 +991,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 421739
+#define RESERVE_GET_REPLY_ENCODED_MAX 471040
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -979,7 +1033,7 @@ struct reserve_list_request {
     bool has_day;
     uint64_t day; /* only reservations that include this day. Default with `guests`: today, in the provider's time zone */
     bool has_find;
-    struct bytes find; /* a booking reference, or part of the contact's name, telephone number or e-mail address, or of the note */
+    struct bytes find; /* a booking reference, or part of the contact's name, telephone number or e-mail address, or of the note. For the desk also part of a registered guest's name, or the room of a guest who is checked in */
     bool has_after;
     struct bytes *after; /* 1..16; cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data */
     size_t after_count;
@@ -1013,7 +1067,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 421754693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 471055693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \
@@ -1032,8 +1086,10 @@ struct reserve_list_day_request {
     uint64_t page_size;
     bool has_page_token;
     struct bytes page_token;
+    bool has_extra;
+    struct bytes extra; /* in place of `list`: the bookings that have this extra, such as breakfast, in the night before the day. Their `lines` say how many */
 };
-#define RESERVE_LIST_DAY_REQUEST_ENCODED_MAX 641
+#define RESERVE_LIST_DAY_REQUEST_ENCODED_MAX 661
 #define RESERVE_LIST_DAY_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type reserve_list_day_request_type;
 
@@ -1049,9 +1105,11 @@ struct reserve_list_day_reply {
     uint64_t to_check_in; /* the arrivals that are still expected */
     uint64_t to_check_out; /* the departures that are checked in */
     uint64_t overdue_days; /* the number of earlier days that were searched for overdue guests */
+    bool has_portions;
+    uint64_t portions; /* with `extra`: its quantity in all bookings of the list */
 };
 #define RESERVE_LIST_DAY_REPLY_RESERVATIONS_COUNT_MAX 1000
-#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 421737667
+#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 471038679
 #define RESERVE_LIST_DAY_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX)

@@ -1063,6 +1063,7 @@ const char schema_text[] =
     "  ? &(group_rules: 411) => [0*8 group-rule] .feature \"rules-4\",\n"
     "  ? &(closures: 412) => [1*32 offer-closure] .feature \"rules-4\",\n"
     "  ? &(party_price: 413) => party-price .feature \"rules-4\",\n"
+    "  ? &(tax_changes: 480) => [1*24 tax-change] .feature \"rules-4\",\n"
     "}\n"
     "field-path = tstr .size (1..80)\n"
     "zone-keep = &(local_time: 1, instant: 2)\n"
@@ -3141,6 +3142,7 @@ const char schema_text[] =
     "  ? &(payment: 9) => payment,\n"
     "  ? &(money: 10) => ledger-entry,\n"
     "  ? &(contact_changes: 400) => contact-changes .feature \"rules-4\",\n"
+    "  ? &(guest_lists: 480) => [1*4 guest-list] .feature \"rules-4\",\n"
     "}\n"
     "export-request = {\n"
     "  ? &(person: 1) => principal-id,\n"
@@ -3478,6 +3480,10 @@ const char schema_text[] =
     "  &(person_minor: 2) => 1..1000000000,\n"
     "}\n"
     "extra-basis = &(night: 1, person_night: 2, stay: 3, person: 4)\n"
+    "city-tax-rule = {\n"
+    "  ? &(rate: 1) => tax-rate,\n"
+    "  ? &(max_nights: 2) => 1..366,\n"
+    "}\n"
     "extra = {\n"
     "  &(code: 1) => price-code,\n"
     "  &(name: 2) => name-text,\n"
@@ -3487,6 +3493,7 @@ const char schema_text[] =
     "  ? &(mandatory: 6) => bool,\n"
     "  ? &(min_age: 7) => 1..18,\n"
     "  ? &(city_tax: 400) => bool .feature \"rules-4\",\n"
+    "  ? &(rule: 480) => city-tax-rule .feature \"rules-4\",\n"
     "}\n"
     "extra-choice = {\n"
     "  &(code: 1) => price-code,\n"
@@ -3496,6 +3503,25 @@ const char schema_text[] =
     "  &(name: 1) => name-text,\n"
     "  &(tax_rate: 2) => tax-rate,\n"
     "}\n"
+    "tax-change = {\n"
+    "  &(first_day: 1) => day-number,\n"
+    "  &(tax_rate: 2) => tax-rate,\n"
+    "  ? &(extra: 3) => price-code,\n"
+    "}\n"
+    "change-tax-request = {\n"
+    "  &(offer: 1) => own-id,\n"
+    "  &(first_day: 2) => day-number,\n"
+    "  &(tax_rate: 3) => tax-rate,\n"
+    "  ? &(extra: 4) => price-code,\n"
+    "  ? &(resume: 5) => bstr .size (1..96),\n"
+    "}\n"
+    "change-tax-reply = {\n"
+    "  &(changed: 1) => uint,\n"
+    "  &(failed: 2) => [0*50 entity-id],\n"
+    "  ? &(resume: 3) => bstr .size (1..96),\n"
+    "}\n"
+    "method-catalog-change-tax = [ \"catalog.ChangeTax\", 400, change-tax-request, change-tax-reply, \"write\", \"id:offer\" ] .feature \"rules-4\"\n"
+    "web-change-tax = [ \"POST /v1/offers/{id}/tax-changes\", \"catalog.ChangeTax\", \"\", \"\" ]\n"
     "promotion-code = tstr .size (3..24)\n"
     "discount = {\n"
     "  ? &(percent: 1) => 1..100,\n"
@@ -3616,6 +3642,14 @@ const char schema_text[] =
     "  ? &(by_offer: 5) => bool,\n"
     "  ? &(page_token: 7) => report-token,\n"
     "}\n"
+    "report-guests-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(first_day: 2) => day-number,\n"
+    "  &(last_day: 3) => day-number,\n"
+    "  ? &(totals_only: 4) => bool,\n"
+    "  ? &(by_country: 5) => bool,\n"
+    "  ? &(page_token: 7) => report-token,\n"
+    "}\n"
     "report-takings-request = {\n"
     "  &(provider: 1) => entity-id,\n"
     "  &(first_day: 2) => day-number,\n"
@@ -3649,6 +3683,17 @@ const char schema_text[] =
     "  &(no_shows: 7) => uint,\n"
     "  &(no_show_covers: 8) => uint,\n"
     "  ? &(minutes: 410) => uint .feature \"rules-4\",\n"
+    "}\n"
+    "report-guests-row = {\n"
+    "  ? &(day: 1) => day-number,\n"
+    "  ? &(country: 2) => tstr .size (0..2),\n"
+    "  &(arrivals: 3) => uint,\n"
+    "  &(person_nights: 4) => uint,\n"
+    "  &(rooms_without_size: 5) => uint,\n"
+    "  ? &(taxed_nights: 6) => uint,\n"
+    "  ? &(city_tax_minor: 7) => int,\n"
+    "  &(currency: 8) => currency-text,\n"
+    "  &(decimals: 9) => 0..3,\n"
     "}\n"
     "report-sales-row = {\n"
     "  ? &(day: 1) => day-number,\n"
@@ -3688,6 +3733,11 @@ const char schema_text[] =
     "  &(totals: 2) => [0*1024 report-covers-row],\n"
     "  ? &(page_token: 3) => report-token,\n"
     "}\n"
+    "report-guests-reply = {\n"
+    "  &(days: 1) => [0*1536 report-guests-row],\n"
+    "  &(totals: 2) => [0*1024 report-guests-row],\n"
+    "  ? &(page_token: 3) => report-token,\n"
+    "}\n"
     "report-sales-reply = {\n"
     "  &(days: 1) => [0*1536 report-sales-row],\n"
     "  &(totals: 2) => [0*1024 report-sales-row],\n"
@@ -3700,10 +3750,12 @@ const char schema_text[] =
     "}\n"
     "method-report-occupancy = [ \"report.Occupancy\", 187, report-bookings-request, report-occupancy-reply, \"read\", \"id:provider\" ] .feature \"rules-3\"\n"
     "method-report-covers = [ \"report.Covers\", 188, report-bookings-request, report-covers-reply, \"read\", \"id:provider\" ] .feature \"rules-3\"\n"
+    "method-report-guests = [ \"report.Guests\", 401, report-guests-request, report-guests-reply, \"read\", \"id:provider\" ] .feature \"rules-4\"\n"
     "method-report-sales = [ \"report.Sales\", 189, report-sales-request, report-sales-reply, \"read\", \"id:provider\" ] .feature \"rules-3\"\n"
     "method-report-takings = [ \"report.Takings\", 190, report-takings-request, report-takings-reply, \"read\", \"id:provider\" ] .feature \"rules-3\"\n"
     "web-report-occupancy = [ \"GET /v1/reports/{provider}/occupancy\", \"report.Occupancy\", \"\", \"days\" ]\n"
     "web-report-covers = [ \"GET /v1/reports/{provider}/covers\", \"report.Covers\", \"\", \"days\" ]\n"
+    "web-report-guests = [ \"GET /v1/reports/{provider}/guests\", \"report.Guests\", \"\", \"days\" ]\n"
     "web-report-sales = [ \"GET /v1/reports/{provider}/sales\", \"report.Sales\", \"\", \"days\" ]\n"
     "web-report-takings = [ \"GET /v1/reports/{provider}/takings\", \"report.Takings\", \"\", \"days\" ]\n"
     "; ---- reserve.cddl\n"
@@ -3724,6 +3776,7 @@ const char schema_text[] =
     "  ? &(extras: 123) => [0*8 extra-choice] .feature \"rules-3\",\n"
     "  ? &(agreed_price_minor: 124) => minor-units .feature \"rules-3\",\n"
     "  ? &(number: 400) => item-number .feature \"rules-4\",\n"
+    "  ? &(tax_exempt: 480) => 0..1000000 .feature \"rules-4\",\n"
     "}\n"
     "reserve-event = {\n"
     "  &(at_ms: 1) => time-ms,\n"
@@ -3854,6 +3907,19 @@ const char schema_text[] =
     "  ? &(no_show_minor: 141) => minor-units .feature \"rules-3\",\n"
     "  ? &(deposit_paid: 410) => bool .feature \"rules-4\",\n"
     "}\n"
+    "registered-guest = {\n"
+    "  &(name: 1) => name-text,\n"
+    "  ? &(item: 2) => item-number,\n"
+    "  ? &(address: 3) => tstr .size (1..200),\n"
+    "  ? &(country: 4) => tstr .size 2,\n"
+    "  ? &(nationality: 5) => tstr .size 2,\n"
+    "  ? &(born: 6) => tstr .size 10,\n"
+    "  ? &(document: 7) => tstr .size (1..40),\n"
+    "  ? &(note: 8) => tstr .size (1..300),\n"
+    "}\n"
+    "guest-list = {\n"
+    "  &(guests: 1) => [1*60 registered-guest],\n"
+    "}\n"
     "reservation = {\n"
     "  &(reservation: 1) => own-id,\n"
     "  &(state: 2) => reserve-state,\n"
@@ -3913,6 +3979,7 @@ const char schema_text[] =
     "  ? &(series: 410) => entity-id .feature \"rules-4\",\n"
     "  ? &(pay_later: 411) => bool .feature \"rules-4\",\n"
     "  ? &(replaces: 412) => entity-id .feature \"rules-4\",\n"
+    "  ? &(guests: 480) => [1*60 registered-guest] .feature [\"rules-4\", \"reply-only\"],\n"
     "}\n"
     "reserve-create-request = {\n"
     "  &(reservation: 1) => own-id,\n"
@@ -3981,12 +4048,14 @@ const char schema_text[] =
     "  ? &(promotion_code: 120) => promotion-code .feature \"rules-3\",\n"
     "  ? &(guests_wish: 400) => bool .feature \"rules-4\",\n"
     "  ? &(unit: 410) => unit-name .feature \"rules-4\",\n"
+    "  ? &(usual_terms: 480) => bool .feature \"rules-4\",\n"
     "}\n"
     "reserve-update-request = {\n"
     "  &(reservation: 1) => own-id,\n"
     "  ? &(version: 2) => uint,\n"
     "  ? &(contact: 3) => contact,\n"
     "  ? &(metadata: 4) => [0*20 metadata-entry],\n"
+    "  ? &(guests: 480) => [0*60 registered-guest] .feature \"rules-4\",\n"
     "}\n"
     "reserve-post-charge-request = {\n"
     "  &(reservation: 1) => own-id,\n"
@@ -4038,6 +4107,7 @@ const char schema_text[] =
     "  ? &(city_tax: 400) => bool .feature \"rules-4\",\n"
     "  ? &(sum: 401) => 1..65535 .feature \"rules-4\",\n"
     "  ? &(party_minor: 410) => minor-units .feature \"rules-4\",\n"
+    "  ? &(rule: 480) => city-tax-rule .feature \"rules-4\",\n"
     "}\n"
     "reserve-tax = {\n"
     "  &(tax_rate: 1) => tax-rate,\n"
@@ -4062,6 +4132,7 @@ const char schema_text[] =
     "  &(cancellation: 11) => [0*265 reserve-cancel-period],\n"
     "  ? &(deposit_minor: 140) => uint,\n"
     "  ? &(no_show_minor: 141) => uint,\n"
+    "  ? &(overrides: 480) => [1*3 reason-text] .feature \"rules-4\",\n"
     "}\n"
     "reserve-decision = &(approve: 1, decline: 2)\n"
     "reserve-decide-request = {\n"
@@ -4121,6 +4192,7 @@ const char schema_text[] =
     "  ? &(offset: 4) => 0..100000,\n"
     "  ? &(page_size: 5) => page-size,\n"
     "  ? &(page_token: 6) => page-token,\n"
+    "  ? &(extra: 480) => price-code .feature \"rules-4\",\n"
     "}\n"
     "reserve-list-day-reply = {\n"
     "  &(reservations: 1) => [0*1000 reservation],\n"
@@ -4132,6 +4204,7 @@ const char schema_text[] =
     "  &(to_check_in: 7) => uint,\n"
     "  &(to_check_out: 8) => uint,\n"
     "  &(overdue_days: 9) => 0..14,\n"
+    "  ? &(portions: 480) => uint .feature \"rules-4\",\n"
     "}\n"
     "method-reserve-create = [ \"reserve.Create\", 64, reserve-create-request, reserve-reply, \"write\", \"id:items.offer\" ]\n"
     "method-reserve-confirm = [ \"reserve.Confirm\", 65, reserve-confirm-request, reserve-reply, \"write\", \"id:reservation\" ]\n"
@@ -4282,6 +4355,7 @@ const char schema_text[] =
     "  ? &(fee_minor: 6) => uint,\n"
     "  ? &(skipped: 7) => bool,\n"
     "  ? &(obstacle: 8) => avail-obstacle,\n"
+    "  ? &(overrides: 9) => [1*3 reason-text],\n"
     "}\n"
     "series-reply = {\n"
     "  &(series: 1) => own-id,\n"
@@ -4803,6 +4877,7 @@ const char schema_text[] =
     "  ? &(offer: 4) => entity-id,\n"
     "  ? &(page_size: 5) => page-size,\n"
     "  ? &(page_token: 6) => page-token,\n"
+    "  ? &(overdue: 480) => bool .feature \"rules-4\",\n"
     "}\n"
     "plan-offer = {\n"
     "  &(offer: 1) => entity-id,\n"
@@ -4828,6 +4903,7 @@ const char schema_text[] =
     "  &(currency: 14) => currency-text,\n"
     "  &(decimals: 15) => 0..3,\n"
     "  &(version: 16) => uint,\n"
+    "  ? &(overdue: 480) => bool .feature \"rules-4\",\n"
     "}\n"
     "units-plan-reply = {\n"
     "  &(day: 1) => day-number,\n"
@@ -5120,9 +5196,12 @@ const struct codec_type *const codec_types[] = {
     &change_keys_request_type,
     &change_password_reply_type,
     &change_password_request_type,
+    &change_tax_reply_type,
+    &change_tax_request_type,
     &check_link_reply_type,
     &check_link_request_type,
     &child_band_type,
+    &city_tax_rule_type,
     &claim_opening_request_type,
     &claim_short_name_request_type,
     &closure_booking_type,
@@ -5219,6 +5298,7 @@ const struct codec_type *const codec_types[] = {
     &groups_list_reply_type,
     &groups_list_request_type,
     &groups_remove_request_type,
+    &guest_list_type,
     &health_reply_type,
     &health_request_type,
     &hook_type,
@@ -5455,6 +5535,7 @@ const struct codec_type *const codec_types[] = {
     &refusal_type,
     &register_reply_type,
     &register_request_type,
+    &registered_guest_type,
     &release_short_name_request_type,
     &remove_hook_reply_type,
     &remove_hook_request_type,
@@ -5473,6 +5554,9 @@ const struct codec_type *const codec_types[] = {
     &report_bookings_request_type,
     &report_covers_reply_type,
     &report_covers_row_type,
+    &report_guests_reply_type,
+    &report_guests_request_type,
+    &report_guests_row_type,
     &report_occupancy_reply_type,
     &report_occupancy_row_type,
     &report_sales_reply_type,
@@ -5588,6 +5672,7 @@ const struct codec_type *const codec_types[] = {
     &talk_type,
     &talker_type,
     &task_type,
+    &tax_change_type,
     &terms_charge_type,
     &time_zone_type,
     &token_claims_type,
@@ -5661,7 +5746,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 618;
+const size_t codec_types_count = 627;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -51,7 +51,7 @@ struct series_create_request {
     uint64_t expected_total_minor; /* the total of all dates that was shown; refuse (PRICE_CHANGED) if it is different now */
 };
 #define SERIES_CREATE_REQUEST_SKIP_COUNT_MAX 53
-#define SERIES_CREATE_REQUEST_ENCODED_MAX 2589
+#define SERIES_CREATE_REQUEST_ENCODED_MAX 2597
 #define SERIES_CREATE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVE_ITEM_ARENA_MAX \
     + 53 * sizeof (uint64_t) + ARENA_ALIGNMENT)
@@ -77,7 +77,7 @@ struct series_change_request {
     uint64_t expected_fee_minor; /* the same for the fees */
 };
 #define SERIES_CHANGE_REQUEST_SKIP_COUNT_MAX 53
-#define SERIES_CHANGE_REQUEST_ENCODED_MAX 647
+#define SERIES_CHANGE_REQUEST_ENCODED_MAX 655
 #define SERIES_CHANGE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVE_ITEM_ARENA_MAX \
     + 53 * sizeof (uint64_t) + ARENA_ALIGNMENT)
@@ -106,10 +106,15 @@ struct series_date {
     bool skipped;
     bool has_obstacle;
     struct avail_obstacle obstacle; /* in a quote: why this date has to be skipped */
+    bool has_overrides;
+    struct bytes *overrides; /* 1..3; in a quote for the desk: why the customer could not book this date themselves */
+    size_t overrides_count;
 };
-#define SERIES_DATE_ENCODED_MAX 793
+#define SERIES_DATE_OVERRIDES_COUNT_MAX 3
+#define SERIES_DATE_ENCODED_MAX 929
 #define SERIES_DATE_ARENA_MAX (UINT64_C (0) \
-    + 1 * RESERVE_ITEM_ARENA_MAX)
+    + 1 * RESERVE_ITEM_ARENA_MAX \
+    + 3 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type series_date_type;
 
 struct series_reply {
@@ -125,7 +130,7 @@ struct series_reply {
     struct bytes cursor; /* the feed position after this change: a list that passes it as `after` includes the change */
 };
 #define SERIES_REPLY_DATES_COUNT_MAX 53
-#define SERIES_REPLY_ENCODED_MAX 42148
+#define SERIES_REPLY_ENCODED_MAX 49356
 #define SERIES_REPLY_ARENA_MAX (UINT64_C (0) \
     + 53 * sizeof (struct series_date) + ARENA_ALIGNMENT \
     + 53 * SERIES_DATE_ARENA_MAX)

@@ -75,7 +75,7 @@ struct txn_prepare_request {
     struct id replaces; /* as in reserve.Create */
 };
 #define TXN_PREPARE_REQUEST_ITEMS_COUNT_MAX 16
-#define TXN_PREPARE_REQUEST_ENCODED_MAX 5706
+#define TXN_PREPARE_REQUEST_ENCODED_MAX 5834
 #define TXN_PREPARE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX)
@@ -84,7 +84,7 @@ extern const struct codec_type txn_prepare_request_type;
 struct txn_prepare_reply {
     struct reservation_part part;
 };
-#define TXN_PREPARE_REPLY_ENCODED_MAX 23045
+#define TXN_PREPARE_REPLY_ENCODED_MAX 23685
 #define TXN_PREPARE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_PART_ARENA_MAX)
 extern const struct codec_type txn_prepare_reply_type;
@@ -102,7 +102,7 @@ struct txn_prepared {
     bool reinstates; /* the present part is cancelled, and has no units */
 };
 #define TXN_PREPARED_TAKEN_COUNT_MAX 64
-#define TXN_PREPARED_ENCODED_MAX 440472
+#define TXN_PREPARED_ENCODED_MAX 490285
 #define TXN_PREPARED_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX \
     + 64 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
@@ -129,7 +129,7 @@ struct txn_votes {
     uint64_t version; /* of the whole that is changed, when they were asked */
 };
 #define TXN_VOTES_PARTS_COUNT_MAX 7
-#define TXN_VOTES_ENCODED_MAX 165965
+#define TXN_VOTES_ENCODED_MAX 170445
 #define TXN_VOTES_ARENA_MAX (UINT64_C (0) \
     + 7 * sizeof (struct reservation_part) + ARENA_ALIGNMENT \
     + 7 * RESERVATION_PART_ARENA_MAX)
@@ -142,7 +142,7 @@ struct txn_follow_request {
     struct reservation_part part; /* what the only news is about, as who tells it has it */
 };
 #define TXN_FOLLOW_REQUEST_NEWS_COUNT_MAX 64
-#define TXN_FOLLOW_REQUEST_ENCODED_MAX 78536
+#define TXN_FOLLOW_REQUEST_ENCODED_MAX 79176
 #define TXN_FOLLOW_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct txn_news) + ARENA_ALIGNMENT \
     + 1 * RESERVATION_PART_ARENA_MAX)
@@ -194,7 +194,7 @@ struct txn_look_request {
     bool guest; /* the customer has no account, so the limits for guests apply */
 };
 #define TXN_LOOK_REQUEST_ITEMS_COUNT_MAX 16
-#define TXN_LOOK_REQUEST_ENCODED_MAX 4695
+#define TXN_LOOK_REQUEST_ENCODED_MAX 4823
 #define TXN_LOOK_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX)

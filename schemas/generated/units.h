@@ -301,8 +301,10 @@ struct units_plan_request {
     uint64_t page_size; /* offers, units, stays and blocks together */
     bool has_page_token;
     struct bytes page_token;
+    bool has_overdue;
+    bool overdue; /* if today is among the days, also the earlier stays whose guests have not checked out */
 };
-#define UNITS_PLAN_REQUEST_ENCODED_MAX 654
+#define UNITS_PLAN_REQUEST_ENCODED_MAX 658
 #define UNITS_PLAN_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type units_plan_request_type;
 
@@ -332,7 +334,7 @@ struct plan_stay {
     uint64_t stage; /* enum reserve_stage */
     struct bytes reference;
     bool has_guest;
-    struct bytes guest; /* the contact's name */
+    struct bytes guest; /* the name of the room's first registered guest, or else the contact's */
     bool has_people;
     uint64_t people;
     bool has_locked;
@@ -344,8 +346,10 @@ struct plan_stay {
     struct bytes currency;
     uint64_t decimals;
     uint64_t version; /* of the reservation */
+    bool has_overdue;
+    bool overdue; /* the day of departure is past, and the guest still occupies the room */
 };
-#define PLAN_STAY_ENCODED_MAX 279
+#define PLAN_STAY_ENCODED_MAX 283
 #define PLAN_STAY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type plan_stay_type;
 
@@ -368,7 +372,7 @@ struct units_plan_reply {
 #define UNITS_PLAN_REPLY_UNITS_COUNT_MAX 1000
 #define UNITS_PLAN_REPLY_STAYS_COUNT_MAX 1000
 #define UNITS_PLAN_REPLY_BLOCKS_COUNT_MAX 1000
-#define UNITS_PLAN_REPLY_ENCODED_MAX 1023804
+#define UNITS_PLAN_REPLY_ENCODED_MAX 1027804
 #define UNITS_PLAN_REPLY_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct plan_offer) + ARENA_ALIGNMENT \
     + 16 * PLAN_OFFER_ARENA_MAX \

@@ -444,6 +444,7 @@ static const struct web_field reserve_item_fields[] = {
     {.name = "extras", .doc = "optional extras; default: none, or in a move the present ones", .form = WEB_PLAIN, .type = &extra_choice_web},
     {.name = "agreed_price_minor", .doc = "replaces the price of one unit for one night, hour or slot. Only the provider's staff set it", .form = WEB_PLAIN},
     {.name = "number", .doc = "for the provider's desk: names the item while the reservation has it. In a move, the item that this one continues", .form = WEB_PLAIN},
+    {.name = "tax_exempt", .doc = "how many of its guests owe no city tax. Only the provider's staff set it. Default in a move: as before", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_item_web = {&reserve_item_type, reserve_item_fields, ""};
 
@@ -976,6 +977,12 @@ static const struct web_field occupancy_fields[] = {
 };
 static const struct web_type occupancy_web = {&occupancy_type, occupancy_fields, "How the price of one unit depends on its guests. All amounts are for one night, hour or slot."};
 
+static const struct web_field city_tax_rule_fields[] = {
+    {.name = "rate", .doc = "adds this share of the room's price, after discounts and without VAT and extras. Only with `per` night", .form = WEB_PLAIN},
+    {.name = "max_nights", .doc = "later nights of a stay are free", .form = WEB_PLAIN},
+};
+static const struct web_type city_tax_rule_web = {&city_tax_rule_type, city_tax_rule_fields, "How a city tax differs from a fixed price for every night."};
+
 static const struct web_field extra_fields[] = {
     {.name = "code", .doc = "", .form = WEB_PLAIN},
     {.name = "name", .doc = "", .form = WEB_PLAIN},
@@ -985,6 +992,7 @@ static const struct web_field extra_fields[] = {
     {.name = "mandatory", .doc = "every booking has it, and promotion codes do not reduce it", .form = WEB_PLAIN},
     {.name = "min_age", .doc = "younger children are not counted as persons", .form = WEB_PLAIN},
     {.name = "city_tax", .doc = "it is not owed for nights that the guest does not sleep; absent in an update: as before", .form = WEB_PLAIN},
+    {.name = "rule", .doc = "of a nightly city tax. An update without `city_tax` keeps it", .form = WEB_PLAIN, .type = &city_tax_rule_web},
 };
 static const struct web_type extra_web = {&extra_type, extra_fields, "Something that is sold with an offer, such as breakfast, parking or a city tax."};
 
@@ -1057,6 +1065,13 @@ static const struct web_field party_price_fields[] = {
 };
 static const struct web_type party_price_web = {&party_price_type, party_price_fields, "A price for each guest of a large party, once for the booking. With a deposit of 100 %, it is a deposit for each person."};
 
+static const struct web_field tax_change_fields[] = {
+    {.name = "first_day", .doc = "", .form = WEB_DAY},
+    {.name = "tax_rate", .doc = "", .form = WEB_PLAIN},
+    {.name = "extra", .doc = "default: the offer itself", .form = WEB_PLAIN},
+};
+static const struct web_type tax_change_web = {&tax_change_type, tax_change_fields, "The VAT rate of what is provided from a day on. Prices include VAT, and stay the same."};
+
 static const struct web_field offer_fields[] = {
     {.name = "id", .doc = "has the same placement hash as the provider's id", .form = WEB_PLAIN},
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -1098,6 +1113,7 @@ static const struct web_field offer_fields[] = {
     {.name = "group_rules", .doc = "how far ahead and how often customer groups may book", .form = WEB_PLAIN, .type = &group_rule_web},
     {.name = "closures", .doc = "periods in which customers cannot book; catalog.Close changes them", .form = WEB_PLAIN, .type = &offer_closure_web},
     {.name = "party_price", .doc = "for tables: what each guest of a large party pays", .form = WEB_PLAIN, .type = &party_price_web},
+    {.name = "tax_changes", .doc = "from catalog.ChangeTax; the last one that has begun applies", .form = WEB_PLAIN, .type = &tax_change_web},
 };
 static const struct web_type offer_web = {&offer_type, offer_fields, ""};
 
@@ -2798,6 +2814,7 @@ static const struct web_field reserve_line_fields[] = {
     {.name = "city_tax", .doc = "of an extra: it is not owed for nights that are not slept", .form = WEB_PLAIN},
     {.name = "sum", .doc = "of a sum of earlier charges, and of each of these: the number of the first", .form = WEB_PLAIN},
     {.name = "party_minor", .doc = "of an item: the part of unit_price_minor that is the offer's party_price", .form = WEB_PLAIN},
+    {.name = "rule", .doc = "of a city tax that is not simply its list price, which is then in base_price_minor", .form = WEB_PLAIN, .type = &city_tax_rule_web},
 };
 static const struct web_type reserve_line_web = {&reserve_line_type, reserve_line_fields, "One priced line. An item has several lines if its nights, hours, slots or units have different prices. Except for a discount and a voided charge, the amount is count x quantity x unit_price_minor. A line that is not charged by the night has the count 1 and the date of the arrival, or of the charge."};
 
@@ -2931,6 +2948,18 @@ static const struct web_field commitment_fields[] = {
 };
 static const struct web_type commitment_web = {&commitment_type, commitment_fields, "Rooms that the guest is committed to, whether or not the booking still has them. node/services/booking/stay/commitment.h"};
 
+static const struct web_field registered_guest_fields[] = {
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "item", .doc = "the number of the item whose room they have; default: the provider's first item", .form = WEB_PLAIN},
+    {.name = "address", .doc = "", .form = WEB_PLAIN},
+    {.name = "country", .doc = "of residence, in ISO 3166-1, such as \"DE\"", .form = WEB_PLAIN},
+    {.name = "nationality", .doc = "also in ISO 3166-1", .form = WEB_PLAIN},
+    {.name = "born", .doc = "the date of birth, such as \"1965-03-27\"", .form = WEB_PLAIN},
+    {.name = "document", .doc = "the number of a passport or identity card", .form = WEB_PLAIN},
+    {.name = "note", .doc = "what the desk wants to remember for the next stay", .form = WEB_PLAIN},
+};
+static const struct web_type registered_guest_web = {&registered_guest_type, registered_guest_fields, "A person who stays, as the provider's desk has registered them."};
+
 static const struct web_field reservation_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
     {.name = "state", .doc = "", .form = WEB_PLAIN},
@@ -2990,6 +3019,7 @@ static const struct web_field reservation_fields[] = {
     {.name = "series", .doc = "the series that it belongs to", .form = WEB_PLAIN},
     {.name = "pay_later", .doc = "a request that becomes a hold when it is approved, if it has a deposit", .form = WEB_PLAIN},
     {.name = "replaces", .doc = "it asks for other dates for this booking", .form = WEB_PLAIN},
+    {.name = "guests", .doc = "in replies only: for the provider's desk: who stays, the lead guest first", .form = WEB_PLAIN, .type = &registered_guest_web},
 };
 static const struct web_type reservation_web = {&reservation_type, reservation_fields, ""};
 
@@ -3005,6 +3035,11 @@ static const struct web_field contact_changes_fields[] = {
 };
 static const struct web_type contact_changes_web = {&contact_changes_type, contact_changes_fields, ""};
 
+static const struct web_field guest_list_fields[] = {
+    {.name = "guests", .doc = "", .form = WEB_PLAIN, .type = &registered_guest_web},
+};
+static const struct web_type guest_list_web = {&guest_list_type, guest_list_fields, "Stored for one provider of a reservation."};
+
 static const struct web_field export_row_fields[] = {
     {.name = "what", .doc = "says which of the other fields is present", .form = WEB_PLAIN},
     {.name = "account", .doc = "", .form = WEB_PLAIN, .type = &export_account_web},
@@ -3017,6 +3052,7 @@ static const struct web_field export_row_fields[] = {
     {.name = "payment", .doc = "", .form = WEB_PLAIN, .type = &payment_web},
     {.name = "money", .doc = "an entry in the person's wallet", .form = WEB_PLAIN, .type = &ledger_entry_web},
     {.name = "contact_changes", .doc = "with a reservation or an order: the contacts that it had", .form = WEB_PLAIN, .type = &contact_changes_web},
+    {.name = "guest_lists", .doc = "with a reservation: the guests that its providers have registered", .form = WEB_PLAIN, .type = &guest_list_web},
 };
 static const struct web_type export_row_web = {&export_row_type, export_row_fields, ""};
 
@@ -3086,6 +3122,22 @@ static const struct web_field photo_delete_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type photo_delete_request_web = {&photo_delete_request_type, photo_delete_request_fields, ""};
+
+static const struct web_field change_tax_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "first_day", .doc = "today or later. It replaces the changes that were entered for this day or later", .form = WEB_DAY},
+    {.name = "tax_rate", .doc = "", .form = WEB_PLAIN},
+    {.name = "extra", .doc = "default: the offer itself", .form = WEB_PLAIN},
+    {.name = "resume", .doc = "from the previous reply", .form = WEB_PLAIN},
+};
+static const struct web_type change_tax_request_web = {&change_tax_request_type, change_tax_request_fields, ""};
+
+static const struct web_field change_tax_reply_fields[] = {
+    {.name = "changed", .doc = "the bookings that this call has given the new rate", .form = WEB_PLAIN},
+    {.name = "failed", .doc = "bookings that keep the old rate, because they would have too many lines", .form = WEB_PLAIN},
+    {.name = "resume", .doc = "there are further bookings: send the call again with this", .form = WEB_PLAIN},
+};
+static const struct web_type change_tax_reply_web = {&change_tax_reply_type, change_tax_reply_fields, ""};
 
 static const struct web_field list_promotions_request_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -3191,6 +3243,36 @@ static const struct web_field report_covers_reply_fields[] = {
     {.name = "page_token", .doc = "absent on the last page, and always over HTTP", .form = WEB_PLAIN},
 };
 static const struct web_type report_covers_reply_web = {&report_covers_reply_type, report_covers_reply_fields, ""};
+
+static const struct web_field report_guests_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "first_day", .doc = "", .form = WEB_DAY},
+    {.name = "last_day", .doc = "inclusive; a report covers at most 1100 days", .form = WEB_DAY},
+    {.name = "totals_only", .doc = "leave out the rows for single days", .form = WEB_PLAIN},
+    {.name = "by_country", .doc = "a row for each country of residence", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "not used over HTTP, where the response has the whole report", .form = WEB_PLAIN},
+};
+static const struct web_type report_guests_request_web = {&report_guests_request_type, report_guests_request_fields, ""};
+
+static const struct web_field report_guests_row_fields[] = {
+    {.name = "day", .doc = "the night; absent in a total", .form = WEB_DAY},
+    {.name = "country", .doc = "with by_country; empty if it is not known", .form = WEB_PLAIN},
+    {.name = "arrivals", .doc = "persons", .form = WEB_PLAIN},
+    {.name = "person_nights", .doc = "without no-shows and the nights after a check-out", .form = WEB_PLAIN},
+    {.name = "rooms_without_size", .doc = "room nights whose number of guests is not known, and which add no persons", .form = WEB_PLAIN},
+    {.name = "taxed_nights", .doc = "the person-nights for which city tax is owed; absent with by_country", .form = WEB_PLAIN},
+    {.name = "city_tax_minor", .doc = "including any VAT; absent with by_country", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
+};
+static const struct web_type report_guests_row_web = {&report_guests_row_type, report_guests_row_fields, ""};
+
+static const struct web_field report_guests_reply_fields[] = {
+    {.name = "days", .doc = "", .form = WEB_PLAIN, .type = &report_guests_row_web},
+    {.name = "totals", .doc = "", .form = WEB_PLAIN, .type = &report_guests_row_web},
+    {.name = "page_token", .doc = "absent on the last page, and always over HTTP", .form = WEB_PLAIN},
+};
+static const struct web_type report_guests_reply_web = {&report_guests_reply_type, report_guests_reply_fields, ""};
 
 static const struct web_field report_sales_request_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -3319,6 +3401,7 @@ static const struct web_field reserve_quote_reply_fields[] = {
     {.name = "cancellation", .doc = "the terms once it is confirmed. After the last period, only the provider can cancel", .form = WEB_PLAIN, .type = &reserve_cancel_period_web},
     {.name = "deposit_minor", .doc = "the part of the total that a customer pays before it is confirmed", .form = WEB_PLAIN},
     {.name = "no_show_minor", .doc = "what would be owed in place of the total after a no-show", .form = WEB_PLAIN},
+    {.name = "overrides", .doc = "for the desk: why the customer could not book this themselves, such as DAY_CLOSED", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_quote_reply_web = {&reserve_quote_reply_type, reserve_quote_reply_fields, ""};
 
@@ -3331,7 +3414,7 @@ static const struct web_field reserve_list_request_fields[] = {
     {.name = "stage", .doc = "", .form = WEB_PLAIN},
     {.name = "guests", .doc = "only confirmed bookings that arrive, stay or leave on `day`, or from `first_day` to `last_day`", .form = WEB_PLAIN},
     {.name = "day", .doc = "only reservations that include this day. Default with `guests`: today, in the provider's time zone", .form = WEB_DAY},
-    {.name = "find", .doc = "a booking reference, or part of the contact's name, telephone number or e-mail address, or of the note", .form = WEB_PLAIN},
+    {.name = "find", .doc = "a booking reference, or part of the contact's name, telephone number or e-mail address, or of the note. For the desk also part of a registered guest's name, or the room of a guest who is checked in", .form = WEB_PLAIN},
     {.name = "after", .doc = "cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data", .form = WEB_TOKEN},
     {.name = "first_day", .doc = "with `provider`: only reservations that end on this day or later", .form = WEB_DAY},
     {.name = "last_day", .doc = "with `provider`: only reservations that begin on this day or earlier", .form = WEB_DAY},
@@ -3356,6 +3439,7 @@ static const struct web_field reserve_list_day_request_fields[] = {
     {.name = "offset", .doc = "the number of rows to skip before the first page", .form = WEB_PLAIN},
     {.name = "page_size", .doc = "", .form = WEB_PLAIN},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+    {.name = "extra", .doc = "in place of `list`: the bookings that have this extra, such as breakfast, in the night before the day. Their `lines` say how many", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_list_day_request_web = {&reserve_list_day_request_type, reserve_list_day_request_fields, ""};
 
@@ -3369,6 +3453,7 @@ static const struct web_field reserve_list_day_reply_fields[] = {
     {.name = "to_check_in", .doc = "the arrivals that are still expected", .form = WEB_PLAIN},
     {.name = "to_check_out", .doc = "the departures that are checked in", .form = WEB_PLAIN},
     {.name = "overdue_days", .doc = "the number of earlier days that were searched for overdue guests", .form = WEB_PLAIN},
+    {.name = "portions", .doc = "with `extra`: its quantity in all bookings of the list", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_list_day_reply_web = {&reserve_list_day_reply_type, reserve_list_day_reply_fields, ""};
 
@@ -3387,6 +3472,7 @@ static const struct web_field reserve_update_request_fields[] = {
     {.name = "version", .doc = "refuse (ABORTED) unless this is the current version", .form = WEB_PLAIN},
     {.name = "contact", .doc = "the fields to change; an empty text removes one", .form = WEB_PLAIN, .type = &contact_web},
     {.name = "metadata", .doc = "the keys to change; an empty value removes one", .form = WEB_METADATA, .type = &metadata_entry_web},
+    {.name = "guests", .doc = "for the provider's desk: replaces its list of those who stay", .form = WEB_PLAIN, .type = &registered_guest_web},
 };
 static const struct web_type reserve_update_request_web = {&reserve_update_request_type, reserve_update_request_fields, ""};
 
@@ -3429,6 +3515,7 @@ static const struct web_field reserve_move_request_fields[] = {
     {.name = "promotion_code", .doc = "adds a code of the first item's provider to a hold. A code that the reservation has stays", .form = WEB_PLAIN},
     {.name = "guests_wish", .doc = "for the desk of one of several providers: the guest has asked for this, so the fee applies", .form = WEB_PLAIN},
     {.name = "unit", .doc = "the court or other unit to have, for one item with the quantity 1. Only the desk chooses rooms and tables", .form = WEB_PLAIN},
+    {.name = "usual_terms", .doc = "for the desk: the new dates get their usual deadlines and charges, even if those are stricter than before", .form = WEB_PLAIN},
 };
 static const struct web_type reserve_move_request_web = {&reserve_move_request_type, reserve_move_request_fields, ""};
 
@@ -3528,6 +3615,7 @@ static const struct web_field series_date_fields[] = {
     {.name = "fee_minor", .doc = "for this change", .form = WEB_PLAIN},
     {.name = "skipped", .doc = "", .form = WEB_PLAIN},
     {.name = "obstacle", .doc = "in a quote: why this date has to be skipped", .form = WEB_PLAIN, .type = &avail_obstacle_web},
+    {.name = "overrides", .doc = "in a quote for the desk: why the customer could not book this date themselves", .form = WEB_PLAIN},
 };
 static const struct web_type series_date_web = {&series_date_type, series_date_fields, ""};
 
@@ -3862,6 +3950,7 @@ static const struct web_field units_plan_request_fields[] = {
     {.name = "offer", .doc = "only this offer", .form = WEB_PLAIN},
     {.name = "page_size", .doc = "offers, units, stays and blocks together", .form = WEB_PLAIN},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+    {.name = "overdue", .doc = "if today is among the days, also the earlier stays whose guests have not checked out", .form = WEB_PLAIN},
 };
 static const struct web_type units_plan_request_web = {&units_plan_request_type, units_plan_request_fields, ""};
 
@@ -3883,7 +3972,7 @@ static const struct web_field plan_stay_fields[] = {
     {.name = "to", .doc = "", .form = WEB_TO_BY_COUNT},
     {.name = "stage", .doc = "", .form = WEB_PLAIN},
     {.name = "reference", .doc = "", .form = WEB_PLAIN},
-    {.name = "guest", .doc = "the contact's name", .form = WEB_PLAIN},
+    {.name = "guest", .doc = "the name of the room's first registered guest, or else the contact's", .form = WEB_PLAIN},
     {.name = "people", .doc = "", .form = WEB_PLAIN},
     {.name = "locked", .doc = "", .form = WEB_PLAIN},
     {.name = "sold_offer", .doc = "after an upgrade: the offer that was sold", .form = WEB_PLAIN},
@@ -3891,6 +3980,7 @@ static const struct web_field plan_stay_fields[] = {
     {.name = "currency", .doc = "", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "", .form = WEB_PLAIN},
     {.name = "version", .doc = "of the reservation", .form = WEB_PLAIN},
+    {.name = "overdue", .doc = "the day of departure is past, and the guest still occupies the room", .form = WEB_PLAIN},
 };
 static const struct web_type plan_stay_web = {&plan_stay_type, plan_stay_fields, "A stay in one unit. A party at several tables has a row for each, and so has a guest who changed rooms."};
 
@@ -4497,6 +4587,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Deletes a photo and frees its space.",
      .method = METHOD_NUMBER_PHOTO_DELETE, .request = &photo_delete_request_web, .reply = &photo_gallery_reply_web,
      .result = ""},
+    {.name = "change_tax", .verb = "POST", .path = "/v1/offers/{id}/tax-changes",
+     .doc = "Changes the VAT rate of an offer or one of its extras from a day on, also in existing bookings. For the provider's owner.",
+     .method = METHOD_NUMBER_CATALOG_CHANGE_TAX, .request = &change_tax_request_web, .reply = &change_tax_reply_web,
+     .result = ""},
     {.name = "list_promotions", .verb = "GET", .path = "/v1/providers/{provider}/promotions",
      .doc = "Lists a provider's promotion codes, and how often each is used. For its owner and staff.",
      .method = METHOD_NUMBER_CATALOG_LIST_PROMOTIONS, .request = &list_promotions_request_web, .reply = &list_promotions_reply_web,
@@ -4516,6 +4610,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "report_covers", .verb = "GET", .path = "/v1/reports/{provider}/covers",
      .doc = "Reports parties, covers and no-shows for each day and in total.",
      .method = METHOD_NUMBER_REPORT_COVERS, .request = &report_bookings_request_web, .reply = &report_covers_reply_web,
+     .result = "days"},
+    {.name = "report_guests", .verb = "GET", .path = "/v1/reports/{provider}/guests",
+     .doc = "Reports arrivals, person-nights and city tax for each night and in total, optionally by country.",
+     .method = METHOD_NUMBER_REPORT_GUESTS, .request = &report_guests_request_web, .reply = &report_guests_reply_web,
      .result = "days"},
     {.name = "report_sales", .verb = "GET", .path = "/v1/reports/{provider}/sales",
      .doc = "Reports the sales of orders for each day and in total, optionally by dish.",

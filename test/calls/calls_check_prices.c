@@ -200,7 +200,7 @@ static uint64_t amount_before (const struct reservation *booking, const struct i
     uint64_t sum = 0;
     for (size_t i = 0; i < booking->lines_count; i++) {
         const struct reserve_line *line = &booking->lines[i];
-        if (line->has_item && id_equal (&line->offer, offer) && line->first < end)
+        if (line->has_item && id_equal (&line->offer, offer) && line->first < end && line->rule.rate == 0)
             sum += line->unit_price_minor * line->quantity *
                    (end - line->first < line->count ? end - line->first : line->count);
     }
@@ -223,6 +223,23 @@ static void check_past (struct calls_world *world, const struct calls_call *call
     }
 }
 
+/* A change of VAT changes the net price, and with it a city tax that is a percentage. */
+static uint64_t without_percentages (const struct reservation *booking)
+{
+    uint64_t sum = 0;
+    for (size_t i = 0; i < booking->lines_count; i++)
+        sum += booking->lines[i].rule.rate > 0 ? (uint64_t) booking->lines[i].amount_minor : 0;
+    return booking->total_minor - sum;
+}
+
+static bool has_tax_changes (struct calls_world *world, const struct reservation *booking)
+{
+    for (size_t i = 0; i < booking->items_count; i++)
+        if (((const struct offer *) calls_load (world, TABLE_OFFER, &booking->items[i].offer))->has_tax_changes)
+            return true;
+    return false;
+}
+
 static void check_change (struct calls_world *world, const struct calls_call *call, const struct reservation *before,
     const struct reservation *after)
 {
@@ -240,6 +257,14 @@ static void check_change (struct calls_world *world, const struct calls_call *ca
     }
     if (before != NULL && before->state == RESERVE_STATE_CONFIRMED && calls_name_in (name, "reserve.Move"))
         check_past (world, call, before, after);
+    if (before != NULL && !waited && has_tax_changes (world, after) &&
+        (calls_name_in (name, "catalog.ChangeTax") ||
+            (before->state == RESERVE_STATE_CANCELLED && after->state != before->state))) {
+        if (without_percentages (after) != without_percentages (before) ||
+            (after->state == before->state && after->fee_minor != before->fee_minor))
+            calls_fail ("a change of VAT has changed a price or a fee", id);
+        return;
+    }
     if (before == NULL || !before->has_lines || waited || charges || before->items_count != after->items_count ||
         after->has_whole || calls_name_in (name, "reserve.Move reserve.Confirm calendar.Sync series.Change"))
         return;

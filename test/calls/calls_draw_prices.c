@@ -33,6 +33,13 @@ static size_t draw_extras (struct calls_world *world, struct extra **extras)
             .mandatory = calls_chance (world, 30),
             .has_min_age = calls_chance (world, 30),
             .min_age = 6};
+    struct extra *tax = &(*extras)[count > 0 ? count - 1 : 0];
+    if (count > 1 && tax->per <= EXTRA_BASIS_PERSON_NIGHT && calls_chance (world, 50)) {
+        tax->has_city_tax = tax->city_tax = tax->has_rule = tax->rule.has_max_nights = true;
+        tax->rule.max_nights = 1 + calls_below (world, 3);
+        tax->rule.has_rate = tax->per == EXTRA_BASIS_NIGHT;
+        tax->rule.rate = 750;
+    }
     return count;
 }
 

@@ -39,7 +39,8 @@ unsigned calls_hint_weight (const struct method *method)
         return 5;
     if (calls_name_in (name, "auth.ForgotPassword auth.IssueReset"))
         return 8;
-    if (calls_name_in (name, "catalog.Apply catalog.PatchOffer series.Create series.Change avail.Grid"))
+    if (calls_name_in (
+            name, "catalog.Apply catalog.PatchOffer catalog.ChangeTax series.Create series.Change avail.Grid"))
         return 6;
     if (calls_name_in (name, "catalog.SetDays"))
         return 10;
@@ -74,6 +75,8 @@ unsigned calls_hint_presence (const struct codec_field *field)
     if (calls_name_in (field->name,
             "imported agreed_total_minor use group_rules party_price unit pay_later replaces venue start_time shifts"))
         return 4;
+    if (calls_name_in (field->name, "tax_exempt rule resume born"))
+        return 3;
     if (strcmp (field->name, "sale_days") == 0)
         return 12;
     if (strcmp (field->name, "clear") == 0)
@@ -195,6 +198,8 @@ static const char *likely_text (struct calls_world *world, const char *name)
     static const char *const currencies[] = {"GBP", "EUR", "HUF"}, *const groups[] = {"north", "south", "west"},
                              *const names[] = {"small", "large", "Grand"}, *const logins[] = {"new", "newer"};
     static const char *const removable[] = {"policy", "policy.prepaid", "quota", "prices", "zone", "opening", "name"};
+    if (calls_name_in (name, "country nationality"))
+        return calls_chance (world, 50) ? "DE" : "FR";
     if (calls_name_in (name, "currency"))
         return currencies[calls_chance (world, 80) ? 0 : calls_below (world, CALLS_COUNT (currencies))];
     if (calls_name_in (name, "login") && calls_chance (world, 50))

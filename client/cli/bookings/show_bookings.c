@@ -45,6 +45,9 @@ static void add_reservation (struct grid *grid, struct directory *directory, con
         show_unit_names (what, &row->assignments[i]);
     }
     fputs (row->assignments_count > 0 ? ")" : "", what);
+    for (size_t i = 0; i < row->lines_count; i++) /* only in the list of an extra */
+        fprintf (what, ", %u x %.*s", (unsigned) row->lines[i].quantity, (int) row->lines[i].name.len,
+            (const char *) row->lines[i].name.data);
     grid_end (grid);
     show_money (grid, row->total_minor, row->currency);
     grid_add (grid, show_stage (row));
@@ -325,6 +328,8 @@ static bool show_one_reservation (struct directory *directory, const json_t *rep
     print_note ("  note: ", reservation->has_note, reservation->note);
     print_note ("  mail: ", reservation->has_email && !reservation->contact.has_email, reservation->email);
     print_details (&reservation->contact, reservation->metadata, reservation->metadata_count);
+    for (size_t i = 0; i < reservation->guests_count; i++)
+        print_note ("  guest: ", true, reservation->guests[i].name);
     bool detailed = has_detailed_lines (reservation);
     if (detailed)
         show_priced_lines (directory, reservation->lines, reservation->lines_count, reservation->currency);
@@ -511,6 +516,8 @@ bool show_bookings (struct directory *directory, const struct method *method, co
             json_integer_value (json_object_get (reply, "arrivals")),
             json_integer_value (json_object_get (reply, "in_house")),
             json_integer_value (json_object_get (reply, "departures")));
+        if (json_object_get (reply, "portions") != NULL)
+            printf ("portions: %lld\n", json_integer_value (json_object_get (reply, "portions")));
         show_reservations (directory, reply, true);
         return true;
     case METHOD_NUMBER_RESERVE_GET:

@@ -137,6 +137,9 @@ bool show_reserve_quote (struct directory *directory, const json_t *reply)
         printf ("left to pay: %s\n", money_show (quote->due_minor, currency, money));
     if (quote->prepay_minor > 0)
         printf ("  before it is confirmed: %s\n", money_show (quote->prepay_minor, currency, money));
+    for (size_t i = 0; i < quote->overrides_count; i++)
+        printf ("a customer would be refused: %.*s\n", (int) quote->overrides[i].len,
+            (const char *) quote->overrides[i].data);
     if (quote->stage == RESERVE_STAGE_WAITING)
         puts ("it is sold out, and would join the waiting list");
     else if (quote->lines_count > 0)

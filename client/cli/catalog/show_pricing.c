@@ -64,6 +64,10 @@ static void print_extra (const struct extra *extra, bool nights, const char *cur
         extra->per == EXTRA_BASIS_NIGHT || extra->per == EXTRA_BASIS_PERSON_NIGHT ? period : "");
     if (extra->city_tax)
         fputs (", city tax", out);
+    if (extra->rule.rate > 0)
+        fprintf (out, ", plus %g %% of the net room price", (double) extra->rule.rate / 100);
+    if (extra->rule.has_max_nights)
+        fprintf (out, ", up to night %u", (unsigned) extra->rule.max_nights);
     if (extra->has_min_age)
         fprintf (out, ", from age %llu", (unsigned long long) extra->min_age);
     if (extra->tax_rate > 0)
@@ -84,6 +88,14 @@ void show_pricing (const struct offer *offer, const char *currency)
         print_plan (&offer->rate_plans[i], currency);
     for (size_t i = 0; i < offer->extras_count; i++)
         print_extra (&offer->extras[i], offer->bucket_kind == BUCKET_KIND_NIGHT, currency);
+    for (size_t i = 0; i < offer->tax_changes_count; i++) {
+        const struct tax_change *change = &offer->tax_changes[i];
+        char day[DATE_TEXT_SIZE];
+        printf ("VAT%s%.*s from %s: %g %%\n", change->has_extra ? " of " : "",
+            TEXT (change->has_extra ? change->extra : BYTES_LITERAL ("")),
+            date_write (&(struct date){.day = (long) change->first_day, .hour = -1}, day),
+            (double) change->tax_rate / 100);
+    }
 }
 
 /* ---- promotion codes */

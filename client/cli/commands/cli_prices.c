@@ -28,8 +28,7 @@ static json_t *read_amount (const char *option, const char *word, const char *cu
     return NULL;
 }
 
-/* "19%" in hundredths of a percent. NULL after a complaint. */
-static json_t *read_tax_rate (const char *word)
+json_t *cli_read_rate (const char *what, const char *word)
 {
     char digits[16], hundredths[4] = "GBP"; /* as pence are of a pound */
     uint64_t rate = 0;
@@ -38,7 +37,7 @@ static json_t *read_tax_rate (const char *word)
     if (strcmp (word + len, "%") == 0 && len < sizeof digits &&
         money_read (digits, MONEY_POINT_DOT, &rate, hundredths) == MONEY_FINE && rate <= TAX_RATE_MAX)
         return json_integer ((json_int_t) rate);
-    cli_complain (CLI_USAGE, "--tax-rate must be a percentage such as 19%%, not %s", word);
+    cli_complain (CLI_USAGE, "%s must be a percentage such as 19%%, not %s", what, word);
     return NULL;
 }
 
@@ -90,7 +89,11 @@ static bool set_option (
         field = money;
         value = read_amount (name, word, currency);
     } else if (field != NULL && strcmp (field->name, "tax_rate") == 0) {
-        value = read_tax_rate (word);
+        value = cli_read_rate ("--tax-rate", word);
+    } else if (type == &extra_type && strcmp (name, "rate") == 0) {
+        if (json_object_get (object, "rule") == NULL)
+            json_object_set_new (object, "rule", json_object ());
+        return json_object_set_new (json_object_get (object, "rule"), name, cli_read_rate ("--rate", word)) == 0;
     } else if (field != NULL && field->type == &child_band_type) {
         value = read_bands (word, currency);
     } else if (field != NULL && (field->type == &terms_charge_type || field->type == &cancel_step_type)) {
@@ -296,6 +299,9 @@ int cli_extra (struct cli *cli)
         "  --mandatory         every booking has it; --mandatory=false undoes that\n"
         "  --min-age N         younger children are not charged\n"
         "  --city-tax          it is not owed for nights that are not slept\n"
+        "  --rate N%           a city tax on the room's net price, with --per night\n"
+        "  --max-nights N      later nights of a stay owe no city tax\n"
+        "  --rule \"\"           remove the last two\n"
         "  --remove            stop selling the extra; bookings keep it\n\n"
         "Example: maitre catalog extra Double dog --name Dog --price 9.00 --per night\n"};
     return change_part (cli, &part);
@@ -426,7 +432,7 @@ static json_t *read_numbers (const char *text)
 
 json_t *cli_prices_take (struct cli *cli, const struct codec_type *type, json_t *request)
 {
-    static const char *const options[] = {"--rate-plan", "--adults", "--children", "--extras"};
+    static const char *const options[] = {"--rate-plan", "--adults", "--children", "--extras", "--tax-exempt"};
     json_t *choices = json_object ();
     bool bad = false, charges = type == &reserve_post_charge_request_type;
     for (size_t i = 0; has_items (type) && i < sizeof options / sizeof *options; i++) {
@@ -469,6 +475,7 @@ void cli_prices_help (const struct codec_type *type)
                "  --adults                  the number of adults in all rooms of an item\n"
                "  --children                the children's ages, such as 4,9\n"
                "  --extras                  CODE or CODE:QUANTITY, such as breakfast,parking:2\n"
+               "  --tax-exempt              how many guests owe no city tax (staff)\n"
                "  --agreed-price            for one room and night, such as \"GBP 80.00\" (staff)\n",
             stdout);
     if (type == &reserve_move_request_type)

@@ -36,6 +36,7 @@ int cli_units_add (struct cli *cli);
 
 int cli_rate_plan (struct cli *cli);
 int cli_extra (struct cli *cli);
+int cli_change_tax (struct cli *cli);
 int cli_occupancy (struct cli *cli);
 int cli_terms (struct cli *cli);
 int cli_use (struct cli *cli);
@@ -77,5 +78,8 @@ int cli_manual (struct cli *cli);
 int cli_completion (struct cli *cli);
 /* Prints what the last of the words of a command line may become, a line each. */
 int cli_complete (int argc, char *const argv[]);
+
+/* "19%" in hundredths of a percent. NULL after a complaint about `what`. */
+json_t *cli_read_rate (const char *what, const char *word);
 
 #endif

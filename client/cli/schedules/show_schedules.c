@@ -100,6 +100,8 @@ static void add_date (const struct table *table, const void *row)
         fprintf (out, "%.*s", (int) date->obstacle.message.len, (const char *) date->obstacle.message.data);
     else if (date->has_stage)
         fputs (is_quote (table->method) ? "possible" : codec_enum_name (&reserve_stage_enum, date->stage), out);
+    for (size_t i = 0; i < date->overrides_count; i++)
+        fprintf (out, ", overrides %.*s", (int) date->overrides[i].len, (const char *) date->overrides[i].data);
     if (date->fee_minor > 0)
         fprintf (out, ", fee %s", money_show (date->fee_minor, currency, money));
     grid_end (table->grid);

@@ -65,4 +65,10 @@ static inline uint32_t reserve_item_taken (const struct reservation *reservation
     return (uint32_t) amount_less (end, item->first);
 }
 
+/* Sets of items have a bit for each position. */
+static inline bool reserve_has_item (uint32_t items, size_t i)
+{
+    return (items >> i & 1) != 0;
+}
+
 #endif

@@ -65,6 +65,7 @@ enum table {
     TABLE_SERIES,              /* series                        series-record */
     TABLE_CHANGE_REQUEST,      /* booking, reservation          empty: reserve_change_request.h */
 
+    TABLE_GUEST_LIST = 192,     /* reservation, provider        guest-list */
     TABLE_METADATA = 200,       /* object, party                metadata-record */
     TABLE_CONTACT_DAYS,         /* provider                     its contact_days, u32 */
     TABLE_CONTACT_DUE,          /* due u64, id, job u8          empty, or how far a scan is: contact_retention.c */

@@ -70,6 +70,8 @@ struct service_call {
     const struct id *follower;          /* a booking that changes together with an earlier one of its series; or NULL */
     const struct reservation
         *approved; /* the request, with its lines, in which the providers approved what this move adds; or NULL */
+    struct sale_overrides
+        *overrides;        /* in a quote: collects the rules that bind only customers (reserve/sale.h); or NULL */
     uint64_t waiting_work; /* spent on waiting lists so far: reserve/waiting.h */
     bool is_trial;         /* its writes are discarded */
     bool for_portal;       /* it books what a portal has sold already, so it does not wait for a waiting list */

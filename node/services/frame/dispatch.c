@@ -154,6 +154,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_RESERVE_QUOTE_CANCEL] = {.read = quote_cancel_read},
     [METHOD_NUMBER_RESERVE_PROLONG] = {.apply = reserve_prolong_apply},
     [METHOD_NUMBER_RESERVE_UPDATE] = {.apply = person_update_reservation_apply},
+    [METHOD_NUMBER_CATALOG_CHANGE_TAX] = {.apply = charge_tax_change_apply},
     [METHOD_NUMBER_RESERVE_POST_CHARGE] = {.apply = charge_post_apply},
     [METHOD_NUMBER_RESERVE_VOID_CHARGE] = {.apply = charge_void_apply},
     [METHOD_NUMBER_RESERVE_WAIVE_FEE] = {.apply = charge_waive_fee_apply},
@@ -236,6 +237,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_INVOICE_LIST] = {.read = invoice_list_read},
 
     [METHOD_NUMBER_REPORT_OCCUPANCY] = {.read = report_occupancy_read},
+    [METHOD_NUMBER_REPORT_GUESTS] = {.read = report_guests_read},
     [METHOD_NUMBER_REPORT_COVERS] = {.read = report_covers_read},
     [METHOD_NUMBER_REPORT_SALES] = {.read = report_sales_read},
     [METHOD_NUMBER_REPORT_TAKINGS] = {.read = report_takings_read},

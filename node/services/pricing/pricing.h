@@ -136,6 +136,9 @@ void pricing_item_settle (
 const struct rate_plan *pricing_find_plan (const struct offer *offer, struct bytes code);
 const struct extra *pricing_find_extra (const struct offer *offer, struct bytes code);
 
+/* The VAT rate of an extra on that day, or with an empty code that of the offer. `usual` if no change has begun by then. */
+uint64_t pricing_tax_rate_on (const struct offer *offer, struct bytes extra, uint64_t day, uint64_t usual);
+
 /* Whether the text has only letters, digits, "-" and "_". */
 bool pricing_is_code (struct bytes text);
 

@@ -2,6 +2,7 @@
 
 #include "node/services/base/amount.h"
 #include "node/services/inventory/stock/calendar.h"
+#include "node/services/pricing/pricing_work.h"
 
 #define FULL_RATE PRICING_FULL_RATE
 
@@ -137,6 +138,18 @@ static bool keeps (const struct pricing_input *input, size_t i, size_t k)
            old->first < item->first + amount_max (item->count, 1);
 }
 
+/* Whether the line is an extra for the whole stay that has passed from the old line to a later item of that stay. */
+static bool takes_over (
+    const struct pricing_input *input, const struct reserve_line *line, const struct reserve_line *old)
+{
+    size_t continues = input->lineage.continues[line->item];
+    return !is_room (line) && !pricing_is_nightly (line->per) && continues > 0 &&
+           keeps (input, line->item, continues - 1) && id_equal (&line->offer, &old->offer) &&
+           old->first < line->first &&
+           (reserve_has_item (input->old_joined[continues - 1], old->item) ||
+               reserve_item_end (&input->old_items[old->item]) == input->old_items[continues - 1].first);
+}
+
 /* An item or extra that is only added takes no share from the others, whose price and cancellation charges would rise. */
 static void skip_added (struct priced *priced, const struct pricing_input *input)
 {
@@ -146,7 +159,8 @@ static void skip_added (struct priced *priced, const struct pricing_input *input
         const struct reserve_line *line = &priced->lines[i];
         bool had_share = priced->limits != NULL && is_room (line);
         for (size_t k = 0; k < old.count && !had_share; k++)
-            had_share = !old.skipped[k] && keeps (input, line->item, old.lines[k].item) &&
+            had_share = !old.skipped[k] &&
+                        (keeps (input, line->item, old.lines[k].item) || takes_over (input, line, &old.lines[k])) &&
                         (is_room (line) || bytes_equal (old.lines[k].code, line->code));
         priced->skipped[i] = !had_share;
     }
@@ -270,7 +284,10 @@ static bool share_out (struct service_call *call, const struct pricing_input *in
         priced.highest = highest_limit (&priced, &result->promotion);
     if (passes_on)
         keep_past (&priced, input, total, &result->promotion);
-    return add_shares (&priced, input->count, total, result);
+    if (!add_shares (&priced, input->count, total, result))
+        return false;
+    pricing_city_tax_follow (call, input, result);
+    return true;
 }
 
 bool pricing_discount_add (struct service_call *call, const struct pricing_input *input, struct pricing_result *result)

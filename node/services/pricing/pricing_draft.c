@@ -3,6 +3,9 @@
 
 #include <stdio.h>
 
+#include "node/services/inventory/stock/days.h"
+#include "node/services/inventory/stock/schedule.h"
+
 #define DRAFT_WORK 50
 #define KEPT_LINE_WORK 4
 
@@ -11,8 +14,9 @@ static bool same_price (const struct reserve_line *a, const struct reserve_line 
     return a->kind == b->kind && a->unit_price_minor == b->unit_price_minor && a->tax_rate == b->tax_rate &&
            a->has_base_price_minor == b->has_base_price_minor && a->base_price_minor == b->base_price_minor &&
            a->agreed == b->agreed && a->included == b->included && a->mandatory == b->mandatory &&
-           a->city_tax == b->city_tax && a->party_minor == b->party_minor && a->per == b->per &&
-           a->has_adults == b->has_adults && a->adults == b->adults && a->children_count == b->children_count &&
+           a->city_tax == b->city_tax && a->rule.rate == b->rule.rate && a->rule.max_nights == b->rule.max_nights &&
+           a->party_minor == b->party_minor && a->per == b->per && a->has_adults == b->has_adults &&
+           a->adults == b->adults && a->children_count == b->children_count &&
            (a->children_count == 0 ||
                memcmp (a->children, b->children, a->children_count * sizeof *a->children) == 0) &&
            bytes_equal (a->code, b->code) && bytes_equal (a->name, b->name);
@@ -64,9 +68,20 @@ static bool continues_run (const struct pricing_work *work, uint64_t bucket)
     return true;
 }
 
-void pricing_flush (struct pricing_work *work, uint64_t bucket)
+static void date_tax_rates (struct pricing_work *work, const struct pricing_stay *stay, uint64_t bucket)
+{
+    uint64_t day = schedule_day (&work->input->heads[stay->index], stay->zone, bucket);
+    for (struct reserve_line *draft = work->drafts; draft < work->drafts + work->drafts_count; draft++) {
+        struct bytes code = draft->kind == RESERVE_LINE_KIND_EXTRA ? draft->code : (struct bytes){0};
+        draft->tax_rate = pricing_tax_rate_on (&stay->offer, code, day, draft->tax_rate);
+    }
+}
+
+void pricing_flush (struct pricing_work *work, const struct pricing_stay *stay, uint64_t bucket)
 {
     struct pricing_result *result = work->result;
+    if (stay->offer.has_tax_changes && calendar_bucket_s (&work->input->heads[stay->index]) > 0)
+        date_tax_rates (work, stay, bucket);
     meter_charge ((1 + work->drafts_count) * DRAFT_WORK + work->kept_count * KEPT_LINE_WORK);
     if (continues_run (work, bucket)) {
         for (size_t i = 0; i < work->drafts_count; i++) {
@@ -101,8 +116,10 @@ struct pricing_stay *pricing_stay_open (struct service_call *call, const struct 
     stay->nights = pricing_nights (stay->item);
     stay->groups_count = pricing_guests_split (stay->item, stay->groups);
     struct key key = key_entity (TABLE_OFFER, &stay->item->offer);
-    if (service_load (call, &key, &offer_type, &stay->offer))
+    if (service_load (call, &key, &offer_type, &stay->offer)) {
+        stay->zone = stay->offer.has_tax_changes ? days_zone (call, &stay->offer.provider) : NULL;
         return stay;
+    }
     service_damage (call); /* offers are never deleted */
     return NULL;
 }

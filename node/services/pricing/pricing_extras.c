@@ -27,7 +27,9 @@ struct reserve_line pricing_extra_line (const struct extra *extra)
         .has_mandatory = extra->mandatory,
         .mandatory = extra->mandatory,
         .has_city_tax = extra->city_tax,
-        .city_tax = extra->city_tax};
+        .city_tax = extra->city_tax,
+        .has_rule = extra->has_rule,
+        .rule = extra->rule};
 }
 
 static const struct reserve_line *old_extra (const struct pricing_work *work, const struct pricing_stay *stay, size_t i)
@@ -248,7 +250,11 @@ static uint64_t draft_old (struct pricing_work *work, const struct pricing_stay 
         uint64_t claimed = elsewhere ? pricing_once_claimed (&work->once, stay->item, line) : 0;
         uint64_t spare = *left > claimed ? *left - claimed : 0;
         uint64_t taken = pricing_take (left, wanted - drafted < spare ? wanted - drafted : spare);
-        pricing_draft (work, stay, line, taken);
+        struct reserve_line kept = *line;
+        if (elsewhere && stay->offer.has_tax_changes && pricing_find_extra (&stay->offer, extra->code) != NULL)
+            kept.tax_rate =
+                pricing_find_extra (&stay->offer, extra->code)->tax_rate; /* it may move to before a change */
+        pricing_draft (work, stay, &kept, taken);
         drafted += taken;
     }
     return drafted;
@@ -296,7 +302,8 @@ static void add_once (struct pricing_work *work, const struct pricing_stay *stay
     } else if (wanted > 0 && !settled) {
         work->verdict = PRICING_NO_EXTRA;
     }
-    pricing_flush (work, bucket);
+    pricing_city_tax_draft (work, stay, bucket);
+    pricing_flush (work, stay, bucket);
 }
 
 static void add_extra (struct pricing_work *work, const struct pricing_stay *stay, struct bytes code)

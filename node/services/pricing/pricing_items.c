@@ -11,7 +11,7 @@
 bool pricing_item_has_choices (const struct reserve_item *item)
 {
     return item->has_rate_plan || item->has_adults || item->has_children || item->has_extras ||
-           item->has_agreed_price_minor;
+           item->has_agreed_price_minor || item->has_tax_exempt;
 }
 
 static void refuse (
@@ -137,6 +137,28 @@ static bool check_authority (struct service_call *call, const struct reservation
     return true;
 }
 
+/* Only the desk exempts further guests from city tax. */
+static bool check_exempt (
+    struct service_call *call, const struct reserve_item *before, struct reserve_item *item, size_t i)
+{
+    uint64_t had = before != NULL ? before->tax_exempt : 0;
+    if (item->tax_exempt > had && !pricing_is_desk (call, &item->offer)) {
+        refuse (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+            "only the provider's owner and staff exempt a guest from city tax; leave it out, or ask them", i,
+            "tax_exempt");
+        return false;
+    }
+    if (item->tax_exempt > amount_max (had, item->people)) {
+        refuse (call, STATUS_INVALID_ARGUMENT, "BAD_GUESTS",
+            "more guests are exempt from city tax than the item has; give the number of guests, or exempt fewer", i,
+            "tax_exempt");
+        return false;
+    }
+    item->tax_exempt = amount_min (item->has_tax_exempt ? item->tax_exempt : had, item->people);
+    item->has_tax_exempt = item->tax_exempt > 0;
+    return true;
+}
+
 static bool complete (struct service_call *call, const struct reservation *old, const struct reserve_item *before,
     struct reserve_item *item, size_t i)
 {
@@ -147,7 +169,7 @@ static bool complete (struct service_call *call, const struct reservation *old, 
     }
     if (same_offer && bytes_equal (before->rate_plan, item->rate_plan))
         item->has_rate_plan = false; /* for check_authority: repeating the plan is not choosing one */
-    if (!check_guests (call, item, i) || !check_extras (call, item, i) ||
+    if (!check_guests (call, item, i) || !check_extras (call, item, i) || !check_exempt (call, before, item, i) ||
         !check_authority (call, old, same_offer ? before : NULL, item, i))
         return false;
     item->has_rate_plan = item->rate_plan.len > 0;

@@ -21,6 +21,15 @@ const struct extra *pricing_find_extra (const struct offer *offer, struct bytes 
     return NULL;
 }
 
+uint64_t pricing_tax_rate_on (const struct offer *offer, struct bytes extra, uint64_t day, uint64_t usual)
+{
+    meter_charge (offer->tax_changes_count);
+    for (size_t i = offer->tax_changes_count; i-- > 0;)
+        if (offer->tax_changes[i].first_day <= day && bytes_equal (offer->tax_changes[i].extra, extra))
+            return offer->tax_changes[i].tax_rate;
+    return usual;
+}
+
 bool pricing_is_code (struct bytes text)
 {
     for (size_t i = 0; i < text.len; i++) {
@@ -44,6 +53,12 @@ static bool check_extras (struct service_call *call, const struct offer *offer)
         if (!pricing_is_code (extra->code) || pricing_find_extra (offer, extra->code) != extra)
             return refuse (call, "BAD_EXTRA",
                 "each extra needs its own code, made of letters, digits, - and _; correct the codes", "extras");
+        if (extra->has_rule && (!extra->city_tax || !pricing_is_nightly (extra->per) ||
+                                   (extra->rule.rate > 0 && extra->per != EXTRA_BASIS_NIGHT)))
+            return refuse (call, "BAD_EXTRA",
+                "only a nightly city tax has a rule, and a percentage is charged for each room and night; correct the "
+                "extra",
+                "extras");
     }
     return true;
 }
@@ -59,6 +74,11 @@ static bool check_includes (struct service_call *call, const struct offer *offer
             return refuse (call, "BAD_RATE_PLAN",
                 "a rate plan can include only extras of its offer that are charged by the night, each once; correct "
                 "the plan or add the extra",
+                "rate_plans");
+        if (extra->has_rule)
+            return refuse (call, "BAD_RATE_PLAN",
+                "a city tax with a percentage or a limit of nights is charged beside the price; take it out of the "
+                "plan",
                 "rate_plans");
     }
     return true;
@@ -165,8 +185,11 @@ static void keep_city_taxes (struct service_call *call, const struct offer *pres
     offer->extras = service_clone (call, offer->extras, offer->extras_count, 0, sizeof *offer->extras);
     for (size_t i = 0; present != NULL && i < offer->extras_count; i++) {
         const struct extra *old = pricing_find_extra (present, offer->extras[i].code);
-        if (!offer->extras[i].has_city_tax && old != NULL && old->city_tax)
+        if (!offer->extras[i].has_city_tax && old != NULL && old->city_tax) {
             offer->extras[i].has_city_tax = offer->extras[i].city_tax = true;
+            offer->extras[i].rule = offer->extras[i].has_rule ? offer->extras[i].rule : old->rule;
+            offer->extras[i].has_rule = offer->extras[i].has_rule || old->has_rule;
+        }
     }
 }
 
@@ -183,6 +206,25 @@ static void keep_groups (struct service_call *call, const struct offer *present,
     }
 }
 
+/* UINT64_MAX if the offer has no such extra. */
+static uint64_t listed_tax_rate (const struct offer *offer, struct bytes code)
+{
+    const struct extra *extra = pricing_find_extra (offer, code);
+    return code.len == 0 ? offer->tax_rate : extra != NULL ? extra->tax_rate : UINT64_MAX;
+}
+
+/* Setting a rate itself ends its dated changes. */
+static void keep_tax_changes (struct service_call *call, const struct offer *present, struct offer *offer)
+{
+    offer->tax_changes = service_alloc (call, OFFER_TAX_CHANGES_COUNT_MAX * sizeof *offer->tax_changes);
+    offer->tax_changes_count = 0;
+    for (size_t i = 0; present != NULL && i < present->tax_changes_count; i++)
+        if (listed_tax_rate (offer, present->tax_changes[i].extra) ==
+            listed_tax_rate (present, present->tax_changes[i].extra))
+            offer->tax_changes[offer->tax_changes_count++] = present->tax_changes[i];
+    offer->has_tax_changes = offer->tax_changes_count > 0;
+}
+
 bool pricing_offer_put (struct service_call *call, const struct put_offer_request *request, const struct offer *present,
     struct offer *offer)
 {
@@ -197,6 +239,7 @@ bool pricing_offer_put (struct service_call *call, const struct put_offer_reques
     keep_label (present, offer);
     keep_city_taxes (call, present, offer);
     keep_groups (call, present, offer);
+    keep_tax_changes (call, present, offer);
     offer->has_party_price = request->has_party_price;
     offer->party_price = request->party_price;
     if (offer->has_party_price && offer->kind != OFFER_KIND_TABLE)

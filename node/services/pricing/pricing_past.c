@@ -31,7 +31,7 @@ static const struct reserve_line *find_lowered (
 {
     for (size_t i = 0; i < input->old_count; i++) {
         const struct reserve_line *line = &input->old_lines[i];
-        if (!line->has_item || line->first >= input->fixed[line->item].end)
+        if (!line->has_item || line->rule.rate > 0 || line->first >= input->fixed[line->item].end)
             continue;
         uint64_t amount_minor = past_minor (result->lines, result->count, line, input->fixed[line->item]);
         if (amount_minor < past_minor (input->old_lines, input->old_count, line, input->fixed[line->item]) &&

@@ -200,6 +200,21 @@ static void keep_agreed (const struct pricing_input *input, const struct reserve
     line->unit_price_minor = amount_min (line->unit_price_minor, agreed_minor);
 }
 
+/* A move that takes over an approved request gets the price that was agreed in it. */
+static void take_approved (
+    const struct reservation *approved, const struct reserve_item *item, uint64_t bucket, struct reserve_line *line)
+{
+    for (size_t i = 0; approved != NULL && i < approved->lines_count; i++) {
+        const struct reserve_line *asked = &approved->lines[i];
+        if (asked->kind == RESERVE_LINE_KIND_ITEM && asked->agreed && pricing_covers (asked, bucket) &&
+            id_equal (&asked->offer, &item->offer) && bytes_equal (asked->code, line->code) &&
+            line->adults <= asked->adults && line->children_count <= asked->children_count) {
+            line->has_agreed = line->agreed = true;
+            line->unit_price_minor = pricing_package_minor (approved->lines, approved->lines_count, i);
+        }
+    }
+}
+
 /* `old` is the line that the units had before their plan, guests or agreed price changed; NULL for new units. */
 static void draft_priced (struct pricing_work *work, struct pricing_stay *stay, const struct tariff *tariff,
     struct pricing_group *group, const struct reserve_line *old, uint64_t bucket, uint64_t units)
@@ -229,6 +244,8 @@ static void draft_priced (struct pricing_work *work, struct pricing_stay *stay, 
                                 : pricing_guests_price (&stay->offer, tariff->plan, group, line.base_price_minor);
     if (!line.agreed && gains_nothing (old, &line) && old->agreed)
         keep_agreed (work->input, old, &line);
+    if (!line.agreed && old == NULL)
+        take_approved (work->call->approved, item, bucket, &line);
     stay->unchanged[bucket - item->first] = false;
     draft_package (work, stay, tariff->plan, group, &line, units);
     if (!gains_nothing (old, &line) ||
@@ -285,6 +302,6 @@ void pricing_units_add (struct pricing_work *work, struct pricing_stay *stay)
         for (size_t g = 0; g < stay->groups_count; g++)
             add_group (work, stay, &tariff, &stay->groups[g], stay->item->first + night);
         pricing_party_add (work, stay, night == 0);
-        pricing_flush (work, stay->item->first + night);
+        pricing_flush (work, stay, stay->item->first + night);
     }
 }

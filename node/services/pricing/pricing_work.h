@@ -50,6 +50,7 @@ struct pricing_stay {
     struct pricing_group groups[PRICING_GROUPS_MAX];
     size_t groups_count;
     size_t first_line;
+    const struct time_zone *zone;            /* only if the offer has changes of VAT */
     bool unchanged[COUNTER_RUN_BUCKETS_MAX]; /* of each night: all its units are kept as they were */
 };
 
@@ -67,8 +68,8 @@ struct pricing_stay *pricing_stay_open (struct service_call *call, const struct 
 void pricing_draft (
     struct pricing_work *work, const struct pricing_stay *stay, const struct reserve_line *model, uint64_t quantity);
 
-/* Turns the drafts into lines for that bucket. */
-void pricing_flush (struct pricing_work *work, uint64_t bucket);
+/* Turns the drafts into lines for that bucket, with the VAT rates of its day. */
+void pricing_flush (struct pricing_work *work, const struct pricing_stay *stay, uint64_t bucket);
 
 /* Takes up to `wanted` from *pool, and returns how many it got. */
 static inline uint64_t pricing_take (uint32_t *pool, uint64_t wanted)
@@ -92,6 +93,20 @@ static inline bool pricing_is_nightly (uint64_t per)
 {
     return per == EXTRA_BASIS_NIGHT || per == EXTRA_BASIS_PERSON_NIGHT;
 }
+
+static inline bool pricing_is_personal (uint64_t per)
+{
+    return per == EXTRA_BASIS_PERSON || per == EXTRA_BASIS_PERSON_NIGHT;
+}
+
+/* ---- pricing_city_tax.c */
+
+/* Applies the rule and the exemptions to the drafts of one extra. */
+void pricing_city_tax_draft (struct pricing_work *work, const struct pricing_stay *stay, uint64_t bucket);
+
+/* After the discount is shared out: prices the taxes again that are a share of the room's price. */
+void pricing_city_tax_follow (
+    struct service_call *call, const struct pricing_input *input, struct pricing_result *result);
 
 /* ---- pricing_units.c */
 

@@ -115,6 +115,12 @@ struct maitred_contact_changes {
     size_t changes_count;
 };
 
+/* Stored for one provider of a reservation. */
+struct maitred_guest_list {
+    const struct maitred_registered_guest *guests;
+    size_t guests_count;
+};
+
 struct maitred_export_row {
     enum maitred_export_what what; /* says which of the other fields is present */
     const struct maitred_export_account *account; /* optional */
@@ -127,6 +133,8 @@ struct maitred_export_row {
     const struct maitred_payment *payment; /* optional */
     const struct maitred_ledger_entry *money; /* optional; an entry in the person's wallet */
     const struct maitred_contact_changes *contact_changes; /* optional; with a reservation or an order: the contacts that it had */
+    const struct maitred_guest_list *guest_lists; /* optional; with a reservation: the guests that its providers have registered */
+    size_t guest_lists_count;
 };
 
 struct maitred_export_reply {
@@ -517,6 +525,10 @@ MAITRE_FIELDS maitred_contact_changes_fields[] = {
     {1, sizeof (struct maitred_contact_change), offsetof (struct maitred_contact_changes, changes), offsetof (struct maitred_contact_changes, changes_count), &maitred_contact_change_layout},
 };
 MAITRE_LAYOUT maitred_contact_changes_layout = {sizeof (struct maitred_contact_changes), 1, maitred_contact_changes_fields};
+MAITRE_FIELDS maitred_guest_list_fields[] = {
+    {1, sizeof (struct maitred_registered_guest), offsetof (struct maitred_guest_list, guests), offsetof (struct maitred_guest_list, guests_count), &maitred_registered_guest_layout},
+};
+MAITRE_LAYOUT maitred_guest_list_layout = {sizeof (struct maitred_guest_list), 1, maitred_guest_list_fields};
 MAITRE_FIELDS maitred_export_row_fields[] = {
     {1, sizeof (enum maitred_export_what), offsetof (struct maitred_export_row, what), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_export_account), offsetof (struct maitred_export_row, account), MAITRE_POINTER, &maitred_export_account_layout},
@@ -529,8 +541,9 @@ MAITRE_FIELDS maitred_export_row_fields[] = {
     {9, sizeof (struct maitred_payment), offsetof (struct maitred_export_row, payment), MAITRE_POINTER, &maitred_payment_layout},
     {10, sizeof (struct maitred_ledger_entry), offsetof (struct maitred_export_row, money), MAITRE_POINTER, &maitred_ledger_entry_layout},
     {400, sizeof (struct maitred_contact_changes), offsetof (struct maitred_export_row, contact_changes), MAITRE_POINTER, &maitred_contact_changes_layout},
+    {480, sizeof (struct maitred_guest_list), offsetof (struct maitred_export_row, guest_lists), offsetof (struct maitred_export_row, guest_lists_count), &maitred_guest_list_layout},
 };
-MAITRE_LAYOUT maitred_export_row_layout = {sizeof (struct maitred_export_row), 11, maitred_export_row_fields};
+MAITRE_LAYOUT maitred_export_row_layout = {sizeof (struct maitred_export_row), 12, maitred_export_row_fields};
 MAITRE_FIELDS maitred_export_reply_fields[] = {
     {1, sizeof (struct maitred_export_row), offsetof (struct maitred_export_reply, rows), offsetof (struct maitred_export_reply, rows_count), &maitred_export_row_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_export_reply, page_token), MAITRE_ALONE, NULL},

@@ -321,6 +321,7 @@ struct maitred_extra {
     uint32_t min_age; /* optional; younger children are not counted as persons */
     bool has_city_tax;
     bool city_tax; /* it is not owed for nights that the guest does not sleep; absent in an update: as before */
+    const struct maitred_city_tax_rule *rule; /* optional; of a nightly city tax. An update without `city_tax` keeps it */
 };
 
 /* What a dish has besides the fields of every offer. A quota that dishes share can have daily stock and be sold out, too.
@@ -500,6 +501,13 @@ struct maitred_offer_closure {
     const char *reason; /* optional; public */
 };
 
+/* The VAT rate of what is provided from a day on. Prices include VAT, and stay the same. */
+struct maitred_tax_change {
+    uint32_t first_day;
+    uint32_t tax_rate;
+    const char *extra; /* optional; default: the offer itself */
+};
+
 struct maitred_offer {
     struct maitre_id offer; /* has the same placement hash as the provider's id */
     struct maitre_id provider;
@@ -554,6 +562,8 @@ struct maitred_offer {
     const struct maitred_offer_closure *closures; /* optional; periods in which customers cannot book; catalog.Close changes them */
     size_t closures_count;
     const struct maitred_party_price *party_price; /* optional; for tables: what each guest of a large party pays */
+    const struct maitred_tax_change *tax_changes; /* optional; from catalog.ChangeTax; the last one that has begun applies */
+    size_t tax_changes_count;
 };
 
 struct maitred_catalog_get_reply {
@@ -1084,6 +1094,21 @@ struct maitred_closure_reply {
     uint64_t kept; /* all bookings in the period that are kept, also those that are not listed */
 };
 
+struct maitred_change_tax_request {
+    struct maitre_id offer;
+    uint32_t first_day; /* today or later. It replaces the changes that were entered for this day or later */
+    uint32_t tax_rate;
+    const char *extra; /* optional; default: the offer itself */
+    struct maitre_bytes resume; /* optional; from the previous reply */
+};
+
+struct maitred_change_tax_reply {
+    uint64_t changed; /* the bookings that this call has given the new rate */
+    const struct maitre_id *failed; /* bookings that keep the old rate, because they would have too many lines */
+    size_t failed_count;
+    struct maitre_bytes resume; /* optional; there are further bookings: send the call again with this */
+};
+
 /* ---- where the library finds the fields: nothing to read */
 
 MAITRE_FIELDS maitred_zone_change_fields[] = {
@@ -1263,8 +1288,9 @@ MAITRE_FIELDS maitred_extra_fields[] = {
     {6, sizeof (bool), offsetof (struct maitred_extra, mandatory), offsetof (struct maitred_extra, has_mandatory), NULL},
     {7, sizeof (uint32_t), offsetof (struct maitred_extra, min_age), MAITRE_ALONE, NULL},
     {400, sizeof (bool), offsetof (struct maitred_extra, city_tax), offsetof (struct maitred_extra, has_city_tax), NULL},
+    {480, sizeof (struct maitred_city_tax_rule), offsetof (struct maitred_extra, rule), MAITRE_POINTER, &maitred_city_tax_rule_layout},
 };
-MAITRE_LAYOUT maitred_extra_layout = {sizeof (struct maitred_extra), 8, maitred_extra_fields};
+MAITRE_LAYOUT maitred_extra_layout = {sizeof (struct maitred_extra), 9, maitred_extra_fields};
 MAITRE_FIELDS maitred_dish_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_dish, section), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_dish, position), offsetof (struct maitred_dish, has_position), NULL},
@@ -1405,6 +1431,12 @@ MAITRE_FIELDS maitred_offer_closure_fields[] = {
     {3, sizeof (const char *), offsetof (struct maitred_offer_closure, reason), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_offer_closure_layout = {sizeof (struct maitred_offer_closure), 3, maitred_offer_closure_fields};
+MAITRE_FIELDS maitred_tax_change_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_tax_change, first_day), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_tax_change, tax_rate), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_tax_change, extra), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_tax_change_layout = {sizeof (struct maitred_tax_change), 3, maitred_tax_change_fields};
 MAITRE_FIELDS maitred_offer_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_offer, offer), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_offer, provider), MAITRE_ALONE, NULL},
@@ -1446,8 +1478,9 @@ MAITRE_FIELDS maitred_offer_fields[] = {
     {411, sizeof (struct maitred_group_rule), offsetof (struct maitred_offer, group_rules), offsetof (struct maitred_offer, group_rules_count), &maitred_group_rule_layout},
     {412, sizeof (struct maitred_offer_closure), offsetof (struct maitred_offer, closures), offsetof (struct maitred_offer, closures_count), &maitred_offer_closure_layout},
     {413, sizeof (struct maitred_party_price), offsetof (struct maitred_offer, party_price), MAITRE_POINTER, &maitred_party_price_layout},
+    {480, sizeof (struct maitred_tax_change), offsetof (struct maitred_offer, tax_changes), offsetof (struct maitred_offer, tax_changes_count), &maitred_tax_change_layout},
 };
-MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 40, maitred_offer_fields};
+MAITRE_LAYOUT maitred_offer_layout = {sizeof (struct maitred_offer), 41, maitred_offer_fields};
 MAITRE_FIELDS maitred_catalog_get_reply_fields[] = {
     {1, sizeof (struct maitred_provider), offsetof (struct maitred_catalog_get_reply, provider), MAITRE_POINTER, &maitred_provider_layout},
     {2, sizeof (struct maitred_offer), offsetof (struct maitred_catalog_get_reply, offer), MAITRE_POINTER, &maitred_offer_layout},
@@ -1821,6 +1854,20 @@ MAITRE_FIELDS maitred_closure_reply_fields[] = {
     {3, sizeof (uint64_t), offsetof (struct maitred_closure_reply, kept), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_closure_reply_layout = {sizeof (struct maitred_closure_reply), 3, maitred_closure_reply_fields};
+MAITRE_FIELDS maitred_change_tax_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_change_tax_request, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_change_tax_request, first_day), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_change_tax_request, tax_rate), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_change_tax_request, extra), MAITRE_ALONE, NULL},
+    {5, sizeof (struct maitre_bytes), offsetof (struct maitred_change_tax_request, resume), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_change_tax_request_layout = {sizeof (struct maitred_change_tax_request), 5, maitred_change_tax_request_fields};
+MAITRE_FIELDS maitred_change_tax_reply_fields[] = {
+    {1, sizeof (uint64_t), offsetof (struct maitred_change_tax_reply, changed), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_change_tax_reply, failed), offsetof (struct maitred_change_tax_reply, failed_count), NULL},
+    {3, sizeof (struct maitre_bytes), offsetof (struct maitred_change_tax_reply, resume), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_change_tax_reply_layout = {sizeof (struct maitred_change_tax_reply), 3, maitred_change_tax_reply_fields};
 
 /* ---- calls */
 
@@ -1968,6 +2015,10 @@ MAITRED_CALL (maitred_catalog_close, "catalog.Close", maitred_closure_request, m
 /* Lists the bookings that a closure would affect.
  * who: as catalog.Close; touches: nothing, it lists the bookings that catalog.Close would affect */
 MAITRED_CALL (maitred_catalog_preview_close, "catalog.PreviewClose", maitred_closure_request, maitred_closure_reply)
+
+/* Changes the VAT rate of an offer or one of its extras from a day on, also in existing bookings. For the provider's owner.
+ * who: the provider's owner, operators; touches: the offer, and the lines of its bookings from that day on */
+MAITRED_CALL (maitred_catalog_change_tax, "catalog.ChangeTax", maitred_change_tax_request, maitred_change_tax_reply)
 
 #ifdef __cplusplus
 }

@@ -98,6 +98,8 @@ struct maitred_reserve_item {
     bool has_agreed_price_minor;
     uint64_t agreed_price_minor; /* replaces the price of one unit for one night, hour or slot. Only the provider's staff set it */
     uint32_t number; /* optional; for the provider's desk: names the item while the reservation has it. In a move, the item that this one continues */
+    bool has_tax_exempt;
+    uint32_t tax_exempt; /* how many of its guests owe no city tax. Only the provider's staff set it. Default in a move: as before */
 };
 
 /* Finer than the state, which old programs know: requested reads held; checked_in, completed and no_show read confirmed;
@@ -193,6 +195,13 @@ static inline const char *maitred_extra_basis_name (enum maitred_extra_basis val
     }
 }
 
+/* How a city tax differs from a fixed price for every night. */
+struct maitred_city_tax_rule {
+    bool has_rate;
+    uint32_t rate; /* adds this share of the room's price, after discounts and without VAT and extras. Only with `per` night */
+    uint32_t max_nights; /* optional; later nights of a stay are free */
+};
+
 /* One priced line. An item has several lines if its nights, hours, slots or units have different prices. Except for a
  * discount and a voided charge, the amount is count x quantity x unit_price_minor. A line that is not charged by the
  * night has the count 1 and the date of the arrival, or of the charge. */
@@ -234,6 +243,7 @@ struct maitred_reserve_line {
     uint32_t sum; /* optional; of a sum of earlier charges, and of each of these: the number of the first */
     bool has_party_minor;
     uint64_t party_minor; /* of an item: the part of unit_price_minor that is the offer's party_price */
+    const struct maitred_city_tax_rule *rule; /* optional; of a city tax that is not simply its list price, which is then in base_price_minor */
 };
 
 /* The part of a reservation that is in another shard, as it was when it was booked. In that shard it is a separate
@@ -512,6 +522,18 @@ struct maitred_commitment {
     bool detached; /* it is what a room has lost of its price, and no room is set against it */
 };
 
+/* A person who stays, as the provider's desk has registered them. */
+struct maitred_registered_guest {
+    const char *name;
+    uint32_t item; /* optional; the number of the item whose room they have; default: the provider's first item */
+    const char *address; /* optional */
+    const char *country; /* optional; of residence, in ISO 3166-1, such as "DE" */
+    const char *nationality; /* optional; also in ISO 3166-1 */
+    const char *born; /* optional; the date of birth, such as "1965-03-27" */
+    const char *document; /* optional; the number of a passport or identity card */
+    const char *note; /* optional; what the desk wants to remember for the next stay */
+};
+
 struct maitred_reservation {
     struct maitre_id reservation;
     enum maitre_reserve_state state; /* coarse, for older programs: use the stage */
@@ -608,6 +630,8 @@ struct maitred_reservation {
     bool has_pay_later;
     bool pay_later; /* a request that becomes a hold when it is approved, if it has a deposit */
     struct maitre_id replaces; /* optional; it asks for other dates for this booking */
+    const struct maitred_registered_guest *guests; /* optional; in replies only: for the provider's desk: who stays, the lead guest first */
+    size_t guests_count;
 };
 
 #define MAITRED_ORDER_STATE_PLACED MAITRE_ENUM (maitre_order_state, 1)
@@ -1557,8 +1581,9 @@ MAITRE_FIELDS maitred_reserve_item_fields[] = {
     {123, sizeof (struct maitred_extra_choice), offsetof (struct maitred_reserve_item, extras), offsetof (struct maitred_reserve_item, extras_count), &maitred_extra_choice_layout},
     {124, sizeof (uint64_t), offsetof (struct maitred_reserve_item, agreed_price_minor), offsetof (struct maitred_reserve_item, has_agreed_price_minor), NULL},
     {400, sizeof (uint32_t), offsetof (struct maitred_reserve_item, number), MAITRE_ALONE, NULL},
+    {480, sizeof (uint32_t), offsetof (struct maitred_reserve_item, tax_exempt), offsetof (struct maitred_reserve_item, has_tax_exempt), NULL},
 };
-MAITRE_LAYOUT maitred_reserve_item_layout = {sizeof (struct maitred_reserve_item), 11, maitred_reserve_item_fields};
+MAITRE_LAYOUT maitred_reserve_item_layout = {sizeof (struct maitred_reserve_item), 12, maitred_reserve_item_fields};
 MAITRE_FIELDS maitred_reserve_event_fields[] = {
     {1, sizeof (uint64_t), offsetof (struct maitred_reserve_event, at_ms), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_reserve_state), offsetof (struct maitred_reserve_event, state), MAITRE_ALONE, NULL},
@@ -1579,6 +1604,11 @@ MAITRE_FIELDS maitred_reserve_late_fields[] = {
     {2, sizeof (uint64_t), offsetof (struct maitred_reserve_late, fee_minor), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_reserve_late_layout = {sizeof (struct maitred_reserve_late), 2, maitred_reserve_late_fields};
+MAITRE_FIELDS maitred_city_tax_rule_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_city_tax_rule, rate), offsetof (struct maitred_city_tax_rule, has_rate), NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_city_tax_rule, max_nights), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_city_tax_rule_layout = {sizeof (struct maitred_city_tax_rule), 2, maitred_city_tax_rule_fields};
 MAITRE_FIELDS maitred_reserve_line_fields[] = {
     {1, sizeof (enum maitred_reserve_line_kind), offsetof (struct maitred_reserve_line, kind), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_reserve_line, name), MAITRE_ALONE, NULL},
@@ -1605,8 +1635,9 @@ MAITRE_FIELDS maitred_reserve_line_fields[] = {
     {400, sizeof (bool), offsetof (struct maitred_reserve_line, city_tax), offsetof (struct maitred_reserve_line, has_city_tax), NULL},
     {401, sizeof (uint32_t), offsetof (struct maitred_reserve_line, sum), MAITRE_ALONE, NULL},
     {410, sizeof (uint64_t), offsetof (struct maitred_reserve_line, party_minor), offsetof (struct maitred_reserve_line, has_party_minor), NULL},
+    {480, sizeof (struct maitred_city_tax_rule), offsetof (struct maitred_reserve_line, rule), MAITRE_POINTER, &maitred_city_tax_rule_layout},
 };
-MAITRE_LAYOUT maitred_reserve_line_layout = {sizeof (struct maitred_reserve_line), 25, maitred_reserve_line_fields};
+MAITRE_LAYOUT maitred_reserve_line_layout = {sizeof (struct maitred_reserve_line), 26, maitred_reserve_line_fields};
 MAITRE_FIELDS maitred_reservation_part_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation_part, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_reservation_part, attempt), MAITRE_ALONE, NULL},
@@ -1786,6 +1817,17 @@ MAITRE_FIELDS maitred_commitment_fields[] = {
     {13, sizeof (bool), offsetof (struct maitred_commitment, detached), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_commitment_layout = {sizeof (struct maitred_commitment), 13, maitred_commitment_fields};
+MAITRE_FIELDS maitred_registered_guest_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_registered_guest, name), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_registered_guest, item), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_registered_guest, address), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_registered_guest, country), MAITRE_ALONE, NULL},
+    {5, sizeof (const char *), offsetof (struct maitred_registered_guest, nationality), MAITRE_ALONE, NULL},
+    {6, sizeof (const char *), offsetof (struct maitred_registered_guest, born), MAITRE_ALONE, NULL},
+    {7, sizeof (const char *), offsetof (struct maitred_registered_guest, document), MAITRE_ALONE, NULL},
+    {8, sizeof (const char *), offsetof (struct maitred_registered_guest, note), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_registered_guest_layout = {sizeof (struct maitred_registered_guest), 8, maitred_registered_guest_fields};
 MAITRE_FIELDS maitred_reservation_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_reserve_state), offsetof (struct maitred_reservation, state), MAITRE_ALONE, NULL},
@@ -1845,8 +1887,9 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {410, sizeof (struct maitre_id), offsetof (struct maitred_reservation, series), MAITRE_ALONE, NULL},
     {411, sizeof (bool), offsetof (struct maitred_reservation, pay_later), offsetof (struct maitred_reservation, has_pay_later), NULL},
     {412, sizeof (struct maitre_id), offsetof (struct maitred_reservation, replaces), MAITRE_ALONE, NULL},
+    {480, sizeof (struct maitred_registered_guest), offsetof (struct maitred_reservation, guests), offsetof (struct maitred_reservation, guests_count), &maitred_registered_guest_layout},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 58, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 59, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},

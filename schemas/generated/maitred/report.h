@@ -146,6 +146,40 @@ struct maitred_report_takings_reply {
     struct maitre_bytes page_token; /* optional; absent on the last page, and always over HTTP */
 };
 
+struct maitred_report_guests_request {
+    struct maitre_id provider;
+    uint32_t first_day;
+    uint32_t last_day; /* inclusive; a report covers at most 1100 days */
+    bool has_totals_only;
+    bool totals_only; /* leave out the rows for single days */
+    bool has_by_country;
+    bool by_country; /* a row for each country of residence */
+    struct maitre_bytes page_token; /* optional; not used over HTTP, where the response has the whole report */
+};
+
+struct maitred_report_guests_row {
+    bool has_day;
+    uint32_t day; /* the night; absent in a total */
+    const char *country; /* optional; with by_country; empty if it is not known */
+    uint64_t arrivals; /* persons */
+    uint64_t person_nights; /* without no-shows and the nights after a check-out */
+    uint64_t rooms_without_size; /* room nights whose number of guests is not known, and which add no persons */
+    bool has_taxed_nights;
+    uint64_t taxed_nights; /* the person-nights for which city tax is owed; absent with by_country */
+    bool has_city_tax_minor;
+    int64_t city_tax_minor; /* including any VAT; absent with by_country */
+    const char *currency;
+    uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+};
+
+struct maitred_report_guests_reply {
+    const struct maitred_report_guests_row *days;
+    size_t days_count;
+    const struct maitred_report_guests_row *totals;
+    size_t totals_count;
+    struct maitre_bytes page_token; /* optional; absent on the last page, and always over HTTP */
+};
+
 /* ---- where the library finds the fields: nothing to read */
 
 MAITRE_FIELDS maitred_report_bookings_request_fields[] = {
@@ -258,6 +292,33 @@ MAITRE_FIELDS maitred_report_takings_reply_fields[] = {
     {3, sizeof (struct maitre_bytes), offsetof (struct maitred_report_takings_reply, page_token), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_report_takings_reply_layout = {sizeof (struct maitred_report_takings_reply), 3, maitred_report_takings_reply_fields};
+MAITRE_FIELDS maitred_report_guests_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_report_guests_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_report_guests_request, first_day), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_report_guests_request, last_day), MAITRE_ALONE, NULL},
+    {4, sizeof (bool), offsetof (struct maitred_report_guests_request, totals_only), offsetof (struct maitred_report_guests_request, has_totals_only), NULL},
+    {5, sizeof (bool), offsetof (struct maitred_report_guests_request, by_country), offsetof (struct maitred_report_guests_request, has_by_country), NULL},
+    {7, sizeof (struct maitre_bytes), offsetof (struct maitred_report_guests_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_report_guests_request_layout = {sizeof (struct maitred_report_guests_request), 6, maitred_report_guests_request_fields};
+MAITRE_FIELDS maitred_report_guests_row_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_report_guests_row, day), offsetof (struct maitred_report_guests_row, has_day), NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_report_guests_row, country), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_report_guests_row, arrivals), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_report_guests_row, person_nights), MAITRE_ALONE, NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_report_guests_row, rooms_without_size), MAITRE_ALONE, NULL},
+    {6, sizeof (uint64_t), offsetof (struct maitred_report_guests_row, taxed_nights), offsetof (struct maitred_report_guests_row, has_taxed_nights), NULL},
+    {7, sizeof (int64_t), offsetof (struct maitred_report_guests_row, city_tax_minor), offsetof (struct maitred_report_guests_row, has_city_tax_minor), NULL},
+    {8, sizeof (const char *), offsetof (struct maitred_report_guests_row, currency), MAITRE_ALONE, NULL},
+    {9, sizeof (uint32_t), offsetof (struct maitred_report_guests_row, decimals), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_report_guests_row_layout = {sizeof (struct maitred_report_guests_row), 9, maitred_report_guests_row_fields};
+MAITRE_FIELDS maitred_report_guests_reply_fields[] = {
+    {1, sizeof (struct maitred_report_guests_row), offsetof (struct maitred_report_guests_reply, days), offsetof (struct maitred_report_guests_reply, days_count), &maitred_report_guests_row_layout},
+    {2, sizeof (struct maitred_report_guests_row), offsetof (struct maitred_report_guests_reply, totals), offsetof (struct maitred_report_guests_reply, totals_count), &maitred_report_guests_row_layout},
+    {3, sizeof (struct maitre_bytes), offsetof (struct maitred_report_guests_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_report_guests_reply_layout = {sizeof (struct maitred_report_guests_reply), 3, maitred_report_guests_reply_fields};
 
 /* ---- calls */
 
@@ -284,6 +345,12 @@ MAITRED_LIST (maitred_report_sales_totals, "report.Sales", 2, maitred_report_sal
 MAITRED_CALL (maitred_report_takings, "report.Takings", maitred_report_takings_request, maitred_report_takings_reply)
 MAITRED_LIST (maitred_report_takings_days, "report.Takings", 1, maitred_report_takings_request, maitred_report_takings_reply, struct maitred_report_takings_row)
 MAITRED_LIST (maitred_report_takings_totals, "report.Takings", 2, maitred_report_takings_request, maitred_report_takings_reply, struct maitred_report_takings_row)
+
+/* Reports arrivals, person-nights and city tax for each night and in total, optionally by country.
+ * who: the provider's owner and staff, operators; touches: reads its reservations and their guest lists */
+MAITRED_CALL (maitred_report_guests, "report.Guests", maitred_report_guests_request, maitred_report_guests_reply)
+MAITRED_LIST (maitred_report_guests_days, "report.Guests", 1, maitred_report_guests_request, maitred_report_guests_reply, struct maitred_report_guests_row)
+MAITRED_LIST (maitred_report_guests_totals, "report.Guests", 2, maitred_report_guests_request, maitred_report_guests_reply, struct maitred_report_guests_row)
 
 #ifdef __cplusplus
 }

@@ -77,6 +77,8 @@ struct maitred_reserve_move_request {
     bool has_guests_wish;
     bool guests_wish; /* for the desk of one of several providers: the guest has asked for this, so the fee applies */
     const char *unit; /* optional; the court or other unit to have, for one item with the quantity 1. Only the desk chooses rooms and tables */
+    bool has_usual_terms;
+    bool usual_terms; /* for the desk: the new dates get their usual deadlines and charges, even if those are stricter than before */
 };
 
 struct maitred_reserve_get_request {
@@ -113,7 +115,7 @@ struct maitred_reserve_list_request {
     enum maitred_reserve_guests guests; /* optional; only confirmed bookings that arrive, stay or leave on `day`, or from `first_day` to `last_day` */
     bool has_day;
     uint32_t day; /* only reservations that include this day. Default with `guests`: today, in the provider's time zone */
-    const char *find; /* optional; a booking reference, or part of the contact's name, telephone number or e-mail address, or of the note */
+    const char *find; /* optional; a booking reference, or part of the contact's name, telephone number or e-mail address, or of the note. For the desk also part of a registered guest's name, or the room of a guest who is checked in */
     const struct maitre_bytes *after; /* optional; cursors of the caller's recent writes: a list of the caller's own data then queries only their shards and those known to hold such data */
     size_t after_count;
     bool has_first_day;
@@ -210,6 +212,7 @@ struct maitred_reserve_list_day_request {
     bool has_page_size;
     uint32_t page_size;
     struct maitre_bytes page_token; /* optional */
+    const char *extra; /* optional; in place of `list`: the bookings that have this extra, such as breakfast, in the night before the day. Their `lines` say how many */
 };
 
 struct maitred_reserve_list_day_reply {
@@ -223,6 +226,8 @@ struct maitred_reserve_list_day_reply {
     uint64_t to_check_in; /* the arrivals that are still expected */
     uint64_t to_check_out; /* the departures that are checked in */
     uint32_t overdue_days; /* the number of earlier days that were searched for overdue guests */
+    bool has_portions;
+    uint64_t portions; /* with `extra`: its quantity in all bookings of the list */
 };
 
 struct maitred_reserve_post_charge_request {
@@ -254,6 +259,8 @@ struct maitred_reserve_update_request {
     const struct maitred_contact *contact; /* optional; the fields to change; an empty text removes one */
     const struct maitred_metadata_entry *metadata; /* optional; the keys to change; an empty value removes one */
     size_t metadata_count;
+    const struct maitred_registered_guest *guests; /* optional; for the provider's desk: replaces its list of those who stay */
+    size_t guests_count;
 };
 
 struct maitred_reserve_tax {
@@ -282,6 +289,8 @@ struct maitred_reserve_quote_reply {
     uint64_t deposit_minor; /* the part of the total that a customer pays before it is confirmed */
     bool has_no_show_minor;
     uint64_t no_show_minor; /* what would be owed in place of the total after a no-show */
+    const char *const *overrides; /* optional; for the desk: why the customer could not book this themselves, such as DAY_CLOSED */
+    size_t overrides_count;
 };
 
 struct maitred_reserve_waive_fee_request {
@@ -344,8 +353,9 @@ MAITRE_FIELDS maitred_reserve_move_request_fields[] = {
     {120, sizeof (const char *), offsetof (struct maitred_reserve_move_request, promotion_code), MAITRE_ALONE, NULL},
     {400, sizeof (bool), offsetof (struct maitred_reserve_move_request, guests_wish), offsetof (struct maitred_reserve_move_request, has_guests_wish), NULL},
     {410, sizeof (const char *), offsetof (struct maitred_reserve_move_request, unit), MAITRE_ALONE, NULL},
+    {480, sizeof (bool), offsetof (struct maitred_reserve_move_request, usual_terms), offsetof (struct maitred_reserve_move_request, has_usual_terms), NULL},
 };
-MAITRE_LAYOUT maitred_reserve_move_request_layout = {sizeof (struct maitred_reserve_move_request), 9, maitred_reserve_move_request_fields};
+MAITRE_LAYOUT maitred_reserve_move_request_layout = {sizeof (struct maitred_reserve_move_request), 10, maitred_reserve_move_request_fields};
 MAITRE_FIELDS maitred_reserve_get_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_get_request, reservation), MAITRE_ALONE, NULL},
 };
@@ -415,8 +425,9 @@ MAITRE_FIELDS maitred_reserve_list_day_request_fields[] = {
     {4, sizeof (uint32_t), offsetof (struct maitred_reserve_list_day_request, offset), offsetof (struct maitred_reserve_list_day_request, has_offset), NULL},
     {5, sizeof (uint32_t), offsetof (struct maitred_reserve_list_day_request, page_size), offsetof (struct maitred_reserve_list_day_request, has_page_size), NULL},
     {6, sizeof (struct maitre_bytes), offsetof (struct maitred_reserve_list_day_request, page_token), MAITRE_ALONE, NULL},
+    {480, sizeof (const char *), offsetof (struct maitred_reserve_list_day_request, extra), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_reserve_list_day_request_layout = {sizeof (struct maitred_reserve_list_day_request), 6, maitred_reserve_list_day_request_fields};
+MAITRE_LAYOUT maitred_reserve_list_day_request_layout = {sizeof (struct maitred_reserve_list_day_request), 7, maitred_reserve_list_day_request_fields};
 MAITRE_FIELDS maitred_reserve_list_day_reply_fields[] = {
     {1, sizeof (struct maitred_reservation), offsetof (struct maitred_reserve_list_day_reply, reservations), offsetof (struct maitred_reserve_list_day_reply, reservations_count), &maitred_reservation_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_reserve_list_day_reply, page_token), MAITRE_ALONE, NULL},
@@ -427,8 +438,9 @@ MAITRE_FIELDS maitred_reserve_list_day_reply_fields[] = {
     {7, sizeof (uint64_t), offsetof (struct maitred_reserve_list_day_reply, to_check_in), MAITRE_ALONE, NULL},
     {8, sizeof (uint64_t), offsetof (struct maitred_reserve_list_day_reply, to_check_out), MAITRE_ALONE, NULL},
     {9, sizeof (uint32_t), offsetof (struct maitred_reserve_list_day_reply, overdue_days), MAITRE_ALONE, NULL},
+    {480, sizeof (uint64_t), offsetof (struct maitred_reserve_list_day_reply, portions), offsetof (struct maitred_reserve_list_day_reply, has_portions), NULL},
 };
-MAITRE_LAYOUT maitred_reserve_list_day_reply_layout = {sizeof (struct maitred_reserve_list_day_reply), 9, maitred_reserve_list_day_reply_fields};
+MAITRE_LAYOUT maitred_reserve_list_day_reply_layout = {sizeof (struct maitred_reserve_list_day_reply), 10, maitred_reserve_list_day_reply_fields};
 MAITRE_FIELDS maitred_reserve_post_charge_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_post_charge_request, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_reserve_post_charge_request, name), MAITRE_ALONE, NULL},
@@ -452,8 +464,9 @@ MAITRE_FIELDS maitred_reserve_update_request_fields[] = {
     {2, sizeof (uint64_t), offsetof (struct maitred_reserve_update_request, version), offsetof (struct maitred_reserve_update_request, has_version), NULL},
     {3, sizeof (struct maitred_contact), offsetof (struct maitred_reserve_update_request, contact), MAITRE_POINTER, &maitred_contact_layout},
     {4, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_reserve_update_request, metadata), offsetof (struct maitred_reserve_update_request, metadata_count), &maitred_metadata_entry_layout},
+    {480, sizeof (struct maitred_registered_guest), offsetof (struct maitred_reserve_update_request, guests), offsetof (struct maitred_reserve_update_request, guests_count), &maitred_registered_guest_layout},
 };
-MAITRE_LAYOUT maitred_reserve_update_request_layout = {sizeof (struct maitred_reserve_update_request), 4, maitred_reserve_update_request_fields};
+MAITRE_LAYOUT maitred_reserve_update_request_layout = {sizeof (struct maitred_reserve_update_request), 5, maitred_reserve_update_request_fields};
 MAITRE_FIELDS maitred_reserve_tax_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_reserve_tax, tax_rate), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_reserve_tax, amount_minor), MAITRE_ALONE, NULL},
@@ -474,8 +487,9 @@ MAITRE_FIELDS maitred_reserve_quote_reply_fields[] = {
     {11, sizeof (struct maitred_reserve_cancel_period), offsetof (struct maitred_reserve_quote_reply, cancellation), offsetof (struct maitred_reserve_quote_reply, cancellation_count), &maitred_reserve_cancel_period_layout},
     {140, sizeof (uint64_t), offsetof (struct maitred_reserve_quote_reply, deposit_minor), offsetof (struct maitred_reserve_quote_reply, has_deposit_minor), NULL},
     {141, sizeof (uint64_t), offsetof (struct maitred_reserve_quote_reply, no_show_minor), offsetof (struct maitred_reserve_quote_reply, has_no_show_minor), NULL},
+    {480, sizeof (const char *), offsetof (struct maitred_reserve_quote_reply, overrides), offsetof (struct maitred_reserve_quote_reply, overrides_count), NULL},
 };
-MAITRE_LAYOUT maitred_reserve_quote_reply_layout = {sizeof (struct maitred_reserve_quote_reply), 13, maitred_reserve_quote_reply_fields};
+MAITRE_LAYOUT maitred_reserve_quote_reply_layout = {sizeof (struct maitred_reserve_quote_reply), 14, maitred_reserve_quote_reply_fields};
 MAITRE_FIELDS maitred_reserve_waive_fee_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_waive_fee_request, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_reserve_waive_fee_request, amount_minor), MAITRE_ALONE, NULL},
@@ -554,7 +568,7 @@ MAITRED_CALL (maitred_reserve_post_charge, "reserve.PostCharge", maitred_reserve
 MAITRED_CALL (maitred_reserve_void_charge, "reserve.VoidCharge", maitred_reserve_void_charge_request, maitred_reserve_reply)
 
 /* Corrects a reservation's contact or changes its metadata. Fields and keys that are left out stay as they are.
- * who: the customer, whoever made it for them, operators; the desk of a provider in it, but the contact only if it is the only provider; touches: the contact, and the caller's metadata */
+ * who: the customer, whoever made it for them, operators; the desk of a provider in it, but the contact only if it is the only provider; touches: the contact, and the caller's metadata and guest list */
 MAITRED_CALL (maitred_reserve_update, "reserve.Update", maitred_reserve_update_request, maitred_reserve_reply)
 
 /* Returns the price, VAT and cancellation terms of a booking without making it, or the error that making it would give. It takes the same body, and needs no token.

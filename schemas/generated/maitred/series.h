@@ -37,6 +37,8 @@ struct maitred_series_date {
     bool has_skipped;
     bool skipped;
     const struct maitred_avail_obstacle *obstacle; /* optional; in a quote: why this date has to be skipped */
+    const char *const *overrides; /* optional; in a quote for the desk: why the customer could not book this date themselves */
+    size_t overrides_count;
 };
 
 struct maitred_series_reply {
@@ -97,8 +99,9 @@ MAITRE_FIELDS maitred_series_date_fields[] = {
     {6, sizeof (uint64_t), offsetof (struct maitred_series_date, fee_minor), offsetof (struct maitred_series_date, has_fee_minor), NULL},
     {7, sizeof (bool), offsetof (struct maitred_series_date, skipped), offsetof (struct maitred_series_date, has_skipped), NULL},
     {8, sizeof (struct maitred_avail_obstacle), offsetof (struct maitred_series_date, obstacle), MAITRE_POINTER, &maitred_avail_obstacle_layout},
+    {9, sizeof (const char *), offsetof (struct maitred_series_date, overrides), offsetof (struct maitred_series_date, overrides_count), NULL},
 };
-MAITRE_LAYOUT maitred_series_date_layout = {sizeof (struct maitred_series_date), 8, maitred_series_date_fields};
+MAITRE_LAYOUT maitred_series_date_layout = {sizeof (struct maitred_series_date), 9, maitred_series_date_fields};
 MAITRE_FIELDS maitred_series_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_series_reply, series), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_series_reply, every_weeks), MAITRE_ALONE, NULL},

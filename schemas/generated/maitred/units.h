@@ -169,6 +169,8 @@ struct maitred_units_plan_request {
     bool has_page_size;
     uint32_t page_size; /* offers, units, stays and blocks together */
     struct maitre_bytes page_token; /* optional */
+    bool has_overdue;
+    bool overdue; /* if today is among the days, also the earlier stays whose guests have not checked out */
 };
 
 struct maitred_plan_offer {
@@ -190,7 +192,7 @@ struct maitred_plan_stay {
     uint32_t count;
     enum maitred_reserve_stage stage;
     const char *reference;
-    const char *guest; /* optional; the contact's name */
+    const char *guest; /* optional; the name of the room's first registered guest, or else the contact's */
     uint32_t people; /* optional */
     bool has_locked;
     bool locked;
@@ -200,6 +202,8 @@ struct maitred_plan_stay {
     const char *currency;
     uint32_t decimals;
     uint64_t version; /* of the reservation */
+    bool has_overdue;
+    bool overdue; /* the day of departure is past, and the guest still occupies the room */
 };
 
 /* Each offer comes before its units, and each unit before its stays and blocks: on the same page or an earlier one. */
@@ -350,8 +354,9 @@ MAITRE_FIELDS maitred_units_plan_request_fields[] = {
     {4, sizeof (struct maitre_id), offsetof (struct maitred_units_plan_request, offer), MAITRE_ALONE, NULL},
     {5, sizeof (uint32_t), offsetof (struct maitred_units_plan_request, page_size), offsetof (struct maitred_units_plan_request, has_page_size), NULL},
     {6, sizeof (struct maitre_bytes), offsetof (struct maitred_units_plan_request, page_token), MAITRE_ALONE, NULL},
+    {480, sizeof (bool), offsetof (struct maitred_units_plan_request, overdue), offsetof (struct maitred_units_plan_request, has_overdue), NULL},
 };
-MAITRE_LAYOUT maitred_units_plan_request_layout = {sizeof (struct maitred_units_plan_request), 6, maitred_units_plan_request_fields};
+MAITRE_LAYOUT maitred_units_plan_request_layout = {sizeof (struct maitred_units_plan_request), 7, maitred_units_plan_request_fields};
 MAITRE_FIELDS maitred_plan_offer_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_plan_offer, offer), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_plan_offer, name), MAITRE_ALONE, NULL},
@@ -377,8 +382,9 @@ MAITRE_FIELDS maitred_plan_stay_fields[] = {
     {14, sizeof (const char *), offsetof (struct maitred_plan_stay, currency), MAITRE_ALONE, NULL},
     {15, sizeof (uint32_t), offsetof (struct maitred_plan_stay, decimals), MAITRE_ALONE, NULL},
     {16, sizeof (uint64_t), offsetof (struct maitred_plan_stay, version), MAITRE_ALONE, NULL},
+    {480, sizeof (bool), offsetof (struct maitred_plan_stay, overdue), offsetof (struct maitred_plan_stay, has_overdue), NULL},
 };
-MAITRE_LAYOUT maitred_plan_stay_layout = {sizeof (struct maitred_plan_stay), 16, maitred_plan_stay_fields};
+MAITRE_LAYOUT maitred_plan_stay_layout = {sizeof (struct maitred_plan_stay), 17, maitred_plan_stay_fields};
 MAITRE_FIELDS maitred_units_plan_reply_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_units_plan_reply, day), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_units_plan_reply, days), MAITRE_ALONE, NULL},

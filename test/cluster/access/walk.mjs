@@ -190,6 +190,7 @@ const walk = [
   }],
   ["catalog.ListMembers", "moa", () => ({ provider: hotel })],
   ["catalog.ListMissingMembers", "oa", () => ({ provider: hotel })],
+  ["catalog.ChangeTax", "oa", () => ({ offer: suite, first_day: 60000, tax_rate: 500 })],
   ["catalog.ArchiveOffer", "oa", () => ({ offer: suite })],
   ["catalog.RestoreOffer", "oa", () => ({ offer: suite })],
   ["catalog.SetShortName", "oa", () => ({ provider: hotel, short_name: "walk", name_fence: 0 })],
@@ -410,6 +411,7 @@ const walk = [
     { sees: rows ("invoices") }],
   ["report.Occupancy", "moa", month],
   ["report.Covers", "moa", month],
+  ["report.Guests", "moa", month],
   ["report.Sales", "moa", month],
   ["report.Takings", "moa", month],
 

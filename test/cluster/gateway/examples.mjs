@@ -66,7 +66,7 @@ test ("every example does what it says", async () => {
   for (const name of ["get_offer", "put_offer", "patch_offer", "adjust_capacity", "set_days", "get_days", "check_availability", "list_free", "find_common"])
     await send (name);
   real.set (parameter_of ("get_photo", "id"), (await send ("add_offer_photo")).json.id);
-  for (const name of ["add_provider_photo", "get_photo", "update_photo", "delete_photo", "archive_offer", "restore_offer",
+  for (const name of ["add_provider_photo", "get_photo", "update_photo", "delete_photo", "change_tax", "archive_offer", "restore_offer",
     "set_short_name", "list_short_names", "find_short_name", "release_short_name"])
     await send (name);
   assert.equal ((await send ("search")).json.results.length, 1);
@@ -189,7 +189,7 @@ test ("every example does what it says", async () => {
     await send (name);
   assert.deepEqual ((await send ("list_receipts")).json.receipts.map ((/** @type {any} */ one) => one.amount_minor), [450, 1350]);
   assert.equal ((await send ("preview_invoice")).json.total_minor, 900, "the price less the goodwill refund");
-  for (const name of ["create_invoice", "get_invoice", "credit_invoice", "report_occupancy", "report_covers", "report_sales", "report_takings"])
+  for (const name of ["create_invoice", "get_invoice", "credit_invoice", "report_occupancy", "report_covers", "report_guests", "report_sales", "report_takings"])
     await send (name);
   assert.deepEqual ((await send ("list_invoices")).json.invoices.map ((/** @type {any} */ one) => one.total_minor), [900, -900]);
   await pay (100, "authorized");

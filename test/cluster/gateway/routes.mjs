@@ -256,6 +256,8 @@ const routes = {
   release_short_name: async () => ({ path: `/v1/providers/${at.provider}/short-names/${await shortNamed ("released")}`, token: admin,
     wrong: { path: `/v1/providers/${at.provider}/short-names/lost`, code: 404 },
     check: (json) => assert.ok (!json.short_names.includes ("released")) }),
+  change_tax: async () => ({ path: `/v1/offers/${await hourly ("hall")}/tax-changes`, token: admin, body: { first_day: "2090-01-01", tax_rate: 500 },
+    wrong: { body: { first_day: "2090-01-01" }, code: 400 }, check: (json) => assert.deepEqual (json, { changed: 0, failed: [] }) }),
   archive_offer: async () => ({ path: `/v1/offers/${await hourly ("hall")}/archive`, token: admin, body: {},
     wrong: { body: { version: 99 }, code: 412 }, check: (json) => assert.deepEqual ([json.state, json.archived.state], ["closed", "open"]) }),
   restore_offer: async () => {
@@ -521,6 +523,7 @@ const routes = {
     wrong: { path: `/v1/invoices/${at.provider}/first/credit`, field: "number" }, check: (json) => assert.ok (json.total_minor < 0) }),
   report_occupancy: report ("occupancy"),
   report_covers: report ("covers"),
+  report_guests: report ("guests"),
   report_sales: report ("sales"),
   report_takings: report ("takings"),
   get_statement: async () => ({ path: `/v1/accounts/${ann.session.user}`, token: ann.token, wrong: { path: "/v1/accounts/mine", field: "owner" } }),

@@ -1,6 +1,7 @@
 /* The contact in reservations and orders, from their creation until they are made anonymous. */
 #include "node/services/accounts/contact/contact.h"
 
+#include "node/services/accounts/contact/contact_guests.h"
 #include "node/services/accounts/contact/contact_metadata.h"
 #include "node/services/inventory/stock/offer.h"
 #include "schemas/generated/pay.h"
@@ -198,6 +199,7 @@ bool contact_forget_reservation (struct service_call *call, struct reservation *
     bool had = reservation->has_contact || reservation->has_note || reservation->has_email;
     reservation->has_contact = reservation->has_email = false;
     reservation->has_note = reservation->has_note && PLANTED (ERASE_KEEPS_NOTES);
+    had = contact_guests_forget (call, &reservation->reservation) || had;
     forget_changes (call, &reservation->reservation);
     return contact_metadata_remove (call, &reservation->reservation, &reservation->customer) || had;
 }

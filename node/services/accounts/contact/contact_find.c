@@ -77,8 +77,13 @@ static void decompose (int32_t point, struct decomposed *out)
     meter_charge (DECOMPOSE_WORK * (uint64_t) (count + 1));
 }
 
+static bool is_umlaut (int32_t point)
+{
+    return (point | 0x20) == 0xe4 || (point | 0x20) == 0xf6 || (point | 0x20) == 0xfc || point == 0x308;
+}
+
 /* Without case, accents and repeated white space; typographic apostrophes, hyphens and spaces become the plain ones. */
-static struct folded fold (struct service_call *call, struct bytes text)
+static struct folded fold_as (struct service_call *call, struct bytes text, bool spells_umlauts)
 {
     /* Only code points of two bytes or more expand, and `append` at most doubles each result. */
     struct folded folded = {.at = service_alloc (call, (text.len * FOLDED_MAX + 1) * sizeof (int32_t))};
@@ -97,11 +102,18 @@ static struct folded fold (struct service_call *call, struct bytes text)
             decompose (point, found);
         for (int32_t i = 0; i < found->count; i++)
             append (&folded, found->points[i]);
+        if (spells_umlauts && is_umlaut (point))
+            append (&folded, 'e');
     }
     if (folded.count > 0 && folded.at[folded.count - 1] == ' ')
         folded.count--;
     meter_charge (2 * folded.count);
     return folded;
+}
+
+static struct folded fold (struct service_call *call, struct bytes text)
+{
+    return fold_as (call, text, false);
 }
 
 static bool contains (struct folded text, struct folded word)
@@ -187,13 +199,24 @@ static bool has_number (struct service_call *call, struct bytes telephone, struc
 
 /* ---- records */
 
+/* Müller is found as "muller" and as "mueller", and Mueller as "müller". */
+static bool has_name (struct service_call *call, struct bytes name, struct bytes query)
+{
+    size_t mark = call->arena->used;
+    bool found = contains (fold (call, name), fold (call, query)) ||
+                 contains (fold_as (call, name, true), fold_as (call, query, true));
+    call->arena->used = mark;
+    return found;
+}
+
 static bool matches (struct service_call *call, const struct contact *contact, struct bytes note, struct bytes query)
 {
     maitre_assert (call->index == 0); /* not in a log entry */
-    const struct bytes texts[] = {contact->name, contact->email, note};
+    const struct bytes texts[] = {contact->email, note};
     size_t mark = call->arena->used;
     struct folded word = fold (call, query);
-    bool found = contact->has_telephone && has_number (call, contact->telephone, query);
+    bool found = has_name (call, contact->name, query) ||
+                 (contact->has_telephone && has_number (call, contact->telephone, query));
     for (size_t i = 0; !found && i < sizeof texts / sizeof *texts; i++)
         found = contains (fold (call, texts[i]), word);
     call->arena->used = mark;
@@ -202,6 +225,9 @@ static bool matches (struct service_call *call, const struct contact *contact, s
 
 bool contact_find_matches (struct service_call *call, const struct reservation *shown, struct bytes query)
 {
+    for (size_t i = 0; i < shown->guests_count; i++)
+        if (has_name (call, shown->guests[i].name, query))
+            return true;
     return reference_is (&shown->reservation, query) ||
            matches (call, &shown->contact, shown->has_note ? shown->note : (struct bytes){0}, query);
 }

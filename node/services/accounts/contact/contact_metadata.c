@@ -1,5 +1,6 @@
 #include "node/services/accounts/contact/contact_metadata.h"
 
+#include "node/services/accounts/contact/contact_guests.h"
 #include "node/services/base/rights.h"
 #include "node/services/inventory/stock/offer.h"
 
@@ -124,6 +125,10 @@ void contact_metadata_show_reservation (struct service_call *call, struct reserv
     call->arena->used = mark;
     reservation->has_metadata = contact_metadata_load (
         call, &reservation->reservation, &party, &reservation->metadata, &reservation->metadata_count);
+    const struct guest_list list = contact_guests_load (call, &reservation->reservation, &party);
+    reservation->has_guests = list.guests_count > 0;
+    reservation->guests = list.guests;
+    reservation->guests_count = list.guests_count;
 }
 
 void contact_metadata_show_order (struct service_call *call, struct order *order)

@@ -3,6 +3,7 @@
 
 #include "node/services/accounts/auth/auth.h"
 #include "node/services/accounts/contact/contact.h"
+#include "node/services/accounts/contact/contact_guests.h"
 #include "node/services/accounts/contact/contact_metadata.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/ordering/order/order.h"
@@ -64,7 +65,13 @@ void person_update_reservation_apply (struct service_call *call)
     if (!contact_metadata_plan (
             call, &reservation.reservation, &party, request->metadata, request->metadata_count, false, &metadata))
         return;
-    if (contact_correct_reservation (call, &change, &reservation) || metadata.changed) {
+    if (request->has_guests) {
+        const struct guest_list list = {.guests = request->guests, .guests_count = request->guests_count};
+        if (!contact_guests_check (call, &reservation, &party, &list))
+            return;
+        contact_guests_store (call, &reservation.reservation, &party, &list);
+    }
+    if (contact_correct_reservation (call, &change, &reservation) || metadata.changed || request->has_guests) {
         contact_metadata_commit (call, &metadata);
         reserve_store_update (call, &reservation);
     }

@@ -4,6 +4,7 @@
 
 #include "node/services/accounts/auth/auth.h"
 #include "node/services/accounts/contact/contact.h"
+#include "node/services/accounts/contact/contact_guests.h"
 #include "node/services/accounts/contact/contact_metadata.h"
 #include "node/services/accounts/group/group.h"
 #include "node/services/accounts/signup/signup.h"
@@ -94,6 +95,8 @@ static enum service_row reservation_row (struct service_call *call, void *argume
         reservation->has_updates = reservation->has_contact_ms = false;
         contact_show_reservation (reservation);
         add_contact_changes (call, id, row);
+        row->guest_lists_count = contact_guests_load_all (call, id, &row->guest_lists);
+        row->has_guest_lists = row->guest_lists_count > 0;
         reservation->has_metadata =
             contact_metadata_load (call, id, &export->person, &reservation->metadata, &reservation->metadata_count);
     }

@@ -29,6 +29,7 @@
 
 service_apply report_occupancy_read;
 service_apply report_covers_read;
+service_apply report_guests_read;
 service_apply report_sales_read;
 service_apply report_takings_read;
 
@@ -40,7 +41,10 @@ struct report_group {
     struct id offer;
     uint8_t currency[3];
     uint8_t way;
-    uint16_t tax_rate;
+    union {
+        uint16_t tax_rate;
+        uint16_t country; /* its two letters in base 27; 0: not known */
+    };
 };
 
 struct report_cell {

@@ -6,6 +6,7 @@
 #include "node/services/booking/reserve/reserve_charges.h"
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/inventory/stock/calendar.h"
+#include "node/services/inventory/stock/days.h"
 #include "node/services/pricing/pricing.h"
 
 /* Loads a booking for the desk, with lines that may be changed and have room for all that it can have.
@@ -66,6 +67,8 @@ static bool describe (struct service_call *call, struct reserve_line *line)
                 "the offer has no extra with this code; check it, or give a name and a price", "extra");
             return false;
         }
+        uint64_t today = zone_day (days_zone (call, &offer.provider), (int64_t) (call->time_ms / 1000));
+        given.tax_rate = pricing_tax_rate_on (&offer, extra->code, today, extra->tax_rate);
     } else if (!request->has_name || !request->has_price_minor) {
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_CHARGE",
             "a charge needs a name and a price, or the code of an extra; add what is missing",
@@ -74,7 +77,7 @@ static bool describe (struct service_call *call, struct reserve_line *line)
     }
     line->name = request->has_name ? request->name : extra->name;
     line->unit_price_minor = request->has_price_minor ? request->price_minor : extra->price_minor;
-    line->tax_rate = request->has_tax_rate ? request->tax_rate : extra->tax_rate;
+    line->tax_rate = request->has_tax_rate ? request->tax_rate : given.tax_rate;
     line->has_code = request->has_extra;
     line->code = request->extra;
     line->amount_minor = (int64_t) (line->unit_price_minor * line->quantity); /* at most 10^12 x 10^3 */

@@ -5,6 +5,7 @@
 #include "node/services/booking/reserve/reserve_deposit.h"
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/booking/reserve/reserve_terms.h"
+#include "node/services/booking/reserve/sale.h"
 #include "node/services/booking/txn/txn_part.h"
 #include "node/services/inventory/stock/price.h"
 #include "schemas/runtime/assert.h"
@@ -90,7 +91,10 @@ static void quote (struct service_call *call, const struct operation *operation,
     if (!gather_votes (call, trial, operation->prepare))
         return;
     size_t mark = call->arena->used;
+    struct sale_overrides overrides = {.count = 0};
+    trial->overrides = call->rules >= RULES_4 ? &overrides : NULL;
     operation->apply (trial);
+    trial->overrides = NULL;
     if (!trial_passed (call, trial))
         return;
     call->arena->used = mark;
@@ -101,6 +105,9 @@ static void quote (struct service_call *call, const struct operation *operation,
     bool cancels = operation->method == METHOD_NUMBER_RESERVE_CANCEL;
     struct reserve_quote_reply reply = {.stage = cancels ? RESERVE_STAGE_CANCELLED : after.stage,
         .fee_minor = PLANTED (LAW_1_QUOTE_WITHOUT_FEE) ? 0 : fee_since (&before, &after),
+        .has_overrides = overrides.count > 0,
+        .overrides = overrides.reasons,
+        .overrides_count = overrides.count,
         .currency = after.currency,
         .decimals = offer_decimals (after.currency)};
     reply.has_due_minor = reserve_due (trial, &after, whole, &reply.due_minor);

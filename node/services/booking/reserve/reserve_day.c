@@ -60,18 +60,47 @@ static bool has_guests (struct service_call *call, const struct desk_day *day, c
     return reserve_find_fits (call, &find, booking);
 }
 
-static void show (struct service_call *call, struct reservation *booking)
+/* The lines of the requested extra for the night before the day, if the guests sleep that night. Returns their number. */
+static size_t find_extras (struct service_call *call, const struct desk_day *day, const struct reservation *booking,
+    struct reserve_line **lines)
+{
+    const struct reserve_list_day_request *request = call->request;
+    const uint64_t night = day->reply.day - 1;
+    size_t count = 0;
+    *lines = request->has_extra ? service_alloc (call, booking->lines_count * sizeof **lines) : NULL;
+    for (size_t i = 0; request->has_extra && i < booking->lines_count; i++) {
+        const struct reserve_line *line = &booking->lines[i];
+        if (line->kind != RESERVE_LINE_KIND_EXTRA || night - line->first >= line->count ||
+            !bytes_equal (line->code, request->extra))
+            continue;
+        const struct reserve_item *item = &booking->items[line->item];
+        struct offer_head head = offer_head_of (call, &line->offer);
+        if (id_equal (&head.provider, day->provider) && night < item->first + reserve_item_taken (booking, item) &&
+            reserve_item_stage (booking, line->item) != RESERVE_STAGE_NO_SHOW)
+            (*lines)[count++] = *line;
+    }
+    return count;
+}
+
+static void show (struct service_call *call, const struct desk_day *day, struct reservation *booking)
 {
     struct reserve_part part = reserve_part (call, booking, RIGHT_BOOKINGS);
+    struct reserve_line *extras;
+    size_t count = find_extras (call, day, booking, &extras);
+    for (size_t i = 0; i < count; i++) /* its position among the items that are shown */
+        extras[i].item = (uint64_t) __builtin_popcount (part.items & RESERVE_ALL_ITEMS (extras[i].item));
     reserve_show_part (call, booking, &part);
     reserve_show_row (call, booking);
+    booking->has_lines = count > 0;
+    booking->lines = extras;
+    booking->lines_count = count;
 }
 
 static void add_entry (struct service_call *call, struct desk_day *day, struct reservation *booking, uint64_t start_s)
 {
     struct entry *entry = &day->entries[day->count++];
     *entry = (struct entry){.reservation = booking->reservation};
-    show (call, booking);
+    show (call, day, booking);
     if (day->list == RESERVE_DAY_LIST_ARRIVALS)
         bytes_put_u64 (entry->start_s, start_s);
     else if (booking->assignments_count > 0 && booking->assignments[0].units_count > 0)
@@ -134,7 +163,12 @@ static enum service_row visit (struct service_call *call, void *argument, const 
     day->reply.departures += in.departures;
     day->reply.to_check_in += in.to_check_in;
     day->reply.to_check_out += in.to_check_out;
-    if (day->list == RESERVE_DAY_LIST_ARRIVALS   ? in.arrivals
+    struct reserve_line *extras;
+    size_t extras_count = find_extras (call, day, &booking, &extras);
+    for (size_t i = 0; i < extras_count; i++)
+        day->reply.portions += extras[i].quantity;
+    if (day->reply.has_portions                  ? extras_count > 0
+        : day->list == RESERVE_DAY_LIST_ARRIVALS ? in.arrivals
         : day->list == RESERVE_DAY_LIST_IN_HOUSE ? in.in_house
                                                  : in.departures)
         add_entry (call, day, &booking, in.start_s);
@@ -187,7 +221,7 @@ static void fill_page (struct service_call *call, struct desk_day *day, struct s
         size_t before = call->arena->used;
         if (!reserve_load (call, &ids[reply->reservations_count], row))
             break;
-        show (call, row);
+        show (call, day, row);
         if (!service_page_room (page, reply->reservations_count, call->arena->used - before))
             break;
     }
@@ -215,7 +249,10 @@ static bool open_day (struct service_call *call, struct desk_day *day)
     if (call->answered)
         return false;
     *day = (struct desk_day){.provider = &request->provider,
-        .list = request->has_list ? request->list : RESERVE_DAY_LIST_ARRIVALS,
+        .reply.has_portions = request->has_extra,
+        .list = request->has_extra  ? RESERVE_DAY_LIST_IN_HOUSE
+                : request->has_list ? request->list
+                                    : RESERVE_DAY_LIST_ARRIVALS,
         .find = {.by_days = true, .provider = *provider}};
     uint64_t today = hours_today (provider, call->time_ms);
     day->reply.day = request->has_day ? request->day : today;

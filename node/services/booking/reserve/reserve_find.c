@@ -3,6 +3,7 @@
 
 #include "node/services/accounts/contact/contact_find.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
+#include "node/services/booking/reserve/reserve_units.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/hours.h"
 #include "node/services/inventory/stock/schedule.h"
@@ -137,12 +138,27 @@ static bool fits_days (struct service_call *call, const struct reserve_find *fin
     return false;
 }
 
+static bool is_in_room (struct service_call *call, const struct reservation *row, struct bytes name)
+{
+    struct reservation shown = *row;
+    bool checked_in = row->stage == RESERVE_STAGE_CHECKED_IN;
+    for (size_t i = 0; row->has_stages && i < row->stages_count; i++)
+        checked_in = checked_in || row->stages[i] == RESERVE_STAGE_CHECKED_IN;
+    if (checked_in)
+        reserve_units_show (call, &shown);
+    for (size_t i = 0; i < shown.assignments_count; i++)
+        for (size_t k = 0; k < shown.assignments[i].units_count; k++)
+            if (bytes_equal (shown.assignments[i].units[k], name))
+                return true;
+    return false;
+}
+
 bool reserve_find_fits (struct service_call *call, const struct reserve_find *find, const struct reservation *row)
 {
     const struct reserve_list_request *request = find->request;
     if (request->has_changed_since && reserve_lookup_changed_ms (row) < request->changed_since)
         return false;
-    if (request->has_find && !contact_find_matches (call, row, request->find))
+    if (request->has_find && !contact_find_matches (call, row, request->find) && !is_in_room (call, row, request->find))
         return false;
     return !find->by_days || fits_days (call, find, row);
 }

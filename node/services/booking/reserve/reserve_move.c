@@ -47,6 +47,7 @@ static bool price (struct service_call *call, const struct reservation *old, con
 {
     const struct reserve_move_request *request = call->request;
     struct stay_fees fees = {.waived = request->waive_fee,
+        .usual_terms = request->usual_terms,
         .withdrawal = (!request->guests_wish || PLANTED (LAW_6_WISH_IS_WITHDRAWAL)) &&
                       reserve_part_is_one_of_several (old, part)};
     if (!reserve_bill_change (basket->bill, fees, moved) ||

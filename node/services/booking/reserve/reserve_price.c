@@ -1,6 +1,7 @@
 #include "node/services/booking/reserve/reserve_price.h"
 
 #include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/inventory/stock/price.h"
 #include "node/services/pricing/promotion.h"
 #include "schemas/formats/money.h"
@@ -64,7 +65,7 @@ struct reserve_bill *reserve_bill_new (struct service_call *call, const struct r
     struct reservation *copy = service_alloc (call, sizeof *copy); /* the bill may be put into `old` itself */
     *copy = *old;
     bill->old = copy;
-    bill->has_lines = old->has_lines;
+    bill->has_lines = old->has_lines || (call->approved != NULL && call->approved->has_lines);
     if (promotion_applies (call, copy))
         reserve_bill_promote (bill, &copy->promotion);
     maitre_assert (old->prices_minor_count == old->items_count);
@@ -348,6 +349,41 @@ bool reserve_bill_change (const struct reserve_bill *bill, struct stay_fees fees
     }
     return stay_change (bill->before, &bill->input, fees, changed) &&
            (!bill->has_lines || pricing_past_check (bill->call, &bill->input, &bill->priced));
+}
+
+/* A refusal concerns this booking only, so it goes to a reply of its own. */
+bool reserve_price_again (struct service_call *call, struct reservation *booked)
+{
+    struct service_call own = *call;
+    const struct reserve_item *items = booked->items;
+    uint64_t added;
+    own.reply = &(struct services_reply){0};
+    struct reserve_bill *bill = reserve_bill_new (&own, booked);
+    bool fits = reserve_bill_complete (bill, &items, booked->items_count);
+    for (size_t i = 0; fits && i < booked->items_count; i++) {
+        struct offer_head head = offer_head_of (call, &items[i].offer);
+        fits = reserve_bill_add (bill, &head, &items[i], &added) == RESERVE_BILL_FINE;
+    }
+    fits = fits && reserve_bill_finish (bill) == PRICING_FINE &&
+           reserve_bill_change (bill, (struct stay_fees){.withdrawal = true}, booked);
+    booked->total_minor += reserve_parts_total (booked);
+    if (own.damaged)
+        service_damage (call);
+    return fits && !call->damaged;
+}
+
+void reserve_price_follow_tax (struct service_call *call, struct reservation *reinstated)
+{
+    struct reservation priced = *reinstated;
+    size_t mark = call->arena->used;
+    bool has_changes = false;
+    for (size_t i = 0; i < priced.items_count && !has_changes; i++, call->arena->used = mark) {
+        struct key key = key_entity (TABLE_OFFER, &priced.items[i].offer);
+        struct offer offer;
+        has_changes = service_load (call, &key, &offer_type, &offer) && offer.has_tax_changes;
+    }
+    if (has_changes && reserve_price_again (call, &priced))
+        *reinstated = priced;
 }
 
 /* ---- what the caller was shown */

@@ -53,6 +53,13 @@ bool reserve_bill_check (struct reserve_bill *bill);
 /* Whether item i has something that was priced anew, such as a further guest or an extra. */
 bool reserve_bill_adds (const struct reserve_bill *bill, size_t i);
 
+/* Prices a reservation with the items that it has, which gives its lines the VAT rates of their days. It does not answer the
+ * call. If the lines do not fit, it returns false, and the reservation must not be stored. */
+bool reserve_price_again (struct service_call *call, struct reservation *booked);
+
+/* The same, if a change of VAT may have been entered while the reservation was cancelled. */
+void reserve_price_follow_tax (struct service_call *call, struct reservation *reinstated);
+
 /* Gives a new reservation the total, prices, lines and stays of a finished bill. It has these items already. */
 void reserve_bill_put (const struct reserve_bill *bill, struct reservation *reservation);
 

@@ -5,6 +5,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/booking/reserve/reserve_deposit.h"
 #include "node/services/booking/reserve/reserve_parts.h"
+#include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/booking/reserve/reserve_units.h"
 #include "node/services/pricing/promotion.h"
 
@@ -103,6 +104,7 @@ void reserve_reinstate_apply (struct service_call *call)
     counter_plan_commit (plan);
     stay_reinstate (call, &booked);
     reserve_enter (call, &booked, RESERVE_STATE_CONFIRMED, &call->principal.id);
+    reserve_price_follow_tax (call, &booked);
     reserve_store (call, &booked);
     reserve_answer (call, &booked);
 }

@@ -16,11 +16,13 @@
 _Static_assert(RESERVATION_PRICES_MINOR_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX, "a price for each item");
 /* All parts together have no more items, and no more freed items, than the schema allows each of them. */
 #define IMPOSSIBLE_ITEMS (2 * (RESERVATION_PARTS_COUNT_MAX - 1) * RESERVATION_ITEMS_COUNT_MAX)
-/* No line has both the children of an item and the two times of a charge. */
+/* The line of an item, which is the longest, has neither the two times of a charge nor the rule of a tax. */
 #define IMPOSSIBLE_LINE_BYTES                                                                                          \
-    (18 * (RESERVATION_LINES_COUNT_MAX + RESERVATION_PARTS_COUNT_MAX * RESERVATION_PART_LINES_COUNT_MAX))
+    ((18 + CITY_TAX_RULE_ENCODED_MAX) *                                                                                \
+        (RESERVATION_LINES_COUNT_MAX + RESERVATION_PARTS_COUNT_MAX * RESERVATION_PART_LINES_COUNT_MAX))
 #define NEVER_STORED_BYTES                                                                                             \
     (RESERVATION_ASSIGNMENTS_COUNT_MAX * UNIT_ASSIGNMENT_ENCODED_MAX +                                                 \
+        RESERVATION_GUESTS_COUNT_MAX * REGISTERED_GUEST_ENCODED_MAX +                                                  \
         RESERVATION_UNIT_MOVES_COUNT_MAX * UNIT_MOVE_ENCODED_MAX +                                                     \
         RESERVATION_METADATA_COUNT_MAX * METADATA_ENTRY_ENCODED_MAX +                                                  \
         RESERVATION_SOLD_TERMS_COUNT_MAX * SOLD_TERMS_ENCODED_MAX +                                                    \

@@ -286,6 +286,16 @@ bool sale_has_room (struct service_call *call, const struct reserve_item *item, 
                                            units_tables_seat (call, head, (item->people + tables - 1) / tables)));
 }
 
+static bool is_out_of_hours (struct service_call *call, const struct sale *sale)
+{
+    /* A booking that the desk made outside the hours may stay, but it may not grow past closing time. */
+    bool grows = (sale->head->features & OFFER_FOLLOWS_HOURS) != 0 && sale->head->kind != OFFER_KIND_TABLE &&
+                 sale->added != SALE_ADDS_NOTHING;
+    return (grows || !was_so_before (sale, begins_together)) && first_in_hours (call, sale) != item_of (sale)->first &&
+           !PLANTED (TABLES_AT_NIGHT) &&
+           (rights_of (call, &sale->head->provider) & (RIGHT_FOR_OTHERS | RIGHT_APPROVE | RIGHT_ORDERS)) == 0;
+}
+
 static enum rule broken_by_shape (struct service_call *call, const struct sale *sale)
 {
     const struct reserve_item *item = item_of (sale);
@@ -297,14 +307,7 @@ static enum rule broken_by_shape (struct service_call *call, const struct sale *
         return RULE_PEOPLE;
     if (has_empty_tables (call, sale))
         return RULE_EMPTY_TABLES;
-    /* A booking that the desk made outside the hours may stay, but it may not grow past closing time. */
-    bool grows = (sale->head->features & OFFER_FOLLOWS_HOURS) != 0 && sale->head->kind != OFFER_KIND_TABLE &&
-                 sale->added != SALE_ADDS_NOTHING;
-    if ((grows || !was_so_before (sale, begins_together)) && first_in_hours (call, sale) != item->first &&
-        !PLANTED (TABLES_AT_NIGHT) &&
-        (rights_of (call, &sale->head->provider) & (RIGHT_FOR_OTHERS | RIGHT_APPROVE | RIGHT_ORDERS)) == 0)
-        return RULE_HOURS;
-    return RULE_NONE;
+    return is_out_of_hours (call, sale) ? RULE_HOURS : RULE_NONE;
 }
 
 static enum rule broken_rule (struct service_call *call, const struct sale *sale)
@@ -461,6 +464,35 @@ static void refuse (struct service_call *call, const struct sale *sale, enum rul
     }
 }
 
+static void note_override (const struct service_call *customer, const struct sale *sale, enum rule rule)
+{
+    struct sale_overrides *overrides = customer->overrides;
+    struct services_reply reply = {0};
+    struct service_call refused = *customer;
+    if ((overrides->rules & 1U << rule) != 0)
+        return;
+    refused.reply = &reply;
+    refuse (&refused, sale, rule);
+    overrides->rules |= 1U << rule;
+    overrides->reasons[overrides->count++] = bytes_text (reply.reason);
+}
+
+/* A booking in the desk's own name is for somebody without an account, who is in no group and has no other bookings. */
+static void note_overrides (struct service_call *call, struct sale sale)
+{
+    struct service_call customer = *call;
+    customer.principal =
+        (struct principal){.id = sale.head->offer, .kind = PRINCIPAL_KIND_USER, .roles = ROLE_CUSTOMER};
+    if (id_equal (sale.customer, &call->principal.id))
+        sale.customer = &customer.principal.id;
+    if (restriction_judge (&customer, &sale).kind != RESTRICTION_NONE)
+        note_override (&customer, &sale, RULE_RESTRICTION);
+    if ((sale.head->features & OFFER_HAS_GROUPS) != 0 && !sale_group_allows (&customer, &sale))
+        note_override (&customer, &sale, RULE_GROUP);
+    if (is_out_of_hours (&customer, &sale))
+        note_override (&customer, &sale, RULE_HOURS);
+}
+
 bool sale_check (struct service_call *call, const struct sale *sale)
 {
     if (sale->added != SALE_ADDS_NOTHING && !rights_may_buy (call))
@@ -468,5 +500,7 @@ bool sale_check (struct service_call *call, const struct sale *sale)
     enum rule rule = broken_rule (call, sale);
     if (rule != RULE_NONE)
         refuse (call, sale, rule);
+    else if (call->overrides != NULL && is_seller (call, sale))
+        note_overrides (call, *sale);
     return rule == RULE_NONE && !call->damaged;
 }

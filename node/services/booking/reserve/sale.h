@@ -34,6 +34,13 @@ struct sale {
     uint64_t added;                /* the item's first bucket with more units than `old` has, or SALE_ADDS_NOTHING */
 };
 
+/* The reasons for which a customer would be refused what the desk may sell. */
+struct sale_overrides {
+    struct bytes reasons[RESERVE_QUOTE_REPLY_OVERRIDES_COUNT_MAX];
+    size_t count;
+    unsigned rules; /* a bit for each rule that is listed */
+};
+
 /* True when the offer's rules allow the sale. It does not answer the call. */
 bool sale_is_allowed (struct service_call *call, const struct sale *sale);
 

@@ -4,6 +4,7 @@
 #include "node/services/base/trial/draft.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/booking/reserve/reserve_units.h"
+#include "node/services/booking/reserve/sale.h"
 #include "node/services/inventory/stock/days.h"
 #include "node/services/inventory/stock/schedule.h"
 #include "node/services/messaging/events/events.h"
@@ -24,6 +25,7 @@ struct run {
     uint8_t currency[CURRENCY_TEXT_LEN_MAX];
     struct series_date dates[DATES_MAX];
     char messages[DATES_MAX][MESSAGE_BYTES_MAX];
+    struct sale_overrides overrides[DATES_MAX];
 };
 
 static struct run *run_new (struct service_call *call, const struct id *series)
@@ -115,6 +117,8 @@ static void run_date (struct run *run, struct series_date *date, date_step *step
     struct reservation before, after;
     if (date->skipped || draft->answered || draft->damaged || !draft_has_room (draft))
         return;
+    struct sale_overrides *overrides = &run->overrides[date - run->dates];
+    draft->overrides = run->is_quote ? overrides : NULL;
     draft->follower = NULL;
     for (const struct series_date *earlier = run->dates; earlier < date; earlier++)
         draft->follower = earlier->skipped ? draft->follower : &date->reservation;
@@ -135,6 +139,9 @@ static void run_date (struct run *run, struct series_date *date, date_step *step
             .message = bytes_of (memcpy (run->messages[date - run->dates], reply.message, len), len)};
     } else if (load_visible (draft, &date->reservation, &after)) {
         describe (run, date, &after);
+        date->has_overrides = overrides->count > 0;
+        date->overrides = overrides->reasons;
+        date->overrides_count = overrides->count;
         date->fee_minor = amount_less (after.fee_minor, fees);
         date->has_fee_minor = date->fee_minor > 0;
         run->reply.fee_minor += date->fee_minor;

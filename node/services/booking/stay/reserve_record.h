@@ -30,12 +30,6 @@ void reserve_stage_follow (struct reservation *reservation);
 /* Its reference, in the arena. */
 struct bytes reserve_reference (struct service_call *call, const struct id *id);
 
-/* Sets of items have a bit for each position. */
-static inline bool reserve_has_item (uint32_t items, size_t i)
-{
-    return (items >> i & 1) != 0;
-}
-
 /* The position that item i had before a change, if it has gained nothing; otherwise before->items_count. */
 size_t reserve_find_unextended (const struct reservation *before, const struct reservation *after, size_t i);
 

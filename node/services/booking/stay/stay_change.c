@@ -82,14 +82,14 @@ static void take_present_terms (struct service_call *call, const struct offer_he
 
 /* The old stay whose terms pass to this one, or NULL. The desk changes no terms by moving a guest to another offer. */
 static const struct stay *find_predecessor (
-    const struct stay_list *before, const struct offer_head *head, const struct sold_stay *sold)
+    const struct stay_list *before, const struct offer_head *head, const struct sold_stay *sold, bool usual_terms)
 {
     const struct stay *found = NULL;
     for (size_t i = 0; before != NULL && i < before->count; i++) {
         const struct stay *old = &before->stays[i];
         if (same_rate (&old->sold, sold))
             return old;
-        if (found == NULL && bytes_equal (old->sold.rate_plan, sold->rate_plan) &&
+        if (found == NULL && !usual_terms && bytes_equal (old->sold.rate_plan, sold->rate_plan) &&
             stay_offers_are_alike (&old->head, head) && acts_for_guest (old))
             found = old;
     }
@@ -97,13 +97,13 @@ static const struct stay *find_predecessor (
 }
 
 static struct stay_list *open_with_terms (
-    struct service_call *call, const struct stay_list *before, struct reservation *reservation)
+    struct service_call *call, const struct stay_list *before, bool usual_terms, struct reservation *reservation)
 {
     stay_divide (call, before, reservation);
     for (size_t i = 0; i < reservation->stays_count; i++) {
         struct sold_stay *sold = &reservation->stays[i];
         struct offer_head head = offer_head_of (call, &sold->offer);
-        const struct stay *old = find_predecessor (before, &head, sold);
+        const struct stay *old = find_predecessor (before, &head, sold, usual_terms);
         if (old == NULL) {
             take_present_terms (call, &head, sold);
             continue;
@@ -117,7 +117,7 @@ static struct stay_list *open_with_terms (
 
 void stay_sell (struct service_call *call, struct reservation *reservation)
 {
-    struct stay_list *list = open_with_terms (call, NULL, reservation);
+    struct stay_list *list = open_with_terms (call, NULL, false, reservation);
     for (size_t i = 0; i < list->count; i++)
         stay_set_levels (&list->stays[i], 0);
     stay_list_store (list, reservation);
@@ -214,13 +214,13 @@ static const struct stay *find_unchanged (const struct stay_list *before, const 
 }
 
 /* Whether invariant 3 limits the stay. What the desk has granted holds until the customer adds something. */
-static bool is_limited (const struct stay_list *before, const struct stay *stay)
+static bool is_limited (const struct stay_list *before, const struct stay *stay, bool usual_terms)
 {
     for (size_t i = 0; i < before->count; i++) {
         const struct stay *old = &before->stays[i];
         if (!is_at (old, &stay->head.provider))
             continue;
-        if (acts_for_guest (stay)
+        if (acts_for_guest (stay) && !usual_terms
                 ? stay->sold.rate_plan.len == 0 || bytes_equal (old->sold.rate_plan, stay->sold.rate_plan)
                 : old->sold.eased && same_rate (&old->sold, &stay->sold) && old->first < stay->end &&
                       stay->first < old->end && first_lacking (stay, before->reservation) == STAY_NEVER)
@@ -229,7 +229,7 @@ static bool is_limited (const struct stay_list *before, const struct stay *stay)
     return false;
 }
 
-static void set_levels (const struct commitment_change *change, struct stay_list *after)
+static void set_levels (const struct commitment_change *change, bool usual_terms, struct stay_list *after)
 {
     const struct stay_list *before = change->before;
     struct stay_curve most = {0}; /* what the provider's old stays would have cost, less what is settled */
@@ -261,7 +261,7 @@ static void set_levels (const struct commitment_change *change, struct stay_list
                 stay_curve_add_levels (&most, same, -1);
                 continue;
             }
-            limited |= is_limited (before, stay) ? UINT32_C (1) << s : 0;
+            limited |= is_limited (before, stay, usual_terms) ? UINT32_C (1) << s : 0;
             continue;
         }
         stay->sold = same->sold;
@@ -374,14 +374,14 @@ bool stay_change (const struct stay_list *before, const struct pricing_input *in
     struct id providers[2 * STAYS_MAX];
     if (binds && !check_closed (before, changed, fees.waived))
         return false;
-    struct stay_list *after = open_with_terms (call, before, changed);
+    struct stay_list *after = open_with_terms (call, before, fees.usual_terms, changed);
     size_t count = add_providers (after, providers, add_providers (before, providers, 0));
     for (size_t i = 0; i < count; i++) {
         struct commitment_change change = {.before = before, .after = after, .provider = providers[i]};
         if (binds && !charge (&change, after, fees, changed))
             return false;
         after = stay_discount_lower (&change, input, after, changed);
-        set_levels (&change, after);
+        set_levels (&change, fees.usual_terms, after);
     }
     stay_list_store (after, changed);
     stay_keep_charges (call, before->reservation, changed);

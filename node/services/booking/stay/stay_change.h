@@ -6,7 +6,7 @@
  *   1. Each provider is treated by itself, so neither other providers nor shards change a fee.
  *   2. A change costs at most what cancelling would. A customer's change and the cancellation after it cost at least that.
  *   3. After a change by the desk, cancelling is neither final sooner nor dearer, counting the fee for the change. A
- *      rate plan that is new in the reservation is exempt.
+ *      rate plan that is new in the reservation is exempt, and so is a change with `usual_terms`.
  *   4. Shortening or cancelling a no-show leaves the sum owed as it is, apart from mandatory extras.
  *   5. A posted charge stays owed until it is voided or waived.
  */

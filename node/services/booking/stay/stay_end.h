@@ -8,8 +8,9 @@
 #include "node/services/booking/stay/stay.h"
 
 struct stay_fees {
-    bool waived;     /* the request says so */
-    bool withdrawal; /* one of several providers acts for itself, so only a no-show costs a fee */
+    bool waived;      /* the request says so */
+    bool withdrawal;  /* one of several providers acts for itself, so only a no-show costs a fee */
+    bool usual_terms; /* the desk moves the guest, and does not ease the terms */
 };
 
 /* Refuses (WINDOW) a customer who gives up something that only the desk may. */

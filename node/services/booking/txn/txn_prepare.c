@@ -81,10 +81,10 @@ static bool can_be_served (
         return false;
     }
     for (size_t i = 0; i < basket->count; i++)
-        if (basket->items[i].has_agreed_price_minor) {
+        if (basket->items[i].has_agreed_price_minor || basket->items[i].has_tax_exempt) {
             service_refuse_field (call, STATUS_FAILED_PRECONDITION, "SEVERAL_SHARDS",
-                "on a waiting list, only items in the first item's shard can have an agreed price; put this item "
-                "first, or agree the price once it is held",
+                "on a waiting list, only items in the first item's shard can have an agreed price or exempt guests; "
+                "put this item first, or set them once it is held",
                 "items");
             return false;
         }
@@ -186,6 +186,7 @@ static void reinstate (
     stay_reinstate (call, &prepared.part);
     prepared.part.state = RESERVE_STATE_CONFIRMED;
     reserve_stage_follow (&prepared.part);
+    reserve_price_follow_tax (call, &prepared.part);
     cancelled.items_count = 0;
     if (!reserve_units_check_prepared (call, &cancelled, &prepared.part))
         return;

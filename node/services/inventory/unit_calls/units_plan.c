@@ -168,6 +168,7 @@ void units_list_read (struct service_call *call)
 struct plan {
     struct units_plan_reply reply;
     const struct provider *record;
+    uint64_t today;
     uint64_t begin, end; /* the buckets of the present offer */
 };
 
@@ -213,6 +214,8 @@ static bool describe_guest (struct service_call *call, const struct offer_head *
         item++;
     if (item == reservation.items_count)
         return false;
+    for (size_t i = 0; stay->has_item && i < reservation.items_count; i++)
+        item = reserve_item_number (reservation.items, i) == stay->item ? i : item;
     row->stage = reserve_item_stage (&reservation, item);
     row->version = reservation.version;
     row->decimals = offer_decimals (reservation.currency);
@@ -223,10 +226,12 @@ static bool describe_guest (struct service_call *call, const struct offer_head *
     row->due_minor = bill_left_to_pay (call, &bill);
     struct reserve_part part = reserve_part (call, &reservation, RIGHT_BOOKINGS);
     reserve_show_part (call, &reservation, &part);
-    row->has_guest = reservation.has_contact && reservation.contact.name.len > 0;
+    struct bytes name = reservation.has_contact ? reservation.contact.name : (struct bytes){0};
+    for (size_t i = reservation.guests_count; stay->has_item && i-- > 0;)
+        name = reservation.guests[i].item == stay->item ? reservation.guests[i].name : name;
+    row->has_guest = name.len > 0;
     if (row->has_guest)
-        row->guest = bytes_of (memcpy (texts->guest, reservation.contact.name.data, reservation.contact.name.len),
-            reservation.contact.name.len);
+        row->guest = bytes_of (memcpy (texts->guest, name.data, name.len), name.len);
     return true;
 }
 
@@ -288,11 +293,24 @@ static void add_block (struct service_call *call, const struct listing *list, st
     plan->reply.blocks_count++;
 }
 
+/* The end of the stay whose guest should have left the room before today, or 0. */
+static uint64_t overdue_end (
+    struct service_call *call, const struct offer_head *head, const struct plan *plan, uint32_t number)
+{
+    const struct units_plan_request *request = call->request;
+    if (!request->overdue || head->kind != OFFER_KIND_ROOM || head->bucket_kind != BUCKET_KIND_NIGHT ||
+        plan->today < plan->begin || plan->today >= plan->end)
+        return 0;
+    struct units_last_guest last = units_last_guest (call, &head->offer, number, plan->today);
+    return last.is_due && !last.goes_on && last.stay.end < plan->today ? last.stay.end : 0;
+}
+
 static bool add_unit (struct service_call *call, struct listing *list, const struct offer_head *head, struct plan *plan,
     const struct unit *unit)
 {
     struct position *at = &list->at;
     struct units_occupant occupant;
+    const uint64_t overdue = overdue_end (call, head, plan, at->number);
     if (at->step == STEP_UNIT) {
         if (unit->removed &&
             !(units_occupant_next (call, &at->offer, at->number, plan->begin, &occupant) && occupant.begin < plan->end))
@@ -301,18 +319,20 @@ static bool add_unit (struct service_call *call, struct listing *list, const str
             return false;
         plan->reply.units[plan->reply.units_count++] = *unit;
         at->step = STEP_OCCUPANTS;
-        at->end = plan->begin;
+        at->end = overdue > 0 ? amount_min (overdue - 1, plan->begin) : plan->begin;
     }
     for (; units_occupant_next (call, &at->offer, at->number, at->end, &occupant) && occupant.begin < plan->end;
-         at->end = occupant.end) {
+         at->end = amount_max (occupant.end, plan->begin)) {
         bool blocked = (occupant.flags & UNITS_FLAG_BLOCK) != 0;
-        size_t index = 0;
+        size_t index = 0, row = plan->reply.stays_count;
         if (!listing_take (list, blocked ? BLOCK_ROW_BYTES : STAY_ROW_BYTES))
             return false;
         if (blocked)
             add_block (call, list, plan, &occupant, unit);
         else if (!add_stay (call, head, plan, &occupant, unit, &index))
             service_damage (call);
+        if (occupant.end == overdue && row < plan->reply.stays_count)
+            plan->reply.stays[row].has_overdue = plan->reply.stays[row].overdue = true;
     }
     at->step = STEP_UNIT;
     return true;
@@ -385,8 +405,9 @@ void units_plan_read (struct service_call *call)
         !catalog_provider_load (call, &request->provider, &provider))
         return;
     plan.record = &provider;
+    plan.today = hours_today (&provider, call->time_ms);
     if (list.page.cursor.len != POSITION_BYTES || list.at.day > DAY_NUMBER_MAX)
-        list.at.day = (uint32_t) (request->has_day ? request->day : hours_today (&provider, call->time_ms));
+        list.at.day = (uint32_t) (request->has_day ? request->day : plan.today);
     reply->day = list.at.day;
     reply->offers = service_alloc (call, UNITS_PLAN_REPLY_OFFERS_COUNT_MAX * sizeof *reply->offers);
     reply->units = service_alloc (call, list.page.limit * sizeof *reply->units);

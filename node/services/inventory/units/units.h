@@ -119,6 +119,19 @@ bool units_occupant_parse (struct bytes key, struct bytes value, struct units_oc
 bool units_occupant_next (struct service_call *call, const struct id *offer, uint32_t number, uint64_t bucket,
     struct units_occupant *occupant);
 
+/* Whether the stay's latest place is this unit. */
+bool units_stay_is_in (const struct unit_stay *stay, const struct id *offer, uint64_t unit);
+
+/* Of the stays in a room that end by `now`, the last one whose guest has arrived. */
+struct units_last_guest {
+    struct units_occupant stay;
+    bool is_due;  /* there is one, and the guest has not checked out */
+    bool goes_on; /* its reservation goes on in other rooms, so this one counts as left */
+    size_t steps;
+};
+struct units_last_guest units_last_guest (
+    struct service_call *call, const struct id *offer, uint32_t unit, uint64_t now);
+
 /* The stay's place number `place` as an occupant. It has no buckets (begin == end) if the stay does not reach it. */
 struct units_occupant units_occupant_of (const struct id *reservation, const struct unit_stay *stay, size_t place);
 

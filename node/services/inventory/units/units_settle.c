@@ -6,16 +6,8 @@
 
 #define SEARCHES_MAX 32 /* rooms of one condition that are tried for one guest by moving other stays */
 
-#define LOOKED_BACK_MAX 32 /* blocks and absent guests behind which the last guest of a room is still found */
-
 /* The best comes first. */
 enum condition { CLEAN, DIRTY, OCCUPIED };
-
-static bool is_in (const struct unit_stay *stay, const struct id *offer, uint64_t unit)
-{
-    const struct unit_place *place = units_place_of (stay);
-    return id_equal (&place->offer, offer) && place->numbers_count > 0 && place->numbers[0] == unit;
-}
 
 static void note_problem (const struct units_stay *stay, enum units_verdict verdict)
 {
@@ -48,51 +40,13 @@ static struct units_candidates *candidates_of (const struct units_stay *stay)
 
 /* ---- moving in */
 
-/* What its last guest has made of the room. A desk may check out only whole reservations, so while the
- * reservation goes on in other rooms, this one counts as left. */
-static enum condition condition_after (struct units_board *board, const struct units_occupant *guest, uint32_t unit)
-{
-    struct service_call *call = board->change->call;
-    struct unit_booking booking;
-    struct offer_head head;
-    bool is_due = false, goes_on = false;
-    units_booking_load (call, &guest->reservation, &booking);
-    board->change->steps += booking.stays_count;
-    for (size_t i = 0; i < booking.stays_count; i++) {
-        const struct unit_stay *stay = &booking.stays[i];
-        if (!stay->arrived || stay->left)
-            continue;
-        is_due = is_due || (stay->end <= board->now && is_in (stay, &board->head.offer, unit));
-        goes_on = goes_on || (stay->begin <= board->now && stay->end > guest->end &&
-                                 offer_head_load (call, &stay->offer, &head) && head.bucket_kind == BUCKET_KIND_NIGHT);
-    }
-    return !is_due ? CLEAN : goes_on ? DIRTY : OCCUPIED;
-}
-
-struct look_back {
-    struct units_occupant guest;
-    size_t seen;
-    bool found;
-};
-
-static bool find_arrived (void *argument, struct bytes key, struct bytes value)
-{
-    struct look_back *look = argument;
-    look->found = units_occupant_parse (key, value, &look->guest) && (look->guest.flags & UNITS_FLAG_ARRIVED) != 0;
-    return !look->found && ++look->seen < LOOKED_BACK_MAX;
-}
-
-/* A room is occupied until its last guest is checked out, however long ago their stay ended. */
 static enum condition condition_left (struct units_board *board, const struct id *besides, uint32_t unit)
 {
-    struct key from = units_unit_key (TABLE_UNIT_OCCUPANT, &board->head.offer, unit);
-    struct key to = units_period_key (TABLE_UNIT_OCCUPANT, &board->head.offer, unit, board->now);
-    struct look_back look = {0};
-    state_scan (board->change->call->state, key_of (&from), key_of (&to), true, find_arrived, &look);
-    if (!look.found || id_equal (&look.guest.reservation, besides))
+    struct units_last_guest last = units_last_guest (board->change->call, &board->head.offer, unit, board->now);
+    board->change->steps += last.steps;
+    if (!last.is_due || id_equal (&last.stay.reservation, besides))
         return CLEAN;
-    enum condition condition = condition_after (board, &look.guest, unit);
-    return condition == DIRTY && look.guest.end < board->now ? CLEAN : condition;
+    return !last.goes_on ? OCCUPIED : last.stay.end < board->now ? CLEAN : DIRTY;
 }
 
 /* Whether tonight's guest, of another reservation, has checked in to the room. */
@@ -109,7 +63,7 @@ static bool is_taken_tonight (const struct units_stay *stay, uint32_t unit)
         units_booking_load (call, &next.reservation, &booking);
     board->change->steps += booking.stays_count;
     for (size_t i = 0; i < booking.stays_count; i++)
-        taken = taken || (!booking.stays[i].left && is_in (&booking.stays[i], &board->head.offer, unit));
+        taken = taken || (!booking.stays[i].left && units_stay_is_in (&booking.stays[i], &board->head.offer, unit));
     call->arena->used = mark;
     return taken;
 }
@@ -152,7 +106,7 @@ static bool moves_in (const struct units_edit *edit, struct units_stay *stay)
     bool was_in_house = false;
     for (size_t i = 0; i < edit->before.stays_count; i++) {
         const struct unit_stay *old = &edit->before.stays[i];
-        if (old->arrived && is_in (old, &board->head.offer, stay->now.units.numbers[0]))
+        if (old->arrived && units_stay_is_in (old, &board->head.offer, stay->now.units.numbers[0]))
             return false;
         was_in_house = was_in_house || old->arrived;
     }
@@ -218,7 +172,7 @@ static bool has_other_guest (struct units_board *board, const struct id *reserva
         struct unit_booking booking;
         units_booking_load (call, &other.reservation, &booking);
         for (size_t i = 0; i < booking.stays_count; i++)
-            found = found || (!booking.stays[i].left && is_in (&booking.stays[i], &board->head.offer, unit));
+            found = found || (!booking.stays[i].left && units_stay_is_in (&booking.stays[i], &board->head.offer, unit));
     }
     call->arena->used = mark;
     return found;
@@ -231,8 +185,8 @@ static bool returns (struct units_change *change, const struct units_edit *edit,
     const struct unit_place *place = units_place_of (stay);
     bool had_left = false;
     for (size_t i = 0; stay->arrived && !stay->left && place->numbers_count == 1 && i < edit->before.stays_count; i++)
-        had_left = had_left ||
-                   (edit->before.stays[i].left && is_in (&edit->before.stays[i], &place->offer, place->numbers[0]));
+        had_left = had_left || (edit->before.stays[i].left &&
+                                   units_stay_is_in (&edit->before.stays[i], &place->offer, place->numbers[0]));
     struct units_board *board = had_left ? units_board_of (change, &place->offer) : NULL;
     if (board == NULL || board->head.bucket_kind != BUCKET_KIND_NIGHT)
         return false;
@@ -269,7 +223,7 @@ static bool has_shrunk (const struct units_edit *edit, const struct units_stay *
     for (size_t i = 0; i < edit->before.stays_count; i++) {
         const struct unit_stay *old = &edit->before.stays[i];
         if (old->people > stay->now.people && old->begin < stay->now.end && stay->now.begin < old->end &&
-            is_in (old, &stay->board->head.offer, stay->now.units.numbers[0]))
+            units_stay_is_in (old, &stay->board->head.offer, stay->now.units.numbers[0]))
             return true;
     }
     return false;
@@ -311,7 +265,7 @@ static bool keeps_room (const struct units_edit *edit, const struct unit_stay *o
     for (size_t i = 0; i < edit->after.stays_count; i++) {
         const struct unit_stay *stay = &edit->after.stays[i];
         if (!stay->left && stay->begin <= now && (stay->end > now || stay->end >= old->end) &&
-            is_in (stay, &place->offer, place->numbers[0]))
+            units_stay_is_in (stay, &place->offer, place->numbers[0]))
             return true;
     }
     return false;
