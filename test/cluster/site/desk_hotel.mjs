@@ -21,8 +21,8 @@ export async function offer (provider, name, names, more = {}) {
 export async function business ({ role = "staff", ...more } = {}) {
   const user = await account ();
   const { id } = await api ("POST", "/v1/providers", { kind: "hotel", name: "Seaview", zone, address: "2 Quay Street, Whitby", ...more });
-  await api ("POST", `/v1/providers/${id}/members`, { members: [{ member: user.id, role }] });
-  return { id, open: (path, options) => visit (`/staff/${id}${path}`, { user, ...options }) };
+  await api ("POST", `/v1/providers/${id}/members`, { members: [{ login: user.login, role }] });
+  return { id, user, open: (path, options) => visit (`/staff/${id}${path}`, { user, ...options }) };
 }
 
 /** Doubles at 90.00 and the suite 21 at 160.00. `book` takes days from today. */

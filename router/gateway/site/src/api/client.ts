@@ -19,6 +19,8 @@ export interface Options {
   signal?: AbortSignal;
   /** The time limit for one attempt. */
   timeoutMs?: number;
+  /** For a write that may be repeated after a reload. */
+  idempotencyKey?: string;
 }
 
 const READ_PATIENCE_MS = 10_000;
@@ -168,7 +170,7 @@ export async function write<V extends Exclude<Verb, "get">, P extends Path<V>>(
   const init = requestInit(verb, body);
   const isFile = init.body instanceof Blob;
   const request = `${verb} ${url} ${isFile ? randomKey() : String(init.body)}`;
-  const key = undecided.get(request) ?? randomKey();
+  const key = options.idempotencyKey ?? undecided.get(request) ?? randomKey();
   init.headers.set("Idempotency-Key", key);
   const onLost = () => void undecided.set(request, key);
   try {

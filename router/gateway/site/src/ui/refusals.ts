@@ -94,3 +94,19 @@ export function explainObstacle({ reason, message }: { reason: string; message?:
   const detail = message ?? t("This cannot be booked online. Please contact the business.");
   return explain(new Refusal({ type: "", title: "", status: 409, reason, detail }));
 }
+
+/** For the desk: why a customer could not book this themselves. */
+export function explainOverrides(reasons: string[]): string {
+  const texts: Partial<Record<string, string>> = {
+    DAY_CLOSED: t("It is closed at that time."),
+    SHUT: t("It is closed at that time."),
+    NO_SESSION: t("There is no session at that time."),
+    NOT_IN_GROUP: t("This is for members, and the guest is not a member on that day."),
+    USER_LIMIT: t("The guest has reached their limit of bookings."),
+    TOO_FAR_AHEAD: t("Guests cannot book so far ahead."),
+    SHORT_NOTICE: t("Guests cannot book at such short notice."),
+  };
+  return [...new Set(reasons.map(reason => texts[reason] ?? t("Guests cannot book this arrival or length.")))].join(
+    " ",
+  );
+}

@@ -10,7 +10,7 @@ import { ActionButton } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { Loaded } from "@/ui/page";
 import { toast } from "@/ui/toast";
-import { readBooking, unitsText, unitWord, type Booking } from "../shared/bookings";
+import { isAwaited, readBooking, unitsText, unitWord, type Booking } from "../shared/bookings";
 import { Cancel, ExtendHold, NoShow } from "./endings";
 import { Change } from "./change";
 import { CheckOut } from "./check-out";
@@ -115,7 +115,10 @@ export function StageButtons({ booking, onTask, inRow = false }: Props) {
       [change, task(t("Cancel booking"), "cancel", "danger")],
     ],
     checked_in: [
-      [task(t("Check out"), "checkOut", "primary")],
+      [
+        task(t("Check out"), "checkOut", "primary"),
+        isAwaited(booking, provider.zone) && button(t("Check in the others"), checkIn),
+      ],
       [change, button(t("Undo check-in"), () => undo(version))],
     ],
     completed: [[button(t("Undo check-out"), () => undo(version))], []],

@@ -6,22 +6,15 @@ import { useQuery } from "@/api/query";
 import type { PageProps } from "@/app/routing";
 import { SeriesCard } from "@/guest/series/series";
 import { t } from "@/lib/i18n";
-import { nouns } from "@/owner/parts/nouns";
 import { Loaded, Page } from "@/ui/page";
 import { StageBadge } from "../bookings/table";
 import { Folio } from "../money/folio";
-import {
-  bookedLengthText,
-  bookedPeriodText,
-  momentText,
-  readBooking,
-  stages,
-  unitWord,
-  type Booking,
-} from "../shared/bookings";
+import { bookedLengthText, bookedPeriodText, momentText, readBooking, type Booking } from "../shared/bookings";
 import { StageButtons, TaskDialog, type Task } from "./actions";
 import { Charges } from "./charges";
 import { Guest } from "./guest";
+import { GuestList } from "./guest-list";
+import { History } from "./history";
 import { Stay } from "./stay";
 import "../shared/desk.css";
 
@@ -45,9 +38,10 @@ function Notices({ booking }: { booking: Booking }) {
         : t("The request is approved, and waits for the guest's deposit.")),
     stage === "held" && t("This hold ends on {until}, unless it is confirmed or extended.", { until }),
     stage === "requested" && t("This request waits for your answer until {until}.", { until }),
-    stage === "waiting" && place
-      ? t("Number {place} on the waiting list. The guest gets a hold when there is space.", { place })
-      : t("On the waiting list. The guest gets a hold when there is space."),
+    stage === "waiting" &&
+      (place
+        ? t("Number {place} on the waiting list. The guest gets a hold when there is space.", { place })
+        : t("On the waiting list. The guest gets a hold when there is space.")),
     isJoint &&
       t("This is your part of a joint booking with other businesses. They handle their own parts and payments."),
   ];
@@ -59,39 +53,6 @@ function Notices({ booking }: { booking: Booking }) {
         </p>
       ))}
     </>
-  );
-}
-
-function History({ booking: { history, unit_moves = [], customer, offers } }: { booking: Booking }) {
-  const provider = useProvider();
-  const stageAt = (index: number) => history[index]?.stage ?? history[index]?.state;
-  const steps = history.map(({ at, actor, stage, state }, index) => {
-    const name = stageAt(index) === stageAt(index - 1) ? t("Changed") : stages()[stage ?? state].name;
-    return { at, text: actor === customer ? t("{name}, by the guest", { name }) : name };
-  });
-  const moves = unit_moves.map(({ at, offer, old_units, new_units }) => {
-    const word = offers[offer]?.kind === "table" ? nouns.table() : unitWord(provider);
-    const [from, to] = [old_units.join("+"), new_units.join("+")];
-    return {
-      at,
-      text: from
-        ? t("Moved from {noun} {from} to {noun} {to}", { ...word, from, to })
-        : t("Moved to {noun} {to}", { ...word, to }),
-    };
-  });
-  return (
-    <section class="card stack">
-      <h2>{t("History")}</h2>
-      <ol class="plain-list">
-        {[...steps, ...moves]
-          .sort((a, b) => Date.parse(a.at) - Date.parse(b.at))
-          .map(({ at, text }, index) => (
-            <li key={index}>
-              <span class="muted">{momentText(at, provider.zone)}</span> {text}
-            </li>
-          ))}
-      </ol>
-    </section>
   );
 }
 
@@ -138,11 +99,12 @@ export default function BookingPage({ id }: PageProps<"id">) {
                   mayWaive
                 />
               )}
+              <History booking={booking} />
             </div>
             <div class="stack">
               <Folio about={id} />
               <Guest booking={booking} />
-              <History booking={booking} />
+              {provider.kind === "hotel" && <GuestList booking={booking} />}
             </div>
           </div>
           {task && <TaskDialog task={task} onClose={() => setTask(undefined)} />}

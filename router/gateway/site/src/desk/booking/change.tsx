@@ -13,7 +13,7 @@ import { InvoiceWarning } from "../money/invoices";
 import type { Booking, Item } from "../shared/bookings";
 import { ItemEditor } from "../shared/item-editor";
 import { useOffers } from "../shared/offers";
-import { ChangeSums, currentQuote, type Quote } from "../shared/quote";
+import { CancellationTerms, ChangeSums, currentQuote, Overrides, type Quote } from "../shared/quote";
 import type { TaskProps } from "./check-out";
 
 /** What a change costs, for the button that makes it. */
@@ -25,8 +25,15 @@ export const priceText = ({ total_minor, fee_minor, currency }: Quote) =>
 export function useMove(booking: Booking, own: Item[] | undefined) {
   const { id, version } = booking;
   const [waive, setWaive] = useState(false);
+  const [keepTerms, setKeepTerms] = useState(false);
+  const periodsOf = (items: Item[]) => [...new Set(items.map(({ from, to }) => `${from} ${to}`))].join();
+  const hasNewDates = own !== undefined && periodsOf(own) !== periodsOf(booking.own);
   const others = booking.items.filter(item => !booking.own.includes(item));
-  const change = own && { items: [...own, ...others], waive_fee: waive };
+  const change = own && {
+    items: [...own, ...others],
+    waive_fee: waive,
+    usual_terms: (hasNewDates && !keepTerms) || undefined,
+  };
   const load = async () => change && ask("/v1/reservations/{id}/move/quote", { id }, change);
   const query = useQuery(load, [id, change], { keepPrevious: true });
   const quote = currentQuote(query);
@@ -46,6 +53,18 @@ export function useMove(booking: Booking, own: Item[] | undefined) {
         </p>
       )}
       {query.error === undefined && query.data && <ChangeSums quote={query.data} before={booking} />}
+      {quote && <Overrides reasons={quote.overrides} />}
+      {quote && booking.stage === "confirmed" && (
+        <CancellationTerms periods={quote.cancellation} currency={quote.currency} />
+      )}
+      {hasNewDates && booking.stage === "confirmed" && (
+        <Checkbox
+          label={t("The guest did not ask for this")}
+          hint={t("Cancelling then costs no more than before, and stays free for as long.")}
+          value={keepTerms}
+          onChange={setKeepTerms}
+        />
+      )}
       {change && <InvoiceWarning about={id} />}
       {(waive || (query.data?.fee_minor ?? 0) > 0) && (
         <Checkbox label={t("Waive the fee")} value={waive} onChange={setWaive} />
@@ -89,5 +108,15 @@ function ChangeForm({ booking, offers, onClose }: TaskProps & { offers: Offer[] 
 export function Change(props: TaskProps) {
   // If somebody else changes the items meanwhile, the form starts again from theirs.
   const key = JSON.stringify(props.booking.own);
-  return <Loaded query={useOffers()}>{offers => <ChangeForm key={key} {...props} offers={offers} />}</Loaded>;
+  const [opened] = useState(key);
+  return (
+    <>
+      {key !== opened && (
+        <p class="notice warning" role="alert">
+          {t("Somebody else has just changed this booking. Enter your change again.")}
+        </p>
+      )}
+      <Loaded query={useOffers()}>{offers => <ChangeForm key={key} {...props} offers={offers} />}</Loaded>
+    </>
+  );
 }

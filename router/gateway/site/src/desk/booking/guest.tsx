@@ -9,21 +9,25 @@ import { Dialog } from "@/ui/dialog";
 import { TextField, useDraft } from "@/ui/fields";
 import type { Booking } from "../shared/bookings";
 import type { TaskProps } from "./check-out";
+import { useEditGuard } from "./edit-guard";
 
-function EditGuest({ booking: { id, contact, metadata }, onClose }: TaskProps) {
-  const [before] = useState({
+function EditGuest({ booking: { id, version, contact, metadata }, onClose }: TaskProps) {
+  const present = {
     name: contact?.name ?? "",
     telephone: contact?.telephone ?? "",
     email: contact?.email ?? "",
     venue: contact?.venue ?? "",
     start_time: contact?.start_time ?? "",
     note: metadata?.desk_note ?? "",
-  });
+  };
+  const [before] = useState(present);
+  const guard = useEditGuard(present);
   const { kind } = useProvider();
   const { draft, bind } = useDraft(before);
   // Only what was edited is sent: the desk of a joint booking may keep a note, but not change the contact.
   const edited = (name: keyof typeof before) => (draft[name] === before[name] ? undefined : draft[name].trim());
   const save = async () => {
+    guard((Object.keys(before) as (keyof typeof before)[]).filter(name => edited(name) !== undefined));
     const changes = {
       name: edited("name"),
       telephone: edited("telephone"),
@@ -33,6 +37,7 @@ function EditGuest({ booking: { id, contact, metadata }, onClose }: TaskProps) {
     };
     const note = edited("note");
     const body = {
+      version,
       contact: Object.values(changes).some(text => text !== undefined) ? changes : undefined,
       metadata: note === undefined ? undefined : { desk_note: note || null },
     };

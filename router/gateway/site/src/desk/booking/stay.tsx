@@ -16,6 +16,7 @@ import { overlaps, readPlan, type Plan } from "../plan/model";
 import { periodText, presentAssignments, unitWord, type Booking, type Item } from "../shared/bookings";
 import { CancellationTerms } from "../shared/quote";
 import type { TaskProps } from "./check-out";
+import { RoomButtons } from "./room-buttons";
 
 type Assignment = Schemas["UnitAssignment"];
 
@@ -33,7 +34,9 @@ function AssignForm({
   const occupant = (unit: string) =>
     plan.stays.find(
       stay =>
-        stay.unit === unit && overlaps(stay, rest) && !(stay.reservation === booking.id && stay.stay === rest.stay),
+        stay.unit === unit &&
+        (overlaps(stay, rest) || stay.overdue) &&
+        !(stay.reservation === booking.id && stay.stay === rest.stay),
     );
   const units = plan.units.filter(unit => {
     const offer = plan.offers.find(({ offer }) => offer === unit.offer);
@@ -92,7 +95,7 @@ function Assign(props: TaskProps & { assignment: Assignment }) {
   const rest = { ...props.assignment, from: isDay(from) && from < now && now < to ? now : from };
   const day = dayOf(rest.from, provider.zone);
   const days = Math.min(daysBetween(day, dayOf(to, provider.zone)) + (isDay(to) ? 0 : 1), PLAN_DAYS_MAX);
-  const query = useQuery(() => readPlan(provider.id, day, days), [day, days]);
+  const query = useQuery(() => readPlan(provider, day, days), [day, days]);
   if (query.loading) return null; // the dialog focuses its first field as it opens
   return (
     <Dialog title={t("{Noun} for {name}", { ...unitWord(provider), name: props.booking.name })} onClose={props.onClose}>
@@ -126,14 +129,19 @@ export function Stay({ booking }: { booking: Booking }) {
     <section class="card stack" aria-label={title}>
       <h2>{title}</h2>
       {own.map((item, index) => (
-        <p key={index}>
-          <strong>
-            {item.quantity ?? 1} × {offers[item.offer]?.name}
-          </strong>{" "}
-          {[periodText(item, provider.zone, offers[item.offer]), ...detailsText(item, booking)]
-            .filter(Boolean)
-            .join(" · ")}
-        </p>
+        <div key={index} class="row">
+          <p class="grow">
+            <strong>
+              {item.quantity ?? 1} × {offers[item.offer]?.name}
+            </strong>{" "}
+            {[periodText(item, provider.zone, offers[item.offer]), ...detailsText(item, booking)]
+              .filter(Boolean)
+              .join(" · ")}
+          </p>
+          {booking.state === "confirmed" && offers[item.offer]?.kind === "room" && (
+            <RoomButtons booking={booking} item={item} />
+          )}
+        </div>
       ))}
       {assignments.length > 0 && (
         <ul class="plain-list folio-list" aria-label={word.Nouns}>

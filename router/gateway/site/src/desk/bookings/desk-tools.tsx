@@ -8,15 +8,27 @@ import { addDays, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { useDebounced } from "@/lib/timers";
 import { explain } from "@/ui/refusals";
-import { bookedPeriodText, readBookings, stages, unitsText } from "../shared/bookings";
+import { bookedPeriodText, readBookings, stages, unitsText, type Booking } from "../shared/bookings";
 import "./desk-tools.css";
 
 const MATCHES_MAX = 8;
+const OVERDUE_DAYS = 14;
+
+/** One digit can be a room. */
+const isWorthFinding = (text: string) => /^\d|../.test(text);
 
 /** Present and future guests are meant most often, and the server finds them without reading the whole history. */
 async function findBookings({ id, zone }: Provider, find: string) {
-  if (find.length < 2) return undefined;
-  const current = await readBookings(id, { find, first_day: addDays(today(zone), -1) }, MATCHES_MAX);
+  if (!isWorthFinding(find)) return undefined;
+  const since = (days: number) => ({ find, first_day: addDays(today(zone), -days) });
+  const [inHouse, coming] = await Promise.all([
+    readBookings(id, { ...since(OVERDUE_DAYS), last_day: today(zone), stage: "checked_in" }),
+    readBookings(id, since(1), MATCHES_MAX),
+  ]);
+  const isInRoom = ({ assignments }: Booking) => Number(assignments?.some(one => one.units.includes(find)) ?? 0);
+  const current = [...new Map([...inHouse, ...coming].map(one => [one.id, one])).values()].sort(
+    (a, b) => isInRoom(b) - isInRoom(a),
+  );
   return (current.length > 0 ? current : await readBookings(id, { find }, MATCHES_MAX)).slice(0, MATCHES_MAX);
 }
 
@@ -47,7 +59,7 @@ export function DeskTools() {
   useShortcuts({ "/": () => input.current?.focus(), n: () => navigate(staffUrl(provider, "/new")) });
 
   const found = find === text.trim() ? query.data : undefined;
-  const isOpen = focused && text.trim().length >= 2;
+  const isOpen = focused && isWorthFinding(text.trim());
   const choices = [
     ...(found ?? []).map(booking => ({
       url: staffUrl(provider, `/bookings/${booking.id}`),

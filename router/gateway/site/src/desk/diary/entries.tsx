@@ -72,7 +72,7 @@ export async function readDiary({ id, zone }: Provider, offers: Offer[], days: s
   const [confirmed, held, plan] = await Promise.all([
     readBookings(id, { ...range, state: "confirmed" }),
     readBookings(id, { ...range, state: "held" }),
-    days.length === 1 ? readPlan(id, first_day, 1) : undefined,
+    days.length === 1 ? readPlan({ id, zone }, first_day, 1) : undefined,
   ]);
   const blocks = offers.flatMap(offer =>
     (plan?.blocks ?? [])

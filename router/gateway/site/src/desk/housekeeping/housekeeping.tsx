@@ -21,12 +21,13 @@ function roomsOf(plan: Plan, today: string) {
     .flatMap(unit => {
       const offer = plan.offers.find(({ offer }) => offer === unit.offer);
       if (unit.removed || !offer || !isDay(offer.from)) return [];
-      const stays = plan.stays.filter(stay => stay.unit === unit.name && stay.stage !== "no_show");
+      const stays = plan.stays.filter(stay => stay.unit === unit.name && stay.stage !== "no_show" && !stay.overdue);
       const leaving = stays.find(({ to }) => to === today);
       const tonight = stays.find(
         ({ from = "", to = "", stage }) => from <= today && today < to && stage !== "completed",
       );
       const events = [
+        plan.stays.some(stay => stay.unit === unit.name && stay.overdue) && t("Occupied, departure overdue"),
         leaving && (leaving.stage === "checked_in" ? t("Due out") : leaving.stage === "completed" && t("Checked out")),
         tonight && (tonight.stage === "checked_in" ? t("Occupied") : t("Arrival")),
       ];
@@ -51,7 +52,7 @@ export default function Housekeeping() {
   const today = useToday();
   const [{ show }] = useQueryString();
   const [block, setBlock] = useState<Block | "new" | undefined>(undefined);
-  const query = useQuery(() => readPlan(provider.id, addDays(today, -1), 2), [provider.id, today]);
+  const query = useQuery(() => readPlan(provider, addDays(today, -1), 2), [provider.id, today]);
   const all = query.data ? roomsOf(query.data, today) : [];
   const dirty = all.filter(room => room.dirty);
   const rooms = show === "dirty" ? dirty : all;

@@ -151,6 +151,15 @@ export function PaymentRow({ payment }: { payment: Payment }) {
     };
     if (await confirm(question)) await write("post", "/v1/payments/{id}/cancel", { id });
   };
+  const reverse = async () => {
+    const question = {
+      title: t("Take back the payment of {amount}?", { amount }),
+      text: t("Do this only if you never received the money. The amount is then due again."),
+      button: t("Take it back"),
+      danger: true,
+    };
+    if (await confirm(question)) await write("post", "/v1/payments/{id}/reverse", { id });
+  };
   const canVoid = state === "action_required" || (state === "authorized" && !step);
   return (
     <li class="stack tight">
@@ -160,7 +169,10 @@ export function PaymentRow({ payment }: { payment: Payment }) {
           <br />
           <small>
             {formatShortDay(payment.created_at, zone)}, {formatClock(payment.created_at, zone)}
-            {refunded > 0 && ` · ${t("{amount} refunded", { amount: money(refunded, currency) })}`}
+            {payment.reversed_at && ` · ${t("entered by mistake, and taken back")}`}
+            {refunded > 0 &&
+              !payment.reversed_at &&
+              ` · ${t("{amount} refunded", { amount: money(refunded, currency) })}`}
             {step?.kind === "refund" && !needsAttention(payment) && ` · ${t("a refund is on its way")}`}
           </small>
         </span>
@@ -171,6 +183,11 @@ export function PaymentRow({ payment }: { payment: Payment }) {
           <button class="small no-print" onClick={() => setRefunding(true)}>
             {t("Refund")}
           </button>
+        )}
+        {payment.way === "desk" && state === "captured" && captured > refunded && (
+          <ActionButton class="small no-print" onClick={reverse}>
+            {t("Entered by mistake")}
+          </ActionButton>
         )}
         {canVoid && (
           <ActionButton class="small no-print" onClick={cancel}>

@@ -34,7 +34,9 @@ import {
 import { isUsableDay } from "../shared/days";
 import { firstPeriod, ItemEditor } from "../shared/item-editor";
 import { useOffers } from "../shared/offers";
-import { CancellationTerms, currentQuote, Sum, type Quote } from "../shared/quote";
+import { CancellationTerms, currentQuote, Overrides, Sum, type Quote } from "../shared/quote";
+import { bookOnce, lastAttempt, Unanswered } from "./attempt";
+import { ReturningGuests } from "./returning";
 
 function Price({
   quote: { lines, total_minor, deposit_minor, cancellation, currency },
@@ -76,7 +78,8 @@ interface Props {
   earlier?: Booking;
 }
 
-function BookingForm({ offers, first, earlier }: Props) {
+function BookingForm({ offers, first, ...props }: Props) {
+  const [earlier, setEarlier] = useState(props.earlier);
   const provider = useProvider();
   const navigate = useNavigate();
   const { user } = useSession();
@@ -84,7 +87,7 @@ function BookingForm({ offers, first, earlier }: Props) {
   const start = isUsableDay(from?.slice(0, 10)) && !Number.isNaN(Date.parse(from ?? "")) ? from : undefined;
   const [items, setItems] = useState<Item[]>([{ offer: first.id, ...firstPeriod(first, start, provider.zone) }]);
   const { name = "", telephone = "", email = "", language } = earlier?.contact ?? {};
-  const { draft, bind } = useDraft({
+  const { draft, bind, change } = useDraft({
     name,
     telephone,
     email,
@@ -95,6 +98,7 @@ function BookingForm({ offers, first, earlier }: Props) {
     start_time: "",
     member: "",
   });
+  const [unanswered, setUnanswered] = useState(() => lastAttempt(provider.id));
   const [repeating, setRepeating] = useState(false);
   const { data: members = [] } = useQuery(
     async () => (isVenue(provider) ? readGroupCustomers(provider.id) : []),
@@ -131,7 +135,14 @@ function BookingForm({ offers, first, earlier }: Props) {
       ? ({ mode: "waitlist" } as const)
       : ({ mode: draft.holdMs ? "hold" : "book", hold_ttl_ms: draft.holdMs || undefined } as const);
     const body = { ...wanted, ...how, contact, note: draft.note.trim() || undefined };
-    const made = await write("post", "/v1/reservations", {}, { ...body, expected_total_minor: quote?.total_minor });
+    const made = await bookOnce(provider.id, { ...body, expected_total_minor: quote?.total_minor }).finally(() =>
+      setUnanswered(lastAttempt(provider.id)),
+    );
+    const known = draft.name === name && earlier?.guests?.[0];
+    if (known)
+      await write("patch", "/v1/reservations/{id}", { id: made.id }, { guests: [{ ...known, item: undefined }] }).catch(
+        (error: unknown) => toast(explain(error), { danger: true }),
+      );
     const status =
       made.stage === "held"
         ? holdText(made, provider.zone)
@@ -151,6 +162,24 @@ function BookingForm({ offers, first, earlier }: Props) {
     }
     navigate(staffUrl(provider, `/bookings/${made.id}`), true);
   };
+  const chooseGuest = (booking: Booking) => {
+    setEarlier(booking);
+    change({ name: booking.name, telephone: booking.contact?.telephone ?? "", email: booking.contact?.email ?? "" });
+  };
+  const chooseMember = (member: string) => {
+    const chosen = members.find(one => one.customer === member);
+    const planOf = (item: Item) => {
+      const day = firstDayOf(item, provider.zone) ?? "";
+      const plans = offers.find(({ id }) => id === item.offer)?.rate_plans ?? [];
+      const own = plans.find(plan =>
+        chosen?.groups.some(({ group, last_day = day }) => group === plan.group && day <= last_day),
+      );
+      return (own ?? plans.find(plan => plan.code === item.rate_plan && !plan.group))?.code;
+    };
+    change({ member, name: draft.name || (chosen?.login ?? "") });
+    setItems(items.map(item => ({ ...item, rate_plan: planOf(item) })));
+  };
+  if (unanswered) return <Unanswered attempt={unanswered} onDismiss={() => setUnanswered(null)} />;
   const verb = draft.holdMs ? t("Hold") : t("Book");
   const price = quote?.total_minor && money(quote.total_minor, quote.currency);
   const submit = price ? (draft.holdMs ? t("Hold for {price}", { price }) : t("Book for {price}", { price })) : verb;
@@ -193,12 +222,13 @@ function BookingForm({ offers, first, earlier }: Props) {
         {members.length > 0 && (
           <SelectField
             label={t("Member")}
-            hint={t("The booking appears in their account. Choose their price as the rate plan.")}
+            hint={t("The booking appears in their account.")}
             options={[
               ["", t("Not a member")],
               ...members.toSorted((a, b) => byText(a.login, b.login)).map(one => [one.customer, one.login] as const),
             ]}
-            {...bind("member")}
+            value={draft.member}
+            onChange={chooseMember}
           />
         )}
         <ItemEditor items={items} offers={offers} onChange={setItems} />
@@ -215,15 +245,20 @@ function BookingForm({ offers, first, earlier }: Props) {
           />
         </div>
       </Form>
-      <section class="card stack" aria-label={t("Price")} aria-live="polite" aria-busy={query.loading}>
-        <h2>{t("Price")}</h2>
-        {wantedUnit && <p>{t("In {noun} {unit}.", { ...word, unit: wantedUnit })}</p>}
-        <ErrorMessage error={query.error} />
-        {soldOut?.next_free && (
-          <p>{t("The same stay is free from {time}.", { time: momentText(soldOut.next_free, provider.zone) })}</p>
-        )}
-        {query.error === undefined && query.data && <Price quote={query.data} offers={offers} />}
-      </section>
+      <div class="stack">
+        {" "}
+        <section class="card stack" aria-label={t("Price")} aria-live="polite" aria-busy={query.loading}>
+          <h2>{t("Price")}</h2>
+          {wantedUnit && <p>{t("In {noun} {unit}.", { ...word, unit: wantedUnit })}</p>}
+          <ErrorMessage error={query.error} />
+          <Overrides reasons={quote?.overrides} />
+          {soldOut?.next_free && (
+            <p>{t("The same stay is free from {time}.", { time: momentText(soldOut.next_free, provider.zone) })}</p>
+          )}
+          {query.error === undefined && query.data && <Price quote={query.data} offers={offers} />}
+        </section>
+        <ReturningGuests name={draft.name} onChoose={chooseGuest} />
+      </div>
       {repeating && repeatable && (
         <Dialog title={t("Series for {name}", { name: contact.name })} onClose={() => setRepeating(false)}>
           <NewSeries

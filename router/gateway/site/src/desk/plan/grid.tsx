@@ -39,6 +39,7 @@ function StayBar({ stay, index, axis }: { stay: PlanStay; index: number; axis: A
     : stay.due_minor === 0 && t("paid");
   const label = [
     name,
+    stay.overdue && t("Overdue"),
     due,
     cachedPeriodText(axis, stay, provider.zone),
     stages()[stay.stage].name,
@@ -61,7 +62,7 @@ function StayBar({ stay, index, axis }: { stay: PlanStay; index: number; axis: A
     >
       {stay.locked && <Padlock />}
       <span>
-        <strong>{name}</strong> {due}
+        <strong>{name}</strong> {stay.overdue && t("Overdue")} {due}
       </span>
       {isMovable(stay) && ms(stay.to) <= axis.end && <span class="plan-grip" />}
     </a>

@@ -1,7 +1,7 @@
 // The plan as rows of rooms along an axis of nights or hours. Positions are milliseconds; a night begins at 00:00 UTC.
 import { read } from "@/api/client";
-import type { Schemas } from "@/api/types";
-import { addDays, clockOf, formatAs, isDay, timeAt } from "@/lib/dates";
+import type { Provider, Schemas } from "@/api/types";
+import { addDays, clockOf, formatAs, isDay, timeAt, today } from "@/lib/dates";
 import type { Period } from "../shared/bookings";
 import { isWeekend } from "../shared/days";
 
@@ -33,7 +33,11 @@ export const stepMs = (offer: PlanOffer) => (ms(offer.to) - ms(offer.from)) / of
 
 export const stayKey = (stay: PlanStay) => `${stay.reservation} ${stay.stay}`;
 
-export async function readPlan(provider: string, day: string, days: number): Promise<Plan> {
+export async function readPlan(
+  { id: provider, zone }: Pick<Provider, "id" | "zone">,
+  day: string,
+  days: number,
+): Promise<Plan> {
   const plan: Plan = { offers: [], units: [], stays: [], blocks: [] };
   let token: string | undefined;
   do {
@@ -41,6 +45,7 @@ export async function readPlan(provider: string, day: string, days: number): Pro
       provider,
       day,
       days,
+      overdue: true,
       page_size: 1000,
       page_token: token,
     });
@@ -50,6 +55,14 @@ export async function readPlan(provider: string, day: string, days: number): Pro
     plan.blocks.push(...page.blocks);
     token = page.page_token;
   } while (token);
+  // An overdue guest occupies the room until today. Tonight may already be somebody else's.
+  const next = addDays(today(zone), 1);
+  for (const stay of plan.stays.filter(one => one.overdue)) {
+    const isSold = plan.stays.some(
+      other => other.unit === stay.unit && overlaps(other, { from: today(zone), to: next }),
+    );
+    stay.to = isSold ? today(zone) : next;
+  }
   return plan;
 }
 
@@ -129,4 +142,4 @@ export interface Move extends Period {
 
 export const changesDates = ({ stay, from, to }: Move) => ms(from) !== ms(stay.from) || ms(to) !== ms(stay.to);
 export const changesUnit = ({ stay, row }: Move) => row.unit !== undefined && row.unit.name !== stay.unit;
-export const isMovable = ({ stage }: PlanStay) => stage !== "completed" && stage !== "no_show";
+export const isMovable = ({ stage, overdue }: PlanStay) => !overdue && stage !== "completed" && stage !== "no_show";

@@ -36,7 +36,7 @@ function PlanPage({ views, unnamed }: { views: (readonly [number, string])[]; un
   const [block, setBlock] = useState<Block | "new" | undefined>(undefined);
   // Guests who leave today have their last night yesterday.
   const [first, length] = day === today && days > 1 ? [addDays(day, -1), days + 1] : [day, days];
-  const load = async () => ({ day: first, days: length, plan: await readPlan(provider.id, first, length) });
+  const load = async () => ({ day: first, days: length, plan: await readPlan(provider, first, length) });
   const loaded = useQuery(load, [provider.id, first, length], { keepPrevious: true });
   const shown = useMemo(() => {
     if (!loaded.data) return undefined;

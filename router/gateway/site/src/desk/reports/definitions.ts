@@ -5,6 +5,7 @@ import { addDays, daysBetween, formatAs, formatDay } from "@/lib/dates";
 import { locale, t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { methodName, percent } from "../money/methods";
+import { countryName } from "../shared/countries";
 import type { ChartData } from "./chart";
 
 export interface Span {
@@ -126,6 +127,43 @@ export async function readOccupancy(span: Span, kind: Offer["kind"]): Promise<Re
       tables: [
         tableOf([t("Type"), t("By type")], columns, alike(total, types.totals), csv(byOffer)),
         tableOf([t("Day"), t("By day")], columns, days, csv()),
+      ],
+    };
+  });
+}
+
+export async function readGuests(span: Span): Promise<Report[]> {
+  const byCountry = { by_country: true, totals_only: true };
+  const [all, countries] = await Promise.all([
+    read("/v1/reports/{provider}/guests", span),
+    read("/v1/reports/{provider}/guests", { ...span, ...byCountry }),
+  ]);
+  const csv =
+    (rest = {}) =>
+    () =>
+      readFile("/v1/reports/{provider}/guests.csv", { ...span, ...rest });
+  const columns: Column<Schemas["ReportGuestsRow"]>[] = [
+    [t("Guests arrived"), "count", row => row.arrivals],
+    [t("Person-nights"), "count", row => row.person_nights],
+    [t("Taxed person-nights"), "count", row => row.taxed_nights],
+    [t("City tax"), "money", row => row.city_tax_minor],
+    [t("Room nights without a number of guests"), "count", row => row.rooms_without_size],
+  ];
+  return all.totals.map(total => {
+    const shown = total.rooms_without_size > 0 ? columns : columns.slice(0, -1);
+    return {
+      currency: total.currency,
+      figures: figuresOf(shown, total),
+      charts: [],
+      tables: [
+        tableOf(
+          [t("Country of residence"), t("By country")],
+          columns.slice(0, 2),
+          alike(total, countries.totals),
+          csv(byCountry),
+          row => countryName(row.country) || t("Not registered"),
+        ),
+        tableOf([t("Day"), t("By day")], shown, alike(total, all.days), csv()),
       ],
     };
   });

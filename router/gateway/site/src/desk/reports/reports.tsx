@@ -15,6 +15,7 @@ import { useOffers } from "../shared/offers";
 import { ReportChart } from "./chart";
 import {
   readCovers,
+  readGuests,
   readOccupancy,
   readSales,
   readTakings,
@@ -58,6 +59,7 @@ function choicesOf(offers: Offer[], hasDishes: boolean): Choice[] {
       name: kind === "table" ? t("Covers") : nameOf(kind),
       load: (span: Span) => readCovers(span, kind),
     })),
+    ...(kinds(true).includes("room") ? [{ key: "guests", name: t("Guests and city tax"), load: readGuests }] : []),
     ...(hasDishes ? [{ key: "sales", name: t("Sales"), load: readSales }] : []),
     { key: "takings", name: t("Takings"), load: readTakings },
     { key: "lists", name: t("Export lists") },

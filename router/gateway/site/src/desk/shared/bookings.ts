@@ -1,7 +1,7 @@
 // Reservations as one provider's desk reads and words them.
 import { read } from "@/api/client";
 import type { Offer, Params, Provider, Reservation, Schemas } from "@/api/types";
-import { addDays, daysBetween, formatClock, formatShortDay, isDay } from "@/lib/dates";
+import { addDays, dayOf, daysBetween, formatClock, formatShortDay, isDay, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { counted, nouns, type Noun } from "@/owner/parts/nouns";
 import type { Tone } from "@/ui/page";
@@ -20,14 +20,18 @@ export interface Booking extends Reservation, Period {
   name: string;
 }
 
+export const stageOf = ({ items, stages, stage, state }: Reservation, item: Item): Stage =>
+  stages?.[items.indexOf(item)] ?? stage ?? state;
+
 export function toBooking(reservation: Reservation, offers: Booking["offers"], provider: string): Booking {
   const own = reservation.items.filter(item => offers[item.offer]?.provider === provider);
-  const first = reservation.items.findIndex(item => own.includes(item));
+  const all = own.map(item => stageOf(reservation, item));
+  const open = (["checked_in", "confirmed"] as const).find(stage => all.includes(stage));
   return {
     ...reservation,
     offers,
     own,
-    stage: reservation.stages?.[first] ?? reservation.stage ?? reservation.state,
+    stage: open ?? all[0] ?? reservation.stage ?? reservation.state,
     name: reservation.contact?.name ?? t("Guest {reference}", { reference: reservation.reference }),
     from: own.flatMap(item => item.from ?? []).sort()[0],
     to: own
@@ -158,8 +162,25 @@ export const unitsText = ({ assignments }: Pick<Reservation, "assignments">) =>
     .filter((name, index, all) => name === t("unassigned") || all.indexOf(name) === index)
     .join(", ");
 
+/** The item's rooms, or its type and number while it has none. */
+export const roomText = ({ assignments, offers }: Booking, item: Item) =>
+  unitsText({ assignments: assignments?.filter(one => one.item === item.number) }) ||
+  `${offers[item.offer]?.name} (${item.number})`;
+
+export const itemOfGuest = ({ own }: Booking, guest: Schemas["RegisteredGuest"]) =>
+  own.find(item => item.number === guest.item) ?? own[0];
+
 /** The guests who arrive first. Later items are usually the same people in another room. */
 export const guestCount = ({ own, from }: Booking) =>
   own.filter(item => item.from === from).reduce((sum, item) => sum + (item.people ?? 0), 0) || undefined;
 
 export const byText = new Intl.Collator("en", { numeric: true }).compare;
+
+/** Whether some of its items should have begun by today, and are not checked in. */
+export const isAwaited = (booking: Booking, zone?: string) =>
+  booking.own.some(
+    item =>
+      stageOf(booking, item) === "confirmed" &&
+      /^\d{4}-/.test(item.from ?? "") &&
+      dayOf(item.from ?? "", zone) <= today(zone),
+  );

@@ -50,6 +50,7 @@ export function DayField({ value, min = FIRST_DAY, onChange, ...rest }: Props) {
 export function DayPicker({ step, usual }: { step: number | "month"; usual?: string }) {
   const [, setQuery] = useQueryString();
   const day = useDay(usual);
+  const present = useToday();
   const moved = (sign: number) => (step === "month" ? monthOf(day, sign) : addDays(day, sign * step));
   const go = (next: string | undefined) => setQuery({ day: next, page: undefined });
   return (
@@ -61,7 +62,7 @@ export function DayPicker({ step, usual }: { step: number | "month"; usual?: str
       <button aria-label={t("Later")} onClick={() => go(moved(1))}>
         ›
       </button>
-      <button onClick={() => go(undefined)}>{t("Today")}</button>
+      <button onClick={() => go(usual && usual > present ? present : undefined)}>{t("Today")}</button>
     </div>
   );
 }

@@ -72,7 +72,9 @@ function Guests({ item, offer, onChange }: { item: Item; offer: Offer; onChange:
       />
     );
   }
-  const isPricedByGuests = Boolean(offer.occupancy ?? offer.extras?.some(extra => extra.per.startsWith("person")));
+  const isPricedByGuests = Boolean(
+    offer.occupancy ?? offer.extras?.some(extra => extra.per.startsWith("person") || extra.city_tax),
+  );
   const setCount = (length = 0) =>
     length >= 0 &&
     length <= CHILDREN_MAX &&
@@ -99,6 +101,13 @@ function Guests({ item, offer, onChange }: { item: Item; offer: Offer; onChange:
           onChange={next => set(adults, children.with(index, next))}
         />
       ))}
+      {offer.extras?.some(extra => extra.city_tax) && (
+        <NumberField
+          label={t("Exempt from city tax")}
+          value={item.tax_exempt || undefined}
+          onChange={(tax_exempt = 0) => onChange({ tax_exempt })}
+        />
+      )}
     </>
   );
 }

@@ -4,6 +4,7 @@ import type { Query } from "@/api/query";
 import type { Result, Schemas } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
+import { explainOverrides } from "@/ui/refusals";
 import { momentText } from "./bookings";
 import "../money/folio.css";
 
@@ -45,3 +46,11 @@ export function ChangeSums({ quote, before }: { quote: Quote; before: { total_mi
     </dl>
   );
 }
+
+/** The rules for customers that the desk is about to pass over. */
+export const Overrides = ({ reasons }: { reasons?: string[] }) =>
+  reasons ? (
+    <p class="notice warning">
+      {explainOverrides(reasons)} {t("The desk can book it all the same.")}
+    </p>
+  ) : null;

@@ -12,7 +12,7 @@ import { Badge, Empty, Loaded, Page, Tabs } from "@/ui/page";
 import { StageButtons, TaskDialog, type Task } from "../booking/actions";
 import { BookingTable, saveBookings } from "../bookings/table";
 import { needsAttention } from "../money/methods";
-import { momentText, type Booking } from "../shared/bookings";
+import { isAwaited, momentText, type Booking } from "../shared/bookings";
 import { DayPicker, useDay, useToday } from "../shared/days";
 import { ExportButton } from "../shared/export";
 import { isBefore, readDay, readOpen, type DayList } from "./lists";
@@ -130,7 +130,10 @@ export default function Today() {
   };
   // An arrival that is checked in gets no "Check out" in the place where "Check in" has just been.
   const actions = (booking: Booking) =>
-    list.key === "arrivals" && booking.stage === "checked_in" && !booking.from?.includes("T") ? null : (
+    list.key === "arrivals" &&
+    booking.stage === "checked_in" &&
+    !booking.from?.includes("T") &&
+    !isAwaited(booking, provider.zone) ? null : (
       <StageButtons booking={booking} onTask={setTask} inRow />
     );
   return (
@@ -147,6 +150,11 @@ export default function Today() {
             </span>
           )}
           <DayPicker step={1} />
+          {provider.kind === "hotel" && (
+            <a class="button" href={staffUrl(provider, "/extras")}>
+              {t("Breakfast list")}
+            </a>
+          )}
           {rows && <ExportButton onClick={save} />}
         </>
       }

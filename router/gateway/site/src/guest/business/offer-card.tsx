@@ -82,7 +82,7 @@ export function Rate(props: { name: string; description?: string; offer?: Offer;
 }
 
 /** The price of an item that no search has priced, or why it cannot be booked. */
-export function QuotedRate({ item, name, basket }: { item: Item; name: string; basket: Basket }) {
+export function QuotedRate({ offer, item, name, basket }: { offer: Offer; item: Item; name: string; basket: Basket }) {
   const provider = useProvider();
   const navigate = useNavigate();
   const answer = useQuery(() => answerOf(quoteItems([item])), [item]);
@@ -100,7 +100,9 @@ export function QuotedRate({ item, name, basket }: { item: Item; name: string; b
             <p>{explain(refusal)}</p>
             {isRefusal(refusal, "SOLD_OUT") && !basket.isFull && (
               <div class="row">
-                <button onClick={() => checkOut("?wait=true")}>{t("Join the waiting list")}</button>
+                {!offer.policy?.approval && (
+                  <button onClick={() => checkOut("?wait=true")}>{t("Join the waiting list")}</button>
+                )}
                 {/^\d{4}-/.test(item.from ?? "") && (
                   <button class="quiet" onClick={() => checkOut("?find=true")}>
                     {t("Find the first free day")}

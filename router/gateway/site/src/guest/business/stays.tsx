@@ -121,7 +121,7 @@ export function Stays({ offers, basket }: { offers: Offer[]; basket: Basket }) {
                 {results.length > 0 ? (
                   <Rates offer={offer} results={results} basket={basket} />
                 ) : (
-                  <QuotedRate item={wantedItem(offer, wish)} name={t("Standard rate")} basket={basket} />
+                  <QuotedRate offer={offer} item={wantedItem(offer, wish)} name={t("Standard rate")} basket={basket} />
                 )}
               </OfferCard>
             ))

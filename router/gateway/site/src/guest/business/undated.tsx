@@ -34,7 +34,7 @@ function Numbers({ offer, basket }: { offer: Offer; basket: Basket }) {
           )}
         </PagedList>
       </div>
-      {item && <QuotedRate item={item} name={whenText(item, offer.kind)} basket={basket} />}
+      {item && <QuotedRate offer={offer} item={item} name={whenText(item, offer.kind)} basket={basket} />}
     </>
   );
 }
@@ -47,6 +47,7 @@ export function Undated({ offers, basket }: { offers: Offer[]; basket: Basket })
         <OfferCard key={offer.id} offer={offer}>
           {offer.bucket_kind === "pool" ? (
             <QuotedRate
+              offer={offer}
               item={{ offer: offer.id, from: offer.from, to: String(Number(offer.from) + 1) }}
               name={t("Standard rate")}
               basket={basket}

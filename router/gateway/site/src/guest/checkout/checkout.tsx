@@ -110,14 +110,22 @@ function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded
           {() => quote && <Summary quote={quote} providers={providersOf(items, expanded)} />}
         </Loaded>
         <PromotionCode />
-        <ErrorMessage error={refusal ?? error} />
+        {unit && isRefusal(refusal, "SOLD_OUT") ? (
+          <p class="notice danger" role="alert">
+            {t("{unit} is taken at that time. Choose another one, or another time.", { unit })}
+          </p>
+        ) : (
+          <ErrorMessage error={refusal ?? error} />
+        )}
         {needsAccount && <AccountLinks />}
         {dependsOnDay(refusal) && <FirstFree basket={basket} expanded={expanded} />}
-        {isRefusal(refusal, "SOLD_OUT") && mode !== "waitlist" && (
-          <button type="button" onClick={() => change({ wait: true }, true)}>
-            {t("Wait for these dates")}
-          </button>
-        )}
+        {isRefusal(refusal, "SOLD_OUT") &&
+          mode !== "waitlist" &&
+          !items.some(item => expanded.offers?.[item.offer]?.policy?.approval) && (
+            <button type="button" onClick={() => change({ wait: true }, true)}>
+              {t("Wait for these dates")}
+            </button>
+          )}
         {quote && (
           <button
             class="primary wide"

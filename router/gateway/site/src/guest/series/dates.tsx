@@ -4,7 +4,7 @@ import { formatDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Checkbox } from "@/ui/fields";
-import { explainObstacle } from "@/ui/refusals";
+import { explainObstacle, explainOverrides } from "@/ui/refusals";
 import { dotted, whenText } from "../shared/items";
 
 type Series = Schemas["SeriesReply"];
@@ -33,6 +33,13 @@ interface Props {
 
 export function SeriesDates({ series: { dates, currency }, zone, skip, onSkip }: Props) {
   const clashes = dates.filter(date => date.obstacle);
+  // A season always reaches further than a customer may book.
+  const doubtful = dates
+    .map(date => ({
+      ...date,
+      overrides: date.overrides?.filter(reason => reason !== "TOO_FAR_AHEAD" && reason !== "USER_LIMIT"),
+    }))
+    .filter(date => date.overrides?.length);
   return (
     <>
       {clashes.length > 0 && (
@@ -45,6 +52,14 @@ export function SeriesDates({ series: { dates, currency }, zone, skip, onSkip }:
           </strong>
           {clashes.map(date => (
             <p key={date.day}>{dotted(formatDay(date.day), clashText(date))}</p>
+          ))}
+        </div>
+      )}
+      {doubtful.length > 0 && (
+        <div class="notice warning stack tight" role="status">
+          <strong>{t("Check these dates, and untick those that should not be booked:")}</strong>
+          {doubtful.map(date => (
+            <p key={date.day}>{dotted(formatDay(date.day), explainOverrides(date.overrides ?? []))}</p>
           ))}
         </div>
       )}

@@ -157,7 +157,7 @@ export function ChoiceDialog(props: Props) {
       {option ? (
         <Bookable {...props} option={option} onClose={onClose} />
       ) : (
-        <QuotedRate item={item} name={t("Standard rate")} basket={basket} />
+        <QuotedRate offer={offer} item={item} name={t("Standard rate")} basket={basket} />
       )}
     </Dialog>
   );

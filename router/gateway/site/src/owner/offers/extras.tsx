@@ -1,4 +1,5 @@
 import type { Offer, Schemas } from "@/api/types";
+import { percent } from "@/desk/money/methods";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Form } from "@/ui/action";
@@ -19,17 +20,23 @@ const basesOf = (offer: Offer): Record<Extra["per"], string> => ({
 });
 
 function ExtraForm({ offer, item, onSave }: EditorProps<Extra> & { offer: Offer }) {
-  const { draft, bind } = useDraft<Partial<Extra>>(
+  const { draft, bind, change } = useDraft<Partial<Extra>>(
     item ?? { per: offer.kind === "room" ? "person_night" : "stay", tax_rate: offer.tax_rate },
   );
   const { name = "", price_minor = 0, per = "stay" } = draft;
   const perPerson = per.startsWith("person");
-  const save = () => onSave({ ...draft, name, price_minor, per, min_age: perPerson ? draft.min_age : undefined });
+  const isNightlyTax = draft.city_tax && per.endsWith("night");
+  const rate = isNightlyTax && per === "night" ? draft.rule?.rate : undefined;
+  const max_nights = isNightlyTax ? draft.rule?.max_nights : undefined;
+  const rule = rate || max_nights ? { rate, max_nights } : undefined;
+  const save = () => onSave({ ...draft, name, price_minor, per, rule, min_age: perPerson ? draft.min_age : undefined });
+  const setRate = (percent?: number) =>
+    change({ per: percent ? "night" : per, rule: { ...draft.rule, rate: percent && Math.round(percent * 100) } });
   return (
     <Form onSubmit={save} submit={t("Save extra")}>
       <div class="owner-fields">
         <TextField label={t("Name")} required maxLength={120} placeholder={t("Breakfast")} {...bind("name")} />
-        <MoneyField label={t("Price")} required currency={offer.currency} {...bind("price_minor")} />
+        <MoneyField label={t("Price")} required={!rate} currency={offer.currency} {...bind("price_minor")} />
         <SelectField
           label={t("Charged")}
           options={Object.entries(basesOf(offer)) as [Extra["per"], string][]}
@@ -43,6 +50,35 @@ function ExtraForm({ offer, item, onSave }: EditorProps<Extra> & { offer: Offer 
         hint={t("For a city tax or a cleaning fee.")}
         {...bind("mandatory")}
       />
+      {offer.kind === "room" && (
+        <Checkbox
+          label={t("It is a city tax")}
+          hint={t("It is owed only for nights that are slept, and the desk can exempt guests.")}
+          value={draft.city_tax}
+          onChange={city_tax =>
+            change(city_tax && !item ? { city_tax, mandatory: true, tax_rate: undefined } : { city_tax })
+          }
+        />
+      )}
+      {isNightlyTax && (
+        <div class="owner-fields">
+          <NumberField
+            label={t("Percentage of the net room rate")}
+            hint={t("In place of a fixed amount, or on top of it.")}
+            max={100}
+            step={0.01}
+            value={rate && rate / 100}
+            onChange={setRate}
+          />
+          <NumberField
+            label={t("Most nights that are taxed")}
+            min={1}
+            max={366}
+            value={max_nights}
+            onChange={nights => change({ rule: { ...draft.rule, max_nights: nights } })}
+          />
+        </div>
+      )}
     </Form>
   );
 }
@@ -53,8 +89,8 @@ export const Extras = ({ offer }: { offer: Offer }) => (
     help={t("What guests can add to a booking, such as breakfast, parking or equipment.")}
     items={offer.extras ?? []}
     max={16}
-    describe={({ price_minor, per, mandatory }) =>
-      `${money(price_minor, offer.currency)} ${basesOf(offer)[per]}${mandatory ? `, ${t("mandatory")}` : ""}`
+    describe={({ price_minor, per, mandatory, rule }) =>
+      `${[(price_minor > 0 || !rule?.rate) && money(price_minor, offer.currency), rule?.rate && percent(rule.rate)].filter(Boolean).join(" + ")} ${basesOf(offer)[per]}${mandatory ? `, ${t("mandatory")}` : ""}`
     }
     onChange={extras => saveOffer(offer.id, { extras, version: offer.version })}
   >

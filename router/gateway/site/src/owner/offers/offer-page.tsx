@@ -21,6 +21,7 @@ import { CalendarTab } from "../resources/calendar-tab";
 import { SettingsPage } from "../settings/frame";
 import { Basics } from "./basics";
 import { Extras } from "./extras";
+import { TaxChanges } from "./tax-changes";
 import { StateBadge } from "./offer-table";
 import { Prices } from "./prices";
 import { RatePlans } from "./rate-plans";
@@ -47,6 +48,7 @@ function tabsOf(offer: Offer): Tab[] {
     ["plans", t("Rate plans"), RatePlans, booked],
     ["members", t("Members' rules"), MemberRules, booked && hasDates(offer)],
     ["extras", t("Extras"), Extras, booked],
+    ["vat", t("VAT changes"), TaxChanges, booked],
     ["terms", t("Deposit and cancellation"), Terms, booked],
     ["rules", t("Booking rules"), Rules],
   ];

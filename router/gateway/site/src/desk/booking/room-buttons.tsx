@@ -1,0 +1,77 @@
+// The rooms of a group, one by one.
+import { write } from "@/api/client";
+import { t } from "@/lib/i18n";
+import { ActionButton } from "@/ui/action";
+import { Badge } from "@/ui/page";
+import { roomText, stageOf, stages, type Booking, type Item } from "../shared/bookings";
+
+const ITEMS_MAX = 16;
+
+/** An item for each room, with the guests that the server has priced it for. */
+function singleRooms({ items, lines = [] }: Booking, item: Item): Item[] {
+  const { quantity = 1, people } = item;
+  const priced = lines
+    .filter(line => line.kind === "item" && line.item === items.indexOf(item) && line.from === item.from)
+    .flatMap(line => Array.from({ length: line.quantity }, () => line));
+  const share = (total: number | undefined, index: number) =>
+    total && Math.floor((total + quantity - 1 - index) / quantity);
+  return Array.from({ length: quantity }, (_, index) => {
+    const { adults, children = [] } = priced[index] ?? {};
+    return {
+      ...item,
+      quantity: 1,
+      number: index === 0 ? item.number : undefined,
+      ...(adults
+        ? { people: undefined, adults, children }
+        : { people: share(people, index) || undefined, adults: undefined, children: undefined }),
+      tax_exempt: share(item.tax_exempt, index),
+      extras: item.extras
+        ?.map(extra => ({ ...extra, quantity: share(extra.quantity, index) }))
+        .filter(extra => extra.quantity !== 0),
+    };
+  });
+}
+
+export function RoomButtons({ booking, item }: { booking: Booking; item: Item }) {
+  const { id, version, items, own, total_minor } = booking;
+  const { quantity = 1 } = item;
+  const stage = stageOf(booking, item);
+  const split = () => {
+    const all = items.flatMap(one => (one === item ? singleRooms(booking, item) : [one]));
+    return write(
+      "post",
+      "/v1/reservations/{id}/move",
+      { id },
+      { items: all, version, waive_fee: true, expected_total_minor: total_minor },
+    );
+  };
+  const button = (text: string, action: "check-in" | "check-out" | "undo") => (
+    <ActionButton
+      class="small no-print"
+      label={`${text}: ${roomText(booking, item)}`}
+      onClick={() => write("post", `/v1/reservations/{id}/${action}`, { id }, { item: item.number, version })}
+    >
+      {text}
+    </ActionButton>
+  );
+  // The last room leaves with the booking's own check-out, which warns of an open balance.
+  const othersRemain = own.some(
+    other => other !== item && ["confirmed", "checked_in"].includes(stageOf(booking, other)),
+  );
+  const isGroup = own.length > 1;
+  return (
+    <>
+      {isGroup && <Badge tone={stages()[stage].tone}>{`${roomText(booking, item)}: ${stages()[stage].name}`}</Badge>}
+      {isGroup && stage === "confirmed" && button(t("Check in"), "check-in")}
+      {othersRemain && stage === "checked_in" && button(t("Check out"), "check-out")}
+      {isGroup && (stage === "checked_in" || stage === "completed") && button(t("Undo"), "undo")}
+      {quantity > 1 &&
+        items.length + quantity - 1 <= ITEMS_MAX &&
+        (stage === "confirmed" || stage === "checked_in") && (
+          <ActionButton class="small no-print" onClick={split}>
+            {t("List each room")}
+          </ActionButton>
+        )}
+    </>
+  );
+}
