@@ -19,6 +19,7 @@
  *   - webhooks and calendars store their maker (base/link.h)
  *   - waiting lists are served, and existing stays get their first units, in steps
  *   - reservations store stays and commitments, and bookings a folio (client/manual/rules/money.md)
+ *   - invoices for chosen lines or several bookings, with their own payments, settings and mails
  *   - a part in another shard can be reinstated
  *   - resources, buffers, schedules, closures, series and customer groups */
 #define RULES_4 4

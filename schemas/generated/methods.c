@@ -742,6 +742,21 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "groups.List", .number = 330, .class = METHOD_READ,
      .request = &groups_list_request_type, .reply = &groups_list_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "invoice.Pay", .number = 360, .class = METHOD_WRITE,
+     .request = &invoice_pay_request_type, .reply = &invoice_pay_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "invoice.Send", .number = 361, .class = METHOD_WRITE,
+     .request = &invoice_send_request_type, .reply = &invoice_send_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "invoice.SetSettings", .number = 362, .class = METHOD_WRITE,
+     .request = &invoice_settings_type, .reply = &invoice_seller_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "invoice.GetSettings", .number = 363, .class = METHOD_READ,
+     .request = &invoice_seller_type, .reply = &invoice_settings_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "report.Lines", .number = 364, .class = METHOD_READ,
+     .request = &report_lines_request_type, .reply = &report_lines_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
 };
 
 /* Ascending names. */
@@ -877,8 +892,12 @@ static const uint16_t by_name[METHOD_COUNT] = {
     145, /* invoice.Create */
     147, /* invoice.Credit */
     148, /* invoice.Get */
+    245, /* invoice.GetSettings */
     149, /* invoice.List */
+    242, /* invoice.Pay */
     146, /* invoice.Preview */
+    243, /* invoice.Send */
+    244, /* invoice.SetSettings */
     70, /* menu.Get */
     73, /* menu.Pause */
     71, /* menu.SetSoldOut */
@@ -928,6 +947,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     210, /* photo.Write */
     122, /* reflect.Schema */
     162, /* report.Covers */
+    246, /* report.Lines */
     161, /* report.Occupancy */
     163, /* report.Sales */
     164, /* report.Takings */
@@ -1234,6 +1254,11 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [328] = 240,
     [329] = 241,
     [330] = 242,
+    [360] = 243,
+    [361] = 244,
+    [362] = 245,
+    [363] = 246,
+    [364] = 247,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -282,12 +282,17 @@ enum method_number {
     METHOD_NUMBER_GROUPS_ADD = 328,
     METHOD_NUMBER_GROUPS_REMOVE = 329,
     METHOD_NUMBER_GROUPS_LIST = 330,
+    METHOD_NUMBER_INVOICE_PAY = 360,
+    METHOD_NUMBER_INVOICE_SEND = 361,
+    METHOD_NUMBER_INVOICE_SET_SETTINGS = 362,
+    METHOD_NUMBER_INVOICE_GET_SETTINGS = 363,
+    METHOD_NUMBER_REPORT_LINES = 364,
 };
 
-#define METHOD_NUMBER_MAX 330
+#define METHOD_NUMBER_MAX 364
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 242
+#define METHOD_COUNT 247
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

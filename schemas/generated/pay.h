@@ -6,6 +6,7 @@
 
 #define TAX_RATE_MAX UINT64_C (10000)
 #define PAY_TEXT_LEN_MAX 200
+#define INVOICE_LABEL_LEN_MAX 48
 #define REVERSAL_REFERENCE_LEN_MAX 100
 #define CARD_ACCOUNT_TEXT_LEN_MAX 80
 
@@ -117,7 +118,7 @@ struct pay_reversal {
     uint64_t booked_minor; /* the part that was entered as refunded: at most what was left of the payment */
     uint64_t at_ms;
     bool has_receipt;
-    uint64_t receipt; /* the number of its credit note */
+    uint64_t receipt; /* the number of its refund receipt */
     bool has_returned_ms;
     uint64_t returned_ms; /* when the money came back, because the refund failed or the dispute was won */
     bool has_lost;
@@ -172,10 +173,12 @@ struct payment {
     uint64_t given_minor; /* stored only: its voluntary refunds */
     bool has_from_till_minor;
     uint64_t from_till_minor; /* stored only: card refunds that the desk paid out of its till */
+    bool has_invoice;
+    uint64_t invoice; /* the number of the invoice that it is for */
 };
 #define PAYMENT_STEPS_COUNT_MAX 64
 #define PAYMENT_REVERSALS_COUNT_MAX 32
-#define PAYMENT_ENCODED_MAX 25273
+#define PAYMENT_ENCODED_MAX 25285
 #define PAYMENT_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct pay_step) + ARENA_ALIGNMENT \
     + 32 * sizeof (struct pay_reversal) + ARENA_ALIGNMENT)
@@ -255,7 +258,7 @@ struct receipt {
     struct id about;
     uint64_t kind; /* enum bill_kind */
     uint64_t way; /* enum pay_way */
-    bool refund; /* true for a credit note (a refund) */
+    bool refund; /* true for a refund receipt */
     uint64_t amount_minor;
     struct bytes currency;
     struct bytes name; /* the provider's name */
@@ -282,22 +285,27 @@ struct receipt {
     bool has_departure;
     uint64_t departure; /* of a stay: the day after its last night */
     bool has_mistake;
-    bool mistake; /* a credit note for a payment that was entered by mistake: no money moved */
+    bool mistake; /* a refund receipt for a payment that was entered by mistake: no money moved */
+    bool has_invoices;
+    struct bytes *invoices; /* 1..32; the invoice that was paid, or those that a refund corrects */
+    size_t invoices_count;
 };
 #define RECEIPT_LINES_COUNT_MAX 192
 #define RECEIPT_TAXES_COUNT_MAX 16
-#define RECEIPT_ENCODED_MAX 30129
+#define RECEIPT_INVOICES_COUNT_MAX 32
+#define RECEIPT_ENCODED_MAX 31735
 #define RECEIPT_ARENA_MAX (UINT64_C (0) \
     + 192 * sizeof (struct receipt_line) + ARENA_ALIGNMENT \
-    + 16 * sizeof (struct receipt_tax) + ARENA_ALIGNMENT)
+    + 16 * sizeof (struct receipt_tax) + ARENA_ALIGNMENT \
+    + 32 * sizeof (struct bytes) + ARENA_ALIGNMENT)
 extern const struct codec_type receipt_type;
 
 struct receipt_balance_line {
     struct bytes name;
     uint64_t tax_rate;
-    int64_t paid_minor; /* on receipts less on credit notes; negative only through those from before cluster version 3 */
+    int64_t paid_minor; /* on receipts less on refund receipts; negative only through those from before cluster version 3 */
     uint64_t waived_minor; /* its share of the voluntary refunds */
-    uint64_t quantity; /* as it was sold when it was last on a receipt or credit note */
+    uint64_t quantity; /* as it was sold when it was last on a receipt or refund receipt */
     uint64_t price_minor; /* of that quantity */
     int64_t rounding_minor; /* VAT that documents from before cluster version 3 have in excess */
 };
@@ -305,7 +313,7 @@ struct receipt_balance_line {
 #define RECEIPT_BALANCE_LINE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type receipt_balance_line_type;
 
-/* Stored: what a booking's receipts less its credit notes list, for one provider and currency. */
+/* Stored: what a booking's receipts less its refund receipts list, for one provider and currency. */
 struct receipt_balance {
     struct receipt_balance_line *lines; /* 0..400 */
     size_t lines_count;
@@ -402,7 +410,7 @@ extern const struct codec_type pay_get_request_type;
 struct pay_get_reply {
     struct payment payment;
 };
-#define PAY_GET_REPLY_ENCODED_MAX 25275
+#define PAY_GET_REPLY_ENCODED_MAX 25287
 #define PAY_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PAYMENT_ARENA_MAX)
 extern const struct codec_type pay_get_reply_type;
@@ -430,7 +438,7 @@ struct pay_bill_reply {
 #define PAY_BILL_REPLY_PAYMENTS_COUNT_MAX 32
 #define PAY_BILL_REPLY_BILLS_COUNT_MAX 64
 #define PAY_BILL_REPLY_PARTS_COUNT_MAX 32
-#define PAY_BILL_REPLY_ENCODED_MAX 821316
+#define PAY_BILL_REPLY_ENCODED_MAX 821700
 #define PAY_BILL_REPLY_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 32 * PAYMENT_ARENA_MAX \
@@ -463,7 +471,7 @@ struct pay_list_reply {
     struct bytes page_token;
 };
 #define PAY_LIST_REPLY_PAYMENTS_COUNT_MAX 1000
-#define PAY_LIST_REPLY_ENCODED_MAX 25273609
+#define PAY_LIST_REPLY_ENCODED_MAX 25285609
 #define PAY_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 1000 * PAYMENT_ARENA_MAX)
@@ -487,7 +495,7 @@ struct pay_receipts_reply {
     struct bytes page_token;
 };
 #define PAY_RECEIPTS_REPLY_RECEIPTS_COUNT_MAX 1000
-#define PAY_RECEIPTS_REPLY_ENCODED_MAX 30129609
+#define PAY_RECEIPTS_REPLY_ENCODED_MAX 31735609
 #define PAY_RECEIPTS_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct receipt) + ARENA_ALIGNMENT \
     + 1000 * RECEIPT_ARENA_MAX)

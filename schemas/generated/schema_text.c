@@ -1870,6 +1870,31 @@ const char schema_text[] =
     "}\n"
     "method-pay-folio = [ \"pay.Folio\", 285, pay-folio-request, pay-folio-reply, \"read\", \"id:about\" ] .feature \"rules-4\"\n"
     "web-list-folio = [ \"GET /v1/folios/{about}\", \"pay.Folio\", \"\", \"entries\" ]\n"
+    "report-lines-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(first_day: 2) => day-number,\n"
+    "  &(last_day: 3) => day-number,\n"
+    "  ? &(page_token: 4) => page-token,\n"
+    "}\n"
+    "report-line = {\n"
+    "  &(day: 1) => day-number,\n"
+    "  &(reference: 2) => tstr .size 6,\n"
+    "  ? &(account: 3) => tstr .size (1..20),\n"
+    "  &(kind: 4) => posting-kind,\n"
+    "  &(name: 5) => invoice-line-name,\n"
+    "  &(amount_minor: 6) => int,\n"
+    "  ? &(tax_rate: 7) => tax-rate,\n"
+    "  ? &(net_minor: 8) => int,\n"
+    "  ? &(tax_minor: 9) => int,\n"
+    "  &(currency: 10) => currency-text,\n"
+    "  &(decimals: 11) => 0..3,\n"
+    "}\n"
+    "report-lines-reply = {\n"
+    "  &(lines: 1) => [0*1500 report-line],\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "}\n"
+    "method-report-lines = [ \"report.Lines\", 364, report-lines-request, report-lines-reply, \"read\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "web-report-lines = [ \"GET /v1/reports/{provider}/lines\", \"report.Lines\", \"\", \"lines\" ]\n"
     "; ---- gossip.cddl\n"
     "member-uuid = bstr .size 16\n"
     "member-state = &(alive: 1, suspect: 2, dead: 3, left: 4)\n"
@@ -1968,6 +1993,9 @@ const char schema_text[] =
     "invoice-line-kind = &(item: 1, extra: 2, charge: 3, discount: 4, delivery: 5, fee: 6)\n"
     "invoice-number = 1..9007199254740991\n"
     "invoice-line-name = tstr .size (1..240)\n"
+    "invoice-logo = bstr .size (0..32768)\n"
+    "invoice-content = &(seller_tax_number: 1, seller_country: 2, buyer_address: 3, exemption_note: 4, exchange_rate: 5)\n"
+    "exchange-millionths = 1..100000000000\n"
     "invoice-line = {\n"
     "  &(kind: 1) => invoice-line-kind,\n"
     "  &(name: 2) => invoice-line-name,\n"
@@ -1982,6 +2010,12 @@ const char schema_text[] =
     "  &(net_minor: 2) => int,\n"
     "  &(tax_minor: 3) => int,\n"
     "  &(amount_minor: 4) => int,\n"
+    "}\n"
+    "invoice-booking = {\n"
+    "  &(about: 1) => entity-id,\n"
+    "  ? &(whole: 2) => entity-id,\n"
+    "  &(reference: 3) => tstr .size 6,\n"
+    "  &(line_count: 4) => 1..200,\n"
     "}\n"
     "invoice = {\n"
     "  &(provider: 1) => entity-id,\n"
@@ -2012,6 +2046,59 @@ const char schema_text[] =
     "  &(taxes: 26) => [1*200 invoice-tax],\n"
     "  &(lines: 27) => [1*200 invoice-line],\n"
     "  ? &(refunding_minor: 28) => minor-units,\n"
+    "  ? &(label: 400) => invoice-label .feature \"rules-4\",\n"
+    "  ? &(credits_label: 401) => invoice-label .feature \"rules-4\",\n"
+    "  ? &(credits_day: 402) => day-number .feature \"rules-4\",\n"
+    "  ? &(credited_by_label: 403) => invoice-label .feature [\"rules-4\", \"reply-only\"],\n"
+    "  ? &(bookings: 404) => [2*32 invoice-booking] .feature \"rules-4\",\n"
+    "  ? &(separate: 405) => bool .feature \"rules-4\",\n"
+    "  ? &(language: 406) => tstr .size (1..35) .feature \"rules-4\",\n"
+    "  ? &(seller_country: 407) => tstr .size 2 .feature \"rules-4\",\n"
+    "  ? &(buyer_country: 408) => tstr .size 2 .feature \"rules-4\",\n"
+    "  ? &(buyer_reference: 409) => tstr .size (1..80) .feature \"rules-4\",\n"
+    "  ? &(due_day: 410) => day-number .feature \"rules-4\",\n"
+    "  ? &(iban: 411) => tstr .size (1..42) .feature \"rules-4\",\n"
+    "  ? &(bic: 412) => tstr .size (1..11) .feature \"rules-4\",\n"
+    "  ? &(footer: 413) => tstr .size (1..500) .feature \"rules-4\",\n"
+    "  ? &(exemption_note: 414) => tstr .size (1..200) .feature \"rules-4\",\n"
+    "  ? &(tax_currency: 415) => currency-text .feature \"rules-4\",\n"
+    "  ? &(exchange_millionths: 416) => exchange-millionths .feature \"rules-4\",\n"
+    "  ? &(converted_tax_minor: 417) => int .feature \"rules-4\",\n"
+    "  ? &(missing: 418) => [1*8 invoice-content] .feature \"rules-4\",\n"
+    "  ? &(unpaid_minor: 419) => minor-units .feature [\"rules-4\", \"reply-only\"],\n"
+    "  ? &(mailed_to: 420) => [1*64 invoice-address] .feature [\"rules-4\", \"reply-only\"],\n"
+    "  ? &(logo: 421) => invoice-logo .feature [\"rules-4\", \"reply-only\"],\n"
+    "}\n"
+    "invoice-settings = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  ? &(legal_name: 2) => tstr .size (0..120),\n"
+    "  ? &(country: 3) => tstr .size (0..2),\n"
+    "  ? &(number_prefix: 4) => tstr .size (0..24),\n"
+    "  ? &(number_digits: 5) => 1..12,\n"
+    "  ? &(payment_days: 6) => 0..365,\n"
+    "  ? &(iban: 7) => tstr .size (0..42),\n"
+    "  ? &(bic: 8) => tstr .size (0..11),\n"
+    "  ? &(footer: 9) => tstr .size (0..500),\n"
+    "  ? &(exemption_note: 10) => tstr .size (0..200),\n"
+    "  ? &(tax_currency: 11) => tstr .size (0..3),\n"
+    "  ? &(logo: 12) => invoice-logo,\n"
+    "  ? &(accounts: 13) => [0*64 account-rule],\n"
+    "}\n"
+    "posting-kind = &(item: 1, extra: 2, charge: 3, discount: 4, delivery: 5, fee: 6, goodwill: 7, cash: 8, terminal: 9, transfer: 10, imported: 11, card: 12, wallet: 13)\n"
+    "account-rule = {\n"
+    "  &(account: 1) => tstr .size (1..20),\n"
+    "  ? &(kind: 2) => posting-kind,\n"
+    "  ? &(tax_rate: 3) => tax-rate,\n"
+    "  ? &(name: 4) => invoice-line-name,\n"
+    "}\n"
+    "invoice-address = tstr .size (3..254)\n"
+    "invoice-mail = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(number: 2) => invoice-number,\n"
+    "  &(email: 3) => invoice-address,\n"
+    "}\n"
+    "invoice-mails = {\n"
+    "  &(mails: 1) => [1*64 invoice-mail],\n"
     "}\n"
     "invoice-coverage = {\n"
     "  &(invoices: 1) => [1*32 invoice-covered],\n"
@@ -2023,8 +2110,12 @@ const char schema_text[] =
     "  &(fee_minor: 4) => minor-units,\n"
     "  &(currency: 5) => currency-text,\n"
     "  &(prints: 6) => [0*200 uint],\n"
-    "  ? &(asked_until_minor: 400) => uint .feature \"rules-4\",\n"
+    "  ? &(goodwill_minor: 401) => minor-units .feature \"rules-4\",\n"
+    "  ? &(passed_minor: 402) => minor-units .feature \"rules-4\",\n"
+    "  ? &(separate: 403) => bool .feature \"rules-4\",\n"
+    "  ? &(kept_minor: 404) => minor-units .feature \"rules-4\",\n"
     "}\n"
+    "invoice-position = 1..6400\n"
     "invoice-create-request = {\n"
     "  &(about: 1) => entity-id,\n"
     "  ? &(provider: 2) => entity-id,\n"
@@ -2033,6 +2124,14 @@ const char schema_text[] =
     "  ? &(buyer_tax_number: 5) => tstr .size (1..40),\n"
     "  ? &(note: 6) => tstr .size (1..500),\n"
     "  ? &(fee_tax_rate: 7) => tax-rate,\n"
+    "  ? &(also: 400) => [1*31 entity-id] .feature \"rules-4\",\n"
+    "  ? &(lines: 401) => [1*200 invoice-position] .feature \"rules-4\",\n"
+    "  ? &(separate: 402) => bool .feature \"rules-4\",\n"
+    "  ? &(expected_total_minor: 403) => minor-units .feature \"rules-4\",\n"
+    "  ? &(language: 404) => tstr .size (2..35) .feature \"rules-4\",\n"
+    "  ? &(buyer_country: 405) => tstr .size 2 .feature \"rules-4\",\n"
+    "  ? &(buyer_reference: 406) => tstr .size (1..80) .feature \"rules-4\",\n"
+    "  ? &(exchange_millionths: 407) => exchange-millionths .feature \"rules-4\",\n"
     "}\n"
     "invoice-credit-request = {\n"
     "  &(provider: 1) => entity-id,\n"
@@ -2045,10 +2144,35 @@ const char schema_text[] =
     "  &(total_minor: 3) => int,\n"
     "  &(currency: 4) => currency-text,\n"
     "  &(decimals: 5) => 0..3,\n"
+    "  ? &(label: 400) => invoice-label .feature \"rules-4\",\n"
+    "  ? &(missing: 401) => [1*8 invoice-content] .feature \"rules-4\",\n"
+    "}\n"
+    "invoice-pay-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(number: 2) => invoice-number,\n"
+    "  &(tender: 3) => pay-tender,\n"
+    "  ? &(amount_minor: 4) => 1..1000000000000,\n"
+    "}\n"
+    "invoice-pay-reply = {\n"
+    "  &(payments: 1) => [1*32 entity-id],\n"
+    "  &(amount_minor: 2) => minor-units,\n"
+    "  &(currency: 3) => currency-text,\n"
+    "}\n"
+    "invoice-send-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(number: 2) => invoice-number,\n"
+    "  &(email: 3) => invoice-address,\n"
+    "}\n"
+    "invoice-send-reply = {\n"
+    "  &(task: 1) => entity-id,\n"
+    "}\n"
+    "invoice-seller = {\n"
+    "  &(provider: 1) => own-id,\n"
     "}\n"
     "invoice-get-request = {\n"
     "  &(provider: 1) => entity-id,\n"
     "  &(number: 2) => invoice-number,\n"
+    "  ? &(with_logo: 400) => bool .feature \"rules-4\",\n"
     "}\n"
     "invoice-get-reply = {\n"
     "  &(invoice: 1) => invoice,\n"
@@ -2062,6 +2186,8 @@ const char schema_text[] =
     "  ? &(first_number: 6) => invoice-number,\n"
     "  ? &(page_size: 7) => page-size,\n"
     "  ? &(page_token: 8) => page-token,\n"
+    "  ? &(unpaid: 400) => bool .feature \"rules-4\",\n"
+    "  ? &(with_logo: 401) => bool .feature \"rules-4\",\n"
     "}\n"
     "invoice-list-reply = {\n"
     "  &(invoices: 1) => [0*1000 invoice],\n"
@@ -2072,11 +2198,19 @@ const char schema_text[] =
     "method-invoice-credit = [ \"invoice.Credit\", 171, invoice-credit-request, invoice-reply, \"write\", \"id:provider\" ] .feature \"rules-3\"\n"
     "method-invoice-get = [ \"invoice.Get\", 172, invoice-get-request, invoice-get-reply, \"read\", \"id:provider\" ] .feature \"rules-3\"\n"
     "method-invoice-list = [ \"invoice.List\", 173, invoice-list-request, invoice-list-reply, \"fanout\", \"none\" ] .feature \"rules-3\"\n"
+    "method-invoice-pay = [ \"invoice.Pay\", 360, invoice-pay-request, invoice-pay-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-invoice-send = [ \"invoice.Send\", 361, invoice-send-request, invoice-send-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-invoice-set-settings = [ \"invoice.SetSettings\", 362, invoice-settings, invoice-seller, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-invoice-get-settings = [ \"invoice.GetSettings\", 363, invoice-seller, invoice-settings, \"read\", \"id:provider\" ] .feature \"rules-4\"\n"
     "web-create-invoice = [ \"POST /v1/invoices\", \"invoice.Create\", \"\", \"\" ]\n"
     "web-preview-invoice = [ \"POST /v1/invoices/preview\", \"invoice.Preview\", \"\", \"invoice\" ]\n"
     "web-list-invoices = [ \"GET /v1/invoices\", \"invoice.List\", \"\", \"invoices\" ]\n"
     "web-get-invoice = [ \"GET /v1/invoices/{provider}/{number}\", \"invoice.Get\", \"\", \"invoice\" ]\n"
     "web-credit-invoice = [ \"POST /v1/invoices/{provider}/{number}/credit\", \"invoice.Credit\", \"\", \"\" ]\n"
+    "web-pay-invoice = [ \"POST /v1/invoices/{provider}/{number}/pay\", \"invoice.Pay\", \"\", \"\" ]\n"
+    "web-send-invoice = [ \"POST /v1/invoices/{provider}/{number}/send\", \"invoice.Send\", \"\", \"\" ]\n"
+    "web-set-invoice-settings = [ \"POST /v1/providers/{id}/invoice-settings\", \"invoice.SetSettings\", \"\", \"\" ]\n"
+    "web-get-invoice-settings = [ \"GET /v1/providers/{id}/invoice-settings\", \"invoice.GetSettings\", \"\", \"\" ]\n"
     "; ---- keyring.cddl\n"
     "node-keys = {\n"
     "  &(node: 1) => 1..255,\n"
@@ -2733,6 +2867,7 @@ const char schema_text[] =
     "pay-result = &(done: 1, refused: 2, action: 3, again: 4)\n"
     "tax-rate = 0..10000\n"
     "pay-text = tstr .size (1..200)\n"
+    "invoice-label = tstr .size (1..48)\n"
     "pay-step = {\n"
     "  &(number: 1) => 1..65535,\n"
     "  &(kind: 2) => pay-step-kind,\n"
@@ -2786,6 +2921,7 @@ const char schema_text[] =
     "  ? &(reversed_ms: 400) => time-ms .feature \"rules-4\",\n"
     "  ? &(given_minor: 401) => minor-units .feature [\"rules-4\", \"stored-only\"],\n"
     "  ? &(from_till_minor: 402) => minor-units .feature [\"rules-4\", \"stored-only\"],\n"
+    "  ? &(invoice: 460) => uint .feature \"rules-4\",\n"
     "}\n"
     "bill = {\n"
     "  &(about: 1) => entity-id,\n"
@@ -2846,6 +2982,7 @@ const char schema_text[] =
     "  ? &(tender: 310) => pay-tender .feature \"rules-3\",\n"
     "  ? &(departure: 375) => day-number .feature \"rules-3\",\n"
     "  ? &(mistake: 400) => bool .feature \"rules-4\",\n"
+    "  ? &(invoices: 460) => [1*32 invoice-label] .feature \"rules-4\",\n"
     "}\n"
     "receipt-balance-line = {\n"
     "  &(name: 1) => name-text,\n"
@@ -5043,6 +5180,7 @@ const size_t schema_text_len = sizeof schema_text - 1;
 
 const struct codec_type *const codec_types[] = {
     &account_type,
+    &account_rule_type,
     &ack_messages_reply_type,
     &ack_messages_request_type,
     &activity_reply_type,
@@ -5232,6 +5370,7 @@ const struct codec_type *const codec_types[] = {
     &invite_reply_type,
     &invite_request_type,
     &invoice_type,
+    &invoice_booking_type,
     &invoice_coverage_type,
     &invoice_covered_type,
     &invoice_create_request_type,
@@ -5241,7 +5380,15 @@ const struct codec_type *const codec_types[] = {
     &invoice_line_type,
     &invoice_list_reply_type,
     &invoice_list_request_type,
+    &invoice_mail_type,
+    &invoice_mails_type,
+    &invoice_pay_reply_type,
+    &invoice_pay_request_type,
     &invoice_reply_type,
+    &invoice_seller_type,
+    &invoice_send_reply_type,
+    &invoice_send_request_type,
+    &invoice_settings_type,
     &invoice_tax_type,
     &issue_reset_reply_type,
     &issue_reset_request_type,
@@ -5473,6 +5620,9 @@ const struct codec_type *const codec_types[] = {
     &report_bookings_request_type,
     &report_covers_reply_type,
     &report_covers_row_type,
+    &report_line_type,
+    &report_lines_reply_type,
+    &report_lines_request_type,
     &report_occupancy_reply_type,
     &report_occupancy_row_type,
     &report_sales_reply_type,
@@ -5661,7 +5811,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 618;
+const size_t codec_types_count = 631;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -1733,6 +1733,35 @@ static const struct web_field pay_folio_reply_fields[] = {
 };
 static const struct web_type pay_folio_reply_web = {&pay_folio_reply_type, pay_folio_reply_fields, ""};
 
+static const struct web_field report_lines_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "first_day", .doc = "", .form = WEB_DAY},
+    {.name = "last_day", .doc = "inclusive; a report covers at most 1100 days", .form = WEB_DAY},
+    {.name = "page_token", .doc = "not used over HTTP, where the response has the whole report", .form = WEB_TOKEN},
+};
+static const struct web_type report_lines_request_web = {&report_lines_request_type, report_lines_request_fields, ""};
+
+static const struct web_field report_line_fields[] = {
+    {.name = "day", .doc = "the last day of the service, or the day of posting if that is later", .form = WEB_DAY},
+    {.name = "reference", .doc = "the booking reference", .form = WEB_PLAIN},
+    {.name = "account", .doc = "absent if none of the provider's rules fits", .form = WEB_PLAIN},
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "including VAT; positive for a sale or refund, negative for a payment", .form = WEB_PLAIN},
+    {.name = "tax_rate", .doc = "this and the next two are absent for payments and refunds", .form = WEB_PLAIN},
+    {.name = "net_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "tax_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
+};
+static const struct web_type report_line_web = {&report_line_type, report_line_fields, ""};
+
+static const struct web_field report_lines_reply_fields[] = {
+    {.name = "lines", .doc = "by day", .form = WEB_PLAIN, .type = &report_line_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type report_lines_reply_web = {&report_lines_reply_type, report_lines_reply_fields, ""};
+
 static const struct web_field groups_add_request_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
     {.name = "group", .doc = "", .form = WEB_PLAIN},
@@ -1790,6 +1819,14 @@ static const struct web_field invoice_create_request_fields[] = {
     {.name = "buyer_tax_number", .doc = "", .form = WEB_PLAIN},
     {.name = "note", .doc = "printed on the invoice: payment terms, or the buyer's order number", .form = WEB_PLAIN},
     {.name = "fee_tax_rate", .doc = "the VAT rate included in cancellation and no-show fees, also on the booking's receipts and later invoices; default: that of what each fee replaces", .form = WEB_PLAIN},
+    {.name = "also", .doc = "further bookings of the same provider and currency", .form = WEB_PLAIN},
+    {.name = "lines", .doc = "only these lines of the full preview, counted from 1 without its discounts", .form = WEB_PLAIN},
+    {.name = "separate", .doc = "payments that do not name this invoice count for the rest of the booking first", .form = WEB_PLAIN},
+    {.name = "expected_total_minor", .doc = "refuse any other total", .form = WEB_PLAIN},
+    {.name = "language", .doc = "default: the guest's, or else the provider's", .form = WEB_PLAIN},
+    {.name = "buyer_country", .doc = "ISO 3166; default: the seller's", .form = WEB_PLAIN},
+    {.name = "buyer_reference", .doc = "the buyer's order number or cost centre", .form = WEB_PLAIN},
+    {.name = "exchange_millionths", .doc = "the worth of one unit of the currency in the provider's tax currency: 850000 is 0.85", .form = WEB_PLAIN},
 };
 static const struct web_type invoice_create_request_web = {&invoice_create_request_type, invoice_create_request_fields, ""};
 
@@ -1799,6 +1836,8 @@ static const struct web_field invoice_reply_fields[] = {
     {.name = "total_minor", .doc = "", .form = WEB_PLAIN},
     {.name = "currency", .doc = "", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "the currency's number of decimals", .form = WEB_PLAIN},
+    {.name = "label", .doc = "the number as it is printed", .form = WEB_PLAIN},
+    {.name = "missing", .doc = "required content that it lacks", .form = WEB_PLAIN},
 };
 static const struct web_type invoice_reply_web = {&invoice_reply_type, invoice_reply_fields, ""};
 
@@ -1821,16 +1860,24 @@ static const struct web_field invoice_line_fields[] = {
 };
 static const struct web_type invoice_line_web = {&invoice_line_type, invoice_line_fields, ""};
 
+static const struct web_field invoice_booking_fields[] = {
+    {.name = "about", .doc = "", .form = WEB_PLAIN},
+    {.name = "whole", .doc = "", .form = WEB_PLAIN},
+    {.name = "reference", .doc = "", .form = WEB_PLAIN},
+    {.name = "line_count", .doc = "its lines follow those of the previous booking", .form = WEB_PLAIN},
+};
+static const struct web_type invoice_booking_web = {&invoice_booking_type, invoice_booking_fields, "One booking of an invoice that has several."};
+
 static const struct web_field invoice_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
     {.name = "number", .doc = "absent in a preview", .form = WEB_PLAIN},
     {.name = "kind", .doc = "", .form = WEB_PLAIN},
     {.name = "day", .doc = "the date of issue, in the provider's time zone", .form = WEB_DAY},
     {.name = "issued_at", .doc = "", .form = WEB_TIME},
-    {.name = "about", .doc = "the reservation or order", .form = WEB_PLAIN},
+    {.name = "about", .doc = "the reservation or order; of several, the first", .form = WEB_PLAIN},
     {.name = "whole", .doc = "the reservation in another shard that `about` is a part of", .form = WEB_PLAIN},
     {.name = "reference", .doc = "the booking reference", .form = WEB_PLAIN},
-    {.name = "customer", .doc = "", .form = WEB_PLAIN},
+    {.name = "customer", .doc = "all zeros if its bookings have different customers", .form = WEB_PLAIN},
     {.name = "seller_name", .doc = "", .form = WEB_PLAIN},
     {.name = "seller_address", .doc = "", .form = WEB_PLAIN},
     {.name = "seller_tax_number", .doc = "", .form = WEB_PLAIN},
@@ -1850,6 +1897,28 @@ static const struct web_field invoice_fields[] = {
     {.name = "taxes", .doc = "by ascending tax rate", .form = WEB_PLAIN, .type = &invoice_tax_web},
     {.name = "lines", .doc = "", .form = WEB_PLAIN, .type = &invoice_line_web},
     {.name = "refunding_minor", .doc = "the part of paid_minor whose refund was pending; absent: nothing", .form = WEB_PLAIN},
+    {.name = "label", .doc = "the number as it is printed; absent: the bare number", .form = WEB_PLAIN},
+    {.name = "credits_label", .doc = "", .form = WEB_PLAIN},
+    {.name = "credits_day", .doc = "the date of the invoice that it reverses", .form = WEB_DAY},
+    {.name = "credited_by_label", .doc = "in replies only", .form = WEB_PLAIN},
+    {.name = "bookings", .doc = "", .form = WEB_PLAIN, .type = &invoice_booking_web},
+    {.name = "separate", .doc = "the buyer pays separately from the guest", .form = WEB_PLAIN},
+    {.name = "language", .doc = "", .form = WEB_PLAIN},
+    {.name = "seller_country", .doc = "", .form = WEB_PLAIN},
+    {.name = "buyer_country", .doc = "", .form = WEB_PLAIN},
+    {.name = "buyer_reference", .doc = "", .form = WEB_PLAIN},
+    {.name = "due_day", .doc = "", .form = WEB_DAY},
+    {.name = "iban", .doc = "", .form = WEB_PLAIN},
+    {.name = "bic", .doc = "", .form = WEB_PLAIN},
+    {.name = "footer", .doc = "", .form = WEB_PLAIN},
+    {.name = "exemption_note", .doc = "why the lines at 0 % have no VAT", .form = WEB_PLAIN},
+    {.name = "tax_currency", .doc = "in which the seller declares VAT, if that is another currency", .form = WEB_PLAIN},
+    {.name = "exchange_millionths", .doc = "", .form = WEB_PLAIN},
+    {.name = "converted_tax_minor", .doc = "the VAT in tax_currency", .form = WEB_PLAIN},
+    {.name = "missing", .doc = "required content that it lacks", .form = WEB_PLAIN},
+    {.name = "unpaid_minor", .doc = "in replies only: what is left to pay now; only in an invoice that is not reversed", .form = WEB_PLAIN},
+    {.name = "mailed_to", .doc = "in replies only: for the desk: the addresses of invoice.Send, until the guest's data is erased", .form = WEB_PLAIN},
+    {.name = "logo", .doc = "in replies only: the provider's present one, if with_logo is set", .form = WEB_PLAIN},
 };
 static const struct web_type invoice_web = {&invoice_type, invoice_fields, "An invoice, or a credit note that reverses one with the opposite amounts. Neither is ever changed. Each provider's invoices and credit notes are numbered together from 1, without gaps. A restore begins a new series at a higher number."};
 
@@ -1867,6 +1936,8 @@ static const struct web_field invoice_list_request_fields[] = {
     {.name = "first_number", .doc = "only those with this number or a higher one", .form = WEB_PLAIN},
     {.name = "page_size", .doc = "", .form = WEB_PLAIN},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+    {.name = "unpaid", .doc = "only invoices of which something is left to pay", .form = WEB_PLAIN},
+    {.name = "with_logo", .doc = "a provider's first document on each page has its logo", .form = WEB_PLAIN},
 };
 static const struct web_type invoice_list_request_web = {&invoice_list_request_type, invoice_list_request_fields, ""};
 
@@ -1879,6 +1950,7 @@ static const struct web_type invoice_list_reply_web = {&invoice_list_reply_type,
 static const struct web_field invoice_get_request_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
     {.name = "number", .doc = "", .form = WEB_PLAIN},
+    {.name = "with_logo", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type invoice_get_request_web = {&invoice_get_request_type, invoice_get_request_fields, ""};
 
@@ -1888,6 +1960,63 @@ static const struct web_field invoice_credit_request_fields[] = {
     {.name = "note", .doc = "the reason, printed on the credit note", .form = WEB_PLAIN},
 };
 static const struct web_type invoice_credit_request_web = {&invoice_credit_request_type, invoice_credit_request_fields, ""};
+
+static const struct web_field invoice_pay_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "number", .doc = "", .form = WEB_PLAIN},
+    {.name = "tender", .doc = "", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "default: all that is unpaid", .form = WEB_PLAIN},
+};
+static const struct web_type invoice_pay_request_web = {&invoice_pay_request_type, invoice_pay_request_fields, ""};
+
+static const struct web_field invoice_pay_reply_fields[] = {
+    {.name = "payments", .doc = "one for each booking that got some of the amount", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type invoice_pay_reply_web = {&invoice_pay_reply_type, invoice_pay_reply_fields, ""};
+
+static const struct web_field invoice_send_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "number", .doc = "", .form = WEB_PLAIN},
+    {.name = "email", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type invoice_send_request_web = {&invoice_send_request_type, invoice_send_request_fields, ""};
+
+static const struct web_field invoice_send_reply_fields[] = {
+    {.name = "task", .doc = "the worker's task", .form = WEB_PLAIN},
+};
+static const struct web_type invoice_send_reply_web = {&invoice_send_reply_type, invoice_send_reply_fields, ""};
+
+static const struct web_field account_rule_fields[] = {
+    {.name = "account", .doc = "", .form = WEB_PLAIN},
+    {.name = "kind", .doc = "default: anything that is sold", .form = WEB_PLAIN},
+    {.name = "tax_rate", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type account_rule_web = {&account_rule_type, account_rule_fields, "The account of the lines that have all these fields. A name counts more than a kind, and a kind more than a rate."};
+
+static const struct web_field invoice_settings_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "legal_name", .doc = "default: the provider's name", .form = WEB_PLAIN},
+    {.name = "country", .doc = "ISO 3166, such as DE", .form = WEB_PLAIN},
+    {.name = "number_prefix", .doc = "such as RE-{year}-; it must not end with a digit or the year", .form = WEB_PLAIN},
+    {.name = "number_digits", .doc = "shorter numbers get leading zeros", .form = WEB_PLAIN},
+    {.name = "payment_days", .doc = "an invoice is due this long after its date; default 0", .form = WEB_PLAIN},
+    {.name = "iban", .doc = "", .form = WEB_PLAIN},
+    {.name = "bic", .doc = "", .form = WEB_PLAIN},
+    {.name = "footer", .doc = "such as the company register, or a bank account without an IBAN", .form = WEB_PLAIN},
+    {.name = "exemption_note", .doc = "why lines at 0 % have no VAT", .form = WEB_PLAIN},
+    {.name = "tax_currency", .doc = "in which the provider declares VAT; default: that of each invoice", .form = WEB_PLAIN},
+    {.name = "logo", .doc = "", .form = WEB_PLAIN},
+    {.name = "accounts", .doc = "for report.Lines", .form = WEB_PLAIN, .type = &account_rule_web},
+};
+static const struct web_type invoice_settings_web = {&invoice_settings_type, invoice_settings_fields, "A provider's settings for new invoices. In a request, an absent field stays as it is, and an empty one is removed."};
+
+static const struct web_field invoice_seller_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type invoice_seller_web = {&invoice_seller_type, invoice_seller_fields, ""};
 
 static const struct web_field check_link_request_fields[] = {
     {.name = "id", .doc = "a webhook or a calendar", .form = WEB_PLAIN},
@@ -2500,7 +2629,7 @@ static const struct web_field pay_reversal_fields[] = {
     {.name = "amount_minor", .doc = "what the processor took", .form = WEB_PLAIN},
     {.name = "booked_minor", .doc = "the part that was entered as refunded: at most what was left of the payment", .form = WEB_PLAIN},
     {.name = "at", .doc = "", .form = WEB_TIME},
-    {.name = "receipt", .doc = "the number of its credit note", .form = WEB_PLAIN},
+    {.name = "receipt", .doc = "the number of its refund receipt", .form = WEB_PLAIN},
     {.name = "returned_at", .doc = "when the money came back, because the refund failed or the dispute was won", .form = WEB_TIME},
     {.name = "lost", .doc = "the cluster itself made this refund, and a restore lost it", .form = WEB_PLAIN},
 };
@@ -2535,6 +2664,7 @@ static const struct web_field payment_fields[] = {
     {.name = "reversed_at", .doc = "when the desk took it back as a mistake", .form = WEB_TIME},
     {.name = "given_minor", .doc = "stored only: its voluntary refunds", .form = WEB_PLAIN},
     {.name = "from_till_minor", .doc = "stored only: card refunds that the desk paid out of its till", .form = WEB_PLAIN},
+    {.name = "invoice", .doc = "the number of the invoice that it is for", .form = WEB_PLAIN},
 };
 static const struct web_type payment_web = {&payment_type, payment_fields, ""};
 
@@ -2659,7 +2789,7 @@ static const struct web_field receipt_fields[] = {
     {.name = "about", .doc = "", .form = WEB_PLAIN},
     {.name = "kind", .doc = "", .form = WEB_PLAIN},
     {.name = "way", .doc = "", .form = WEB_PLAIN},
-    {.name = "refund", .doc = "true for a credit note (a refund)", .form = WEB_PLAIN},
+    {.name = "refund", .doc = "true for a refund receipt", .form = WEB_PLAIN},
     {.name = "amount_minor", .doc = "", .form = WEB_PLAIN},
     {.name = "currency", .doc = "", .form = WEB_PLAIN},
     {.name = "name", .doc = "the provider's name", .form = WEB_PLAIN},
@@ -2674,7 +2804,8 @@ static const struct web_field receipt_fields[] = {
     {.name = "last_day", .doc = "its last night, or the last day of the service", .form = WEB_DAY},
     {.name = "tender", .doc = "with the method desk: how it was paid; absent: in cash", .form = WEB_PLAIN},
     {.name = "departure", .doc = "of a stay: the day after its last night", .form = WEB_DAY},
-    {.name = "mistake", .doc = "a credit note for a payment that was entered by mistake: no money moved", .form = WEB_PLAIN},
+    {.name = "mistake", .doc = "a refund receipt for a payment that was entered by mistake: no money moved", .form = WEB_PLAIN},
+    {.name = "invoices", .doc = "the invoice that was paid, or those that a refund corrects", .form = WEB_PLAIN},
 };
 static const struct web_type receipt_web = {&receipt_type, receipt_fields, "The receipt for one capture, refund or correction, with the details as they were then. Each provider's receipts are numbered from 1, without gaps. A restore begins a new series at a higher number."};
 
@@ -4270,6 +4401,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Lists the changes of a reservation or an order: who made each, the old and new values, and the lines that it posted.",
      .method = METHOD_NUMBER_PAY_FOLIO, .request = &pay_folio_request_web, .reply = &pay_folio_reply_web,
      .result = "entries"},
+    {.name = "report_lines", .verb = "GET", .path = "/v1/reports/{provider}/lines",
+     .doc = "Lists all sales, payments and refunds of a range of days with the provider's account numbers, for its accountant.",
+     .method = METHOD_NUMBER_REPORT_LINES, .request = &report_lines_request_web, .reply = &report_lines_reply_web,
+     .result = "lines"},
     {.name = "add_to_group", .verb = "POST", .path = "/v1/providers/{provider}/groups",
      .doc = "Adds users to a customer group, or changes the day on which their membership ends.",
      .method = METHOD_NUMBER_GROUPS_ADD, .request = &groups_add_request_web, .reply = &groups_add_reply_web,
@@ -4283,7 +4418,7 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .method = METHOD_NUMBER_GROUPS_LIST, .request = &groups_list_request_web, .reply = &groups_list_reply_web,
      .result = "customers"},
     {.name = "create_invoice", .verb = "POST", .path = "/v1/invoices",
-     .doc = "Issues an invoice for everything in a booking or order that is not invoiced yet. For the provider's front desk.",
+     .doc = "Issues an invoice for what is not invoiced yet in one or several bookings or orders. For the provider's front desk.",
      .method = METHOD_NUMBER_INVOICE_CREATE, .request = &invoice_create_request_web, .reply = &invoice_reply_web,
      .result = ""},
     {.name = "preview_invoice", .verb = "POST", .path = "/v1/invoices/preview",
@@ -4301,6 +4436,22 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "credit_invoice", .verb = "POST", .path = "/v1/invoices/{provider}/{number}/credit",
      .doc = "Reverses an invoice with a credit note, so that a new one can be issued. It moves no money. For the provider's front desk.",
      .method = METHOD_NUMBER_INVOICE_CREDIT, .request = &invoice_credit_request_web, .reply = &invoice_reply_web,
+     .result = ""},
+    {.name = "pay_invoice", .verb = "POST", .path = "/v1/invoices/{provider}/{number}/pay",
+     .doc = "Records money that the desk has received for an invoice. For the provider's front desk.",
+     .method = METHOD_NUMBER_INVOICE_PAY, .request = &invoice_pay_request_web, .reply = &invoice_pay_reply_web,
+     .result = ""},
+    {.name = "send_invoice", .verb = "POST", .path = "/v1/invoices/{provider}/{number}/send",
+     .doc = "Mails an invoice or a credit note, as a page and as an electronic invoice. For the provider's front desk.",
+     .method = METHOD_NUMBER_INVOICE_SEND, .request = &invoice_send_request_web, .reply = &invoice_send_reply_web,
+     .result = ""},
+    {.name = "set_invoice_settings", .verb = "POST", .path = "/v1/providers/{id}/invoice-settings",
+     .doc = "Changes the logo, bank details, number format or account numbers. For the provider's owner.",
+     .method = METHOD_NUMBER_INVOICE_SET_SETTINGS, .request = &invoice_settings_web, .reply = &invoice_seller_web,
+     .result = ""},
+    {.name = "get_invoice_settings", .verb = "GET", .path = "/v1/providers/{id}/invoice-settings",
+     .doc = "Returns a provider's settings for invoices. For its front desk.",
+     .method = METHOD_NUMBER_INVOICE_GET_SETTINGS, .request = &invoice_seller_web, .reply = &invoice_settings_web,
      .result = ""},
     {.name = "check_link", .verb = "GET", .path = "/v1/links/{id}",
      .doc = "Checks that the maker of a webhook or of a calendar's export still has the right to it. If not, the answer is NO_LINK.",

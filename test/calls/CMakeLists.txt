@@ -3,7 +3,7 @@ add_library(all_calls STATIC calls_world.c calls_leader.c calls_steps.c calls_dr
   calls_check_menus.c calls_orders.c
   calls_check_contacts.c
   calls_units.c calls_tables.c calls_venues.c calls_calendars.c
-  calls_check_prices.c calls_draw_prices.c calls_draw_cards.c
+  calls_check_prices.c calls_draw_prices.c calls_draw_cards.c calls_draw_invoices.c
   calls_check_presentation.c calls_signup.c
   calls_check_terms.c
   calls_check_invoices.c calls_check_receipts.c calls_check_reports.c

@@ -212,6 +212,9 @@ void calls_draw_prices (struct calls_draw *draw, const struct method *method, vo
 
 /* Mostly aims pay.Report and pay.Reconcile at a card payment that they fit: calls_draw_cards.c. */
 void calls_draw_cards (struct calls_world *world, const struct method *method, void *request);
+/* Mostly gives invoice.* lines, bookings, numbers and settings that exist or are valid: calls_draw_invoices.c. */
+void calls_draw_invoices (
+    struct calls_world *world, const struct method *method, void *request, struct calls_subject *subject);
 bool calls_name_in (const char *name, const char *words);
 
 /* ---- calls_steps.c: the people of a world, and what they do */
@@ -227,7 +230,7 @@ void calls_check_entries (struct calls_shard *shard, struct bytes command);
 
 void calls_check_money (struct calls_shard *shard, const struct calls_call *call, const struct calls_change *change);
 void calls_check_receipts (struct calls_shard *shard, const struct calls_change *change);
-void calls_check_invoices (struct calls_shard *shard, const struct calls_change *change);
+void calls_check_invoices (struct calls_shard *shard, const struct calls_call *call, const struct calls_change *change);
 /* After a report: reads the same one for more days, and recomputes it. Does nothing after other calls. */
 void calls_check_report (struct calls_world *world, const struct calls_call *call);
 void calls_check_offers (struct calls_shard *shard, const struct calls_change *change);

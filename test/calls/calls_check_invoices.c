@@ -71,6 +71,29 @@ static struct bill bill_for (struct calls_shard *shard, const struct invoice *in
     return (struct bill){0};
 }
 
+/* As if it had only this booking. */
+static const struct invoice *part_of (struct invoice *invoice, const struct id *about)
+{
+    for (size_t i = 0, first = 0; i < invoice->bookings_count; first += invoice->bookings[i++].line_count) {
+        if (!id_equal (&invoice->bookings[i].about, about))
+            continue;
+        invoice->about = *about;
+        invoice->lines += first;
+        invoice->lines_count = invoice->bookings[i].line_count;
+        invoice->total_minor = 0;
+        for (size_t k = 0; k < invoice->lines_count; k++)
+            invoice->total_minor += invoice->lines[k].amount_minor;
+    }
+    return invoice;
+}
+
+static uint64_t unpaid_minor (struct calls_shard *shard, const struct invoice *invoice)
+{
+    const struct invoice_get_reply *reply = calls_read (shard, METHOD_NUMBER_INVOICE_GET,
+        &(struct invoice_get_request){.provider = invoice->provider, .number = invoice->number});
+    return reply->invoice.unpaid_minor;
+}
+
 /* `issued`, if not NULL, is a new invoice: with it, all that is owed to its provider must be invoiced. */
 static void check_booking (struct calls_shard *shard, const struct id *about, const struct invoice *issued)
 {
@@ -81,11 +104,12 @@ static void check_booking (struct calls_shard *shard, const struct id *about, co
     documents.count = 0;
     state_scan (&shard->rows, key_of (&from), key_of (&to), false, gather, &documents);
     for (size_t i = 0; i < documents.count; i++)
-        invoices[i] = calls_decode (shard->world, &invoice_type, calls_row (shard, documents.keys[i]));
+        invoices[i] = part_of (calls_decode (shard->world, &invoice_type, calls_row (shard, documents.keys[i])), about);
     for (size_t i = 0; i < documents.count; i++) {
         const struct invoice *invoice = invoices[i];
         int64_t sum = 0, goodwill = 0;
-        bool first = id_equal (&invoice->about, about);
+        uint64_t unpaid = 0;
+        bool first = id_equal (&invoice->about, about), alone = true;
         for (size_t k = 0; k < documents.count && first; k++) {
             if (!id_equal (&invoices[k]->about, about) || !id_equal (&invoices[k]->provider, &invoice->provider) ||
                 !bytes_equal (invoices[k]->currency, invoice->currency))
@@ -93,6 +117,8 @@ static void check_booking (struct calls_shard *shard, const struct id *about, co
             first = k >= i;
             sum += invoices[k]->total_minor + goodwill_minor (invoices[k]);
             goodwill += goodwill_minor (invoices[k]);
+            unpaid += unpaid_minor (shard, invoices[k]);
+            alone = alone && !invoices[k]->has_bookings && invoices[k]->has_label;
         }
         if (!first)
             continue;
@@ -102,17 +128,23 @@ static void check_booking (struct calls_shard *shard, const struct id *about, co
             calls_fail ("invoices deduct more goodwill than was refunded", about);
         if (sum < 0 || sum > owed)
             calls_fail ("invoices less credit notes exceed what was sold", about);
+        if (alone && (unpaid > bill.due_minor ||
+                         (sum == owed && bill.price_minor == bill.owed_minor && unpaid != bill.due_minor)))
+            calls_fail ("what is unpaid of a booking's invoices differs from what is due", about);
         if (issued != NULL && id_equal (&issued->provider, &invoice->provider) && sum != owed)
             calls_fail ("an invoice leaves out something that was sold", about);
     }
 }
 
-void calls_check_invoices (struct calls_shard *shard, const struct calls_change *change)
+void calls_check_invoices (struct calls_shard *shard, const struct calls_call *call, const struct calls_change *change)
 {
     enum table table = change->key.data[0];
     struct id id;
     if ((table == TABLE_RESERVATION || table == TABLE_ORDER) && key_read_id (change->key, 1, &id))
         check_booking (shard, &id, NULL);
+    if (table == TABLE_PAYMENT && change->after.data != NULL)
+        check_booking (
+            shard, &((struct payment *) calls_decode (shard->world, &payment_type, change->after))->about, NULL);
     if (table != TABLE_INVOICE)
         return;
     if (change->before.data != NULL)
@@ -121,5 +153,11 @@ void calls_check_invoices (struct calls_shard *shard, const struct calls_change 
     if (invoice->number > 1 && calls_row (shard, document_key (&invoice->provider, invoice->number - 1)).data == NULL)
         calls_fail ("the numbers of a provider's invoices have a gap", &invoice->provider);
     check_sums (invoice);
-    check_booking (shard, &invoice->about, invoice->kind == INVOICE_KIND_INVOICE ? invoice : NULL);
+    bool has_all =
+        invoice->kind == INVOICE_KIND_INVOICE && !((const struct invoice_create_request *) call->request)->has_lines;
+    if (invoice->has_label && invoice->due_minor != unpaid_minor (shard, invoice))
+        calls_fail ("a new invoice asks for another amount than is unpaid", &invoice->about);
+    check_booking (shard, &invoice->about, has_all ? invoice : NULL);
+    for (size_t i = 1; i < invoice->bookings_count; i++)
+        check_booking (shard, &invoice->bookings[i].about, has_all ? invoice : NULL);
 }

@@ -273,6 +273,7 @@ void *calls_draw_request (struct calls_world *world, const struct method *method
     calls_shape_menus (world, method, request);
     calls_draw_signup (world, method, request);
     calls_draw_cards (world, method, request);
+    calls_draw_invoices (world, method, request, subject);
 
     /* Borrowed values point into the entry arena, which the call resets: the request gets memory of its own. */
     size_t len = 0;

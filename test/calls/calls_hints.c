@@ -44,7 +44,9 @@ unsigned calls_hint_weight (const struct method *method)
     if (calls_name_in (name, "catalog.SetDays"))
         return 10;
     if (strncmp (name, "invoice.", 8) == 0 || strncmp (name, "report.", 7) == 0)
-        return calls_name_in (name, "invoice.Create") ? 30 : 4;
+        return calls_name_in (name, "invoice.Create")                    ? 40
+               : calls_name_in (name, "invoice.Pay invoice.SetSettings") ? 12
+                                                                         : 4;
     if (calls_name_in (name, "pay.Report"))
         return 25;
     if (calls_name_in (name, "pay.Draw pay.Enter pay.SetCardAccount pay.GetCardAccount pay.SaveMark pay.ListMarks"))

@@ -287,7 +287,7 @@ void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_
             continue;
         learn (world, change);
         calls_check_money (shard, call, change);
-        calls_check_invoices (shard, change);
+        calls_check_invoices (shard, call, change);
         calls_check_receipts (shard, change);
         calls_check_calendars (shard, change);
         calls_check_offers (shard, change);

@@ -136,6 +136,10 @@ enum table {
     TABLE_INVOICE_COVERAGE,      /* reservation or order         invoice-coverage: its open invoices */
     TABLE_ORDER_TIME,            /* provider, time u64, order    empty: order_lookup.h */
     TABLE_ORDER_BACKFILL,        /* (nothing)                    the first order that may not be indexed yet */
+    TABLE_INVOICE_SETTINGS,      /* provider                     invoice-settings */
+    TABLE_INVOICE_UNPAID,        /* provider, number u64, booking   empty: invoice.h */
+    TABLE_INVOICE_MAIL,          /* booking                      invoice-mails */
+    TABLE_FOLIO_DAY,             /* provider, day u32, booking, number u32   empty: journal.h */
     TABLE_RECEIPT_BALANCE = 230, /* booking, kind u8, provider, currency   receipt-balance */
     TABLE_RECEIPT_OF,            /* booking or payment, kind u8, provider, number u64   empty: pay.h */
     TABLE_FEE_TAX_RATE,          /* reservation, provider        u64: folio.h */

@@ -158,7 +158,17 @@ static int64_t give_back (struct service_call *call, struct payment *payment, in
     return part;
 }
 
-static void settle (struct service_call *call, const struct bill *bill)
+/* Whoever paid a reversed invoice is refunded first, and whoever paid an open one last. */
+enum refund_rank { FOR_REVERSED_INVOICE, FOR_BOOKING, FOR_OPEN_INVOICE };
+
+static enum refund_rank rank_of (struct service_call *call, const struct payment *payment)
+{
+    struct key key = key_entity (TABLE_INVOICE_CREDITED, &payment->provider);
+    key_u64 (&key, payment->invoice);
+    return !payment->has_invoice ? FOR_BOOKING : service_exists (call, &key) ? FOR_REVERSED_INVOICE : FOR_OPEN_INVOICE;
+}
+
+void bill_settle (struct service_call *call, const struct bill *bill, uint64_t returned_minor)
 {
     size_t mark = call->arena->used;
     struct payment *payments;
@@ -167,13 +177,17 @@ static void settle (struct service_call *call, const struct bill *bill)
     for (size_t i = 0; i < count; i++)
         kept += counts (bill, &payments[i]) ? kept_of (&payments[i]) : 0;
     int64_t missing = owed - given - kept;
-    int64_t excess = -missing;
+    int64_t excess = (missing < 0 ? -missing : 0) + (int64_t) returned_minor;
     for (size_t i = 0; i < count; i++)
         missing -= take (call, bill, &payments[i], missing);
-    for (size_t i = count; i-- > 0;) {
-        bool counted = counts (bill, &payments[i]);
-        int64_t part = give_back (call, &payments[i], counted ? excess : INT64_MAX);
-        excess -= counted ? part : 0;
+    for (enum refund_rank rank = FOR_REVERSED_INVOICE; rank <= FOR_OPEN_INVOICE; rank++) {
+        for (size_t i = count; i-- > 0;) {
+            if (rank_of (call, &payments[i]) != rank)
+                continue;
+            bool counted = counts (bill, &payments[i]);
+            int64_t part = give_back (call, &payments[i], counted ? excess : INT64_MAX);
+            excess -= counted ? part : 0;
+        }
     }
     call->arena->used = mark;
 }
@@ -182,7 +196,7 @@ void bills_settle (struct service_call *call, struct bills *bills)
 {
     bool frozen = ids_is_shared (call, &bills->bills[0].about);
     for (size_t i = 0; i < bills->bills_count && !frozen; i++)
-        settle (call, &bills->bills[i]);
+        bill_settle (call, &bills->bills[i], 0);
     bills_store (call, bills);
 }
 

@@ -239,7 +239,7 @@ static bool compose_opening (
 
 /* ---- storing */
 
-static struct key entry_key (const struct id *booking, uint64_t number)
+struct key journal_key (const struct id *booking, uint64_t number)
 {
     struct key key = key_entity (TABLE_FOLIO, booking);
     key_u32 (&key, (uint32_t) number);
@@ -248,8 +248,34 @@ static struct key entry_key (const struct id *booking, uint64_t number)
 
 static bool has_entries (struct service_call *call, const struct id *booking)
 {
-    struct key key = entry_key (booking, 1);
+    struct key key = journal_key (booking, 1);
     return service_exists (call, &key);
+}
+
+struct key journal_day_key (const struct id *provider, uint64_t day)
+{
+    struct key key = key_entity (TABLE_FOLIO_DAY, provider);
+    key_u32 (&key, (uint32_t) day);
+    return key;
+}
+
+static struct key index_key (const struct id *booking, const struct folio_entry *entry, size_t line)
+{
+    struct key key = journal_day_key (&entry->provider, journal_day (entry, &entry->lines[line]));
+    key_id (&key, booking);
+    key_u32 (&key, (uint32_t) entry->number);
+    return key;
+}
+
+static void store (struct service_call *call, const struct id *booking, const struct folio_entry *entry)
+{
+    struct key key = journal_key (booking, entry->number);
+    service_store (call, &key, &folio_entry_type, entry);
+    for (size_t i = 0; i < entry->lines_count; i++) {
+        key = index_key (booking, entry, i);
+        if (i == 0 || entry->lines[i].last_day != entry->lines[i - 1].last_day)
+            service_mark (call, &key);
+    }
 }
 
 /* Stores the opening entries of a booking that has none yet. Returns the number of its last entry. */
@@ -262,8 +288,8 @@ static uint64_t open_journal (struct service_call *call, struct folio_booking bo
         return service_last_number (call, key_entity (TABLE_FOLIO, &id));
     for (size_t mark = call->arena->used; compose_opening (call, booking, last + 1, &opening) && !call->damaged;
          call->arena->used = mark) {
-        struct key key = entry_key (&id, ++last);
-        service_store (call, &key, &folio_entry_type, &opening);
+        store (call, &id, &opening);
+        last++;
     }
     return last;
 }
@@ -272,9 +298,19 @@ static void append (struct service_call *call, struct folio_booking before, stru
 {
     struct id id = summary_of (before).id;
     entry->number = open_journal (call, before) + 1;
-    struct key key = entry_key (&id, entry->number);
     if (!call->damaged)
-        service_store (call, &key, &folio_entry_type, entry);
+        store (call, &id, entry);
+}
+
+void journal_begin (struct service_call *call, struct folio_booking booking)
+{
+    const struct reservation *booked = booking.reservation;
+    bool is_undated = booking.order != NULL && booking.order->state != ORDER_STATE_PLACED;
+    for (size_t i = 0; booking.order == NULL && booked->state == RESERVE_STATE_CONFIRMED && i < booked->items_count;
+         i++)
+        is_undated = is_undated || offer_head_of (call, &booked->items[i].offer).bucket_kind == BUCKET_KIND_POOL;
+    if (is_undated && !call->is_trial)
+        (void) open_journal (call, booking);
 }
 
 static void keep_contacts (struct service_call *call, const struct summary *before, const struct summary *after)
@@ -365,7 +401,7 @@ void journal_set_fee_tax_rate (
 bool journal_read (struct service_call *call, struct folio_booking booking, uint64_t number, struct folio_entry *entry)
 {
     struct id id = summary_of (booking).id;
-    struct key key = entry_key (&id, number);
+    struct key key = journal_key (&id, number);
     return service_load (call, &key, &folio_entry_type, entry) ||
            (!has_entries (call, &id) && compose_opening (call, booking, number, entry));
 }
@@ -381,8 +417,12 @@ static void recount_booking (struct service_call *call, struct recount *recount,
         return;
     size_t mark = call->arena->used;
     for (uint64_t number = 1; journal_read (call, booking, number, &entry); number++, call->arena->used = mark)
-        for (size_t i = 0; i < entry.lines_count; i++)
+        for (size_t i = 0; i < entry.lines_count; i++) {
+            struct key key = index_key (id, &entry, i);
+            if (!service_exists (call, &key))
+                recount_drift (recount, "a line of a folio is not listed under its day", id);
             sum += entry.lines[i].has_tax_rate ? (uint64_t) entry.lines[i].amount_minor : 0;
+        }
     for (size_t i = add_providers (call, booking, providers, 0); i-- > 0;) {
         struct bill bill;
         folio_bill (call, booking, &providers[i], &bill);

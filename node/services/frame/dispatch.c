@@ -234,6 +234,11 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_INVOICE_CREDIT] = {.apply = invoice_credit_apply},
     [METHOD_NUMBER_INVOICE_GET] = {.read = invoice_get_read},
     [METHOD_NUMBER_INVOICE_LIST] = {.read = invoice_list_read},
+    [METHOD_NUMBER_INVOICE_PAY] = {.apply = invoice_pay_apply},
+    [METHOD_NUMBER_INVOICE_SEND] = {.apply = invoice_send_apply},
+    [METHOD_NUMBER_INVOICE_SET_SETTINGS] = {.apply = invoice_set_settings_apply},
+    [METHOD_NUMBER_INVOICE_GET_SETTINGS] = {.read = invoice_get_settings_read},
+    [METHOD_NUMBER_REPORT_LINES] = {.read = report_lines_read},
 
     [METHOD_NUMBER_REPORT_OCCUPANCY] = {.read = report_occupancy_read},
     [METHOD_NUMBER_REPORT_COVERS] = {.read = report_covers_read},

@@ -957,7 +957,7 @@ struct maitred_pay_reversal {
     uint64_t booked_minor; /* the part that was entered as refunded: at most what was left of the payment */
     uint64_t at_ms;
     bool has_receipt;
-    uint64_t receipt; /* the number of its credit note */
+    uint64_t receipt; /* the number of its refund receipt */
     bool has_returned_ms;
     uint64_t returned_ms; /* when the money came back, because the refund failed or the dispute was won */
     bool has_lost;
@@ -1020,6 +1020,8 @@ struct maitred_payment {
     uint64_t given_minor; /* stored only: its voluntary refunds */
     bool has_from_till_minor;
     uint64_t from_till_minor; /* stored only: card refunds that the desk paid out of its till */
+    bool has_invoice;
+    uint64_t invoice; /* the number of the invoice that it is for */
 };
 
 /* held: authorised out of a wallet; card: with the processor; shards: on its way between shards; outside: paid in and out by operators
@@ -1114,6 +1116,34 @@ struct maitred_invoice_line {
     uint32_t tax_rate;
 };
 
+/* One booking of an invoice that has several. */
+struct maitred_invoice_booking {
+    struct maitre_id about;
+    struct maitre_id whole; /* optional */
+    const char *reference;
+    uint32_t line_count; /* its lines follow those of the previous booking */
+};
+
+/* What EU law asks of a full invoice, or EN 16931 of an electronic one */
+enum maitred_invoice_content {
+    MAITRED_INVOICE_CONTENT_SELLER_TAX_NUMBER = 1,
+    MAITRED_INVOICE_CONTENT_SELLER_COUNTRY = 2,
+    MAITRED_INVOICE_CONTENT_BUYER_ADDRESS = 3,
+    MAITRED_INVOICE_CONTENT_EXEMPTION_NOTE = 4,
+    MAITRED_INVOICE_CONTENT_EXCHANGE_RATE = 5
+};
+static inline const char *maitred_invoice_content_name (enum maitred_invoice_content value)
+{
+    switch (value + 0LL) {
+    case 1: return "seller_tax_number";
+    case 2: return "seller_country";
+    case 3: return "buyer_address";
+    case 4: return "exemption_note";
+    case 5: return "exchange_rate";
+    default: return "unknown";
+    }
+}
+
 /* An invoice, or a credit note that reverses one with the opposite amounts. Neither is ever changed. Each provider's
  * invoices and credit notes are numbered together from 1, without gaps. A restore begins a new series at a higher number. */
 struct maitred_invoice {
@@ -1122,10 +1152,10 @@ struct maitred_invoice {
     enum maitred_invoice_kind kind;
     uint32_t day; /* the date of issue, in the provider's time zone */
     uint64_t issued_ms;
-    struct maitre_id about; /* the reservation or order */
+    struct maitre_id about; /* the reservation or order; of several, the first */
     struct maitre_id whole; /* optional; the reservation in another shard that `about` is a part of */
     const char *reference; /* the booking reference */
-    struct maitre_id customer;
+    struct maitre_id customer; /* all zeros if its bookings have different customers */
     const char *seller_name;
     const char *seller_address;
     const char *seller_tax_number; /* optional */
@@ -1150,6 +1180,36 @@ struct maitred_invoice {
     size_t lines_count;
     bool has_refunding_minor;
     uint64_t refunding_minor; /* the part of paid_minor whose refund was pending; absent: nothing */
+    const char *label; /* optional; the number as it is printed; absent: the bare number */
+    const char *credits_label; /* optional */
+    bool has_credits_day;
+    uint32_t credits_day; /* the date of the invoice that it reverses */
+    const char *credited_by_label; /* optional; in replies only */
+    const struct maitred_invoice_booking *bookings; /* optional */
+    size_t bookings_count;
+    bool has_separate;
+    bool separate; /* the buyer pays separately from the guest */
+    const char *language; /* optional */
+    const char *seller_country; /* optional */
+    const char *buyer_country; /* optional */
+    const char *buyer_reference; /* optional */
+    bool has_due_day;
+    uint32_t due_day;
+    const char *iban; /* optional */
+    const char *bic; /* optional */
+    const char *footer; /* optional */
+    const char *exemption_note; /* optional; why the lines at 0 % have no VAT */
+    const char *tax_currency; /* optional; in which the seller declares VAT, if that is another currency */
+    uint64_t exchange_millionths; /* optional */
+    bool has_converted_tax_minor;
+    int64_t converted_tax_minor; /* the VAT in tax_currency */
+    const enum maitred_invoice_content *missing; /* optional; required content that it lacks */
+    size_t missing_count;
+    bool has_unpaid_minor;
+    uint64_t unpaid_minor; /* in replies only: what is left to pay now; only in an invoice that is not reversed */
+    const char *const *mailed_to; /* optional; in replies only: for the desk: the addresses of invoice.Send, until the guest's data is erased */
+    size_t mailed_to_count;
+    struct maitre_bytes logo; /* optional; in replies only: the provider's present one, if with_logo is set */
 };
 
 #define MAITRED_PROVIDER_KIND_HOTEL MAITRE_ENUM (maitre_provider_kind, 1)
@@ -1518,6 +1578,42 @@ struct maitred_bill {
     bool has_fees_given_minor;
     uint64_t fees_given_minor; /* stored only: the part of given_minor that was for fees */
 };
+
+/* What was sold, or from `cash` on how it was paid */
+enum maitred_posting_kind {
+    MAITRED_POSTING_KIND_ITEM = 1,
+    MAITRED_POSTING_KIND_EXTRA = 2,
+    MAITRED_POSTING_KIND_CHARGE = 3,
+    MAITRED_POSTING_KIND_DISCOUNT = 4,
+    MAITRED_POSTING_KIND_DELIVERY = 5,
+    MAITRED_POSTING_KIND_FEE = 6,
+    MAITRED_POSTING_KIND_GOODWILL = 7,
+    MAITRED_POSTING_KIND_CASH = 8,
+    MAITRED_POSTING_KIND_TERMINAL = 9,
+    MAITRED_POSTING_KIND_TRANSFER = 10,
+    MAITRED_POSTING_KIND_IMPORTED = 11,
+    MAITRED_POSTING_KIND_CARD = 12,
+    MAITRED_POSTING_KIND_WALLET = 13
+};
+static inline const char *maitred_posting_kind_name (enum maitred_posting_kind value)
+{
+    switch (value + 0LL) {
+    case 1: return "item";
+    case 2: return "extra";
+    case 3: return "charge";
+    case 4: return "discount";
+    case 5: return "delivery";
+    case 6: return "fee";
+    case 7: return "goodwill";
+    case 8: return "cash";
+    case 9: return "terminal";
+    case 10: return "transfer";
+    case 11: return "imported";
+    case 12: return "card";
+    case 13: return "wallet";
+    default: return "unknown";
+    }
+}
 
 /* ---- where the library finds the fields: nothing to read */
 
@@ -1991,8 +2087,9 @@ MAITRE_FIELDS maitred_payment_fields[] = {
     {400, sizeof (uint64_t), offsetof (struct maitred_payment, reversed_ms), offsetof (struct maitred_payment, has_reversed_ms), NULL},
     {401, sizeof (uint64_t), offsetof (struct maitred_payment, given_minor), offsetof (struct maitred_payment, has_given_minor), NULL},
     {402, sizeof (uint64_t), offsetof (struct maitred_payment, from_till_minor), offsetof (struct maitred_payment, has_from_till_minor), NULL},
+    {460, sizeof (uint64_t), offsetof (struct maitred_payment, invoice), offsetof (struct maitred_payment, has_invoice), NULL},
 };
-MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 28, maitred_payment_fields};
+MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 29, maitred_payment_fields};
 MAITRE_FIELDS maitred_ledger_entry_fields[] = {
     {1, sizeof (enum maitred_account_kind), offsetof (struct maitred_ledger_entry, kind), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_ledger_entry, currency), MAITRE_ALONE, NULL},
@@ -2022,6 +2119,13 @@ MAITRE_FIELDS maitred_invoice_line_fields[] = {
     {7, sizeof (uint32_t), offsetof (struct maitred_invoice_line, tax_rate), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_invoice_line_layout = {sizeof (struct maitred_invoice_line), 7, maitred_invoice_line_fields};
+MAITRE_FIELDS maitred_invoice_booking_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_invoice_booking, about), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_invoice_booking, whole), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_invoice_booking, reference), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_invoice_booking, line_count), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_invoice_booking_layout = {sizeof (struct maitred_invoice_booking), 4, maitred_invoice_booking_fields};
 MAITRE_FIELDS maitred_invoice_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_invoice, provider), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_invoice, number), MAITRE_ALONE, NULL},
@@ -2051,8 +2155,30 @@ MAITRE_FIELDS maitred_invoice_fields[] = {
     {26, sizeof (struct maitred_invoice_tax), offsetof (struct maitred_invoice, taxes), offsetof (struct maitred_invoice, taxes_count), &maitred_invoice_tax_layout},
     {27, sizeof (struct maitred_invoice_line), offsetof (struct maitred_invoice, lines), offsetof (struct maitred_invoice, lines_count), &maitred_invoice_line_layout},
     {28, sizeof (uint64_t), offsetof (struct maitred_invoice, refunding_minor), offsetof (struct maitred_invoice, has_refunding_minor), NULL},
+    {400, sizeof (const char *), offsetof (struct maitred_invoice, label), MAITRE_ALONE, NULL},
+    {401, sizeof (const char *), offsetof (struct maitred_invoice, credits_label), MAITRE_ALONE, NULL},
+    {402, sizeof (uint32_t), offsetof (struct maitred_invoice, credits_day), offsetof (struct maitred_invoice, has_credits_day), NULL},
+    {403, sizeof (const char *), offsetof (struct maitred_invoice, credited_by_label), MAITRE_ALONE, NULL},
+    {404, sizeof (struct maitred_invoice_booking), offsetof (struct maitred_invoice, bookings), offsetof (struct maitred_invoice, bookings_count), &maitred_invoice_booking_layout},
+    {405, sizeof (bool), offsetof (struct maitred_invoice, separate), offsetof (struct maitred_invoice, has_separate), NULL},
+    {406, sizeof (const char *), offsetof (struct maitred_invoice, language), MAITRE_ALONE, NULL},
+    {407, sizeof (const char *), offsetof (struct maitred_invoice, seller_country), MAITRE_ALONE, NULL},
+    {408, sizeof (const char *), offsetof (struct maitred_invoice, buyer_country), MAITRE_ALONE, NULL},
+    {409, sizeof (const char *), offsetof (struct maitred_invoice, buyer_reference), MAITRE_ALONE, NULL},
+    {410, sizeof (uint32_t), offsetof (struct maitred_invoice, due_day), offsetof (struct maitred_invoice, has_due_day), NULL},
+    {411, sizeof (const char *), offsetof (struct maitred_invoice, iban), MAITRE_ALONE, NULL},
+    {412, sizeof (const char *), offsetof (struct maitred_invoice, bic), MAITRE_ALONE, NULL},
+    {413, sizeof (const char *), offsetof (struct maitred_invoice, footer), MAITRE_ALONE, NULL},
+    {414, sizeof (const char *), offsetof (struct maitred_invoice, exemption_note), MAITRE_ALONE, NULL},
+    {415, sizeof (const char *), offsetof (struct maitred_invoice, tax_currency), MAITRE_ALONE, NULL},
+    {416, sizeof (uint64_t), offsetof (struct maitred_invoice, exchange_millionths), MAITRE_ALONE, NULL},
+    {417, sizeof (int64_t), offsetof (struct maitred_invoice, converted_tax_minor), offsetof (struct maitred_invoice, has_converted_tax_minor), NULL},
+    {418, sizeof (enum maitred_invoice_content), offsetof (struct maitred_invoice, missing), offsetof (struct maitred_invoice, missing_count), NULL},
+    {419, sizeof (uint64_t), offsetof (struct maitred_invoice, unpaid_minor), offsetof (struct maitred_invoice, has_unpaid_minor), NULL},
+    {420, sizeof (const char *), offsetof (struct maitred_invoice, mailed_to), offsetof (struct maitred_invoice, mailed_to_count), NULL},
+    {421, sizeof (struct maitre_bytes), offsetof (struct maitred_invoice, logo), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_invoice_layout = {sizeof (struct maitred_invoice), 28, maitred_invoice_fields};
+MAITRE_LAYOUT maitred_invoice_layout = {sizeof (struct maitred_invoice), 50, maitred_invoice_fields};
 MAITRE_FIELDS maitred_application_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_application, user), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_provider_kind), offsetof (struct maitred_application, kind), MAITRE_ALONE, NULL},

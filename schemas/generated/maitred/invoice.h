@@ -18,6 +18,18 @@ struct maitred_invoice_create_request {
     const char *note; /* optional; printed on the invoice: payment terms, or the buyer's order number */
     bool has_fee_tax_rate;
     uint32_t fee_tax_rate; /* the VAT rate included in cancellation and no-show fees, also on the booking's receipts and later invoices; default: that of what each fee replaces */
+    const struct maitre_id *also; /* optional; further bookings of the same provider and currency */
+    size_t also_count;
+    const uint32_t *lines; /* optional; only these lines of the full preview, counted from 1 without its discounts */
+    size_t lines_count;
+    bool has_separate;
+    bool separate; /* payments that do not name this invoice count for the rest of the booking first */
+    bool has_expected_total_minor;
+    uint64_t expected_total_minor; /* refuse any other total */
+    const char *language; /* optional; default: the guest's, or else the provider's */
+    const char *buyer_country; /* optional; ISO 3166; default: the seller's */
+    const char *buyer_reference; /* optional; the buyer's order number or cost centre */
+    uint64_t exchange_millionths; /* optional; the worth of one unit of the currency in the provider's tax currency: 850000 is 0.85 */
 };
 
 struct maitred_invoice_reply {
@@ -26,6 +38,9 @@ struct maitred_invoice_reply {
     int64_t total_minor;
     const char *currency;
     uint32_t decimals; /* the currency's number of decimals */
+    const char *label; /* optional; the number as it is printed */
+    const enum maitred_invoice_content *missing; /* optional; required content that it lacks */
+    size_t missing_count;
 };
 
 struct maitred_invoice_get_reply {
@@ -41,6 +56,8 @@ struct maitred_invoice_credit_request {
 struct maitred_invoice_get_request {
     struct maitre_id provider;
     uint64_t number;
+    bool has_with_logo;
+    bool with_logo;
 };
 
 struct maitred_invoice_list_request {
@@ -55,12 +72,72 @@ struct maitred_invoice_list_request {
     bool has_page_size;
     uint32_t page_size;
     struct maitre_bytes page_token; /* optional */
+    bool has_unpaid;
+    bool unpaid; /* only invoices of which something is left to pay */
+    bool has_with_logo;
+    bool with_logo; /* a provider's first document on each page has its logo */
 };
 
 struct maitred_invoice_list_reply {
     const struct maitred_invoice *invoices; /* each provider's by ascending number */
     size_t invoices_count;
     struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_invoice_pay_request {
+    struct maitre_id provider;
+    uint64_t number;
+    enum maitred_pay_tender tender;
+    uint64_t amount_minor; /* optional; default: all that is unpaid */
+};
+
+struct maitred_invoice_pay_reply {
+    const struct maitre_id *payments; /* one for each booking that got some of the amount */
+    size_t payments_count;
+    uint64_t amount_minor;
+    const char *currency;
+};
+
+struct maitred_invoice_send_request {
+    struct maitre_id provider;
+    uint64_t number;
+    const char *email;
+};
+
+struct maitred_invoice_send_reply {
+    struct maitre_id task; /* the worker's task */
+};
+
+/* The account of the lines that have all these fields. A name counts more than a kind, and a kind more than a rate. */
+struct maitred_account_rule {
+    const char *account;
+    enum maitred_posting_kind kind; /* optional; default: anything that is sold */
+    bool has_tax_rate;
+    uint32_t tax_rate;
+    const char *name; /* optional */
+};
+
+/* A provider's settings for new invoices. In a request, an absent field stays as it is, and an empty one is removed. */
+struct maitred_invoice_settings {
+    struct maitre_id provider;
+    const char *legal_name; /* optional; default: the provider's name */
+    const char *country; /* optional; ISO 3166, such as DE */
+    const char *number_prefix; /* optional; such as RE-{year}-; it must not end with a digit or the year */
+    uint32_t number_digits; /* optional; shorter numbers get leading zeros */
+    bool has_payment_days;
+    uint32_t payment_days; /* an invoice is due this long after its date; default 0 */
+    const char *iban; /* optional */
+    const char *bic; /* optional */
+    const char *footer; /* optional; such as the company register, or a bank account without an IBAN */
+    const char *exemption_note; /* optional; why lines at 0 % have no VAT */
+    const char *tax_currency; /* optional; in which the provider declares VAT; default: that of each invoice */
+    struct maitre_bytes logo; /* optional */
+    const struct maitred_account_rule *accounts; /* optional; for report.Lines */
+    size_t accounts_count;
+};
+
+struct maitred_invoice_seller {
+    struct maitre_id provider;
 };
 
 /* ---- where the library finds the fields: nothing to read */
@@ -73,16 +150,26 @@ MAITRE_FIELDS maitred_invoice_create_request_fields[] = {
     {5, sizeof (const char *), offsetof (struct maitred_invoice_create_request, buyer_tax_number), MAITRE_ALONE, NULL},
     {6, sizeof (const char *), offsetof (struct maitred_invoice_create_request, note), MAITRE_ALONE, NULL},
     {7, sizeof (uint32_t), offsetof (struct maitred_invoice_create_request, fee_tax_rate), offsetof (struct maitred_invoice_create_request, has_fee_tax_rate), NULL},
+    {400, sizeof (struct maitre_id), offsetof (struct maitred_invoice_create_request, also), offsetof (struct maitred_invoice_create_request, also_count), NULL},
+    {401, sizeof (uint32_t), offsetof (struct maitred_invoice_create_request, lines), offsetof (struct maitred_invoice_create_request, lines_count), NULL},
+    {402, sizeof (bool), offsetof (struct maitred_invoice_create_request, separate), offsetof (struct maitred_invoice_create_request, has_separate), NULL},
+    {403, sizeof (uint64_t), offsetof (struct maitred_invoice_create_request, expected_total_minor), offsetof (struct maitred_invoice_create_request, has_expected_total_minor), NULL},
+    {404, sizeof (const char *), offsetof (struct maitred_invoice_create_request, language), MAITRE_ALONE, NULL},
+    {405, sizeof (const char *), offsetof (struct maitred_invoice_create_request, buyer_country), MAITRE_ALONE, NULL},
+    {406, sizeof (const char *), offsetof (struct maitred_invoice_create_request, buyer_reference), MAITRE_ALONE, NULL},
+    {407, sizeof (uint64_t), offsetof (struct maitred_invoice_create_request, exchange_millionths), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_invoice_create_request_layout = {sizeof (struct maitred_invoice_create_request), 7, maitred_invoice_create_request_fields};
+MAITRE_LAYOUT maitred_invoice_create_request_layout = {sizeof (struct maitred_invoice_create_request), 15, maitred_invoice_create_request_fields};
 MAITRE_FIELDS maitred_invoice_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_invoice_reply, provider), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_invoice_reply, number), MAITRE_ALONE, NULL},
     {3, sizeof (int64_t), offsetof (struct maitred_invoice_reply, total_minor), MAITRE_ALONE, NULL},
     {4, sizeof (const char *), offsetof (struct maitred_invoice_reply, currency), MAITRE_ALONE, NULL},
     {5, sizeof (uint32_t), offsetof (struct maitred_invoice_reply, decimals), MAITRE_ALONE, NULL},
+    {400, sizeof (const char *), offsetof (struct maitred_invoice_reply, label), MAITRE_ALONE, NULL},
+    {401, sizeof (enum maitred_invoice_content), offsetof (struct maitred_invoice_reply, missing), offsetof (struct maitred_invoice_reply, missing_count), NULL},
 };
-MAITRE_LAYOUT maitred_invoice_reply_layout = {sizeof (struct maitred_invoice_reply), 5, maitred_invoice_reply_fields};
+MAITRE_LAYOUT maitred_invoice_reply_layout = {sizeof (struct maitred_invoice_reply), 7, maitred_invoice_reply_fields};
 MAITRE_FIELDS maitred_invoice_get_reply_fields[] = {
     {1, sizeof (struct maitred_invoice), offsetof (struct maitred_invoice_get_reply, invoice), MAITRE_ALONE, &maitred_invoice_layout},
 };
@@ -96,8 +183,9 @@ MAITRE_LAYOUT maitred_invoice_credit_request_layout = {sizeof (struct maitred_in
 MAITRE_FIELDS maitred_invoice_get_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_invoice_get_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_invoice_get_request, number), MAITRE_ALONE, NULL},
+    {400, sizeof (bool), offsetof (struct maitred_invoice_get_request, with_logo), offsetof (struct maitred_invoice_get_request, has_with_logo), NULL},
 };
-MAITRE_LAYOUT maitred_invoice_get_request_layout = {sizeof (struct maitred_invoice_get_request), 2, maitred_invoice_get_request_fields};
+MAITRE_LAYOUT maitred_invoice_get_request_layout = {sizeof (struct maitred_invoice_get_request), 3, maitred_invoice_get_request_fields};
 MAITRE_FIELDS maitred_invoice_list_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_invoice_list_request, customer), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_invoice_list_request, provider), MAITRE_ALONE, NULL},
@@ -107,17 +195,69 @@ MAITRE_FIELDS maitred_invoice_list_request_fields[] = {
     {6, sizeof (uint64_t), offsetof (struct maitred_invoice_list_request, first_number), MAITRE_ALONE, NULL},
     {7, sizeof (uint32_t), offsetof (struct maitred_invoice_list_request, page_size), offsetof (struct maitred_invoice_list_request, has_page_size), NULL},
     {8, sizeof (struct maitre_bytes), offsetof (struct maitred_invoice_list_request, page_token), MAITRE_ALONE, NULL},
+    {400, sizeof (bool), offsetof (struct maitred_invoice_list_request, unpaid), offsetof (struct maitred_invoice_list_request, has_unpaid), NULL},
+    {401, sizeof (bool), offsetof (struct maitred_invoice_list_request, with_logo), offsetof (struct maitred_invoice_list_request, has_with_logo), NULL},
 };
-MAITRE_LAYOUT maitred_invoice_list_request_layout = {sizeof (struct maitred_invoice_list_request), 8, maitred_invoice_list_request_fields};
+MAITRE_LAYOUT maitred_invoice_list_request_layout = {sizeof (struct maitred_invoice_list_request), 10, maitred_invoice_list_request_fields};
 MAITRE_FIELDS maitred_invoice_list_reply_fields[] = {
     {1, sizeof (struct maitred_invoice), offsetof (struct maitred_invoice_list_reply, invoices), offsetof (struct maitred_invoice_list_reply, invoices_count), &maitred_invoice_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_invoice_list_reply, page_token), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_invoice_list_reply_layout = {sizeof (struct maitred_invoice_list_reply), 2, maitred_invoice_list_reply_fields};
+MAITRE_FIELDS maitred_invoice_pay_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_invoice_pay_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_invoice_pay_request, number), MAITRE_ALONE, NULL},
+    {3, sizeof (enum maitred_pay_tender), offsetof (struct maitred_invoice_pay_request, tender), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_invoice_pay_request, amount_minor), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_invoice_pay_request_layout = {sizeof (struct maitred_invoice_pay_request), 4, maitred_invoice_pay_request_fields};
+MAITRE_FIELDS maitred_invoice_pay_reply_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_invoice_pay_reply, payments), offsetof (struct maitred_invoice_pay_reply, payments_count), NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_invoice_pay_reply, amount_minor), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_invoice_pay_reply, currency), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_invoice_pay_reply_layout = {sizeof (struct maitred_invoice_pay_reply), 3, maitred_invoice_pay_reply_fields};
+MAITRE_FIELDS maitred_invoice_send_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_invoice_send_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_invoice_send_request, number), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_invoice_send_request, email), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_invoice_send_request_layout = {sizeof (struct maitred_invoice_send_request), 3, maitred_invoice_send_request_fields};
+MAITRE_FIELDS maitred_invoice_send_reply_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_invoice_send_reply, task), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_invoice_send_reply_layout = {sizeof (struct maitred_invoice_send_reply), 1, maitred_invoice_send_reply_fields};
+MAITRE_FIELDS maitred_account_rule_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_account_rule, account), MAITRE_ALONE, NULL},
+    {2, sizeof (enum maitred_posting_kind), offsetof (struct maitred_account_rule, kind), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_account_rule, tax_rate), offsetof (struct maitred_account_rule, has_tax_rate), NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_account_rule, name), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_account_rule_layout = {sizeof (struct maitred_account_rule), 4, maitred_account_rule_fields};
+MAITRE_FIELDS maitred_invoice_settings_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_invoice_settings, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_invoice_settings, legal_name), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_invoice_settings, country), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_invoice_settings, number_prefix), MAITRE_ALONE, NULL},
+    {5, sizeof (uint32_t), offsetof (struct maitred_invoice_settings, number_digits), MAITRE_ALONE, NULL},
+    {6, sizeof (uint32_t), offsetof (struct maitred_invoice_settings, payment_days), offsetof (struct maitred_invoice_settings, has_payment_days), NULL},
+    {7, sizeof (const char *), offsetof (struct maitred_invoice_settings, iban), MAITRE_ALONE, NULL},
+    {8, sizeof (const char *), offsetof (struct maitred_invoice_settings, bic), MAITRE_ALONE, NULL},
+    {9, sizeof (const char *), offsetof (struct maitred_invoice_settings, footer), MAITRE_ALONE, NULL},
+    {10, sizeof (const char *), offsetof (struct maitred_invoice_settings, exemption_note), MAITRE_ALONE, NULL},
+    {11, sizeof (const char *), offsetof (struct maitred_invoice_settings, tax_currency), MAITRE_ALONE, NULL},
+    {12, sizeof (struct maitre_bytes), offsetof (struct maitred_invoice_settings, logo), MAITRE_ALONE, NULL},
+    {13, sizeof (struct maitred_account_rule), offsetof (struct maitred_invoice_settings, accounts), offsetof (struct maitred_invoice_settings, accounts_count), &maitred_account_rule_layout},
+};
+MAITRE_LAYOUT maitred_invoice_settings_layout = {sizeof (struct maitred_invoice_settings), 13, maitred_invoice_settings_fields};
+MAITRE_FIELDS maitred_invoice_seller_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_invoice_seller, provider), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_invoice_seller_layout = {sizeof (struct maitred_invoice_seller), 1, maitred_invoice_seller_fields};
 
 /* ---- calls */
 
-/* Issues an invoice for everything in a booking or order that is not invoiced yet. For the provider's front desk.
+/* Issues an invoice for what is not invoiced yet in one or several bookings or orders. For the provider's front desk.
  * who: the provider's owner and staff, operators; touches: a new invoice for all of the booking that is not invoiced yet */
 MAITRED_CALL (maitred_invoice_create, "invoice.Create", maitred_invoice_create_request, maitred_invoice_reply)
 
@@ -137,6 +277,22 @@ MAITRED_CALL (maitred_invoice_get, "invoice.Get", maitred_invoice_get_request, m
  * who: customers for their own, the provider's owner and staff for its own, operators for any; touches: reads invoices and credit notes */
 MAITRED_CALL (maitred_invoice_list, "invoice.List", maitred_invoice_list_request, maitred_invoice_list_reply)
 MAITRED_LIST (maitred_invoice_list_invoices, "invoice.List", 1, maitred_invoice_list_request, maitred_invoice_list_reply, struct maitred_invoice)
+
+/* Records money that the desk has received for an invoice. For the provider's front desk.
+ * who: the provider's owner and staff, operators; touches: a desk payment for each of the invoice's bookings */
+MAITRED_CALL (maitred_invoice_pay, "invoice.Pay", maitred_invoice_pay_request, maitred_invoice_pay_reply)
+
+/* Mails an invoice or a credit note, as a page and as an electronic invoice. For the provider's front desk.
+ * who: the provider's owner and staff, operators; touches: a mail task */
+MAITRED_CALL (maitred_invoice_send, "invoice.Send", maitred_invoice_send_request, maitred_invoice_send_reply)
+
+/* Changes the logo, bank details, number format or account numbers. For the provider's owner.
+ * who: the provider's owner, operators; touches: its settings for invoices */
+MAITRED_CALL (maitred_invoice_set_settings, "invoice.SetSettings", maitred_invoice_settings, maitred_invoice_seller)
+
+/* Returns a provider's settings for invoices. For its front desk.
+ * who: the provider's owner and staff, operators; touches: reads its settings for invoices */
+MAITRED_CALL (maitred_invoice_get_settings, "invoice.GetSettings", maitred_invoice_seller, maitred_invoice_settings)
 
 #ifdef __cplusplus
 }

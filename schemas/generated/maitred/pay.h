@@ -189,7 +189,7 @@ struct maitred_receipt {
     struct maitre_id about;
     enum maitred_bill_kind kind;
     enum maitred_pay_way way;
-    bool refund; /* true for a credit note (a refund) */
+    bool refund; /* true for a refund receipt */
     uint64_t amount_minor;
     const char *currency;
     const char *name; /* the provider's name */
@@ -211,7 +211,9 @@ struct maitred_receipt {
     bool has_departure;
     uint32_t departure; /* of a stay: the day after its last night */
     bool has_mistake;
-    bool mistake; /* a credit note for a payment that was entered by mistake: no money moved */
+    bool mistake; /* a refund receipt for a payment that was entered by mistake: no money moved */
+    const char *const *invoices; /* optional; the invoice that was paid, or those that a refund corrects */
+    size_t invoices_count;
 };
 
 struct maitred_pay_receipts_reply {
@@ -545,8 +547,9 @@ MAITRE_FIELDS maitred_receipt_fields[] = {
     {310, sizeof (enum maitred_pay_tender), offsetof (struct maitred_receipt, tender), MAITRE_ALONE, NULL},
     {375, sizeof (uint32_t), offsetof (struct maitred_receipt, departure), offsetof (struct maitred_receipt, has_departure), NULL},
     {400, sizeof (bool), offsetof (struct maitred_receipt, mistake), offsetof (struct maitred_receipt, has_mistake), NULL},
+    {460, sizeof (const char *), offsetof (struct maitred_receipt, invoices), offsetof (struct maitred_receipt, invoices_count), NULL},
 };
-MAITRE_LAYOUT maitred_receipt_layout = {sizeof (struct maitred_receipt), 23, maitred_receipt_fields};
+MAITRE_LAYOUT maitred_receipt_layout = {sizeof (struct maitred_receipt), 24, maitred_receipt_fields};
 MAITRE_FIELDS maitred_pay_receipts_reply_fields[] = {
     {1, sizeof (struct maitred_receipt), offsetof (struct maitred_pay_receipts_reply, receipts), offsetof (struct maitred_pay_receipts_reply, receipts_count), &maitred_receipt_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_pay_receipts_reply, page_token), MAITRE_ALONE, NULL},
@@ -738,7 +741,7 @@ MAITRED_CALL (maitred_pay_enter, "pay.Enter", maitred_pay_enter_request, maitred
 MAITRED_CALL (maitred_pay_draw, "pay.Draw", maitred_pay_draw_request, maitred_pay_draw_reply)
 
 /* Takes back a payment that the desk entered by mistake, so that its amount is due again. For the provider's front desk.
- * who: the provider's desk, operators; touches: a payment at the desk, its bill, the ledger, a credit note */
+ * who: the provider's desk, operators; touches: a payment at the desk, its bill, the ledger, a refund receipt */
 MAITRED_CALL (maitred_pay_reverse, "pay.Reverse", maitred_pay_cancel_request, maitred_pay_reply)
 
 /* Lists the changes of a reservation or an order: who made each, the old and new values, and the lines that it posted.

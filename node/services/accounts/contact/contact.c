@@ -191,6 +191,9 @@ static void forget_changes (struct service_call *call, const struct id *id)
     struct key key = key_entity (TABLE_CONTACT_CHANGES, id);
     if (service_exists (call, &key))
         service_remove (call, &key);
+    key = key_entity (TABLE_INVOICE_MAIL, id);
+    if (service_exists (call, &key))
+        service_remove (call, &key);
 }
 
 bool contact_forget_reservation (struct service_call *call, struct reservation *reservation)

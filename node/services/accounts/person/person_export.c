@@ -256,6 +256,7 @@ static bool read_invoices (struct service_call *call, struct export *export)
         }
         if (!id_equal (&invoice->customer, &export->person))
             return true; /* the id is that of a booking */
+        invoice_show_mails (call, invoice);
         if (count == EXPORT_REPLY_INVOICES_COUNT_MAX ||
             !service_page_room (&export->page, count, call->arena->used - before))
             return false;

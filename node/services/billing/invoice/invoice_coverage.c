@@ -9,26 +9,6 @@
 _Static_assert(INVOICE_COVERAGE_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a coverage is a value of the state");
 _Static_assert(INVOICE_COVERAGE_INVOICES_COUNT_MAX <= 32, "a bit for each open invoice");
 
-void invoice_coverage_load (struct service_call *call, const struct id *about, struct invoice_coverage *coverage)
-{
-    struct key key = key_entity (TABLE_INVOICE_COVERAGE, about);
-    struct invoice_covered *room = service_alloc (call, (INVOICE_COVERAGE_INVOICES_COUNT_MAX + 1) * sizeof *room);
-    if (service_load (call, &key, &invoice_coverage_type, coverage))
-        memcpy (room, coverage->invoices, coverage->invoices_count * sizeof *room);
-    else
-        *coverage = (struct invoice_coverage){0};
-    coverage->invoices = room;
-}
-
-void invoice_coverage_store (struct service_call *call, const struct id *about, const struct invoice_coverage *coverage)
-{
-    struct key key = key_entity (TABLE_INVOICE_COVERAGE, about);
-    if (coverage->invoices_count > 0)
-        service_store (call, &key, &invoice_coverage_type, coverage);
-    else
-        service_remove (call, &key);
-}
-
 static void remove_posting (struct folio *folio, size_t at)
 {
     memmove (&folio->postings[at], &folio->postings[at + 1], (--folio->count - at) * sizeof *folio->postings);
@@ -85,6 +65,7 @@ bool invoice_coverage_match (struct service_call *call, struct folio *folio, con
     if (!bytes_equal (covered->currency, folio->bill.currency) || covered->total_minor > folio->bill.owed_minor ||
         !invoice_load (call, &(struct invoice_ref){covered->provider, covered->number}, &invoice))
         return false;
+    invoice_narrow (&invoice, &folio->bill.about);
     rest.postings = service_clone (call, folio->postings, folio->count, 0, sizeof *rest.postings);
     bool matches = true;
     for (size_t i = 0; i < invoice.lines_count && matches; i++) {
@@ -144,6 +125,7 @@ static uint32_t add_lapsed (
         if ((outdated & BIT (i)) != 0 || bill == NULL ||
             !invoice_load (call, &(struct invoice_ref){covered->provider, covered->number}, &invoice))
             continue;
+        invoice_narrow (&invoice, about);
         uint64_t deducted = amount_less (covered->total_minor, (uint64_t) invoice.total_minor);
         if (deducted > bill->given_minor)
             outdated |= BIT (i);
@@ -151,6 +133,55 @@ static uint32_t add_lapsed (
             bill->given_minor -= deducted;
     }
     return outdated;
+}
+
+static void uncover (struct service_call *call, const struct invoice *invoice, const struct id *about)
+{
+    size_t mark = call->arena->used;
+    struct key key = invoice_due_key (&(struct invoice_ref){invoice->provider, invoice->number}, about);
+    struct invoice_coverage coverage;
+    invoice_coverage_load (call, about, &coverage);
+    size_t at = invoice_coverage_find (&coverage, &invoice->provider, invoice->number);
+    if (at == coverage.invoices_count) {
+        service_damage (call);
+        return;
+    }
+    memmove (&coverage.invoices[at], &coverage.invoices[at + 1],
+        (--coverage.invoices_count - at) * sizeof *coverage.invoices);
+    invoice_coverage_store (call, about, &coverage);
+    service_remove (call, &key);
+    call->arena->used = mark;
+}
+
+struct invoice invoice_reverse (struct service_call *call, const struct invoice *invoice, struct bytes note)
+{
+    maitre_assert (invoice->kind == INVOICE_KIND_INVOICE && !invoice->has_credited_by);
+    struct invoice credit = *invoice;
+    credit.kind = INVOICE_KIND_CREDIT_NOTE;
+    for (size_t i = 0; i < invoice_bookings_count (invoice); i++)
+        uncover (call, invoice, invoice_about (invoice, i));
+    credit.has_credits = credit.has_credits_label = credit.has_credits_day = true;
+    credit.credits_label = invoice_label (call, invoice);
+    credit.credits_day = invoice->day;
+    credit.converted_tax_minor = -invoice->converted_tax_minor;
+    credit.credits = invoice->number;
+    credit.has_paid_minor = credit.has_due_minor = credit.has_refunding_minor = credit.has_due_day = false;
+    credit.has_note = note.len > 0;
+    credit.note = note;
+    credit.lines = service_alloc (call, invoice->lines_count * sizeof *credit.lines);
+    for (size_t i = 0; i < invoice->lines_count; i++) {
+        credit.lines[i] = invoice->lines[i];
+        credit.lines[i].amount_minor = -invoice->lines[i].amount_minor;
+    }
+    invoice_add_up (call, &credit);
+    invoice_date (call, &credit);
+    invoice_issue (call, &credit);
+
+    struct key key = invoice_key (TABLE_INVOICE_CREDITED, &(struct invoice_ref){invoice->provider, invoice->number});
+    uint8_t number[8];
+    bytes_put_u64 (number, credit.number);
+    state_put (call->state, key_of (&key), bytes_of (number, sizeof number));
+    return credit;
 }
 
 static void reverse (struct service_call *call, const struct invoice_covered *covered)
@@ -169,18 +200,12 @@ void invoice_follow (struct service_call *call, const struct id *about)
     struct key key = key_entity (TABLE_INVOICE_COVERAGE, about);
     if (!service_exists (call, &key))
         return;
-    size_t mark = call->arena->used, kept = 0;
+    size_t mark = call->arena->used;
     struct invoice_coverage coverage;
     invoice_coverage_load (call, about, &coverage);
     uint32_t outdated = add_lapsed (call, about, &coverage, invoice_coverage_outdated (call, about, &coverage));
-    for (size_t i = 0; i < coverage.invoices_count && !call->damaged; i++) {
+    for (size_t i = 0; i < coverage.invoices_count && !call->damaged; i++)
         if ((outdated & BIT (i)) != 0)
             reverse (call, &coverage.invoices[i]);
-        else
-            coverage.invoices[kept++] = coverage.invoices[i];
-    }
-    coverage.invoices_count = kept;
-    if (outdated != 0 && !call->damaged)
-        invoice_coverage_store (call, about, &coverage);
     call->arena->used = mark;
 }

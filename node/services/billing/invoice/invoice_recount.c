@@ -20,15 +20,24 @@ static int64_t total_before_goodwill (const struct invoice *invoice, const struc
     return total_minor;
 }
 
-static bool is_covered (struct service_call *call, const struct invoice *invoice)
+static void recount_booking (
+    struct service_call *call, struct recount *recount, const struct invoice *invoice, const struct id *about)
 {
+    size_t mark = call->arena->used;
+    struct key key = invoice_due_key (&(struct invoice_ref){invoice->provider, invoice->number}, about);
+    struct invoice part = *invoice;
     struct invoice_coverage coverage;
-    invoice_coverage_load (call, &invoice->about, &coverage);
-    for (size_t i = 0; i < coverage.invoices_count; i++)
-        if (coverage.invoices[i].number == invoice->number &&
-            id_equal (&coverage.invoices[i].provider, &invoice->provider))
-            return (int64_t) coverage.invoices[i].total_minor == total_before_goodwill (invoice, &coverage.invoices[i]);
-    return false;
+    invoice_narrow (&part, about);
+    invoice_coverage_load (call, about, &coverage);
+    size_t at = invoice_coverage_find (&coverage, &invoice->provider, invoice->number);
+    bool is_covered = at < coverage.invoices_count && (int64_t) coverage.invoices[at].total_minor ==
+                                                          total_before_goodwill (&part, &coverage.invoices[at]);
+    if (is_covered == invoice->has_credited_by)
+        recount_drift (recount, "a booking's list of open invoices is wrong", about);
+    else if (is_covered && invoice->has_label && !service_exists (call, &key) &&
+             invoice_due_in (call, invoice, about) > 0)
+        recount_drift (recount, "an unpaid invoice is not listed as unpaid", about);
+    call->arena->used = mark;
 }
 
 static void recount_credit_note (struct service_call *call, struct recount *recount, const struct invoice *credit)
@@ -46,8 +55,8 @@ static void recount_credit_note (struct service_call *call, struct recount *reco
 
 static void recount_document (struct service_call *call, struct recount *recount, const struct invoice *invoice)
 {
-    const struct id *subjects[] = {&invoice->customer, &invoice->about, invoice->has_whole ? &invoice->whole : NULL};
-    for (size_t i = 0; i < sizeof subjects / sizeof *subjects && subjects[i] != NULL; i++) {
+    const struct id *subjects[INVOICE_SUBJECTS_MAX];
+    for (size_t i = invoice_subjects (invoice, subjects); i-- > 0;) {
         struct key key = invoice_index_key (subjects[i], &(struct invoice_ref){invoice->provider, invoice->number});
         recount_index (recount, &key);
     }
@@ -55,8 +64,8 @@ static void recount_document (struct service_call *call, struct recount *recount
         recount_drift (recount, "an invoice does not add up", &invoice->about);
     if (invoice->kind == INVOICE_KIND_CREDIT_NOTE)
         recount_credit_note (call, recount, invoice);
-    else if (is_covered (call, invoice) == invoice->has_credited_by)
-        recount_drift (recount, "a booking's list of open invoices is wrong", &invoice->about);
+    for (size_t i = 0; invoice->kind == INVOICE_KIND_INVOICE && i < invoice_bookings_count (invoice); i++)
+        recount_booking (call, recount, invoice, invoice_about (invoice, i));
 }
 
 static void recount_provider (struct service_call *call, struct recount *recount, const struct id *provider)

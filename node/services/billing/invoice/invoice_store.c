@@ -7,6 +7,7 @@
 #include "schemas/zone/zone.h"
 
 #define REF_BYTES (ID_SIZE + 8)
+#define LEAP_DAYS_BEFORE_1970 477
 
 _Static_assert(INVOICE_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "an invoice is a value of the state");
 _Static_assert(INVOICE_TAXES_COUNT_MAX >= INVOICE_LINES_COUNT_MAX, "each line may have its own rate");
@@ -93,46 +94,144 @@ void invoice_date (struct service_call *call, struct invoice *invoice)
     call->arena->used = mark;
 }
 
+struct invoice_settings invoice_settings_load (struct service_call *call, const struct id *provider)
+{
+    struct key key = key_entity (TABLE_INVOICE_SETTINGS, provider);
+    struct invoice_settings settings = {.provider = *provider};
+    (void) service_load (call, &key, &invoice_settings_type, &settings);
+    return settings;
+}
+
+static size_t put_digits (uint8_t *out, uint64_t number, size_t digits_min)
+{
+    size_t len = 1;
+    for (uint64_t rest = number / 10; rest > 0 || len < digits_min; rest /= 10)
+        len++;
+    for (size_t i = len; i-- > 0; number /= 10)
+        out[i] = (uint8_t) ('0' + number % 10);
+    return len;
+}
+
+static uint64_t year_of (uint64_t day)
+{
+    uint64_t year = 1970 + day / 366;
+    while (365 * (year - 1969) + year / 4 - year / 100 + year / 400 - LEAP_DAYS_BEFORE_1970 <= day)
+        year++;
+    return year;
+}
+
+static struct bytes make_label (
+    struct service_call *call, const struct invoice *invoice, struct bytes prefix, size_t digits)
+{
+    const struct bytes year = BYTES_LITERAL ("{year}");
+    uint8_t *text = service_alloc (call, INVOICE_LABEL_LEN_MAX);
+    size_t len = 0;
+    for (size_t at = 0; at < prefix.len;) {
+        if (prefix.len - at >= year.len && bytes_equal (bytes_of (prefix.data + at, year.len), year)) {
+            len += put_digits (text + len, year_of (invoice->day), 1);
+            at += year.len;
+        } else {
+            text[len++] = prefix.data[at++];
+        }
+    }
+    return bytes_of (text, len + put_digits (text + len, invoice->number, digits));
+}
+
+struct bytes invoice_label (struct service_call *call, const struct invoice *invoice)
+{
+    return invoice->has_label ? invoice->label : make_label (call, invoice, (struct bytes){0}, 1);
+}
+
+size_t invoice_subjects (const struct invoice *invoice, const struct id *subjects[INVOICE_SUBJECTS_MAX])
+{
+    size_t count = 0;
+    subjects[count++] = &invoice->about;
+    if (!invoice->has_bookings || !id_is_zero (&invoice->customer))
+        subjects[count++] = &invoice->customer;
+    if (invoice->has_whole)
+        subjects[count++] = &invoice->whole;
+    for (size_t i = 1; i < invoice_bookings_count (invoice); i++) {
+        subjects[count++] = &invoice->bookings[i].about;
+        if (invoice->bookings[i].has_whole)
+            subjects[count++] = &invoice->bookings[i].whole;
+    }
+    return count;
+}
+
 void invoice_issue (struct service_call *call, struct invoice *invoice)
 {
     struct invoice_ref ref = {
         invoice->provider, numbering_next_number (call, invoice_last_number (call, &invoice->provider))};
-    const struct id *subjects[] = {&invoice->customer, &invoice->about, invoice->has_whole ? &invoice->whole : NULL};
+    const struct invoice_settings settings = invoice_settings_load (call, &invoice->provider);
+    const struct id *subjects[INVOICE_SUBJECTS_MAX];
     struct key key = invoice_key (TABLE_INVOICE, &ref);
     maitre_assert (!invoice->has_credited_by);
-    invoice->has_number = true;
+    invoice->has_number = invoice->has_label = true;
     invoice->number = ref.number;
+    invoice->label = make_label (call, invoice, settings.number_prefix, settings.number_digits);
     service_store (call, &key, &invoice_type, invoice);
-    for (size_t i = 0; i < sizeof subjects / sizeof *subjects && subjects[i] != NULL; i++) {
+    for (size_t i = invoice_subjects (invoice, subjects); i-- > 0;) {
         key = invoice_index_key (subjects[i], &ref);
         service_mark (call, &key);
     }
 }
 
-struct invoice invoice_reverse (struct service_call *call, const struct invoice *invoice, struct bytes note)
+void invoice_narrow (struct invoice *invoice, const struct id *about)
 {
-    maitre_assert (invoice->kind == INVOICE_KIND_INVOICE && !invoice->has_credited_by);
-    struct invoice credit = *invoice;
-    credit.kind = INVOICE_KIND_CREDIT_NOTE;
-    credit.has_credits = true;
-    credit.credits = invoice->number;
-    credit.has_paid_minor = credit.has_due_minor = credit.has_refunding_minor = false;
-    credit.has_note = note.len > 0;
-    credit.note = note;
-    credit.lines = service_alloc (call, invoice->lines_count * sizeof *credit.lines);
-    for (size_t i = 0; i < invoice->lines_count; i++) {
-        credit.lines[i] = invoice->lines[i];
-        credit.lines[i].amount_minor = -invoice->lines[i].amount_minor;
+    for (size_t i = 0; invoice->has_bookings && i < invoice->bookings_count; i++) {
+        size_t count = amount_min (invoice->bookings[i].line_count, invoice->lines_count);
+        if (id_equal (&invoice->bookings[i].about, about)) {
+            invoice->lines_count = count;
+            break;
+        }
+        invoice->lines += count;
+        invoice->lines_count -= count;
     }
-    invoice_add_up (call, &credit);
-    invoice_date (call, &credit);
-    invoice_issue (call, &credit);
+    invoice->total_minor = 0;
+    for (size_t i = 0; i < invoice->lines_count; i++)
+        invoice->total_minor += invoice->lines[i].amount_minor;
+}
 
-    struct key key = invoice_key (TABLE_INVOICE_CREDITED, &(struct invoice_ref){invoice->provider, invoice->number});
-    uint8_t number[8];
-    bytes_put_u64 (number, credit.number);
-    state_put (call->state, key_of (&key), bytes_of (number, sizeof number));
-    return credit;
+void invoice_show_mails (struct service_call *call, struct invoice *invoice)
+{
+    struct key key = key_entity (TABLE_INVOICE_MAIL, &invoice->about);
+    struct invoice_mails all;
+    if (!service_load (call, &key, &invoice_mails_type, &all))
+        return;
+    invoice->mailed_to = service_alloc (call, all.mails_count * sizeof *invoice->mailed_to);
+    for (size_t i = 0; i < all.mails_count; i++)
+        if (all.mails[i].number == invoice->number && id_equal (&all.mails[i].provider, &invoice->provider))
+            invoice->mailed_to[invoice->mailed_to_count++] = all.mails[i].email;
+    invoice->has_mailed_to = invoice->mailed_to_count > 0;
+}
+
+void invoice_coverage_load (struct service_call *call, const struct id *about, struct invoice_coverage *coverage)
+{
+    struct key key = key_entity (TABLE_INVOICE_COVERAGE, about);
+    struct invoice_covered *room = service_alloc (call, (INVOICE_COVERAGE_INVOICES_COUNT_MAX + 1) * sizeof *room);
+    if (service_load (call, &key, &invoice_coverage_type, coverage))
+        memcpy (room, coverage->invoices, coverage->invoices_count * sizeof *room);
+    else
+        *coverage = (struct invoice_coverage){0};
+    coverage->invoices = room;
+}
+
+void invoice_coverage_store (struct service_call *call, const struct id *about, const struct invoice_coverage *coverage)
+{
+    struct key key = key_entity (TABLE_INVOICE_COVERAGE, about);
+    if (coverage->invoices_count > 0)
+        service_store (call, &key, &invoice_coverage_type, coverage);
+    else
+        service_remove (call, &key);
+}
+
+size_t invoice_coverage_find (const struct invoice_coverage *coverage, const struct id *provider, uint64_t number)
+{
+    size_t at = 0;
+    while (at < coverage->invoices_count &&
+           (coverage->invoices[at].number != number || !id_equal (&coverage->invoices[at].provider, provider)))
+        at++;
+    return at;
 }
 
 static struct invoice_tax *subtotal_of (struct invoice *invoice, uint64_t tax_rate)

@@ -51,12 +51,9 @@ bool settlement_give (struct service_call *call, struct payment *payment, int64_
 }
 
 /* Goodwill for a fee lapses with that fee. */
-static void follow_bills (struct service_call *call, const struct id *about, struct folio_booking booking)
+static void follow_bills (struct service_call *call, struct bills *bills, struct folio_booking booking)
 {
-    struct bills bills;
-    if (!bills_load (call, about, &bills))
-        return;
-    for (struct bill *bill = bills.bills; bill < bills.bills + bills.bills_count; bill++) {
+    for (struct bill *bill = bills->bills; bill < bills->bills + bills->bills_count; bill++) {
         struct bill now;
         folio_bill (call, booking, &bill->provider, &now);
         uint64_t lapsed = amount_min (amount_less (bill->fees_given_minor, now.fees_minor), bill->given_minor);
@@ -65,32 +62,118 @@ static void follow_bills (struct service_call *call, const struct id *about, str
         set_fees_given (bill, now.fees_minor, bill->fees_given_minor - lapsed);
         bill_follow (call, bill, &now);
     }
-    bills_settle (call, &bills);
+    bills_store (call, bills);
+}
+
+/* What is unpaid of a booking's open invoices, for the providers that have one with `separate`. */
+struct shares {
+    struct invoice_coverage coverage;
+    uint64_t unpaid_minor[INVOICE_COVERAGE_INVOICES_COUNT_MAX];
+    uint32_t split_bills; /* a bit for each of their bills */
+};
+
+static void find_shares (struct service_call *call, const struct bills *bills, struct shares *shares)
+{
+    const struct invoice_coverage *coverage = &shares->coverage;
+    invoice_coverage_load (call, &bills->bills[0].about, &shares->coverage);
+    for (size_t i = 0; i < coverage->invoices_count; i++) {
+        const struct bill *bill = bill_of (bills, &coverage->invoices[i].provider);
+        if (bill != NULL && coverage->invoices[i].separate)
+            shares->split_bills |= UINT32_C (1) << (bill - bills->bills);
+    }
+    for (size_t k = 0; k < bills->bills_count; k++) {
+        uint64_t unpaid_minor[INVOICE_COVERAGE_INVOICES_COUNT_MAX];
+        if ((shares->split_bills >> k & 1) == 0)
+            continue;
+        invoice_due_divide (call, &bills->bills[k], &shares->coverage, unpaid_minor);
+        for (size_t i = 0; i < coverage->invoices_count; i++)
+            shares->unpaid_minor[i] += unpaid_minor[i];
+    }
+}
+
+/* What one party has paid too much after a change is refunded, and does not pay the other party's invoice. */
+static void keep_shares (struct service_call *call, const struct bills *bills, const struct shares *before)
+{
+    struct shares now = {.split_bills = before->split_bills};
+    find_shares (call, bills, &now);
+    for (const struct bill *bill = bills->bills; bill < bills->bills + bills->bills_count; bill++) {
+        uint64_t was_minor = 0, is_minor = 0;
+        for (size_t i = 0; i < now.coverage.invoices_count; i++) {
+            const struct invoice_covered *open = &now.coverage.invoices[i];
+            if (!id_equal (&open->provider, &bill->provider))
+                continue;
+            was_minor += before->unpaid_minor[invoice_coverage_find (&before->coverage, &open->provider, open->number)];
+            is_minor += now.unpaid_minor[i];
+        }
+        if (was_minor > is_minor)
+            bill_settle (call, bill, was_minor - is_minor);
+    }
 }
 
 void settlement_follow (struct service_call *call, struct folio_booking before, struct folio_booking after)
 {
     const struct id *about = after.order != NULL ? &after.order->order : &after.reservation->reservation;
     size_t mark = call->arena->used;
-    bool is_paid_for = bills_exist (call, about);
+    struct bills bills;
+    bool is_paid_for = bills_exist (call, about) && bills_load (call, about, &bills),
+         has_documents = !call->is_trial && (before.order != NULL || before.reservation->state != RESERVE_STATE_HELD);
     if (!call->is_trial)
         journal_change (call, before, after);
+    struct shares shares = {0};
+    if (is_paid_for && has_documents)
+        find_shares (call, &bills, &shares);
     if (is_paid_for)
-        follow_bills (call, about, after);
+        follow_bills (call, &bills, after);
+    if (has_documents) /* first, because a refund goes to whoever paid a reversed invoice */
+        invoice_follow (call, about);
+    if (shares.split_bills != 0)
+        keep_shares (call, &bills, &shares);
+    if (is_paid_for)
+        bills_settle (call, &bills);
     call->arena->used = mark;
-    if (call->is_trial || (before.order == NULL && before.reservation->state == RESERVE_STATE_HELD))
-        return; /* a hold has no documents */
-    invoice_follow (call, about);
-    if (is_paid_for)
+    if (is_paid_for && has_documents) {
+        invoice_due_follow (call, about);
         receipt_follow (call, about);
+    }
 }
 
 static const char *name_of (const struct payment *payment, bool is_refund)
 {
     static const char *const names[][2] = {[PAY_WAY_WALLET] = {"Payment from the wallet", "Refund to the wallet"},
-        [PAY_WAY_DESK] = {"Payment at the desk", "Refund at the desk"},
+        [PAY_WAY_DESK] = {"Payment at the desk", JOURNAL_DESK_REFUND},
         [PAY_WAY_CARD] = {"Payment by card", "Refund to the card"}};
     return names[payment->way][is_refund];
+}
+
+/* The open invoice that the payment names. Without one, a refund concerns all of them. */
+static struct receipt_invoices invoices_of (
+    struct service_call *call, const struct payment *payment, const struct pay_step *step)
+{
+    struct receipt_invoices found = {0};
+    struct invoice_coverage coverage;
+    if (!payment->has_invoice && (step->kind != PAY_STEP_KIND_REFUND || payment->has_reversed_ms))
+        return found;
+    invoice_coverage_load (call, &payment->about, &coverage);
+    found.labels = service_alloc (call, coverage.invoices_count * sizeof *found.labels);
+    for (size_t i = 0; i < coverage.invoices_count; i++) {
+        const struct invoice_ref ref = {coverage.invoices[i].provider, coverage.invoices[i].number};
+        uint8_t *text = service_alloc (call, INVOICE_LABEL_LEN_MAX);
+        size_t mark = call->arena->used;
+        struct invoice invoice;
+        if (!id_equal (&ref.provider, &payment->provider) || (payment->has_invoice && payment->invoice != ref.number) ||
+            !invoice_load (call, &ref, &invoice))
+            continue;
+        struct bytes label = invoice_label (call, &invoice);
+        found.labels[found.count++] = bytes_of (memcpy (text, label.data, label.len), label.len);
+        if (payment->has_invoice) {
+            invoice_narrow (&invoice, &payment->about);
+            found.lines = invoice.lines;
+            found.lines_count = invoice.lines_count;
+            break;
+        }
+        call->arena->used = mark;
+    }
+    return found;
 }
 
 uint64_t settlement_money_moved (struct service_call *call, const struct payment *payment, const struct pay_step *step)
@@ -104,11 +187,15 @@ uint64_t settlement_money_moved (struct service_call *call, const struct payment
     bool is_refund = leaves != reversal,
          by_desk = call->method->number == METHOD_NUMBER_PAY_RESOLVE || payment->has_reversed_ms;
     struct folio_line line = {.kind = is_refund ? FOLIO_LINE_KIND_REFUND : FOLIO_LINE_KIND_PAYMENT,
-        .name = bytes_text (step->by_hand ? "Refund at the desk" : name_of (payment, is_refund)),
+        .name = bytes_text (step->by_hand ? JOURNAL_DESK_REFUND : name_of (payment, is_refund)),
         .amount_minor = leaves ? (int64_t) step->amount_minor : -(int64_t) step->amount_minor,
         .reversal = reversal,
         .has_payment = true,
         .payment = payment->payment};
     journal_money (call, &bill, line, by_desk ? &call->principal.id : is_refund ? NULL : &payment->payer);
-    return receipt_for_step (call, payment, step);
+    size_t mark = call->arena->used;
+    const struct receipt_invoices invoices = invoices_of (call, payment, step);
+    uint64_t number = receipt_for_step (call, payment, step, &invoices);
+    call->arena->used = mark;
+    return number;
 }

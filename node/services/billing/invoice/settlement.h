@@ -10,7 +10,7 @@
 /* After a booking has been stored again. */
 void settlement_follow (struct service_call *call, struct folio_booking before, struct folio_booking after);
 
-/* Records a capture or refund that is done, or a refund that has come back: that one has its credit note already. The
+/* Records a capture or refund that is done, or a refund that has come back: that one has its refund receipt already. The
  * stored payment does not show it yet. Returns the number of its receipt; 0 for a payment without a provider. */
 uint64_t settlement_money_moved (struct service_call *call, const struct payment *payment, const struct pay_step *step);
 

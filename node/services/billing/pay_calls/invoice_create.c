@@ -1,28 +1,28 @@
-/* invoice.Create, invoice.Preview and invoice.Credit. */
+/* invoice.Create and invoice.Preview: which lines an invoice has. */
 #include "node/services/billing/invoice/invoice.h"
 
-#include "node/services/accounts/contact/contact.h"
 #include "node/services/base/rights.h"
 #include "node/services/billing/journal.h"
 #include "node/services/billing/pay_calls/pay.h"
 #include "schemas/runtime/assert.h"
 
-/* An invoice before it is issued, and its booking's coverage once it is. */
-struct draft {
-    struct pay_about about;
-    struct invoice invoice;
-    struct invoice_coverage coverage;
+/* What a new invoice takes from one booking. */
+struct share {
+    struct bill bill;
+    struct invoice_covered covered;
     bool sets_fee_tax_rate;
 };
 
-static bool refuse_not_desk (struct service_call *call, const char *field)
-{
-    service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
-        "only the provider's owner and staff, and operators issue its invoices and credit notes; ask them", field);
-    return false;
-}
-
-/* ---- who sells to whom */
+/* An invoice before it is issued. It owns its memory, so that each booking can be read and forgotten in turn. */
+struct draft {
+    struct invoice invoice;
+    struct invoice_booking bookings[INVOICE_BOOKINGS_COUNT_MAX];
+    struct share shares[INVOICE_BOOKINGS_COUNT_MAX];
+    struct invoice_line lines[INVOICE_LINES_COUNT_MAX];
+    uint64_t prints[INVOICE_LINES_COUNT_MAX];
+    uint8_t names[INVOICE_LINES_COUNT_MAX][INVOICE_LINE_NAME_LEN_MAX];
+    uint64_t position; /* of the last line that could have been chosen */
+};
 
 static bool choose_provider (struct service_call *call, const struct pay_about *about, struct id *provider)
 {
@@ -45,64 +45,11 @@ static bool choose_provider (struct service_call *call, const struct pay_about *
             "this provider has nothing in that booking; use the id from the provider's own list of bookings",
             "provider");
     else if (found == 0)
-        (void) refuse_not_desk (call, "about");
+        (void) invoice_refuse_not_desk (call, "about");
     else if (found > 1)
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "SEVERAL_PROVIDERS",
             "each provider of this reservation issues its own invoice; name the provider", "provider");
     return found == 1;
-}
-
-/* Trims an optional text. One of white space alone counts as absent. */
-static bool trimmed (bool has, struct bytes text, struct bytes *out)
-{
-    *out = contact_usable (&(struct contact){.has_name = has, .name = has ? text : (struct bytes){0}}).name;
-    return out->len > 0;
-}
-
-static bool set_seller (struct service_call *call, struct invoice *invoice)
-{
-    struct key key = key_entity (TABLE_PROVIDER, &invoice->provider);
-    struct provider provider;
-    if (!service_load (call, &key, &provider_type, &provider)) {
-        service_damage (call); /* providers are never deleted */
-        return false;
-    }
-    invoice->seller_name = provider.name;
-    invoice->has_seller_tax_number =
-        trimmed (provider.has_tax_number, provider.tax_number, &invoice->seller_tax_number);
-    if (trimmed (provider.has_address, provider.address, &invoice->seller_address))
-        return true;
-    service_refuse (call, STATUS_FAILED_PRECONDITION, "NO_SELLER_ADDRESS",
-        "an invoice must show the seller's address, and the provider has none; ask its owner to set one", NULL);
-    return false;
-}
-
-static bool set_buyer (struct service_call *call, const struct pay_about *about, struct invoice *invoice)
-{
-    const struct invoice_create_request *request = call->request;
-    struct receipt named = {.provider = invoice->provider, .about = about->id, .kind = about->kind};
-    contact_show_receipt (call, &named);
-    invoice->has_buyer_address = trimmed (request->has_buyer_address, request->buyer_address, &invoice->buyer_address);
-    invoice->has_buyer_tax_number =
-        trimmed (request->has_buyer_tax_number, request->buyer_tax_number, &invoice->buyer_tax_number);
-    if (trimmed (request->has_buyer_name, request->buyer_name, &invoice->buyer_name) ||
-        trimmed (named.has_customer_name, named.customer_name, &invoice->buyer_name))
-        return true;
-    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "NO_BUYER",
-        "the booking has no name to put on the invoice; give the buyer's name", "buyer_name");
-    return false;
-}
-
-static void set_booking (struct service_call *call, const struct pay_about *about, struct invoice *invoice)
-{
-    bool reserved = about->kind == BILL_KIND_RESERVATION;
-    invoice->about = about->id;
-    invoice->reference = reserve_reference (call, &about->id);
-    invoice->customer = reserved ? about->reservation.customer : about->order.customer;
-    invoice->has_whole = reserved && about->reservation.has_whole;
-    invoice->whole = about->reservation.whole;
-    invoice->currency = reserved ? about->reservation.currency : about->order.currency;
-    invoice->decimals = offer_decimals (invoice->currency);
 }
 
 /* ---- what is left to invoice */
@@ -140,7 +87,8 @@ static int64_t least (int64_t a, int64_t b)
 }
 
 /* One line for each VAT rate. Refunds, also pending ones, count for what is invoiced already first. */
-static void add_goodwill (struct service_call *call, const struct folio *all, struct invoice *invoice)
+static void add_goodwill (
+    struct service_call *call, const struct folio *all, const struct folio *rest, struct invoice *invoice)
 {
     struct key key = receipt_balance_key (&all->bill);
     struct receipt_balance balance;
@@ -148,7 +96,7 @@ static void add_goodwill (struct service_call *call, const struct folio *all, st
         !service_load (call, &key, &receipt_balance_type, &balance))
         return;
     for (const struct invoice_tax *tax = invoice->taxes; tax < invoice->taxes + invoice->taxes_count; tax++) {
-        int64_t invoiced = sum_at (call->request, all, tax->tax_rate) - tax->amount_minor;
+        int64_t invoiced = sum_at (call->request, all, tax->tax_rate) - sum_at (call->request, rest, tax->tax_rate);
         int64_t refunded = refunded_at (call->request, all, &balance, tax->tax_rate) - (invoiced > 0 ? invoiced : 0);
         int64_t amount_minor = least (refunded, least (tax->amount_minor, invoice->total_minor));
         if (amount_minor <= 0)
@@ -165,29 +113,68 @@ static void add_goodwill (struct service_call *call, const struct folio *all, st
     invoice_add_up (call, invoice);
 }
 
-/* Lists the rest of the folio, in the invoice and in the coverage. */
-static struct invoice_covered *take_lines (struct service_call *call, const struct folio *rest, struct draft *draft)
+static bool is_chosen (const struct invoice_create_request *request, uint64_t position)
+{
+    meter_charge (request->lines_count);
+    for (size_t i = 0; i < request->lines_count; i++)
+        if (request->lines[i] == position)
+            return true;
+    return !request->has_lines;
+}
+
+static void leave_discount (struct folio *folio, const struct folio_posting *left)
+{
+    int64_t share = (int64_t) left->discount_minor;
+    for (size_t i = 0; i < folio->count && share > 0; i++) {
+        struct invoice_line *line = &folio->postings[i].line;
+        if (line->kind != INVOICE_LINE_KIND_DISCOUNT || line->tax_rate != left->line.tax_rate)
+            continue;
+        int64_t taken = least (share, -line->amount_minor);
+        line->amount_minor += taken;
+        share -= taken;
+    }
+}
+
+/* The lines that the request chooses. The others keep their shares of the discounts for a later invoice. */
+static struct folio choose_lines (struct service_call *call, const struct folio *rest, uint64_t *position)
 {
     const struct invoice_create_request *request = call->request;
-    struct invoice *invoice = &draft->invoice;
-    struct invoice_covered *covered = &draft->coverage.invoices[draft->coverage.invoices_count++];
-    *covered = (struct invoice_covered){.provider = invoice->provider,
-        .total_minor = rest->bill.owed_minor,
-        .currency = invoice->currency,
-        .prints = service_alloc (call, rest->count * sizeof *covered->prints)};
-    invoice->lines = service_alloc (call, 2 * rest->count * sizeof *invoice->lines);
+    struct folio chosen = *rest;
+    bool stays[FOLIO_LINES_MAX] = {false};
+    chosen.postings = service_clone (call, rest->postings, rest->count, 0, sizeof *rest->postings);
     for (size_t i = 0; i < rest->count; i++) {
-        struct invoice_line *line = &invoice->lines[invoice->lines_count++];
-        *line = rest->postings[i].line;
+        stays[i] = rest->postings[i].line.kind != INVOICE_LINE_KIND_DISCOUNT && !is_chosen (request, ++*position);
+        if (stays[i])
+            leave_discount (&chosen, &rest->postings[i]);
+    }
+    chosen.count = 0;
+    for (size_t i = 0; i < rest->count; i++)
+        if (!stays[i] && (chosen.postings[i].line.amount_minor != 0 || rest->postings[i].line.amount_minor == 0))
+            chosen.postings[chosen.count++] = chosen.postings[i];
+    return chosen;
+}
+
+/* Lists the chosen lines in an invoice of this booking alone, and returns what it covers. */
+static struct invoice_covered take_lines (struct service_call *call, const struct folio *chosen, struct invoice *part)
+{
+    const struct invoice_create_request *request = call->request;
+    struct invoice_covered covered = {.provider = chosen->bill.provider,
+        .has_separate = request->separate,
+        .separate = request->separate,
+        .prints = service_alloc (call, chosen->count * sizeof *covered.prints)};
+    part->lines = service_alloc (call, 2 * chosen->count * sizeof *part->lines);
+    for (size_t i = 0; i < chosen->count; i++) {
+        struct invoice_line *line = &part->lines[part->lines_count++];
+        *line = chosen->postings[i].line;
         if (line->kind != INVOICE_LINE_KIND_FEE) {
-            covered->prints[covered->prints_count++] = rest->postings[i].print;
+            covered.prints[covered.prints_count++] = chosen->postings[i].print;
             continue;
         }
-        covered->fee_minor += (uint64_t) line->amount_minor;
+        covered.fee_minor += (uint64_t) line->amount_minor;
         line->tax_rate = request->has_fee_tax_rate ? request->fee_tax_rate : line->tax_rate;
     }
-    invoice_add_up (call, invoice);
-    maitre_assert (invoice->total_minor == (int64_t) covered->total_minor);
+    invoice_add_up (call, part);
+    covered.total_minor = (uint64_t) part->total_minor;
     return covered;
 }
 
@@ -201,73 +188,149 @@ static int64_t fees_at_other_rates (const struct folio *folio, uint64_t tax_rate
     return sum;
 }
 
-/* Payments count for the earlier invoices first. What is due and none of those asks for is due on this one. */
-static void set_paid (struct service_call *call, const struct bill *bill, struct draft *draft)
+/* Sets `rest` to what no open invoice lists. False after refusing. */
+static bool find_rest (struct service_call *call, const struct folio *all, const struct invoice_coverage *coverage,
+    const char *field, struct folio *rest)
 {
-    struct invoice *invoice = &draft->invoice;
-    struct invoice_covered *own = &draft->coverage.invoices[draft->coverage.invoices_count - 1];
-    uint64_t total_minor = (uint64_t) invoice->total_minor, due_minor = bill_left_to_pay (call, bill);
-    uint64_t settled_minor = amount_less (bill->owed_minor, due_minor), asked_minor = 0;
-    for (const struct invoice_covered *open = draft->coverage.invoices; open < own; open++)
-        if (id_equal (&open->provider, &own->provider))
-            asked_minor += amount_min (amount_less (open->asked_until_minor, settled_minor), open->total_minor);
-    invoice->has_paid_minor = invoice->has_due_minor = own->has_asked_until_minor = true;
-    invoice->due_minor = amount_min (amount_less (due_minor, asked_minor), total_minor);
-    invoice->paid_minor = total_minor - invoice->due_minor;
-    own->asked_until_minor = settled_minor + invoice->due_minor;
-    uint64_t refunding_minor = bill_refunding (call, bill), room_minor = MINOR_UNITS_MAX - invoice->paid_minor;
-    invoice->refunding_minor = refunding_minor < room_minor ? refunding_minor : room_minor;
-    invoice->has_refunding_minor = invoice->refunding_minor > 0;
-    invoice->paid_minor += invoice->refunding_minor;
-}
-
-static bool set_lines (struct service_call *call, struct draft *draft)
-{
-    const struct pay_about *about = &draft->about;
-    const struct invoice_create_request *request = call->request;
-    struct folio all, rest;
     bool invoiced = false;
-    uint64_t total_minor = about->kind == BILL_KIND_ORDER ? about->order.total_minor : about->reservation.total_minor;
-    if (!bill_check_total (call, total_minor, "about") ||
-        !bill_check_total (call, total_minor + about->reservation.fee_minor, "about"))
-        return false;
-    folio_open (call, pay_about_booking (about), &draft->invoice.provider, &all);
-    rest = all;
-    rest.postings = service_clone (call, all.postings, all.count, 0, sizeof *all.postings);
-    invoice_coverage_load (call, &about->id, &draft->coverage);
-    for (size_t i = 0; i < draft->coverage.invoices_count; i++) {
-        if (!id_equal (&draft->coverage.invoices[i].provider, &draft->invoice.provider))
+    *rest = *all;
+    rest->postings = service_clone (call, all->postings, all->count, 0, sizeof *all->postings);
+    for (size_t i = 0; i < coverage->invoices_count; i++) {
+        if (!id_equal (&coverage->invoices[i].provider, &all->bill.provider))
             continue;
-        bool matches = invoice_coverage_match (call, &rest, &draft->coverage.invoices[i]);
+        bool matches = invoice_coverage_match (call, rest, &coverage->invoices[i]);
         maitre_assert (matches || call->damaged);
         invoiced = true;
     }
     if (call->damaged)
         return false;
-    draft->sets_fee_tax_rate = take_lines (call, &rest, draft)->fee_minor > 0 && request->has_fee_tax_rate;
-    add_goodwill (call, &all, &draft->invoice);
-    set_paid (call, &all.bill, draft);
-    if (draft->invoice.lines_count == 0 && invoiced)
+    if (rest->count == 0 && invoiced)
         service_refuse_field (call, STATUS_FAILED_PRECONDITION, "ALREADY_INVOICED",
-            "everything in this booking is invoiced; to correct an invoice, issue a credit note for it first", "about");
-    else if (draft->invoice.lines_count == 0)
+            "everything in this booking is invoiced; to correct an invoice, issue a credit note for it first", field);
+    else if (rest->count == 0)
         service_refuse_field (call, STATUS_FAILED_PRECONDITION, "NOTHING_TO_INVOICE",
-            "nothing is owed for this booking; invoice it once it is confirmed or accepted", "about");
-    else if (draft->sets_fee_tax_rate &&
+            "nothing is owed for this booking; invoice it once it is confirmed or accepted", field);
+    else if (coverage->invoices_count == INVOICE_COVERAGE_INVOICES_COUNT_MAX)
+        service_refuse (call, STATUS_FAILED_PRECONDITION, "TOO_MANY_INVOICES",
+            "this booking has as many open invoices as it may; issue a credit note for one, then invoice it again",
+            &(struct refusal){.has_limit = true, .limit = INVOICE_COVERAGE_INVOICES_COUNT_MAX});
+    return !call->answered;
+}
+
+/* ---- the bookings of an invoice */
+
+/* Copies a booking's lines into the draft, and adds what is due for them. */
+static void keep (
+    struct service_call *call, struct draft *draft, const struct invoice *part, struct invoice_coverage *coverage)
+{
+    struct invoice *invoice = &draft->invoice;
+    struct share *share = &draft->shares[invoice->bookings_count];
+    struct invoice_covered *covered = &share->covered;
+    uint64_t unpaid_minor[INVOICE_COVERAGE_INVOICES_COUNT_MAX];
+    covered->currency = share->bill.currency = invoice->currency;
+    covered->goodwill_minor = covered->total_minor - (uint64_t) part->total_minor;
+    covered->has_goodwill_minor = covered->goodwill_minor > 0;
+    covered->prints =
+        memcpy (draft->prints + invoice->lines_count, covered->prints, covered->prints_count * sizeof *covered->prints);
+    for (size_t i = 0; i < part->lines_count; i++, invoice->lines_count++) {
+        struct invoice_line *line = &draft->lines[invoice->lines_count];
+        *line = part->lines[i];
+        line->name.data = memcpy (draft->names[invoice->lines_count], line->name.data, line->name.len);
+    }
+    size_t at = coverage->invoices_count++;
+    coverage->invoices[at] = *covered;
+    invoice_due_divide (call, &share->bill, coverage, unpaid_minor);
+    *covered = coverage->invoices[at];
+    invoice->due_minor += unpaid_minor[at];
+    invoice->refunding_minor += bill_refunding (call, &share->bill);
+    draft->bookings[invoice->bookings_count++].line_count = part->lines_count;
+}
+
+/* False after refusing. */
+static bool add_booking (
+    struct service_call *call, struct draft *draft, const struct pay_about *about, const char *field)
+{
+    const struct invoice_create_request *request = call->request;
+    struct invoice *invoice = &draft->invoice, part = {0};
+    struct share *share = &draft->shares[invoice->bookings_count];
+    struct invoice_coverage coverage;
+    struct folio all, rest;
+    uint64_t total_minor = about->kind == BILL_KIND_ORDER ? about->order.total_minor : about->reservation.total_minor;
+    if (!bill_check_id (call, &about->id, field) || !bill_check_total (call, total_minor, field) ||
+        !bill_check_total (call, total_minor + about->reservation.fee_minor, field))
+        return false;
+    folio_open (call, pay_about_booking (about), &invoice->provider, &all);
+    invoice_coverage_load (call, &about->id, &coverage);
+    if (!find_rest (call, &all, &coverage, field, &rest))
+        return false;
+    const struct folio chosen = choose_lines (call, &rest, &draft->position);
+    *share = (struct share){.bill = all.bill, .covered = take_lines (call, &chosen, &part)};
+    share->sets_fee_tax_rate = share->covered.fee_minor > 0 && request->has_fee_tax_rate;
+    if (chosen.count == 0 || share->covered.total_minor > rest.bill.owed_minor) /* or it is negative */
+        return invoice_refuse_detail (
+            call, "lines", "each booking needs a line, and its discount must not exceed its lines; choose more lines");
+    add_goodwill (call, &all, &rest, &part);
+    draft->bookings[invoice->bookings_count] = (struct invoice_booking){
+        .about = about->id, .has_whole = about->reservation.has_whole, .whole = about->reservation.whole};
+    invoice->customer = invoice->bookings_count == 0 || id_equal (&invoice->customer, &all.bill.customer)
+                            ? all.bill.customer
+                            : (struct id){0};
+    if (!bytes_equal (all.bill.currency, invoice->currency))
+        service_refuse_field (
+            call, STATUS_INVALID_ARGUMENT, "CURRENCY_MIXED", "an invoice has one currency; issue one for each", field);
+    else if (share->sets_fee_tax_rate &&
              fees_at_other_rates (&all, request->fee_tax_rate) != fees_at_other_rates (&rest, request->fee_tax_rate))
         service_refuse_field (call, STATUS_FAILED_PRECONDITION, "ALREADY_INVOICED",
             "an open invoice has this booking's fees at another VAT rate; leave the rate out, or issue a credit note "
             "for that invoice first",
             "fee_tax_rate");
-    else if (draft->invoice.lines_count > INVOICE_LINES_COUNT_MAX)
+    else if (invoice->lines_count + part.lines_count > INVOICE_LINES_COUNT_MAX)
         service_refuse (call, STATUS_FAILED_PRECONDITION, "TOO_MANY_PRICES",
-            "with its goodwill refunds, this is more lines than an invoice holds; void some charges, and post them as "
-            "one",
+            "this is more lines than an invoice holds; choose fewer lines or bookings",
             &(struct refusal){.has_limit = true, .limit = INVOICE_LINES_COUNT_MAX});
-    else if (draft->coverage.invoices_count > INVOICE_COVERAGE_INVOICES_COUNT_MAX)
-        service_refuse (call, STATUS_FAILED_PRECONDITION, "TOO_MANY_INVOICES",
-            "this booking has as many open invoices as it may; issue a credit note for one, then invoice it again",
-            &(struct refusal){.has_limit = true, .limit = INVOICE_COVERAGE_INVOICES_COUNT_MAX});
+    else
+        keep (call, draft, &part, &coverage);
+    return !call->answered;
+}
+
+static bool add_further (struct service_call *call, struct draft *draft, const struct id *id)
+{
+    struct pay_about *about = service_alloc (call, sizeof *about);
+    bool sells = false;
+    for (size_t i = 0; i < draft->invoice.bookings_count; i++)
+        if (id_equal (&draft->bookings[i].about, id))
+            return invoice_refuse_detail (call, "also", "a booking is named twice; name each once");
+    if (!pay_about_open (call, id, about))
+        return false;
+    for (size_t i = 0; i < about->payees_count; i++)
+        sells = sells || id_equal (&about->payees[i], &draft->invoice.provider);
+    if (sells)
+        return add_booking (call, draft, about, "also");
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "WRONG_PROVIDER",
+        "the provider has nothing in one of these bookings; use the ids from its own list of bookings", "also");
+    return false;
+}
+
+/* False after refusing. */
+static bool add_up (struct service_call *call, struct draft *draft)
+{
+    const struct invoice_create_request *request = call->request;
+    struct invoice *invoice = &draft->invoice;
+    for (size_t i = 0; i < request->lines_count; i++)
+        if (request->lines[i] > draft->position)
+            return invoice_refuse_detail (
+                call, "lines", "there is no such line; count those of a preview without discounts");
+    invoice_add_up (call, invoice);
+    uint64_t total_minor = (uint64_t) invoice->total_minor, paid_minor = total_minor - invoice->due_minor;
+    if (!bill_check_total (call, total_minor, "also"))
+        return false;
+    invoice->refunding_minor = amount_min (invoice->refunding_minor, MINOR_UNITS_MAX - paid_minor);
+    invoice->has_refunding_minor = invoice->refunding_minor > 0;
+    invoice->has_paid_minor = invoice->has_due_minor = true;
+    invoice->paid_minor = paid_minor + invoice->refunding_minor;
+    if (request->has_expected_total_minor && request->expected_total_minor != total_minor)
+        service_refuse_field (call, STATUS_ABORTED, "PRICE_CHANGED",
+            "the invoice's total is not the expected one; look at a new preview", "expected_total_minor");
     return !call->answered;
 }
 
@@ -275,30 +338,50 @@ static bool set_lines (struct service_call *call, struct draft *draft)
 static struct draft *compose (struct service_call *call)
 {
     const struct invoice_create_request *request = call->request;
-    struct draft *draft = service_zero (call, sizeof *draft);
+    struct draft *draft = service_alloc (call, sizeof *draft);
+    struct pay_about *first = service_alloc (call, sizeof *first);
     struct invoice *invoice = &draft->invoice;
-    if (!pay_about_open (call, &request->about, &draft->about) ||
-        !choose_provider (call, &draft->about, &invoice->provider) || !bill_check_id (call, &request->about, "about"))
+    draft->position = 0;
+    *invoice = (struct invoice){.kind = INVOICE_KIND_INVOICE,
+        .about = request->about,
+        .lines = draft->lines,
+        .has_bookings = request->has_also,
+        .bookings = draft->bookings};
+    if (!pay_about_open (call, &request->about, first) || !choose_provider (call, first, &invoice->provider))
         return NULL;
-    invoice->kind = INVOICE_KIND_INVOICE;
-    invoice->has_note = trimmed (request->has_note, request->note, &invoice->note);
-    set_booking (call, &draft->about, invoice);
-    if (!set_lines (call, draft) || !set_seller (call, invoice) || !set_buyer (call, &draft->about, invoice))
-        return NULL;
-    invoice_date (call, invoice);
-    return call->damaged ? NULL : draft;
+    invoice->currency = first->kind == BILL_KIND_ORDER ? first->order.currency : first->reservation.currency;
+    invoice->decimals = offer_decimals (invoice->currency);
+    for (size_t i = 0; i <= request->also_count; i++) {
+        size_t mark = call->arena->used;
+        if (!(i == 0 ? add_booking (call, draft, first, "about") : add_further (call, draft, &request->also[i - 1])))
+            return NULL;
+        call->arena->used = mark;
+        draft->bookings[i].reference = reserve_reference (call, &draft->bookings[i].about);
+    }
+    invoice->reference = draft->bookings[0].reference;
+    invoice->has_whole = draft->bookings[0].has_whole;
+    invoice->whole = draft->bookings[0].whole;
+    return add_up (call, draft) && invoice_set_details (call, pay_about_booking (first), invoice) ? draft : NULL;
 }
 
 /* ---- handlers */
 
-static void answer (struct service_call *call, const struct invoice *issued)
+static void cover (struct service_call *call, const struct share *share)
 {
-    struct invoice_reply reply = {.provider = issued->provider,
-        .number = issued->number,
-        .total_minor = issued->total_minor,
-        .currency = issued->currency,
-        .decimals = issued->decimals};
-    service_reply_ok (call, &invoice_reply_type, &reply);
+    const struct invoice_create_request *request = call->request;
+    const struct bill *bill = &share->bill;
+    struct invoice_coverage coverage;
+    struct folio_booking booking;
+    invoice_coverage_load (call, &bill->about, &coverage);
+    coverage.invoices[coverage.invoices_count++] = share->covered;
+    invoice_coverage_store (call, &bill->about, &coverage);
+    invoice_due_inherit (call, bill, &share->covered);
+    invoice_due_follow (call, &bill->about);
+    if (share->sets_fee_tax_rate && folio_load (call, &bill->about, bill->kind, &booking)) {
+        /* The booking's fees keep the rate, and their receipts are corrected. */
+        journal_set_fee_tax_rate (call, booking, &bill->provider, request->fee_tax_rate);
+        receipt_follow (call, &bill->about);
+    }
 }
 
 void invoice_create_apply (struct service_call *call)
@@ -307,15 +390,11 @@ void invoice_create_apply (struct service_call *call)
     if (draft == NULL)
         return;
     invoice_issue (call, &draft->invoice);
-    draft->coverage.invoices[draft->coverage.invoices_count - 1].number = draft->invoice.number;
-    invoice_coverage_store (call, &draft->about.id, &draft->coverage);
-    if (draft->sets_fee_tax_rate) { /* the booking's fees keep it, and their receipts are corrected */
-        const struct invoice_create_request *request = call->request;
-        journal_set_fee_tax_rate (
-            call, pay_about_booking (&draft->about), &draft->invoice.provider, request->fee_tax_rate);
-        receipt_follow (call, &draft->about.id);
+    for (size_t i = 0, mark = call->arena->used; i < draft->invoice.bookings_count; i++, call->arena->used = mark) {
+        draft->shares[i].covered.number = draft->invoice.number;
+        cover (call, &draft->shares[i]);
     }
-    answer (call, &draft->invoice);
+    invoice_answer (call, &draft->invoice);
 }
 
 void invoice_preview_read (struct service_call *call)
@@ -323,46 +402,4 @@ void invoice_preview_read (struct service_call *call)
     const struct draft *draft = compose (call);
     if (draft != NULL)
         service_reply_ok (call, &invoice_get_reply_type, &(struct invoice_get_reply){.invoice = draft->invoice});
-}
-
-static bool open_invoice (struct service_call *call, struct invoice *invoice)
-{
-    const struct invoice_credit_request *request = call->request;
-    if (!rights_may (call, &request->provider, RIGHT_BOOKINGS))
-        return refuse_not_desk (call, "provider");
-    if (!invoice_load (call, &(struct invoice_ref){request->provider, request->number}, invoice))
-        service_refuse_field (
-            call, STATUS_NOT_FOUND, "NO_INVOICE", "the provider has no invoice with this number; check it", "number");
-    else if (invoice->kind == INVOICE_KIND_CREDIT_NOTE)
-        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "ALREADY_CREDITED",
-            "this is a credit note, which cannot be reversed; issue a new invoice instead", "number");
-    else if (invoice->has_credited_by)
-        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "ALREADY_CREDITED",
-            "a credit note has already reversed this invoice; issue a new invoice if something is owed", "number");
-    return !call->answered;
-}
-
-void invoice_credit_apply (struct service_call *call)
-{
-    const struct invoice_credit_request *request = call->request;
-    struct invoice invoice;
-    struct invoice_coverage coverage;
-    struct bytes note;
-    size_t kept = 0;
-    if (!open_invoice (call, &invoice))
-        return;
-    invoice_coverage_load (call, &invoice.about, &coverage);
-    for (size_t i = 0; i < coverage.invoices_count; i++)
-        if (coverage.invoices[i].number != invoice.number ||
-            !id_equal (&coverage.invoices[i].provider, &invoice.provider))
-            coverage.invoices[kept++] = coverage.invoices[i];
-    if (kept + 1 != coverage.invoices_count) {
-        service_damage (call);
-        return;
-    }
-    coverage.invoices_count = kept;
-    invoice_coverage_store (call, &invoice.about, &coverage);
-    (void) trimmed (request->has_note, request->note, &note);
-    struct invoice credit = invoice_reverse (call, &invoice, note);
-    answer (call, &credit);
 }

@@ -7,10 +7,33 @@
 
 #define CURSOR_BYTES (ID_SIZE + 8) /* the provider and number of the last document that was looked at */
 #define SCANNED_MAX 1000
+#define BOOKINGS_MAX 200 /* whose payments one page reads */
 
 static bool may_read (struct service_call *call, const struct invoice *invoice)
 {
-    return id_equal (&invoice->customer, &call->principal.id) || rights_may (call, &invoice->provider, RIGHT_BOOKINGS);
+    return (!id_is_zero (&invoice->customer) && id_equal (&invoice->customer, &call->principal.id)) ||
+           rights_may (call, &invoice->provider, RIGHT_BOOKINGS);
+}
+
+/* Adds what has happened since it was issued. */
+static void show (struct service_call *call, struct invoice *invoice, bool with_logo)
+{
+    if (call->rules < RULES_4)
+        return;
+    invoice->has_unpaid_minor = invoice->kind == INVOICE_KIND_INVOICE && !invoice->has_credited_by;
+    for (size_t i = 0; invoice->has_unpaid_minor && i < invoice_bookings_count (invoice); i++)
+        invoice->unpaid_minor += invoice_due_in (call, invoice, invoice_about (invoice, i));
+    if (rights_may (call, &invoice->provider, RIGHT_BOOKINGS))
+        invoice_show_mails (call, invoice);
+    if (with_logo)
+        invoice->logo = invoice_settings_load (call, &invoice->provider).logo;
+    invoice->has_logo = invoice->logo.len > 0;
+    struct invoice credit;
+    if (invoice->has_credited_by &&
+        invoice_load (call, &(struct invoice_ref){invoice->provider, invoice->credited_by}, &credit)) {
+        invoice->has_credited_by_label = credit.has_label;
+        invoice->credited_by_label = credit.label;
+    }
 }
 
 void invoice_get_read (struct service_call *call)
@@ -18,11 +41,13 @@ void invoice_get_read (struct service_call *call)
     const struct invoice_get_request *request = call->request;
     struct invoice_get_reply reply;
     if (invoice_load (call, &(struct invoice_ref){request->provider, request->number}, &reply.invoice) &&
-        may_read (call, &reply.invoice))
+        may_read (call, &reply.invoice)) {
+        show (call, &reply.invoice, request->with_logo);
         service_reply_ok (call, &invoice_get_reply_type, &reply);
-    else
+    } else {
         service_refuse_field (call, STATUS_NOT_FOUND, "NO_INVOICE",
             "there is no such invoice of yours; check the provider and the number", "number");
+    }
 }
 
 /* ---- invoice.List */
@@ -33,6 +58,8 @@ struct listing {
     const struct id *subject;  /* whose index is read; NULL: all of the provider's documents are */
     uint64_t last_number;      /* of the provider, if all of its documents are read */
     struct numbering series;   /* likewise */
+    bool by_index;             /* of unpaid invoices, which lacks those without a label; these come first */
+    size_t bookings;
     struct service_page page;
     struct invoice_list_reply reply;
 };
@@ -58,8 +85,8 @@ static bool matches (const struct listing *list, const struct invoice *invoice)
     const struct invoice_list_request *request = list->request;
     return (list->customer == NULL || id_equal (list->customer, &invoice->customer)) &&
            (!request->has_provider || id_equal (&request->provider, &invoice->provider)) &&
-           (!request->has_about || id_equal (&request->about, &invoice->about) ||
-               (invoice->has_whole && id_equal (&request->about, &invoice->whole))) &&
+           (!request->has_about || !id_equal (&request->about, &invoice->customer) ||
+               id_equal (&request->about, &invoice->about)) &&
            (!request->has_first_day || invoice->day >= request->first_day) &&
            (!request->has_last_day || invoice->day <= request->last_day) &&
            (!request->has_first_number || invoice->number >= request->first_number);
@@ -108,6 +135,13 @@ static struct invoice_ref find_start (struct service_call *call, struct listing 
     return start;
 }
 
+static bool take_number (void *argument, struct bytes key, struct bytes value)
+{
+    (void) value;
+    *(uint64_t *) argument = bytes_get_u64 (key.data + 1 + ID_SIZE);
+    return false;
+}
+
 static bool advance (struct service_call *call, const struct listing *list, struct invoice_ref *ref)
 {
     if (list->subject != NULL)
@@ -115,7 +149,14 @@ static bool advance (struct service_call *call, const struct listing *list, stru
     if (ref->number >= list->last_number)
         return false;
     ref->number = numbering_seek (&list->series, ref->number + 1);
-    return true;
+    if (list->by_index) {
+        struct key from = invoice_key (TABLE_INVOICE_UNPAID, ref),
+                   to = key_entity (TABLE_INVOICE_UNPAID, &ref->provider);
+        key_after_prefix (&to);
+        ref->number = UINT64_MAX;
+        state_scan (call->state, key_of (&from), key_of (&to), false, take_number, &ref->number);
+    }
+    return ref->number <= list->last_number;
 }
 
 /* False when the document belongs to the next page. */
@@ -127,7 +168,14 @@ static bool list_row (struct service_call *call, struct listing *list, const str
         service_damage (call);
         return false;
     }
-    if (!matches (list, invoice) || !may_read (call, invoice)) {
+    list->by_index = list->request->unpaid && invoice->has_label;
+    bool wanted = matches (list, invoice) && may_read (call, invoice);
+    if (wanted) {
+        show (call, invoice,
+            list->request->with_logo && (count == 0 || !id_equal (&invoice[-1].provider, &invoice->provider)));
+        list->bookings += invoice->has_unpaid_minor ? invoice_bookings_count (invoice) : 0;
+    }
+    if (!wanted || (list->request->unpaid && invoice->unpaid_minor == 0)) {
         call->arena->used = mark;
         return true;
     }
@@ -156,7 +204,8 @@ void invoice_list_read (struct service_call *call)
     list.reply.invoices = service_alloc (call, (list.page.limit + 1) * sizeof *list.reply.invoices);
     struct invoice_ref done = find_start (call, &list), next = done;
     for (size_t scanned = 0; !list.reply.has_page_token && advance (call, &list, &next); scanned++) {
-        list.reply.has_page_token = scanned == SCANNED_MAX || !list_row (call, &list, &next);
+        list.reply.has_page_token =
+            scanned == SCANNED_MAX || list.bookings >= BOOKINGS_MAX || !list_row (call, &list, &next);
         done = list.reply.has_page_token ? done : next;
     }
     uint8_t cursor[CURSOR_BYTES];

@@ -6,6 +6,7 @@
 #define MAITRED_NODE_SERVICES_PAY_CALLS_PAY_H
 
 #include "node/services/billing/billing.h"
+#include "node/services/billing/invoice/invoice.h"
 #include "node/services/billing/invoice/settlement.h"
 #include "node/services/billing/receipt/receipt.h"
 #include "node/services/booking/reserve/reserve.h"
@@ -39,6 +40,25 @@ service_apply invoice_preview_read;
 service_apply invoice_credit_apply;
 service_apply invoice_get_read;
 service_apply invoice_list_read;
+service_apply invoice_pay_apply;
+service_apply invoice_send_apply;
+service_apply invoice_set_settings_apply;
+service_apply invoice_get_settings_read;
+
+/* ---- invoice_details.c */
+
+/* Trims an optional text. One of white space alone counts as absent. */
+bool invoice_trim (bool has, struct bytes text, struct bytes *out);
+
+/* These two refuse (NOT_YOURS, BAD_INVOICE_DETAIL), and return false. */
+bool invoice_refuse_not_desk (struct service_call *call, const char *field);
+bool invoice_refuse_detail (struct service_call *call, const char *field, const char *message);
+
+/* Gives an invoice that has its lines everything else, from the request, the provider and its first booking. False
+ * after refusing. */
+bool invoice_set_details (struct service_call *call, struct folio_booking booking, struct invoice *invoice);
+
+void invoice_answer (struct service_call *call, const struct invoice *issued);
 service_recount pay_recount;
 
 /* ---- for leaders: pay_leader.c. A shard's own leader sees to what needs nobody outside (node/shard/shard_pay.c) */

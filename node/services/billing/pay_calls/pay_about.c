@@ -195,6 +195,7 @@ void pay_settle (struct service_call *call, struct payment *payment)
             return;
         }
         bills_settle (call, &bills);
+        invoice_due_follow (call, &payment->about);
     } else if (payment->state == PAY_STATE_AUTHORIZED && !payment->has_step) {
         payment_begin (call, payment, PAY_STEP_KIND_CAPTURE, payment->amount_minor);
         payment_store (call, payment, NULL);

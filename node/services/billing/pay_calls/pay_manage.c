@@ -124,7 +124,7 @@ void pay_refund_apply (struct service_call *call)
     pay_answer (call, &payment);
 }
 
-/* No money has moved, so nothing waits to be handed back, and the customer gets no mail. */
+/* No money has moved, so nothing waits to be handed back. The event names the document that takes the receipt back. */
 void pay_reverse_apply (struct service_call *call)
 {
     const struct pay_cancel_request *request = call->request;
@@ -152,7 +152,8 @@ void pay_reverse_apply (struct service_call *call)
         payment_begin (call, &payment, captured ? PAY_STEP_KIND_REFUND : PAY_STEP_KIND_VOID, left);
         pay_done (call, &payment);
     }
-    payment_store_reversal (call, &payment, had ? &was : NULL, 0, false);
+    payment_store_reversal (
+        call, &payment, had ? &was : NULL, left > 0 ? payment.steps[payment.steps_count - 1].receipt : 0, false);
     pay_settle (call, &payment);
     if (call->damaged)
         return;

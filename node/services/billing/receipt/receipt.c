@@ -1,4 +1,4 @@
-/* When receipts, credit notes and corrections are issued. */
+/* When receipts, refund receipts and corrections are issued. */
 #include "node/services/billing/receipt/receipt.h"
 
 #include "node/services/base/ids.h"
@@ -17,7 +17,8 @@ static void correct_and_store (struct receipt_book *book)
     receipt_book_store (book);
 }
 
-uint64_t receipt_for_step (struct service_call *call, const struct payment *payment, const struct pay_step *step)
+uint64_t receipt_for_step (struct service_call *call, const struct payment *payment, const struct pay_step *step,
+    const struct receipt_invoices *invoices)
 {
     size_t mark = call->arena->used;
     struct bill bill = {
@@ -27,9 +28,10 @@ uint64_t receipt_for_step (struct service_call *call, const struct payment *paym
     bool refund = step->kind == PAY_STEP_KIND_REFUND && !step->has_receipt;
     if (!receipt_book_open (call, &bill, payment, &book))
         return 0;
+    receipt_book_set_invoices (&book, invoices);
     if (refund) {
         receipt_share_refund (&book, amount_minor);
-    } else if (step->has_receipt) { /* the receipt reverses the credit note, and the refund is due again */
+    } else if (step->has_receipt) { /* the receipt reverses the refund receipt, and the refund is due again */
         receipt_share_payment (&book, amount_minor - receipt_book_replay (&book, step->receipt, 1));
         book.refunding_minor += step->amount_minor;
     } else {
@@ -37,6 +39,7 @@ uint64_t receipt_for_step (struct service_call *call, const struct payment *paym
         receipt_share_payment (&book, amount_minor);
     }
     uint64_t number = receipt_issue (&book, refund, false);
+    receipt_book_set_invoices (&book, &(struct receipt_invoices){0});
     correct_and_store (&book);
     call->arena->used = mark;
     return number;

@@ -1,11 +1,11 @@
-/* Receipts and credit notes: which lines of a booking a payment or a refund is for, and their VAT.
+/* Receipts and refund receipts: which lines of a booking a payment or a refund is for, and their VAT.
  *
  * Module: node/services/billing/receipt, pure; internal to the services. Everything lives in the call's arena.
  *
- * For each provider and currency, a booking has a balance: what its receipts less its credit notes list, by name and VAT
+ * For each provider and currency, a booking has a balance: what its receipts less its refund receipts list, by name and VAT
  * rate. It is compared with what is sold now, as an invoice would list it. A payment is for the unpaid lines, in
  * proportion. A refund is for what is no longer sold, and beyond that for all paid lines, in proportion. If money that
- * was paid for one line has to pay for another, a correction says so: a credit note and a receipt of the same amount.
+ * was paid for one line has to pay for another, a correction says so: a refund receipt and a receipt of the same amount.
  *
  * Invariants
  *   1. A document's lines and its subtotals add up to its amount. It is never changed.
@@ -20,8 +20,17 @@
 #include "node/services/billing/billing.h"
 #include "node/services/billing/folio/folio.h"
 
+/* The invoices that a document names. */
+struct receipt_invoices {
+    struct bytes *labels;
+    size_t count;
+    const struct invoice_line *lines; /* of the invoice that the payment is for: its money goes to these first */
+    size_t lines_count;
+};
+
 /* See settlement_money_moved. */
-uint64_t receipt_for_step (struct service_call *call, const struct payment *payment, const struct pay_step *step);
+uint64_t receipt_for_step (struct service_call *call, const struct payment *payment, const struct pay_step *step,
+    const struct receipt_invoices *invoices);
 
 /* Corrects the receipts that the stored booking has outdated. */
 void receipt_follow (struct service_call *call, const struct id *about);
@@ -58,9 +67,10 @@ struct key receipt_balance_key (const struct bill *bill);
 
 struct receipt_book_line {
     struct receipt_balance_line stored;
-    uint64_t quantity;   /* as it is sold now */
-    int64_t price_minor; /* of that quantity; 0: it is not sold */
-    int64_t moved_minor; /* what the next document adds to its paid amount; negative for a credit note */
+    uint64_t quantity;      /* as it is sold now */
+    int64_t price_minor;    /* of that quantity; 0: it is not sold */
+    int64_t invoiced_minor; /* on the invoice that the moving payment is for */
+    int64_t moved_minor;    /* what the next document adds to its paid amount; negative for a refund receipt */
 };
 
 struct receipt_book {
@@ -70,12 +80,15 @@ struct receipt_book {
     struct receipt_book_line *lines; /* those that are sold come first */
     size_t count;
     uint64_t refunding_minor; /* the refunds that have begun and are not done */
-    bool is_mistake;          /* the payment that moves was entered by mistake */
+    struct receipt_invoices invoices;
+    bool is_mistake; /* the payment that moves was entered by mistake */
 };
 
 /* `moving` is the payment whose step has just ended, or NULL. Without one, false means that nothing was ever captured. */
 bool receipt_book_open (
     struct service_call *call, const struct bill *bill, const struct payment *moving, struct receipt_book *book);
+
+void receipt_book_set_invoices (struct receipt_book *book, const struct receipt_invoices *invoices);
 
 void receipt_book_store (struct receipt_book *book);
 

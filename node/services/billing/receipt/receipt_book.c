@@ -12,7 +12,7 @@
 
 _Static_assert(RECEIPT_BALANCE_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a balance is a value of the state");
 _Static_assert(INVOICE_LINES_COUNT_MAX + RECEIPT_LINES_COUNT_MAX <= RECEIPT_BALANCE_LINES_COUNT_MAX,
-    "a book holds what is sold and a credit note beside its balance");
+    "a book holds what is sold and a refund receipt beside its balance");
 
 struct receipt_book_line *receipt_book_find (const struct receipt_book *book, struct bytes name, uint64_t tax_rate)
 {
@@ -303,6 +303,20 @@ bool receipt_book_open (
         book->balance.tender = moving->tender;
     }
     return !call->damaged;
+}
+
+void receipt_book_set_invoices (struct receipt_book *book, const struct receipt_invoices *invoices)
+{
+    uint8_t text[NAME_TEXT_LEN_MAX];
+    book->invoices = *invoices;
+    for (size_t i = 0; i < book->count; i++)
+        book->lines[i].invoiced_minor = 0;
+    for (size_t i = 0; i < invoices->lines_count; i++) {
+        const struct invoice_line *invoiced = &invoices->lines[i];
+        struct receipt_book_line *line = receipt_book_find (book, shortened (invoiced->name, text), invoiced->tax_rate);
+        if (line != NULL && invoiced->amount_minor > 0)
+            line->invoiced_minor += invoiced->amount_minor;
+    }
 }
 
 void receipt_book_store (struct receipt_book *book)

@@ -1,4 +1,4 @@
-/* Writes what a book has moved as a receipt or a credit note. */
+/* Writes what a book has moved as a receipt or a refund receipt. */
 #include "node/services/billing/receipt/receipt.h"
 
 #include "node/services/base/wide.h"
@@ -133,6 +133,9 @@ uint64_t receipt_issue (struct receipt_book *book, bool refund, bool correction)
         .correction = correction,
         .has_mistake = book->is_mistake && !correction,
         .mistake = book->is_mistake && !correction,
+        .has_invoices = book->invoices.count > 0,
+        .invoices = book->invoices.labels,
+        .invoices_count = book->invoices.count,
         .has_reference = true,
         .reference = reserve_reference (call, &book->bill.about),
         .has_departure = book->balance.has_departure,

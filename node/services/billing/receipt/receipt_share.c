@@ -24,7 +24,7 @@ static int64_t paid (const struct receipt_book_line *line)
     return positive (line->stored.paid_minor + line->moved_minor);
 }
 
-/* Refunded although it was never paid, by a credit note from before cluster version 3. */
+/* Refunded although it was never paid, by a refund receipt from before cluster version 3. */
 static int64_t overdrawn (const struct receipt_book_line *line)
 {
     return positive (-line->stored.paid_minor - line->moved_minor);
@@ -56,6 +56,16 @@ static int64_t due (const struct receipt_book_line *line)
     return unpaid (line) - waived (line);
 }
 
+static int64_t due_on_invoice (const struct receipt_book_line *line)
+{
+    return least (due (line), line->invoiced_minor);
+}
+
+static int64_t paid_on_invoice (const struct receipt_book_line *line)
+{
+    return least (paid (line), line->invoiced_minor);
+}
+
 static int64_t sum_of (const struct receipt_book *book, line_measure *measure)
 {
     int64_t sum = 0;
@@ -85,6 +95,7 @@ static int64_t pay_in_proportion (struct receipt_book *book, line_measure *measu
 void receipt_share_payment (struct receipt_book *book, int64_t amount_minor)
 {
     int64_t left = pay_in_proportion (book, overdrawn, amount_minor);
+    left = pay_in_proportion (book, due_on_invoice, left);
     left = pay_in_proportion (book, due, left);
     left = pay_in_proportion (book, unpaid, left);
     if (left > 0) /* the price fell while the payment was being captured, so a refund follows */
@@ -102,17 +113,23 @@ static int64_t refund_in_order (struct receipt_book *book, line_measure *measure
     return amount_minor;
 }
 
-void receipt_share_refund (struct receipt_book *book, int64_t amount_minor)
+/* Returns what is left of the amount. */
+static int64_t waive_in_proportion (struct receipt_book *book, line_measure *measure, int64_t amount_minor)
 {
-    amount_minor = refund_in_order (book, lapsed, refund_in_order (book, surplus, amount_minor));
-    struct receipt_split split = split_by (book, paid, amount_minor);
+    struct receipt_split split = split_by (book, measure, amount_minor);
     for (size_t i = 0; i < book->count && split.amount > 0; i++) {
         struct receipt_book_line *line = &book->lines[i];
-        int64_t share = receipt_split_next (&split, paid (line));
+        int64_t share = receipt_split_next (&split, measure (line));
         line->stored.waived_minor = (uint64_t) (waived (line) + share);
         line->moved_minor -= share;
     }
-    if (split.amount < amount_minor)
+    return amount_minor - split.amount;
+}
+
+void receipt_share_refund (struct receipt_book *book, int64_t amount_minor)
+{
+    amount_minor = refund_in_order (book, lapsed, refund_in_order (book, surplus, amount_minor));
+    if (waive_in_proportion (book, paid, waive_in_proportion (book, paid_on_invoice, amount_minor)) > 0)
         service_damage (book->call); /* invariant 2 */
 }
 

@@ -29,6 +29,7 @@
 
 service_apply report_occupancy_read;
 service_apply report_covers_read;
+service_apply report_lines_read;
 service_apply report_sales_read;
 service_apply report_takings_read;
 

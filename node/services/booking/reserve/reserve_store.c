@@ -1,6 +1,7 @@
 /* Stores a changed reservation, with its event, indexes, units and folio. */
 #include "node/services/base/feed/events_add.h"
 #include "node/services/billing/invoice/settlement.h"
+#include "node/services/billing/journal.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/pricing/promotion.h"
 
@@ -115,6 +116,8 @@ void reserve_store (struct service_call *call, const struct reservation *reserva
     if (reservation->version > 1 && !call->damaged)
         settlement_follow (
             call, (struct folio_booking){.reservation = &before}, (struct folio_booking){.reservation = reservation});
+    else if (!call->damaged)
+        journal_begin (call, (struct folio_booking){.reservation = reservation});
     call->arena->used = mark;
 }
 

@@ -5,6 +5,7 @@
 #include "node/services/accounts/contact/contact_retention.h"
 #include "node/services/base/rights.h"
 #include "node/services/billing/invoice/settlement.h"
+#include "node/services/billing/journal.h"
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/messaging/events/events.h"
 #include "node/services/pricing/promotion.h"
@@ -57,6 +58,8 @@ void order_store (struct service_call *call, const struct order *order)
         promotion_set_use (call, &order->promotion, &order->order, !folio_order_is_void (order));
     if (changes)
         settlement_follow (call, (struct folio_booking){.order = &before}, (struct folio_booking){.order = order});
+    else
+        journal_begin (call, (struct folio_booking){.order = order});
     call->arena->used = mark;
 }
 

@@ -1,0 +1,165 @@
+/* What the desk does with an issued invoice: invoice.Credit, invoice.Pay and invoice.Send. */
+#include "node/services/billing/pay_calls/pay.h"
+
+#include "node/services/accounts/contact/contact.h"
+#include "node/services/base/meta.h"
+#include "node/services/base/rights.h"
+#include "node/services/base/trial/draft.h"
+#include "node/services/messaging/work/work.h"
+#include "schemas/runtime/checksum.h"
+
+#define MAIL_INVOICE 'I' /* router/worker/mail/mail.h */
+
+static bool load_for_desk (struct service_call *call, struct invoice_ref ref, struct invoice *invoice)
+{
+    *invoice = (struct invoice){0};
+    if (!rights_may (call, &ref.provider, RIGHT_BOOKINGS))
+        return invoice_refuse_not_desk (call, "provider");
+    if (!invoice_load (call, &ref, invoice))
+        service_refuse_field (
+            call, STATUS_NOT_FOUND, "NO_INVOICE", "the provider has no invoice with this number; check it", "number");
+    return !call->answered;
+}
+
+static bool is_open (struct service_call *call, const struct invoice *invoice)
+{
+    if (invoice->kind == INVOICE_KIND_CREDIT_NOTE)
+        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "ALREADY_CREDITED",
+            "this is a credit note, which cannot be reversed or paid; issue a new invoice instead", "number");
+    else if (invoice->has_credited_by)
+        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "ALREADY_CREDITED",
+            "a credit note has already reversed this invoice; issue a new invoice if something is owed", "number");
+    return !call->answered;
+}
+
+void invoice_credit_apply (struct service_call *call)
+{
+    const struct invoice_credit_request *request = call->request;
+    struct invoice invoice;
+    struct bytes note;
+    if (!load_for_desk (call, (struct invoice_ref){request->provider, request->number}, &invoice) ||
+        !is_open (call, &invoice))
+        return;
+    (void) invoice_trim (request->has_note, request->note, &note);
+    struct invoice credit = invoice_reverse (call, &invoice, note);
+    invoice_answer (call, &credit);
+}
+
+/* ---- invoice.Pay */
+
+/* A payment that has just been entered is not counted yet, but must not be entered twice. */
+static uint64_t left_to_enter (struct service_call *call, const struct invoice *invoice, const struct id *about)
+{
+    uint64_t left = invoice_due_in (call, invoice, about);
+    struct key order = key_entity (TABLE_ORDER, about);
+    struct payment *payments;
+    for (size_t i = payments_of (
+             call, about, service_exists (call, &order) ? BILL_KIND_ORDER : BILL_KIND_RESERVATION, &payments);
+         i-- > 0;)
+        if (payments[i].state == PAY_STATE_CREATED && payments[i].invoice == invoice->number &&
+            id_equal (&payments[i].provider, &invoice->provider))
+            left = amount_less (left, payments[i].amount_minor);
+    return left;
+}
+
+static struct id enter_payment (struct service_call *draft, const struct id *about, uint64_t amount_minor)
+{
+    const struct invoice_pay_request *request = draft->request;
+    uint64_t unique = checksum64 (draft->meta->events_last, id_bytes (&draft->request_id)) >> 16;
+    const struct pay_create_request create = {.payment = id_make (draft->time_ms, id_hash (about), unique),
+        .about = *about,
+        .way = PAY_WAY_DESK,
+        .has_amount_minor = true,
+        .amount_minor = amount_minor,
+        .has_provider = true,
+        .provider = request->provider,
+        .has_tender = true,
+        .tender = request->tender};
+    const struct services_reply reply = draft_run (draft, METHOD_NUMBER_PAY_CREATE, pay_create_apply, &create);
+    struct key key = key_entity (TABLE_PAYMENT, &create.payment);
+    struct payment payment;
+    if (reply.status != STATUS_OK) {
+        draft_refuse (draft, &reply);
+    } else if (payment_load (draft, &create.payment, &payment)) {
+        payment.has_invoice = true;
+        payment.invoice = request->number;
+        service_store (draft, &key, &payment_type, &payment);
+    }
+    return create.payment;
+}
+
+static void pay_bookings (struct service_call *draft, const struct invoice *invoice)
+{
+    const struct invoice_pay_request *request = draft->request;
+    struct id payments[INVOICE_BOOKINGS_COUNT_MAX];
+    struct invoice_pay_reply reply = {.payments = payments, .currency = invoice->currency};
+    uint64_t most_minor = request->has_amount_minor ? request->amount_minor : MINOR_UNITS_MAX;
+    for (size_t i = 0, mark = draft->arena->used; i < invoice_bookings_count (invoice);
+         i++, draft->arena->used = mark) {
+        const struct id *about = invoice_about (invoice, i);
+        uint64_t amount_minor = amount_min (left_to_enter (draft, invoice, about), most_minor - reply.amount_minor);
+        if (amount_minor > 0 && draft_has_room (draft))
+            payments[reply.payments_count++] = enter_payment (draft, about, amount_minor);
+        if (draft->answered || draft->damaged)
+            return;
+        reply.amount_minor += amount_minor;
+    }
+    const struct refusal refusal = {.has_due_minor = true, .due_minor = reply.amount_minor};
+    if (reply.amount_minor == 0)
+        service_refuse (
+            draft, STATUS_FAILED_PRECONDITION, "NOTHING_DUE", "this invoice is paid; check the number", &refusal);
+    else if (request->has_amount_minor && reply.amount_minor < most_minor)
+        service_refuse (draft, STATUS_FAILED_PRECONDITION, "TOO_MUCH",
+            "this is more than is unpaid of the invoice; enter less", &refusal);
+    else
+        service_reply_ok (draft, &invoice_pay_reply_type, &reply);
+}
+
+void invoice_pay_apply (struct service_call *call)
+{
+    const struct invoice_pay_request *request = call->request;
+    struct invoice invoice;
+    if (!load_for_desk (call, (struct invoice_ref){request->provider, request->number}, &invoice) ||
+        !is_open (call, &invoice))
+        return;
+    struct service_call *draft = draft_begin (call);
+    pay_bookings (draft, &invoice);
+    draft_end (call, draft);
+}
+
+/* ---- invoice.Send */
+
+void invoice_send_apply (struct service_call *call)
+{
+    const struct invoice_send_request *request = call->request;
+    struct invoice_mail mail = {request->provider, request->number, request->email};
+    struct invoice_mails all = {0};
+    struct invoice invoice;
+    if (!load_for_desk (call, (struct invoice_ref){request->provider, request->number}, &invoice) ||
+        !contact_check_email (call, &mail.email, "email"))
+        return;
+    struct key key = key_entity (TABLE_INVOICE_MAIL, &invoice.about);
+    size_t position = 0;
+    invoice_show_mails (call, &invoice);
+    while (position < invoice.mailed_to_count && !bytes_equal (invoice.mailed_to[position], mail.email))
+        position++;
+    (void) service_load (call, &key, &invoice_mails_type, &all);
+    all.mails = service_clone (call, all.mails, all.mails_count, 1, sizeof *all.mails);
+    if (position == invoice.mailed_to_count)
+        all.mails[all.mails_count++] = mail;
+    if (mail.email.len == 0)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_EMAIL", "the address is empty; give one", "email");
+    else if (all.mails_count > INVOICE_MAILS_MAILS_COUNT_MAX)
+        service_refuse (call, STATUS_INVALID_ARGUMENT, "TOO_MANY",
+            "this booking's invoices have gone to too many addresses; save the invoice, and mail it yourself",
+            &(struct refusal){.has_limit = true, .limit = INVOICE_MAILS_MAILS_COUNT_MAX});
+    else
+        work_check_share (call, &request->provider, TASK_KIND_MAIL, 1);
+    uint8_t data[10] = {MAIL_INVOICE, (uint8_t) position};
+    bytes_put_u64 (data + 2, request->number);
+    struct task task = {.kind = TASK_KIND_MAIL, .has_data = true, .data = bytes_of (data, sizeof data)};
+    if (call->answered || !work_add (call, &request->provider, &task))
+        return;
+    service_store (call, &key, &invoice_mails_type, &all);
+    service_reply_ok (call, &invoice_send_reply_type, &(struct invoice_send_reply){task.task});
+}
