@@ -82,7 +82,7 @@ endforeach()
 find_package(Threads REQUIRED)
 # The oldest supported version of each library is Debian 12's. node/store checks RocksDB, and client/src the two of libmaitre.
 pkg_check_modules(MINIMUM_VERSIONS REQUIRED libczmq>=4.2 libsodium>=1.0.18 libmicrohttpd>=0.9.75 jansson>=2.14 libcurl>=7.88
-  gnutls>=3.7 libical>=3.0.16 libidn2>=2.3 zlib>=1.2.13 libutf8proc>=2.6 libzip>=1.7.3 expat>=2.5)
+  gnutls>=3.7 libical>=3.0.16 libidn2>=2.3 zlib>=1.2.13 libutf8proc>=2.6 libzip>=1.7.3 expat>=2.5 libxml-2.0>=2.9)
 
 # Many small functions in many rooms: one program at link time gives some percent of CPU back. Release builds alone, it takes time.
 if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT MAITRED_SANITIZE)

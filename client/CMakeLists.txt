@@ -13,6 +13,8 @@ endif()
 pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET GLOBAL jansson)
 maitred_folder(client formats formats zone generated runtime PkgConfig::JANSSON)
 maitred_folder(client overview generated runtime)
+pkg_check_modules(DOCUMENTS REQUIRED IMPORTED_TARGET GLOBAL libxml-2.0 libsodium)
+maitred_folder(client documents formats generated runtime PkgConfig::DOCUMENTS)
 
 foreach(room src import cli chaos examples)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${room}/CMakeLists.txt)

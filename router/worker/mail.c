@@ -120,7 +120,7 @@ static bool find_link (struct run *run, const struct reader *reader, struct mail
     const char *site = run->worker->options.site;
     const struct maitred_reservation *reservation = about->reservation;
     char id[MAITRE_ID_TEXT_SIZE];
-    if (site == NULL || about->receipt != NULL ||
+    if (site == NULL || about->receipt != NULL || about->invoice != NULL ||
         (!reader->has_account && !(reservation != NULL ? reservation->guest : about->order->guest)))
         return true;
     const struct maitre_id *subject = reservation != NULL ? &reservation->reservation : &about->order->order;
@@ -204,36 +204,6 @@ static bool was_approved (const struct maitred_reservation *reservation)
            (last[-1].stage == MAITRED_RESERVE_STAGE_REQUESTED || last[-1].stage == MAITRED_RESERVE_STAGE_CANCELLED);
 }
 
-static uint64_t refunds_since (const struct maitred_payment *payment, uint64_t since_ms)
-{
-    uint64_t sum = 0;
-    if (payment->step != NULL && payment->step->kind == MAITRED_PAY_STEP_KIND_REFUND)
-        sum += payment->step->amount_minor;
-    for (size_t i = 0; i < payment->steps_count; i++) {
-        const struct maitred_pay_step *step = &payment->steps[i];
-        if (step->kind == MAITRED_PAY_STEP_KIND_REFUND && step->result == MAITRED_PAY_RESULT_DONE &&
-            step->since_ms >= since_ms)
-            sum += step->amount_minor;
-    }
-    return sum;
-}
-
-/* What the cancellation refunds, whether that is done yet or not. No amount is named if other shards have bills too. */
-static bool find_refund (struct run *run, struct mail_about *about)
-{
-    const struct maitred_reservation *reservation = about->reservation;
-    struct maitred_pay_bill_request request = {.about = reservation->reservation};
-    struct maitred_pay_bill_reply *bill = NULL;
-    if (maitred_pay_bill (run->client, &request, NULL, &bill) != MAITRE_OK)
-        return false;
-    for (size_t i = 0; i < bill->payments_count && bill->parts_count == 0; i++)
-        if (strcmp (bill->payments[i].currency, reservation->currency) == 0)
-            about->amount_minor +=
-                refunds_since (&bill->payments[i], reservation->history[reservation->history_count - 1].at_ms);
-    free (bill);
-    return about->next_date == NULL || find_refund (run, about->next_date);
-}
-
 static enum task_end tell_guest (struct run *run, const struct maitred_task *task, struct mail_about *about)
 {
     const struct maitred_reservation *reservation = about->reservation;
@@ -252,7 +222,7 @@ static enum task_end tell_guest (struct run *run, const struct maitred_task *tas
         return TASK_DONE;
     if ((about->news == MAIL_REMINDER && !look_up (run, &task->provider, &about->provider)) ||
         !find_names (run, about) || !mail_removed_find (run, about) ||
-        (about->news == MAIL_CANCELLED && !find_refund (run, about)))
+        (about->news == MAIL_CANCELLED && !mail_related_find_refund (run, about)))
         return fail (run);
     enum task_end end = write_and_send (run, &reader, about);
     if (end == TASK_DONE && (describes || about->news == MAIL_CANCELLED))
@@ -482,12 +452,31 @@ static enum task_end tell_receipt (struct run *run, const struct maitred_task *t
     for (size_t i = 0; good && has_address (&reader) && i < receipts->receipts_count; i++)
         if ((uint32_t) receipts->receipts[i].number == number) { /* a task has the low 32 bits */
             about.receipt = &receipts->receipts[i];
-            about.news = about.receipt->refund ? MAIL_CREDIT_NOTE : MAIL_RECEIPT;
+            about.news = about.receipt->mistake  ? MAIL_MISTAKE
+                         : about.receipt->refund ? MAIL_REFUND_RECEIPT
+                                                 : MAIL_RECEIPT;
             end = write_and_send (run, &reader, &about);
         }
     free (about.provider);
     free (receipts);
     free (paid);
+    return end;
+}
+
+static enum task_end tell_invoice (struct run *run, const struct maitred_task *task)
+{
+    struct mail_invoice *found = NULL;
+    struct mail_about about = {.news = MAIL_INVOICE};
+    struct reader reader = {.customer = task->provider, .has_account = true};
+    enum task_end end = mail_invoice_find (run, task, &found);
+    if (found != NULL) {
+        about.invoice = found->invoice;
+        take_address (&reader, found->to);
+        take_language (&reader, found->language);
+        end = look_up (run, &task->provider, &about.provider) ? write_and_send (run, &reader, &about) : fail (run);
+    }
+    free (about.provider);
+    free (found);
     return end;
 }
 
@@ -533,6 +522,8 @@ static enum task_end tell (struct run *run, const struct maitred_task *task, enu
         run->later_ms = NO_SERVER_WAIT_MS; /* for a worker that has a server */
         return TASK_LATER;
     }
+    if (news == MAIL_INVOICE)
+        return tell_invoice (run, task);
     if (news == MAIL_CONFLICTS)
         return tell_conflicts (run, task);
     if (news == MAIL_FEED_FAILING)
@@ -557,6 +548,8 @@ static const char *name_of (enum mail_news news)
         return "mail about an order";
     case MAIL_RECEIPT:
         return "receipt";
+    case MAIL_INVOICE:
+        return "invoice";
     case MAIL_RESET:
         return "password reset";
     case MAIL_CONFLICTS:

@@ -112,3 +112,33 @@ void mail_related_free (struct mail_about *about)
         free (date);
     }
 }
+
+static uint64_t refunds_since (const struct maitred_payment *payment, uint64_t since_ms)
+{
+    uint64_t sum = 0;
+    if (payment->step != NULL && payment->step->kind == MAITRED_PAY_STEP_KIND_REFUND)
+        sum += payment->step->amount_minor;
+    for (size_t i = 0; i < payment->steps_count; i++) {
+        const struct maitred_pay_step *step = &payment->steps[i];
+        if (step->kind == MAITRED_PAY_STEP_KIND_REFUND && step->result == MAITRED_PAY_RESULT_DONE &&
+            step->since_ms >= since_ms)
+            sum += step->amount_minor;
+    }
+    return sum;
+}
+
+/* What the cancellation refunds, whether that is done yet or not. No amount is named if other shards have bills too. */
+bool mail_related_find_refund (struct run *run, struct mail_about *about)
+{
+    const struct maitred_reservation *reservation = about->reservation;
+    struct maitred_pay_bill_request request = {.about = reservation->reservation};
+    struct maitred_pay_bill_reply *bill = NULL;
+    if (maitred_pay_bill (run->client, &request, NULL, &bill) != MAITRE_OK)
+        return false;
+    for (size_t i = 0; i < bill->payments_count && bill->parts_count == 0; i++)
+        if (strcmp (bill->payments[i].currency, reservation->currency) == 0)
+            about->amount_minor +=
+                refunds_since (&bill->payments[i], reservation->history[reservation->history_count - 1].at_ms);
+    free (bill);
+    return about->next_date == NULL || mail_related_find_refund (run, about->next_date);
+}

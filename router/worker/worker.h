@@ -315,6 +315,14 @@ enum task_end mail_run (struct run *run, const struct maitred_task *task);
  * MAIL_NONE. False: the cluster did not answer. In either case, mail_related_free must follow. */
 bool mail_related_find (struct run *run, const struct maitred_task *task, struct mail_about *about);
 void mail_related_free (struct mail_about *about);
+/* Sets the amount that a cancellation refunds. False: the cluster did not answer. */
+bool mail_related_find_refund (struct run *run, struct mail_about *about);
+struct mail_invoice {
+    const struct invoice *invoice;
+    char to[MAIL_ADDRESS_SIZE], language[36];
+};
+/* Sets *found, which the caller frees, or returns how the task ends without a mail. */
+enum task_end mail_invoice_find (struct run *run, const struct maitred_task *task, struct mail_invoice **found);
 void mail_hear (struct heard *heard);
 void mail_hear_reminder (struct heard *heard);
 bool mail_task_is_notification (const struct maitred_task *task);

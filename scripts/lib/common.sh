@@ -4,7 +4,7 @@
 MAITRED_ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 
 BUILD_PACKAGES=(gcc g++ libc6-dev cmake ninja-build pkg-config libzmq3-dev libczmq-dev libcbor-dev librocksdb-dev libsodium-dev libmimalloc-dev
-  libmicrohttpd-dev libcurl4-gnutls-dev libgnutls28-dev libjansson-dev libical-dev libidn2-dev libcsv-dev libncurses-dev libzip-dev libexpat1-dev libutf8proc-dev libsnappy-dev liblz4-dev libzstd-dev libbz2-dev zlib1g-dev libgflags-dev)
+  libmicrohttpd-dev libcurl4-gnutls-dev libgnutls28-dev libjansson-dev libical-dev libidn2-dev libcsv-dev libncurses-dev libzip-dev libexpat1-dev libxml2-dev libutf8proc-dev libsnappy-dev liblz4-dev libzstd-dev libbz2-dev zlib1g-dev libgflags-dev)
 TEST_PACKAGES=(libcmocka-dev mold bats clang libclang-rt-14-dev clang-format clang-tidy python3-cbor2 python3-zmq libcap2-bin procps tmux jq shellcheck pyflakes3 xz-utils curl openssl)
 # What a chaos run calls; a campaign keeps copies.
 CHAOS_PROGRAMS=(maitred maitre test/chaos/chaos_nemesis test/chaos/chaos_load test/chaos/chaos_feed test/chaos/chaos_check
@@ -31,7 +31,7 @@ has_header() {
 package_provided() {
   local -A package_header=([libc6-dev]=stdio.h [libzmq3-dev]=zmq.h [libczmq-dev]=czmq.h [libcbor-dev]=cbor.h [librocksdb-dev]=rocksdb/c.h
     [libical-dev]=libical/ical.h [libidn2-dev]=idn2.h [libsodium-dev]=sodium.h [libmimalloc-dev]=mimalloc.h [libmicrohttpd-dev]=microhttpd.h [libcurl4-gnutls-dev]=curl/curl.h
-    [libgnutls28-dev]=gnutls/gnutls.h [libjansson-dev]=jansson.h [liblz4-dev]=lz4.h [libcsv-dev]=csv.h [libncurses-dev]=curses.h [libzip-dev]=zip.h [libexpat1-dev]=expat.h [libutf8proc-dev]=utf8proc.h [zlib1g-dev]=zlib.h [libcmocka-dev]=cmocka.h)
+    [libgnutls28-dev]=gnutls/gnutls.h [libjansson-dev]=jansson.h [liblz4-dev]=lz4.h [libcsv-dev]=csv.h [libncurses-dev]=curses.h [libzip-dev]=zip.h [libexpat1-dev]=expat.h [libxml2-dev]=libxml2/libxml/xmlexports.h [libutf8proc-dev]=utf8proc.h [zlib1g-dev]=zlib.h [libcmocka-dev]=cmocka.h)
   local -A package_program=([ninja-build]=ninja [libclang-rt-14-dev]=clang [libcap2-bin]=capsh [procps]=ps [xz-utils]=xz [nodejs]=node
     [iproute2]=ip [dpkg-dev]=dpkg-shlibdeps [systemd]=systemctl)
   case $1 in

@@ -52,3 +52,28 @@ PYTHON
     "$(maitre report takings Seaview "$(date -u -d yesterday +%F)" "$(date -u +%F)" --by-way --by-tax-rate)"
   same 'nothing to report for these days' "$(maitre report sales Seaview 2047-03-01 2047-03-02)"
 }
+
+@test "the desk splits and combines invoices, saves them, and exports the lines" {
+  cd "$BATS_TEST_TMPDIR"
+  maitre catalog put-provider hotel Linde --address 'Markt 1' --tax-number DE123456789
+  maitre catalog put-offer Linde room Single --price 'EUR 107.00' --tax-rate 7% --bucket-kind night \
+    --first-bucket 2047-01-01 --last-bucket 2047-12-31 --capacity 2
+  export MAITRE_PROVIDER=Linde
+  maitre reserve create Single:2047-03-01:1 Single:2047-03-09:2 --for 'Eva Roth'
+  maitre reserve create Single:2047-03-01:1 --for 'Max Kern'
+  matches "*it lacks the provider's country*the buyer's address*" "$(maitre invoice preview 'Eva Roth' 2>&1)"
+  maitre invoice set Linde --country DE --number-prefix RE- --number-digits 4 --accounts 4300::700
+  base64 -d >logo.png <<<iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNgAAAAAgABSK+kcQAAAABJRU5ErkJggg==
+  maitre invoice logo Linde logo.png
+  matches '*RE-*4300*' "$(maitre invoice settings Linde)"
+  matches 'Invoice RE-0001*Due *214.00' \
+    "$(maitre invoice create 'Eva Roth' --also 'Max Kern' --lines 1 --lines 3 --separate --language de --buyer-address Bonn)"
+  same 'EUR 200.00 is recorded' "$(maitre invoice pay Linde 1 transfer --amount 200)"
+  is_part_paid() { [[ $(maitre invoice list --unpaid) == *RE-0001*' 14.00 unpaid' ]]; }
+  until_true 10 is_part_paid
+  maitre invoice save Linde 1 one.html
+  maitre invoice save Linde 1 one.xml
+  matches '*data:image/png*Rechnung RE-0001*PayableAmount*214.00*' "$(cat one.html one.xml)"
+  matches '*2047-03-10,*,4300,item,Single,214.00,7.00,200.00,14.00,EUR*' "$(maitre report lines Linde 2047-01-01 2047-12-31 --csv)"
+  matches 'Amounts in EUR*4300 *Single *214.00*' "$(maitre report lines Linde 2047-03-01 2047-03-31)"
+}

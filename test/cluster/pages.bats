@@ -100,7 +100,7 @@ recipe() {
 
 @test "recipes: a guest pays, and gets ten pounds back" {
   recipe "Payments and refunds"
-  same 1 "$(grep -c '^Credit note 2, ' said)" "receipts for ten pounds"
+  same 1 "$(grep -c '^Refund receipt 2, ' said)" "receipts for ten pounds"
   matches '*paid at the desk*GBP 180.00*including VAT at 20.00 %*GBP 30.00*' "$(tr '\n' ' ' <said)"
 }
 

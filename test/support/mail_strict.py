@@ -41,10 +41,12 @@ def check_lines(raw):
 def read(raw):
     check_lines(raw)
     mail = email.message_from_bytes(raw, policy=email.policy.strict)
-    contents = {}
+    contents, files = {}, {}
     for part in mail.walk():
+        if part.is_attachment():
+            files[part.get_filename()] = part.get_payload(decode=True).decode()
         if not part.is_multipart():
-            contents[part.get_content_type()] = part.get_content()
+            contents.setdefault(part.get_content_type(), part.get_content())
         assert not part.defects, part.defects
         for name, value in part.items():
             assert not value.defects, (name, value.defects)
@@ -55,7 +57,7 @@ def read(raw):
     sender = mail["From"].addresses[0]
     return {"name": sender.display_name, "from": sender.addr_spec, "to": mail["To"], "reply_to": mail["Reply-To"],
             "subject": mail["Subject"], "id": mail["Message-ID"], "headers": mail.keys(), "text": contents["text/plain"],
-            "html": contents["text/html"], "links": page.links, "calendar": contents.get("text/calendar")}
+            "html": contents["text/html"], "links": page.links, "calendar": contents.get("text/calendar"), "files": files}
 
 
 for message in sys.stdin.buffer.read().split(b"\0"):

@@ -7,6 +7,11 @@
 
 #include "client/cli/names/show.h"
 
+/* ---- invoice_files.c */
+
+int cli_invoice_save (struct cli *cli);
+int cli_invoice_logo (struct cli *cli);
+
 /* ---- show_invoices.c */
 
 /* Prints an answer for people. Returns false if it is not about invoices. */

@@ -1,8 +1,10 @@
-/* Invoices and credit notes as they are printed, and lists of them. */
+/* Invoices and credit notes on the terminal, and lists of them. The buyer gets the document of client/documents. */
 #include <stdlib.h>
 
 #include "client/cli/accounting/accounting.h"
 #include "client/cli/connection/connection.h"
+#include "client/cli/output/output.h"
+#include "client/documents/document.h"
 #include "schemas/formats/money.h"
 
 #define PRINT_COLUMNS 80
@@ -67,17 +69,20 @@ static void print_head (const struct invoice *invoice)
 {
     char day[DATE_TEXT_SIZE], reference[8];
     if (invoice->has_number)
-        printf ("%s %llu\n", invoice->has_credits ? "Credit note" : "Invoice", (unsigned long long) invoice->number);
+        printf ("%s %s\n", invoice->has_credits ? "Credit note" : "Invoice",
+            document_label (invoice->label, invoice->number).s);
     else
         puts ("Preview of an invoice; nothing has been issued");
     snprintf (
         reference, sizeof reference, "%.*s", (int) invoice->reference.len, (const char *) invoice->reference.data);
     printf ("Date: %s\nBooking reference: ", date_show_day (invoice->day, day));
     text_print_line (stdout, reference);
+    for (size_t i = 1; i < invoice->bookings_count; i++)
+        print_indented ("and ", invoice->bookings[i].reference);
     if (invoice->has_credits)
-        printf ("Reverses invoice %llu\n", (unsigned long long) invoice->credits);
+        printf ("Reverses invoice %s\n", document_label (invoice->credits_label, invoice->credits).s);
     if (invoice->has_credited_by)
-        printf ("Reversed by credit note %llu\n", (unsigned long long) invoice->credited_by);
+        printf ("Reversed by credit note %s\n", document_label (invoice->credited_by_label, invoice->credited_by).s);
     print_party ("From", invoice->seller_name, invoice->seller_address, invoice->seller_tax_number);
     print_party ("To", invoice->buyer_name, invoice->buyer_address, invoice->buyer_tax_number);
 }
@@ -129,9 +134,25 @@ static void print_sums (const struct invoice *invoice)
         if (invoice->has_refunding_minor)
             add_settlement (&grid, "Refund pending", invoice->refunding_minor, invoice->currency);
         add_settlement (&grid, "Due", invoice->due_minor, invoice->currency);
+        if (invoice->has_unpaid_minor && invoice->unpaid_minor != invoice->due_minor)
+            add_settlement (&grid, "Unpaid now", invoice->unpaid_minor, invoice->currency);
     }
     putchar ('\n');
     print_grid (&grid);
+}
+
+static void print_missing (const struct invoice *invoice)
+{
+    static const char *const texts[] = {
+        "required content", [INVOICE_CONTENT_SELLER_TAX_NUMBER] = "the provider's tax number",
+        [INVOICE_CONTENT_SELLER_COUNTRY] = "the provider's country (invoice set --country)",
+        [INVOICE_CONTENT_BUYER_ADDRESS] = "the buyer's address (--buyer-address)",
+        [INVOICE_CONTENT_EXEMPTION_NOTE] = "the reason for 0 % VAT (invoice set --exemption-note)",
+        [INVOICE_CONTENT_EXCHANGE_RATE] = "the VAT in the tax currency (--exchange-millionths)"};
+    fflush (stdout);
+    for (size_t i = 0; i < invoice->missing_count && !invoice->has_credits && !invoice->has_credited_by; i++)
+        fprintf (stderr, "warning: it lacks %s\n",
+            texts[invoice->missing[i] < sizeof texts / sizeof *texts ? invoice->missing[i] : 0]);
 }
 
 static void print_invoice (const struct invoice *invoice)
@@ -143,6 +164,7 @@ static void print_invoice (const struct invoice *invoice)
         puts ("\nNote");
         print_indented ("", invoice->note);
     }
+    print_missing (invoice);
 }
 
 /* Reads what has just been issued. False if that fails: the caller then prints its number. */
@@ -169,12 +191,23 @@ static bool show_one (const json_t *reply)
     return true;
 }
 
+static bool show_settings (const json_t *reply)
+{
+    json_t *shown = json_deep_copy (reply);
+    if (shown == NULL)
+        return false;
+    json_object_set_new (shown, "logo", json_boolean (json_object_get (reply, "logo") != NULL));
+    cli_print_people (shown);
+    json_decref (shown);
+    return true;
+}
+
 /* ---- lists */
 
 static void add_listed (struct grid *grid, const struct invoice *invoice)
 {
     char day[DATE_TEXT_SIZE];
-    add_number (grid, invoice->number);
+    grid_add (grid, document_label (invoice->label, invoice->number).s);
     grid_add (grid, date_show_day (invoice->day, day));
     add_text (grid, invoice->seller_name);
     add_text (grid, invoice->buyer_name);
@@ -184,6 +217,9 @@ static void add_listed (struct grid *grid, const struct invoice *invoice)
         grid_addf (grid, "reverses %llu", (unsigned long long) invoice->credits);
     else if (invoice->has_credited_by)
         grid_addf (grid, "reversed by %llu", (unsigned long long) invoice->credited_by);
+    else if (invoice->unpaid_minor > 0)
+        grid_addf (
+            grid, "%s unpaid", document_decimal ((int64_t) invoice->unpaid_minor, (unsigned) invoice->decimals).s);
     else
         grid_add (grid, "");
 }
@@ -207,6 +243,7 @@ static void add_subtotals (struct grid *grid, const struct invoice *invoice)
         add_text (grid, invoice->currency);
         add_number (grid, invoice->credits);
         add_number (grid, invoice->credited_by);
+        grid_add (grid, document_label (invoice->label, invoice->number).s);
     }
 }
 
@@ -226,7 +263,8 @@ static void add_all (struct grid *grid, const json_t *reply, void (*add) (struct
 bool invoices_fill_csv (struct grid *grid, const struct method *method, const json_t *reply)
 {
     static const char *const titles[] = {"number", "kind", "date", "seller", "buyer", "buyer address",
-        "buyer tax number", "booking", "VAT rate", "net", "VAT", "gross", "currency", "reverses", "reversed by"};
+        "buyer tax number", "booking", "VAT rate", "net", "VAT", "gross", "currency", "reverses", "reversed by",
+        "printed number"};
     if (method->number != METHOD_NUMBER_INVOICE_LIST)
         return false;
     show_titles (grid, titles, sizeof titles / sizeof *titles);
@@ -246,6 +284,19 @@ bool show_invoices (struct directory *directory, const struct method *method, co
     case METHOD_NUMBER_INVOICE_PREVIEW:
     case METHOD_NUMBER_INVOICE_GET:
         return show_one (reply);
+    case METHOD_NUMBER_INVOICE_GET_SETTINGS:
+        return show_settings (reply);
+    case METHOD_NUMBER_INVOICE_SET_SETTINGS:
+        puts ("the settings are saved");
+        return true;
+    case METHOD_NUMBER_INVOICE_SEND:
+        puts ("maitre-worker will send the mail");
+        return true;
+    case METHOD_NUMBER_INVOICE_PAY:
+        printf ("%s is recorded\n",
+            money_show ((uint64_t) json_integer_value (json_object_get (reply, "amount_minor")),
+                json_string_value (json_object_get (reply, "currency")), (char[MONEY_TEXT_SIZE]){0}));
+        return true;
     case METHOD_NUMBER_INVOICE_LIST:
         show_titles (&grid, titles, sizeof titles / sizeof *titles);
         add_all (&grid, reply, add_listed);

@@ -21,6 +21,12 @@ static const struct layout {
             {"no_shows", "No-show", "no-shows", FORM_COUNT}, {"occupancy", "Occ. %", "occupancy", FORM_PERCENT},
             {"revenue_minor", "Revenue", "revenue", FORM_AMOUNT}, {"adr_minor", "ADR", "ADR", FORM_AMOUNT},
             {"revpar_minor", "RevPAR", "RevPAR", FORM_AMOUNT}}},
+    {METHOD_NUMBER_REPORT_LINES,
+        {{"day", "Day", "day", FORM_DAY}, {"reference", "Booking", "booking", FORM_TEXT},
+            {"account", "Account", "account", FORM_TEXT}, {"kind", NULL, "kind", FORM_TEXT},
+            {"name", "Description", "description", FORM_TEXT}, {"amount_minor", "Gross", "gross", FORM_AMOUNT},
+            {"tax_rate", "VAT %", "VAT rate", FORM_PERCENT}, {"net_minor", NULL, "net", FORM_AMOUNT},
+            {"tax_minor", "VAT", "VAT", FORM_AMOUNT}}},
     {METHOD_NUMBER_REPORT_COVERS,
         {{"day", "Day", "day", FORM_DAY}, {"name", "Offer", "offer", FORM_TEXT, true},
             {"parties", "Parties", "parties", FORM_COUNT}, {"covers", "Covers", "covers", FORM_COUNT},
@@ -96,7 +102,7 @@ static void add_cell (struct grid *grid, const struct column *column, const json
 /* With a currency, a table for people of the rows in that currency. With NULL, all rows for a spreadsheet. */
 static void fill (struct grid *grid, const struct layout *layout, const json_t *reply, const char *currency)
 {
-    static const char *const lists[] = {"days", "totals"};
+    static const char *const lists[] = {"lines", "days", "totals"};
     bool names_currency = currency == NULL && layout->method != METHOD_NUMBER_REPORT_COVERS &&
                           layout->method != METHOD_NUMBER_REPORT_SALES;
     const struct column *end = layout->columns + COLUMNS_MAX;
@@ -143,12 +149,15 @@ bool show_report (const struct method *method, const json_t *reply)
     json_t *total;
     if (layout == NULL || json_object_get (reply, "page_token") != NULL) /* maitre call shows a single page */
         return false;
-    json_array_foreach (json_object_get (reply, "totals"), index, total) /* they are ordered by currency */
+    json_t *shown = json_object (); /* its keys are currencies */
+    json_array_foreach (
+        json_object_get (reply, method->number == METHOD_NUMBER_REPORT_LINES ? "lines" : "totals"), index, total)
     {
         const char *currency = currency_of (total);
         struct grid grid = {0};
-        if (previous != NULL && strcmp (previous, currency) == 0)
+        if (json_object_get (shown, currency) != NULL)
             continue;
+        json_object_set_new (shown, currency, json_true ());
         if (currency[0] != '\0') {
             fputs (previous != NULL ? "\nAmounts in " : "Amounts in ", stdout);
             text_print_line (stdout, currency);
@@ -158,6 +167,7 @@ bool show_report (const struct method *method, const json_t *reply)
         grid_close (&grid);
         previous = currency;
     }
+    json_decref (shown);
     if (previous == NULL)
         puts ("nothing to report for these days");
     return true;

@@ -1,5 +1,6 @@
 /* The friendly verbs: which method each one is, which fields come as plain words, which ids are made here.
  */
+#include "client/cli/accounting/accounting.h"
 #include "client/cli/accounts/accounts.h"
 #include "client/cli/bookings/bookings.h"
 #include "client/cli/catalog/members.h"
@@ -375,11 +376,26 @@ const struct verb verbs[] = {
         "reverse an invoice with a credit note", "maitre invoice credit Seaview 12 --note 'Wrong address'"},
     {"invoice", "get", METHOD_NUMBER_INVOICE_GET, "provider number", NULL, "print an invoice or a credit note",
         "maitre invoice get Seaview 12"},
+    {"invoice", "save", 0, "", NULL, "save an invoice as a page, or as an electronic invoice",
+        "maitre invoice save Seaview 12 invoice.xml", cli_invoice_save},
+    {"invoice", "send", METHOD_NUMBER_INVOICE_SEND, "provider number email", NULL, "mail an invoice or a credit note",
+        "maitre invoice send Seaview 12 accounts@example.com"},
+    {"invoice", "pay", METHOD_NUMBER_INVOICE_PAY, "provider number tender", NULL,
+        "record money received for an invoice", "maitre invoice pay Seaview 12 transfer"},
+    {"invoice", "settings", METHOD_NUMBER_INVOICE_GET_SETTINGS, "provider", NULL, "show the settings for invoices",
+        "maitre invoice settings Seaview"},
+    {"invoice", "set", METHOD_NUMBER_INVOICE_SET_SETTINGS, "provider", NULL,
+        "set bank details, number format and account numbers",
+        "maitre invoice set Seaview --country DE --number-prefix 'RE-{year}-'"},
+    {"invoice", "logo", 0, "", NULL, "set the logo on invoices", "maitre invoice logo Seaview logo.png",
+        cli_invoice_logo},
     {"invoice", "list", METHOD_NUMBER_INVOICE_LIST, "", NULL, "list your invoices, a booking's or a provider's",
         "maitre invoice list --provider Seaview --first-day 2027-07-01 --csv"},
 
     {"report", "occupancy", METHOD_NUMBER_REPORT_OCCUPANCY, "provider first_day last_day", NULL,
         "show occupancy, room revenue, ADR and RevPAR", "maitre report occupancy Seaview 2027-07-01 2027-07-31"},
+    {"report", "lines", METHOD_NUMBER_REPORT_LINES, "provider first_day last_day", NULL,
+        "sales and payments with account numbers", "maitre report lines Seaview 2027-07-01 2027-07-31 --csv"},
     {"report", "covers", METHOD_NUMBER_REPORT_COVERS, "provider first_day last_day", NULL,
         "show parties, covers and no-shows", "maitre report covers 'The Copper Pot' 2027-07-01 2027-07-31"},
     {"report", "sales", METHOD_NUMBER_REPORT_SALES, "provider first_day last_day", NULL,

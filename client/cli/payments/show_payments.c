@@ -294,9 +294,14 @@ static void print_receipt (struct directory *directory, const struct receipt *re
         print_text ("", receipt->address, "\n");
     if (receipt->has_tax_number)
         print_text ("Tax number ", receipt->tax_number, "\n");
-    printf ("%s %llu, %s, booking %s\n\n", receipt->refund ? "Credit note" : "Receipt",
+    printf ("%s %llu, %s, booking %s\n\n",
+        receipt->mistake || (receipt->refund && receipt->correction) ? "Receipt correction"
+        : receipt->refund                                            ? "Refund receipt"
+                                                                     : "Receipt",
         (unsigned long long) receipt->number, show_time (directory, &receipt->provider, receipt->at_ms, when),
         booking_reference (&receipt->about, digits));
+    for (size_t i = 0; i < receipt->invoices_count; i++)
+        print_text ("For invoice ", receipt->invoices[i], "\n");
     if (receipt->has_first_day) {
         printf ("Booked for %s", date_show_day (receipt->first_day, when));
         uint64_t end = receipt->has_departure ? receipt->departure : receipt->last_day;

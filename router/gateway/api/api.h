@@ -111,8 +111,8 @@ bool collect_output (struct exchange *exchange, json_t *body, size_t reply_bytes
 
 /* ---- print.c */
 
-/* Answers with an invoice, or a list of them, as a page for printing. */
-void print_answer (struct exchange *exchange, const json_t *body);
+/* Answers with an invoice, or a list of them, as a page for printing or as UBL. */
+void print_answer (struct exchange *exchange, json_t *body);
 
 /* ---- ics.c */
 

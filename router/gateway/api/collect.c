@@ -16,6 +16,8 @@ static bool collects (const struct exchange *exchange)
 
 bool collect_input (struct exchange *exchange)
 {
+    if (exchange->html)
+        json_object_set_new (exchange->input, "with_logo", json_true ());
     if (!collects (exchange) || json_object_get (exchange->input, "page_token") == NULL)
         return true;
     problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_REQUEST", "page_token",

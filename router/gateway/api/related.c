@@ -72,7 +72,7 @@ bool related_input (struct exchange *exchange)
         return false;
     if (!related_expands (exchange))
         return true;
-    if (exchange->csv || exchange->html || !resource_expands (exchange->route)) {
+    if (exchange->csv || exchange->html || exchange->xml || !resource_expands (exchange->route)) {
         problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_REQUEST", "expand",
             "expand does not apply to this response; leave it out");
         return false;

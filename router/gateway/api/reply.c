@@ -103,7 +103,7 @@ static void show_body (struct exchange *exchange, const struct maitre_reply *rep
     take_next (exchange, body, link, sizeof link);
     if (exchange->csv)
         csv_answer (exchange, json_object_get (body, route->result));
-    else if (exchange->html)
+    else if (exchange->html || exchange->xml)
         print_answer (exchange, body);
     else if (exchange->ics)
         ics_answer (exchange, body);
@@ -111,7 +111,7 @@ static void show_body (struct exchange *exchange, const struct maitre_reply *rep
         answer_bytes (exchange, created ? MHD_HTTP_CREATED : MHD_HTTP_OK, "application/json", text.data, text.len);
     else
         answer_json (exchange, created ? MHD_HTTP_CREATED : MHD_HTTP_OK, json_incref (body), "application/json");
-    if (tag[0] != '\0')
+    if (tag[0] != '\0' && exchange->code < MHD_HTTP_BAD_REQUEST)
         answer_header (exchange, MHD_HTTP_HEADER_ETAG, "%s", tag);
     if (link[0] != '\0')
         answer_header (exchange, MHD_HTTP_HEADER_LINK, "%s", link);
@@ -148,7 +148,7 @@ static void no_result (struct exchange *exchange)
 /* Whether the response is the reply in JSON, with nothing added to it. */
 static bool is_verbatim (const struct exchange *exchange)
 {
-    return !exchange->csv && !exchange->html && !exchange->ics && exchange->related.getter == NULL &&
+    return !exchange->csv && !exchange->html && !exchange->xml && !exchange->ics && exchange->related.getter == NULL &&
            !related_expands (exchange) && resource_paging (exchange->route) == RESOURCE_PAGING_NONE &&
            !resource_is_report (exchange->route);
 }
@@ -240,6 +240,9 @@ void show_reply (struct exchange *exchange, const struct maitre_reply *reply)
     exchange->context.now_ms = gateway_now_ms ();
     if (reply->status == MAITRE_OK)
         show_ok (exchange, reply);
+    else if (exchange->html && reply->status == MAITRE_UNIMPLEMENTED &&
+             json_object_del (exchange->input, "with_logo") == 0)
+        exchange->collected.goes_on = true; /* before cluster version 4, there is none */
     else
         problem_from (exchange, reply);
     if (reply->status != MAITRE_OK && reply->replayed && exchange->response != NULL)

@@ -116,13 +116,16 @@ bool route_find (struct exchange *exchange)
     exchange->ics = (strncmp (exchange->path, "/v1/reservations/", strlen ("/v1/reservations/")) == 0 ||
                         strncmp (exchange->path, "/v1/calendars/", strlen ("/v1/calendars/")) == 0) &&
                     !exchange->csv && strcmp (exchange->path + len - 4, ".ics") == 0;
-    if (exchange->ics)
+    exchange->xml = strncmp (exchange->path, "/v1/invoices/", strlen ("/v1/invoices/")) == 0 &&
+                    strcmp (exchange->path + len - 4, ".xml") == 0;
+    if (exchange->ics || exchange->xml)
         exchange->path[len - 4] = '\0';
     const uint32_t *shapes = route_shapes (), shape = shape_of (exchange->path);
     for (size_t i = 0; i < WEB_ROUTE_COUNT; i++) {
         const struct web_route *route = &web_routes[i];
         if (shapes[i] != shape || !matches (route->path, exchange->path, &literal) ||
-            (exchange->csv && route->result[0] == '\0') || (exchange->html && !resource_prints (route)) ||
+            (exchange->csv && route->result[0] == '\0') ||
+            ((exchange->html || exchange->xml) && !resource_prints (route)) ||
             (exchange->ics && !resource_has_ics (route)))
             continue;
         if (exchange->route == NULL && strcmp (route->verb, verb) != 0 && strstr (allowed, route->verb) == NULL)

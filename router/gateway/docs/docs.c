@@ -39,7 +39,7 @@ static const struct {
     {"providers", "Providers", " providers signup imports "},
     {"orders", "Orders", " quotes orders "},
     {"payments", "Payments", " payments bills receipts accounts "},
-    {"invoices", "Invoices and reports", " invoices reports "},
+    {"invoices", "Invoices and reports", " invoices xml reports "},
     {"events", "Events and webhooks", " events hooks tasks "},
     {"users", "Logins and users",
         " register login refresh logout password reset session me users principals keys jwks.json "},

@@ -174,14 +174,13 @@ static void add_html (json_t *paths, const struct web_route *route)
     json_object_set_new (paths, path, json_pack ("{s:o}", "get", operation));
 }
 
-/* Reservations and exports of calendars are also served as iCalendar, at their path with ".ics" appended. */
-static void add_ics (json_t *paths, const struct web_route *route)
+/* The route is also served as a file, at its path with a dot and the ending appended. */
+static void add_file (
+    json_t *paths, const struct web_route *route, const char *ending, const char *type, const char *what)
 {
-    if (!resource_has_ics (route))
-        return;
     char path[200];
     json_t *operation = json_deep_copy (json_object_get (json_object_get (paths, route->path), "get")), *parameter;
-    json_t *success = response ("Success.", ON_SUCCESS, "text/calendar", described ("string", "iCalendar (RFC 5545)."));
+    json_t *success = response ("Success.", ON_SUCCESS, type, described ("string", what));
     json_t *parameters = json_array ();
     size_t index;
     json_array_foreach (json_object_get (operation, "parameters"), index, parameter)
@@ -192,12 +191,12 @@ static void add_ics (json_t *paths, const struct web_route *route)
             json_array_append (parameters, parameter);
     }
     json_object_set_new (operation, "parameters", parameters);
-    json_object_set_new (operation, "operationId", json_sprintf ("%s_ics", route->name));
-    json_object_set_new (operation, "tags", json_pack ("[s]", "ics"));
+    json_object_set_new (operation, "operationId", json_sprintf ("%s_%s", route->name, ending));
+    json_object_set_new (operation, "tags", json_pack ("[s]", ending));
     json_object_set_new (json_object_get (success, "headers"), "Content-Disposition",
         json_pack ("{s:s, s:{s:s}}", "description", "The name of the file.", "schema", "type", "string"));
     json_object_set_new (json_object_get (operation, "responses"), "200", success);
-    snprintf (path, sizeof path, "%s.ics", route->path);
+    snprintf (path, sizeof path, "%s.%s", route->path, ending);
     json_object_set_new (paths, path, json_pack ("{s:o}", "get", operation));
 }
 
@@ -271,7 +270,10 @@ json_t *responses_complete (json_t *document)
     for (size_t i = 0; i < WEB_ROUTE_COUNT; i++) {
         add_csv (paths, &web_routes[i]);
         add_html (paths, &web_routes[i]);
-        add_ics (paths, &web_routes[i]);
+        if (resource_has_ics (&web_routes[i]))
+            add_file (paths, &web_routes[i], "ics", "text/calendar", "iCalendar (RFC 5545).");
+        if (web_routes[i].method == METHOD_NUMBER_INVOICE_GET)
+            add_file (paths, &web_routes[i], "xml", "application/xml", "An electronic invoice: EN 16931 in UBL 2.1.");
     }
     json_object_set_new (document, "webhooks", json_pack ("{s:o}", "event", webhook ()));
     return document;

@@ -235,7 +235,7 @@ struct exchange {
     int64_t address_left, token_left; /* requests that are still admitted; NOT_COUNTED */
     uint32_t lookups;                 /* under way */
     uint32_t node;                    /* that alone can answer; 0: any */
-    bool csv, html, ics, suspended;
+    bool csv, html, xml, ics, suspended;
     bool makes;                            /* a thing whose id is made here */
     char token[GATEWAY_TOKEN_MAX + 1];     /* "": nobody's */
     char traceparent[TRACEPARENT_LEN + 1]; /* "": none */

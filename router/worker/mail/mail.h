@@ -32,7 +32,9 @@ enum mail_news {
     MAIL_ON_ITS_WAY = 'w',
     MAIL_NOT_DELIVERED = 'f',
     MAIL_RECEIPT = 'q', /* a task has its number behind it, 32 bits */
-    MAIL_CREDIT_NOTE = 'g',
+    MAIL_REFUND_RECEIPT = 'g',
+    MAIL_MISTAKE = 'i', /* a receipt is taken back */
+    MAIL_INVOICE = 'I', /* node/services/billing/pay_calls/invoice_manage.c makes this task */
     MAIL_REQUESTED = 'e',
     MAIL_UNANSWERED = 'u',
     MAIL_APPROVED = 'h', /* the request has become a hold */
@@ -71,6 +73,8 @@ struct mail_removed {
     struct maitred_catalog_get_reply *offer;
 };
 
+struct invoice;
+
 struct mail_about {
     enum mail_news news;
     const struct mail_sender *from;
@@ -81,6 +85,7 @@ struct mail_about {
     bool secret;               /* whoever has the link is the guest */
     uint64_t now_ms;
     uint64_t amount_minor;                   /* that a cancellation refunds, or that an alert is about */
+    const struct invoice *invoice;           /* or */
     const struct maitred_calendar *calendar; /* or */
     const struct maitred_calendar_conflicts_reply *conflicts; /* or */
     const struct maitred_receipt *receipt;                    /* or; in an alert, the last one of its payment */
@@ -176,7 +181,10 @@ enum mail_word {
     MAIL_WORD_ON_ITS_WAY,
     MAIL_WORD_NOT_DELIVERED,
     MAIL_WORD_RECEIPT,
-    MAIL_WORD_CREDIT_NOTE,
+    MAIL_WORD_REFUND_RECEIPT,
+    MAIL_WORD_MISTAKE,
+    MAIL_WORD_NOT_PAID,
+    MAIL_WORD_FOR_INVOICE,
     MAIL_WORD_TAX_NUMBER,
     MAIL_WORD_PAID,
     MAIL_WORD_GIVEN_BACK,

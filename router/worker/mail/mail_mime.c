@@ -4,6 +4,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "client/documents/document.h"
 #include "router/worker/mail/mail.h"
 
 #define LINE_CHARACTERS 76
@@ -124,18 +125,39 @@ static void put_alternative (FILE *out, const char *subtype, const char *text)
     put_quoted_printable (out, text);
 }
 
-static void put_calendar (FILE *out, const char *calendar)
+static void put_attachment (FILE *out, const char *type, const char *name, const char *text)
 {
     char line[2 * BASE64_LINE_BYTES];
-    fputs ("\r\n--" MIXED "\r\nContent-Type: text/calendar; charset=utf-8; method=PUBLISH\r\n"
-           "Content-Disposition: attachment; filename=\"booking.ics\"\r\nContent-Transfer-Encoding: base64\r\n\r\n",
-        out);
-    for (size_t len = strlen (calendar), at = 0; at < len; at += BASE64_LINE_BYTES) {
-        sodium_bin2base64 (line, sizeof line, (const unsigned char *) calendar + at,
+    fprintf (out,
+        "\r\n--" MIXED "\r\nContent-Type: %s\r\n"
+        "Content-Disposition: attachment; filename=\"%s\"\r\nContent-Transfer-Encoding: base64\r\n\r\n",
+        type, name);
+    for (size_t len = strlen (text), at = 0; at < len; at += BASE64_LINE_BYTES) {
+        sodium_bin2base64 (line, sizeof line, (const unsigned char *) text + at,
             len - at < BASE64_LINE_BYTES ? len - at : BASE64_LINE_BYTES, sodium_base64_VARIANT_ORIGINAL);
         fprintf (out, "%s\r\n", line);
     }
-    fputs ("--" MIXED "--\r\n", out);
+}
+
+/* False: no memory. */
+static bool put_invoice (FILE *out, const struct invoice *invoice, bool as_ubl)
+{
+    char *text = NULL;
+    size_t len = 0;
+    FILE *file = open_memstream (&text, &len);
+    if (file == NULL)
+        return false;
+    bool good = true;
+    if (as_ubl)
+        good = document_ubl (file, invoice);
+    else
+        document_html (file, invoice);
+    good = fclose (file) == 0 && good;
+    if (good)
+        put_attachment (out, as_ubl ? "application/xml" : "text/html; charset=utf-8",
+            document_file_name (invoice, as_ubl ? "xml" : "html").s, text);
+    free (text);
+    return good;
 }
 
 static char *assemble (
@@ -147,15 +169,25 @@ static char *assemble (
     if (out == NULL)
         return NULL;
     put_headers (out, about, body->subject);
-    if (calendar[0] != '\0')
+    const struct invoice *invoice = about->invoice;
+    bool is_mixed = calendar[0] != '\0' || invoice != NULL;
+    if (is_mixed)
         fputs ("Content-Type: multipart/mixed; boundary=\"" MIXED "\"\r\n\r\n--" MIXED "\r\n", out);
     fputs ("Content-Type: multipart/alternative; boundary=\"" ALTERNATIVE "\"\r\n", out);
     put_alternative (out, "plain", body->text);
     put_alternative (out, "html", html);
     fputs ("\r\n--" ALTERNATIVE "--\r\n", out);
     if (calendar[0] != '\0')
-        put_calendar (out, calendar);
-    return mail_stream_close (out, &mail);
+        put_attachment (out, "text/calendar; charset=utf-8; method=PUBLISH", "booking.ics", calendar);
+    bool good = invoice == NULL || (put_invoice (out, invoice, false) &&
+                                       (document_ubl_obstacle (invoice) != NULL || put_invoice (out, invoice, true)));
+    if (is_mixed)
+        fputs ("--" MIXED "--\r\n", out);
+    mail = mail_stream_close (out, &mail);
+    if (good)
+        return mail;
+    free (mail);
+    return NULL;
 }
 
 char *mail_text (const struct mail_about *about)

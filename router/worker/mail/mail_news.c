@@ -101,7 +101,7 @@ static enum mail_news news_at (const struct maitred_order *order, size_t at)
     const struct maitred_order_history *entry = &order->history[at];
     bool own = maitre_id_equal (&entry->actor, &order->customer);
     if (entry->has_total_minor && entry->state != MAITRE_ORDER_PLACED && entry->state != MAITRE_ORDER_ACCEPTED)
-        return MAIL_NONE;       /* a dish was refunded, which its credit note says */
+        return MAIL_NONE;       /* a dish was refunded, which its refund receipt says */
     if (entry->has_total_minor) /* other lines */
         return own ? MAIL_ORDER : MAIL_ORDER_CHANGED;
     if (at > 0 && order->history[at - 1].state == entry->state)

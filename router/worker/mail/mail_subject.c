@@ -38,8 +38,10 @@ enum mail_word mail_subject (enum mail_news news)
         return MAIL_WORD_NOT_DELIVERED;
     case MAIL_RECEIPT:
         return MAIL_WORD_RECEIPT;
-    case MAIL_CREDIT_NOTE:
-        return MAIL_WORD_CREDIT_NOTE;
+    case MAIL_REFUND_RECEIPT:
+        return MAIL_WORD_REFUND_RECEIPT;
+    case MAIL_MISTAKE:
+        return MAIL_WORD_MISTAKE;
     case MAIL_REQUESTED:
         return MAIL_WORD_REQUESTED;
     case MAIL_UNANSWERED:
@@ -58,6 +60,7 @@ enum mail_word mail_subject (enum mail_news news)
         return MAIL_WORD_NOTIFY_CHANGED;
     case MAIL_NOTIFY_CANCELLED:
         return MAIL_WORD_NOTIFY_CANCELLED;
+    case MAIL_INVOICE: /* it has the title of its document */
     case MAIL_MISSED:
     case MAIL_NONE:
     case MAIL_BOOKED:

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "client/documents/document.h"
 #include "router/worker/mail/mail.h"
 #include "schemas/zone/zone.h"
 
@@ -379,6 +380,8 @@ static void put_receipt (struct text *text, const struct mail_about *about)
     if (receipt->tax_number != NULL && receipt->tax_number[0] != '\0')
         put (text, "%s: %s\r\n", word (text, MAIL_WORD_TAX_NUMBER), receipt->tax_number);
     put_receipt_booking (text, about);
+    for (size_t i = 0; i < receipt->invoices_count; i++)
+        put_field (text, MAIL_WORD_FOR_INVOICE, receipt->invoices[i]);
     put (text, "%s %llu, ", word (text, MAIL_WORD_NUMBER), (unsigned long long) receipt->number);
     put_time (text, about->provider->provider->zone, receipt->at_ms);
     put (text, "\r\n\r\n");
@@ -388,7 +391,10 @@ static void put_receipt (struct text *text, const struct mail_about *about)
             put (text, " (%s)", word (text, MAIL_WORD_IN_PART));
         put (text, ": %s\r\n", maitre_money_format (receipt->lines[i].amount_minor, receipt->currency, money));
     }
-    put (text, "\r\n%s: %s\r\n", word (text, receipt->refund ? MAIL_WORD_GIVEN_BACK : MAIL_WORD_PAID),
+    put (text, "\r\n%s: %s\r\n",
+        word (text, receipt->mistake  ? MAIL_WORD_NOT_PAID
+                    : receipt->refund ? MAIL_WORD_GIVEN_BACK
+                                      : MAIL_WORD_PAID),
         maitre_money_format (receipt->amount_minor, receipt->currency, money));
     for (size_t i = 0; i < receipt->taxes_count; i++)
         if (receipt->taxes[i].tax_rate > 0)
@@ -435,6 +441,11 @@ static void put_signature (struct text *text, const struct maitred_provider *pro
 
 static void put_sale (struct text *text, const struct mail_about *about, struct mail_body *body)
 {
+    if (about->invoice != NULL) {
+        put (text, "%s\r\n", document_word (about->invoice, "The document is attached."));
+        put_signature (text, about->provider->provider);
+        return;
+    }
     put_customer (text, about);
     if (about->receipt != NULL) {
         put_receipt (text, about);
@@ -525,7 +536,7 @@ bool mail_body_write (const struct mail_about *about, struct mail_body *body)
         return false;
     bool resets = about->news == MAIL_RESET;
     snprintf (subject, sizeof subject, "%s%s%s", resets ? "" : about->provider->provider->name, resets ? "" : ": ",
-        word (&text, mail_subject (about->news)));
+        about->invoice != NULL ? document_title (about->invoice).s : word (&text, mail_subject (about->news)));
     mail_one_line (subject, body->subject, sizeof body->subject);
     put (&text, "%s\r\n\r\n", body->subject);
     body->rest_at = (size_t) ftell (text.out);

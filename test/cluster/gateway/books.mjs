@@ -1,8 +1,12 @@
 // Invoices as pages and files, and reports whose pages the gateway joins.
 // @ts-check
 import assert from "node:assert/strict";
+import { createRequire } from "node:module";
+import { resolve } from "node:path";
 import { test } from "node:test";
 import { admin, call, good, hotel, person } from "./door.mjs";
+
+const { UblReader } = createRequire (resolve (process.env.BIN ?? "build", "npm/package.json")) ("einvoicing");
 
 const at = await hotel (), ann = await person (), bob = await person ();
 await good ("PATCH", `/v1/providers/${at.provider}`, { token: admin, body: { address: "1 Quay\n<b>Dover</b>" } });
@@ -34,6 +38,48 @@ test ("a file or a page of invoices has all of them, whatever the page size", as
   assert.match (file.text, /"'=<script>.*,-18000,/s);
   assert.equal (file.headers.get ("link"), null);
   assert.match ((await good ("GET", "/v1/invoices.html" + query, { token: bob.token })).text, /There are no invoices/);
+});
+
+test ("an independent reader finds the sums of electronic invoices and credit notes, to the cent", async () => {
+  assert.equal ((await call ("GET", `/v1/invoices/${at.provider}/1.xml`, { token: admin })).json.reason, "NOT_ELECTRONIC");
+  const { provider, room } = await hotel (), token = admin;
+  const post = async (/** @type {string} */ path, /** @type {object} */ body) => (await good ("POST", path, { token, body })).json;
+  const cents = (/** @type {number} */ amount) => Math.round (amount * 100) + 0;
+  await good ("PATCH", `/v1/providers/${provider}`, { token, body: { address: "1 Quay\nDover", tax_number: "GB123456789" } });
+  await post (`/v1/providers/${provider}/invoice-settings`, { country: "GB", number_prefix: "A-", iban: "GB82 WEST 1234 5698 7654 32" });
+  await good ("PUT", `/v1/providers/${provider}/promotions/SEVEN`, { token, body: { discount: { percent: 7 } } });
+  for (let month = 1; month <= 6; month++) {
+    const { id: about } = await post ("/v1/reservations", { mode: "book", promotion_code: "SEVEN",
+      items: [{ offer: room, from: `2047-0${month}-01`, to: `2047-0${month}-04` }] });
+    for (let i = 1; i <= 7; i++)
+      await post (`/v1/reservations/${about}/charges`, { name: `Bar ${i}`, quantity: i, price_minor: 37 * i + 101 * month, tax_rate: i % 2 ? 1900 : 550 });
+    await post ("/v1/payments", { about, way: "desk", amount_minor: 1001 * month });
+    const { number } = await post ("/v1/invoices", { about, buyer_name: "Müller & <Söhne>\u0001", buyer_country: "DE" });
+    await post (`/v1/invoices/${provider}/${number}/credit`, {});
+  }
+  const { invoices } = (await good ("GET", `/v1/invoices?provider=${provider}`, { token })).json;
+  assert.equal (invoices.length, 12);
+  for (const invoice of invoices) {
+    const { text } = await good ("GET", `/v1/invoices/${provider}/${invoice.number}.xml`, { token });
+    const read = await new UblReader ().read (text), sign = invoice.credits ? -1 : 1;
+    assert.deepEqual ([read.id.toPrimitive (), read.buyer.legalName, read.precedingInvoiceReference?.[0].id],
+      [invoice.label, "Müller & <Söhne>", invoice.credits_label]);
+    let total = 0;
+    for (const [index, tax] of read.taxes.entries ()) {
+      let net = 0;
+      for (const line of read.lines.filter ((/** @type {any} */ one) => one.tax.percent === tax.percent)) {
+        assert.equal (cents (line.price * line.quantity / (line.baseQuantity?.value ?? 1)), cents (line.netAmount));
+        net += cents (line.netAmount);
+      }
+      const { tax_rate, net_minor, tax_minor } = invoice.taxes[index];
+      assert.deepEqual ([cents (tax.percent), net, cents (tax.taxableAmount), cents (sign * tax.taxAmount)],
+        [tax_rate, sign * net_minor, sign * net_minor, tax_minor]);
+      total += net + cents (tax.taxAmount);
+    }
+    assert.equal (total, sign * invoice.total_minor);
+    const payable = cents (Number (/PayableAmount[^>]*>([^<]*)/.exec (text)?.[1]));
+    assert.deepEqual ([total - cents (read.paidAmount ?? 0), payable], Array (2).fill (invoice.due_minor ?? total));
+  }
 });
 
 test ("a report of several pages is one response, with a tag that covers every page", async () => {

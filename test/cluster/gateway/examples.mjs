@@ -184,6 +184,7 @@ test ("every example does what it says", async () => {
   };
   await pay (undefined, "captured");
   done.add ("create_payment");
+  const paid = real.get (parameter_of ("get_payment", "id"));
   assert.equal ((await send ("get_bill")).json.bill.paid_minor, 1350);
   for (const name of ["list_payments", "refund_payment", "resolve_payment", "get_statement"])
     await send (name);
@@ -195,6 +196,9 @@ test ("every example does what it says", async () => {
   await pay (100, "authorized");
   await send ("cancel_payment");
   await send ("reverse_payment");
+  await good ("POST", `/v1/payments/${paid}/reverse`, { token, body: {} });
+  for (const name of ["set_invoice_settings", "get_invoice_settings", "create_invoice", "send_invoice", "pay_invoice", "report_lines"])
+    await send (name);
   assert.equal ((await send ("list_folio")).json.entries[0].opening, true);
   real.set (put (parameter_of ("get_user", "id")), (await send ("who_am_i")).json.id);
   await send ("enter_money", admin);

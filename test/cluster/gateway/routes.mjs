@@ -517,6 +517,15 @@ const routes = {
     wrong: { path: "/v1/invoices?first_day=soon", field: "first_day" } }),
   get_invoice: async () => ({ path: await invoiced (), token: ann.token, wrong: { path: `/v1/invoices/${at.provider}/999`, code: 404 },
     check: (json) => assert.equal (json.buyer_name, "Ann Daly") }),
+  pay_invoice: async () => ({ path: `${await invoiced ()}/pay`, token: admin, body: { tender: "transfer" },
+    wrong: { body: { tender: "gold" }, field: "tender" }, check: (json) => assert.equal (json.payments.length, 1) }),
+  send_invoice: async () => ({ path: `${await invoiced ()}/send`, token: admin, body: { email: "ann@example.com" },
+    wrong: { body: { email: "nobody" }, field: "email" } }),
+  set_invoice_settings: async () => ({ path: `/v1/providers/${at.provider}/invoice-settings`, token: admin, body: { country: "GB" },
+    wrong: { body: { iban: "GB00" }, field: "iban" } }),
+  get_invoice_settings: async () => ({ path: `/v1/providers/${at.provider}/invoice-settings`, token: admin,
+    wrong: { path: `/v1/providers/${nowhere}/invoice-settings`, code: 404 } }),
+  report_lines: report ("lines"),
   credit_invoice: async () => ({ path: `${await invoiced ()}/credit`, token: admin, body: {},
     wrong: { path: `/v1/invoices/${at.provider}/first/credit`, field: "number" }, check: (json) => assert.ok (json.total_minor < 0) }),
   report_occupancy: report ("occupancy"),
@@ -609,7 +618,7 @@ const routes = {
 /** A document for everybody says which routes there are; what is public answers anybody. */
 const { json: openapi } = await good ("GET", "/openapi.json");
 for (const path of Object.values (openapi.paths))
-  for (const [verb, operation] of Object.entries (path).filter (([, { tags }]) => !["session", "csv", "html", "ics", "imports"].includes (tags[0]))) // other files test those
+  for (const [verb, operation] of Object.entries (path).filter (([, { tags }]) => !["session", "csv", "html", "xml", "ics", "imports"].includes (tags[0]))) // other files test those
     test (`${verb} ${operation.operationId}`, async () => {
       seen.add (operation.operationId);
       assert.ok (routes[operation.operationId], `no test for ${operation.operationId}`);

@@ -8,7 +8,8 @@ import { certificate, mailServer } from "./smtp.mjs";
 
 let refuse = 0;
 // Like Debian's Postfix, it offers STARTTLS with a self-signed certificate.
-const { url, mails } = await mailServer ({ tls: certificate (), refuse: line => /^RCPT/.test (line) && refuse-- > 0 ? "451 later" : undefined });
+const { url, mails } = await mailServer ({ tls: certificate (), refuse: line => /^RCPT.*nobody@/.test (line) ? "550 5.1.1 <nobody@example.com> is unknown" :
+  /^RCPT/.test (line) && refuse-- > 0 ? "451 later" : undefined });
 
 const password = "open sesame", login = `ann${random (4)}`, email = `${login}@example.com`;
 await ask ("auth.Register", { login, password }, "");
@@ -46,7 +47,7 @@ test ("a booking, also when the server puts it off; a change by the provider; a 
   assert.equal (sent (), 4, "no mail for what the guest did himself, or for who has no address");
 });
 
-test ("a receipt for what is paid, a credit note for what is given back", async () => {
+test ("a receipt for what is paid, for what is refunded, and for what was entered by mistake", async () => {
   const booking = await book ("book", token, 25020), payment = beside (id);
   await ask ("pay.Create", { payment, about: booking, way: "desk" });
   const receipt = await mail ("your receipt");
@@ -56,7 +57,34 @@ test ("a receipt for what is paid, a credit note for what is given back", async 
   await ask ("pay.Refund", { payment, amount_minor: 500 });
   await until (async () => (await ask ("pay.Get", { payment })).payment.step, "a refund to hand over");
   await ask ("pay.Resolve", { payment, step: (await ask ("pay.Get", { payment })).payment.step.number, by_hand: true });
-  assert.match ((await mail ("your credit note")).text, /Double room x 2 \(in part\): GBP 5\.00\r\n\r\nRefunded: GBP 5\.00/);
+  assert.match ((await mail ("your refund receipt")).text, /Double room x 2 \(in part\): GBP 5\.00\r\n\r\nRefunded: GBP 5\.00/);
+  await ask ("pay.Reverse", { payment });
+  assert.match ((await mail ("correction of your receipt")).text, /Entered by mistake, neither paid nor refunded: GBP 175\.00/);
+});
+
+test ("an invoice goes out in its language with both files, and erasure reaches the address of a dead task", async () => {
+  const person = random (16), about = beside (id), invoice = { provider: id, number: 1 };
+  await ask ("catalog.PatchProvider", { provider: id, tax_number: "DE123456789" });
+  await ask ("invoice.SetSettings", { provider: id, country: "DE", number_prefix: "RE/" });
+  await ask ("reserve.Create", { reservation: about, mode: "book", customer: person, items: [{ offer: table, first: 25090 }] });
+  await ask ("invoice.Create", { about, buyer_name: "Müller GmbH", language: "de" });
+  for (const name of ["nobody", "accounts"])
+    await ask ("invoice.Send", { ...invoice, email: `${name}@example.com` });
+  const { to, files } = await mail ("Café Zürich: Rechnung RE/1");
+  assert.equal (to, "accounts@example.com");
+  assert.match (files["RE-1.html"], /Müller GmbH.*Zu zahlen.*90,00/);
+  assert.match (files["RE-1.xml"], /PayableAmount currencyID="GBP">90\.00</);
+
+  const tasks = async (/** @type {boolean} */ dead) => (await ask ("work.List", { provider: id, dead })).tasks ?? [];
+  const dead = await until (async () => (await tasks (true))[0], "a dead task");
+  let cursor;
+  do
+    ({ cursor } = await ask ("auth.Erase", { about, person, cursor }));
+  while (cursor);
+  assert.doesNotMatch (JSON.stringify ([await tasks (true), await ask ("invoice.Get", invoice)]), /nobody|6e6f626f6479/);
+  await ask ("work.Retry", { task: dead.task });
+  await until (async () => (await tasks (false)).length === 0, "the end of the retry");
+  assert.deepEqual (await tasks (true), []);
 });
 
 test ("an order, in the customer's language: taken, accepted for a time, changed, ready", async () => {
@@ -72,7 +100,7 @@ test ("an order, in the customer's language: taken, accepted for a time, changed
   await ask ("order.Advance", { order, event: "prepare" });
   await ask ("order.Advance", { order, event: "ready" });
   await mail ("ist fertig");
-  assert.equal (sent (), 11);
+  assert.equal (sent (), 13);
 });
 
 test ("mails go to the contact, in its language; a correction sends none, and redirects the next", async () => {

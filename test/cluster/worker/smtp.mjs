@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { listen, random } from "./rig.mjs";
 
 /** @typedef {{name: string, from: string, to: string, reply_to: string | null, subject: string, id: string, text: string,
- *   html: string, links: string[], calendar: string | null, secure: boolean}} Mail */
+ *   html: string, links: string[], calendar: string | null, files: Record<string, string>, secure: boolean}} Mail */
 
 const parser = fileURLToPath (new URL ("../../support/mail_strict.py", import.meta.url));
 

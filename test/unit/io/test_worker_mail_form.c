@@ -105,7 +105,8 @@ static size_t add_every_kind (const char *language, const char *name)
         MAIL_REQUESTED, MAIL_UNANSWERED, MAIL_REMINDER, MAIL_NOTIFY_BOOKED, MAIL_NOTIFY_REQUESTED, MAIL_NOTIFY_CHANGED,
         MAIL_NOTIFY_CANCELLED};
     static const enum mail_news of_others[] = {MAIL_ORDER, MAIL_ACCEPTED, MAIL_ORDER_CHANGED, MAIL_NOT_ACCEPTED,
-        MAIL_CALLED_OFF, MAIL_READY, MAIL_ON_ITS_WAY, MAIL_NOT_DELIVERED, MAIL_RECEIPT, MAIL_CREDIT_NOTE, MAIL_RESET};
+        MAIL_CALLED_OFF, MAIL_READY, MAIL_ON_ITS_WAY, MAIL_NOT_DELIVERED, MAIL_RECEIPT, MAIL_REFUND_RECEIPT,
+        MAIL_RESET};
     const struct maitred_order_line line = {.name = name, .quantity = 2};
     const struct maitred_order_history entry = {.state = MAITRE_ORDER_ACCEPTED, .actor = {{1}}, .note = name};
     const struct maitred_order order = {
@@ -119,7 +120,7 @@ static size_t add_every_kind (const char *language, const char *name)
         about.reservation = i < COUNT (of_bookings) ? about.reservation : NULL;
         if (about.news == MAIL_RESET) {
             about.provider = NULL;
-        } else if (about.news == MAIL_RECEIPT || about.news == MAIL_CREDIT_NOTE) {
+        } else if (about.news == MAIL_RECEIPT || about.news == MAIL_REFUND_RECEIPT) {
             about.receipt = &receipt;
             about.link = NULL;
         } else if (about.reservation == NULL) {
