@@ -27,6 +27,8 @@ browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 
 @test "the desk: today, bookings, check-in and money" { browse desk; }
 
+@test "the desk: invoices and the export for the accountant" { browse desk_invoices; }
+
 @test "the desk: the room plan, housekeeping, rates and reports" { browse desk_plan; }
 
 @test "an owner imports spreadsheets" { browse import; }

@@ -191,14 +191,15 @@ task ("G16: see upcoming and past bookings and orders, and print a receipt and a
   await follow (page, "Seaview");
   await follow (page, "Receipts and invoices");
   await seeHeading (page, "Receipt 1");
-  assert.match (await page.getByRole ("main").innerText (), /Daly Tools Ltd[^]*Double[^]*Net\s+£166\.67[^]*Including VAT 20%\s+£33\.33/);
+  assert.match (await page.getByRole ("article").filter ({ hasText: "Invoice 1" }).innerText (), /Daly Tools Ltd[^]*Double[^]*Total in GBP\s+166\.67/);
+  assert.match (await page.getByRole ("main").innerText (), /Including VAT 20%\s+£33\.33/);
   await checkPage (page, "guest-receipts");
   await page.evaluate (() => addEventListener ("beforeprint", () => document.title = "printed"));
   await press (page, "Print");
   await page.waitForFunction (() => document.title === "printed");
   await page.goto ("/invoices");
   await follow (page, "Seaview");
-  await see (page, "Billed to");
+  await see (page, "Daly Tools Ltd");
   await checkPage (page, "guest-invoice");
 });
 

@@ -7,6 +7,7 @@ export const deskStaffRoutes: Route[] = [
   route("/plan", () => import("./plan/plan")),
   route("/bookings", () => import("./bookings/bookings")),
   route("/bookings/:id", () => import("./booking/booking")),
+  route("/invoices", () => import("./money/invoices-page")),
   route("/new", () => import("./new/new-booking")),
   route("/housekeeping", () => import("./housekeeping/housekeeping")),
   route("/rates", () => import("./rates/rates")),

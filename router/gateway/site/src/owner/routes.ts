@@ -16,6 +16,7 @@ export const ownerStaffRoutes: Route[] = [
   route("/settings/offers", () => import("./offers/list-page")),
   route("/settings/offers/:id", () => import("./offers/offer-page")),
   route("/settings/promotions", () => import("./settings/promotions")),
+  route("/settings/invoices", () => import("./settings/invoices")),
   route("/settings/payments", () => import("./settings/payments")),
   route("/settings/staff", () => import("./settings/staff")),
   route("/settings/website", () => import("./settings/website")),

@@ -1,8 +1,9 @@
 // Whole lists as CSV files, for an accountant or a spreadsheet.
-import { read, readAll } from "@/api/client";
+import { read, readAll, readFile } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import type { Offer, Order, Provider, Schemas } from "@/api/types";
 import { dayOf } from "@/lib/dates";
+import { download } from "@/lib/download";
 import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { saveBookings } from "../bookings/table";
@@ -33,7 +34,7 @@ async function readSpan<Row>(
   return rows.reverse();
 }
 
-/** A row for each VAT rate of each receipt. Credit notes are negative, so that the columns add up. */
+/** A row for each VAT rate of each receipt. Refunds are negative, so that the columns add up. */
 async function saveReceipts({ id, zone }: Provider, span: Span) {
   const receipts = await readSpan<Receipt>(
     span,
@@ -68,7 +69,7 @@ async function saveInvoices(span: Span) {
   const invoices = await readAll("/v1/invoices", span, page => page.invoices);
   const rows = invoices.flatMap(invoice => invoice.taxes.map(tax => ({ ...invoice, ...tax })));
   const columns: CsvColumn<(typeof rows)[number]>[] = [
-    [t("Number"), row => row.number],
+    [t("Number"), row => row.label ?? row.number],
     [t("Date"), row => row.day],
     [t("Kind"), row => (row.kind === "invoice" ? t("Invoice") : t("Credit note"))],
     [t("Reference"), row => row.reference],
@@ -132,6 +133,11 @@ export function Lists({ span }: { span: Span }) {
     [t("Bookings"), t("Every booking that includes one of these days, with its guest, total and balance."), saveStays],
     [t("Receipts"), t("Every payment and refund of these days, by VAT rate."), () => saveReceipts(provider, span)],
     [t("Invoices"), t("The invoices and credit notes of these days, by VAT rate."), () => saveInvoices(span)],
+    [
+      t("Accounting lines"),
+      t("Every sale, payment and refund of these days with your account numbers, for your accountant."),
+      async () => download(await readFile("/v1/reports/{provider}/lines.csv", span), `${nameOf("lines", span)}.csv`),
+    ],
     [t("Orders"), t("The food orders that were placed on these days."), () => saveOrders(provider, span)],
     [t("Price list"), t("Everything that you sell, with its usual price."), () => saveOffers(provider)],
   ];

@@ -1,5 +1,6 @@
 // A receipt or an invoice as it is printed.
 import type { ComponentChildren } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Schemas } from "@/api/types";
 import { formatDay, formatShortDay, formatTime } from "@/lib/dates";
 import { locale, t } from "@/lib/i18n";
@@ -81,11 +82,18 @@ export function Receipt({ receipt, zone }: { receipt: Schemas["Receipt"]; zone?:
   }));
   return (
     <Paper
-      title={receipt.refund ? t("Credit note {number}", { number }) : t("Receipt {number}", { number })}
+      title={
+        receipt.refund && (receipt.mistake || receipt.correction)
+          ? t("Receipt correction {number}", { number })
+          : receipt.refund
+            ? t("Refund receipt {number}", { number })
+            : t("Receipt {number}", { number })
+      }
       facts={dotted(formatTime(receipt.at, zone), referenceText(receipt.reference))}
     >
       <Party name={receipt.name} address={receipt.address} taxNumber={receipt.tax_number} />
       <p>{dotted(receipt.customer_name, daysText(receipt.first_day, receipt.departure ?? receipt.last_day))}</p>
+      {receipt.invoices && <p>{t("For invoice {number}", { number: receipt.invoices.join(", ") })}</p>}
       <Lines lines={lines} currency={currency} />
       <dl class="stack tight">
         <Amount
@@ -109,45 +117,27 @@ export function Receipt({ receipt, zone }: { receipt: Schemas["Receipt"]; zone?:
   );
 }
 
-export const invoiceTitle = ({ kind, number = 0 }: Schemas["Invoice"]) =>
-  kind === "credit_note" ? t("Credit note {number}", { number }) : t("Invoice {number}", { number });
+/** The number as it is printed. */
+export const invoiceLabel = ({ label, number }: { label?: string; number?: number }) => label ?? String(number);
 
-export function Invoice({ invoice }: { invoice: Schemas["Invoice"] }) {
-  const { currency, credits, credited_by, paid_minor: paid, refunding_minor: refunding, due_minor: due } = invoice;
-  const lines = invoice.lines.map(line => ({
-    ...line,
-    text: countedName(line.name, line.quantity),
-    detail: daysText(line.first_day, line.last_day),
-  }));
-  return (
-    <Paper title={invoiceTitle(invoice)} facts={dotted(formatDay(invoice.day), referenceText(invoice.reference))}>
-      {credits !== undefined && <p class="notice">{t("This reverses invoice {number}.", { number: credits })}</p>}
-      {credited_by !== undefined && (
-        <p class="notice warning">{t("Credit note {number} has reversed this invoice.", { number: credited_by })}</p>
-      )}
-      <div class="columns">
-        <Party name={invoice.seller_name} address={invoice.seller_address} taxNumber={invoice.seller_tax_number} />
-        <div>
-          <small>{t("Billed to")}</small>
-          <Party name={invoice.buyer_name} address={invoice.buyer_address} taxNumber={invoice.buyer_tax_number} />
-        </div>
-      </div>
-      <Lines lines={lines} currency={currency} />
-      <dl class="stack tight">
-        <Amount label={t("Net")} amount={money(invoice.net_minor, currency)} />
-        {invoice.taxes.map(({ tax_rate, net_minor, tax_minor }) => (
-          <Amount
-            key={tax_rate}
-            label={t("VAT of {rate} on {amount}", { rate: percent(tax_rate), amount: money(net_minor, currency) })}
-            amount={money(tax_minor, currency)}
-          />
-        ))}
-        <Amount total label={t("Total")} amount={money(invoice.total_minor, currency)} />
-        {paid !== undefined && <Amount label={t("Paid")} amount={money(paid, currency)} />}
-        {refunding !== undefined && <Amount label={t("Refund pending")} amount={money(refunding, currency)} />}
-        {due !== undefined && <Amount label={t("Due")} amount={money(due, currency)} />}
-      </dl>
-      {invoice.note && <p class="user-text">{invoice.note}</p>}
-    </Paper>
-  );
+export function invoiceTitle(invoice: Schemas["Invoice"]) {
+  const number = invoiceLabel(invoice);
+  return invoice.kind === "credit_note" ? t("Credit note {number}", { number }) : t("Invoice {number}", { number });
+}
+
+/** The gateway's page of invoices. The site's policy forbids its style elements, so they become a style sheet. */
+export function InvoiceSheets({ html }: { html: string }) {
+  const host = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const root = host.current?.shadowRoot ?? host.current?.attachShadow({ mode: "open" });
+    if (!root) return;
+    const styles = /<style>(.*?)<\/style>/g;
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync([...html.matchAll(styles)].map(([, rules]) => rules).join(""));
+    root.adoptedStyleSheets = [sheet];
+    root.replaceChildren(
+      ...new DOMParser().parseFromString(html.replace(styles, ""), "text/html").querySelectorAll("article"),
+    );
+  }, [html]);
+  return <div ref={host} class="card document invoice-sheets" />;
 }

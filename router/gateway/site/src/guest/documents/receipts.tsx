@@ -1,11 +1,11 @@
 // The receipts and invoices of one booking or order, one to a printed page.
-import { isRefusal, read, readAll } from "@/api/client";
+import { isRefusal, read, readAll, readFile } from "@/api/client";
 import { useQuery } from "@/api/query";
 import type { PageProps } from "@/app/routing";
 import { t } from "@/lib/i18n";
 import { Empty, Loaded, Page } from "@/ui/page";
 import { isNotYours, NoAccess } from "../shared/no-access";
-import { Invoice, PrintButton, Receipt } from "./paper";
+import { InvoiceSheets, PrintButton, Receipt } from "./paper";
 
 async function readDocuments(whole: string) {
   // The address may also name a single payment, which has receipts but no bill.
@@ -17,30 +17,29 @@ async function readDocuments(whole: string) {
     readAll("/v1/receipts/{about}", { about, expand: ["provider"] }, ({ receipts, expanded }) =>
       receipts.map(receipt => ({ receipt, zone: expanded?.providers?.[receipt.provider]?.zone })),
     );
-  const invoicesOf = async (about: string) => (bill ? readAll("/v1/invoices", { about }, page => page.invoices) : []);
-  const [receipts, invoices] = await Promise.all([Promise.all(ids.map(receiptsOf)), Promise.all(ids.map(invoicesOf))]);
-  return { receipts: receipts.flat(), invoices: invoices.flat() };
+  const [receipts, file] = await Promise.all([
+    Promise.all(ids.map(receiptsOf)),
+    bill && readFile("/v1/invoices.html", { about: whole }),
+  ]);
+  const html = await file?.text();
+  return { receipts: receipts.flat(), invoices: html?.includes("<article") ? html : undefined };
 }
 
 export default function Receipts({ about }: PageProps<"about">) {
   const query = useQuery(() => readDocuments(about), [about]);
   if (isNotYours(query.error)) return <NoAccess />;
-  const count = query.data ? query.data.receipts.length + query.data.invoices.length : 0;
+  const count = query.data ? query.data.receipts.length + (query.data.invoices ? 1 : 0) : 0;
   return (
     <Page title={t("Receipts and invoices")} class="documents" actions={count > 0 && <PrintButton />}>
       <Loaded query={query}>
         {({ receipts, invoices }) => (
           <>
             {count === 0 && <Empty>{t("You get a receipt here as soon as a payment is taken.")}</Empty>}
-            {invoices.map(invoice => (
-              <Invoice key={`${invoice.provider} ${invoice.number}`} invoice={invoice} />
-            ))}
+            {invoices && <InvoiceSheets html={invoices} />}
             {receipts.map(({ receipt, zone }) => (
               <Receipt key={`${receipt.provider} ${receipt.number}`} receipt={receipt} zone={zone} />
             ))}
-            {invoices.length === 0 && (
-              <p class="muted no-print">{t("If you need an invoice, ask the business for one.")}</p>
-            )}
+            {!invoices && <p class="muted no-print">{t("If you need an invoice, ask the business for one.")}</p>}
           </>
         )}
       </Loaded>

@@ -32,6 +32,7 @@ function menuOf({ kind }: Provider): [heading: string, entries: Entry[]][] {
         ["/offers", kind === "hotel" ? t("Room types") : restaurant ? t("Booking rules") : t("Offers")],
         ["/promotions", t("Promotion codes")],
         ["/payments", t("Card payments")],
+        ["/invoices", t("Invoices and accounts")],
       ],
     ],
     [

@@ -52,7 +52,7 @@ export function RefundDish({ order, onClose }: { order: Order; onClose: () => vo
         <NumberField label={t("Portions")} min={1} max={dish?.left} required {...bind("quantity")} />
         <p>
           {t(
-            "The guest gets back what they paid for it after any discount, with a credit note. This cannot be undone.",
+            "The guest gets back what they paid for it after any discount, with a refund receipt. This cannot be undone.",
           )}
         </p>
         {data && !payment && (
