@@ -18,6 +18,7 @@
  *   - the log holds the rows that the leader's command wrote (node/machine/entry.h)
  *   - webhooks and calendars store their maker (base/link.h)
  *   - waiting lists are served, and existing stays get their first units, in steps
+ *   - the shifts of a till, and copying an offer's extras and terms
  *   - reservations store stays and commitments, and bookings a folio (client/manual/rules/money.md)
  *   - a part in another shard can be reinstated
  *   - resources, buffers, schedules, closures, series and customer groups */

@@ -742,6 +742,15 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "groups.List", .number = 330, .class = METHOD_READ,
      .request = &groups_list_request_type, .reply = &groups_list_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "till.Close", .number = 390, .class = METHOD_WRITE,
+     .request = &till_close_request_type, .reply = &till_close_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "till.List", .number = 391, .class = METHOD_READ,
+     .request = &till_list_request_type, .reply = &till_list_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.CopyToAll", .number = 392, .class = METHOD_WRITE,
+     .request = &copy_to_all_request_type, .reply = &copy_to_all_reply_type,
+     .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
 };
 
 /* Ascending names. */
@@ -802,6 +811,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     89, /* catalog.ClaimOpening */
     219, /* catalog.ClaimShortName */
     232, /* catalog.Close */
+    244, /* catalog.CopyToAll */
     82, /* catalog.DecideApplication */
     168, /* catalog.DeletePromotion */
     216, /* catalog.FindShortName */
@@ -964,6 +974,8 @@ static const uint16_t by_name[METHOD_COUNT] = {
     48, /* tables.Covers */
     47, /* tables.Seat */
     45, /* tables.Separate */
+    242, /* till.Close */
+    243, /* till.List */
     228, /* txn.Bills */
     85, /* txn.Follow */
     87, /* txn.Look */
@@ -1234,6 +1246,9 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [328] = 240,
     [329] = 241,
     [330] = 242,
+    [390] = 243,
+    [391] = 244,
+    [392] = 245,
 };
 
 const struct method *method_by_name (struct bytes name)

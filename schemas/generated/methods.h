@@ -35,6 +35,7 @@
 #include "schemas/generated/short_name.h"
 #include "schemas/generated/signup.h"
 #include "schemas/generated/tables.h"
+#include "schemas/generated/till.h"
 #include "schemas/generated/txn.h"
 #include "schemas/generated/units.h"
 #include "schemas/generated/work.h"
@@ -282,12 +283,15 @@ enum method_number {
     METHOD_NUMBER_GROUPS_ADD = 328,
     METHOD_NUMBER_GROUPS_REMOVE = 329,
     METHOD_NUMBER_GROUPS_LIST = 330,
+    METHOD_NUMBER_TILL_CLOSE = 390,
+    METHOD_NUMBER_TILL_LIST = 391,
+    METHOD_NUMBER_CATALOG_COPY_TO_ALL = 392,
 };
 
-#define METHOD_NUMBER_MAX 330
+#define METHOD_NUMBER_MAX 392
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 242
+#define METHOD_COUNT 245
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

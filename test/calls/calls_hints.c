@@ -41,7 +41,7 @@ unsigned calls_hint_weight (const struct method *method)
         return 8;
     if (calls_name_in (name, "catalog.Apply catalog.PatchOffer series.Create series.Change avail.Grid"))
         return 6;
-    if (calls_name_in (name, "catalog.SetDays"))
+    if (calls_name_in (name, "catalog.SetDays till.Close"))
         return 10;
     if (strncmp (name, "invoice.", 8) == 0 || strncmp (name, "report.", 7) == 0)
         return calls_name_in (name, "invoice.Create") ? 30 : 4;

@@ -6,6 +6,23 @@ setup_file() { cluster_new 3; }
 teardown_file() { cluster_end; }
 teardown() { show_logs; }
 
+@test "an owner copies extras and terms to all room types, and closes the till" {
+  maitre catalog put-provider hotel Pier
+  export MAITRE_PROVIDER=Pier
+  for name in Twin Loft; do
+    maitre catalog put-offer Pier room $name --price 'GBP 100.00' --bucket-kind night \
+      --first-bucket 2047-01-01 --last-bucket 2047-12-31 --capacity 2
+  done
+  maitre catalog extra Twin linen --name Linen --price 9.00 --per stay --mandatory
+  same 'offers changed: 1' "$(maitre catalog copy-to-all Twin --extras --terms)"
+  maitre reserve create Loft:2047-03-01:1 --for 'Bo Lind'
+  maitre pay create 'Bo Lind' desk
+  matches 'Open shift in GBP*cash*109.00*' "$(maitre till list Pier)"
+  maitre till close Pier --counted 'GBP 158.50' --float 'GBP 50.00'
+  matches 'Shift 1 in GBP*Difference*50.00*109.00*159.00*158.50*-0.50*' "$(maitre till list Pier --closed)"
+  matches '*difference*' "$(maitre till list Pier --closed --csv)"
+}
+
 @test "reports over a replay at the file's rates equal what a script computes from the file" {
   cd "$BATS_TEST_TMPDIR"
   printf '%s\n' hotel,room_type,rooms Harbour,A,3 Harbour,B,2 Harbour,C,1 >rooms.csv

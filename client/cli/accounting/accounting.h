@@ -21,6 +21,11 @@ void invoices_add_amount (struct grid *grid, int64_t minor, struct bytes currenc
 /* Adds a cell such as "7.50" for hundredths of a percent. */
 void invoices_add_percent (struct grid *grid, uint64_t hundredths);
 
+/* ---- show_till.c */
+
+/* Prints an answer for people. Returns false if it is not about shifts. */
+bool show_till (struct directory *directory, const struct method *method, const json_t *reply);
+
 /* ---- show_reports.c */
 
 /* True for a report. Its pages are always fetched, because only the last one has the totals. */

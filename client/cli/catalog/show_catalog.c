@@ -485,6 +485,9 @@ bool show_catalog (struct directory *directory, const struct method *method, con
     case METHOD_NUMBER_CATALOG_SET_DAYS:
     case METHOD_NUMBER_CATALOG_ADJUST_CAPACITY:
         return show_put (directory, reply, "id");
+    case METHOD_NUMBER_CATALOG_COPY_TO_ALL:
+        printf ("offers changed: %zu\n", json_array_size (json_object_get (reply, "offers")));
+        return true;
     case METHOD_NUMBER_CATALOG_FIND_SHORT_NAME:
         return show_put (directory, reply, "provider");
     case METHOD_NUMBER_CATALOG_PUT_PROMOTION:

@@ -40,6 +40,7 @@ const struct cli_command cli_commands[] = {
     {"plan", "show the room or table plan (the same as units plan)", run_plan},
     {"menu", "show a menu; set stock, sold-out dishes and pauses", run_group},
     {"order", "quote, place and advance orders", run_group},
+    {"till", "see the takings of a shift, and close it with the counted cash", run_group},
     {"pay", "bills, payments, refunds, receipts and accounts", run_group},
     {"invoice", "issue, print and list invoices and credit notes", run_group},
     {"report", "occupancy, covers, sales and takings for a range of days", run_group},

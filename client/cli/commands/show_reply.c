@@ -45,7 +45,8 @@ bool show_reply (struct directory *directory, const struct method *method, const
         directory->has_home_id = id_parse (bytes_text (owner), &directory->home_id) == STATUS_OK;
     if (show_units (directory, method, reply) || show_restaurant (directory, method, request, reply))
         return true;
-    if (show_calendars (directory, method, reply) || show_tasks (directory, method, reply))
+    if (show_calendars (directory, method, reply) || show_tasks (directory, method, reply) ||
+        show_till (directory, method, reply))
         return true;
     if (show_invoices (directory, method, reply) || show_report (method, reply) ||
         show_schedules (directory, method, request, reply))

@@ -130,6 +130,8 @@ enum table {
     TABLE_RESERVATION_CHANGED,   /* provider, changed u64, reservation   packed: reserve_lookup.h */
     TABLE_RESERVATION_REMOVED,   /* provider, removed u64, reservation   empty; the provider lost its last item then */
     TABLE_RESERVATION_BACKFILL,  /* (nothing)                    the first reservation that may not be indexed yet */
+    TABLE_TILL_OPEN = 213,       /* provider, currency           till-shift */
+    TABLE_TILL_CLOSED,           /* provider, number u64         till-shift */
     TABLE_INVOICE = 220,         /* provider, number u64         invoice */
     TABLE_INVOICE_OF,            /* customer or booking, provider, number u64   empty */
     TABLE_INVOICE_CREDITED,      /* provider, number u64         the number of its credit note, u64 */

@@ -22,6 +22,7 @@ service_apply catalog_put_offer_apply;
 service_apply catalog_patch_provider_apply;
 service_apply catalog_set_hours_apply;
 service_apply catalog_patch_offer_apply;
+service_apply catalog_copy_to_all_apply;
 service_apply catalog_set_offer_state_apply;
 service_apply catalog_archive_offer_apply;
 service_apply catalog_restore_offer_apply;

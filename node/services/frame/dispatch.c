@@ -12,6 +12,7 @@
 #include "node/services/billing/invoice/invoice.h"
 #include "node/services/billing/pay_calls/pay.h"
 #include "node/services/billing/report/report.h"
+#include "node/services/billing/till/till.h"
 #include "node/services/booking/charge/charge.h"
 #include "node/services/booking/closure/closure.h"
 #include "node/services/booking/quote/quote.h"
@@ -84,6 +85,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_CATALOG_PATCH_PROVIDER] = {.apply = catalog_patch_provider_apply},
     [METHOD_NUMBER_CATALOG_SET_HOURS] = {.apply = catalog_set_hours_apply},
     [METHOD_NUMBER_CATALOG_PATCH_OFFER] = {.apply = catalog_patch_offer_apply},
+    [METHOD_NUMBER_CATALOG_COPY_TO_ALL] = {.apply = catalog_copy_to_all_apply},
     [METHOD_NUMBER_CATALOG_SET_OFFER_STATE] = {.apply = catalog_set_offer_state_apply},
     [METHOD_NUMBER_CATALOG_ARCHIVE_OFFER] = {.apply = catalog_archive_offer_apply},
     [METHOD_NUMBER_CATALOG_RESTORE_OFFER] = {.apply = catalog_restore_offer_apply},
@@ -235,6 +237,8 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_INVOICE_GET] = {.read = invoice_get_read},
     [METHOD_NUMBER_INVOICE_LIST] = {.read = invoice_list_read},
 
+    [METHOD_NUMBER_TILL_CLOSE] = {.apply = till_close_apply},
+    [METHOD_NUMBER_TILL_LIST] = {.read = till_list_read},
     [METHOD_NUMBER_REPORT_OCCUPANCY] = {.read = report_occupancy_read},
     [METHOD_NUMBER_REPORT_COVERS] = {.read = report_covers_read},
     [METHOD_NUMBER_REPORT_SALES] = {.read = report_sales_read},

@@ -88,6 +88,7 @@ static const struct {
     {"delete_photo", "{'id': " PHOTO "}"},
     {"archive_offer", "{'id': " ROOM "}"},
     {"restore_offer", "{'id': " ROOM "}"},
+    {"copy_to_all", "{'id': " ROOM ", 'extras': true, 'terms': true}"},
     {"list_offers", "{'provider': " HOTEL ", 'kind': 'room', 'state': 'open'}"},
     {"create_offer",
         "{'provider': " HOTEL ", 'kind': 'room', 'name': 'Double room', 'price_minor': 9000, 'currency': 'GBP',"
@@ -196,6 +197,8 @@ static const struct {
 
     {"create_payment", "{'about': " ORDER ", 'way': 'desk'}"},
     {"get_payment", "{'id': " PAYMENT "}"},
+    {"close_shift", "{'provider': " HOTEL ", 'currency': 'GBP', 'float_minor': 15000, 'counted_minor': 15900}"},
+    {"list_shifts", "{'provider': " HOTEL ", 'closed': true}"},
     {"get_bill", "{'about': " ORDER "}"},
     {"list_payments", "{'provider': " HOTEL "}"},
     {"refund_payment", "{'id': " PAYMENT ", 'amount_minor': 450}"},

@@ -1084,6 +1084,19 @@ struct maitred_closure_reply {
     uint64_t kept; /* all bookings in the period that are kept, also those that are not listed */
 };
 
+struct maitred_copy_to_all_request {
+    struct maitre_id offer; /* the offer to copy from */
+    bool has_extras;
+    bool extras; /* replace the other offers' extras */
+    bool has_terms;
+    bool terms; /* replace their prepayment, deposit, cancellation terms and no-show fee */
+};
+
+struct maitred_copy_to_all_reply {
+    const struct maitre_id *offers; /* the other offers of the same kind, period and currency that are not archived */
+    size_t offers_count;
+};
+
 /* ---- where the library finds the fields: nothing to read */
 
 MAITRE_FIELDS maitred_zone_change_fields[] = {
@@ -1821,6 +1834,16 @@ MAITRE_FIELDS maitred_closure_reply_fields[] = {
     {3, sizeof (uint64_t), offsetof (struct maitred_closure_reply, kept), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_closure_reply_layout = {sizeof (struct maitred_closure_reply), 3, maitred_closure_reply_fields};
+MAITRE_FIELDS maitred_copy_to_all_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_copy_to_all_request, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (bool), offsetof (struct maitred_copy_to_all_request, extras), offsetof (struct maitred_copy_to_all_request, has_extras), NULL},
+    {3, sizeof (bool), offsetof (struct maitred_copy_to_all_request, terms), offsetof (struct maitred_copy_to_all_request, has_terms), NULL},
+};
+MAITRE_LAYOUT maitred_copy_to_all_request_layout = {sizeof (struct maitred_copy_to_all_request), 3, maitred_copy_to_all_request_fields};
+MAITRE_FIELDS maitred_copy_to_all_reply_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_copy_to_all_reply, offers), offsetof (struct maitred_copy_to_all_reply, offers_count), NULL},
+};
+MAITRE_LAYOUT maitred_copy_to_all_reply_layout = {sizeof (struct maitred_copy_to_all_reply), 1, maitred_copy_to_all_reply_fields};
 
 /* ---- calls */
 
@@ -1968,6 +1991,10 @@ MAITRED_CALL (maitred_catalog_close, "catalog.Close", maitred_closure_request, m
 /* Lists the bookings that a closure would affect.
  * who: as catalog.Close; touches: nothing, it lists the bookings that catalog.Close would affect */
 MAITRED_CALL (maitred_catalog_preview_close, "catalog.PreviewClose", maitred_closure_request, maitred_closure_reply)
+
+/* Gives an offer's extras or terms to the provider's other offers of the same kind, period and currency.
+ * who: the provider's owner, operators; touches: up to 100 other offers of the provider, not their bookings */
+MAITRED_CALL (maitred_catalog_copy_to_all, "catalog.CopyToAll", maitred_copy_to_all_request, maitred_copy_to_all_reply)
 
 #ifdef __cplusplus
 }

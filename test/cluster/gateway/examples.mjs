@@ -67,7 +67,7 @@ test ("every example does what it says", async () => {
     await send (name);
   real.set (parameter_of ("get_photo", "id"), (await send ("add_offer_photo")).json.id);
   for (const name of ["add_provider_photo", "get_photo", "update_photo", "delete_photo", "archive_offer", "restore_offer",
-    "set_short_name", "list_short_names", "find_short_name", "release_short_name"])
+    "set_short_name", "list_short_names", "find_short_name", "release_short_name", "copy_to_all"])
     await send (name);
   assert.equal ((await send ("search")).json.results.length, 1);
   assert.equal ((await send ("find_table")).json.obstacle.reason, "TOO_SMALL");
@@ -192,6 +192,8 @@ test ("every example does what it says", async () => {
   for (const name of ["create_invoice", "get_invoice", "credit_invoice", "report_occupancy", "report_covers", "report_sales", "report_takings"])
     await send (name);
   assert.deepEqual ((await send ("list_invoices")).json.invoices.map ((/** @type {any} */ one) => one.total_minor), [900, -900]);
+  await send ("close_shift");
+  assert.equal ((await send ("list_shifts")).json.shifts[0].counted_minor, 15900);
   await pay (100, "authorized");
   await send ("cancel_payment");
   await send ("reverse_payment");

@@ -258,6 +258,8 @@ const routes = {
     check: (json) => assert.ok (!json.short_names.includes ("released")) }),
   archive_offer: async () => ({ path: `/v1/offers/${await hourly ("hall")}/archive`, token: admin, body: {},
     wrong: { body: { version: 99 }, code: 412 }, check: (json) => assert.deepEqual ([json.state, json.archived.state], ["closed", "open"]) }),
+  copy_to_all: async () => ({ path: `/v1/offers/${await hourly ("hall")}/copy-to-all`, token: admin, body: { extras: true },
+    wrong: { body: {}, field: "extras" } }),
   restore_offer: async () => {
     const id = await hourly ("hall");
     await good ("POST", `/v1/offers/${id}/archive`, { token: admin });
@@ -519,6 +521,13 @@ const routes = {
     check: (json) => assert.equal (json.buyer_name, "Ann Daly") }),
   credit_invoice: async () => ({ path: `${await invoiced ()}/credit`, token: admin, body: {},
     wrong: { path: `/v1/invoices/${at.provider}/first/credit`, field: "number" }, check: (json) => assert.ok (json.total_minor < 0) }),
+  close_shift: async () => {
+    await paid ();
+    return { path: `/v1/providers/${at.provider}/shifts/close`, token: admin, body: { currency: "GBP", counted_minor: 0 },
+      wrong: { body: { currency: "ISK", counted_minor: 0 }, code: 404 }, check: (json) => assert.equal (json.counted_minor, 0) };
+  },
+  list_shifts: async () => ({ path: `/v1/providers/${at.provider}/shifts`, token: admin,
+    wrong: { path: `/v1/providers/${nowhere}/shifts`, code: 404 } }),
   report_occupancy: report ("occupancy"),
   report_covers: report ("covers"),
   report_sales: report ("sales"),

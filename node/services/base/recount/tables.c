@@ -24,6 +24,7 @@
 #include "schemas/generated/short_name.h"
 #include "schemas/generated/signup.h"
 #include "schemas/generated/tables.h"
+#include "schemas/generated/till.h"
 #include "schemas/generated/txn.h"
 #include "schemas/generated/units.h"
 #include "schemas/generated/work.h"
@@ -126,6 +127,8 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_LEDGER] = {1 + ID_SIZE + 1 + CURRENCY_LEN + 8, &ledger_entry_type},
     [TABLE_WALLET_HOLD] = {1 + ID_SIZE, &wallet_hold_type},
     [TABLE_RECEIPT] = {1 + ID_SIZE + 8, &receipt_type},
+    [TABLE_TILL_OPEN] = {1 + ID_SIZE + CURRENCY_LEN, &till_shift_type},
+    [TABLE_TILL_CLOSED] = {1 + ID_SIZE + 8, &till_shift_type},
     [TABLE_RECEIPT_BALANCE] = {1 + ID_SIZE + 1 + ID_SIZE + CURRENCY_LEN, &receipt_balance_type},
     [TABLE_RECEIPT_OF] = {1 + ID_SIZE + 1 + ID_SIZE + 8},
     [TABLE_FEE_TAX_RATE] = {1 + 2 * ID_SIZE},

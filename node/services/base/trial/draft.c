@@ -162,7 +162,7 @@ bool draft_has_room (struct service_call *draft)
     if (self->count < ROWS_MAX * 3 / 4 && self->memory.used < BYTES_MAX * 3 / 4 && meter.used < self->work_end)
         return true;
     service_refuse (draft, STATUS_INVALID_ARGUMENT, "TOO_MANY",
-        "these bookings are too large to change at once; make it in several steps", NULL);
+        "this is too much to change at once; make it in several steps", NULL);
     return false;
 }
 

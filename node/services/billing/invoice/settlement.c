@@ -4,6 +4,7 @@
 #include "node/services/billing/invoice/invoice.h"
 #include "node/services/billing/journal.h"
 #include "node/services/billing/receipt/receipt.h"
+#include "node/services/billing/till/till.h"
 
 static void record_goodwill (
     struct service_call *call, const struct bill *bill, int64_t amount_minor, const struct id *actor)
@@ -109,6 +110,7 @@ uint64_t settlement_money_moved (struct service_call *call, const struct payment
         .reversal = reversal,
         .has_payment = true,
         .payment = payment->payment};
+    till_count_step (call, payment, step);
     journal_money (call, &bill, line, by_desk ? &call->principal.id : is_refund ? NULL : &payment->payer);
     return receipt_for_step (call, payment, step);
 }

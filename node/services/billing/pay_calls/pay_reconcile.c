@@ -11,6 +11,7 @@
  *   4. A refund that the desk has marked as handed back is not booked again when the processor reports it.
  */
 #include "node/services/billing/pay_calls/pay.h"
+#include "node/services/billing/till/till.h"
 
 #define BY_HAND_MS                                                                                                     \
     UINT64_C (604800000) /* for so long, a refund of the same amount is the one that the desk has marked */
@@ -49,6 +50,7 @@ static bool replace_step_by_hand (struct service_call *call, struct payment *pay
         if (!step->by_hand || step->result != PAY_RESULT_DONE || step->amount_minor != reversal->amount_minor ||
             call->time_ms > step->due_ms + BY_HAND_MS)
             continue;
+        till_move_refund_to_card (call, payment, least (step->amount_minor, payment->from_till_minor));
         ledger_enter_till_refund (call, payment, -(int64_t) least (step->amount_minor, payment->from_till_minor));
         reversal->booked_minor = step->amount_minor;
         reversal->has_receipt = step->has_receipt;

@@ -1,5 +1,6 @@
 /* pay.Report: what became of a step outside. Hearing it again changes nothing, whoever says it. */
 #include "node/services/billing/pay_calls/pay.h"
+#include "node/services/billing/till/till.h"
 
 #define AGAIN_MS 1000  /* where the report does not say */
 #define ACTION_MS 5000 /* so often a customer's doings are looked at */
@@ -11,9 +12,12 @@ void pay_done (struct service_call *call, struct payment *payment)
     uint64_t receipt = 0;
     switch ((enum pay_step_kind) step.kind) {
     case PAY_STEP_KIND_AUTHORIZE:
+        till_count_step (call, payment, &step);
         payment->state = PAY_STATE_AUTHORIZED;
         break;
     case PAY_STEP_KIND_VOID:
+        if (payment->state == PAY_STATE_AUTHORIZED)
+            till_count_step (call, payment, &step);
         payment->state = PAY_STATE_VOIDED;
         break;
     case PAY_STEP_KIND_CAPTURE:
