@@ -29,6 +29,8 @@ browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 
 @test "the desk: the room plan, housekeeping, rates and reports" { browse desk_plan; }
 
+@test "the till, settings for all room types, and the staff's languages" { browse desk_office; }
+
 @test "an owner imports spreadsheets" { browse import; }
 
 # bats test_tags=long

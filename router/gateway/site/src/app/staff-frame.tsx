@@ -30,6 +30,7 @@ function tabsOf(provider: Provider, role: Role, trades: Trades): [path: string, 
     [desk && kind === "hotel", "/housekeeping", t("Housekeeping")],
     [desk && !restaurant, "/rates", t("Rates")],
     [desk && isVenue(provider) && kind !== "band", "/members", t("Members")],
+    [desk, "/till", t("Till")],
     [desk, "/messages", t("Messages")],
     [desk, "/reports", t("Reports")],
     [role === "staff" || (desk && restaurant), "/calendars", t("Calendars")], // other owners have them in the settings

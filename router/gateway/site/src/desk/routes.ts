@@ -9,6 +9,7 @@ export const deskStaffRoutes: Route[] = [
   route("/bookings/:id", () => import("./booking/booking")),
   route("/new", () => import("./new/new-booking")),
   route("/housekeeping", () => import("./housekeeping/housekeeping")),
+  route("/till", () => import("./money/till")),
   route("/rates", () => import("./rates/rates")),
   route("/reports", () => import("./reports/reports")),
 ];

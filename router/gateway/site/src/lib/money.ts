@@ -23,9 +23,15 @@ export function money(minor: number, currency: string | undefined): string {
   return format.format(minor / 10 ** decimals);
 }
 
-/** An amount as a text field shows it: 950 is "9.50". */
+/** An amount without its currency: 950 is "9.50". */
 export const amountText = (minor: number, currency: string) =>
   (minor / 10 ** decimalsOf(currency)).toFixed(decimalsOf(currency));
+
+/** The same with the language's decimal mark, unless parseAmount would find a comma ambiguous. */
+export const localAmountText = (minor: number, currency: string) =>
+  decimalsOf(currency) === 2
+    ? amountText(minor, currency).replace(".", (0.5).toLocaleString(locale()).charAt(1))
+    : amountText(minor, currency);
 
 /**
  * Reads what a person typed: "1250", "1,250", "1.250,50", "9,5". A mark before three digits separates thousands,

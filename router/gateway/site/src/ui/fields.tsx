@@ -2,7 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { t } from "@/lib/i18n";
-import { amountText, money, parseAmount } from "@/lib/money";
+import { localAmountText, money, parseAmount } from "@/lib/money";
 
 interface Common {
   label: string;
@@ -115,9 +115,9 @@ export function MoneyField(props: Value<number | undefined> & { currency: string
     const minor = parseAmount(sign < 0 ? text.trim().slice(1) : text, currency);
     return minor === undefined ? undefined : sign * minor;
   };
-  const [text, setText] = useTyped(value, parse, minor => amountText(minor, currency));
+  const [text, setText] = useTyped(value, parse, minor => localAmountText(minor, currency));
   const input = useRef<HTMLInputElement>(null);
-  const example = amountText(1250 * 100, currency);
+  const example = localAmountText(1250 * 100, currency);
   const fault =
     text.trim() !== "" && parse(text) === undefined ? t("Write the amount like {example}.", { example }) : "";
   useLayoutEffect(() => input.current?.setCustomValidity(fault), [fault]);

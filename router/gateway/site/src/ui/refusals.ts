@@ -2,7 +2,8 @@
 import { Refusal } from "@/api/client";
 import type { Problem } from "@/api/types";
 import { formatDay } from "@/lib/dates";
-import { t } from "@/lib/i18n";
+import { isStaffPage, t } from "@/lib/i18n";
+import { staffWording } from "./staff-refusals";
 
 /** Input that the page itself refuses. Its message is shown as it is. */
 export class InputError extends Error {}
@@ -82,9 +83,11 @@ export function explain(error: unknown): string {
     return t("Something went wrong. Reload the page and try again.");
   }
   const { problem } = error;
-  const text = wordings[problem.reason ?? ""]?.(problem);
-  if (text) return problem.offer_name ? `${problem.offer_name}: ${text}` : text;
-  return problem.detail.charAt(0).toUpperCase() + problem.detail.slice(1) + (/[.?!]$/.test(problem.detail) ? "" : ".");
+  const text = wordings[problem.reason ?? ""]?.(problem) ?? staffWording(problem.reason);
+  const sentence =
+    text ??
+    problem.detail.charAt(0).toUpperCase() + problem.detail.slice(1) + (/[.?!]$/.test(problem.detail) ? "" : ".");
+  return problem.offer_name && (text || isStaffPage()) ? `${problem.offer_name}: ${sentence}` : sentence;
 }
 
 /** Why a time in a grid or a series cannot be booked. Unlike a refusal, an obstacle names no limit. */

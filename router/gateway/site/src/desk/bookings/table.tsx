@@ -63,7 +63,7 @@ export function BookingTable({ label, bookings, remark, actions }: Props) {
             <th class="wide-only">{t("Length")}</th>
             {nightly && <th class="wide-only">{t("Departure")}</th>}
             <th class="number wide-only">{t("Guests")}</th>
-            <th class="number">{t("Balance")}</th>
+            <th class="number">{t("Balance ## of a booking")}</th>
             <th>{t("Status")}</th>
             {actions ? <th class="desk-actions no-print">{t("Actions")}</th> : <th>{t("Reference")}</th>}
           </tr>
@@ -130,7 +130,7 @@ export function saveBookings(name: string, bookings: Booking[], provider: Provid
     [t("Guests"), guestCount],
     [t("Total"), row => csvAmount(row.total_minor, row.currency)],
     [t("Fees"), row => csvAmount(row.fee_minor, row.currency)],
-    [t("Balance"), row => csvAmount(row.due_minor, row.currency)],
+    [t("Balance ## of a booking"), row => csvAmount(row.due_minor, row.currency)],
     [t("Currency"), row => row.currency],
     [t("Booked"), row => csvMoment(row.created_at, provider.zone)],
     [t("Note"), row => row.note],

@@ -45,7 +45,7 @@ export function Folio({ about }: { about: string }) {
                 {bill.refunding_minor ? row(t("Refund pending"), -bill.refunding_minor) : null}
                 {bill.authorized_minor > 0 && row(t("Authorised"), bill.authorized_minor)}
                 {bill.deposit_due_minor ? row(t("Deposit due"), bill.deposit_due_minor) : null}
-                {row(t("Balance"), due, "folio-total")}
+                {row(t("Balance ## of a booking"), due, "folio-total")}
               </dl>
               <div class="row no-print">
                 {due > 0 && (

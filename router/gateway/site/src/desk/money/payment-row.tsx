@@ -50,10 +50,10 @@ function Refund({ payment, onClose }: { payment: Payment; onClose: () => void })
     );
   };
   return (
-    <Dialog title={t("Refund")} onClose={onClose}>
+    <Dialog title={t("Refund ## verb")} onClose={onClose}>
       <Form
         onSubmit={refund}
-        submit={amount ? t("Refund {amount}", { amount: money(amount, currency) }) : t("Refund")}
+        submit={amount ? t("Refund {amount}", { amount: money(amount, currency) }) : t("Refund ## verb")}
         danger
       >
         <MoneyField
@@ -169,7 +169,7 @@ export function PaymentRow({ payment }: { payment: Payment }) {
         )}
         {state === "captured" && !step && captured > refunded && (
           <button class="small no-print" onClick={() => setRefunding(true)}>
-            {t("Refund")}
+            {t("Refund ## verb")}
           </button>
         )}
         {canVoid && (

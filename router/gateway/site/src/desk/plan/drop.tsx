@@ -109,7 +109,7 @@ function DropForm({ move, booking, onClose }: { move: Move; booking: Booking; on
       <dl class="desk-facts">
         <dt>{t("From")}</dt>
         <dd>{`${stay.unit === undefined ? t("Unassigned") : `${unitWord(provider).Noun} ${stay.unit}`}, ${periodText(stay, provider.zone)}`}</dd>
-        <dt>{t("To")}</dt>
+        <dt>{t("To ## a place")}</dt>
         <dd>
           <strong>{`${row.unit ? `${unitWord(provider).Noun} ${row.unit.name}` : t("Unassigned")}, ${periodText(move, provider.zone)}`}</strong>
         </dd>

@@ -6,7 +6,7 @@ import { useQuery } from "@/api/query";
 import type { Offer, Schemas } from "@/api/types";
 import { addDays, formatAs, formatShortDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
-import { amountText } from "@/lib/money";
+import { localAmountText } from "@/lib/money";
 import { nouns } from "@/owner/parts/nouns";
 import { Linked } from "@/ui/linked";
 import { Empty, Loaded, Page, Table } from "@/ui/page";
@@ -119,7 +119,7 @@ function Grid({ rows, onChoose }: { rows: Cell[][]; onChoose: (range: Range) => 
                     >
                       <span class="visually-hidden">{`${offer.name}, ${formatShortDay(effective.day)}:`}</span>
                       <span class={own?.price_minor === undefined ? undefined : "rates-own"}>
-                        {price === undefined ? t("Usual") : amountText(price, offer.currency)}
+                        {price === undefined ? t("Usual") : localAmountText(price, offer.currency)}
                       </span>
                       {free !== undefined && <small>{t("{free} free", { free })}</small>}
                       {notes.map(note => (

@@ -178,7 +178,7 @@ export async function readSales(span: Span): Promise<Report[]> {
     () =>
       readFile("/v1/reports/{provider}/sales.csv", { ...span, ...rest });
   const columns: Column<Schemas["ReportSalesRow"]>[] = [
-    [t("Sales"), "money", row => row.amount_minor],
+    [t("Sales ## revenue"), "money", row => row.amount_minor],
     [t("Orders"), "count", row => row.orders],
     [t("Portions"), "count", row => row.quantity],
     [t("Net"), "money", row => row.net_minor],
@@ -198,7 +198,7 @@ export async function readSales(span: Span): Promise<Report[]> {
           title: t("Sales, including VAT"),
           type: "bar",
           format: inMoney(total),
-          ...daily(span, [[t("Sales"), days, row => row.amount_minor]]),
+          ...daily(span, [[t("Sales ## revenue"), days, row => row.amount_minor]]),
         },
       ],
       tables: [

@@ -118,7 +118,7 @@ async function saveOffers({ id }: Provider) {
     [t("Currency"), row => row.currency],
     [t("VAT rate"), row => percent(row.tax_rate ?? 0)],
     [t("Status"), row => row.state],
-    [t("Description"), row => row.description],
+    [t("Description ## for guests"), row => row.description],
   ];
   saveCsv("price-list", columns, await readAll("/v1/offers", { provider: id }, page => page.offers));
 }

@@ -58,7 +58,7 @@ function choicesOf(offers: Offer[], hasDishes: boolean): Choice[] {
       name: kind === "table" ? t("Covers") : nameOf(kind),
       load: (span: Span) => readCovers(span, kind),
     })),
-    ...(hasDishes ? [{ key: "sales", name: t("Sales"), load: readSales }] : []),
+    ...(hasDishes ? [{ key: "sales", name: t("Sales ## revenue"), load: readSales }] : []),
     { key: "takings", name: t("Takings"), load: readTakings },
     { key: "lists", name: t("Export lists") },
   ];

@@ -50,7 +50,7 @@ export function Basics({ offer }: { offer: Offer }) {
         onSave={() => saveOffer(offer.id, draft)}
       >
         <TextField label={t("Name")} required maxLength={120} {...bind("name")} />
-        <TextField label={t("Description")} rows={3} maxLength={2000} {...bind("description")} />
+        <TextField label={t("Description ## for guests")} rows={3} maxLength={2000} {...bind("description")} />
         <div class="owner-fields">
           <MoneyField
             label={t("Price per {noun}", periodNoun(offer))}

@@ -1,12 +1,13 @@
 import type { Offer, Schemas } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
-import { Form } from "@/ui/action";
+import { ActionButton, Form } from "@/ui/action";
 import { Checkbox, MoneyField, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
 import { VatField } from "../parts/fields";
 import { nounOf } from "../parts/nouns";
 import { saveOffer } from "../parts/patch";
 import { periodNoun, unitNoun } from "../parts/words";
+import { copyLabel, copyToAll } from "./copy-to-all";
 import { ItemList, type EditorProps } from "./item-list";
 
 type Extra = Schemas["Extra"];
@@ -53,6 +54,7 @@ export const Extras = ({ offer }: { offer: Offer }) => (
     help={t("What guests can add to a booking, such as breakfast, parking or equipment.")}
     items={offer.extras ?? []}
     max={16}
+    footer={<ActionButton onClick={() => copyToAll(offer, "extras")}>{copyLabel(offer)}</ActionButton>}
     describe={({ price_minor, per, mandatory }) =>
       `${money(price_minor, offer.currency)} ${basesOf(offer)[per]}${mandatory ? `, ${t("mandatory")}` : ""}`
     }

@@ -24,12 +24,22 @@ interface Props<Item> {
   help: string;
   items: Item[];
   max: number;
+  footer?: ComponentChildren;
   describe: (item: Item) => string;
   onChange: (items: Item[]) => Promise<unknown>;
   children: (props: EditorProps<Item>) => ComponentChildren;
 }
 
-export function ItemList<Item extends Coded>({ noun, help, items, max, describe, onChange, children }: Props<Item>) {
+export function ItemList<Item extends Coded>({
+  noun,
+  help,
+  items,
+  max,
+  footer,
+  describe,
+  onChange,
+  children,
+}: Props<Item>) {
   const [editing, setEditing] = useState<{ item?: Item } | undefined>(undefined);
   const onSave = async (values: Omit<Item, "code">) => {
     const saved = { ...values, code: editing?.item?.code } as Item;
@@ -86,6 +96,7 @@ export function ItemList<Item extends Coded>({ noun, help, items, max, describe,
           </tbody>
         </Table>
       )}
+      {footer && <div class="row">{footer}</div>}
       {editing && (
         <Dialog title={editing.item?.name ?? t("New {noun}", noun)} wide onClose={() => setEditing(undefined)}>
           {children({ item: editing.item, onSave })}

@@ -68,7 +68,7 @@ function Actions({ offer: { id, name, state, archived } }: { offer: Offer }) {
     <>
       <ActionButton onClick={setState}>{state === "open" ? t("Pause sales") : t("Put on sale")}</ActionButton>
       <ActionButton class="danger" onClick={archive}>
-        {t("Archive")}
+        {t("Archive ## verb")}
       </ActionButton>
     </>
   );
@@ -99,14 +99,19 @@ function Editor({ offer }: { offer: Offer }) {
                 )}
               />
             </>
+          ) : field === "policy.opening_hours" ? (
+            <Linked
+              href={urlOf("rules")}
+              text={t(
+                "Guests can book this offer outside your weekly opening hours; choose whether it follows the opening hours under <a>Booking rules</a>",
+              )}
+            />
+          ) : field === "terms" ? (
+            t(
+              "This offer costs nothing, and a deposit or fee is never more than the price, so guests pay none; give the offer a price, or remove them",
+            )
           ) : (
             capitalised(message)
-          )}
-          {field === "policy.opening_hours" && (
-            <>
-              {" "}
-              <Linked href={urlOf("rules")} text={t("under <a>Booking rules</a>")} />
-            </>
           )}
           .
         </p>

@@ -19,7 +19,7 @@ export function OfferTable({ offers, name }: { offers: Offer[]; name: (offer: Of
       <thead>
         <tr>
           <th>{t("Name")}</th>
-          <th>{t("Number")}</th>
+          <th>{t("Number ## how many")}</th>
           <th>{t("Price")}</th>
           <th>{t("Status")}</th>
         </tr>
@@ -37,7 +37,7 @@ export function OfferTable({ offers, name }: { offers: Offer[]; name: (offer: Of
             <td>
               {offer.price_minor
                 ? t("{amount} per {noun}", { ...periodNoun(offer), amount: money(offer.price_minor, offer.currency) })
-                : t("Free")}
+                : t("Free ## of charge")}
             </td>
             <td>
               <StateBadge offer={offer} />

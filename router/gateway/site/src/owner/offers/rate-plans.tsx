@@ -42,7 +42,7 @@ function PlanForm({ offer, item, onSave }: EditorProps<RatePlan> & { offer: Offe
     <Form onSubmit={save} submit={t("Save rate plan")}>
       <div class="columns">
         <TextField label={t("Name")} required maxLength={120} placeholder={t("Bed and breakfast")} {...bind("name")} />
-        <TextField label={t("Description")} maxLength={500} {...bind("description")} />
+        <TextField label={t("Description ## for guests")} maxLength={500} {...bind("description")} />
         {groups.length > 0 && (
           <SelectField
             label={t("Who can book it")}

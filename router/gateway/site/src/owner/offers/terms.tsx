@@ -7,6 +7,7 @@ import { ScaledField } from "../parts/fields";
 import { pick, saveOffer } from "../parts/patch";
 import { FormSection } from "../parts/section";
 import { periodNoun } from "../parts/words";
+import { copyLabel, copyToAll } from "./copy-to-all";
 import { orderedTerms, TermsFields } from "./terms-fields";
 
 export function Terms({ offer }: { offer: Offer }) {
@@ -18,11 +19,16 @@ export function Terms({ offer }: { offer: Offer }) {
   // Offers from before cancellation steps have one deadline in their policy. Steps replace it.
   const { cancel_window_buckets, cancel_window_ms, cancel_hour } = offer.policy ?? {};
   const hasDeadline = Boolean(cancel_window_buckets || cancel_window_ms || cancel_hour);
+  const [forAll, setForAll] = useState(false);
+  const save = async () => {
+    await saveOffer(offer.id, { terms: orderedTerms(terms), policy });
+    if (forAll) await copyToAll(offer, "terms");
+  };
   return (
     <FormSection
       title={t("Deposit and cancellation")}
       help={t("These are the terms of the standard rate. A booking keeps the terms that it was made with.")}
-      onSave={() => saveOffer(offer.id, { terms: orderedTerms(terms), policy })}
+      onSave={save}
     >
       <Checkbox label={t("Guests pay the whole price when they book")} {...bind("prepaid")} />
       {!cards && (policy.prepaid || terms.deposit) && (
@@ -54,6 +60,7 @@ export function Terms({ offer }: { offer: Offer }) {
           </div>
         </>
       )}
+      <Checkbox label={copyLabel(offer)} value={forAll} onChange={setForAll} />
     </FormSection>
   );
 }

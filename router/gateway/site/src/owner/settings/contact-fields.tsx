@@ -10,7 +10,7 @@ export const useContactDraft = (provider: Provider) =>
 export const ContactFields = ({ bind }: Pick<ReturnType<typeof useContactDraft>, "bind">) => (
   <>
     <TextField
-      label={t("Description")}
+      label={t("Description ## for guests")}
       hint={t("Two or three sentences for guests.")}
       rows={3}
       maxLength={2000}

@@ -156,7 +156,7 @@ export default function StaffPage() {
                 )}
               </p>
             ) : (
-              <Table label={t("Members")}>
+              <Table label={t("Members ## of the staff")}>
                 <thead>
                   <tr>
                     <th>{t("Login")}</th>

@@ -75,7 +75,7 @@ export default function OrdersPage() {
             <thead>
               <tr>
                 <th>{t("Order")}</th>
-                <th>{t("Due")}</th>
+                <th>{t("Due ## time")}</th>
                 <th>{t("Status")}</th>
                 <th>{t("Handover")}</th>
                 <th class="number">{t("Total")}</th>

@@ -39,7 +39,7 @@ function restaurantSteps(order: Order): Step[] {
     case "placed":
       return order.prepaid && order.due_minor ? [decline] : [{ event: "accept", text: t("Accept") }, decline];
     case "accepted":
-      return [{ event: "prepare", text: t("Start") }, cancel];
+      return [{ event: "prepare", text: t("Start ## cooking") }, cancel];
     case "preparing":
       return [{ event: "ready", text: t("Ready") }, cancel];
     case "ready":

@@ -122,7 +122,7 @@ export function DishForm({ offer, model, sections, quotas, onClose }: Props) {
           <FirstCurrency {...currency} />
           <MoneyField
             label={t("Price")}
-            hint={t("Including VAT")}
+            hint={t("Including VAT ## of a price")}
             currency={currency.code}
             required
             {...bind("price_minor")}
@@ -141,7 +141,7 @@ export function DishForm({ offer, model, sections, quotas, onClose }: Props) {
             <option key={section} value={section} />
           ))}
         </datalist>
-        <TextField label={t("Description")} rows={2} maxLength={2000} {...bind("description")} />
+        <TextField label={t("Description ## for guests")} rows={2} maxLength={2000} {...bind("description")} />
         <AllergenField label={t("Allergens of the dish")} {...bind("allergens")} />
         <OptionsEditor currency={currency.code} {...bind("options")} />
         <div class="columns">
