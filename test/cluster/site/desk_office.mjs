@@ -88,6 +88,7 @@ task ("D12: the desk works in German, French and Spanish, and guests do not down
   await field (page, "Erhaltener Betrag").fill ("80,50");
   await button (dialog (page), "80,50 £ bar verbuchen").click ();
   await page.getByText ("Saldo99,50 £").waitFor ();
+  assert.equal (await page.getByText ("Warteliste").count (), 0);
   await page.getByRole ("button", { name: /^Check-in/ }).click ();
   await page.getByText ("Dort ist noch ein anderer Gast eingecheckt.").waitFor ();
   await link (page, "Zimmerplan").click ();

@@ -45,9 +45,10 @@ function Notices({ booking }: { booking: Booking }) {
         : t("The request is approved, and waits for the guest's deposit.")),
     stage === "held" && t("This hold ends on {until}, unless it is confirmed or extended.", { until }),
     stage === "requested" && t("This request waits for your answer until {until}.", { until }),
-    stage === "waiting" && place
-      ? t("Number {place} on the waiting list. The guest gets a hold when there is space.", { place })
-      : t("On the waiting list. The guest gets a hold when there is space."),
+    stage === "waiting" &&
+      (place
+        ? t("Number {place} on the waiting list. The guest gets a hold when there is space.", { place })
+        : t("On the waiting list. The guest gets a hold when there is space.")),
     isJoint &&
       t("This is your part of a joint booking with other businesses. They handle their own parts and payments."),
   ];

@@ -1,4 +1,5 @@
 // The till: the open shift with its takings, closing it, and the closed shifts.
+import { Fragment } from "preact";
 import { useState } from "preact/hooks";
 import { isRefusal, read, readAll, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
@@ -76,10 +77,10 @@ function Takings({ shift, title }: { shift: Shift; title: string }) {
         {sums.map(
           ([name, minor]) =>
             minor !== undefined && (
-              <div key={name}>
+              <Fragment key={name}>
                 <dt>{name}</dt>
                 <dd>{money(minor, shift.currency)}</dd>
-              </div>
+              </Fragment>
             ),
         )}
       </dl>
