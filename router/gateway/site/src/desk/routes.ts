@@ -10,6 +10,7 @@ export const deskStaffRoutes: Route[] = [
   route("/invoices", () => import("./money/invoices-page")),
   route("/new", () => import("./new/new-booking")),
   route("/housekeeping", () => import("./housekeeping/housekeeping")),
+  route("/till", () => import("./money/till")),
   route("/rates", () => import("./rates/rates")),
   route("/reports", () => import("./reports/reports")),
 ];
