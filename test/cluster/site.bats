@@ -28,8 +28,11 @@ browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 @test "the desk: today, bookings, check-in and money" { browse desk; }
 
 @test "the desk: guests, groups, history and city tax" { browse desk_guests; }
+@test "the desk: invoices and the export for the accountant" { browse desk_invoices; }
 
 @test "the desk: the room plan, housekeeping, rates and reports" { browse desk_plan; }
+
+@test "the till, settings for all room types, and the staff's languages" { browse desk_office; }
 
 @test "an owner imports spreadsheets" { browse import; }
 

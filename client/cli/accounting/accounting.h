@@ -7,6 +7,11 @@
 
 #include "client/cli/names/show.h"
 
+/* ---- invoice_files.c */
+
+int cli_invoice_save (struct cli *cli);
+int cli_invoice_logo (struct cli *cli);
+
 /* ---- show_invoices.c */
 
 /* Prints an answer for people. Returns false if it is not about invoices. */
@@ -20,6 +25,11 @@ void invoices_add_amount (struct grid *grid, int64_t minor, struct bytes currenc
 
 /* Adds a cell such as "7.50" for hundredths of a percent. */
 void invoices_add_percent (struct grid *grid, uint64_t hundredths);
+
+/* ---- show_till.c */
+
+/* Prints an answer for people. Returns false if it is not about shifts. */
+bool show_till (struct directory *directory, const struct method *method, const json_t *reply);
 
 /* ---- show_reports.c */
 

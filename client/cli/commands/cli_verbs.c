@@ -1,5 +1,6 @@
 /* The friendly verbs: which method each one is, which fields come as plain words, which ids are made here.
  */
+#include "client/cli/accounting/accounting.h"
 #include "client/cli/accounts/accounts.h"
 #include "client/cli/bookings/bookings.h"
 #include "client/cli/catalog/members.h"
@@ -83,6 +84,9 @@ const struct verb verbs[] = {
         "maitre catalog set-hours 'The Copper Pot' 2027-12-25 2027-12-26 --closed"},
     {"catalog", "set-state", METHOD_NUMBER_CATALOG_SET_OFFER_STATE, "offer state", NULL,
         "open, pause or close an offer", "maitre catalog set-state Double paused"},
+    {"catalog", "copy-to-all", METHOD_NUMBER_CATALOG_COPY_TO_ALL, "offer", NULL,
+        "give an offer's extras or terms to all offers of its kind",
+        "maitre catalog copy-to-all Double --extras --terms"},
     {"catalog", "archive", METHOD_NUMBER_CATALOG_ARCHIVE_OFFER, "offer", NULL,
         "close an offer and hide it from lists; its bookings stay", "maitre catalog archive Double"},
     {"catalog", "restore", METHOD_NUMBER_CATALOG_RESTORE_OFFER, "offer", NULL, "bring an archived offer back",
@@ -378,13 +382,32 @@ const struct verb verbs[] = {
         "reverse an invoice with a credit note", "maitre invoice credit Seaview 12 --note 'Wrong address'"},
     {"invoice", "get", METHOD_NUMBER_INVOICE_GET, "provider number", NULL, "print an invoice or a credit note",
         "maitre invoice get Seaview 12"},
+    {"invoice", "save", 0, "", NULL, "save an invoice as a page, or as an electronic invoice",
+        "maitre invoice save Seaview 12 invoice.xml", cli_invoice_save},
+    {"invoice", "send", METHOD_NUMBER_INVOICE_SEND, "provider number email", NULL, "mail an invoice or a credit note",
+        "maitre invoice send Seaview 12 accounts@example.com"},
+    {"invoice", "pay", METHOD_NUMBER_INVOICE_PAY, "provider number tender", NULL,
+        "record money received for an invoice", "maitre invoice pay Seaview 12 transfer"},
+    {"invoice", "settings", METHOD_NUMBER_INVOICE_GET_SETTINGS, "provider", NULL, "show the settings for invoices",
+        "maitre invoice settings Seaview"},
+    {"invoice", "set", METHOD_NUMBER_INVOICE_SET_SETTINGS, "provider", NULL,
+        "set bank details, number format and account numbers",
+        "maitre invoice set Seaview --country DE --number-prefix 'RE-{year}-'"},
+    {"invoice", "logo", 0, "", NULL, "set the logo on invoices", "maitre invoice logo Seaview logo.png",
+        cli_invoice_logo},
     {"invoice", "list", METHOD_NUMBER_INVOICE_LIST, "", NULL, "list your invoices, a booking's or a provider's",
         "maitre invoice list --provider Seaview --first-day 2027-07-01 --csv"},
 
+    {"till", "list", METHOD_NUMBER_TILL_LIST, "provider", NULL, "show the open shift, or the closed ones",
+        "maitre till list Seaview --closed"},
+    {"till", "close", METHOD_NUMBER_TILL_CLOSE, "provider", NULL, "close the shift with the counted cash",
+        "maitre till close Seaview --counted 'GBP 412.50' --float 'GBP 150.00'"},
     {"report", "occupancy", METHOD_NUMBER_REPORT_OCCUPANCY, "provider first_day last_day", NULL,
         "show occupancy, room revenue, ADR and RevPAR", "maitre report occupancy Seaview 2027-07-01 2027-07-31"},
     {"report", "guests", METHOD_NUMBER_REPORT_GUESTS, "provider first_day last_day", NULL,
         "show arrivals, person-nights and city tax", "maitre report guests Seaview 2027-07-01 2027-07-31 --by-country"},
+    {"report", "lines", METHOD_NUMBER_REPORT_LINES, "provider first_day last_day", NULL,
+        "sales and payments with account numbers", "maitre report lines Seaview 2027-07-01 2027-07-31 --csv"},
     {"report", "covers", METHOD_NUMBER_REPORT_COVERS, "provider first_day last_day", NULL,
         "show parties, covers and no-shows", "maitre report covers 'The Copper Pot' 2027-07-01 2027-07-31"},
     {"report", "sales", METHOD_NUMBER_REPORT_SALES, "provider first_day last_day", NULL,

@@ -131,12 +131,18 @@ enum table {
     TABLE_RESERVATION_CHANGED,   /* provider, changed u64, reservation   packed: reserve_lookup.h */
     TABLE_RESERVATION_REMOVED,   /* provider, removed u64, reservation   empty; the provider lost its last item then */
     TABLE_RESERVATION_BACKFILL,  /* (nothing)                    the first reservation that may not be indexed yet */
+    TABLE_TILL_OPEN = 213,       /* provider, currency           till-shift */
+    TABLE_TILL_CLOSED,           /* provider, number u64         till-shift */
     TABLE_INVOICE = 220,         /* provider, number u64         invoice */
     TABLE_INVOICE_OF,            /* customer or booking, provider, number u64   empty */
     TABLE_INVOICE_CREDITED,      /* provider, number u64         the number of its credit note, u64 */
     TABLE_INVOICE_COVERAGE,      /* reservation or order         invoice-coverage: its open invoices */
     TABLE_ORDER_TIME,            /* provider, time u64, order    empty: order_lookup.h */
     TABLE_ORDER_BACKFILL,        /* (nothing)                    the first order that may not be indexed yet */
+    TABLE_INVOICE_SETTINGS,      /* provider                     invoice-settings */
+    TABLE_INVOICE_UNPAID,        /* provider, number u64, booking   empty: invoice.h */
+    TABLE_INVOICE_MAIL,          /* booking                      invoice-mails */
+    TABLE_FOLIO_DAY,             /* provider, day u32, booking, number u32   empty: journal.h */
     TABLE_RECEIPT_BALANCE = 230, /* booking, kind u8, provider, currency   receipt-balance */
     TABLE_RECEIPT_OF,            /* booking or payment, kind u8, provider, number u64   empty: pay.h */
     TABLE_FEE_TAX_RATE,          /* reservation, provider        u64: folio.h */

@@ -89,6 +89,7 @@ static const struct {
     {"change_tax", "{'id': " ROOM ", 'first_day': '2060-01-01', 'tax_rate': 700}"},
     {"archive_offer", "{'id': " ROOM "}"},
     {"restore_offer", "{'id': " ROOM "}"},
+    {"copy_to_all", "{'id': " ROOM ", 'extras': true, 'terms': true}"},
     {"list_offers", "{'provider': " HOTEL ", 'kind': 'room', 'state': 'open'}"},
     {"create_offer",
         "{'provider': " HOTEL ", 'kind': 'room', 'name': 'Double room', 'price_minor': 9000, 'currency': 'GBP',"
@@ -197,6 +198,8 @@ static const struct {
 
     {"create_payment", "{'about': " ORDER ", 'way': 'desk'}"},
     {"get_payment", "{'id': " PAYMENT "}"},
+    {"close_shift", "{'provider': " HOTEL ", 'currency': 'GBP', 'float_minor': 15000, 'counted_minor': 15900}"},
+    {"list_shifts", "{'provider': " HOTEL ", 'closed': true}"},
     {"get_bill", "{'about': " ORDER "}"},
     {"list_payments", "{'provider': " HOTEL "}"},
     {"refund_payment", "{'id': " PAYMENT ", 'amount_minor': 450}"},
@@ -212,6 +215,11 @@ static const struct {
                        " 'buyer_tax_number': 'GB123456789'}"},
     {"list_invoices", "{'provider': " HOTEL "}"},
     {"get_invoice", "{'provider': " HOTEL ", 'number': 1}"},
+    {"set_invoice_settings", "{'id': " HOTEL ", 'country': 'GB', 'number_prefix': 'INV-{year}-', 'payment_days': 14}"},
+    {"get_invoice_settings", "{'id': " HOTEL "}"},
+    {"send_invoice", "{'provider': " HOTEL ", 'number': 1, 'email': 'accounts@example.com'}"},
+    {"pay_invoice", "{'provider': " HOTEL ", 'number': 3, 'tender': 'transfer'}"},
+    {"report_lines", "{'provider': " HOTEL ", 'first_day': '2058-02-01', 'last_day': '2058-02-28'}"},
     {"credit_invoice", "{'provider': " HOTEL ", 'number': 1, 'note': 'Wrong address'}"},
     {"report_occupancy",
         "{'provider': " HOTEL ", 'first_day': '2058-02-01', 'last_day': '2058-02-28', 'by_offer': true}"},

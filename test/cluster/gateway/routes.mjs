@@ -260,6 +260,8 @@ const routes = {
     wrong: { body: { first_day: "2090-01-01" }, code: 400 }, check: (json) => assert.deepEqual (json, { changed: 0, failed: [] }) }),
   archive_offer: async () => ({ path: `/v1/offers/${await hourly ("hall")}/archive`, token: admin, body: {},
     wrong: { body: { version: 99 }, code: 412 }, check: (json) => assert.deepEqual ([json.state, json.archived.state], ["closed", "open"]) }),
+  copy_to_all: async () => ({ path: `/v1/offers/${await hourly ("hall")}/copy-to-all`, token: admin, body: { extras: true },
+    wrong: { body: {}, field: "extras" } }),
   restore_offer: async () => {
     const id = await hourly ("hall");
     await good ("POST", `/v1/offers/${id}/archive`, { token: admin });
@@ -519,8 +521,24 @@ const routes = {
     wrong: { path: "/v1/invoices?first_day=soon", field: "first_day" } }),
   get_invoice: async () => ({ path: await invoiced (), token: ann.token, wrong: { path: `/v1/invoices/${at.provider}/999`, code: 404 },
     check: (json) => assert.equal (json.buyer_name, "Ann Daly") }),
+  pay_invoice: async () => ({ path: `${await invoiced ()}/pay`, token: admin, body: { tender: "transfer" },
+    wrong: { body: { tender: "gold" }, field: "tender" }, check: (json) => assert.equal (json.payments.length, 1) }),
+  send_invoice: async () => ({ path: `${await invoiced ()}/send`, token: admin, body: { email: "ann@example.com" },
+    wrong: { body: { email: "nobody" }, field: "email" } }),
+  set_invoice_settings: async () => ({ path: `/v1/providers/${at.provider}/invoice-settings`, token: admin, body: { country: "GB" },
+    wrong: { body: { iban: "GB00" }, field: "iban" } }),
+  get_invoice_settings: async () => ({ path: `/v1/providers/${at.provider}/invoice-settings`, token: admin,
+    wrong: { path: `/v1/providers/${nowhere}/invoice-settings`, code: 404 } }),
+  report_lines: report ("lines"),
   credit_invoice: async () => ({ path: `${await invoiced ()}/credit`, token: admin, body: {},
     wrong: { path: `/v1/invoices/${at.provider}/first/credit`, field: "number" }, check: (json) => assert.ok (json.total_minor < 0) }),
+  close_shift: async () => {
+    await paid ();
+    return { path: `/v1/providers/${at.provider}/shifts/close`, token: admin, body: { currency: "GBP", counted_minor: 0 },
+      wrong: { body: { currency: "ISK", counted_minor: 0 }, code: 404 }, check: (json) => assert.equal (json.counted_minor, 0) };
+  },
+  list_shifts: async () => ({ path: `/v1/providers/${at.provider}/shifts`, token: admin,
+    wrong: { path: `/v1/providers/${nowhere}/shifts`, code: 404 } }),
   report_occupancy: report ("occupancy"),
   report_covers: report ("covers"),
   report_guests: report ("guests"),
@@ -612,7 +630,7 @@ const routes = {
 /** A document for everybody says which routes there are; what is public answers anybody. */
 const { json: openapi } = await good ("GET", "/openapi.json");
 for (const path of Object.values (openapi.paths))
-  for (const [verb, operation] of Object.entries (path).filter (([, { tags }]) => !["session", "csv", "html", "ics", "imports"].includes (tags[0]))) // other files test those
+  for (const [verb, operation] of Object.entries (path).filter (([, { tags }]) => !["session", "csv", "html", "xml", "ics", "imports"].includes (tags[0]))) // other files test those
     test (`${verb} ${operation.operationId}`, async () => {
       seen.add (operation.operationId);
       assert.ok (routes[operation.operationId], `no test for ${operation.operationId}`);

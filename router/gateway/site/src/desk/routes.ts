@@ -9,8 +9,10 @@ export const deskStaffRoutes: Route[] = [
   route("/bookings/:id", () => import("./booking/booking")),
   route("/bookings/:id/registration", () => import("./booking/registration")),
   route("/extras", () => import("./today/extras")),
+  route("/invoices", () => import("./money/invoices-page")),
   route("/new", () => import("./new/new-booking")),
   route("/housekeeping", () => import("./housekeeping/housekeeping")),
+  route("/till", () => import("./money/till")),
   route("/rates", () => import("./rates/rates")),
   route("/reports", () => import("./reports/reports")),
 ];

@@ -60,7 +60,7 @@ function choicesOf(offers: Offer[], hasDishes: boolean): Choice[] {
       load: (span: Span) => readCovers(span, kind),
     })),
     ...(kinds(true).includes("room") ? [{ key: "guests", name: t("Guests and city tax"), load: readGuests }] : []),
-    ...(hasDishes ? [{ key: "sales", name: t("Sales"), load: readSales }] : []),
+    ...(hasDishes ? [{ key: "sales", name: t("Sales ## revenue"), load: readSales }] : []),
     { key: "takings", name: t("Takings"), load: readTakings },
     { key: "lists", name: t("Export lists") },
   ];
