@@ -15,6 +15,7 @@ maitred_folder(cli imports cli_connection cli_arguments import_plan)
 maitred_folder(cli bookings cli_requests)
 maitred_folder(cli units cli_requests)
 maitred_folder(cli schedules cli_requests)
+maitred_folder(cli business cli_requests)
 maitred_folder(cli calendars cli_requests)
 maitred_folder(cli tasks cli_names)
 maitred_folder(cli payments cli_requests)
@@ -35,7 +36,7 @@ add_executable(maitre-cli ${sources})
 set_target_properties(maitre-cli PROPERTIES OUTPUT_NAME maitre RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 target_link_libraries(maitre-cli PRIVATE
   cli_catalog cli_imports cli_bookings cli_units cli_calendars cli_payments cli_accounting cli_accounts cli_messages
-  cli_schedules cli_tasks cli_top cli_backup cli_sandbox cli_demo cli_bench cli_chaos cli_replay)
+  cli_business cli_schedules cli_tasks cli_top cli_backup cli_sandbox cli_demo cli_bench cli_chaos cli_replay)
 
 include(GNUInstallDirs)
 file(RELATIVE_PATH to_lib ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_LIBDIR})

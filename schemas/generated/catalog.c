@@ -528,11 +528,17 @@ static const struct codec_field provider_fields[] = {
      .count_expected = "must have 0..10 elements",
      .rules = 3,
      .min = UINT64_C (1), .max = UINT64_C (200)},
+    {.name = "suspended_ms", .key = 340, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct provider, suspended_ms), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct provider, has_suspended_ms),
+     .rules = 4,
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
 };
 const struct codec_type provider_type = {
     .name = "provider",
     .fields = provider_fields,
-    .field_count = 26,
+    .field_count = 27,
     .size = sizeof (struct provider),
     .depth = 4,
     .rules = 4,

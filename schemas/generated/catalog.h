@@ -332,10 +332,12 @@ struct provider {
     bool has_embed_origins;
     struct bytes *embed_origins; /* 0..10; the sites that may show its booking form in a frame */
     size_t embed_origins_count;
+    bool has_suspended_ms;
+    uint64_t suspended_ms; /* since when an operator has suspended it: it sells nothing */
 };
 #define PROVIDER_PHOTOS_COUNT_MAX 20
 #define PROVIDER_EMBED_ORIGINS_COUNT_MAX 10
-#define PROVIDER_ENCODED_MAX 39605
+#define PROVIDER_ENCODED_MAX 39617
 #define PROVIDER_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -992,7 +994,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 123481
+#define CATALOG_GET_REPLY_ENCODED_MAX 123493
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -1047,7 +1049,7 @@ struct catalog_list_reply {
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 123478687
+#define CATALOG_LIST_REPLY_ENCODED_MAX 123490687
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \

@@ -742,6 +742,21 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "groups.List", .number = 330, .class = METHOD_READ,
      .request = &groups_list_request_type, .reply = &groups_list_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.ListChanges", .number = 340, .class = METHOD_READ,
+     .request = &list_changes_request_type, .reply = &changes_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.UndoChanges", .number = 341, .class = METHOD_WRITE,
+     .request = &undo_changes_request_type, .reply = &changes_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.Suspend", .number = 342, .class = METHOD_WRITE,
+     .request = &suspend_request_type, .reply = &put_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.ExportProvider", .number = 343, .class = METHOD_READ,
+     .request = &export_provider_request_type, .reply = &export_provider_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.DeleteProvider", .number = 344, .class = METHOD_WRITE,
+     .request = &delete_provider_request_type, .reply = &delete_provider_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
 };
 
 /* Ascending names. */
@@ -804,12 +819,15 @@ static const uint16_t by_name[METHOD_COUNT] = {
     232, /* catalog.Close */
     82, /* catalog.DecideApplication */
     168, /* catalog.DeletePromotion */
+    246, /* catalog.DeleteProvider */
+    245, /* catalog.ExportProvider */
     216, /* catalog.FindShortName */
     28, /* catalog.Get */
     204, /* catalog.GetDays */
     79, /* catalog.GetSignup */
     29, /* catalog.List */
     83, /* catalog.ListApplications */
+    242, /* catalog.ListChanges */
     34, /* catalog.ListMembers */
     35, /* catalog.ListMissingMembers */
     169, /* catalog.ListPromotions */
@@ -830,6 +848,8 @@ static const uint16_t by_name[METHOD_COUNT] = {
     26, /* catalog.SetOfferState */
     214, /* catalog.SetShortName */
     80, /* catalog.SetSignup */
+    244, /* catalog.Suspend */
+    243, /* catalog.UndoChanges */
     90, /* cluster.Activity */
     112, /* cluster.BindFolder */
     128, /* cluster.ChangeKeyring */
@@ -1234,6 +1254,11 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [328] = 240,
     [329] = 241,
     [330] = 242,
+    [340] = 243,
+    [341] = 244,
+    [342] = 245,
+    [343] = 246,
+    [344] = 247,
 };
 
 const struct method *method_by_name (struct bytes name)

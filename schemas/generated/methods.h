@@ -7,6 +7,7 @@
 #include "schemas/generated/auth.h"
 #include "schemas/generated/avail.h"
 #include "schemas/generated/backup.h"
+#include "schemas/generated/business.h"
 #include "schemas/generated/calendar.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/cluster.h"
@@ -282,12 +283,17 @@ enum method_number {
     METHOD_NUMBER_GROUPS_ADD = 328,
     METHOD_NUMBER_GROUPS_REMOVE = 329,
     METHOD_NUMBER_GROUPS_LIST = 330,
+    METHOD_NUMBER_CATALOG_LIST_CHANGES = 340,
+    METHOD_NUMBER_CATALOG_UNDO_CHANGES = 341,
+    METHOD_NUMBER_CATALOG_SUSPEND = 342,
+    METHOD_NUMBER_CATALOG_EXPORT_PROVIDER = 343,
+    METHOD_NUMBER_CATALOG_DELETE_PROVIDER = 344,
 };
 
-#define METHOD_NUMBER_MAX 330
+#define METHOD_NUMBER_MAX 344
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 242
+#define METHOD_COUNT 247
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -166,6 +166,8 @@ struct payment {
     bool confirm; /* the hold is confirmed as soon as this payment is authorised */
     bool has_tender;
     uint64_t tender; /* enum pay_tender; with the method desk: how it was paid; absent: in cash */
+    bool has_written_off;
+    bool written_off; /* stored only: its provider is being deleted, and the shard's accounts no longer count it */
     bool has_reversed_ms;
     uint64_t reversed_ms; /* when the desk took it back as a mistake */
     bool has_given_minor;
@@ -175,7 +177,7 @@ struct payment {
 };
 #define PAYMENT_STEPS_COUNT_MAX 64
 #define PAYMENT_REVERSALS_COUNT_MAX 32
-#define PAYMENT_ENCODED_MAX 25273
+#define PAYMENT_ENCODED_MAX 25277
 #define PAYMENT_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct pay_step) + ARENA_ALIGNMENT \
     + 32 * sizeof (struct pay_reversal) + ARENA_ALIGNMENT)
@@ -402,7 +404,7 @@ extern const struct codec_type pay_get_request_type;
 struct pay_get_reply {
     struct payment payment;
 };
-#define PAY_GET_REPLY_ENCODED_MAX 25275
+#define PAY_GET_REPLY_ENCODED_MAX 25279
 #define PAY_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PAYMENT_ARENA_MAX)
 extern const struct codec_type pay_get_reply_type;
@@ -430,7 +432,7 @@ struct pay_bill_reply {
 #define PAY_BILL_REPLY_PAYMENTS_COUNT_MAX 32
 #define PAY_BILL_REPLY_BILLS_COUNT_MAX 64
 #define PAY_BILL_REPLY_PARTS_COUNT_MAX 32
-#define PAY_BILL_REPLY_ENCODED_MAX 821316
+#define PAY_BILL_REPLY_ENCODED_MAX 821444
 #define PAY_BILL_REPLY_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 32 * PAYMENT_ARENA_MAX \
@@ -463,7 +465,7 @@ struct pay_list_reply {
     struct bytes page_token;
 };
 #define PAY_LIST_REPLY_PAYMENTS_COUNT_MAX 1000
-#define PAY_LIST_REPLY_ENCODED_MAX 25273609
+#define PAY_LIST_REPLY_ENCODED_MAX 25277609
 #define PAY_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 1000 * PAYMENT_ARENA_MAX)

@@ -68,7 +68,7 @@ struct export_row {
     bool has_contact_changes;
     struct contact_changes contact_changes; /* with a reservation or an order: the contacts that it had */
 };
-#define EXPORT_ROW_ENCODED_MAX 658797
+#define EXPORT_ROW_ENCODED_MAX 658801
 #define EXPORT_ROW_ARENA_MAX (UINT64_C (0) \
     + 1 * EXPORT_ACCOUNT_ARENA_MAX \
     + 1 * RESERVATION_ARENA_MAX \
@@ -108,7 +108,7 @@ struct export_reply {
 #define EXPORT_REPLY_INVOICES_COUNT_MAX 200
 #define EXPORT_REPLY_APPLICATIONS_COUNT_MAX 1
 #define EXPORT_REPLY_GROUPS_COUNT_MAX 200
-#define EXPORT_REPLY_ENCODED_MAX 144873795
+#define EXPORT_REPLY_ENCODED_MAX 144874595
 #define EXPORT_REPLY_ARENA_MAX (UINT64_C (0) \
     + 200 * sizeof (struct export_row) + ARENA_ALIGNMENT \
     + 200 * EXPORT_ROW_ARENA_MAX \

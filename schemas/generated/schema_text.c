@@ -5,6 +5,7 @@
 #include "schemas/generated/auth.h"
 #include "schemas/generated/avail.h"
 #include "schemas/generated/backup.h"
+#include "schemas/generated/business.h"
 #include "schemas/generated/calendar.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/cluster.h"
@@ -645,6 +646,121 @@ const char schema_text[] =
     "method-cluster-read-log = [ \"cluster.ReadLog\", 237, read-log-request, read-log-reply, \"local\", \"none\" ] .feature \"rules-3\"\n"
     "method-cluster-snapshot-close = [ \"cluster.SnapshotClose\", 139, snapshot-close-request, snapshot-close-reply, \"local\", \"none\" ]\n"
     "web-cluster-activity = [ \"GET /v1/cluster/activity\", \"cluster.Activity\", \"\", \"\" ]\n"
+    "; ---- business.cddl\n"
+    "change-kind = &(cancellation: 1, prices: 2, day_prices: 3)\n"
+    "offer-prices = {\n"
+    "  ? &(price_minor: 1) => minor-units,\n"
+    "  ? &(prices: 2) => [0*64 offer-price],\n"
+    "  ? &(options: 3) => [0*12 offer-option],\n"
+    "  ? &(rate_plans: 4) => [0*8 rate-plan],\n"
+    "  ? &(occupancy: 5) => occupancy,\n"
+    "  ? &(extras: 6) => [0*16 extra],\n"
+    "  ? &(party_price: 7) => party-price,\n"
+    "}\n"
+    "day-price-change = {\n"
+    "  &(day: 1) => day-number,\n"
+    "  ? &(before_minor: 2) => minor-units,\n"
+    "  ? &(after_minor: 3) => minor-units,\n"
+    "}\n"
+    "change-record = {\n"
+    "  &(kind: 1) => change-kind,\n"
+    "  &(at_ms: 2) => time-ms,\n"
+    "  &(actor: 3) => principal-id,\n"
+    "  &(subject: 4) => entity-id,\n"
+    "  &(currency: 5) => currency-text,\n"
+    "  ? &(before: 6) => offer-prices,\n"
+    "  ? &(after: 7) => offer-prices,\n"
+    "  ? &(days: 8) => [1*3660 day-price-change],\n"
+    "  ? &(undone_ms: 9) => time-ms,\n"
+    "  ? &(old_currency: 10) => currency-text,\n"
+    "}\n"
+    "price-part = &(base: 1, season: 2, choice: 3, plan_amount: 4, plan_percent: 5, plan_adult: 6, extra_adult: 7, single_reduction: 8,\n"
+    "  child: 9, extra: 10, party: 11, days: 12)\n"
+    "changed-price = {\n"
+    "  &(part: 1) => price-part,\n"
+    "  ? &(name: 2) => name-text,\n"
+    "  ? &(number: 3) => uint,\n"
+    "  ? &(before: 4) => int,\n"
+    "  ? &(after: 5) => int,\n"
+    "  ? &(first_day: 6) => day-number,\n"
+    "  ? &(last_day: 7) => day-number,\n"
+    "}\n"
+    "undo-outcome = &(undone: 1, partly: 2, conflict: 3)\n"
+    "provider-change = {\n"
+    "  &(kind: 1) => change-kind,\n"
+    "  &(at_ms: 2) => time-ms,\n"
+    "  &(actor: 3) => principal-id,\n"
+    "  ? &(actor_login: 4) => login-text,\n"
+    "  &(subject: 5) => entity-id,\n"
+    "  ? &(name: 6) => name-text,\n"
+    "  ? &(reference: 7) => tstr .size 6,\n"
+    "  &(currency: 8) => currency-text,\n"
+    "  ? &(old_currency: 9) => currency-text,\n"
+    "  ? &(prices: 10) => [1*100 changed-price],\n"
+    "  ? &(more_prices: 11) => uint,\n"
+    "  ? &(undone_ms: 12) => time-ms,\n"
+    "  ? &(outcome: 13) => undo-outcome,\n"
+    "  ? &(reason: 14) => reason-text,\n"
+    "  ? &(message: 15) => tstr .size (1..500),\n"
+    "}\n"
+    "list-changes-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  ? &(actor: 2) => principal-id,\n"
+    "  ? &(starts_ms: 3) => time-ms,\n"
+    "  ? &(ends_ms: 4) => time-ms,\n"
+    "  ? &(preview: 5) => bool,\n"
+    "  ? &(page_size: 6) => page-size,\n"
+    "  ? &(page_token: 7) => page-token,\n"
+    "}\n"
+    "undo-changes-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(actor: 2) => principal-id,\n"
+    "  &(starts_ms: 3) => time-ms,\n"
+    "  &(ends_ms: 4) => time-ms,\n"
+    "  ? &(page_token: 5) => page-token,\n"
+    "}\n"
+    "changes-reply = {\n"
+    "  &(changes: 1) => [0*100 provider-change],\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "}\n"
+    "suspend-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  ? &(resume: 2) => bool,\n"
+    "}\n"
+    "export-provider-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "}\n"
+    "exported-record = {\n"
+    "  &(type: 1) => tstr .size (1..64),\n"
+    "  &(of: 2) => entity-id,\n"
+    "  &(data: 3) => bstr .size (0..262144),\n"
+    "}\n"
+    "export-provider-reply = {\n"
+    "  &(records: 1) => [0*200 exported-record],\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "}\n"
+    "deletion-stage = &(checking: 1, marking: 2, sweeping: 3, done: 4)\n"
+    "deletion-record = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(stage: 2) => deletion-stage,\n"
+    "  &(position: 3) => bstr .size (0..96),\n"
+    "  &(hashes: 4) => uint,\n"
+    "}\n"
+    "delete-provider-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "}\n"
+    "delete-provider-reply = {\n"
+    "  &(stage: 1) => deletion-stage,\n"
+    "}\n"
+    "method-catalog-list-changes = [ \"catalog.ListChanges\", 340, list-changes-request, changes-reply, \"read\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-catalog-undo-changes = [ \"catalog.UndoChanges\", 341, undo-changes-request, changes-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-catalog-suspend = [ \"catalog.Suspend\", 342, suspend-request, put-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-catalog-export-provider = [ \"catalog.ExportProvider\", 343, export-provider-request, export-provider-reply, \"read\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-catalog-delete-provider = [ \"catalog.DeleteProvider\", 344, delete-provider-request, delete-provider-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "web-list-changes = [ \"GET /v1/providers/{provider}/changes\", \"catalog.ListChanges\", \"\", \"changes\" ]\n"
+    "web-undo-changes = [ \"POST /v1/providers/{provider}/changes/undo\", \"catalog.UndoChanges\", \"\", \"\" ]\n"
+    "web-suspend-provider = [ \"POST /v1/providers/{id}/suspension\", \"catalog.Suspend\", \"\", \"\" ]\n"
     "; ---- calendar.cddl\n"
     "calendar-name = tstr .size (1..60)\n"
     "calendar-url = tstr .size (0..1000)\n"
@@ -940,6 +1056,7 @@ const char schema_text[] =
     "  ? &(language: 262) => tstr .size (2..35) .feature \"rules-3\",\n"
     "  ? &(reminder_hours: 263) => 0..336 .feature \"rules-3\",\n"
     "  ? &(embed_origins: 330) => [0*10 origin-text] .feature \"rules-3\",\n"
+    "  ? &(suspended_ms: 340) => time-ms .feature \"rules-4\",\n"
     "}\n"
     "provider-notify = &(all: 1, requests: 2, none: 3)\n"
     "policy = {\n"
@@ -2783,6 +2900,7 @@ const char schema_text[] =
     "  ? &(reversals: 247) => [1*32 pay-reversal] .feature \"rules-3\",\n"
     "  ? &(confirm: 300) => bool .feature \"rules-3\",\n"
     "  ? &(tender: 310) => pay-tender .feature \"rules-3\",\n"
+    "  ? &(written_off: 340) => bool .feature [\"rules-4\", \"stored-only\"],\n"
     "  ? &(reversed_ms: 400) => time-ms .feature \"rules-4\",\n"
     "  ? &(given_minor: 401) => minor-units .feature [\"rules-4\", \"stored-only\"],\n"
     "  ? &(from_till_minor: 402) => minor-units .feature [\"rules-4\", \"stored-only\"],\n"
@@ -5120,6 +5238,9 @@ const struct codec_type *const codec_types[] = {
     &change_keys_request_type,
     &change_password_reply_type,
     &change_password_request_type,
+    &change_record_type,
+    &changed_price_type,
+    &changes_reply_type,
     &check_link_reply_type,
     &check_link_request_type,
     &child_band_type,
@@ -5147,11 +5268,15 @@ const struct codec_type *const codec_types[] = {
     &covers_quarter_type,
     &create_api_key_reply_type,
     &create_api_key_request_type,
+    &day_price_change_type,
     &day_span_type,
     &decide_application_reply_type,
     &decide_application_request_type,
     &delete_promotion_request_type,
+    &delete_provider_reply_type,
+    &delete_provider_request_type,
     &delete_user_request_type,
+    &deletion_record_type,
     &delivery_type,
     &delivery_area_type,
     &delivery_patch_type,
@@ -5175,9 +5300,12 @@ const struct codec_type *const codec_types[] = {
     &events_tell_reply_type,
     &events_tell_request_type,
     &export_account_type,
+    &export_provider_reply_type,
+    &export_provider_request_type,
     &export_reply_type,
     &export_request_type,
     &export_row_type,
+    &exported_record_type,
     &extra_type,
     &extra_choice_type,
     &fault_point_type,
@@ -5267,6 +5395,7 @@ const struct codec_type *const codec_types[] = {
     &list_api_keys_request_type,
     &list_applications_reply_type,
     &list_applications_request_type,
+    &list_changes_request_type,
     &list_conversations_reply_type,
     &list_conversations_request_type,
     &list_ended_tokens_reply_type,
@@ -5330,6 +5459,7 @@ const struct codec_type *const codec_types[] = {
     &offer_label_type,
     &offer_option_type,
     &offer_price_type,
+    &offer_prices_type,
     &offer_warning_type,
     &open_provider_request_type,
     &opening_type,
@@ -5427,6 +5557,7 @@ const struct codec_type *const codec_types[] = {
     &promotion_type,
     &promotion_use_type,
     &provider_type,
+    &provider_change_type,
     &put_hook_reply_type,
     &put_hook_request_type,
     &put_offer_request_type,
@@ -5575,6 +5706,7 @@ const struct codec_type *const codec_types[] = {
     &start_conversation_request_type,
     &status_reply_type,
     &status_request_type,
+    &suspend_request_type,
     &table_combination_type,
     &tables_combinations_reply_type,
     &tables_combinations_request_type,
@@ -5609,6 +5741,7 @@ const struct codec_type *const codec_types[] = {
     &txn_try_reply_type,
     &txn_try_request_type,
     &txn_votes_type,
+    &undo_changes_request_type,
     &unit_type,
     &unit_assignment_type,
     &unit_block_type,
@@ -5661,7 +5794,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 618;
+const size_t codec_types_count = 633;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -571,6 +571,75 @@ static const struct web_field activity_reply_fields[] = {
 };
 static const struct web_type activity_reply_web = {&activity_reply_type, activity_reply_fields, ""};
 
+static const struct web_field list_changes_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "actor", .doc = "only the changes by this user or API key", .form = WEB_PLAIN},
+    {.name = "starts_at", .doc = "", .form = WEB_TIME},
+    {.name = "ends_at", .doc = "the first moment after the period", .form = WEB_TIME},
+    {.name = "preview", .doc = "say what an undo would do with each change; needs `actor`", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "at most 100 are returned", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type list_changes_request_web = {&list_changes_request_type, list_changes_request_fields, ""};
+
+static const struct web_field changed_price_fields[] = {
+    {.name = "part", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "of the choice, rate plan or extra", .form = WEB_PLAIN},
+    {.name = "number", .doc = "the season's position from 1, the child's highest age, or how many days changed", .form = WEB_PLAIN},
+    {.name = "before", .doc = "in minor units, or for plan_percent in percent; absent: there was no such price", .form = WEB_PLAIN},
+    {.name = "after", .doc = "absent: it was removed", .form = WEB_PLAIN},
+    {.name = "first_day", .doc = "of the days that changed", .form = WEB_DAY},
+    {.name = "last_day", .doc = "", .form = WEB_DAY},
+};
+static const struct web_type changed_price_web = {&changed_price_type, changed_price_fields, ""};
+
+static const struct web_field provider_change_fields[] = {
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "at", .doc = "", .form = WEB_TIME},
+    {.name = "actor", .doc = "", .form = WEB_PLAIN},
+    {.name = "actor_login", .doc = "if the actor was added as a member by a login", .form = WEB_PLAIN},
+    {.name = "subject", .doc = "the reservation or offer", .form = WEB_PLAIN},
+    {.name = "name", .doc = "of the guest or the offer", .form = WEB_PLAIN},
+    {.name = "reference", .doc = "of the booking", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "old_currency", .doc = "of the prices before, if it is another one", .form = WEB_PLAIN},
+    {.name = "prices", .doc = "", .form = WEB_PLAIN, .type = &changed_price_web},
+    {.name = "more_prices", .doc = "further prices that changed. They are undone too", .form = WEB_PLAIN},
+    {.name = "undone_at", .doc = "when an earlier call undid it", .form = WEB_TIME},
+    {.name = "outcome", .doc = "in an undo and its preview", .form = WEB_PLAIN},
+    {.name = "reason", .doc = "why it, or a part of it, cannot be undone", .form = WEB_PLAIN},
+    {.name = "message", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type provider_change_web = {&provider_change_type, provider_change_fields, ""};
+
+static const struct web_field changes_reply_fields[] = {
+    {.name = "changes", .doc = "newest first", .form = WEB_PLAIN, .type = &provider_change_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type changes_reply_web = {&changes_reply_type, changes_reply_fields, ""};
+
+static const struct web_field undo_changes_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "actor", .doc = "the user or API key whose changes are undone", .form = WEB_PLAIN},
+    {.name = "starts_at", .doc = "", .form = WEB_TIME},
+    {.name = "ends_at", .doc = "the first moment after the period", .form = WEB_TIME},
+    {.name = "page_token", .doc = "from the last reply: repeat the call until the reply has none", .form = WEB_TOKEN},
+};
+static const struct web_type undo_changes_request_web = {&undo_changes_request_type, undo_changes_request_fields, ""};
+
+static const struct web_field suspend_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "resume", .doc = "end the suspension instead", .form = WEB_PLAIN},
+};
+static const struct web_type suspend_request_web = {&suspend_request_type, suspend_request_fields, ""};
+
+static const struct web_field put_reply_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "version", .doc = "", .form = WEB_PLAIN},
+    {.name = "cursor", .doc = "the feed position after this change: a list that passes it as `after` includes the change", .form = WEB_TOKEN},
+};
+static const struct web_type put_reply_web = {&put_reply_type, put_reply_fields, ""};
+
 static const struct web_field calendar_add_request_fields[] = {
     {.name = "id", .doc = "in the provider's shard", .form = WEB_PLAIN},
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -868,6 +937,7 @@ static const struct web_field provider_fields[] = {
     {.name = "language", .doc = "of notifications, and of mails to guests who name none; default: \"en\"", .form = WEB_PLAIN},
     {.name = "reminder_hours", .doc = "guests are reminded this long before a visit; 0: never; default: 24", .form = WEB_PLAIN},
     {.name = "embed_origins", .doc = "the sites that may show its booking form in a frame", .form = WEB_PLAIN},
+    {.name = "suspended_at", .doc = "since when an operator has suspended it: it sells nothing", .form = WEB_TIME},
 };
 static const struct web_type provider_web = {&provider_type, provider_fields, ""};
 
@@ -1148,13 +1218,6 @@ static const struct web_field put_provider_request_fields[] = {
     {.name = "bookings_keep", .doc = "required if the new zone gives coming bookings another local time", .form = WEB_PLAIN},
 };
 static const struct web_type put_provider_request_web = {&put_provider_request_type, put_provider_request_fields, ""};
-
-static const struct web_field put_reply_fields[] = {
-    {.name = "id", .doc = "", .form = WEB_PLAIN},
-    {.name = "version", .doc = "", .form = WEB_PLAIN},
-    {.name = "cursor", .doc = "the feed position after this change: a list that passes it as `after` includes the change", .form = WEB_TOKEN},
-};
-static const struct web_type put_reply_web = {&put_reply_type, put_reply_fields, ""};
 
 static const struct web_field delivery_patch_fields[] = {
     {.name = "place", .doc = "", .form = WEB_PLAIN, .type = &location_web},
@@ -2532,6 +2595,7 @@ static const struct web_field payment_fields[] = {
     {.name = "reversals", .doc = "refunds that were made at the processor, and disputes", .form = WEB_PLAIN, .type = &pay_reversal_web},
     {.name = "confirm", .doc = "the hold is confirmed as soon as this payment is authorised", .form = WEB_PLAIN},
     {.name = "tender", .doc = "with the method desk: how it was paid; absent: in cash", .form = WEB_PLAIN},
+    {.name = "written_off", .doc = "stored only: its provider is being deleted, and the shard's accounts no longer count it", .form = WEB_PLAIN},
     {.name = "reversed_at", .doc = "when the desk took it back as a mistake", .form = WEB_TIME},
     {.name = "given_minor", .doc = "stored only: its voluntary refunds", .form = WEB_PLAIN},
     {.name = "from_till_minor", .doc = "stored only: card refunds that the desk paid out of its till", .form = WEB_PLAIN},
@@ -4106,6 +4170,18 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "cluster_activity", .verb = "GET", .path = "/v1/cluster/activity",
      .doc = "Returns whether a worker is active, and when the last backup ended. For operators.",
      .method = METHOD_NUMBER_CLUSTER_ACTIVITY, .request = &empty_web, .reply = &activity_reply_web,
+     .result = ""},
+    {.name = "list_changes", .verb = "GET", .path = "/v1/providers/{provider}/changes",
+     .doc = "Lists who cancelled bookings and changed prices, or previews an undo. For the provider's owner.",
+     .method = METHOD_NUMBER_CATALOG_LIST_CHANGES, .request = &list_changes_request_web, .reply = &changes_reply_web,
+     .result = "changes"},
+    {.name = "undo_changes", .verb = "POST", .path = "/v1/providers/{provider}/changes/undo",
+     .doc = "Undoes the cancellations and price changes that one account or key made in a period, and lists what no longer fits.",
+     .method = METHOD_NUMBER_CATALOG_UNDO_CHANGES, .request = &undo_changes_request_web, .reply = &changes_reply_web,
+     .result = ""},
+    {.name = "suspend_provider", .verb = "POST", .path = "/v1/providers/{id}/suspension",
+     .doc = "Suspends a provider, so that it sells nothing and is not listed, or resumes it. For operators.",
+     .method = METHOD_NUMBER_CATALOG_SUSPEND, .request = &suspend_request_web, .reply = &put_reply_web,
      .result = ""},
     {.name = "add_calendar", .verb = "POST", .path = "/v1/calendars",
      .doc = "Connects a room or room type to a portal's calendar, or creates a staff calendar.",

@@ -33,6 +33,8 @@
  *  12. A read that runs in slices gives the same reply as one that does not (calls_check_slices.c).
  *  13. The ten laws of money hold, and the services agree with the model of their rules (laws.h).
  *  14. No resource has two uses at one instant, buffers included (calls_venues.c).
+ *  15. An undo equals its preview. Nothing remains of a deleted provider, no other one loses anything, and invariants 1
+ *      and 2 hold after every step of the deletion (calls_business.c).
  */
 #ifndef MAITRED_TEST_CALLS_CALLS_H
 #define MAITRED_TEST_CALLS_CALLS_H
@@ -145,6 +147,7 @@ void calls_world_reset (struct calls_world *world, uint64_t seed);
 void calls_upgrade (struct calls_shard *shard);
 /* Invariant 2. */
 void calls_world_recount (struct calls_world *world);
+void calls_shard_recount (struct calls_shard *shard);
 
 uint64_t calls_below (struct calls_world *world, uint64_t limit);
 bool calls_chance (struct calls_world *world, unsigned percent);
@@ -219,6 +222,12 @@ bool calls_name_in (const char *name, const char *words);
 void calls_populate (struct calls_world *world);
 /* Lets time pass, lets shards do their own work, and makes a call. What is refused may be tried again. */
 void calls_step (struct calls_world *world);
+/* A call as a step would draw it, for sending later. */
+struct calls_call calls_draw_call (struct calls_world *world);
+
+/* ---- calls_business.c */
+
+void calls_end_business (struct calls_world *world);
 
 /* ---- calls_check_*.c: after each entry, for each row that it changed */
 
@@ -324,7 +333,7 @@ void calls_check_venues (struct calls_shard *shard);
 
 struct calls_position {
     const char *program, *plant;
-    uint64_t seed, step;
+    uint64_t seed, step, deletions;
     uint64_t laws; /* the option --laws */
     bool trace;    /* prints every call, and recounts after every step */
 };

@@ -25,6 +25,8 @@ unsigned calls_hint_weight (const struct method *method)
     bool writes = method->class == METHOD_WRITE || method->class == METHOD_SYSTEM_WRITE;
     if (method->class == METHOD_LOCAL)
         return 0; /* the node answers these itself */
+    if (calls_name_in (name, "catalog.DeleteProvider catalog.Suspend"))
+        return calls_name_in (name, "catalog.Suspend"); /* each world ends with both: calls_business.c */
     if (calls_name_in (name, "reserve.Create pay.Create order.Advance"))
         return 80;
     if (calls_name_in (name, "avail.Search avail.FindTable tables.Seat catalog.PutPromotion"))

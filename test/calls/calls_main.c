@@ -86,6 +86,8 @@ static void run_world (struct calls_world *world, uint64_t seed, uint64_t steps)
         if (calls_position.trace || calls_position.step % RECOUNT_STEPS == 0 || calls_position.step == steps)
             calls_world_recount (world);
     }
+    if (steps == WORLD_STEPS)
+        calls_end_business (world);
 }
 
 int main (int argc, char **argv)
@@ -106,6 +108,7 @@ int main (int argc, char **argv)
     calls_world_destroy (&world);
     calls_coverage_print (options.counts);
     laws_print ();
+    printf ("%" PRIu64 " providers deleted\n", calls_position.deletions);
     printf ("%" PRIu64 " steps from seed %" PRIu64 ": every invariant held\n", options.steps, options.seed);
     return 0;
 }

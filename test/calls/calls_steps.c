@@ -195,6 +195,15 @@ static void pass_time (struct calls_world *world)
     world->now_ms += 1 + calls_below (world, draw < 4 ? 2 * CALLS_DAY_MS : draw < 20 ? 900000 : 400);
 }
 
+struct calls_call calls_draw_call (struct calls_world *world)
+{
+    struct calls_subject subject;
+    struct calls_call call = {.method = draw_method (world)};
+    call.request = calls_draw_request (world, call.method, &subject);
+    call.caller = draw_caller (world, &call, &subject, (unsigned) calls_below (world, TRIES_MAX));
+    return call;
+}
+
 void calls_step (struct calls_world *world)
 {
     struct calls_subject subject;

@@ -306,16 +306,19 @@ void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_
     world->changes_count = 0;
 }
 
-void calls_world_recount (struct calls_world *world)
+void calls_shard_recount (struct calls_shard *shard)
 {
     char drift[300];
-    for (size_t i = 0; i <= CALLS_SHARDS; i++) {
-        struct calls_shard *shard = &world->shards[i];
-        arena_reset (&world->service_arena);
-        if (!machine_rules (&shard->rows)
-                 ->check (&shard->config, &shard->rows, &world->service_arena, drift, sizeof drift))
-            calls_fail (drift, NULL);
-    }
+    struct arena *arena = &shard->world->service_arena;
+    arena_reset (arena);
+    if (!machine_rules (&shard->rows)->check (&shard->config, &shard->rows, arena, drift, sizeof drift))
+        calls_fail (drift, NULL);
+}
+
+void calls_world_recount (struct calls_world *world)
+{
+    for (size_t i = 0; i <= CALLS_SHARDS; i++)
+        calls_shard_recount (&world->shards[i]);
 }
 
 /* ---- the life of a world */

@@ -413,6 +413,7 @@ static bool show_one (struct directory *directory, const json_t *reply)
         print_field ("address", provider->has_address, provider->address);
         print_field ("telephone", provider->has_telephone, provider->telephone);
         print_field ("short name", provider->has_short_name, provider->short_name);
+        print_field ("state", provider->has_suspended_ms, BYTES_LITERAL ("suspended by an operator"));
         if (provider->photos_count > 0)
             printf ("photos: %zu\n", provider->photos_count);
         print_field ("description", provider->has_description, provider->description);

@@ -2,6 +2,7 @@
  */
 #include "client/cli/accounts/accounts.h"
 #include "client/cli/bookings/bookings.h"
+#include "client/cli/business/business.h"
 #include "client/cli/catalog/members.h"
 #include "client/cli/catalog/photos.h"
 #include "client/cli/cluster/cluster.h"
@@ -129,6 +130,18 @@ const struct verb verbs[] = {
         "maitre catalog close Riverside '2027-06-05 14:00' --reason Rain --yes", closure_close},
     {"catalog", "reopen", 0, "", NULL, "open a closed period again",
         "maitre catalog reopen Riverside '2027-06-05 17:00'", closure_reopen},
+    {"catalog", "changes", 0, "", NULL, "list who cancelled bookings and changed prices",
+        "maitre catalog changes Seaview 2027-06-05", business_changes},
+    {"catalog", "undo", 0, "", NULL, "undo one account's cancellations and price changes",
+        "maitre catalog undo Seaview '2027-06-05 14:00' --by bob --yes", business_undo},
+    {"catalog", "suspend", 0, "", NULL, "stop all sales of a provider (operators)", "maitre catalog suspend Seaview",
+        business_suspend},
+    {"catalog", "resume", 0, "", NULL, "end a suspension (operators)", "maitre catalog resume Seaview",
+        business_resume},
+    {"catalog", "export", 0, "", NULL, "print all data of a provider (operators)",
+        "maitre catalog export Seaview >seaview.jsonl", business_export},
+    {"catalog", "delete", 0, "", NULL, "delete a suspended provider and its data (operators)",
+        "maitre catalog delete Seaview --yes", business_delete},
     {"catalog", "members", 0, "", NULL,
         "list a provider's members; --missing lists staff who act for it without being members",
         "maitre catalog members Seaview", cli_members},

@@ -139,6 +139,9 @@ void ledger_move (struct service_call *call, struct ledger_side from, struct led
 
 int64_t ledger_balance (struct service_call *call, struct ledger_side side, struct bytes currency);
 
+/* What the payment has taken from the shard's account for cards or for the desk. */
+int64_t ledger_collected (const struct payment *payment);
+
 /* The key of an entry, and of all of an account. */
 struct key ledger_prefix (struct ledger_side side, struct bytes currency);
 struct key ledger_key (struct ledger_side side, struct bytes currency, uint64_t number);

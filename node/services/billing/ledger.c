@@ -69,6 +69,15 @@ int64_t ledger_balance (struct service_call *call, struct ledger_side side, stru
     return account.balance_minor;
 }
 
+/* Both sides of what is in a provider's till are accounts of the kind desk, and cancel out. So do those of the kind
+ * direct. */
+int64_t ledger_collected (const struct payment *payment)
+{
+    if (payment->way == PAY_WAY_WALLET || payment->in_till || payment->has_card_account || payment->written_off)
+        return 0;
+    return (int64_t) (payment->captured_minor - payment->refunded_minor + payment->from_till_minor);
+}
+
 void ledger_enter_step (struct service_call *call, const struct payment *payment, const struct pay_step *step)
 {
     struct ledger_side source = payment->way == PAY_WAY_WALLET ? LEDGER_SHARD (ACCOUNT_KIND_SHARDS)

@@ -110,16 +110,12 @@ static bool payment_visit (void *argument, struct bytes key, struct bytes value)
     (void) key;
     if (!service_read_value (books->call, value, &payment_type, &payment))
         return false;
-    int64_t kept = (int64_t) (payment.captured_minor - payment.refunded_minor);
     if (payment.refunded_minor > payment.captured_minor || payment.captured_minor > payment.amount_minor)
         recount_drift (books->recount, "more was given back than taken, or taken than allowed", &payment.payment);
     if ((payment.state == PAY_STATE_CREATED || payment.state == PAY_STATE_ACTION_REQUIRED) && !payment.has_step)
         recount_drift (books->recount, "a payment waits for nothing", &payment.payment);
-    /* Both sides of what is in a provider's till are accounts of the kind desk, and cancel out. So do those
-     * of the kind direct. */
-    if (payment.way != PAY_WAY_WALLET && !payment.in_till && !payment.has_card_account)
-        total_of (books, payment.way == PAY_WAY_CARD ? ACCOUNT_KIND_CARD : ACCOUNT_KIND_DESK, payment.currency)
-            ->expected -= kept + (int64_t) payment.from_till_minor;
+    total_of (books, payment.way == PAY_WAY_CARD ? ACCOUNT_KIND_CARD : ACCOUNT_KIND_DESK, payment.currency)->expected -=
+        ledger_collected (&payment);
     books->call->arena->used = mark;
     return true;
 }

@@ -27,6 +27,7 @@ service_apply catalog_archive_offer_apply;
 service_apply catalog_restore_offer_apply;
 service_apply catalog_adjust_capacity_apply;
 service_apply catalog_set_days_apply;
+service_apply catalog_restore_days_apply; /* its request is a change_record, whose days get their earlier prices */
 service_apply catalog_get_days_read;
 service_apply catalog_get_read;
 service_apply catalog_list_read;

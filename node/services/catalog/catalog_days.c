@@ -1,6 +1,9 @@
 /* catalog.SetDays and catalog.GetDays: an offer's prices and restrictions by date. */
 #include "node/services/catalog/catalog.h"
 
+#include <stdlib.h>
+
+#include "node/services/base/changes/changes.h"
 #include "node/services/base/rights.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/days.h"
@@ -39,7 +42,14 @@ struct change {
     const struct set_days_request *request;
     struct day_span range;
     struct offer_day given;
+    const struct change_record *undone; /* whose days get their earlier prices; or NULL */
 };
+
+static int compare_day (const void *day, const void *change)
+{
+    uint64_t a = *(const uint64_t *) day, b = ((const struct day_price_change *) change)->day;
+    return (a > b) - (a < b);
+}
 
 static void apply_change (const struct change *change, struct offer_day *day)
 {
@@ -47,6 +57,14 @@ static void apply_change (const struct change *change, struct offer_day *day)
     if (day->day < change->range.first_day || day->day > change->range.last_day ||
         (request->has_weekdays && (request->weekdays & days_weekday (day->day)) == 0))
         return;
+    const struct day_price_change *old =
+        change->undone == NULL
+            ? NULL
+            : bsearch (&day->day, change->undone->days, change->undone->days_count, sizeof *old, compare_day);
+    if (old != NULL) {
+        day->has_price_minor = old->has_before_minor;
+        day->price_minor = old->before_minor;
+    }
     if (request->reset)
         *day = (struct offer_day){.day = day->day};
     for (size_t i = 0; i < request->clear_count; i++)
@@ -142,30 +160,68 @@ static bool plan_change (
     return !call->damaged;
 }
 
+static void set_days (struct service_call *call, struct offer *offer, struct change *change)
+{
+    struct day_span after;
+    if (!plan_change (call, offer, change, &after))
+        return;
+    struct offer_day *days = service_alloc (call, DAYS_PER_PAGE * sizeof *days);
+    struct change_record record = {.kind = CHANGE_KIND_DAY_PRICES,
+        .subject = offer->offer,
+        .currency = offer->currency,
+        .has_days = true,
+        .days = service_alloc (call, DAYS_SPAN_MAX * sizeof *record.days)};
+    for (uint64_t page = change->range.first_day / DAYS_PER_PAGE; page <= change->range.last_day / DAYS_PER_PAGE;
+         page++) {
+        days_page_load (call, &offer->offer, page, days);
+        for (struct offer_day *day = days; day < days + DAYS_PER_PAGE; day++) {
+            const struct offer_day old = *day;
+            apply_change (change, day);
+            if (old.has_price_minor != day->has_price_minor || old.price_minor != day->price_minor)
+                record.days[record.days_count++] = (struct day_price_change){.day = day->day,
+                    .has_before_minor = old.has_price_minor,
+                    .before_minor = old.price_minor,
+                    .has_after_minor = day->has_price_minor,
+                    .after_minor = day->price_minor};
+        }
+        days_page_store (call, &offer->offer, days);
+    }
+    if (record.days_count > 0)
+        changes_add (call, &offer->provider, record);
+    offer->has_set_days = after.first_day <= after.last_day;
+    offer->set_days = offer->has_set_days ? after : (struct day_span){0};
+    catalog_offer_touch (call, offer);
+    catalog_offer_store (call, offer);
+    catalog_answer (call, &offer->offer, offer->version);
+}
+
 void catalog_set_days_apply (struct service_call *call)
 {
     const struct set_days_request *request = call->request;
     struct change change = {.request = request,
         .range = {request->first_day, request->has_last_day ? request->last_day : request->first_day}};
     struct offer offer;
-    struct day_span after;
     (void) merge_fields (&offer_day_type, &change.given, &set_days_request_type, request);
-    if (!catalog_offer_open (call, &request->offer, request->has_version ? request->version : 0, &offer) ||
-        !check_change (call, &offer, &change) || !plan_change (call, &offer, &change, &after))
+    if (catalog_offer_open (call, &request->offer, request->has_version ? request->version : 0, &offer) &&
+        check_change (call, &offer, &change))
+        set_days (call, &offer, &change);
+}
+
+void catalog_restore_days_apply (struct service_call *call)
+{
+    const struct change_record *undone = call->request;
+    struct change change = {.request = &(struct set_days_request){.offer = undone->subject},
+        .range = {undone->days[0].day, undone->days[undone->days_count - 1].day},
+        .undone = undone};
+    struct offer offer;
+    if (!catalog_offer_open (call, &undone->subject, 0, &offer) || !check_range (call, &offer, change.range))
         return;
-    struct offer_day *days = service_alloc (call, DAYS_PER_PAGE * sizeof *days);
-    for (uint64_t page = change.range.first_day / DAYS_PER_PAGE; page <= change.range.last_day / DAYS_PER_PAGE;
-         page++) {
-        days_page_load (call, &offer.offer, page, days);
-        for (size_t i = 0; i < DAYS_PER_PAGE; i++)
-            apply_change (&change, &days[i]);
-        days_page_store (call, &offer.offer, days);
+    for (const struct day_price_change *day = undone->days; day < undone->days + undone->days_count; day++) {
+        if (day->has_before_minor && !pricing_offer_check_day (call, &offer, day->before_minor))
+            return;
+        change.given.has_price_minor = change.given.has_price_minor || day->has_before_minor;
     }
-    offer.has_set_days = after.first_day <= after.last_day;
-    offer.set_days = offer.has_set_days ? after : (struct day_span){0};
-    catalog_offer_touch (call, &offer);
-    catalog_offer_store (call, &offer);
-    catalog_answer (call, &offer.offer, offer.version);
+    set_days (call, &offer, &change);
 }
 
 bool catalog_days_keep (struct service_call *call, const struct offer *present, struct offer *offer)

@@ -2,6 +2,7 @@
 #include "node/services/catalog/catalog.h"
 
 #include "node/services/accounts/contact/contact_metadata.h"
+#include "node/services/base/changes/changes.h"
 #include "node/services/base/ids.h"
 #include "node/services/base/outcomes/outcomes.h"
 #include "node/services/base/rights.h"
@@ -340,7 +341,9 @@ void catalog_offer_replace (struct service_call *call, const struct put_offer_re
     catalog_seating_commit (call, &seating);
     catalog_use_commit (call, &offer, &use);
     struct key key = key_pair (TABLE_PROVIDER_OFFER, &offer.provider, &offer.offer);
-    if (!exists)
+    if (exists)
+        changes_add_prices (call, &present, &offer);
+    else
         service_mark (call, &key);
     catalog_answer (call, &offer.offer, offer.version);
 }

@@ -322,6 +322,8 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
         .telephone = request->telephone,
         .has_short_name = exists && present.has_short_name,
         .short_name = exists ? present.short_name : bytes_of (NULL, 0),
+        .has_suspended_ms = exists && present.has_suspended_ms,
+        .suspended_ms = exists ? present.suspended_ms : 0,
         .has_owner = true,
         .owner = call->principal.id,
         .version = (exists ? present.version : 0) + 1,

@@ -42,11 +42,11 @@ struct listing {
     struct catalog_list_reply reply;
 };
 
-/* Whether `mine` leaves what this provider has in the list. */
+/* Whether `mine` leaves what this provider has in the list. Strangers find a suspended one only by its id. */
 static bool is_wanted (struct service_call *call, const struct catalog_list_request *request, const struct id *id)
 {
     if (!request->has_mine || !request->mine)
-        return true;
+        return request->has_provider || !offer_is_suspended (call, id) || rights_of (call, id) != 0;
     size_t mark = call->arena->used;
     struct provider provider;
     bool mine = catalog_provider_load (call, id, &provider) && rights_is_member (call, &provider);
@@ -196,8 +196,18 @@ static void recount_head (struct service_call *call, struct recount *recount, co
         recount_drift (recount, "a head stands for no offer", id);
 }
 
+static void recount_provider (struct service_call *call, struct recount *recount, const struct id *id)
+{
+    struct key key = key_entity (TABLE_SUSPENDED, id);
+    struct provider provider;
+    if (catalog_provider_load (call, id, &provider) && provider.has_suspended_ms)
+        recount_index (recount, &key);
+}
+
 void catalog_recount (struct service_call *call, struct recount *recount)
 {
+    recount_index_table (recount, TABLE_SUSPENDED);
+    recount_each (call, recount, TABLE_PROVIDER, recount_provider);
     recount_index_table (recount, TABLE_PROVIDER_OFFER);
     recount_each (call, recount, TABLE_OFFER, recount_offer);
     recount_each (call, recount, TABLE_OFFER_HEAD, recount_head);

@@ -4,6 +4,7 @@
 #include "node/services/accounts/contact/contact_retention.h"
 #include "node/services/accounts/places/places.h"
 #include "node/services/accounts/signup/signup.h"
+#include "node/services/base/deleted/deleted.h"
 #include "node/services/base/outcomes/outcomes.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/hold.h"
@@ -149,9 +150,10 @@ enum status services_apply (const struct services_config *config, struct state *
     struct freed_offers freed;
     freed.count = 0;
     freed.portal_booking = (struct id){{0}};
+    struct deleted_view view;
     struct service_call call = {
         .config = config,
-        .state = state,
+        .state = deleted_view_open (&view, state),
         .arena = arena,
         .reply = reply,
         .time_ms = meta.log_time_ms,

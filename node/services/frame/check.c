@@ -1,5 +1,6 @@
 /* services_check: one line per service, and the frame around them. */
 #include "node/services/pricing/promotion.h"
+#include "node/services/base/deleted/deleted.h"
 #include "node/services/inventory/units/resource.h"
 #include "node/services/services.h"
 
@@ -41,7 +42,9 @@ bool services_check (
     maitre_assert (arena->size - arena->used >= SERVICES_CHECK_ARENA_BYTES);
     struct services_reply reply = {0};
     struct service_meta meta;
-    struct service_call call = {.config = config, .state = state, .arena = arena, .reply = &reply, .meta = &meta};
+    struct deleted_view view;
+    struct service_call call = {
+        .config = config, .state = deleted_view_open (&view, state), .arena = arena, .reply = &reply, .meta = &meta};
     call.damaged = !outcomes_meta_load (state, &meta); /* the parts read it */
     call.rules = meta.rules;
     call.time_ms = meta.log_time_ms;

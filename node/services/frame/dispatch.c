@@ -18,6 +18,7 @@
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/booking/series/series.h"
 #include "node/services/booking/txn/txn.h"
+#include "node/services/business/business.h"
 #include "node/services/catalog/catalog.h"
 #include "node/services/catalog/photo/photo.h"
 #include "node/services/catalog/short_name/short_name.h"
@@ -87,6 +88,11 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_CATALOG_SET_OFFER_STATE] = {.apply = catalog_set_offer_state_apply},
     [METHOD_NUMBER_CATALOG_ARCHIVE_OFFER] = {.apply = catalog_archive_offer_apply},
     [METHOD_NUMBER_CATALOG_RESTORE_OFFER] = {.apply = catalog_restore_offer_apply},
+    [METHOD_NUMBER_CATALOG_LIST_CHANGES] = {.read = business_list_changes_read},
+    [METHOD_NUMBER_CATALOG_UNDO_CHANGES] = {.apply = business_undo_apply},
+    [METHOD_NUMBER_CATALOG_SUSPEND] = {.apply = business_suspend_apply},
+    [METHOD_NUMBER_CATALOG_EXPORT_PROVIDER] = {.read = business_export_read},
+    [METHOD_NUMBER_CATALOG_DELETE_PROVIDER] = {.apply = business_delete_apply},
     [METHOD_NUMBER_CATALOG_ADJUST_CAPACITY] = {.apply = catalog_adjust_capacity_apply},
     [METHOD_NUMBER_CATALOG_SET_DAYS] = {.apply = catalog_set_days_apply},
     [METHOD_NUMBER_CATALOG_GET_DAYS] = {.read = catalog_get_days_read, .anonymous = true},

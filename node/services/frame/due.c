@@ -3,6 +3,7 @@
 
 #include "node/services/accounts/contact/contact_retention.h"
 #include "node/services/accounts/signup/signup.h"
+#include "node/services/base/deleted/deleted.h"
 #include "node/services/base/outcomes/outcomes.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/hold.h"
@@ -49,7 +50,7 @@ static uint64_t deadline_of (const struct services_config *config, struct state 
     case LOG_KIND_DROP_EVENTS:
         return events_deadline (config, state, meta);
     default:
-        return message_deadline (config, state);
+        return message_deadline (config, deleted_view_open (&(struct deleted_view){0}, state));
     }
 }
 

@@ -1,6 +1,7 @@
 /* What happens without the log: linearizable reads, and the leader's look at a write before it proposes it. */
 #include "node/services/services.h"
 
+#include "node/services/base/deleted/deleted.h"
 #include "node/services/base/outcomes/outcomes.h"
 #include "node/services/frame/admit.h"
 #include "node/services/inventory/avail/avail_search.h"
@@ -44,9 +45,10 @@ static void run_read (const struct read_input *input, struct state *state, struc
     maitre_assert (arena->size - arena->used >= SERVICES_ARENA_BYTES_MIN);
     const struct method *method = input->method;
     *reply = (struct services_reply){0};
+    struct deleted_view view;
     struct service_call call = {
         .config = input->config,
-        .state = state,
+        .state = deleted_view_open (&view, state),
         .arena = arena,
         .reply = reply,
         .method = method,
@@ -103,9 +105,10 @@ void services_prepare (const struct services_config *config, struct state *state
     *prepare = (struct services_prepare){.kind = SERVICES_PREPARE_NONE};
     *logged_body = body;
     struct service_meta meta;
+    struct deleted_view view;
     struct service_call call = {
         .config = config,
-        .state = state,
+        .state = deleted_view_open (&view, state),
         .arena = arena,
         .reply = reply,
         .method = method,

@@ -1014,6 +1014,8 @@ struct maitred_payment {
     bool has_confirm;
     bool confirm; /* the hold is confirmed as soon as this payment is authorised */
     enum maitred_pay_tender tender; /* optional; with the method desk: how it was paid; absent: in cash */
+    bool has_written_off;
+    bool written_off; /* stored only: its provider is being deleted, and the shard's accounts no longer count it */
     bool has_reversed_ms;
     uint64_t reversed_ms; /* when the desk took it back as a mistake */
     bool has_given_minor;
@@ -1988,11 +1990,12 @@ MAITRE_FIELDS maitred_payment_fields[] = {
     {247, sizeof (struct maitred_pay_reversal), offsetof (struct maitred_payment, reversals), offsetof (struct maitred_payment, reversals_count), &maitred_pay_reversal_layout},
     {300, sizeof (bool), offsetof (struct maitred_payment, confirm), offsetof (struct maitred_payment, has_confirm), NULL},
     {310, sizeof (enum maitred_pay_tender), offsetof (struct maitred_payment, tender), MAITRE_ALONE, NULL},
+    {340, sizeof (bool), offsetof (struct maitred_payment, written_off), offsetof (struct maitred_payment, has_written_off), NULL},
     {400, sizeof (uint64_t), offsetof (struct maitred_payment, reversed_ms), offsetof (struct maitred_payment, has_reversed_ms), NULL},
     {401, sizeof (uint64_t), offsetof (struct maitred_payment, given_minor), offsetof (struct maitred_payment, has_given_minor), NULL},
     {402, sizeof (uint64_t), offsetof (struct maitred_payment, from_till_minor), offsetof (struct maitred_payment, has_from_till_minor), NULL},
 };
-MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 28, maitred_payment_fields};
+MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 29, maitred_payment_fields};
 MAITRE_FIELDS maitred_ledger_entry_fields[] = {
     {1, sizeof (enum maitred_account_kind), offsetof (struct maitred_ledger_entry, kind), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_ledger_entry, currency), MAITRE_ALONE, NULL},

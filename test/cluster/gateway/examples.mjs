@@ -119,6 +119,9 @@ test ("every example does what it says", async () => {
   for (const name of ["get_series", "quote_change_series", "change_series", "preview_close", "add_to_group", "list_groups", "remove_from_group"])
     await send (name);
   assert.equal ((await send ("close")).json.bookings.length, 1);
+  assert.equal ((await send ("list_changes")).json.changes[0].kind, "cancellation");
+  await send ("undo_changes");
+  await send ("suspend_provider");
 
   // Named rooms, in an offer of their own.
   const double = real.get (parameter_of ("get_offer", "id"));

@@ -1,6 +1,7 @@
 #include "node/services/accounts/contact/contact_retention.h"
 
 #include "node/services/accounts/contact/contact.h"
+#include "node/services/base/deleted/deleted.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/inventory/stock/calendar.h"
 
@@ -177,7 +178,7 @@ static void look_at_reservation (struct service_call *call, const struct id *id)
     struct key key = key_entity (TABLE_RESERVATION, id);
     struct reservation reservation;
     if (!service_load (call, &key, &reservation_type, &reservation)) {
-        service_damage (call); /* reservations are never deleted */
+        service_damage (call);
         return;
     }
     uint64_t due_ms = reservation_due (call, &reservation);
@@ -192,7 +193,7 @@ static void look_at_order (struct service_call *call, const struct id *id)
     struct key key = key_entity (TABLE_ORDER, id);
     struct order order;
     if (!service_load (call, &key, &order_type, &order)) {
-        service_damage (call); /* orders are never deleted */
+        service_damage (call);
         return;
     }
     uint64_t due_ms = order_due (call, &order);
@@ -207,6 +208,8 @@ static void look_at_order (struct service_call *call, const struct id *id)
 static void look_at (struct service_call *call, const struct id *id, bool order)
 {
     size_t mark = call->arena->used;
+    if (deleted_has (call->state, id))
+        return;
     if (order)
         look_at_order (call, id);
     else

@@ -106,6 +106,9 @@ static void end_membership (struct service_call *call, struct erasing *erasing, 
         service_remove (call, &groups);
         erasing->emptied++;
     }
+    struct key actor = key_pair (TABLE_CHANGE_ACTOR, id, &erasing->person);
+    if (service_exists (call, &actor))
+        service_remove (call, &actor);
     if (!rights_load_member (call, id, &erasing->person, &member))
         return;
     if (!service_load (call, &key, &provider_type, &provider)) {

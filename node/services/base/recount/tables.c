@@ -3,6 +3,7 @@
 #include "node/services/base/keys.h"
 #include "schemas/generated/address.h"
 #include "schemas/generated/auth.h"
+#include "schemas/generated/business.h"
 #include "schemas/generated/calendar.h"
 #include "schemas/generated/backup.h"
 #include "schemas/generated/catalog.h"
@@ -30,13 +31,17 @@
 
 #define ANY_LEN UINT8_MAX /* logins */
 #define CURRENCY_LEN 3
+#define FIRST 1
+#define SECOND (1 + ID_SIZE)
+#define AFTER_TIME (1 + 8)
+#define NOBODY UINT8_MAX /* a person's or the shard's rows, and those that a deletion removes in another way */
 
 static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_META] = {1},
-    [TABLE_RECORD] = {1 + 2 * ID_SIZE, &request_record_type},
-    [TABLE_KEY] = {1 + 2 * ID_SIZE, &key_record_type},
-    [TABLE_KEY_AGE] = {1 + 3 * ID_SIZE},
-    [TABLE_KEY_COUNT] = {1 + ID_SIZE},
+    [TABLE_RECORD] = {1 + 2 * ID_SIZE, &request_record_type, .owners = {NOBODY}},
+    [TABLE_KEY] = {1 + 2 * ID_SIZE, &key_record_type, .owners = {NOBODY}},
+    [TABLE_KEY_AGE] = {1 + 3 * ID_SIZE, .owners = {NOBODY}},
+    [TABLE_KEY_COUNT] = {1 + ID_SIZE, .owners = {NOBODY}},
     [TABLE_ENTRY_PART] = {1 + 4},
     [TABLE_PROVIDER] = {1 + ID_SIZE, &provider_type},
     [TABLE_OFFER] = {1 + ID_SIZE, &offer_type},
@@ -44,13 +49,18 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_PROVIDER_OFFER] = {1 + 2 * ID_SIZE},
     [TABLE_OFFER_DAYS] = {1 + ID_SIZE + 4, &offer_days_page_type},
     [TABLE_MEMBER] = {1 + 2 * ID_SIZE, &member_type},
+    [TABLE_CHANGE] = {1 + ID_SIZE + 8 + 4, &change_record_type},
+    [TABLE_CHANGE_ACTOR] = {1 + 2 * ID_SIZE, &member_type},
+    [TABLE_SUSPENDED] = {1 + ID_SIZE},
+    [TABLE_DELETION] = {1, &deletion_record_type},
+    [TABLE_DELETED] = {1 + ID_SIZE, .owners = {NOBODY}},
     [TABLE_PROMOTION] = {1 + ID_SIZE + PROMOTION_CODE_LEN_MAX, &promotion_type},
-    [TABLE_PROMOTION_USE] = {1 + 2 * ID_SIZE},
-    [TABLE_PHOTO] = {1 + ID_SIZE, &photo_record_type},
+    [TABLE_PROMOTION_USE] = {1 + 2 * ID_SIZE, .owners = {SECOND}},
+    [TABLE_PHOTO] = {1 + ID_SIZE, &photo_record_type, .owners = {NOBODY}},
     [TABLE_PHOTO_GALLERY] = {1 + ID_SIZE, &photo_gallery_type},
-    [TABLE_PHOTO_CHUNK] = {1 + ID_SIZE + 4},
-    [TABLE_PHOTO_DUE] = {1 + 8 + ID_SIZE},
-    [TABLE_PHOTO_USAGE] = {2 + ID_SIZE},
+    [TABLE_PHOTO_CHUNK] = {1 + ID_SIZE + 4, .owners = {NOBODY}},
+    [TABLE_PHOTO_DUE] = {1 + 8 + ID_SIZE, .owners = {NOBODY}},
+    [TABLE_PHOTO_USAGE] = {2 + ID_SIZE, .owners = {NOBODY}},
     [TABLE_SHORT_NAME] = {ANY_LEN, &short_name_record_type},
     [TABLE_SHORT_NAME_OF] = {ANY_LEN},
     [TABLE_SHORT_NAME_STATE] = {1 + ID_SIZE, &short_name_state_type},
@@ -60,37 +70,37 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_RESOURCE_ITEM] = {1 + ID_SIZE + 4 + 4 + ID_SIZE},
     [TABLE_RESOURCE_BOOKING] = {1 + ID_SIZE},
     [TABLE_GROUP_CUSTOMER] = {1 + 2 * ID_SIZE, &group_customer_type},
-    [TABLE_SERIES] = {1 + ID_SIZE, &series_record_type},
-    [TABLE_CHANGE_REQUEST] = {1 + 2 * ID_SIZE},
+    [TABLE_SERIES] = {1 + ID_SIZE, &series_record_type, .owners = {NOBODY}},
+    [TABLE_CHANGE_REQUEST] = {1 + 2 * ID_SIZE, .owners = {FIRST, SECOND}},
     [TABLE_RESERVATION] = {1 + ID_SIZE, &reservation_type},
-    [TABLE_CUSTOMER_RESERVATION] = {1 + 2 * ID_SIZE},
+    [TABLE_CUSTOMER_RESERVATION] = {1 + 2 * ID_SIZE, .owners = {SECOND}},
     [TABLE_PROVIDER_RESERVATION] = {1 + 2 * ID_SIZE},
     [TABLE_RESERVATION_DAYS] = {1 + ID_SIZE + 1 + 4 + ID_SIZE},
-    [TABLE_RESERVATION_CHANGED] = {1 + ID_SIZE + 8 + ID_SIZE},
+    [TABLE_RESERVATION_CHANGED] = {1 + ID_SIZE + 8 + ID_SIZE, .owners = {FIRST, SECOND + 8}},
     [TABLE_RESERVATION_REMOVED] = {1 + ID_SIZE + 8 + ID_SIZE},
     [TABLE_RESERVATION_BACKFILL] = {1},
-    [TABLE_HOLD_DUE] = {1 + 8 + ID_SIZE},
+    [TABLE_HOLD_DUE] = {1 + 8 + ID_SIZE, .owners = {NOBODY}},
     [TABLE_COUNTER_HOLD] = {1 + ID_SIZE + 8 + ID_SIZE},
-    [TABLE_CUSTOMER_HOLD] = {1 + 2 * ID_SIZE},
+    [TABLE_CUSTOMER_HOLD] = {1 + 2 * ID_SIZE, .owners = {SECOND}},
     [TABLE_GUEST_ITEM] = {1 + ID_SIZE + 4 + ID_SIZE + 4},
     [TABLE_ARRIVAL] = {1 + ID_SIZE + 8 + ID_SIZE + 4},
     [TABLE_COMBINATIONS] = {1 + ID_SIZE, &joined_list_type},
     [TABLE_ORDER] = {1 + ID_SIZE, &order_type},
-    [TABLE_CUSTOMER_ORDER] = {1 + 2 * ID_SIZE},
+    [TABLE_CUSTOMER_ORDER] = {1 + 2 * ID_SIZE, .owners = {SECOND}},
     [TABLE_PROVIDER_ORDER] = {1 + 2 * ID_SIZE},
-    [TABLE_COURIER_ORDER] = {1 + 2 * ID_SIZE},
-    [TABLE_ORDER_DUE] = {1 + 8 + ID_SIZE},
+    [TABLE_COURIER_ORDER] = {1 + 2 * ID_SIZE, .owners = {SECOND}},
+    [TABLE_ORDER_DUE] = {1 + 8 + ID_SIZE, .owners = {NOBODY}},
     [TABLE_ORDER_NUMBER] = {1 + ID_SIZE + 4 + 4},
     [TABLE_ORDER_OPEN] = {1 + ID_SIZE + 8 + ID_SIZE},
     [TABLE_GUEST_ORDER] = {1 + 2 * ID_SIZE},
     [TABLE_DISH_DAY] = {1 + ID_SIZE + 4},
     [TABLE_DISH_POSITION] = {1 + ID_SIZE},
-    [TABLE_METADATA] = {1 + 2 * ID_SIZE, &metadata_record_type},
+    [TABLE_METADATA] = {1 + 2 * ID_SIZE, &metadata_record_type, .owners = {FIRST, SECOND}},
     [TABLE_CONTACT_DAYS] = {1 + ID_SIZE},
-    [TABLE_CONTACT_DUE] = {1 + 8 + ID_SIZE + 1},
-    [TABLE_USER] = {ANY_LEN, &user_record_type},
-    [TABLE_USER_ID] = {1 + ID_SIZE},
-    [TABLE_SESSION] = {1 + 2 * ID_SIZE, &session_record_type},
+    [TABLE_CONTACT_DUE] = {1 + 8 + ID_SIZE + 1, .owners = {NOBODY}},
+    [TABLE_USER] = {ANY_LEN, &user_record_type, .owners = {NOBODY}},
+    [TABLE_USER_ID] = {1 + ID_SIZE, .owners = {NOBODY}},
+    [TABLE_SESSION] = {1 + 2 * ID_SIZE, &session_record_type, .owners = {NOBODY}},
     [TABLE_API_KEY] = {1 + ID_SIZE, &api_key_type},
     [TABLE_ENDED_TOKENS] = {1 + ID_SIZE, &ended_tokens_type},
     [TABLE_SIGNUP] = {1, &signup_settings_type},
@@ -100,47 +110,48 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_PLACEMENT] = {1, &placement_type},
     [TABLE_KEYRING] = {1, &keyring_type},
     [TABLE_EVENT] = {1 + 8, &feed_event_type},
-    [TABLE_PREPARED] = {1 + ID_SIZE, &txn_prepared_type},
+    [TABLE_PREPARED] = {1 + ID_SIZE, &txn_prepared_type, .owners = {NOBODY}},
     [TABLE_WAITING_APART] = {1 + ID_SIZE},
-    [TABLE_NEWS] = {1 + 4 + 8 + ID_SIZE},
-    [TABLE_PLACE] = {1 + ID_SIZE + 4},
+    [TABLE_NEWS] = {1 + 4 + 8 + ID_SIZE, .owners = {NOBODY}},
+    [TABLE_PLACE] = {1 + ID_SIZE + 4, .owners = {NOBODY}},
     [TABLE_TOLD] = {1},
     [TABLE_COUNTER_WAITING] = {1 + ID_SIZE + 8 + ID_SIZE},
     [TABLE_COUNTER_FREED] = {1 + ID_SIZE},
     [TABLE_CONVERSATION] = {1 + ID_SIZE, &conversation_type},
     [TABLE_TALKER] = {1 + 2 * ID_SIZE, &talker_type},
-    [TABLE_PERSON_CONVERSATION] = {1 + 2 * ID_SIZE},
+    [TABLE_PERSON_CONVERSATION] = {1 + 2 * ID_SIZE, .owners = {SECOND}},
     [TABLE_MESSAGE] = {1 + ID_SIZE + 8, &message_type},
-    [TABLE_MESSAGE_DUE] = {1 + 8 + ID_SIZE},
-    [TABLE_TASK] = {1 + ID_SIZE, &task_type},
-    [TABLE_TASK_DEAD] = {1 + ID_SIZE, &task_type},
+    [TABLE_MESSAGE_DUE] = {1 + 8 + ID_SIZE, .owners = {AFTER_TIME}},
+    [TABLE_TASK] = {1 + ID_SIZE, &task_type, .owners = {NOBODY}},
+    [TABLE_TASK_DEAD] = {1 + ID_SIZE, &task_type, .owners = {NOBODY}},
     [TABLE_WORK_MARK] = {1, &work_mark_type},
     [TABLE_WORK_LEASE] = {1, &work_lease_type},
     [TABLE_HOOK] = {1 + ID_SIZE, &hook_type},
     [TABLE_POSTCODE] = {1 + 4, &postcode_record_type},
     [TABLE_PAYMENT] = {1 + ID_SIZE, &payment_type},
-    [TABLE_PAYMENT_OF] = {1 + 2 * ID_SIZE},
-    [TABLE_PAYMENT_STEP] = {1 + 1 + 8 + ID_SIZE},
+    [TABLE_PAYMENT_OF] = {1 + 2 * ID_SIZE, .owners = {SECOND}},
+    [TABLE_PAYMENT_STEP] = {1 + 1 + 8 + ID_SIZE, .owners = {NOBODY}},
     [TABLE_BILL] = {1 + ID_SIZE, &bills_type},
     [TABLE_ACCOUNT] = {1 + ID_SIZE + 1 + CURRENCY_LEN, &account_type},
     [TABLE_LEDGER] = {1 + ID_SIZE + 1 + CURRENCY_LEN + 8, &ledger_entry_type},
-    [TABLE_WALLET_HOLD] = {1 + ID_SIZE, &wallet_hold_type},
+    [TABLE_WALLET_HOLD] = {1 + ID_SIZE, &wallet_hold_type, .owners = {NOBODY}},
     [TABLE_RECEIPT] = {1 + ID_SIZE + 8, &receipt_type},
-    [TABLE_RECEIPT_BALANCE] = {1 + ID_SIZE + 1 + ID_SIZE + CURRENCY_LEN, &receipt_balance_type},
-    [TABLE_RECEIPT_OF] = {1 + ID_SIZE + 1 + ID_SIZE + 8},
-    [TABLE_FEE_TAX_RATE] = {1 + 2 * ID_SIZE},
+    [TABLE_RECEIPT_BALANCE] = {1 + ID_SIZE + 1 + ID_SIZE + CURRENCY_LEN, &receipt_balance_type,
+        .owners = {FIRST, SECOND + 1}},
+    [TABLE_RECEIPT_OF] = {1 + ID_SIZE + 1 + ID_SIZE + 8, .owners = {SECOND + 1}},
+    [TABLE_FEE_TAX_RATE] = {1 + 2 * ID_SIZE, .owners = {FIRST, SECOND}},
     [TABLE_FOLIO] = {1 + ID_SIZE + 4, &folio_entry_type},
     [TABLE_CONTACT_CHANGES] = {1 + ID_SIZE, &contact_changes_type},
     [TABLE_OFFER_SUPPLY] = {1 + ID_SIZE + 4},
     [TABLE_PAST_BLOCKS] = {1 + ID_SIZE + 4},
     [TABLE_CHARGE] = {1 + ID_SIZE + 4, &reserve_line_type},
     [TABLE_INVOICE] = {1 + ID_SIZE + 8, &invoice_type},
-    [TABLE_INVOICE_OF] = {1 + 2 * ID_SIZE + 8},
+    [TABLE_INVOICE_OF] = {1 + 2 * ID_SIZE + 8, .owners = {SECOND}},
     [TABLE_INVOICE_CREDITED] = {1 + ID_SIZE + 8},
     [TABLE_INVOICE_COVERAGE] = {1 + ID_SIZE, &invoice_coverage_type},
     [TABLE_ORDER_TIME] = {1 + ID_SIZE + 8 + ID_SIZE},
     [TABLE_ORDER_BACKFILL] = {1},
-    [TABLE_GOODWILL] = {1 + 2 * ID_SIZE + CURRENCY_LEN},
+    [TABLE_GOODWILL] = {1 + 2 * ID_SIZE + CURRENCY_LEN, .owners = {FIRST, SECOND}},
     [TABLE_PAID_PART] = {1 + 2 * ID_SIZE},
     [TABLE_CARD_ACCOUNT] = {1 + ID_SIZE, &card_account_type},
     [TABLE_CARD_MARK] = {ANY_LEN, &card_mark_type},
@@ -167,6 +178,27 @@ const struct table_layout *table_layout_of (struct bytes key)
     const struct table_layout *layout = &layouts[key.data[0]];
     bool fits = layout->key_len == ANY_LEN ? key.len > 1 : key.len == layout->key_len;
     return fits ? layout : NULL;
+}
+
+const struct codec_type *table_type (uint8_t table)
+{
+    return table < UINT8_MAX ? layouts[table].type : NULL;
+}
+
+size_t table_owner_offset (uint8_t table)
+{
+    if (table == UINT8_MAX || layouts[table].key_len <= ID_SIZE || layouts[table].owners[0] == NOBODY)
+        return 0;
+    return layouts[table].owners[0] != 0 ? layouts[table].owners[0] : FIRST;
+}
+
+size_t table_owners (struct bytes key, struct id owners[TABLE_OWNERS_MAX])
+{
+    size_t first = table_owner_offset (key.data[0]);
+    if (first == 0 || !key_read_id (key, first, &owners[0]))
+        return 0;
+    size_t second = layouts[key.data[0]].owners[1];
+    return second != 0 && key_read_id (key, second, &owners[1]) ? 2 : 1;
 }
 
 size_t table_value_bytes (void)

@@ -7,7 +7,8 @@ bool services_read_writes (const struct method *method)
 {
     return method->number == METHOD_NUMBER_RESERVE_QUOTE || method->number == METHOD_NUMBER_RESERVE_QUOTE_MOVE ||
            method->number == METHOD_NUMBER_RESERVE_QUOTE_CANCEL || method->number == METHOD_NUMBER_TXN_QUOTE ||
-           method->number == METHOD_NUMBER_ORDER_QUOTE || method->number == METHOD_NUMBER_TXN_BILLS;
+           method->number == METHOD_NUMBER_ORDER_QUOTE || method->number == METHOD_NUMBER_TXN_BILLS ||
+           method->number == METHOD_NUMBER_CATALOG_LIST_CHANGES;
 }
 
 struct service_call *trial_begin (struct service_call *read, uint32_t method, const void *request)

@@ -1,6 +1,7 @@
 /* The invariants of invoice.h, for services_check. */
 #include "node/services/billing/invoice/invoice.h"
 
+#include "node/services/base/deleted/deleted.h"
 #include "node/services/billing/numbering.h"
 
 static bool adds_up (struct service_call *call, const struct invoice *invoice)
@@ -55,7 +56,7 @@ static void recount_document (struct service_call *call, struct recount *recount
         recount_drift (recount, "an invoice does not add up", &invoice->about);
     if (invoice->kind == INVOICE_KIND_CREDIT_NOTE)
         recount_credit_note (call, recount, invoice);
-    else if (is_covered (call, invoice) == invoice->has_credited_by)
+    else if (is_covered (call, invoice) == invoice->has_credited_by && !deleted_has (call->state, &invoice->provider))
         recount_drift (recount, "a booking's list of open invoices is wrong", &invoice->about);
 }
 

@@ -61,7 +61,7 @@ void pay_folio_read (struct service_call *call)
         if (!journal_read (call, pay_about_booking (about), done + 1, entry))
             break;
         show_actor (call, about, entry);
-        bool visible = pay_may_see (call, about, &entry->provider);
+        bool visible = !id_is_zero (&entry->provider) && pay_may_see (call, about, &entry->provider);
         reply.has_page_token = scanned == SCANNED_MAX ||
                                (visible && !service_page_room (&page, reply.entries_count, call->arena->used - mark));
         done += !reply.has_page_token;

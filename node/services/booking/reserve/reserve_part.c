@@ -96,7 +96,8 @@ static bool provider_of (struct service_call *call, const struct reserve_item *i
 static bool note_reader (struct service_call *call, const struct reservation *reservation, struct id *provider)
 {
     *provider = reservation->note_for;
-    return reservation->has_note_for || provider_of (call, &reservation->items[0], provider);
+    return reservation->has_note_for ||
+           (reservation->items_count > 0 && provider_of (call, &reservation->items[0], provider));
 }
 
 void reserve_keep_note (struct service_call *call, const struct reservation *before, struct reservation *after)

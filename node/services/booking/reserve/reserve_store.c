@@ -1,5 +1,7 @@
 /* Stores a changed reservation, with its event, indexes, units and folio. */
 #include "node/services/base/feed/events_add.h"
+#include "node/services/base/changes/changes.h"
+#include "node/services/base/rights.h"
 #include "node/services/billing/invoice/settlement.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/pricing/promotion.h"
@@ -89,6 +91,28 @@ static void publish (struct service_call *call, const struct reservation *before
         events_add (call, &event);
 }
 
+/* Records it for each provider that loses its items, unless that is the wish of the customer or of a portal. */
+static void record_cancellation (
+    struct service_call *call, const struct reservation *before, const struct reservation *after)
+{
+    bool ended = after->state == RESERVE_STATE_CANCELLED;
+    if (before->state != RESERVE_STATE_CONFIRMED || call->for_portal || service_is_node (call) ||
+        call->method == NULL || !(ended || call->method->number == METHOD_NUMBER_RESERVE_CANCEL))
+        return;
+    uint32_t seen = 0;
+    for (size_t i = 0; i < before->items_count; i++) {
+        struct id provider = offer_head_of (call, &before->items[i].offer).provider;
+        if (reserve_has_item (seen, i))
+            continue;
+        seen |= reserve_items_at (call, before, &provider);
+        if ((ended || reserve_items_at (call, after, &provider) == 0) &&
+            (rights_of (call, &provider) & (RIGHT_BOOKINGS | RIGHT_FOR_OTHERS)) != 0)
+            changes_add (call, &provider,
+                (struct change_record){
+                    .kind = CHANGE_KIND_CANCELLATION, .subject = after->reservation, .currency = after->currency});
+    }
+}
+
 void reserve_store (struct service_call *call, const struct reservation *reservation)
 {
     maitre_assert (reservation->prices_minor_count == reservation->items_count);
@@ -100,6 +124,7 @@ void reserve_store (struct service_call *call, const struct reservation *reserva
         service_damage (call);
     if (!(reservation->state == RESERVE_STATE_EXPIRED && PLANTED (FEED_TIME_UNHEARD)))
         publish (call, &before, reservation);
+    record_cancellation (call, &before, reservation);
     reserve_parts_tell (call, reservation);
     reserve_limit_index (call, reservation);
     reserve_units_follow (call, reservation);

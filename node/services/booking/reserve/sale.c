@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "node/services/base/deleted/deleted.h"
 #include "node/services/base/rights.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/booking/reserve/restriction.h"
@@ -22,6 +23,7 @@ enum rule {
     RULE_NONE,
     RULE_FOR_OTHERS,
     RULE_CLOSED,
+    RULE_SUSPENDED,
     RULE_GUESTS,
     RULE_QUOTA_ITSELF,
     RULE_BOOKING_ONLY,
@@ -128,6 +130,8 @@ static enum rule broken_by_adding (struct service_call *call, const struct sale 
         return RULE_FOR_OTHERS;
     if (head->state != OFFER_STATE_OPEN)
         return RULE_CLOSED;
+    if (offer_is_suspended (call, &head->provider) && (!call->for_portal || deleted_has (call->state, &head->provider)))
+        return RULE_SUSPENDED;
     /* The provider decides for its whole menu whether guests may order: order_guest.c. */
     bool is_on_menu = sale->kind == SALE_ORDER && head->kind == OFFER_KIND_DISH;
     if (rights_is_guest (call) && !head->guests && !is_on_menu)
@@ -380,6 +384,12 @@ static void refuse (struct service_call *call, const struct sale *sale, enum rul
         service_refuse (call, STATUS_PERMISSION_DENIED, "NOT_FOR_OTHERS",
             "only the staff of this offer's provider may book it for a customer; leave the item out, or ask them",
             &refusal);
+        break;
+    case RULE_SUSPENDED:
+        refusal.has_state = true;
+        refusal.state = OFFER_STATE_CLOSED;
+        service_refuse (call, status, "CLOSED",
+            "the provider is suspended and sells nothing; choose another, or ask the operator", &refusal);
         break;
     case RULE_CLOSED:
     case RULE_QUOTA_CLOSED:

@@ -314,8 +314,8 @@ void series_change (struct service_call *call)
     struct key key = key_entity (TABLE_SERIES, &first.series);
     memcpy (run->currency, first.currency.data, sizeof run->currency);
     if (!service_load (call, &key, &series_record_type, &run->record))
-        service_damage (call); /* a series is never deleted */
-    if (call->damaged || (request->has_item && !open_item (call, run, &request->item)))
+        refuse_missing (call, "reservation"); /* its provider is being deleted */
+    if (call->answered || (request->has_item && !open_item (call, run, &request->item)))
         return;
     bool is_later = plan_changes (call, run);
     run->draft = draft_begin (call);

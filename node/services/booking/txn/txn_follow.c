@@ -3,6 +3,7 @@
 #include "node/services/booking/txn/txn_part.h"
 
 #include "node/services/accounts/contact/contact.h"
+#include "node/services/base/deleted/deleted.h"
 #include "node/services/billing/billing.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "schemas/runtime/assert.h"
@@ -256,6 +257,8 @@ void txn_follow_apply (struct service_call *call)
         const struct txn_news *news = &request->news[i];
         size_t mark = call->arena->used;
         struct reservation here;
+        if (deleted_has (call->state, &news->to))
+            continue; /* the other side stays as it is */
         follow_fees (call, news);
         if (!request->has_part || news->has_customer)
             txn_hear (call, news);

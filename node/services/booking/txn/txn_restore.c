@@ -6,6 +6,7 @@
 #include "node/services/booking/txn/txn_part.h"
 
 #include "node/services/accounts/contact/contact.h"
+#include "node/services/base/deleted/deleted.h"
 #include "node/services/base/ids.h"
 #include "node/services/base/outcomes/outcomes.h"
 #include "node/services/billing/numbering.h"
@@ -113,7 +114,9 @@ void txn_remake (struct service_call *call, const struct txn_news *news, const s
 void services_restored (const struct services_config *config, struct state *state, uint64_t index, struct arena *arena)
 {
     struct services_reply reply = {0};
-    struct service_call call = {.config = config, .state = state, .arena = arena, .reply = &reply, .index = index};
+    struct deleted_view view;
+    struct service_call call = {
+        .config = config, .state = deleted_view_open (&view, state), .arena = arena, .reply = &reply, .index = index};
     struct service_meta meta;
     struct found found = {.arena = arena, .count = ROWS_A_TIME};
     if (!outcomes_meta_load (state, &meta))

@@ -1,6 +1,7 @@
 /* The steps on the provider's shard, and what a restore does there. */
 #include "node/services/catalog/short_name/short_name.h"
 
+#include "node/services/base/deleted/deleted.h"
 #include "node/services/base/rights.h"
 #include "node/services/catalog/catalog.h"
 
@@ -52,7 +53,8 @@ static void prepare_release (struct service_call *call, const struct id *id, str
     struct short_name_state state = state_of (call, id);
     state.fence = state.fence < call->time_ms ? call->time_ms : state.fence + 1;
     key = key_entity (TABLE_SHORT_NAME_STATE, id);
-    service_store (call, &key, &short_name_state_type, &state);
+    if (!deleted_has (call->state, id))
+        service_store (call, &key, &short_name_state_type, &state);
     if (provider.has_short_name && bytes_equal (provider.short_name, name)) {
         provider.has_short_name = false;
         catalog_provider_store_next (call, &provider);

@@ -310,6 +310,7 @@ void avail_find_common_read (struct service_call *call)
         if (!open_offer (call, &request->offers[i], "offers", &head))
             return;
         demand (&demands, &head, quantity);
+        demands.open = demands.open && !offer_is_suspended (call, &head.provider);
         demands.heads[demands.heads_count++] = head;
         from = calendar_first_open (call, &head, from);
         end = sale_window_narrow (call, &head, end);

@@ -61,10 +61,10 @@ void avail_index_changed (struct avail_index *self, struct bytes key)
 {
     uint8_t table = key.data[0];
     struct id offer;
+    if (table == TABLE_OFFER_HEAD || table == TABLE_SUSPENDED)
+        self->listed = false;
     if (table != TABLE_COUNTER && table != TABLE_OFFER && table != TABLE_OFFER_HEAD && table != TABLE_OFFER_DAYS)
         return;
-    if (table == TABLE_OFFER_HEAD)
-        self->listed = false;
     if (self->count == 0 || !key_read_id (key, 1, &offer))
         return;
     const struct avail_index_offer *found = bsearch (&offer, self->offers, self->count, sizeof *found, compare_id);
@@ -116,7 +116,8 @@ static enum service_row list_offer (struct service_call *call, void *argument, c
         service_damage (call);
         return SERVICE_ROW_SKIPPED;
     }
-    if (head.state != OFFER_STATE_OPEN || calendar_bucket_s (&head) != ZONE_DAY_S)
+    if (head.state != OFFER_STATE_OPEN || calendar_bucket_s (&head) != ZONE_DAY_S ||
+        offer_is_suspended (call, &head.provider))
         return SERVICE_ROW_SKIPPED;
     if (listing->count == self->count || !id_equal (&self->offers[listing->count].head.offer, id)) {
         cut_offers (self, listing->count);

@@ -32,7 +32,8 @@ static bool load_quota (struct service_call *call, const struct offer_head *head
 bool avail_is_open (struct service_call *call, const struct offer_head *head)
 {
     struct offer_head quota;
-    return head->state == OFFER_STATE_OPEN && (!load_quota (call, head, &quota) || quota.state == OFFER_STATE_OPEN);
+    return head->state == OFFER_STATE_OPEN && !offer_is_suspended (call, &head->provider) &&
+           (!load_quota (call, head, &quota) || quota.state == OFFER_STATE_OPEN);
 }
 
 void avail_limit_by_counter (

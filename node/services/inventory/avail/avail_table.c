@@ -125,7 +125,7 @@ static enum service_row visit_offer (struct service_call *call, void *argument, 
         service_damage (call);
         return SERVICE_ROW_SKIPPED;
     }
-    if (!seating_is_table (&head) || head.state != OFFER_STATE_OPEN)
+    if (!seating_is_table (&head) || head.state != OFFER_STATE_OPEN || offer_is_suspended (call, &head.provider))
         return SERVICE_ROW_SKIPPED;
     struct reserve_item item = item_at (finder, &head, finder->request->at_ms);
     if (!avail_table_seats (call, &head, item.people))

@@ -221,6 +221,12 @@ bool offer_head_load (struct service_call *call, const struct id *offer, struct 
     return true;
 }
 
+bool offer_is_suspended (struct service_call *call, const struct id *provider)
+{
+    struct key key = key_entity (TABLE_SUSPENDED, provider);
+    return service_exists (call, &key);
+}
+
 bool offer_has_range (const struct offer_head *head, uint64_t first, uint64_t count)
 {
     maitre_assert (count >= 1);

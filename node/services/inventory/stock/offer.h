@@ -103,4 +103,7 @@ static inline bool offer_is_by_day (const struct offer_head *head)
            (head->kind == OFFER_KIND_HALL || head->kind == OFFER_KIND_BAND || head->kind == OFFER_KIND_SPORT);
 }
 
+/* Whether an operator has suspended the provider. None of its offers is then on sale, whatever their state. */
+bool offer_is_suspended (struct service_call *call, const struct id *provider);
+
 #endif

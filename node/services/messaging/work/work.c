@@ -1,6 +1,7 @@
 /* The tasks of a shard: how they come, are done and are given up. */
 #include "node/services/messaging/work/work.h"
 
+#include "node/services/base/deleted/deleted.h"
 #include "node/services/base/outcomes/outcomes.h"
 #include "node/services/base/rights.h"
 #include "node/services/messaging/events/events.h"
@@ -223,7 +224,8 @@ void work_save_apply (struct service_call *call)
         !has_room (call, &mark, count_new (call, request)))
         return;
     for (size_t i = 0; i < request->tasks_count && !PLANTED (WORK_TASKS_FORGOTTEN); i++)
-        put (call, &mark, &request->tasks[i]);
+        if (!deleted_has (call->state, &request->tasks[i].provider))
+            put (call, &mark, &request->tasks[i]);
     for (size_t i = 0; i < request->done_count; i++)
         take (call, &mark, &request->done[i]);
     work_dead_trim (call, &mark);
