@@ -44,7 +44,7 @@ static void leave_series (struct service_call *call, const struct reservation *b
 }
 
 /* It has no item left, and stays only for the other providers' books. */
-static void end_empty (struct service_call *call, struct reservation *rest)
+static void end_empty (struct service_call *call, struct id provider, struct reservation *rest)
 {
     rest->total_minor = 0;
     rest->has_series = rest->has_replaces = false;
@@ -57,7 +57,7 @@ static void end_empty (struct service_call *call, struct reservation *rest)
                           .version = rest->version,
                           .has_reservation_state = true,
                           .reservation_state = rest->state,
-                          .has_details_only = true,
+                          .providers = &provider, .providers_count = 1, .has_details_only = true,
                           .details_only = true});
 }
 
@@ -89,7 +89,7 @@ bool business_leave (struct service_call *call, const struct id *provider, const
         leave_series (call, booked);
         if (!others_have_money (call, provider, &rest))
             return false;
-        end_empty (call, &rest);
+        end_empty (call, *provider, &rest);
     }
     if (booked->state == RESERVE_STATE_CONFIRMED && rest.items_count < booked->items_count) {
         struct reservation own = business_side_of (call, (struct business_side){provider, false}, booked);
