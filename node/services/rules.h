@@ -20,7 +20,8 @@
  *   - waiting lists are served, and existing stays get their first units, in steps
  *   - reservations store stays and commitments, and bookings a folio (client/manual/rules/money.md)
  *   - a part in another shard can be reinstated
- *   - resources, buffers, schedules, closures, series and customer groups */
+ *   - resources, buffers, schedules, closures, series and customer groups
+ *   - the record of changes, and the suspension and deletion of providers */
 #define RULES_4 4
 
 #define RULES_NEWEST RULES_4

@@ -57,7 +57,9 @@ static void end_empty (struct service_call *call, struct id provider, struct res
                           .version = rest->version,
                           .has_reservation_state = true,
                           .reservation_state = rest->state,
-                          .providers = &provider, .providers_count = 1, .has_details_only = true,
+                          .providers = &provider,
+                          .providers_count = 1,
+                          .has_details_only = true,
                           .details_only = true});
 }
 
@@ -99,9 +101,9 @@ bool business_leave (struct service_call *call, const struct id *provider, const
     }
     if (booked->has_promotion && !rest.has_promotion)
         promotion_set_use (call, &booked->promotion, &booked->reservation, false);
-    rest.version++; /* these take version 1 for a reservation that has no rows yet */
     reserve_guest_index (call, &rest);
     reserve_units_follow (call, &rest);
+    rest.version++; /* pacing takes version 1 for a reservation that has no rows yet */
     seating_pacing_store (call, &rest);
     rest.version--;
     reserve_lookup_store (call, &rest);

@@ -121,7 +121,7 @@ test ("every example does what it says", async () => {
   assert.equal ((await send ("close")).json.bookings.length, 1);
   assert.equal ((await send ("list_changes")).json.changes[0].kind, "cancellation");
   await send ("undo_changes");
-  await send ("suspend_provider");
+  await send ("suspend_provider", admin);
 
   // Named rooms, in an offer of their own.
   const double = real.get (parameter_of ("get_offer", "id"));

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { after, before, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
+import { businessRoutes } from "./business.mjs";
 import { calendarRoutes } from "./calendars.mjs";
 import { admin, call, good, hotel, key, password, person } from "./door.mjs";
 import { png } from "./pictures.mjs";
@@ -375,6 +376,7 @@ const routes = {
       wrong: { body: { unit, from: "1", to: "3" }, field: "reason" }, check: (json) => assert.equal (json.moved, 1) };
   },
   ...calendarRoutes,
+  ...businessRoutes,
   ...scheduleRoutes,
   unblock_unit: async () => {
     const { id, names: [unit] } = await named ();

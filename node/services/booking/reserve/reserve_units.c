@@ -179,6 +179,7 @@ static bool may_have_lost_items (const struct service_call *call, const struct r
 {
     uint32_t method = call->method != NULL ? call->method->number : 0;
     return reservation->has_whole || reservation->has_withdrawn || method == METHOD_NUMBER_RESERVE_MOVE ||
+           method == METHOD_NUMBER_CATALOG_DELETE_PROVIDER ||
            (method == METHOD_NUMBER_RESERVE_CONFIRM &&
                ((const struct reserve_confirm_request *) call->request)->has_items) ||
            call->index == 0; /* the recount */

@@ -5,6 +5,7 @@ import { useQuery } from "@/api/query";
 import { Loaded, NotFound } from "@/ui/page";
 import { businessRoutes } from "./routes";
 import { Routes, type PageProps } from "./routing";
+import { SuspensionNotice } from "./suspension";
 
 export default function BusinessFrame({ name }: PageProps<"name">) {
   const query = useQuery(() => readProvider(name), [name]);
@@ -13,6 +14,7 @@ export default function BusinessFrame({ name }: PageProps<"name">) {
     <Loaded query={query}>
       {provider => (
         <ProviderContext.Provider value={provider}>
+          <SuspensionNotice />
           <Routes routes={businessRoutes} depth={location.pathname.startsWith("/embed/") ? 2 : 1} />
         </ProviderContext.Provider>
       )}

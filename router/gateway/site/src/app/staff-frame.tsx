@@ -12,6 +12,7 @@ import { DeskTools } from "@/desk/bookings/desk-tools";
 import { Loaded, Page, Tabs } from "@/ui/page";
 import { staffRoutes } from "./routes";
 import { Redirect, Routes, type PageProps } from "./routing";
+import { SuspensionNotice } from "./suspension";
 
 function tabsOf(provider: Provider, role: Role, trades: Trades): [path: string, text: string][] {
   const { kind } = provider;
@@ -54,6 +55,7 @@ function Workplace({ provider, role }: { provider: Provider; role: Role }) {
           <Tabs label={t("Staff pages")} tabs={tabs} current={staffUrl(provider, `/${section}`)} />
           {(role === "owner" || role === "staff") && <DeskTools />}
         </div>
+        <SuspensionNotice />
         <Live about={provider.id} background={section === "kitchen"}>
           <Routes routes={staffRoutes} depth={2} />
         </Live>

@@ -18,6 +18,7 @@ export const ownerStaffRoutes: Route[] = [
   route("/settings/promotions", () => import("./settings/promotions")),
   route("/settings/payments", () => import("./settings/payments")),
   route("/settings/staff", () => import("./settings/staff")),
+  route("/settings/changes", () => import("./changes/changes-page")),
   route("/settings/website", () => import("./settings/website")),
   route("/settings/import", () => import("./import/import")),
   route("/settings/webhooks", () => import("./settings/webhooks")),

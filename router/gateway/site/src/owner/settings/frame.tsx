@@ -38,6 +38,7 @@ function menuOf({ kind }: Provider): [heading: string, entries: Entry[]][] {
       t("People and connections"),
       [
         ["/staff", t("Staff")],
+        ["/changes", t("Changes")],
         ["/website", t("Your web site")],
         ["/calendars", t("Calendars"), !restaurant],
         ["/import", t("Import")],
