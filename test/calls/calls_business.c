@@ -53,7 +53,7 @@ static bool contains (struct bytes bytes, const struct id *id)
 }
 
 /* A checksum of the provider's export, which must not name the stranger. Of a reservation it takes the total, and it
- * leaves out the folios of those that the provider has left, which may be deleted. */
+ * leaves out folios, which go with a booking that the provider has left, and stays, which get numbers when rewritten. */
 static uint64_t export_sum (struct calls_world *world, const struct id *provider, const struct id *stranger)
 {
     struct export_provider_request request = {.provider = *provider};
@@ -69,7 +69,8 @@ static uint64_t export_sum (struct calls_world *world, const struct id *provider
                                       key_entity (TABLE_OFFER, &booked->items[i].offer)),
                             stranger))
                         calls_fail ("an export has another provider's item", &row->of);
-            } else if (!bytes_equal (row->type, BYTES_LITERAL ("folio_entry"))) {
+            } else if (!bytes_equal (row->type, BYTES_LITERAL ("folio_entry")) &&
+                       !bytes_equal (row->type, BYTES_LITERAL ("unit_booking"))) {
                 sum += checksum64 (1, row->data);
             }
         }

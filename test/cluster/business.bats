@@ -76,7 +76,7 @@ refused() { # PATTERN COMMAND...
 @test "a business is exported, and its deletion outlasts the loss of every process" {
   hotel Cliff
   picture=$ROOT/client/manual/pictures/chaos-report.png data=$BATS_TEST_TMPDIR/data
-  maitre catalog photo add Cliff "$picture"
+  maitre photo add Cliff "$picture"
   maitre catalog set-short-name Cliff cliff-house
   booking=$(book 01 "Ann Daly")
   maitre invoice create "$booking"

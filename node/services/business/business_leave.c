@@ -43,7 +43,6 @@ static void leave_series (struct service_call *call, const struct reservation *b
         service_remove (call, &key);
 }
 
-/* It has no item left, and stays only for the other providers' books. */
 static void end_empty (struct service_call *call, struct id provider, struct reservation *rest)
 {
     rest->total_minor = 0;
@@ -87,9 +86,10 @@ bool business_leave (struct service_call *call, const struct id *provider, const
 {
     const struct business_side others = {provider, true};
     struct reservation rest = business_side_of (call, others, booked);
-    if (rest.items_count == 0 && !rest.has_parts) {
+    if (reserve_is_emptied (&rest)) {
         leave_series (call, booked);
-        if (!others_have_money (call, provider, &rest))
+        struct key calendar = key_entity (TABLE_CALENDAR, &rest.calendar); /* of a provider that it was moved from */
+        if (!others_have_money (call, provider, &rest) && !(rest.has_calendar && service_exists (call, &calendar)))
             return false;
         end_empty (call, *provider, &rest);
     }

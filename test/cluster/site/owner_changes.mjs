@@ -46,7 +46,9 @@ task ("a guest sees that a business is suspended, and keeps the other bookings w
   await see (page, "This business is suspended");
   await checkPage (page, "suspended");
   execFileSync (`${process.env.BIN}/maitre`, ["catalog", "delete", leaving.id, "--yes"]);
-  for (const [i, path] of ["?tab=past", ...bookings.map (id => `/${id}`)].entries ()) {
+  assert.equal ((await api ("GET", "/v1/reservations", undefined, user.token)).reservations.length, 3);
+  assert.equal ((await api ("GET", `/v1/invoices?provider=${near.id}`)).invoices.length, 2, "the invoice and its credit note");
+  for (const [i, path] of ["?tab=past", ...bookings.slice (1).map (id => `/${id}`)].entries ()) {
     await page.goto (`/bookings${path}`);
     await see (page, /Cancelled/);
     await checkPage (page, `deleted-${i}`);

@@ -97,6 +97,12 @@ void reserve_store (struct service_call *call, const struct reservation *reserva
 /* Stores a new version in which only the contact, metadata or charges changed. It gets no entry in the history. */
 void reserve_store_update (struct service_call *call, struct reservation *reservation);
 
+/* All its items were a deleted provider's. It stays for the other providers' books, and no call returns or changes it. */
+static inline bool reserve_is_emptied (const struct reservation *reservation)
+{
+    return reservation->items_count == 0 && !reservation->has_parts;
+}
+
 /* ---- whose part: reserve_rights.c, reserve_part.c */
 
 #define RESERVE_ALL_ITEMS(count) ((UINT32_C (1) << (count)) - 1)

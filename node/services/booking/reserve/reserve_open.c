@@ -10,7 +10,7 @@ bool reserve_open_part (
     struct service_call *call, const struct id *id, struct reservation *reservation, struct reserve_part *part)
 {
     /* To a stranger a reservation that is not his looks like none: ids must not be worth guessing. */
-    if (reserve_load (call, id, reservation))
+    if (reserve_load (call, id, reservation) && !reserve_is_emptied (reservation))
         *part = reserve_part (call, reservation, RIGHT_BOOKINGS);
     else
         *part = (struct reserve_part){0};

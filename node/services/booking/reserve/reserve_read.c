@@ -63,7 +63,7 @@ void reserve_get_read (struct service_call *call)
     const struct reserve_get_request *request = call->request;
     struct reserve_get_reply reply;
     struct reserve_part part = {0};
-    if (reserve_load (call, &request->reservation, &reply.reservation))
+    if (reserve_load (call, &request->reservation, &reply.reservation) && !reserve_is_emptied (&reply.reservation))
         part = reserve_part (call, &reply.reservation, RIGHT_BOOKINGS);
     if (part.items == 0 && !part.whole) {
         service_refuse_field (call, STATUS_NOT_FOUND, "NO_RESERVATION",
@@ -141,7 +141,7 @@ static enum service_row list_row (struct service_call *call, void *argument, con
         return SERVICE_ROW_FULL;
     }
     const struct reserve_list_request *request = list->request;
-    if (request->has_state && row->state != request->state)
+    if (reserve_is_emptied (row) || (request->has_state && row->state != request->state))
         return SERVICE_ROW_SKIPPED;
     if (row->has_whole && !request->has_provider)
         return SERVICE_ROW_SKIPPED; /* the customer's list has the whole */

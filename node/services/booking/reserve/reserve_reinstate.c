@@ -81,11 +81,6 @@ static bool take_parts (struct service_call *call, struct reservation *booked)
             "reservation");
         return false;
     }
-    if (count == 0) {
-        service_refuse_field (call, STATUS_NOT_FOUND, "NO_OFFER",
-            "the booking's provider was deleted; make a new booking", "reservation");
-        return false;
-    }
     if (!booked->has_parts)
         return true;
     booked->total_minor -= reserve_parts_total (booked);

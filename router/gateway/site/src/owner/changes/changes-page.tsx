@@ -1,7 +1,7 @@
 // /staff/PROVIDER/settings/changes: the record of cancellations and price changes, and undoing one person's.
 import { useState } from "preact/hooks";
 import { read, readAll, write } from "@/api/client";
-import { useProvider } from "@/api/provider";
+import { ProviderContext, useProvider } from "@/api/provider";
 import { usePages } from "@/api/query";
 import { useQueryString } from "@/lib/address";
 import { addDays, addMinutes, isDay, timeAt, today } from "@/lib/dates";
@@ -19,7 +19,8 @@ const clockOr = (text: string | undefined, usual: string) =>
   text && /^([01]\d|2[0-3]):[0-5]\d$/.test(text) ? text : usual;
 
 function Content() {
-  const { id: provider, zone } = useProvider();
+  const business = useProvider();
+  const { id: provider, zone } = business;
   const nameOf = useActorName();
   const [query, setQuery] = useQueryString();
   const [done, setDone] = useState<Change[] | undefined>(undefined);
@@ -54,7 +55,9 @@ function Content() {
           <p>
             {t("Refunds stay made, so those amounts are due again. Bookings keep the price at which they were sold.")}
           </p>
-          <ChangeTable label={t("Preview")} changes={changes} preview />
+          <ProviderContext.Provider value={business}>
+            <ChangeTable label={t("Preview")} changes={changes} preview />
+          </ProviderContext.Provider>
         </div>
       ),
       button: t("Undo these changes"),
