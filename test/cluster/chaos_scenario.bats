@@ -392,3 +392,33 @@ END
     sed -E 's/.*node ([0-9, ]*[0-9]).*/\1/; s/,//g')" "$(sed -nE 's/^at .* kill (.*) for .*/\1/p' test-1/schedule.chaos)"
   matches "passed: $(grep -c '"event":"begin"' test-1/nemesis.jsonl) faults were*" "$(finding 'the faults happen')"
 }
+
+# bats test_tags=long
+@test "businesses undo changes and are deleted under random faults, in the shards of the load" {
+  cat >story.sh <<'END'
+set -euo pipefail
+m() { maitre "$@" --timeout 120000 --json; }
+hotel=$(m catalog put-provider hotel Leaving | jq -r .id)
+room=$(m catalog put-offer "$hotel" room Double --price "GBP 90.00" --bucket-kind night --capacity 1 \
+  --first-bucket 2050-01-01 --last-bucket 2050-12-31 | jq -r .id)
+booking=$(m reserve create "$room:2050-05-01:2" | jq -r .reservation)
+m reserve cancel "$booking"
+actor=$(m catalog changes "$hotel" | jq -r '.changes[0].actor')
+m catalog undo "$hotel" 2020-01-01 --by "$actor" --yes | jq -e '[.changes[].outcome] == ["undone"]'
+m catalog suspend "$hotel"
+m catalog export "$hotel" | jq -se 'map(select(.type == "reservation").record.state) == ["confirmed"]'
+m reserve cancel "$booking"
+m catalog delete "$hotel" --yes
+{ m reserve get "$booking" || true; } | jq -e '.error.reason == "NO_RESERVATION"'
+END
+  scenario 0 --shrink 0 <<'END'
+cluster 3 nodes, 2 shards
+load 4 clients
+duration 20s
+repeat bash story.sh
+random kill, pause, partition, power
+check maitre cluster reconcile
+expect nothing lost
+expect the command succeeds
+END
+}
