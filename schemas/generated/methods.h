@@ -36,6 +36,7 @@
 #include "schemas/generated/short_name.h"
 #include "schemas/generated/signup.h"
 #include "schemas/generated/tables.h"
+#include "schemas/generated/till.h"
 #include "schemas/generated/txn.h"
 #include "schemas/generated/units.h"
 #include "schemas/generated/work.h"
@@ -288,12 +289,15 @@ enum method_number {
     METHOD_NUMBER_CATALOG_SUSPEND = 342,
     METHOD_NUMBER_CATALOG_EXPORT_PROVIDER = 343,
     METHOD_NUMBER_CATALOG_DELETE_PROVIDER = 344,
+    METHOD_NUMBER_TILL_CLOSE = 390,
+    METHOD_NUMBER_TILL_LIST = 391,
+    METHOD_NUMBER_CATALOG_COPY_TO_ALL = 392,
 };
 
-#define METHOD_NUMBER_MAX 344
+#define METHOD_NUMBER_MAX 392
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 247
+#define METHOD_COUNT 250
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -36,7 +36,8 @@ static struct bytes read_row (struct service_call *call, const struct id *provid
     const struct business_side side = {provider, false};
     struct id owners[TABLE_OWNERS_MAX];
     struct bytes stored, none = {0};
-    if ((shared && table_owners (key_of (row), owners) > 1 && !id_equal (&owners[1], provider)) ||
+    if (table_layout_of (key_of (row))->unexported ||
+        (shared && table_owners (key_of (row), owners) > 1 && !id_equal (&owners[1], provider)) ||
         !state_get (call->state, key_of (row), &stored))
         return none;
     if (type == NULL)

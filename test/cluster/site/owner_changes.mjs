@@ -48,8 +48,9 @@ task ("a guest sees that a business is suspended, and keeps the other bookings w
   execFileSync (`${process.env.BIN}/maitre`, ["catalog", "delete", leaving.id, "--yes"]);
   assert.equal ((await api ("GET", "/v1/reservations", undefined, user.token)).reservations.length, 3);
   assert.equal ((await api ("GET", `/v1/invoices?provider=${near.id}`)).invoices.length, 2, "the invoice and its credit note");
-  for (const [i, path] of ["?tab=past", ...bookings.slice (1).map (id => `/${id}`)].entries ()) {
+  for (const [i, path] of ["", ...bookings.slice (1).map (id => `/${id}`)].entries ()) {
     await page.goto (`/bookings${path}`);
+    if (!path) await follow (page, "Past");
     await see (page, /Cancelled/);
     await checkPage (page, `deleted-${i}`);
     assert.deepEqual (await page.getByRole ("alert").allInnerTexts (), []);

@@ -25,6 +25,7 @@
 #include "schemas/generated/short_name.h"
 #include "schemas/generated/signup.h"
 #include "schemas/generated/tables.h"
+#include "schemas/generated/till.h"
 #include "schemas/generated/txn.h"
 #include "schemas/generated/units.h"
 #include "schemas/generated/work.h"
@@ -50,7 +51,7 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_OFFER_DAYS] = {1 + ID_SIZE + 4, &offer_days_page_type},
     [TABLE_MEMBER] = {1 + 2 * ID_SIZE, &member_type},
     [TABLE_CHANGE] = {1 + ID_SIZE + 8 + 4, &change_record_type},
-    [TABLE_CHANGE_ACTOR] = {1 + 2 * ID_SIZE, &member_type},
+    [TABLE_CHANGE_ACTOR] = {1 + 2 * ID_SIZE, &member_type, .unexported = true},
     [TABLE_SUSPENDED] = {1 + ID_SIZE},
     [TABLE_DELETION] = {1, &deletion_record_type},
     [TABLE_DELETED] = {1 + ID_SIZE, .owners = {NOBODY}},
@@ -136,6 +137,8 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_LEDGER] = {1 + ID_SIZE + 1 + CURRENCY_LEN + 8, &ledger_entry_type},
     [TABLE_WALLET_HOLD] = {1 + ID_SIZE, &wallet_hold_type, .owners = {NOBODY}},
     [TABLE_RECEIPT] = {1 + ID_SIZE + 8, &receipt_type},
+    [TABLE_TILL_OPEN] = {1 + ID_SIZE + CURRENCY_LEN, &till_shift_type},
+    [TABLE_TILL_CLOSED] = {1 + ID_SIZE + 8, &till_shift_type},
     [TABLE_RECEIPT_BALANCE] = {1 + ID_SIZE + 1 + ID_SIZE + CURRENCY_LEN, &receipt_balance_type,
         .owners = {FIRST, SECOND + 1}},
     [TABLE_RECEIPT_OF] = {1 + ID_SIZE + 1 + ID_SIZE + 8, .owners = {SECOND + 1}},

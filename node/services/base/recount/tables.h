@@ -18,6 +18,7 @@ struct table_layout {
     /* Where the key has the ids of the provider, offer, booking or other object with which the row is deleted. By
      * default, that is the id with which it begins. */
     uint8_t owners[TABLE_OWNERS_MAX];
+    bool unexported; /* a provider's export leaves its records out */
 };
 
 /* Of the table that the key belongs to; NULL: no table has such keys. */

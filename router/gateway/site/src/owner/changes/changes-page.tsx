@@ -1,13 +1,13 @@
 // /staff/PROVIDER/settings/changes: the record of cancellations and price changes, and undoing one person's.
 import { useState } from "preact/hooks";
 import { read, readAll, write } from "@/api/client";
-import { ProviderContext, useProvider } from "@/api/provider";
+import { useProvider } from "@/api/provider";
 import { usePages } from "@/api/query";
 import { useQueryString } from "@/lib/address";
 import { addDays, addMinutes, isDay, timeAt, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
-import { confirm, Dialog } from "@/ui/dialog";
+import { Dialog } from "@/ui/dialog";
 import { SelectField, TextField } from "@/ui/fields";
 import { PagedList } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
@@ -19,10 +19,10 @@ const clockOr = (text: string | undefined, usual: string) =>
   text && /^([01]\d|2[0-3]):[0-5]\d$/.test(text) ? text : usual;
 
 function Content() {
-  const business = useProvider();
-  const { id: provider, zone } = business;
+  const { id: provider, zone } = useProvider();
   const nameOf = useActorName();
   const [query, setQuery] = useQueryString();
+  const [preview, setPreview] = useState<Change[]>([]);
   const [done, setDone] = useState<Change[] | undefined>(undefined);
   const from = isDay(query.from) ? query.from : addDays(today(zone), -7);
   const to = isDay(query.to) ? query.to : today(zone);
@@ -40,7 +40,7 @@ function Content() {
   const [people] = useState(new Map<string, string>()); // everybody who has been listed, also under another filter
   for (const change of pages.data ?? []) people.set(change.actor, nameOf(change));
 
-  const undo = async () => {
+  const showPreview = async () => {
     if (!actor) throw new InputError(t("Choose whose changes to undo."));
     const changes = await readAll(
       "/v1/providers/{provider}/changes",
@@ -48,23 +48,11 @@ function Content() {
       page => page.changes,
     );
     if (!changes[0]) throw new InputError(t("There is nothing to undo in this period."));
-    const question = {
-      title: t("Undo the changes by {name}?", { name: nameOf(changes[0]) }),
-      text: (
-        <div class="stack">
-          <p>
-            {t("Refunds stay made, so those amounts are due again. Bookings keep the price at which they were sold.")}
-          </p>
-          <ProviderContext.Provider value={business}>
-            <ChangeTable label={t("Preview")} changes={changes} preview />
-          </ProviderContext.Provider>
-        </div>
-      ),
-      button: t("Undo these changes"),
-    };
-    if (!(await confirm(question))) return;
+    setPreview(changes);
+  };
+  const undo = async (newest: Change) => {
     // Nothing that came after the preview is undone.
-    const ends_at = new Date(Date.parse(changes[0].at) + 1).toISOString();
+    const ends_at = new Date(Date.parse(newest.at) + 1).toISOString();
     const results: Change[] = [];
     let page_token: string | undefined;
     do {
@@ -72,14 +60,16 @@ function Content() {
         "post",
         "/v1/providers/{provider}/changes/undo",
         { provider },
-        { actor, ...period, ends_at, page_token },
+        { actor: newest.actor, ...period, ends_at, page_token },
       );
       results.push(...page.changes);
       page_token = page.page_token;
     } while (page_token);
+    setPreview([]);
     setDone(results);
   };
 
+  const newest = preview[0];
   const left = done?.filter(change => change.reason) ?? [];
   return (
     <>
@@ -96,11 +86,15 @@ function Content() {
         />
       </div>
       <div class="row">
-        <ActionButton onClick={undo}>{t("Preview an undo")}</ActionButton>
+        <ActionButton onClick={showPreview}>{t("Preview an undo")}</ActionButton>
       </div>
       <PagedList pages={pages} empty={t("No cancellations or price changes in this period.")}>
         {changes => <ChangeTable label={t("Changes")} changes={changes} />}
       </PagedList>
+{newest && (<Dialog wide title={t("Undo the changes by {name}?", { name: nameOf(newest) })} onClose={() => setPreview([])}>
+<p>{t("Refunds stay made, so those amounts are due again. Bookings keep the price at which they were sold.")}</p>
+<ChangeTable label={t("Preview")} changes={preview} preview />
+<div class="row"><ActionButton class="primary" onClick={() => undo(newest)}>{t("Undo these changes")}</ActionButton></div></Dialog>)}
       {done && (
         <Dialog
           title={t("Undone: {count} of {all}", { count: done.length - left.length, all: done.length })}
