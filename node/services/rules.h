@@ -23,7 +23,8 @@
  *   - guest lists, rules of city taxes, and dated changes of VAT
  *   - invoices for chosen lines or several bookings, with their own payments, settings and mails
  *   - a part in another shard can be reinstated
- *   - resources, buffers, schedules, closures, series and customer groups */
+ *   - resources, buffers, schedules, closures, series and customer groups
+ *   - the record of changes, and the suspension and deletion of providers */
 #define RULES_4 4
 
 #define RULES_NEWEST RULES_4

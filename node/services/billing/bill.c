@@ -159,12 +159,13 @@ static int64_t give_back (struct service_call *call, struct payment *payment, in
     return part;
 }
 
-/* A refund that the desk has not handed over yet shrinks when more is owed again. Returns by how much. */
+/* A refund that the desk has not handed over yet shrinks when more is owed again. With invoices, somebody else may owe that. Returns by how much. */
 static int64_t keep_back (struct service_call *call, const struct bill *bill, struct payment *payment, int64_t missing)
 {
     const struct pay_step was = payment->step;
+    const struct key invoices = key_entity (TABLE_INVOICE_COVERAGE, &bill->about);
     if (missing <= 0 || bill->given_minor > 0 || payment->way != PAY_WAY_DESK || !counts (bill, payment) ||
-        !payment_is_stuck (payment) || was.kind != PAY_STEP_KIND_REFUND)
+        !payment_is_stuck (payment) || was.kind != PAY_STEP_KIND_REFUND || service_exists (call, &invoices))
         return 0;
     uint64_t part = amount_min ((uint64_t) missing, was.amount_minor);
     payment_end (call, payment, PAY_RESULT_REFUSED, 0, BYTES_LITERAL ("the bill has changed"));

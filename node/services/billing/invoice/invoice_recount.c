@@ -1,6 +1,7 @@
 /* The invariants of invoice.h, for services_check. */
 #include "node/services/billing/invoice/invoice.h"
 
+#include "node/services/base/deleted/deleted.h"
 #include "node/services/billing/numbering.h"
 
 static bool adds_up (struct service_call *call, const struct invoice *invoice)
@@ -64,7 +65,8 @@ static void recount_document (struct service_call *call, struct recount *recount
         recount_drift (recount, "an invoice does not add up", &invoice->about);
     if (invoice->kind == INVOICE_KIND_CREDIT_NOTE)
         recount_credit_note (call, recount, invoice);
-    for (size_t i = 0; invoice->kind == INVOICE_KIND_INVOICE && i < invoice_bookings_count (invoice); i++)
+    bool has_bookings = invoice->kind == INVOICE_KIND_INVOICE && !deleted_has (call->state, &invoice->provider);
+    for (size_t i = 0; has_bookings && i < invoice_bookings_count (invoice); i++)
         recount_booking (call, recount, invoice, invoice_about (invoice, i));
 }
 

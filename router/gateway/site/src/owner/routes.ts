@@ -19,6 +19,7 @@ export const ownerStaffRoutes: Route[] = [
   route("/settings/invoices", () => import("./settings/invoices")),
   route("/settings/payments", () => import("./settings/payments")),
   route("/settings/staff", () => import("./settings/staff")),
+  route("/settings/changes", () => import("./changes/changes-page")),
   route("/settings/website", () => import("./settings/website")),
   route("/settings/import", () => import("./import/import")),
   route("/settings/webhooks", () => import("./settings/webhooks")),
