@@ -49,6 +49,8 @@ void node_config_defaults (struct node_config *config)
         limits->scrub_bytes_per_s = 4 * MIB;
     if (limits->scrub_ms == 0)
         limits->scrub_ms = 3600000;
+    if (limits->purge_ms == 0)
+        limits->purge_ms = 604800000;
     if (limits->compare_ms == 0)
         limits->compare_ms = 86400000;
     if (limits->backup_age_hours == 0)
@@ -141,6 +143,7 @@ static void read_limits (struct reader *reader, struct node_limits *limits)
     limits->flush_bytes = read_number (reader, "limits/flush_mib", 0, 1, 4096) * MIB;
     limits->scrub_bytes_per_s = read_number (reader, "limits/scrub_mib_per_s", 0, 1, 4096) * MIB;
     limits->scrub_ms = read_number (reader, "limits/scrub_ms", 0, 100, UINT32_MAX);
+    limits->purge_ms = read_number (reader, "limits/purge_ms", 0, 1000, UINT32_MAX);
     limits->compare_ms = read_number (reader, "limits/compare_ms", 0, 1000, UINT32_MAX);
     limits->backup_age_hours = (uint32_t) read_number (reader, "limits/backup_age_hours", 0, 1, 876000);
     limits->message_days = (uint32_t) read_number (reader, "limits/message_days", 0, 1, 36500);
@@ -261,6 +264,8 @@ static const char *const known_keys[] = {"cluster", "metrics", "log", "limits",
     "log/level",
     /* 1 lets an administrator crash the node or corrupt its data on purpose. Use it only in tests. Default: 0. */
     "faults",
+    /* 1 refuses new passwords that are short or easy to guess. `maitred setup` sets it for a new node. Default: 0. */
+    "strong_passwords",
     /* The path of the list of nodes. Default: `nodes.conf`. */
     "cluster/nodes",
     /* The path of the cluster secret. Default: `cluster.secret`. */
@@ -305,6 +310,8 @@ static const char *const known_keys[] = {"cluster", "metrics", "log", "limits",
     "limits/flush_mib",
     /* How often the node reads all its data to look for corruption (*scrubbing*). Default: 3600000 (one hour). */
     "limits/scrub_ms",
+    /* How often the node rewrites its files, which removes erased data from them. Default: 604800000 (a week). */
+    "limits/purge_ms",
     /* How often the replicas of each shard are compared. Use the same value on all nodes. Default: 86400000 (one
      * day). */
     "limits/compare_ms",
@@ -386,6 +393,7 @@ enum status node_config_load (const char *path, struct node_config *config, stru
     config->founded = read_number (&reader, "founded", 0, 0, 1) == 1;
     config->joined = read_number (&reader, "joined", 0, 0, 1) == 1;
     config->faults = read_number (&reader, "faults", 0, 0, 1) == 1;
+    config->strong_passwords = read_number (&reader, "strong_passwords", 0, 0, 1) == 1;
     const char *level = zconfig_get (reader.root, "log/level", "info");
     if (!event_log_level_parse (level, &config->log_level))
         fail (&reader, "log/level = %s: give debug, info, warn or error", level);

@@ -50,6 +50,7 @@ struct node_limits {
     uint64_t flush_bytes;         /* ... or after this much log; default: a quarter of memory_mib, 4 to 64 MiB */
     uint64_t scrub_bytes_per_s;   /* of what is at rest is read and checked; default 4 MiB */
     uint64_t scrub_ms;            /* between the starts of two passes at least; default an hour */
+    uint64_t purge_ms;            /* between two rewrites of all files; default a week */
     uint64_t compare_ms;          /* between two comparisons of a shard's replicas; default a day */
     uint32_t backup_age_hours;    /* the status warns of an older backup; default 48 */
     uint32_t message_days;        /* how long people's messages are kept; default 365 */
@@ -76,6 +77,7 @@ struct node_config {
     struct node_limits limits;
     enum event_log_level log_level;
     bool faults;
+    bool strong_passwords;
     char version[40];
 };
 

@@ -182,6 +182,7 @@ static void cut_behind (struct upkeep *upkeep, struct replica *replica, bool clo
     replica->log_keep.archived_ms = upkeep->health.activity.last_backup.copied_ms;
     if (replica->compacted == replica->written)
         return;
+    close = close || (upkeep->purge.step == PURGE_CUTTING && upkeep->purge.overdue);
     cut_log (core, replica,
         close ? replica->written
               : shard_log_cut (replica->core, &replica->log_keep, replica->written, kept_bytes (core, replica),
@@ -228,7 +229,7 @@ static void choose (struct upkeep *upkeep)
     store_log_usage (core->store, &usage);
     bool presses = memory_presses (upkeep);
     /* Then a quiet replica, too, is written back and its log cut: it would keep the turns of all the others. */
-    bool much = usage.bytes > core->config.limits.flush_bytes;
+    bool much = usage.bytes > core->config.limits.flush_bytes || upkeep->purge.step == PURGE_CUTTING;
     bool too_much = usage.bytes > core->config.limits.flush_bytes * LOG_DISK_FACTOR;
     uint32_t count = core->config.shards + 1, due = replicas_due (upkeep, count), next = upkeep->flush_next_shard;
     size_t bytes = 0;

@@ -7,6 +7,7 @@
 #include <errno.h>
 #include <time.h>
 
+#include "node/store/store_purge.h"
 #include "node/upkeep/upkeep.h"
 
 #define PIECE_BYTES (128 * 1024)
@@ -81,7 +82,13 @@ static void *scrub (void *argument)
         struct store_error error = {.text = ""};
         if (scrubber->begins)
             store_state_cool (upkeep->core->store);
-        enum status status = scrubber->log ? read_log (upkeep, &error) : read_state (upkeep, &error);
+        enum status status = STATUS_OK;
+        if (scrubber->purges && scrubber->log)
+            store_purge_log (upkeep->core->store);
+        else if (scrubber->purges)
+            store_purge_state (upkeep->core->store, scrubber->shard);
+        else
+            status = scrubber->log ? read_log (upkeep, &error) : read_state (upkeep, &error);
         pthread_mutex_lock (&scrubber->worker.lock);
         scrubber->status = status;
         scrubber->error = error;
@@ -100,6 +107,8 @@ enum status scrubber_start (struct upkeep *upkeep)
 
 void scrubber_stop (struct upkeep *upkeep)
 {
+    if (upkeep->scrubber.purges)
+        store_purge_interrupt (upkeep->core->store);
     worker_stop (&upkeep->scrubber.worker);
 }
 
@@ -184,11 +193,13 @@ void scrub_tick (struct upkeep *upkeep)
         store_log_usage (core->store, &usage);
         upkeep->log_damaged = usage.turn_first <= upkeep->log_damaged_turn && usage.bytes > 0;
     }
+    purge_tick (upkeep);
     if (!scrub_idle (upkeep) || core->draining || upkeep->mending != MEND_NONE)
         return;
     if (upkeep->scrub_asked)
         take_result (upkeep, scrubber->status, scrubber->error.text);
-    upkeep->scrub_asked = next_job (upkeep);
+    scrubber->purges = purge_next_job (upkeep);
+    upkeep->scrub_asked = scrubber->purges || next_job (upkeep);
     if (!upkeep->scrub_asked)
         return;
     pthread_mutex_lock (&scrubber->worker.lock);

@@ -38,6 +38,7 @@ struct scrubber {
     struct worker worker; /* its lock guards the fields below */
     bool busy;            /* there is a job; the thread clears it */
     bool begins;          /* a pass begins with it */
+    bool purges;          /* the job rewrites the files instead of reading them: purge.c */
     bool log;             /* the log, else a replica's state: */
     uint32_t shard, generation;
     uint64_t replica;
@@ -45,6 +46,17 @@ struct scrubber {
     struct store_error error;
     bool cancel;    /* the job is not wanted any more */
     uint64_t bytes; /* read since the start */
+};
+
+/* ---- the removal of erased data from the files (purge.c) */
+
+struct purge {
+    enum { PURGE_IDLE = 0, PURGE_CUTTING, PURGE_REWRITING } step;
+    uint64_t check_ms; /* when to look next; 0: the node has just started */
+    uint64_t begun_wall_ms;
+    uint64_t turn; /* the log's last one when it began */
+    uint32_t next; /* the shard to rewrite; shards + 1: the log */
+    bool overdue;  /* the log no longer waits for the archiver */
 };
 
 /* ---- images given away for backups (backup_images.c) */
@@ -122,6 +134,7 @@ struct upkeep {
     bool scrub_asked;                       /* its job is at the thread */
     bool log_damaged;                       /* what is stored of the log is to be written anew and cut */
     uint64_t log_damaged_turn;              /* ... up to this turn */
+    struct purge purge;
 
     uint32_t quarantined;                                  /* replicas that are damaged */
     enum { MEND_NONE, MEND_COPYING, MEND_COPIED } mending; /* of the state database: no write-back, import, export */
@@ -202,6 +215,10 @@ WARN_UNUSED enum status scrubber_start (struct upkeep *upkeep);
 void scrubber_stop (struct upkeep *upkeep);
 void scrub_tick (struct upkeep *upkeep); /* about ten times a second */
 bool scrub_idle (struct upkeep *upkeep); /* nothing is being read; while the database is mended a job ends early */
+
+/* purge.c */
+void purge_tick (struct upkeep *upkeep);
+bool purge_next_job (struct upkeep *upkeep); /* true: it has given the idle scrubber a job */
 
 /* snapshots.c */
 extern const struct shard_snapshot_ops snapshot_ops;

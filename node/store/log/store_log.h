@@ -46,6 +46,9 @@ void store_turn_reset (struct store_turn *turn);
 /* True when nothing was put in since new or reset. Committing an empty turn writes nothing and returns OK. */
 bool store_turn_empty (const struct store_turn *turn);
 
+/* The turn drops the earlier ones that nobody needs, and is written even if it has nothing else. */
+void store_turn_collect (struct store_turn *turn);
+
 /* Adds entries (ascending, contiguous) of one replica, copied. truncate_from, when not 0, drops everything at and above
  * it first (n may then be 0; with entries, truncate_from <= entries[0].index). Several calls for one replica in a turn
  * act in order. RESOURCE_EXHAUSTED: past turn_bytes_max or out of memory; INVALID_ARGUMENT: a payload over

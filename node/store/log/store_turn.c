@@ -33,6 +33,7 @@ struct store_turn {
     uint64_t bytes;
     rocksdb_writebatch_t *batch;
     bool restates; /* its batch has all marks (log_trim.c) */
+    bool collects; /* store_turn_collect */
     uint64_t number;
 };
 
@@ -80,11 +81,17 @@ void store_turn_reset (struct store_turn *turn)
     turn->parts_used = turn->changes_count = 0;
     turn->groups = 0;
     turn->bytes = 0;
+    turn->collects = false;
+}
+
+void store_turn_collect (struct store_turn *turn)
+{
+    turn->collects = true;
 }
 
 bool store_turn_empty (const struct store_turn *turn)
 {
-    return turn->changes_count == 0;
+    return turn->changes_count == 0 && !turn->collects;
 }
 
 uint64_t store_turn_number (const struct store_turn *turn)
@@ -408,6 +415,8 @@ enum status store_turn_commit (struct store_turn *turn, struct store_error *erro
     rocksdb_writebatch_clear (turn->batch);
     bool whole =
         status == STATUS_OK && !store->holed; /* what is to be filled must not be dropped with the same write */
+    if (turn->collects)
+        store->collect_from_turn = 0;
     if (whole)
         first = collect (store, turn->batch, number);
     turn->restates = whole && log_trim_restates (store, turn->batch, first);
