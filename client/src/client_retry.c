@@ -22,6 +22,9 @@ static bool hashes_password (const struct call *call)
     case METHOD_NUMBER_AUTH_CHANGE_PASSWORD:
     case METHOD_NUMBER_AUTH_RESET_PASSWORD:
     case METHOD_NUMBER_AUTH_REDEEM_RESET:
+    case METHOD_NUMBER_AUTH_ENABLE_FACTOR:
+    case METHOD_NUMBER_AUTH_DISABLE_FACTOR:
+    case METHOD_NUMBER_AUTH_CLOSE_ACCOUNT:
         return true;
     default:
         return false;

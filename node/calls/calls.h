@@ -18,6 +18,7 @@
 #include "node/services/services.h"
 #include "router/front/front.h"
 #include "router/route/route_answer.h"
+#include "schemas/generated/auth.h"
 #include "schemas/generated/cluster.h"
 #include "schemas/generated/methods.h"
 
@@ -192,6 +193,12 @@ bool fanout_take_partial (const struct method *method, void *request);
 bool find_common_start (struct calls *calls, struct call *call, struct bytes body);
 void commons_pump (struct calls *calls);
 void commons_close (struct calls *calls);
+
+/* The caller has the link from a mail about one booking. */
+static inline bool call_is_by_mail_link (const struct call *call)
+{
+    return call->principal.kind == PRINCIPAL_KIND_GUEST && !id_is_zero (&call->token_session);
+}
 
 /* lookups.c: true when it has taken the call, which it routes or refuses later */
 bool lookups_start (struct calls *calls, struct call *call, struct bytes body, uint32_t hops);

@@ -131,6 +131,7 @@ static bool read_answer (const struct call *call, const struct route_answer *ans
     case METHOD_NUMBER_AUTH_SET_ROLE:
     case METHOD_NUMBER_AUTH_LOCK:
     case METHOD_NUMBER_AUTH_DELETE_USER:
+    case METHOD_NUMBER_AUTH_CLOSE_ACCOUNT:
         if (codec_decode (&set_role_reply_type, answer->body, CODEC_STRICT, NULL, &roles, NULL) != STATUS_OK)
             return false;
         *request = (struct end_tokens_request){.id = roles.user,
@@ -142,6 +143,9 @@ static bool read_answer (const struct call *call, const struct route_answer *ans
     case METHOD_NUMBER_AUTH_CHANGE_PASSWORD:
     case METHOD_NUMBER_AUTH_RESET_PASSWORD:
     case METHOD_NUMBER_AUTH_REDEEM_RESET:
+    case METHOD_NUMBER_AUTH_ENABLE_FACTOR:
+    case METHOD_NUMBER_AUTH_DISABLE_FACTOR:
+    case METHOD_NUMBER_AUTH_RESET_FACTOR:
         if (codec_decode (&change_password_reply_type, answer->body, CODEC_STRICT, NULL, &password, NULL) != STATUS_OK)
             return false;
         *request = (struct end_tokens_request){.id = password.user, .at_ms = password.changed_ms, .ends = true};

@@ -1,5 +1,6 @@
 /* A call crosses to the shard's leader at most once; its reply comes back the same way. */
 #include "node/calls/calls.h"
+#include "node/services/actor.h"
 
 #define FORWARD_CALL_HEAD_BYTES 128
 #define FORWARD_REPLY_HEAD_BYTES 640
@@ -34,7 +35,7 @@ bool forward_send (struct calls *calls, struct call *call, struct bytes body, ui
         .call = call_token (calls, call),
         .method = call->method->number,
         .shard = call->shard,
-        .actor = {.principal = call->principal.id, .kind = call->principal.kind, .roles = call->principal.roles},
+        .actor = actor_of (&call->principal),
         .has_request_id = !id_is_zero (&call->request_id),
         .request_id = call->request_id,
         .remaining_ms = call_remaining_ms (core, call),

@@ -15,6 +15,7 @@
  *   catalog.OpenProvider          the operator's policy lets this account open a business: node/services/accounts/signup/signup.h
  *   calendar.Export,              the account or API key of the link's maker: lookups_link.c
  *   catalog.CheckLink
+ *   privacy.Export, auth.CloseAccount, and every call with the link from a mail: lookups_privacy.c
  */
 #include <stdlib.h>
 #include <string.h>
@@ -153,32 +154,6 @@ static void route_short_name (struct calls *calls, struct call *call, const stru
     call_route (calls, call, bytes_of (body, len), lookup->hops);
 }
 
-/* Passes on a refusal without the hint at a leader, which is another shard's. */
-static void pass_refusal (struct calls *calls, struct call *call, const struct route_answer *answer)
-{
-    call_answer (calls, call,
-        &(struct route_answer){.status = answer->status,
-            .reason = answer->reason,
-            .message = answer->message,
-            .body = answer->body,
-            .retry_after_ms = answer->retry_after_ms});
-}
-
-/* The first question finds the account, and the second deletes its application. Either may find nothing. */
-static void deletion_answered (
-    struct calls *calls, struct lookup *lookup, struct call *call, const struct route_answer *answer)
-{
-    struct get_user_reply found;
-    if (answer->status != STATUS_OK) {
-        if (answer->status != STATUS_NOT_FOUND)
-            pass_refusal (calls, call, answer);
-    } else if (lookup->asked == 1 &&
-               codec_decode (&get_user_reply_type, answer->body, CODEC_LENIENT, NULL, &found, NULL) == STATUS_OK) {
-        add_question (lookup, METHOD_NUMBER_CATALOG_DECIDE_APPLICATION, 0,
-            &(struct decide_application_request){.user = found.user, .decision = APPLICATION_DECISION_DELETE});
-    }
-}
-
 /* A request that is malformed gets no questions: its shard refuses it. */
 static void add_questions (struct lookup *lookup, const struct call *call, struct bytes body, struct core *core)
 {
@@ -266,7 +241,12 @@ static void add_questions (struct lookup *lookup, const struct call *call, struc
 static bool needs_lookup (const struct calls *calls, const struct call *call)
 {
     const struct principal *caller = &call->principal;
+    if (call_is_by_mail_link (call))
+        return calls->core->rules >= RULES_3; /* a shard may have version 4 before this node learns of it */
     switch (call->method->number) {
+    case METHOD_NUMBER_PRIVACY_EXPORT:
+    case METHOD_NUMBER_AUTH_CLOSE_ACCOUNT:
+        return caller->kind != PRINCIPAL_KIND_ANONYMOUS && caller->kind != PRINCIPAL_KIND_GUEST;
     case METHOD_NUMBER_AUTH_CREATE_API_KEY:
         return (caller->roles & ROLE_ADMIN) != 0 && calls->core->rules >= RULES_2;
     case METHOD_NUMBER_AUTH_DELETE_USER:
@@ -310,6 +290,11 @@ static bool keep_follower (struct calls *calls, const struct call *call, struct 
     if (write == NULL || !write->write || lookup->follower.call != 0 || hops != lookup->hops ||
         body.len > sizeof lookup->follower.body || !id_equal (&call->request_id, &write->request_id))
         return false;
+    /* A read with a mail's link shares only the check of the same link. */
+    if (call_is_by_mail_link (call) &&
+        (lookup->check != CHECK_MAIL_LINK || call->method->class == METHOD_FANOUT ||
+            !id_equal (&call->token_session, &write->token_session) || call->token_issued_ms != write->token_issued_ms))
+        return false;
     lookup->follower.call = call_token (calls, call);
     lookup->follower.len = body.len;
     if (body.len > 0)
@@ -321,13 +306,17 @@ bool lookups_start (struct calls *calls, struct call *call, struct bytes body, u
 {
     if (!needs_lookup (calls, call))
         return keep_follower (calls, call, body, hops);
+    if (call_is_by_mail_link (call) && keep_follower (calls, call, body, hops))
+        return true;
     struct lookup *lookup = malloc (sizeof *lookup + body.len);
     if (lookup == NULL) {
         refuse_busy (calls, call);
         return true;
     }
     *lookup = (struct lookup){.next = calls->lookups, .call = call_token (calls, call), .hops = hops, .len = body.len};
-    add_questions (lookup, call, body, calls->core);
+    lookups_privacy_begin (lookup, call, body);
+    if (lookup->count == 0)
+        add_questions (lookup, call, body, calls->core);
     if (lookup->count == 0) {
         free (lookup);
         if (call->method->number != METHOD_NUMBER_CATALOG_OPEN_PROVIDER)
@@ -373,8 +362,9 @@ static void answered (void *asker, struct call *own, const struct route_answer *
             pass_refusal (calls, call, answer);
         return;
     }
-    if (call != NULL && lookup->check == CHECK_DELETION) {
-        deletion_answered (calls, lookup, call, answer);
+    if (call != NULL &&
+        (lookup->check == CHECK_DELETION || lookup->check == CHECK_MAIL_LINK || lookup->check == CHECK_EXPORT)) {
+        lookups_privacy_answered (calls, lookup, call, answer);
         return;
     }
     if (call != NULL && lookup->check == CHECK_LINK) {
@@ -512,6 +502,8 @@ static bool step (struct calls *calls, struct lookup *lookup)
     if (lookup->asked == lookup->count) {
         if (lookup->check == CHECK_SHORT_NAME)
             route_short_name (calls, call, lookup);
+        else if (call->method->class == METHOD_FANOUT)
+            fanout_start (calls, call, bytes_of (lookup->body, lookup->len));
         else
             route_write (calls, call, lookup);
         return true;
@@ -531,9 +523,12 @@ static bool step (struct calls *calls, struct lookup *lookup)
         own->deadline_ms = calls->core->now_ms + (wait_ms < CUSTOMER_WAIT_MS_MAX ? wait_ms : CUSTOMER_WAIT_MS_MAX);
     }
     bool is_probe = question->method == call->method->number;
-    if (is_probe || question->method == METHOD_NUMBER_CATALOG_PREPARE_SHORT_NAME) /* it checks the caller's rights */
+    /* These check the caller's rights. */
+    if (is_probe || lookup->check == CHECK_EXPORT || question->method == METHOD_NUMBER_CATALOG_PREPARE_SHORT_NAME)
         own->principal = call->principal;
-    if (own->write)
+    if (lookup->check == CHECK_EXPORT) /* not derived from the caller's, which would replay an earlier record */
+        own->request_id = id_make (clock_wall_ms (), question->hash, calls->core->now_us ^ lookup->call << 24);
+    else if (own->write)
         own->request_id = is_probe ? call->request_id : step_request_id (call, question);
     own->shard = own->method->route == ROUTE_NONE ? 0 : placement_shard (question->hash, calls->core->config.shards);
     lookup->waiting = true;
@@ -554,7 +549,9 @@ void lookups_pump (struct calls *calls)
         }
         *at = lookup->next;
         struct call *follower = call_find (calls, lookup->follower.call);
-        if (follower != NULL)
+        if (follower != NULL && lookup->check == CHECK_MAIL_LINK && !lookup->link_works)
+            refuse_busy (calls, follower); /* its retry is checked by itself */
+        else if (follower != NULL)
             call_route (calls, follower, bytes_of (lookup->follower.body, lookup->follower.len), lookup->hops);
         free (lookup);
     }

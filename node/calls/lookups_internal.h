@@ -1,4 +1,4 @@
-/* A call that waits for answers from other shards. Internal to lookups.c and lookups_link.c. */
+/* A call that waits for answers from other shards. Internal to lookups.c and lookups_*.c. */
 #ifndef MAITRED_NODE_CALLS_LOOKUPS_INTERNAL_H
 #define MAITRED_NODE_CALLS_LOOKUPS_INTERNAL_H
 
@@ -18,6 +18,8 @@ enum check {
     CHECK_SHORT_NAME,
     CHECK_SIGNUP,
     CHECK_DELETION,
+    CHECK_MAIL_LINK,
+    CHECK_EXPORT,
     CHECK_LINK
 };
 
@@ -33,6 +35,7 @@ struct lookup {
     uint32_t hops;
     enum check check;
     bool waiting;
+    bool link_works; /* of CHECK_MAIL_LINK */
     size_t asked, count;
     struct question questions[QUESTIONS_MAX];
     uint64_t name_fence;     /* from the answer to SHORT_NAME_PREPARE */
@@ -63,5 +66,21 @@ static inline void add_question (struct lookup *lookup, uint32_t method, uint32_
 void lookups_link_begin (struct lookup *lookup, const struct call *call, const void *request);
 void lookups_link_answered (
     struct calls *calls, struct lookup *lookup, struct call *call, const struct route_answer *answer);
+
+/* lookups_privacy.c, for CHECK_MAIL_LINK, CHECK_EXPORT and CHECK_DELETION. */
+void lookups_privacy_begin (struct lookup *lookup, const struct call *call, struct bytes body);
+void lookups_privacy_answered (
+    struct calls *calls, struct lookup *lookup, struct call *call, const struct route_answer *answer);
+
+/* Passes on a refusal without the hint at a leader, which is another shard's. */
+static inline void pass_refusal (struct calls *calls, struct call *call, const struct route_answer *answer)
+{
+    call_answer (calls, call,
+        &(struct route_answer){.status = answer->status,
+            .reason = answer->reason,
+            .message = answer->message,
+            .body = answer->body,
+            .retry_after_ms = answer->retry_after_ms});
+}
 
 #endif

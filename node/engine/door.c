@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "node/engine/engine_internal.h"
+#include "node/services/actor.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/common.h"
 
@@ -155,6 +156,7 @@ static void refuse_at_door (
 static bool ends_its_own_token (const struct method *method)
 {
     return method->number == METHOD_NUMBER_AUTH_REVOKE || method->number == METHOD_NUMBER_AUTH_CHANGE_PASSWORD ||
+           method->number == METHOD_NUMBER_AUTH_ENABLE_FACTOR || method->number == METHOD_NUMBER_AUTH_DISABLE_FACTOR ||
            method->number == METHOD_NUMBER_CALL_TAKE_KEY;
 }
 
@@ -214,7 +216,7 @@ static bool authenticate (struct engine *engine, const struct front_request *req
     arena_reset (&engine->core.arena);
     if (claims->kind != PRINCIPAL_KIND_GATEWAY_KEY && backup_key_allows (claims, method) &&
         identity_link_allows (claims, method, request->body, &engine->core.arena))
-        *principal = (struct principal){.id = claims->principal, .kind = claims->kind, .roles = claims->roles};
+        *principal = (struct principal){claims->principal, claims->kind, claims->roles, claims->second_factor};
     return true;
 }
 
@@ -268,13 +270,14 @@ static bool throttle (struct engine *engine, const struct method *method, const 
     struct attempt *attempt, struct route_answer *refusal)
 {
     struct core *core = &engine->core;
-    struct login_request login;
+    struct check_password_request login; /* it has only the two fields that all these requests share */
     uint8_t buffer[LOGIN_LEN_MAX];
     struct bytes account = BYTES_LITERAL ("");
     arena_reset (&core->arena);
     /* A request for a reset link counts like a registration: against the address, and never against the account. */
     if (method->number != METHOD_NUMBER_AUTH_FORGOT_PASSWORD &&
-        (codec_decode (&login_request_type, request->body, CODEC_LENIENT, &core->arena, &login, NULL) != STATUS_OK ||
+        (codec_decode (&check_password_request_type, request->body, CODEC_LENIENT, &core->arena, &login, NULL) !=
+                STATUS_OK ||
             login_normalise (login.login, buffer, &account) != STATUS_OK))
         return true; /* the shard's leader says what is wrong with it */
     take_address (engine, request, attempt->address);
@@ -299,7 +302,9 @@ static bool throttle (struct engine *engine, const struct method *method, const 
 static bool costs_a_hash (const struct method *method)
 {
     return method->number == METHOD_NUMBER_AUTH_LOGIN || method->number == METHOD_NUMBER_AUTH_REGISTER ||
-           method->number == METHOD_NUMBER_AUTH_CHANGE_PASSWORD || method->number == METHOD_NUMBER_AUTH_REDEEM_RESET;
+           method->number == METHOD_NUMBER_AUTH_CHANGE_PASSWORD || method->number == METHOD_NUMBER_AUTH_REDEEM_RESET ||
+           method->number == METHOD_NUMBER_AUTH_ENABLE_FACTOR || method->number == METHOD_NUMBER_AUTH_DISABLE_FACTOR ||
+           method->number == METHOD_NUMBER_AUTH_CLOSE_ACCOUNT;
 }
 
 static bool needs_request_id (const struct method *method)
@@ -394,6 +399,8 @@ static void start (struct engine *engine, const struct front_request *request)
         return;
     }
     core->work++; /* what is refused or answered here brings the log nothing, and must not change its pace */
+    if (call_is_by_mail_link (call) && lookups_start (calls, call, request->body, hops))
+        return;
     if (method->class == METHOD_FANOUT)
         fanout_start (calls, call, request->body);
     else if (method->number == METHOD_NUMBER_CLUSTER_REPLACE_NODE)
@@ -466,8 +473,7 @@ void door_forwarded (struct engine *engine, uint32_t node, struct bytes item)
     call->method = method;
     call->write = method->class == METHOD_WRITE || method->class == METHOD_SYSTEM_WRITE;
     call->shard = (uint32_t) forward.shard;
-    call->principal =
-        (struct principal){.id = forward.actor.principal, .kind = forward.actor.kind, .roles = forward.actor.roles};
+    call->principal = actor_principal (&forward.actor);
     call->request_id = forward.request_id;
     call->deadline_ms = core->now_ms + forward.remaining_ms;
     if (!call_admit_share (calls, call) ||

@@ -93,6 +93,9 @@ void local_answer (struct engine *engine, struct call *call, struct bytes body)
     case METHOD_NUMBER_AUTH_WHO_AM_I:
         answer_who (engine, call);
         return;
+    case METHOD_NUMBER_AUTH_CHECK_PASSWORD: /* new_credentials_fine has refused a weak one */
+        call_answer_value (calls, call, &(struct empty){0});
+        return;
     case METHOD_NUMBER_AUTH_WEB_KEYS:
         answer_web_keys (engine, call);
         return;

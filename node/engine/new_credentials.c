@@ -1,11 +1,16 @@
 /* What a login and a password must be like to be taken anew. Looked at here, where the password is still there to be seen; those
  * that exist go on. */
+#include <stdio.h>
+#include <zxcvbn.h>
+
 #include "node/engine/engine_internal.h"
 #include "schemas/generated/auth.h"
 #include "schemas/runtime/hidden.h"
 
-#define PASSWORD_CHARACTERS_MIN                                                                                        \
-    4 /* programs of the first release register people with short words; the site asks for eight */
+#define PASSWORD_CHARACTERS_MIN 4 /* programs of the first release register people with short words */
+#define STRONG_CHARACTERS_MIN 10
+#define STRONG_BITS_MIN 26.6 /* 100 million guesses: a score of 3 in zxcvbn */
+#define RATED_BYTES_MAX 20   /* zxcvbn's time grows exponentially with the length of a repetitive text */
 
 /* Text that the codec has read is well-formed UTF-8. */
 static uint32_t next_character (struct bytes text, size_t *at)
@@ -31,18 +36,29 @@ static bool is_visible (struct bytes login)
     return true;
 }
 
-static bool is_long (struct bytes password)
+static bool is_long (struct bytes password, size_t characters_min)
 {
     size_t characters = 0;
     for (size_t at = 0; at < password.len; characters++)
         next_character (password, &at);
-    return characters >= PASSWORD_CHARACTERS_MIN;
+    return characters >= characters_min;
+}
+
+static bool is_strong (struct bytes login, struct bytes password)
+{
+    char name[LOGIN_LEN_MAX + 1], text[RATED_BYTES_MAX + 1];
+    const char *known[] = {name, "maitred", NULL};
+    snprintf (name, sizeof name, "%.*s", (int) login.len, (const char *) login.data);
+    snprintf (text, sizeof text, "%.*s", (int) password.len, (const char *) password.data);
+    return is_long (password, STRONG_CHARACTERS_MIN) && text[0] != '\0' &&
+           ZxcvbnMatch (text, known, NULL) >= STRONG_BITS_MIN;
 }
 
 bool new_credentials_fine (
     struct core *core, const struct method *method, struct bytes body, struct route_answer *refusal)
 {
-    struct bytes login = {0}, password;
+    struct bytes login, password;
+    bool checks = method->number == METHOD_NUMBER_AUTH_CHECK_PASSWORD;
     arena_reset (&core->arena);
     if (method->number == METHOD_NUMBER_AUTH_REGISTER) {
         struct register_request request;
@@ -56,20 +72,36 @@ bool new_credentials_fine (
         if (codec_decode (&change_password_request_type, body, CODEC_LENIENT, &core->arena, &request, NULL) !=
             STATUS_OK)
             return true;
+        login = request.login;
         password = request.new_password;
     } else if (method->number == METHOD_NUMBER_AUTH_RESET_PASSWORD) {
         struct reset_password_request request;
         if (codec_decode (&reset_password_request_type, body, CODEC_LENIENT, &core->arena, &request, NULL) != STATUS_OK)
             return true;
+        login = request.login;
+        password = request.password;
+    } else if (checks) {
+        struct check_password_request request;
+        if (codec_decode (&check_password_request_type, body, CODEC_LENIENT, NULL, &request, NULL) != STATUS_OK) {
+            *refusal = (struct route_answer){.status = STATUS_INVALID_ARGUMENT,
+                .reason = "BAD_REQUEST",
+                .message = "the request does not follow the schema; send a login and a password"};
+            return false;
+        }
+        login = request.login;
         password = request.password;
     } else {
         return true;
     }
-    if (!is_visible (login))
+    if (method->number == METHOD_NUMBER_AUTH_REGISTER && !is_visible (login))
         *refusal = (struct route_answer){.status = STATUS_INVALID_ARGUMENT,
             .reason = "BAD_LOGIN",
             .message = "the login has a character that nobody sees, so that it looks like another one; leave it out"};
-    else if (!is_long (password))
+    else if ((checks || core->config.strong_passwords) && !is_strong (login, password))
+        *refusal = (struct route_answer){.status = STATUS_INVALID_ARGUMENT,
+            .reason = "BAD_PASSWORD",
+            .message = "this password has fewer than 10 characters or is easy to guess; use several unrelated words"};
+    else if (!is_long (password, PASSWORD_CHARACTERS_MIN))
         *refusal = (struct route_answer){.status = STATUS_INVALID_ARGUMENT,
             .reason = "BAD_PASSWORD",
             .message = "a new password needs at least 4 characters; some words in a row are easy to remember"};

@@ -130,6 +130,7 @@ struct identity_claims {
     struct id session;   /* zero: none. Of a guest: the one booking that the token opens */
     uint32_t secret;     /* number of the one that signed it; 0: none did. identity_token_make takes no notice */
     char name[IDENTITY_NAME_BYTES_MAX + 1];
+    bool second_factor; /* the session began with one */
 };
 
 /* Writes the token (NUL-terminated) for this cluster. INVALID_ARGUMENT: kind or roles outside the contract, or a name

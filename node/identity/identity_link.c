@@ -9,6 +9,7 @@
 #include "schemas/generated/methods.h"
 #include "schemas/generated/order.h"
 #include "schemas/generated/pay.h"
+#include "schemas/generated/privacy.h"
 #include "schemas/generated/reserve.h"
 
 #define PART_BYTES_SHARED 4 /* of the six random ones */
@@ -65,6 +66,9 @@ static const struct id *find_booking (const struct method *method, const void *r
         return &((const struct pay_receipts_request *) request)->about;
     case METHOD_NUMBER_INVOICE_LIST:
         return invoices->has_about ? &invoices->about : NULL;
+    case METHOD_NUMBER_PRIVACY_EXPORT:
+    case METHOD_NUMBER_PRIVACY_ERASE:
+        return &((const struct privacy_request *) request)->about;
     case METHOD_NUMBER_EVENTS_READ:
         return events->has_customer || events->has_visible ? NULL : &events->about;
     default:

@@ -40,7 +40,8 @@ static enum status finish_login (
         .roles = reply.roles,
         .issued_ms = reply.issued_ms,
         .expires_ms = reply.access_expires_ms,
-        .session = reply.session};
+        .session = reply.session,
+        .second_factor = reply.second_factor};
     char access[IDENTITY_TOKEN_SIZE], web_access[IDENTITY_WEB_TOKEN_SIZE], refresh[IDENTITY_REFRESH_TOKEN_SIZE];
     if (identity_token_make (identity, &claims, access) != STATUS_OK ||
         (web && identity_web_token_make (identity, &claims, web_access) != STATUS_OK))
@@ -83,7 +84,7 @@ static enum status finish_api_key (
     return encode_reply (&create_api_key_reply_type, &reply, body.len + sizeof token + 16, arena, out);
 }
 
-/* Opens this one booking (identity_link.c), as long as the secret counts that signs it. */
+/* Opens this one booking (identity_link.c), until its address is corrected or the secret that signs it ends. */
 static enum status finish_guest_key (
     const struct identity *identity, struct bytes body, struct arena *arena, struct bytes *out)
 {
@@ -94,6 +95,7 @@ static enum status finish_guest_key (
     const struct identity_claims claims = {.principal = reply.customer,
         .kind = PRINCIPAL_KIND_GUEST,
         .roles = ROLE_CUSTOMER,
+        .issued_ms = reply.readdressed_ms,
         .session = reply.reservation};
     if (identity_token_make (identity, &claims, token) != STATUS_OK)
         return STATUS_DATA_LOSS;

@@ -108,6 +108,8 @@ enum status identity_token_make (
         .audience = identity->cluster,
         .has_session = !id_is_zero (&claims->session),
         .session = claims->session,
+        .has_second_factor = claims->second_factor,
+        .second_factor = claims->second_factor,
         .has_name = name_len > 0,
         .name = bytes_of (claims->name, name_len)};
     uint8_t message[TOKEN_CLAIMS_ENCODED_MAX];
@@ -183,7 +185,8 @@ static bool verify_by (const struct identity *identity, const struct identity_ke
         .roles = wire.roles,
         .issued_ms = wire.issued_ms,
         .expires_ms = wire.expires_ms,
-        .session = wire.session};
+        .session = wire.session,
+        .second_factor = wire.second_factor};
     if (wire.has_name)
         memcpy (claims->name, wire.name.data, wire.name.len);
     return true;

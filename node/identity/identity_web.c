@@ -11,6 +11,7 @@
 
 #define BASE64 sodium_base64_VARIANT_URLSAFE_NO_PADDING
 #define CLAIMS_BYTES_MAX 384
+#define SECOND_FACTOR ",\"amr\":[\"otp\"]" /* RFC 8176 */
 #define SIGNATURE_TEXT_LEN (sodium_base64_ENCODED_LEN (crypto_sign_BYTES, BASE64) - 1)
 
 _Static_assert(
@@ -82,9 +83,9 @@ enum status identity_web_token_make (
     write_roles (claims->roles, roles);
     int len = snprintf (text, sizeof text,
         "{\"iss\":\"maitred:%s\",\"aud\":\"maitred:%s\",\"sub\":\"%s\",\"client_id\":\"maitred\",\"iat\":%" PRIu64
-        ",\"exp\":%" PRIu64 ",\"jti\":\"%s.%" PRIu64 "\",\"roles\":[%s]}",
+        ",\"exp\":%" PRIu64 ",\"jti\":\"%s.%" PRIu64 "\",\"roles\":[%s]%s}",
         cluster, cluster, subject, claims->issued_ms / 1000, claims->expires_ms / 1000, session, claims->issued_ms,
-        roles);
+        roles, claims->second_factor ? SECOND_FACTOR : "");
     maitre_assert (len > 0 && len < (int) sizeof text);
     return identity_web_seal (identity, bytes_of (text, (size_t) len), token);
 }
@@ -145,6 +146,7 @@ static bool read_claims (const struct identity *identity, const char *at, struct
                  take (&at, ",\"exp\":") && take_number (&at, &expires_s) && take (&at, ",\"jti\":\"") &&
                  take_id (&at, &claims->session) && take (&at, ".") && take_number (&at, &claims->issued_ms) &&
                  take (&at, "\",\"roles\":[") && take_roles (&at, &claims->roles);
+    claims->second_factor = reads && take (&at, SECOND_FACTOR);
     claims->expires_ms = reads ? expires_s * 1000 : 0;
     return reads && claims->expires_ms != 0 && id_equal (&audience, &identity->cluster);
 }

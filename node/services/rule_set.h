@@ -20,6 +20,7 @@ struct principal {
     struct id id;
     uint64_t kind;
     uint64_t roles;
+    bool second_factor; /* the user logged in with one */
 };
 
 /* Fixed for the life of a shard. */

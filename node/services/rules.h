@@ -17,6 +17,7 @@
 /* Release 0.4.0:
  *   - the log holds the rows that the leader's command wrote (node/machine/entry.h)
  *   - webhooks and calendars store their maker (base/link.h)
+ *   - second factors, confirmed addresses, invitations, jobs, legal texts and the privacy log
  *   - waiting lists are served, and existing stays get their first units, in steps
  *   - reservations store stays and commitments, and bookings a folio (client/manual/rules/money.md)
  *   - a part in another shard can be reinstated

@@ -3,7 +3,6 @@
  * A task is done without a mail only if there is nobody to write to, nothing true is left to say, or the booking was
  * imported. Every other mail that is not sent is retried or becomes a dead task.
  */
-#include <sodium.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,7 +11,6 @@
 #include "router/worker/worker.h"
 
 #define LINK_SIZE 1536
-#define RESET_CODE_BYTES 16
 #define NO_SERVER_WAIT_MS 3600000
 
 static enum task_end fail (struct run *run)
@@ -26,7 +24,7 @@ static enum task_end fail (struct run *run)
 
 struct reader {
     struct maitre_id customer; /* whom the mail is counted for, also if the business reads it */
-    bool has_account;
+    bool has_account, is_confirmed;
     char to[MAIL_ADDRESS_SIZE], language[36]; /* empty: they have none, or do not say */
     const char *wrong;                        /* with the address that they gave; NULL: nothing */
 };
@@ -135,6 +133,10 @@ static bool find_link (struct run *run, const struct reader *reader, struct mail
     struct maitred_reserve_guest_key_reply *key = NULL;
     if (maitred_reserve_guest_key (run->client, &request, NULL, &key) != MAITRE_OK)
         return false;
+    /* If the address was corrected a moment ago, the old one must not get the new link. */
+    const struct maitred_contact *contact = reservation != NULL ? reservation->contact : about->order->contact;
+    if (key->readdressed_ms != 0 && (contact == NULL || strcmp (contact->email, key->email) != 0))
+        about->link = NULL;
     about->secret = true;
     snprintf (link, LINK_SIZE, "%s/%s/%s#key=%s", site, folder, id, key->token);
     free (key);
@@ -156,8 +158,7 @@ static enum task_end send_to (struct run *run, const struct reader *reader, cons
     about.language =
         reader->language[0] == '\0' && about.provider != NULL ? about.provider->provider->language : reader->language;
     about.now_ms = wall_ms ();
-    char *text = mail_text (&about);
-    run_say (run, "maitre-worker has no memory left");
+    char *text = mail_branded_text (run, &about);
     enum task_end end = text != NULL ? mail_send (run, reader->to, text) : TASK_AGAIN;
     free (text);
     return end;
@@ -167,6 +168,8 @@ static enum task_end deliver (struct run *run, const struct reader *reader, cons
 {
     struct mail_limit *limit = run->worker->mail_limit;
     struct mail_charge charge = {.purpose = MAIL_FOR_RESET, .to = reader->to, .has_account = reader->has_account};
+    if (about->news != MAIL_RESET)
+        charge.purpose = reader->is_confirmed ? MAIL_FOR_CONFIRMED : MAIL_FOR_UNCONFIRMED;
     if (about->provider != NULL) {
         charge.purpose = mail_is_notification (about->news) ? MAIL_FOR_BUSINESS : MAIL_FOR_CUSTOMER;
         charge.provider = about->provider->provider->provider;
@@ -491,35 +494,12 @@ static enum task_end tell_receipt (struct run *run, const struct maitred_task *t
     return end;
 }
 
-/* Every attempt makes a new code, so that no code is ever stored where it can be read. */
-static enum task_end tell_reset (struct run *run, const struct maitred_task *task)
+enum task_end mail_deliver (struct run *run, const char *to, bool is_confirmed, const struct mail_about *about)
 {
-    const struct worker_options *options = &run->worker->options;
-    uint8_t random[RESET_CODE_BYTES];
-    char code[2 * RESET_CODE_BYTES + 1], link[LINK_SIZE];
-    struct maitred_issue_reset_reply *issued = NULL;
-    if (options->mail == NULL || options->site == NULL) {
-        run_say (run, "maitre-worker needs --mail and --site to send it");
-        return TASK_DEAD;
-    }
-    randombytes_buf (random, sizeof random);
-    sodium_bin2hex (code, sizeof code, random, sizeof random);
-    struct maitred_issue_reset_request request = {.user = task->about, .code = code};
-    if (maitred_auth_issue_reset (run->client, &request, NULL, &issued) != MAITRE_OK) {
-        run_say (run, "%s", maitre_error (run->client)->message);
-        return maitre_error (run->client)->status == MAITRE_FAILED_PRECONDITION ? TASK_DEAD : TASK_AGAIN;
-    }
-    struct reader reader = {.has_account = true};
-    struct mail_about about = {
-        .news = MAIL_RESET, .link = link, .login = issued->login, .link_ttl_ms = issued->link_ttl_ms};
-    char *login = curl_easy_escape (run->curl, issued->login, 0);
-    snprintf (link, sizeof link, "%s/reset#%s/%s", options->site, login != NULL ? login : "", code);
-    take_address (&reader, issued->email);
-    take_language (&reader, issued->language);
-    enum task_end end = login != NULL ? deliver (run, &reader, &about) : TASK_AGAIN;
-    curl_free (login);
-    free (issued);
-    return end;
+    struct reader reader = {.has_account = about->provider == NULL, .is_confirmed = is_confirmed};
+    take_address (&reader, to);
+    take_language (&reader, about->language);
+    return has_address (&reader) ? deliver (run, &reader, about) : TASK_DONE;
 }
 
 static enum task_end tell (struct run *run, const struct maitred_task *task, enum mail_news news)
@@ -527,8 +507,8 @@ static enum task_end tell (struct run *run, const struct maitred_task *task, enu
     const uint8_t *data = task->data.data;
     if (news == MAIL_MISSED)
         return TASK_DONE;
-    if (news == MAIL_RESET)
-        return tell_reset (run, task);
+    if (mail_is_about_account (news))
+        return mail_account_run (run, task, news);
     if (run->worker->options.mail == NULL) {
         run->later_ms = NO_SERVER_WAIT_MS; /* for a worker that has a server */
         return TASK_LATER;
@@ -559,6 +539,12 @@ static const char *name_of (enum mail_news news)
         return "receipt";
     case MAIL_RESET:
         return "password reset";
+    case MAIL_CONFIRM:
+    case MAIL_PASSWORD:
+    case MAIL_FACTOR:
+        return "mail about an account";
+    case MAIL_INVITATION:
+        return "invitation";
     case MAIL_CONFLICTS:
         return "alert about a calendar's conflict";
     case MAIL_FEED_FAILING:

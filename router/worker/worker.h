@@ -311,6 +311,11 @@ bool postcode_check (struct run *run, const struct postcode_service *service);
 enum task_end webhook_run (struct run *run, const struct maitred_task *task);
 void webhook_hear (struct heard *heard);
 enum task_end mail_run (struct run *run, const struct maitred_task *task);
+/* Sends a mail about an account within the limits. */
+enum task_end mail_deliver (struct run *run, const char *to, bool is_confirmed, const struct mail_about *about);
+enum task_end mail_account_run (struct run *run, const struct maitred_task *task, enum mail_news news);
+/* Writes the mail, with its business's logo and legal texts if it goes to a guest. NULL: run->error says why. */
+char *mail_branded_text (struct run *run, const struct mail_about *content);
 /* Adds the dates of a series to a mail about a reservation. It may replace the reservation and the news, also by
  * MAIL_NONE. False: the cluster did not answer. In either case, mail_related_free must follow. */
 bool mail_related_find (struct run *run, const struct maitred_task *task, struct mail_about *about);

@@ -243,6 +243,8 @@ static void add_field (const struct rule *rule, const struct member *member, str
     }
     if (member->rules != 0)
         text_add (out, "     .rules = %llu,\n", wide (member->rules));
+    if (member->personal)
+        text_add (out, "     .personal = true,\n");
     if (member->only != MEMBER_EVERYWHERE)
         text_add (
             out, "     .only = %s,\n", member->only == MEMBER_STORED_ONLY ? "CODEC_STORED_ONLY" : "CODEC_REPLY_ONLY");

@@ -74,6 +74,7 @@ struct member {
     const char *doc;
     uint64_t rules; /* .feature "rules-N"; 0: always there */
     enum member_only only;
+    bool personal; /* .feature "personal": erasure removes it */
     int line;
 };
 

@@ -100,6 +100,7 @@ static void parse_range (struct parser *parser, struct shape *shape)
 struct feature {
     uint64_t rules;
     enum member_only only;
+    bool personal;
 };
 
 static enum member_only only_of (const char *name)
@@ -120,6 +121,8 @@ static struct feature parse_feature (struct parser *parser)
     const char *name = expect_kind (parser, TOKEN_STRING, "the name of the feature")->text;
     if (!has_detail && only_of (name) != MEMBER_EVERYWHERE)
         return (struct feature){.only = only_of (name)};
+    if (!has_detail && strcmp (name, "personal") == 0)
+        return (struct feature){.personal = true};
     unsigned rules = 0;
     char after = 0;
     if (sscanf (name, "rules-%3u%c", &rules, &after) != 1 || rules < 2)
@@ -129,11 +132,13 @@ static struct feature parse_feature (struct parser *parser)
     if (!has_detail)
         return (struct feature){.rules = rules};
     expect (parser, ',');
-    enum member_only only = only_of (expect_kind (parser, TOKEN_STRING, "the detail of the feature")->text);
-    if (only == MEMBER_EVERYWHERE)
-        gen_fail (parser->source->path, control->line, "the detail of a feature is \"stored-only\" or \"reply-only\"");
+    const char *detail = expect_kind (parser, TOKEN_STRING, "the detail of the feature")->text;
+    struct feature feature = {.rules = rules, .only = only_of (detail), .personal = strcmp (detail, "personal") == 0};
+    if (feature.only == MEMBER_EVERYWHERE && !feature.personal)
+        gen_fail (parser->source->path, control->line,
+            "the detail of a feature is \"stored-only\" or \"reply-only\", or \"personal\"");
     expect (parser, ']');
-    return (struct feature){.rules = rules, .only = only};
+    return feature;
 }
 
 static struct expression *parse_type (struct parser *parser);
@@ -241,6 +246,7 @@ static void parse_map (struct parser *parser, struct rule *rule)
         struct feature feature = parse_feature (parser);
         member->rules = feature.rules;
         member->only = feature.only;
+        member->personal = feature.personal;
         if (member->only != MEMBER_EVERYWHERE && !member->optional)
             gen_fail (parser->source->path, member->line, "a stored-only or reply-only field must be optional");
         if (member->rules != 0 && !member->optional)

@@ -5,6 +5,8 @@
 #include "schemas/runtime/codec.h"
 
 #define SECRET_PASSWORD_LEN_MAX 256
+#define SECRET_OTP_LEN_MAX 40
+#define SECRET_FACTOR_KEY_LEN_MAX 32
 #define SECRET_TOKEN_LEN_MAX 1024
 #define SECRET_WEB_TOKEN_LEN_MAX 1024
 #define PASSWORD_HASH_LEN_MAX 160
@@ -63,8 +65,10 @@ extern const struct codec_type register_reply_type;
 struct login_request {
     struct bytes login;
     struct bytes password;
+    bool has_otp;
+    struct bytes otp; /* for an account with a second factor: the code from the app, or a recovery code */
 };
-#define LOGIN_REQUEST_ENCODED_MAX 328
+#define LOGIN_REQUEST_ENCODED_MAX 373
 #define LOGIN_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type login_request_type;
 
@@ -82,8 +86,10 @@ struct login_reply {
     struct bytes refresh_token;
     bool has_web_token;
     struct bytes web_token; /* the access token as a JSON Web Token, which others can verify (RFC 9068) */
+    bool has_second_factor;
+    bool second_factor; /* the session began with a second factor */
 };
-#define LOGIN_REPLY_ENCODED_MAX 3154
+#define LOGIN_REPLY_ENCODED_MAX 3158
 #define LOGIN_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type login_reply_type;
 
@@ -153,8 +159,10 @@ struct change_password_request {
     struct bytes login;
     struct bytes old_password;
     struct bytes new_password;
+    bool has_otp;
+    struct bytes otp; /* for an account with a second factor: the code from the app, or a recovery code */
 };
-#define CHANGE_PASSWORD_REQUEST_ENCODED_MAX 588
+#define CHANGE_PASSWORD_REQUEST_ENCODED_MAX 633
 #define CHANGE_PASSWORD_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type change_password_request_type;
 
@@ -279,8 +287,12 @@ struct get_profile_reply {
     struct bytes login;
     struct profile profile;
     uint64_t version;
+    bool has_confirmed_email;
+    struct bytes confirmed_email; /* the address that the user confirmed last. Security notices go to it */
+    bool has_recovery_codes;
+    uint64_t recovery_codes; /* how many are unused; absent: the account has no second factor */
 };
-#define GET_PROFILE_REPLY_ENCODED_MAX 2967
+#define GET_PROFILE_REPLY_ENCODED_MAX 3230
 #define GET_PROFILE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROFILE_ARENA_MAX)
 extern const struct codec_type get_profile_reply_type;
@@ -295,6 +307,73 @@ struct set_profile_request {
 #define SET_PROFILE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * PROFILE_ARENA_MAX)
 extern const struct codec_type set_profile_request_type;
+
+struct check_password_request {
+    struct bytes login;
+    struct bytes password;
+};
+#define CHECK_PASSWORD_REQUEST_ENCODED_MAX 328
+#define CHECK_PASSWORD_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type check_password_request_type;
+
+struct close_account_request {
+    struct bytes login;
+    struct bytes password;
+    bool has_check_only;
+    bool check_only; /* only find out whether it would be refused */
+};
+#define CLOSE_ACCOUNT_REQUEST_ENCODED_MAX 330
+#define CLOSE_ACCOUNT_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type close_account_request_type;
+
+/* The caller generates the key and the recovery codes, so that no reply contains them. */
+struct enable_factor_request {
+    struct bytes login;
+    struct bytes password;
+    struct bytes factor_key; /* 160 random bits in base32, for TOTP with SHA-1, six digits and 30 seconds */
+    struct bytes otp; /* the code that the app shows for this key */
+    struct bytes *recovery_codes; /* 1..10; each has at least 16 random letters and digits */
+    size_t recovery_codes_count;
+};
+#define ENABLE_FACTOR_REQUEST_RECOVERY_CODES_COUNT_MAX 10
+#define ENABLE_FACTOR_REQUEST_ENCODED_MAX 828
+#define ENABLE_FACTOR_REQUEST_ARENA_MAX (UINT64_C (0) \
+    + 10 * sizeof (struct bytes) + ARENA_ALIGNMENT)
+extern const struct codec_type enable_factor_request_type;
+
+/* node/services/accounts/auth/auth_factor.c */
+struct second_factor {
+    struct bytes key;
+    uint64_t step; /* the time step of the last code that was accepted */
+    struct bytes *recovery; /* 0..10; the unused recovery codes */
+    size_t recovery_count;
+    uint64_t failures; /* wrong codes in a row */
+    uint64_t failed_ms;
+};
+#define SECOND_FACTOR_RECOVERY_COUNT_MAX 10
+#define SECOND_FACTOR_ENCODED_MAX 395
+#define SECOND_FACTOR_ARENA_MAX (UINT64_C (0) \
+    + 10 * sizeof (struct bytes) + ARENA_ALIGNMENT)
+extern const struct codec_type second_factor_type;
+
+/* A request to confirm the profile's address: node/services/accounts/auth/auth_mail.c. */
+struct email_confirmation {
+    uint64_t asked_ms;
+    bool open; /* false once it is used, or the address has changed */
+    bool has_digest;
+    struct bytes digest;
+};
+#define EMAIL_CONFIRMATION_ENCODED_MAX 48
+#define EMAIL_CONFIRMATION_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type email_confirmation_type;
+
+struct confirm_email_request {
+    struct bytes login;
+    struct bytes code; /* from the link in the mail */
+};
+#define CONFIRM_EMAIL_REQUEST_ENCODED_MAX 328
+#define CONFIRM_EMAIL_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type confirm_email_request_type;
 
 struct set_role_request {
     struct bytes login;
@@ -587,17 +666,26 @@ struct user_record {
     uint64_t code_until_ms;
     bool has_mail_reset;
     struct mail_reset mail_reset;
+    bool has_factor;
+    struct second_factor factor;
+    bool has_confirmed_email;
+    struct bytes confirmed_email; /* the address that the user confirmed last */
+    bool has_confirmation;
+    struct email_confirmation confirmation;
 };
-#define USER_RECORD_ENCODED_MAX 3529
+#define USER_RECORD_ENCODED_MAX 4237
 #define USER_RECORD_ARENA_MAX (UINT64_C (0) \
-    + 1 * PROFILE_ARENA_MAX)
+    + 1 * PROFILE_ARENA_MAX \
+    + 1 * SECOND_FACTOR_ARENA_MAX)
 extern const struct codec_type user_record_type;
 
 struct session_record {
     uint64_t sequence; /* of the refresh token that is good now */
     uint64_t issued_ms; /* of the last login or refresh */
+    bool has_otp_digest;
+    struct bytes otp_digest; /* of the code that it began with; absent: it began without a second factor */
 };
-#define SESSION_RECORD_ENCODED_MAX 21
+#define SESSION_RECORD_ENCODED_MAX 58
 #define SESSION_RECORD_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type session_record_type;
 

@@ -247,8 +247,10 @@ struct photo {
     uint64_t size; /* of the file, in bytes */
     bool has_caption;
     struct bytes caption; /* also the alternative text */
+    bool has_logo;
+    bool logo; /* it is the provider's logo */
 };
-#define PHOTO_ENCODED_MAX 238
+#define PHOTO_ENCODED_MAX 242
 #define PHOTO_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type photo_type;
 
@@ -332,10 +334,12 @@ struct provider {
     bool has_embed_origins;
     struct bytes *embed_origins; /* 0..10; the sites that may show its booking form in a frame */
     size_t embed_origins_count;
+    bool has_logo;
+    struct photo logo; /* in replies only: it is not among `photos` */
 };
 #define PROVIDER_PHOTOS_COUNT_MAX 20
 #define PROVIDER_EMBED_ORIGINS_COUNT_MAX 10
-#define PROVIDER_ENCODED_MAX 39605
+#define PROVIDER_ENCODED_MAX 39930
 #define PROVIDER_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -574,7 +578,7 @@ struct offer {
 #define OFFER_WARNINGS_COUNT_MAX 2
 #define OFFER_GROUP_RULES_COUNT_MAX 8
 #define OFFER_CLOSURES_COUNT_MAX 32
-#define OFFER_ENCODED_MAX 83873
+#define OFFER_ENCODED_MAX 83953
 #define OFFER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -992,7 +996,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 123481
+#define CATALOG_GET_REPLY_ENCODED_MAX 123886
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -1047,7 +1051,7 @@ struct catalog_list_reply {
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 123478687
+#define CATALOG_LIST_REPLY_ENCODED_MAX 123883687
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \

@@ -47,6 +47,27 @@ const struct codec_type contact_type = {
     .arena_max = CONTACT_ARENA_MAX,
 };
 
+static const struct codec_field accepted_terms_fields[] = {
+    {.name = "provider", .key = 1, .kind = CODEC_ID,
+     .expected = "must be an id of 16 bytes",
+     .offset = offsetof (struct accepted_terms, provider), .element_size = sizeof (struct id),
+     .min = UINT64_C (16), .max = UINT64_C (16)},
+    {.name = "revision", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be 1..500",
+     .offset = offsetof (struct accepted_terms, revision), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (1), .max = UINT64_C (500)},
+};
+const struct codec_type accepted_terms_type = {
+    .name = "accepted_terms",
+    .fields = accepted_terms_fields,
+    .field_count = 2,
+    .size = sizeof (struct accepted_terms),
+    .depth = 1,
+    .required = UINT64_C (0x3),
+    .encoded_max = ACCEPTED_TERMS_ENCODED_MAX,
+    .arena_max = ACCEPTED_TERMS_ARENA_MAX,
+};
+
 static const struct codec_field metadata_entry_fields[] = {
     {.name = "key", .key = 1, .kind = CODEC_TEXT,
      .expected = "must be a text of 1..40 bytes",

@@ -36,8 +36,10 @@ struct actor {
     struct id principal;
     uint64_t kind; /* enum principal_kind */
     uint64_t roles;
+    bool has_second_factor;
+    bool second_factor; /* the user logged in with a second factor */
 };
-#define ACTOR_ENCODED_MAX 24
+#define ACTOR_ENCODED_MAX 28
 #define ACTOR_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type actor_type;
 
@@ -98,7 +100,7 @@ struct log_entry {
 };
 #define LOG_ENTRY_CAUSES_COUNT_MAX 64
 #define LOG_ENTRY_TASKS_DONE_COUNT_MAX 100
-#define LOG_ENTRY_ENCODED_MAX 660364
+#define LOG_ENTRY_ENCODED_MAX 660368
 #define LOG_ENTRY_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct log_cause) + ARENA_ALIGNMENT \
     + 100 * sizeof (struct id) + ARENA_ALIGNMENT)

@@ -50,5 +50,6 @@
 #include "maitred/photo.h"
 #include "maitred/series.h"
 #include "maitred/groups.h"
+#include "maitred/privacy.h"
 
 #endif

@@ -55,7 +55,7 @@ struct menu_dish {
     struct photo photo; /* its cover photo */
 };
 #define MENU_DISH_OPTIONS_COUNT_MAX 12
-#define MENU_DISH_ENCODED_MAX 46746
+#define MENU_DISH_ENCODED_MAX 46750
 #define MENU_DISH_ARENA_MAX (UINT64_C (0) \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
     + 12 * OFFER_OPTION_ARENA_MAX)
@@ -85,7 +85,7 @@ struct menu_get_reply {
 #define MENU_GET_REPLY_DISHES_COUNT_MAX 1000
 #define MENU_GET_REPLY_SECTIONS_COUNT_MAX 1000
 #define MENU_GET_REPLY_TIMES_COUNT_MAX 200
-#define MENU_GET_REPLY_ENCODED_MAX 46870495
+#define MENU_GET_REPLY_ENCODED_MAX 46874495
 #define MENU_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct menu_dish) + ARENA_ALIGNMENT \
     + 1000 * MENU_DISH_ARENA_MAX \

@@ -742,6 +742,63 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "groups.List", .number = 330, .class = METHOD_READ,
      .request = &groups_list_request_type, .reply = &groups_list_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "auth.CheckPassword", .number = 370, .class = METHOD_LOCAL,
+     .request = &check_password_request_type, .reply = &empty_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0},
+    {.name = "auth.EnableFactor", .number = 371, .class = METHOD_WRITE,
+     .request = &enable_factor_request_type, .reply = &change_password_reply_type,
+     .route = ROUTE_LOGIN, .route_path = "login", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "auth.DisableFactor", .number = 372, .class = METHOD_WRITE,
+     .request = &login_request_type, .reply = &change_password_reply_type,
+     .route = ROUTE_LOGIN, .route_path = "login", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "auth.ResetFactor", .number = 373, .class = METHOD_WRITE,
+     .request = &find_user_request_type, .reply = &change_password_reply_type,
+     .route = ROUTE_LOGIN, .route_path = "login", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "auth.RequestConfirmation", .number = 374, .class = METHOD_WRITE,
+     .request = &get_profile_request_type, .reply = &empty_type,
+     .route = ROUTE_LOGIN, .route_path = "login", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "auth.IssueConfirmation", .number = 375, .class = METHOD_WRITE,
+     .request = &issue_reset_request_type, .reply = &issue_reset_reply_type,
+     .route = ROUTE_ID, .route_path = "user", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "auth.ConfirmEmail", .number = 376, .class = METHOD_WRITE,
+     .request = &confirm_email_request_type, .reply = &empty_type,
+     .route = ROUTE_LOGIN, .route_path = "login", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "auth.CloseAccount", .number = 377, .class = METHOD_WRITE,
+     .request = &close_account_request_type, .reply = &set_role_reply_type,
+     .route = ROUTE_LOGIN, .route_path = "login", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.RequireFactor", .number = 378, .class = METHOD_WRITE,
+     .request = &require_factor_request_type, .reply = &empty_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.InviteMember", .number = 379, .class = METHOD_WRITE,
+     .request = &invite_member_request_type, .reply = &staff_invitation_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.WithdrawInvitation", .number = 380, .class = METHOD_WRITE,
+     .request = &withdraw_invitation_request_type, .reply = &empty_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.IssueInvitation", .number = 381, .class = METHOD_WRITE,
+     .request = &issue_invitation_request_type, .reply = &staff_invitation_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.AcceptInvitation", .number = 382, .class = METHOD_WRITE,
+     .request = &accept_invitation_request_type, .reply = &add_members_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.SetLegal", .number = 383, .class = METHOD_WRITE,
+     .request = &set_legal_request_type, .reply = &set_legal_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.GetLegal", .number = 384, .class = METHOD_READ,
+     .request = &get_legal_request_type, .reply = &legal_texts_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "privacy.Export", .number = 385, .class = METHOD_READ,
+     .request = &privacy_request_type, .reply = &privacy_export_reply_type,
+     .route = ROUTE_ID, .route_path = "about", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "privacy.Erase", .number = 386, .class = METHOD_WRITE,
+     .request = &privacy_request_type, .reply = &privacy_erase_reply_type,
+     .route = ROUTE_ID, .route_path = "about", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "privacy.Record", .number = 387, .class = METHOD_WRITE,
+     .request = &privacy_record_request_type, .reply = &empty_type,
+     .route = ROUTE_ID, .route_path = "about", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "privacy.Log", .number = 388, .class = METHOD_READ,
+     .request = &privacy_log_request_type, .reply = &privacy_log_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
 };
 
 /* Ascending names. */
@@ -750,8 +807,13 @@ static const uint16_t by_name[METHOD_COUNT] = {
     165, /* address.Validate */
     0, /* auth.AllowReset */
     17, /* auth.ChangePassword */
+    242, /* auth.CheckPassword */
+    249, /* auth.CloseAccount */
+    248, /* auth.ConfirmEmail */
     12, /* auth.CreateApiKey */
     22, /* auth.DeleteUser */
+    244, /* auth.DisableFactor */
+    243, /* auth.EnableFactor */
     23, /* auth.EndTokens */
     5, /* auth.Erase */
     4, /* auth.Export */
@@ -760,6 +822,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     194, /* auth.GetContact */
     2, /* auth.GetProfile */
     18, /* auth.GetUser */
+    247, /* auth.IssueConfirmation */
     37, /* auth.IssueReset */
     14, /* auth.ListApiKeys */
     7, /* auth.ListEndedTokens */
@@ -769,6 +832,8 @@ static const uint16_t by_name[METHOD_COUNT] = {
     1, /* auth.RedeemReset */
     15, /* auth.Refresh */
     8, /* auth.Register */
+    246, /* auth.RequestConfirmation */
+    245, /* auth.ResetFactor */
     21, /* auth.ResetPassword */
     16, /* auth.Revoke */
     13, /* auth.RevokeApiKey */
@@ -794,6 +859,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     173, /* calendar.Update */
     92, /* call.Outcome */
     93, /* call.TakeKey */
+    254, /* catalog.AcceptInvitation */
     32, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
     81, /* catalog.Apply */
@@ -807,7 +873,10 @@ static const uint16_t by_name[METHOD_COUNT] = {
     216, /* catalog.FindShortName */
     28, /* catalog.Get */
     204, /* catalog.GetDays */
+    256, /* catalog.GetLegal */
     79, /* catalog.GetSignup */
+    251, /* catalog.InviteMember */
+    253, /* catalog.IssueInvitation */
     29, /* catalog.List */
     83, /* catalog.ListApplications */
     34, /* catalog.ListMembers */
@@ -824,12 +893,15 @@ static const uint16_t by_name[METHOD_COUNT] = {
     24, /* catalog.PutProvider */
     215, /* catalog.ReleaseShortName */
     33, /* catalog.RemoveMember */
+    250, /* catalog.RequireFactor */
     221, /* catalog.RestoreOffer */
     203, /* catalog.SetDays */
     43, /* catalog.SetHours */
+    255, /* catalog.SetLegal */
     26, /* catalog.SetOfferState */
     214, /* catalog.SetShortName */
     80, /* catalog.SetSignup */
+    252, /* catalog.WithdrawInvitation */
     90, /* cluster.Activity */
     112, /* cluster.BindFolder */
     128, /* cluster.ChangeKeyring */
@@ -926,6 +998,10 @@ static const uint16_t by_name[METHOD_COUNT] = {
     213, /* photo.Read */
     211, /* photo.Update */
     210, /* photo.Write */
+    258, /* privacy.Erase */
+    257, /* privacy.Export */
+    260, /* privacy.Log */
+    259, /* privacy.Record */
     122, /* reflect.Schema */
     162, /* report.Covers */
     161, /* report.Occupancy */
@@ -1234,6 +1310,25 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [328] = 240,
     [329] = 241,
     [330] = 242,
+    [370] = 243,
+    [371] = 244,
+    [372] = 245,
+    [373] = 246,
+    [374] = 247,
+    [375] = 248,
+    [376] = 249,
+    [377] = 250,
+    [378] = 251,
+    [379] = 252,
+    [380] = 253,
+    [381] = 254,
+    [382] = 255,
+    [383] = 256,
+    [384] = 257,
+    [385] = 258,
+    [386] = 259,
+    [387] = 260,
+    [388] = 261,
 };
 
 const struct method *method_by_name (struct bytes name)

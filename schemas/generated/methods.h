@@ -28,6 +28,7 @@
 #include "schemas/generated/photo.h"
 #include "schemas/generated/placement.h"
 #include "schemas/generated/pricing.h"
+#include "schemas/generated/privacy.h"
 #include "schemas/generated/report.h"
 #include "schemas/generated/reserve.h"
 #include "schemas/generated/schedule.h"
@@ -282,12 +283,31 @@ enum method_number {
     METHOD_NUMBER_GROUPS_ADD = 328,
     METHOD_NUMBER_GROUPS_REMOVE = 329,
     METHOD_NUMBER_GROUPS_LIST = 330,
+    METHOD_NUMBER_AUTH_CHECK_PASSWORD = 370,
+    METHOD_NUMBER_AUTH_ENABLE_FACTOR = 371,
+    METHOD_NUMBER_AUTH_DISABLE_FACTOR = 372,
+    METHOD_NUMBER_AUTH_RESET_FACTOR = 373,
+    METHOD_NUMBER_AUTH_REQUEST_CONFIRMATION = 374,
+    METHOD_NUMBER_AUTH_ISSUE_CONFIRMATION = 375,
+    METHOD_NUMBER_AUTH_CONFIRM_EMAIL = 376,
+    METHOD_NUMBER_AUTH_CLOSE_ACCOUNT = 377,
+    METHOD_NUMBER_CATALOG_REQUIRE_FACTOR = 378,
+    METHOD_NUMBER_CATALOG_INVITE_MEMBER = 379,
+    METHOD_NUMBER_CATALOG_WITHDRAW_INVITATION = 380,
+    METHOD_NUMBER_CATALOG_ISSUE_INVITATION = 381,
+    METHOD_NUMBER_CATALOG_ACCEPT_INVITATION = 382,
+    METHOD_NUMBER_CATALOG_SET_LEGAL = 383,
+    METHOD_NUMBER_CATALOG_GET_LEGAL = 384,
+    METHOD_NUMBER_PRIVACY_EXPORT = 385,
+    METHOD_NUMBER_PRIVACY_ERASE = 386,
+    METHOD_NUMBER_PRIVACY_RECORD = 387,
+    METHOD_NUMBER_PRIVACY_LOG = 388,
 };
 
-#define METHOD_NUMBER_MAX 330
+#define METHOD_NUMBER_MAX 388
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 242
+#define METHOD_COUNT 261
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -155,17 +155,24 @@ struct order {
     uint64_t refunded_minor; /* what its refunded portions cost after the discount; deducted from the total */
     bool has_minimum_minor;
     uint64_t minimum_minor; /* the minimum order of its delivery zone at the time of ordering */
+    bool has_readdressed_ms;
+    uint64_t readdressed_ms; /* stored only: when its e-mail address was last replaced, which ended the links in earlier mails */
+    bool has_accepted_terms;
+    struct accepted_terms *accepted_terms; /* 1..16; the providers' legal texts that the customer accepted */
+    size_t accepted_terms_count;
 };
 #define ORDER_LINES_COUNT_MAX 64
 #define ORDER_HISTORY_COUNT_MAX 24
 #define ORDER_METADATA_COUNT_MAX 20
-#define ORDER_ENCODED_MAX 158013
+#define ORDER_ACCEPTED_TERMS_COUNT_MAX 16
+#define ORDER_ENCODED_MAX 158397
 #define ORDER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX \
     + 24 * sizeof (struct order_history) + ARENA_ALIGNMENT \
     + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT \
-    + 1 * PROMOTION_USE_ARENA_MAX)
+    + 1 * PROMOTION_USE_ARENA_MAX \
+    + 16 * sizeof (struct accepted_terms) + ARENA_ALIGNMENT)
 extern const struct codec_type order_type;
 
 struct order_place_request {
@@ -202,14 +209,19 @@ struct order_place_request {
     uint64_t tip_minor; /* added to the total, without VAT */
     bool has_promotion_code;
     struct bytes promotion_code; /* reduces the lines, but not the delivery fee or the tip */
+    bool has_accepted_terms;
+    struct accepted_terms *accepted_terms; /* 1..16; the legal texts that were shown; refuse (TERMS_CHANGED) if there are newer ones */
+    size_t accepted_terms_count;
 };
 #define ORDER_PLACE_REQUEST_LINES_COUNT_MAX 64
 #define ORDER_PLACE_REQUEST_METADATA_COUNT_MAX 20
-#define ORDER_PLACE_REQUEST_ENCODED_MAX 151955
+#define ORDER_PLACE_REQUEST_ACCEPTED_TERMS_COUNT_MAX 16
+#define ORDER_PLACE_REQUEST_ENCODED_MAX 152327
 #define ORDER_PLACE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct order_line) + ARENA_ALIGNMENT \
     + 64 * ORDER_LINE_ARENA_MAX \
-    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT)
+    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT \
+    + 16 * sizeof (struct accepted_terms) + ARENA_ALIGNMENT)
 extern const struct codec_type order_place_request_type;
 
 struct order_quote_request {
@@ -377,7 +389,7 @@ extern const struct codec_type order_get_request_type;
 struct order_get_reply {
     struct order order;
 };
-#define ORDER_GET_REPLY_ENCODED_MAX 158015
+#define ORDER_GET_REPLY_ENCODED_MAX 158399
 #define ORDER_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * ORDER_ARENA_MAX)
 extern const struct codec_type order_get_reply_type;
@@ -416,7 +428,7 @@ struct order_list_reply {
     struct bytes cursor; /* for a list of the caller's own data: pass it as `after`, and the next list queries only the relevant shards */
 };
 #define ORDER_LIST_REPLY_ORDERS_COUNT_MAX 1000
-#define ORDER_LIST_REPLY_ENCODED_MAX 158013677
+#define ORDER_LIST_REPLY_ENCODED_MAX 158397677
 #define ORDER_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct order) + ARENA_ALIGNMENT \
     + 1000 * ORDER_ARENA_MAX)
@@ -444,7 +456,7 @@ struct order_list_due_reply {
     struct bytes page_token;
 };
 #define ORDER_LIST_DUE_REPLY_ORDERS_COUNT_MAX 1000
-#define ORDER_LIST_DUE_REPLY_ENCODED_MAX 158013609
+#define ORDER_LIST_DUE_REPLY_ENCODED_MAX 158397609
 #define ORDER_LIST_DUE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct order) + ARENA_ALIGNMENT \
     + 1000 * ORDER_ARENA_MAX)

@@ -42,6 +42,7 @@ const struct codec_type forward_call_type = {
     .field_count = 8,
     .size = sizeof (struct forward_call),
     .depth = 2,
+    .rules = 4,
     .required = UINT64_C (0xef),
     .encoded_max = FORWARD_CALL_ENCODED_MAX,
     .arena_max = FORWARD_CALL_ARENA_MAX,

@@ -19,7 +19,7 @@ struct forward_call {
     uint64_t hops;
     struct bytes body;
 };
-#define FORWARD_CALL_ENCODED_MAX 1048652
+#define FORWARD_CALL_ENCODED_MAX 1048656
 #define FORWARD_CALL_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type forward_call_type;
 

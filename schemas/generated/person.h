@@ -39,8 +39,10 @@ struct export_account {
     bool has_profile;
     struct profile profile;
     uint64_t sessions; /* the open sessions */
+    bool has_confirmed_email;
+    struct bytes confirmed_email;
 };
-#define EXPORT_ACCOUNT_ENCODED_MAX 3103
+#define EXPORT_ACCOUNT_ENCODED_MAX 3362
 #define EXPORT_ACCOUNT_ARENA_MAX (UINT64_C (0) \
     + 1 * PROFILE_ARENA_MAX)
 extern const struct codec_type export_account_type;
@@ -68,7 +70,7 @@ struct export_row {
     bool has_contact_changes;
     struct contact_changes contact_changes; /* with a reservation or an order: the contacts that it had */
 };
-#define EXPORT_ROW_ENCODED_MAX 658797
+#define EXPORT_ROW_ENCODED_MAX 659828
 #define EXPORT_ROW_ARENA_MAX (UINT64_C (0) \
     + 1 * EXPORT_ACCOUNT_ARENA_MAX \
     + 1 * RESERVATION_ARENA_MAX \
@@ -108,7 +110,7 @@ struct export_reply {
 #define EXPORT_REPLY_INVOICES_COUNT_MAX 200
 #define EXPORT_REPLY_APPLICATIONS_COUNT_MAX 1
 #define EXPORT_REPLY_GROUPS_COUNT_MAX 200
-#define EXPORT_REPLY_ENCODED_MAX 144873795
+#define EXPORT_REPLY_ENCODED_MAX 145079995
 #define EXPORT_REPLY_ARENA_MAX (UINT64_C (0) \
     + 200 * sizeof (struct export_row) + ARENA_ALIGNMENT \
     + 200 * EXPORT_ROW_ARENA_MAX \
@@ -133,8 +135,12 @@ struct erase_reply {
     uint64_t emptied; /* records in this step */
     bool has_cursor;
     struct bytes cursor; /* absent: nothing is left in this shard */
+    bool has_kept;
+    uint64_t kept; /* in one's own erasure: the bookings and orders that have not ended, and the businesses that one owns */
+    bool has_next;
+    struct id next; /* without a cursor: `about` for the next shard; absent in the last one */
 };
-#define ERASE_REPLY_ENCODED_MAX 78
+#define ERASE_REPLY_ENCODED_MAX 110
 #define ERASE_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type erase_reply_type;
 

@@ -38,7 +38,7 @@ struct photo_gallery {
     size_t photos_count;
 };
 #define PHOTO_GALLERY_PHOTOS_COUNT_MAX 20
-#define PHOTO_GALLERY_ENCODED_MAX 4763
+#define PHOTO_GALLERY_ENCODED_MAX 4843
 #define PHOTO_GALLERY_ARENA_MAX (UINT64_C (0) \
     + 20 * sizeof (struct photo) + ARENA_ALIGNMENT)
 extern const struct codec_type photo_gallery_type;
@@ -68,7 +68,7 @@ struct photo_upload_reply {
     bool has_photo;
     struct photo photo; /* present once the last chunk is stored */
 };
-#define PHOTO_UPLOAD_REPLY_ENCODED_MAX 264
+#define PHOTO_UPLOAD_REPLY_ENCODED_MAX 268
 #define PHOTO_UPLOAD_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type photo_upload_reply_type;
 
@@ -78,8 +78,10 @@ struct photo_update_request {
     struct bytes caption; /* an empty text removes the caption */
     bool has_position;
     uint64_t position; /* 1 makes it the cover photo; a number past the end makes it the last */
+    bool has_logo;
+    bool logo; /* makes a provider's photo its only logo, or an ordinary photo again */
 };
-#define PHOTO_UPDATE_REQUEST_ENCODED_MAX 224
+#define PHOTO_UPDATE_REQUEST_ENCODED_MAX 228
 #define PHOTO_UPDATE_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type photo_update_request_type;
 
@@ -97,7 +99,7 @@ struct photo_gallery_reply {
     size_t photos_count;
 };
 #define PHOTO_GALLERY_REPLY_PHOTOS_COUNT_MAX 20
-#define PHOTO_GALLERY_REPLY_ENCODED_MAX 4791
+#define PHOTO_GALLERY_REPLY_ENCODED_MAX 4871
 #define PHOTO_GALLERY_REPLY_ARENA_MAX (UINT64_C (0) \
     + 20 * sizeof (struct photo) + ARENA_ALIGNMENT)
 extern const struct codec_type photo_gallery_reply_type;

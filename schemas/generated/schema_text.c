@@ -30,6 +30,7 @@
 #include "schemas/generated/photo.h"
 #include "schemas/generated/placement.h"
 #include "schemas/generated/pricing.h"
+#include "schemas/generated/privacy.h"
 #include "schemas/generated/raft.h"
 #include "schemas/generated/report.h"
 #include "schemas/generated/reserve.h"
@@ -105,6 +106,8 @@ const char schema_text[] =
     "web-validate-address = [ \"POST /v1/providers/{provider}/addresses\", \"address.Validate\", \"\", \"\" ]\n"
     "; ---- auth.cddl\n"
     "secret-password = tstr .size (1..256)\n"
+    "secret-otp = tstr .size (1..40)\n"
+    "secret-factor-key = tstr .size 32\n"
     "secret-token = tstr .size (1..1024)\n"
     "secret-web-token = tstr .size (1..1024)\n"
     "password-hash = tstr .size (0..160)\n"
@@ -122,6 +125,7 @@ const char schema_text[] =
     "login-request = {\n"
     "  &(login: 1) => login-text,\n"
     "  &(password: 2) => secret-password,\n"
+    "  ? &(otp: 470) => secret-otp .feature \"rules-4\",\n"
     "}\n"
     "login-reply = {\n"
     "  &(user: 1) => principal-id,\n"
@@ -133,6 +137,7 @@ const char schema_text[] =
     "  ? &(access_token: 7) => secret-token,\n"
     "  ? &(refresh_token: 8) => secret-token,\n"
     "  ? &(web_token: 9) => secret-web-token .feature \"rules-2\",\n"
+    "  ? &(second_factor: 470) => bool .feature \"rules-4\",\n"
     "}\n"
     "jwk = {\n"
     "  &(kty: 1) => tstr .size (1..16),\n"
@@ -167,6 +172,7 @@ const char schema_text[] =
     "  &(login: 1) => login-text,\n"
     "  &(old_password: 2) => secret-password,\n"
     "  &(new_password: 3) => secret-password,\n"
+    "  ? &(otp: 470) => secret-otp .feature \"rules-4\",\n"
     "}\n"
     "change-password-reply = {\n"
     "  &(user: 1) => principal-id,\n"
@@ -224,11 +230,45 @@ const char schema_text[] =
     "  &(login: 1) => login-text,\n"
     "  &(profile: 2) => profile,\n"
     "  &(version: 3) => uint,\n"
+    "  ? &(confirmed_email: 470) => tstr .size (3..254) .feature \"rules-4\",\n"
+    "  ? &(recovery_codes: 471) => 0..10 .feature \"rules-4\",\n"
     "}\n"
     "set-profile-request = {\n"
     "  &(login: 1) => login-text,\n"
     "  &(profile: 2) => profile,\n"
     "  ? &(version: 3) => uint,\n"
+    "}\n"
+    "check-password-request = {\n"
+    "  &(login: 1) => login-text,\n"
+    "  &(password: 2) => secret-password,\n"
+    "}\n"
+    "close-account-request = {\n"
+    "  &(login: 1) => login-text,\n"
+    "  &(password: 2) => secret-password,\n"
+    "  ? &(check_only: 3) => bool,\n"
+    "}\n"
+    "enable-factor-request = {\n"
+    "  &(login: 1) => login-text,\n"
+    "  &(password: 2) => secret-password,\n"
+    "  &(factor_key: 3) => secret-factor-key,\n"
+    "  &(otp: 4) => secret-otp,\n"
+    "  &(recovery_codes: 5) => [1*10 secret-otp],\n"
+    "}\n"
+    "second-factor = {\n"
+    "  &(key: 1) => bstr .size 20,\n"
+    "  &(step: 2) => uint,\n"
+    "  &(recovery: 3) => [0*10 code-digest],\n"
+    "  &(failures: 4) => uint,\n"
+    "  &(failed_ms: 5) => time-ms,\n"
+    "}\n"
+    "email-confirmation = {\n"
+    "  &(asked_ms: 1) => time-ms,\n"
+    "  &(open: 2) => bool,\n"
+    "  ? &(digest: 3) => code-digest,\n"
+    "}\n"
+    "confirm-email-request = {\n"
+    "  &(login: 1) => login-text,\n"
+    "  &(code: 2) => secret-password,\n"
     "}\n"
     "set-role-request = {\n"
     "  &(login: 1) => login-text,\n"
@@ -363,19 +403,23 @@ const char schema_text[] =
     "  &(hash: 4) => password-hash,\n"
     "  &(version: 5) => 1..18446744073709551615,\n"
     "  &(created_ms: 6) => time-ms,\n"
-    "  ? &(display_name: 7) => name-text,\n"
+    "  ? &(display_name: 7) => name-text .feature \"personal\",\n"
     "  ? &(locked: 8) => bool .feature \"rules-2\",\n"
     "  ? &(deleted: 9) => bool .feature \"rules-2\",\n"
     "  ? &(users_before: 10) => uint .feature \"rules-2\",\n"
-    "  ? &(profile: 11) => profile .feature \"rules-2\",\n"
+    "  ? &(profile: 11) => profile .feature [\"rules-2\", \"personal\"],\n"
     "  ? &(profile_version: 12) => uint .feature \"rules-2\",\n"
     "  ? &(code_hash: 13) => password-hash .feature \"rules-2\",\n"
     "  ? &(code_until_ms: 14) => time-ms .feature \"rules-2\",\n"
     "  ? &(mail_reset: 260) => mail-reset .feature \"rules-3\",\n"
+    "  ? &(factor: 470) => second-factor .feature \"rules-4\",\n"
+    "  ? &(confirmed_email: 471) => tstr .size (3..254) .feature [\"rules-4\", \"personal\"],\n"
+    "  ? &(confirmation: 472) => email-confirmation .feature \"rules-4\",\n"
     "}\n"
     "session-record = {\n"
     "  &(sequence: 1) => uint,\n"
     "  &(issued_ms: 2) => time-ms,\n"
+    "  ? &(otp_digest: 470) => code-digest .feature \"rules-4\",\n"
     "}\n"
     "method-auth-register = [ \"auth.Register\", 16, register-request, register-reply, \"write\", \"login:login\" ]\n"
     "method-auth-login = [ \"auth.Login\", 17, login-request, login-reply, \"write\", \"login:login\" ]\n"
@@ -399,6 +443,14 @@ const char schema_text[] =
     "method-auth-issue-reset = [ \"auth.IssueReset\", 45, issue-reset-request, issue-reset-reply, \"write\", \"id:user\" ] .feature \"rules-3\"\n"
     "method-auth-get-profile = [ \"auth.GetProfile\", 10, get-profile-request, get-profile-reply, \"read\", \"login:login\" ] .feature \"rules-2\"\n"
     "method-auth-set-profile = [ \"auth.SetProfile\", 11, set-profile-request, get-profile-reply, \"write\", \"login:login\" ] .feature \"rules-2\"\n"
+    "method-auth-check-password = [ \"auth.CheckPassword\", 370, check-password-request, empty, \"local\", \"none\" ]\n"
+    "method-auth-enable-factor = [ \"auth.EnableFactor\", 371, enable-factor-request, change-password-reply, \"write\", \"login:login\" ] .feature \"rules-4\"\n"
+    "method-auth-disable-factor = [ \"auth.DisableFactor\", 372, login-request, change-password-reply, \"write\", \"login:login\" ] .feature \"rules-4\"\n"
+    "method-auth-reset-factor = [ \"auth.ResetFactor\", 373, find-user-request, change-password-reply, \"write\", \"login:login\" ] .feature \"rules-4\"\n"
+    "method-auth-request-confirmation = [ \"auth.RequestConfirmation\", 374, get-profile-request, empty, \"write\", \"login:login\" ] .feature \"rules-4\"\n"
+    "method-auth-issue-confirmation = [ \"auth.IssueConfirmation\", 375, issue-reset-request, issue-reset-reply, \"write\", \"id:user\" ] .feature \"rules-4\"\n"
+    "method-auth-confirm-email = [ \"auth.ConfirmEmail\", 376, confirm-email-request, empty, \"write\", \"login:login\" ] .feature \"rules-4\"\n"
+    "method-auth-close-account = [ \"auth.CloseAccount\", 377, close-account-request, set-role-reply, \"write\", \"login:login\" ] .feature \"rules-4\"\n"
     "method-auth-delete-user = [ \"auth.DeleteUser\", 30, delete-user-request, set-role-reply, \"write\", \"login:login\" ] .feature \"rules-2\"\n"
     "method-auth-end-tokens = [ \"auth.EndTokens\", 31, end-tokens-request, end-tokens-reply, \"system-write\", \"none\" ] .feature \"rules-2\"\n"
     "method-auth-list-ended-tokens = [ \"auth.ListEndedTokens\", 15, list-ended-tokens-request, list-ended-tokens-reply, \"system-read\", \"none\" ] .feature \"rules-2\"\n"
@@ -415,6 +467,13 @@ const char schema_text[] =
     "web-redeem-reset = [ \"POST /v1/reset\", \"auth.RedeemReset\", \"\", \"\" ]\n"
     "web-get-profile = [ \"GET /v1/users/{login}/profile\", \"auth.GetProfile\", \"\", \"\" ]\n"
     "web-set-profile = [ \"PUT /v1/users/{login}/profile\", \"auth.SetProfile\", \"\", \"\" ]\n"
+    "web-check-password = [ \"POST /v1/password/check\", \"auth.CheckPassword\", \"\", \"\" ]\n"
+    "web-enable-factor = [ \"POST /v1/factor\", \"auth.EnableFactor\", \"\", \"\" ]\n"
+    "web-disable-factor = [ \"POST /v1/factor/disable\", \"auth.DisableFactor\", \"\", \"\" ]\n"
+    "web-reset-factor = [ \"DELETE /v1/users/{login}/factor\", \"auth.ResetFactor\", \"\", \"\" ]\n"
+    "web-request-confirmation = [ \"POST /v1/users/{login}/confirmation\", \"auth.RequestConfirmation\", \"\", \"\" ]\n"
+    "web-confirm-email = [ \"POST /v1/users/{login}/confirm\", \"auth.ConfirmEmail\", \"\", \"\" ]\n"
+    "web-close-account = [ \"POST /v1/users/{login}/close\", \"auth.CloseAccount\", \"\", \"\" ]\n"
     "web-delete-user = [ \"DELETE /v1/users/{login}\", \"auth.DeleteUser\", \"\", \"\" ]\n"
     "web-find-user = [ \"GET /v1/users/{login}\", \"auth.FindUser\", \"\", \"\" ]\n"
     "web-list-users = [ \"GET /v1/users\", \"auth.ListUsers\", \"\", \"users\" ]\n"
@@ -909,6 +968,7 @@ const char schema_text[] =
     "  &(height: 4) => 1..65535,\n"
     "  &(size: 5) => photo-size,\n"
     "  ? &(caption: 6) => photo-caption,\n"
+    "  ? &(logo: 470) => bool .feature \"rules-4\",\n"
     "}\n"
     "short-name-text = tstr .size (1..64)\n"
     "telephone-text = tstr .size (1..40)\n"
@@ -940,6 +1000,7 @@ const char schema_text[] =
     "  ? &(language: 262) => tstr .size (2..35) .feature \"rules-3\",\n"
     "  ? &(reminder_hours: 263) => 0..336 .feature \"rules-3\",\n"
     "  ? &(embed_origins: 330) => [0*10 origin-text] .feature \"rules-3\",\n"
+    "  ? &(logo: 470) => photo .feature [\"rules-4\", \"reply-only\"],\n"
     "}\n"
     "provider-notify = &(all: 1, requests: 2, none: 3)\n"
     "policy = {\n"
@@ -1630,6 +1691,12 @@ const char schema_text[] =
     "  ? &(venue: 410) => tstr .size (0..200) .feature \"rules-4\",\n"
     "  ? &(start_time: 411) => tstr .size (0..40) .feature \"rules-4\",\n"
     "}\n"
+    "accepted-terms = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(revision: 2) => legal-revision,\n"
+    "}\n"
+    "legal-revision = 1..500\n"
+    "code-digest = bstr .size 32\n"
     "metadata-key = tstr .size (1..40)\n"
     "metadata-value = tstr .size (0..500)\n"
     "metadata-entry = {\n"
@@ -2148,6 +2215,7 @@ const char schema_text[] =
     "  &(principal: 1) => principal-id,\n"
     "  &(kind: 2) => principal-kind,\n"
     "  &(roles: 3) => role-set,\n"
+    "  ? &(second_factor: 470) => bool .feature \"rules-4\",\n"
     "}\n"
     "cause-kind = &(prepared: 0, version: 1, ended: 2, payment_step: 3, wallet_step: 4)\n"
     "log-cause = {\n"
@@ -2198,18 +2266,21 @@ const char schema_text[] =
     "}\n"
     "; ---- members.cddl\n"
     "member-role = &(owner: 1, staff: 2, kitchen: 3, courier: 4)\n"
+    "staff-job = &(waiter: 1, housekeeper: 2)\n"
     "member = {\n"
     "  &(provider: 1) => entity-id,\n"
     "  &(member: 2) => principal-id,\n"
     "  &(role: 3) => member-role,\n"
-    "  ? &(login: 4) => login-text,\n"
+    "  ? &(login: 4) => login-text .feature \"personal\",\n"
     "  &(since_ms: 5) => time-ms,\n"
     "  &(added_by: 6) => principal-id,\n"
+    "  ? &(job: 470) => staff-job .feature \"rules-4\",\n"
     "}\n"
     "new-member = {\n"
     "  ? &(login: 1) => login-text,\n"
     "  &(role: 2) => member-role,\n"
     "  ? &(member: 3) => principal-id,\n"
+    "  ? &(job: 470) => staff-job .feature \"rules-4\",\n"
     "}\n"
     "add-members-request = {\n"
     "  &(provider: 1) => own-id,\n"
@@ -2231,6 +2302,44 @@ const char schema_text[] =
     "list-members-reply = {\n"
     "  &(members: 1) => [0*256 member],\n"
     "  &(any_staff: 2) => bool,\n"
+    "  ? &(factor_required: 470) => bool .feature \"rules-4\",\n"
+    "  ? &(invitations: 471) => [1*32 staff-invitation] .feature \"rules-4\",\n"
+    "}\n"
+    "require-factor-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  &(required: 2) => bool,\n"
+    "}\n"
+    "staff-invitation = {\n"
+    "  &(invitation: 1) => own-id,\n"
+    "  &(email: 2) => tstr .size (3..254),\n"
+    "  &(role: 3) => member-role,\n"
+    "  ? &(job: 4) => staff-job,\n"
+    "  &(expires_ms: 5) => time-ms,\n"
+    "  ? &(maker: 6) => link-maker .feature \"stored-only\",\n"
+    "  ? &(digest: 7) => code-digest .feature \"stored-only\",\n"
+    "}\n"
+    "staff-invitations = {\n"
+    "  &(invitations: 1) => [1*32 staff-invitation],\n"
+    "}\n"
+    "invite-member-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  &(email: 2) => tstr .size (3..254),\n"
+    "  &(role: 3) => member-role,\n"
+    "  ? &(job: 4) => staff-job,\n"
+    "}\n"
+    "withdraw-invitation-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  &(email: 2) => tstr .size (3..254),\n"
+    "}\n"
+    "issue-invitation-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  &(invitation: 2) => entity-id,\n"
+    "  &(code: 3) => secret-password,\n"
+    "}\n"
+    "accept-invitation-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  &(login: 2) => login-text,\n"
+    "  &(code: 3) => secret-password,\n"
     "}\n"
     "missing-member = {\n"
     "  &(member: 1) => principal-id,\n"
@@ -2245,10 +2354,19 @@ const char schema_text[] =
     "method-catalog-remove-member = [ \"catalog.RemoveMember\", 41, remove-member-request, add-members-reply, \"write\", \"id:provider\" ] .feature \"rules-2\"\n"
     "method-catalog-list-members = [ \"catalog.ListMembers\", 42, list-members-request, list-members-reply, \"read\", \"id:provider\" ] .feature \"rules-2\"\n"
     "method-catalog-list-missing-members = [ \"catalog.ListMissingMembers\", 43, list-members-request, list-missing-members-reply, \"read\", \"id:provider\" ] .feature \"rules-2\"\n"
+    "method-catalog-require-factor = [ \"catalog.RequireFactor\", 378, require-factor-request, empty, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-catalog-invite-member = [ \"catalog.InviteMember\", 379, invite-member-request, staff-invitation, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-catalog-withdraw-invitation = [ \"catalog.WithdrawInvitation\", 380, withdraw-invitation-request, empty, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-catalog-issue-invitation = [ \"catalog.IssueInvitation\", 381, issue-invitation-request, staff-invitation, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-catalog-accept-invitation = [ \"catalog.AcceptInvitation\", 382, accept-invitation-request, add-members-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
     "web-add-members = [ \"POST /v1/providers/{id}/members\", \"catalog.AddMembers\", \"\", \"\" ]\n"
     "web-remove-member = [ \"DELETE /v1/providers/{id}/members/{member}\", \"catalog.RemoveMember\", \"\", \"\" ]\n"
     "web-list-members = [ \"GET /v1/providers/{id}/members\", \"catalog.ListMembers\", \"\", \"\" ]\n"
     "web-list-missing-members = [ \"GET /v1/providers/{id}/missing-members\", \"catalog.ListMissingMembers\", \"\", \"members\" ]\n"
+    "web-require-factor = [ \"PUT /v1/providers/{id}/factor\", \"catalog.RequireFactor\", \"\", \"\" ]\n"
+    "web-invite-member = [ \"POST /v1/providers/{id}/invitations\", \"catalog.InviteMember\", \"\", \"\" ]\n"
+    "web-withdraw-invitation = [ \"POST /v1/providers/{id}/invitations/withdraw\", \"catalog.WithdrawInvitation\", \"\", \"\" ]\n"
+    "web-accept-invitation = [ \"POST /v1/providers/{id}/invitations/accept\", \"catalog.AcceptInvitation\", \"\", \"\" ]\n"
     "; ---- menu.cddl\n"
     "menu-get-request = {\n"
     "  &(provider: 1) => own-id,\n"
@@ -2315,7 +2433,7 @@ const char schema_text[] =
     "conversation = {\n"
     "  &(conversation: 1) => own-id,\n"
     "  &(pair: 2) => bool,\n"
-    "  ? &(title: 3) => name-text,\n"
+    "  ? &(title: 3) => name-text .feature \"personal\",\n"
     "  &(version: 4) => uint,\n"
     "  &(started_by: 5) => principal-id,\n"
     "  &(created_ms: 6) => time-ms,\n"
@@ -2328,7 +2446,7 @@ const char schema_text[] =
     "}\n"
     "talker = {\n"
     "  &(person: 1) => principal-id,\n"
-    "  ? &(login: 2) => login-text,\n"
+    "  ? &(login: 2) => login-text .feature \"personal\",\n"
     "  &(first: 3) => uint,\n"
     "  &(read: 4) => uint,\n"
     "  &(since_ms: 5) => time-ms,\n"
@@ -2339,8 +2457,8 @@ const char schema_text[] =
     "  &(number: 1) => uint,\n"
     "  &(at_ms: 2) => time-ms,\n"
     "  &(from: 3) => principal-id,\n"
-    "  &(text: 4) => tstr .size (0..4000),\n"
-    "  ? &(login: 5) => login-text,\n"
+    "  &(text: 4) => tstr .size (0..4000) .feature \"personal\",\n"
+    "  ? &(login: 5) => login-text .feature \"personal\",\n"
     "}\n"
     "find-person-request = {\n"
     "  &(login: 1) => login-text,\n"
@@ -2487,7 +2605,7 @@ const char schema_text[] =
     "  &(at_ms: 1) => time-ms,\n"
     "  &(state: 2) => order-state,\n"
     "  &(actor: 3) => principal-id,\n"
-    "  ? &(note: 4) => tstr .size (0..200),\n"
+    "  ? &(note: 4) => tstr .size (0..200) .feature \"personal\",\n"
     "  ? &(total_minor: 5) => uint .feature \"rules-2\",\n"
     "  ? &(version: 60) => uint .feature \"rules-3\",\n"
     "}\n"
@@ -2502,17 +2620,17 @@ const char schema_text[] =
     "  &(version: 8) => uint,\n"
     "  &(created_ms: 9) => time-ms,\n"
     "  ? &(courier: 10) => principal-id,\n"
-    "  ? &(address: 11) => tstr .size (0..300),\n"
-    "  ? &(note: 12) => tstr .size (0..500),\n"
+    "  ? &(address: 11) => tstr .size (0..300) .feature \"personal\",\n"
+    "  ? &(note: 12) => tstr .size (0..500) .feature \"personal\",\n"
     "  &(actor: 13) => principal-id,\n"
     "  &(history: 14) => [0*24 order-history],\n"
     "  ? &(accept_by_ms: 15) => time-ms,\n"
     "  &(keeps_stock: 16) => bool,\n"
     "  ? &(promised_ms: 17) => time-ms .feature \"rules-2\",\n"
-    "  ? &(postcode: 18) => postcode-text .feature \"rules-2\",\n"
+    "  ? &(postcode: 18) => postcode-text .feature [\"rules-2\", \"personal\"],\n"
     "  ? &(delivery_minor: 19) => minor-units .feature \"rules-2\",\n"
     "  ? &(prepaid: 20) => bool .feature \"rules-2\",\n"
-    "  ? &(contact: 60) => contact .feature \"rules-3\",\n"
+    "  ? &(contact: 60) => contact .feature [\"rules-3\", \"personal\"],\n"
     "  ? &(metadata: 61) => [0*20 metadata-entry] .feature [\"rules-3\", \"reply-only\"],\n"
     "  ? &(updates: 62) => uint .feature [\"rules-3\", \"stored-only\"],\n"
     "  ? &(due_minor: 65) => uint .feature [\"rules-3\", \"reply-only\"],\n"
@@ -2520,7 +2638,7 @@ const char schema_text[] =
     "  ? &(number: 150) => order-number .feature \"rules-3\",\n"
     "  ? &(day: 151) => day-number .feature \"rules-3\",\n"
     "  ? &(handover: 152) => handover .feature \"rules-3\",\n"
-    "  ? &(table: 153) => table-text .feature \"rules-3\",\n"
+    "  ? &(table: 153) => table-text .feature [\"rules-3\", \"personal\"],\n"
     "  ? &(wanted_ms: 154) => time-ms .feature \"rules-3\",\n"
     "  ? &(due_ms: 155) => time-ms .feature [\"rules-3\", \"reply-only\"],\n"
     "  ? &(guest: 360) => bool .feature \"rules-3\",\n"
@@ -2529,6 +2647,8 @@ const char schema_text[] =
     "  ? &(discount_minor: 402) => minor-units .feature \"rules-4\",\n"
     "  ? &(refunded_minor: 403) => minor-units .feature \"rules-4\",\n"
     "  ? &(minimum_minor: 404) => minor-units .feature \"rules-4\",\n"
+    "  ? &(readdressed_ms: 470) => time-ms .feature [\"rules-4\", \"stored-only\"],\n"
+    "  ? &(accepted_terms: 471) => [1*16 accepted-terms] .feature \"rules-4\",\n"
     "}\n"
     "order-place-request = {\n"
     "  &(order: 1) => own-id,\n"
@@ -2548,6 +2668,7 @@ const char schema_text[] =
     "  ? &(table: 152) => table-text .feature \"rules-3\",\n"
     "  ? &(tip_minor: 400) => minor-units .feature \"rules-4\",\n"
     "  ? &(promotion_code: 401) => promotion-code .feature \"rules-4\",\n"
+    "  ? &(accepted_terms: 471) => [1*16 accepted-terms] .feature \"rules-4\",\n"
     "}\n"
     "order-quote-request = {\n"
     "  &(provider: 1) => entity-id,\n"
@@ -3128,6 +3249,7 @@ const char schema_text[] =
     "  ? &(display_name: 4) => name-text,\n"
     "  ? &(profile: 5) => profile,\n"
     "  &(sessions: 6) => uint,\n"
+    "  ? &(confirmed_email: 470) => email-text .feature \"rules-4\",\n"
     "}\n"
     "export-row = {\n"
     "  &(what: 1) => export-what,\n"
@@ -3163,6 +3285,8 @@ const char schema_text[] =
     "erase-reply = {\n"
     "  &(emptied: 1) => uint,\n"
     "  ? &(cursor: 2) => erase-cursor,\n"
+    "  ? &(kept: 470) => uint .feature \"rules-4\",\n"
+    "  ? &(next: 471) => entity-id .feature \"rules-4\",\n"
     "}\n"
     "get-contact-request = {\n"
     "  &(user: 1) => principal-id,\n"
@@ -3177,6 +3301,7 @@ const char schema_text[] =
     "method-auth-export = [ \"auth.Export\", 12, export-request, export-reply, \"fanout\", \"none\" ] .feature \"rules-2\"\n"
     "method-auth-erase = [ \"auth.Erase\", 13, erase-request, erase-reply, \"write\", \"id:about\" ] .feature \"rules-2\"\n"
     "web-export-person = [ \"GET /v1/me/data\", \"auth.Export\", \"\", \"rows\" ]\n"
+    "web-erase-person = [ \"POST /v1/erasures\", \"auth.Erase\", \"\", \"\" ]\n"
     "; ---- photo.cddl\n"
     "photo-chunk = bstr .size (1..65536)\n"
     "photo-record = {\n"
@@ -3214,6 +3339,7 @@ const char schema_text[] =
     "  &(photo: 1) => own-id,\n"
     "  ? &(caption: 2) => photo-caption,\n"
     "  ? &(position: 3) => 1..20,\n"
+    "  ? &(logo: 470) => bool .feature \"rules-4\",\n"
     "}\n"
     "photo-delete-request = {\n"
     "  &(photo: 1) => own-id,\n"
@@ -3562,6 +3688,74 @@ const char schema_text[] =
     "web-list-promotions = [ \"GET /v1/providers/{provider}/promotions\", \"catalog.ListPromotions\", \"\", \"promotions\" ]\n"
     "web-put-promotion = [ \"PUT /v1/providers/{provider}/promotions/{code}\", \"catalog.PutPromotion\", \"\", \"promotion\" ]\n"
     "web-delete-promotion = [ \"DELETE /v1/providers/{provider}/promotions/{code}\", \"catalog.DeletePromotion\", \"\", \"\" ]\n"
+    "; ---- privacy.cddl\n"
+    "legal-text = tstr .size (0..24000)\n"
+    "legal-texts = {\n"
+    "  ? &(revision: 1) => legal-revision,\n"
+    "  ? &(published_ms: 2) => time-ms,\n"
+    "  &(imprint: 3) => long-text,\n"
+    "  &(privacy_notice: 4) => legal-text,\n"
+    "  &(conditions: 5) => legal-text,\n"
+    "}\n"
+    "set-legal-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  ? &(imprint: 2) => long-text,\n"
+    "  ? &(privacy_notice: 3) => legal-text,\n"
+    "  ? &(conditions: 4) => legal-text,\n"
+    "}\n"
+    "set-legal-reply = {\n"
+    "  ? &(revision: 1) => legal-revision,\n"
+    "}\n"
+    "get-legal-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  ? &(revision: 2) => legal-revision,\n"
+    "}\n"
+    "privacy-request = {\n"
+    "  &(about: 1) => entity-id,\n"
+    "}\n"
+    "privacy-export-reply = {\n"
+    "  ? &(reservation: 1) => reservation,\n"
+    "  ? &(order: 2) => order,\n"
+    "  ? &(contact_changes: 3) => contact-changes,\n"
+    "}\n"
+    "privacy-erase-reply = {\n"
+    "  ? &(parts: 1) => [1*7 entity-id],\n"
+    "}\n"
+    "privacy-action = &(list_export: 1, guest_export: 2, guest_erasure: 3)\n"
+    "privacy-entry = {\n"
+    "  &(action: 1) => privacy-action,\n"
+    "  &(at_ms: 2) => time-ms,\n"
+    "  &(actor: 3) => principal-id,\n"
+    "  ? &(reservation: 4) => entity-id,\n"
+    "  ? &(order: 5) => entity-id,\n"
+    "  ? &(rows: 6) => 0..4294967295,\n"
+    "  ? &(actor_login: 7) => login-text .feature \"reply-only\",\n"
+    "}\n"
+    "privacy-record-request = {\n"
+    "  &(about: 1) => entity-id,\n"
+    "  ? &(rows: 2) => 0..4294967295,\n"
+    "}\n"
+    "privacy-log-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  ? &(page_size: 2) => page-size,\n"
+    "  ? &(page_token: 3) => page-token,\n"
+    "}\n"
+    "privacy-log-reply = {\n"
+    "  &(entries: 1) => [0*1000 privacy-entry],\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "}\n"
+    "method-catalog-set-legal = [ \"catalog.SetLegal\", 383, set-legal-request, set-legal-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-catalog-get-legal = [ \"catalog.GetLegal\", 384, get-legal-request, legal-texts, \"read\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-privacy-export = [ \"privacy.Export\", 385, privacy-request, privacy-export-reply, \"read\", \"id:about\" ] .feature \"rules-4\"\n"
+    "method-privacy-erase = [ \"privacy.Erase\", 386, privacy-request, privacy-erase-reply, \"write\", \"id:about\" ] .feature \"rules-4\"\n"
+    "method-privacy-record = [ \"privacy.Record\", 387, privacy-record-request, empty, \"write\", \"id:about\" ] .feature \"rules-4\"\n"
+    "method-privacy-log = [ \"privacy.Log\", 388, privacy-log-request, privacy-log-reply, \"read\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "web-set-legal = [ \"PUT /v1/providers/{id}/legal\", \"catalog.SetLegal\", \"\", \"\" ]\n"
+    "web-get-legal = [ \"GET /v1/providers/{id}/legal\", \"catalog.GetLegal\", \"\", \"\" ]\n"
+    "web-export-booking = [ \"GET /v1/personal-data/{about}\", \"privacy.Export\", \"\", \"\" ]\n"
+    "web-erase-booking = [ \"DELETE /v1/personal-data/{about}\", \"privacy.Erase\", \"\", \"\" ]\n"
+    "web-record-export = [ \"POST /v1/personal-data/{about}/exports\", \"privacy.Record\", \"\", \"\" ]\n"
+    "web-list-privacy-log = [ \"GET /v1/providers/{id}/privacy-log\", \"privacy.Log\", \"\", \"entries\" ]\n"
     "; ---- raft.cddl\n"
     "raft-replica = 1..18446744073709551615\n"
     "raft-wire-message-type = &(prevote: 1, prevote_reply: 2, vote: 3, vote_reply: 4, append: 5, append_reply: 6, heartbeat: 7,\n"
@@ -3865,7 +4059,7 @@ const char schema_text[] =
     "  &(created_ms: 8) => time-ms,\n"
     "  ? &(hold_expires_ms: 9) => time-ms,\n"
     "  ? &(fee_minor: 10) => minor-units,\n"
-    "  ? &(note: 11) => bstr .size (0..4096),\n"
+    "  ? &(note: 11) => bstr .size (0..4096) .feature \"personal\",\n"
     "  &(actor: 12) => principal-id,\n"
     "  &(history: 13) => [0*16 reserve-event],\n"
     "  &(prices_minor: 14) => [0*16 minor-units],\n"
@@ -3877,7 +4071,7 @@ const char schema_text[] =
     "  ? &(waits_until_ms: 42) => time-ms .feature \"rules-2\",\n"
     "  ? &(place: 43) => uint .feature [\"rules-2\", \"reply-only\"],\n"
     "  ? &(reference: 44) => tstr .size 6 .feature [\"rules-2\", \"reply-only\"],\n"
-    "  ? &(email: 45) => email-text .feature \"rules-2\",\n"
+    "  ? &(email: 45) => email-text .feature [\"rules-2\", \"personal\"],\n"
     "  ? &(guest: 46) => bool .feature \"rules-2\",\n"
     "  ? &(parts: 50) => [1*7 reservation-part] .feature [\"rules-2\", \"stored-only\"],\n"
     "  ? &(whole: 51) => entity-id .feature \"rules-2\",\n"
@@ -3885,7 +4079,7 @@ const char schema_text[] =
     "  ? &(fees: 53) => [1*64 reservation-fee] .feature [\"rules-2\", \"stored-only\"],\n"
     "  ? &(wanted: 54) => [1*16 reserve-item] .feature [\"rules-2\", \"stored-only\"],\n"
     "  ? &(terms: 55) => [0*16 reserve-terms] .feature [\"rules-3\", \"stored-only\"],\n"
-    "  ? &(contact: 60) => contact .feature \"rules-3\",\n"
+    "  ? &(contact: 60) => contact .feature [\"rules-3\", \"personal\"],\n"
     "  ? &(metadata: 61) => [0*20 metadata-entry] .feature [\"rules-3\", \"reply-only\"],\n"
     "  ? &(updates: 62) => uint .feature [\"rules-3\", \"stored-only\"],\n"
     "  ? &(contact_ms: 63) => time-ms .feature [\"rules-3\", \"stored-only\"],\n"
@@ -3913,6 +4107,8 @@ const char schema_text[] =
     "  ? &(series: 410) => entity-id .feature \"rules-4\",\n"
     "  ? &(pay_later: 411) => bool .feature \"rules-4\",\n"
     "  ? &(replaces: 412) => entity-id .feature \"rules-4\",\n"
+    "  ? &(readdressed_ms: 470) => time-ms .feature [\"rules-4\", \"stored-only\"],\n"
+    "  ? &(accepted_terms: 471) => [1*16 accepted-terms] .feature \"rules-4\",\n"
     "}\n"
     "reserve-create-request = {\n"
     "  &(reservation: 1) => own-id,\n"
@@ -3932,6 +4128,7 @@ const char schema_text[] =
     "  ? &(unit: 410) => unit-name .feature \"rules-4\",\n"
     "  ? &(pay_later: 411) => bool .feature \"rules-4\",\n"
     "  ? &(replaces: 412) => entity-id .feature \"rules-4\",\n"
+    "  ? &(accepted_terms: 471) => [1*16 accepted-terms] .feature \"rules-4\",\n"
     "}\n"
     "email-text = tstr .size (3..254)\n"
     "reserve-reply = {\n"
@@ -4088,6 +4285,8 @@ const char schema_text[] =
     "  &(reservation: 1) => own-id,\n"
     "  &(customer: 2) => principal-id,\n"
     "  ? &(token: 3) => secret-token,\n"
+    "  ? &(readdressed_ms: 470) => time-ms .feature \"rules-4\",\n"
+    "  ? &(email: 471) => tstr .size (0..254) .feature \"rules-4\",\n"
     "}\n"
     "reserve-guests = &(arriving: 1, staying: 2, leaving: 3)\n"
     "reserve-list-request = {\n"
@@ -4259,6 +4458,7 @@ const char schema_text[] =
     "  ? &(contact: 9) => contact,\n"
     "  ? &(contact_defaults: 10) => contact,\n"
     "  ? &(expected_total_minor: 11) => uint,\n"
+    "  ? &(accepted_terms: 471) => [1*16 accepted-terms] .feature \"rules-4\",\n"
     "}\n"
     "series-change-request = {\n"
     "  &(reservation: 1) => own-id,\n"
@@ -4563,6 +4763,7 @@ const char schema_text[] =
     "  &(audience: 6) => principal-id,\n"
     "  ? &(session: 7) => principal-id,\n"
     "  ? &(name: 8) => name-text,\n"
+    "  ? &(second_factor: 470) => bool .feature \"rules-4\",\n"
     "}\n"
     "; ---- txn.cddl\n"
     "txn-prepare-request = {\n"
@@ -4623,6 +4824,7 @@ const char schema_text[] =
     "  ? &(contact_ms: 61) => time-ms .feature \"rules-3\",\n"
     "  ? &(waived_minor: 220) => minor-units .feature \"rules-3\",\n"
     "  ? &(alone: 400) => bool .feature \"rules-4\",\n"
+    "  ? &(accepted_terms: 471) => [1*16 accepted-terms] .feature \"rules-4\",\n"
     "}\n"
     "txn-follow-request = {\n"
     "  &(news: 1) => [1*64 txn-news],\n"
@@ -5042,6 +5244,8 @@ const char schema_text[] =
 const size_t schema_text_len = sizeof schema_text - 1;
 
 const struct codec_type *const codec_types[] = {
+    &accept_invitation_request_type,
+    &accepted_terms_type,
     &account_type,
     &ack_messages_reply_type,
     &ack_messages_request_type,
@@ -5122,9 +5326,11 @@ const struct codec_type *const codec_types[] = {
     &change_password_request_type,
     &check_link_reply_type,
     &check_link_request_type,
+    &check_password_request_type,
     &child_band_type,
     &claim_opening_request_type,
     &claim_short_name_request_type,
+    &close_account_request_type,
     &closure_booking_type,
     &closure_reply_type,
     &closure_request_type,
@@ -5138,6 +5344,7 @@ const struct codec_type *const codec_types[] = {
     &compare_reply_type,
     &compare_request_type,
     &compared_voter_type,
+    &confirm_email_request_type,
     &contact_type,
     &contact_change_type,
     &contact_changes_type,
@@ -5162,7 +5369,9 @@ const struct codec_type *const codec_types[] = {
     &discount_period_type,
     &dish_type,
     &early_seating_type,
+    &email_confirmation_type,
     &empty_type,
+    &enable_factor_request_type,
     &end_tokens_reply_type,
     &end_tokens_request_type,
     &ended_tokens_type,
@@ -5204,6 +5413,7 @@ const struct codec_type *const codec_types[] = {
     &get_conversation_request_type,
     &get_days_reply_type,
     &get_days_request_type,
+    &get_legal_request_type,
     &get_profile_reply_type,
     &get_profile_request_type,
     &get_user_reply_type,
@@ -5229,6 +5439,7 @@ const struct codec_type *const codec_types[] = {
     &invitation_type,
     &invitation_node_type,
     &invitation_text_type,
+    &invite_member_request_type,
     &invite_reply_type,
     &invite_request_type,
     &invoice_type,
@@ -5243,6 +5454,7 @@ const struct codec_type *const codec_types[] = {
     &invoice_list_request_type,
     &invoice_reply_type,
     &invoice_tax_type,
+    &issue_invitation_request_type,
     &issue_reset_reply_type,
     &issue_reset_request_type,
     &join_reply_type,
@@ -5262,6 +5474,7 @@ const struct codec_type *const codec_types[] = {
     &leader_hint_type,
     &leave_conversation_request_type,
     &ledger_entry_type,
+    &legal_texts_type,
     &link_maker_type,
     &list_api_keys_reply_type,
     &list_api_keys_request_type,
@@ -5423,6 +5636,13 @@ const struct codec_type *const codec_types[] = {
     &portal_event_type,
     &postcode_record_type,
     &prepare_short_name_request_type,
+    &privacy_entry_type,
+    &privacy_erase_reply_type,
+    &privacy_export_reply_type,
+    &privacy_log_reply_type,
+    &privacy_log_request_type,
+    &privacy_record_request_type,
+    &privacy_request_type,
     &profile_type,
     &promotion_type,
     &promotion_use_type,
@@ -5483,6 +5703,7 @@ const struct codec_type *const codec_types[] = {
     &report_takings_row_type,
     &request_header_type,
     &request_record_type,
+    &require_factor_request_type,
     &reservation_type,
     &reservation_fee_type,
     &reservation_part_type,
@@ -5529,6 +5750,7 @@ const struct codec_type *const codec_types[] = {
     &sale_terms_type,
     &seating_type,
     &seating_shift_type,
+    &second_factor_type,
     &send_message_reply_type,
     &send_message_request_type,
     &series_change_request_type,
@@ -5543,6 +5765,8 @@ const struct codec_type *const codec_types[] = {
     &set_down_reply_type,
     &set_down_request_type,
     &set_hours_request_type,
+    &set_legal_reply_type,
+    &set_legal_request_type,
     &set_offer_state_request_type,
     &set_profile_request_type,
     &set_replication_reply_type,
@@ -5571,6 +5795,8 @@ const struct codec_type *const codec_types[] = {
     &snapshot_recount_request_type,
     &sold_stay_type,
     &sold_terms_type,
+    &staff_invitation_type,
+    &staff_invitations_type,
     &stalled_shard_type,
     &start_conversation_request_type,
     &status_reply_type,
@@ -5645,6 +5871,7 @@ const struct codec_type *const codec_types[] = {
     &where_request_type,
     &who_reply_type,
     &who_request_type,
+    &withdraw_invitation_request_type,
     &work_lead_reply_type,
     &work_lead_request_type,
     &work_lease_type,
@@ -5661,7 +5888,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 618;
+const size_t codec_types_count = 643;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -17,8 +17,10 @@ struct token_claims {
     struct id session; /* of a guest: the one booking that the token opens; absent: all of theirs */
     bool has_name;
     struct bytes name;
+    bool has_second_factor;
+    bool second_factor; /* the user logged in with a second factor */
 };
-#define TOKEN_CLAIMS_ENCODED_MAX 203
+#define TOKEN_CLAIMS_ENCODED_MAX 207
 #define TOKEN_CLAIMS_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type token_claims_type;
 

@@ -142,6 +142,7 @@ static const struct web_type register_reply_web = {&register_reply_type, registe
 static const struct web_field login_request_fields[] = {
     {.name = "login", .doc = "", .form = WEB_PLAIN},
     {.name = "password", .doc = "", .form = WEB_PLAIN},
+    {.name = "otp", .doc = "for an account with a second factor: the code from the app, or a recovery code", .form = WEB_PLAIN},
 };
 static const struct web_type login_request_web = {&login_request_type, login_request_fields, ""};
 
@@ -155,6 +156,7 @@ static const struct web_field login_reply_fields[] = {
     {.name = "access_token", .doc = "", .form = WEB_PLAIN},
     {.name = "refresh_token", .doc = "", .form = WEB_PLAIN},
     {.name = "access_token", .doc = "the access token as a JSON Web Token, which others can verify (RFC 9068)", .form = WEB_PLAIN},
+    {.name = "second_factor", .doc = "the session began with a second factor", .form = WEB_PLAIN},
 };
 static const struct web_type login_reply_web = {&login_reply_type, login_reply_fields, "The tokens are derived from (session, sequence, issued_ms), so a retry gets the same tokens and no secret is stored."};
 
@@ -184,6 +186,7 @@ static const struct web_field change_password_request_fields[] = {
     {.name = "login", .doc = "", .form = WEB_PLAIN},
     {.name = "old_password", .doc = "", .form = WEB_PLAIN},
     {.name = "new_password", .doc = "", .form = WEB_PLAIN},
+    {.name = "otp", .doc = "for an account with a second factor: the code from the app, or a recovery code", .form = WEB_PLAIN},
 };
 static const struct web_type change_password_request_web = {&change_password_request_type, change_password_request_fields, ""};
 
@@ -259,6 +262,8 @@ static const struct web_field get_profile_reply_fields[] = {
     {.name = "login", .doc = "", .form = WEB_PLAIN},
     {.name = "profile", .doc = "", .form = WEB_PLAIN, .type = &profile_web},
     {.name = "version", .doc = "", .form = WEB_PLAIN},
+    {.name = "confirmed_email", .doc = "the address that the user confirmed last. Security notices go to it", .form = WEB_PLAIN},
+    {.name = "recovery_codes", .doc = "how many are unused; absent: the account has no second factor", .form = WEB_PLAIN},
 };
 static const struct web_type get_profile_reply_web = {&get_profile_reply_type, get_profile_reply_fields, ""};
 
@@ -269,15 +274,45 @@ static const struct web_field set_profile_request_fields[] = {
 };
 static const struct web_type set_profile_request_web = {&set_profile_request_type, set_profile_request_fields, ""};
 
-static const struct web_field delete_user_request_fields[] = {
-    {.name = "login", .doc = "becomes available; whoever registers it next is a different user", .form = WEB_PLAIN},
+static const struct web_field check_password_request_fields[] = {
+    {.name = "login", .doc = "", .form = WEB_PLAIN},
+    {.name = "password", .doc = "", .form = WEB_PLAIN},
 };
-static const struct web_type delete_user_request_web = {&delete_user_request_type, delete_user_request_fields, ""};
+static const struct web_type check_password_request_web = {&check_password_request_type, check_password_request_fields, ""};
+
+static const struct web_type empty_web = {&empty_type, NULL, ""};
+
+static const struct web_field enable_factor_request_fields[] = {
+    {.name = "login", .doc = "", .form = WEB_PLAIN},
+    {.name = "password", .doc = "", .form = WEB_PLAIN},
+    {.name = "factor_key", .doc = "160 random bits in base32, for TOTP with SHA-1, six digits and 30 seconds", .form = WEB_PLAIN},
+    {.name = "otp", .doc = "the code that the app shows for this key", .form = WEB_PLAIN},
+    {.name = "recovery_codes", .doc = "each has at least 16 random letters and digits", .form = WEB_PLAIN},
+};
+static const struct web_type enable_factor_request_web = {&enable_factor_request_type, enable_factor_request_fields, "The caller generates the key and the recovery codes, so that no reply contains them."};
 
 static const struct web_field find_user_request_fields[] = {
     {.name = "login", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type find_user_request_web = {&find_user_request_type, find_user_request_fields, ""};
+
+static const struct web_field confirm_email_request_fields[] = {
+    {.name = "login", .doc = "", .form = WEB_PLAIN},
+    {.name = "code", .doc = "from the link in the mail", .form = WEB_PLAIN},
+};
+static const struct web_type confirm_email_request_web = {&confirm_email_request_type, confirm_email_request_fields, ""};
+
+static const struct web_field close_account_request_fields[] = {
+    {.name = "login", .doc = "", .form = WEB_PLAIN},
+    {.name = "password", .doc = "", .form = WEB_PLAIN},
+    {.name = "check_only", .doc = "only find out whether it would be refused", .form = WEB_PLAIN},
+};
+static const struct web_type close_account_request_web = {&close_account_request_type, close_account_request_fields, ""};
+
+static const struct web_field delete_user_request_fields[] = {
+    {.name = "login", .doc = "becomes available; whoever registers it next is a different user", .form = WEB_PLAIN},
+};
+static const struct web_type delete_user_request_web = {&delete_user_request_type, delete_user_request_fields, ""};
 
 static const struct web_field get_user_reply_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -470,6 +505,7 @@ static const struct web_field photo_fields[] = {
     {.name = "height", .doc = "", .form = WEB_PLAIN},
     {.name = "size", .doc = "of the file, in bytes", .form = WEB_PLAIN},
     {.name = "caption", .doc = "also the alternative text", .form = WEB_PLAIN},
+    {.name = "logo", .doc = "it is the provider's logo", .form = WEB_PLAIN},
 };
 static const struct web_type photo_web = {&photo_type, photo_fields, "A picture of a provider or an offer. Over HTTP, its file is at /v1/photos/{id}."};
 
@@ -548,8 +584,6 @@ static const struct web_field avail_grid_reply_fields[] = {
     {.name = "starts", .doc = "every start within the opening hours, or every session, that is not past", .form = WEB_PLAIN, .type = &grid_start_web},
 };
 static const struct web_type avail_grid_reply_web = {&avail_grid_reply_type, avail_grid_reply_fields, ""};
-
-static const struct web_type empty_web = {&empty_type, NULL, ""};
 
 static const struct web_field backup_note_fields[] = {
     {.name = "ended_at", .doc = "", .form = WEB_TIME},
@@ -868,6 +902,7 @@ static const struct web_field provider_fields[] = {
     {.name = "language", .doc = "of notifications, and of mails to guests who name none; default: \"en\"", .form = WEB_PLAIN},
     {.name = "reminder_hours", .doc = "guests are reminded this long before a visit; 0: never; default: 24", .form = WEB_PLAIN},
     {.name = "embed_origins", .doc = "the sites that may show its booking form in a frame", .form = WEB_PLAIN},
+    {.name = "logo", .doc = "in replies only: it is not among `photos`", .form = WEB_PLAIN, .type = &photo_web},
 };
 static const struct web_type provider_web = {&provider_type, provider_fields, ""};
 
@@ -1903,6 +1938,7 @@ static const struct web_field new_member_fields[] = {
     {.name = "login", .doc = "a user's login; otherwise set `member`", .form = WEB_PLAIN},
     {.name = "role", .doc = "", .form = WEB_PLAIN},
     {.name = "member", .doc = "the id of an API key", .form = WEB_PLAIN},
+    {.name = "job", .doc = "narrows the role staff; absent: the front desk", .form = WEB_PLAIN},
 };
 static const struct web_type new_member_web = {&new_member_type, new_member_fields, ""};
 
@@ -1938,12 +1974,26 @@ static const struct web_field member_fields[] = {
     {.name = "login", .doc = "the login as it was given, for display", .form = WEB_PLAIN},
     {.name = "since_at", .doc = "when they became a member, in any role", .form = WEB_TIME},
     {.name = "added_by", .doc = "", .form = WEB_PLAIN},
+    {.name = "job", .doc = "narrows the role staff; absent: the front desk", .form = WEB_PLAIN},
 };
 static const struct web_type member_web = {&member_type, member_fields, ""};
+
+static const struct web_field staff_invitation_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "email", .doc = "", .form = WEB_PLAIN},
+    {.name = "role", .doc = "", .form = WEB_PLAIN},
+    {.name = "job", .doc = "", .form = WEB_PLAIN},
+    {.name = "expires_at", .doc = "", .form = WEB_TIME},
+    {.name = "maker", .doc = "stored only", .form = WEB_PLAIN, .type = &link_maker_web},
+    {.name = "digest", .doc = "stored only: of the code in the latest mail", .form = WEB_PLAIN},
+};
+static const struct web_type staff_invitation_web = {&staff_invitation_type, staff_invitation_fields, ""};
 
 static const struct web_field list_members_reply_fields[] = {
     {.name = "members", .doc = "", .form = WEB_PLAIN, .type = &member_web},
     {.name = "any_staff", .doc = "true: the provider has no members yet, so anyone with the staff role may act for it", .form = WEB_PLAIN},
+    {.name = "factor_required", .doc = "members must log in with a second factor", .form = WEB_PLAIN},
+    {.name = "invitations", .doc = "for owners", .form = WEB_PLAIN, .type = &staff_invitation_web},
 };
 static const struct web_type list_members_reply_web = {&list_members_reply_type, list_members_reply_fields, ""};
 
@@ -1959,6 +2009,33 @@ static const struct web_field list_missing_members_reply_fields[] = {
     {.name = "members", .doc = "", .form = WEB_PLAIN, .type = &missing_member_web},
 };
 static const struct web_type list_missing_members_reply_web = {&list_missing_members_reply_type, list_missing_members_reply_fields, ""};
+
+static const struct web_field require_factor_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "required", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type require_factor_request_web = {&require_factor_request_type, require_factor_request_fields, ""};
+
+static const struct web_field invite_member_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "email", .doc = "an earlier invitation to this address ends", .form = WEB_PLAIN},
+    {.name = "role", .doc = "", .form = WEB_PLAIN},
+    {.name = "job", .doc = "narrows the role staff; absent: the front desk", .form = WEB_PLAIN},
+};
+static const struct web_type invite_member_request_web = {&invite_member_request_type, invite_member_request_fields, ""};
+
+static const struct web_field withdraw_invitation_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "email", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type withdraw_invitation_request_web = {&withdraw_invitation_request_type, withdraw_invitation_request_fields, ""};
+
+static const struct web_field accept_invitation_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "login", .doc = "the caller's own", .form = WEB_PLAIN},
+    {.name = "code", .doc = "from the link in the mail", .form = WEB_PLAIN},
+};
+static const struct web_type accept_invitation_request_web = {&accept_invitation_request_type, accept_invitation_request_fields, ""};
 
 static const struct web_field menu_get_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -2258,6 +2335,12 @@ static const struct web_field order_quote_reply_fields[] = {
 };
 static const struct web_type order_quote_reply_web = {&order_quote_reply_type, order_quote_reply_fields, ""};
 
+static const struct web_field accepted_terms_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "revision", .doc = "of catalog.GetLegal", .form = WEB_PLAIN},
+};
+static const struct web_type accepted_terms_web = {&accepted_terms_type, accepted_terms_fields, ""};
+
 static const struct web_field order_place_request_fields[] = {
     {.name = "id", .doc = "generated by the client, with the provider's placement hash", .form = WEB_PLAIN},
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -2276,6 +2359,7 @@ static const struct web_field order_place_request_fields[] = {
     {.name = "table", .doc = "the name or number of the table to which it is brought", .form = WEB_PLAIN},
     {.name = "tip_minor", .doc = "added to the total, without VAT", .form = WEB_PLAIN},
     {.name = "promotion_code", .doc = "reduces the lines, but not the delivery fee or the tip", .form = WEB_PLAIN},
+    {.name = "accepted_terms", .doc = "the legal texts that were shown; refuse (TERMS_CHANGED) if there are newer ones", .form = WEB_PLAIN, .type = &accepted_terms_web},
 };
 static const struct web_type order_place_request_web = {&order_place_request_type, order_place_request_fields, ""};
 
@@ -2380,6 +2464,8 @@ static const struct web_field order_fields[] = {
     {.name = "discount_minor", .doc = "what that code takes off the lines; deducted from the total", .form = WEB_PLAIN},
     {.name = "refunded_minor", .doc = "what its refunded portions cost after the discount; deducted from the total", .form = WEB_PLAIN},
     {.name = "minimum_minor", .doc = "the minimum order of its delivery zone at the time of ordering", .form = WEB_PLAIN},
+    {.name = "readdressed_at", .doc = "stored only: when its e-mail address was last replaced, which ended the links in earlier mails", .form = WEB_TIME},
+    {.name = "accepted_terms", .doc = "the providers' legal texts that the customer accepted", .form = WEB_PLAIN, .type = &accepted_terms_web},
 };
 static const struct web_type order_web = {&order_type, order_fields, ""};
 
@@ -2746,6 +2832,7 @@ static const struct web_field export_account_fields[] = {
     {.name = "display_name", .doc = "", .form = WEB_PLAIN},
     {.name = "profile", .doc = "", .form = WEB_PLAIN, .type = &profile_web},
     {.name = "sessions", .doc = "the open sessions", .form = WEB_PLAIN},
+    {.name = "confirmed_email", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type export_account_web = {&export_account_type, export_account_fields, ""};
 
@@ -2990,6 +3077,8 @@ static const struct web_field reservation_fields[] = {
     {.name = "series", .doc = "the series that it belongs to", .form = WEB_PLAIN},
     {.name = "pay_later", .doc = "a request that becomes a hold when it is approved, if it has a deposit", .form = WEB_PLAIN},
     {.name = "replaces", .doc = "it asks for other dates for this booking", .form = WEB_PLAIN},
+    {.name = "readdressed_at", .doc = "stored only: when its e-mail address was last replaced, which ended the links in earlier mails", .form = WEB_TIME},
+    {.name = "accepted_terms", .doc = "the providers' legal texts that the customer accepted", .form = WEB_PLAIN, .type = &accepted_terms_web},
 };
 static const struct web_type reservation_web = {&reservation_type, reservation_fields, ""};
 
@@ -3041,6 +3130,21 @@ static const struct web_field export_reply_fields[] = {
 };
 static const struct web_type export_reply_web = {&export_reply_type, export_reply_fields, ""};
 
+static const struct web_field erase_request_fields[] = {
+    {.name = "about", .doc = "any id of the shard: one with the hash n - 1 names shard n", .form = WEB_PLAIN},
+    {.name = "person", .doc = "", .form = WEB_PLAIN},
+    {.name = "cursor", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type erase_request_web = {&erase_request_type, erase_request_fields, ""};
+
+static const struct web_field erase_reply_fields[] = {
+    {.name = "emptied", .doc = "records in this step", .form = WEB_PLAIN},
+    {.name = "cursor", .doc = "absent: nothing is left in this shard", .form = WEB_PLAIN},
+    {.name = "kept", .doc = "in one's own erasure: the bookings and orders that have not ended, and the businesses that one owns", .form = WEB_PLAIN},
+    {.name = "next", .doc = "without a cursor: `about` for the next shard; absent in the last one", .form = WEB_PLAIN},
+};
+static const struct web_type erase_reply_web = {&erase_reply_type, erase_reply_fields, ""};
+
 static const struct web_field photo_create_request_fields[] = {
     {.name = "id", .doc = "the provider or offer", .form = WEB_PLAIN},
     {.name = "size", .doc = "of the file, in bytes", .form = WEB_PLAIN},
@@ -3072,6 +3176,7 @@ static const struct web_field photo_update_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
     {.name = "caption", .doc = "an empty text removes the caption", .form = WEB_PLAIN},
     {.name = "position", .doc = "1 makes it the cover photo; a number past the end makes it the last", .form = WEB_PLAIN},
+    {.name = "logo", .doc = "makes a provider's photo its only logo, or an ordinary photo again", .form = WEB_PLAIN},
 };
 static const struct web_type photo_update_request_web = {&photo_update_request_type, photo_update_request_fields, ""};
 
@@ -3137,6 +3242,81 @@ static const struct web_field delete_promotion_request_fields[] = {
     {.name = "code", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type delete_promotion_request_web = {&delete_promotion_request_type, delete_promotion_request_fields, ""};
+
+static const struct web_field set_legal_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "imprint", .doc = "plain text, as are the others; absent: unchanged; empty: none", .form = WEB_PLAIN},
+    {.name = "privacy_notice", .doc = "", .form = WEB_PLAIN},
+    {.name = "conditions", .doc = "the terms and conditions", .form = WEB_PLAIN},
+};
+static const struct web_type set_legal_request_web = {&set_legal_request_type, set_legal_request_fields, ""};
+
+static const struct web_field set_legal_reply_fields[] = {
+    {.name = "revision", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type set_legal_reply_web = {&set_legal_reply_type, set_legal_reply_fields, ""};
+
+static const struct web_field get_legal_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "revision", .doc = "default: the latest", .form = WEB_PLAIN},
+};
+static const struct web_type get_legal_request_web = {&get_legal_request_type, get_legal_request_fields, ""};
+
+static const struct web_field legal_texts_fields[] = {
+    {.name = "revision", .doc = "absent: the provider has never set any", .form = WEB_PLAIN},
+    {.name = "published_at", .doc = "", .form = WEB_TIME},
+    {.name = "imprint", .doc = "", .form = WEB_PLAIN},
+    {.name = "privacy_notice", .doc = "", .form = WEB_PLAIN},
+    {.name = "conditions", .doc = "the terms and conditions", .form = WEB_PLAIN},
+};
+static const struct web_type legal_texts_web = {&legal_texts_type, legal_texts_fields, "One revision of a provider's texts. It is never changed, because bookings refer to it."};
+
+static const struct web_field privacy_request_fields[] = {
+    {.name = "about", .doc = "a reservation or an order", .form = WEB_PLAIN},
+};
+static const struct web_type privacy_request_web = {&privacy_request_type, privacy_request_fields, ""};
+
+static const struct web_field privacy_export_reply_fields[] = {
+    {.name = "reservation", .doc = "", .form = WEB_PLAIN, .type = &reservation_web},
+    {.name = "order", .doc = "", .form = WEB_PLAIN, .type = &order_web},
+    {.name = "contact_changes", .doc = "the contacts that it had", .form = WEB_PLAIN, .type = &contact_changes_web},
+};
+static const struct web_type privacy_export_reply_web = {&privacy_export_reply_type, privacy_export_reply_fields, ""};
+
+static const struct web_field privacy_erase_reply_fields[] = {
+    {.name = "parts", .doc = "for the customer: the booking's parts in other shards. Erase each of them too", .form = WEB_PLAIN},
+};
+static const struct web_type privacy_erase_reply_web = {&privacy_erase_reply_type, privacy_erase_reply_fields, ""};
+
+static const struct web_field privacy_record_request_fields[] = {
+    {.name = "about", .doc = "the provider whose list is exported, or a reservation or an order", .form = WEB_PLAIN},
+    {.name = "rows", .doc = "of the list", .form = WEB_PLAIN},
+};
+static const struct web_type privacy_record_request_web = {&privacy_record_request_type, privacy_record_request_fields, ""};
+
+static const struct web_field privacy_log_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type privacy_log_request_web = {&privacy_log_request_type, privacy_log_request_fields, ""};
+
+static const struct web_field privacy_entry_fields[] = {
+    {.name = "action", .doc = "", .form = WEB_PLAIN},
+    {.name = "at", .doc = "", .form = WEB_TIME},
+    {.name = "actor", .doc = "", .form = WEB_PLAIN},
+    {.name = "reservation", .doc = "", .form = WEB_PLAIN},
+    {.name = "order", .doc = "", .form = WEB_PLAIN},
+    {.name = "rows", .doc = "of a list", .form = WEB_PLAIN},
+    {.name = "actor_login", .doc = "in replies only: while the actor is a member of the provider", .form = WEB_PLAIN},
+};
+static const struct web_type privacy_entry_web = {&privacy_entry_type, privacy_entry_fields, ""};
+
+static const struct web_field privacy_log_reply_fields[] = {
+    {.name = "entries", .doc = "the newest first", .form = WEB_PLAIN, .type = &privacy_entry_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type privacy_log_reply_web = {&privacy_log_reply_type, privacy_log_reply_fields, ""};
 
 static const struct web_field report_bookings_request_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -3277,6 +3457,7 @@ static const struct web_field reserve_create_request_fields[] = {
     {.name = "unit", .doc = "the court or other unit to have, for one item with the quantity 1. Only the desk chooses rooms and tables", .form = WEB_PLAIN},
     {.name = "pay_later", .doc = "with the mode request: providers approve before their deposits are paid. It then becomes a hold, which the last deposit confirms", .form = WEB_PLAIN},
     {.name = "replaces", .doc = "with the mode request: the booking that is to move to these items. Once approved it becomes a hold, and reserve.Move of that booking takes it over", .form = WEB_PLAIN},
+    {.name = "accepted_terms", .doc = "the legal texts that were shown; refuse (TERMS_CHANGED) if there are newer ones", .form = WEB_PLAIN, .type = &accepted_terms_web},
 };
 static const struct web_type reserve_create_request_web = {&reserve_create_request_type, reserve_create_request_fields, ""};
 
@@ -3516,6 +3697,7 @@ static const struct web_field series_create_request_fields[] = {
     {.name = "contact", .doc = "", .form = WEB_PLAIN, .type = &contact_web},
     {.name = "contact_defaults", .doc = "leave it out: the node sets it from the caller's profile", .form = WEB_PLAIN, .type = &contact_web},
     {.name = "expected_total_minor", .doc = "the total of all dates that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
+    {.name = "accepted_terms", .doc = "the legal texts that were shown; refuse (TERMS_CHANGED) if there are newer ones", .form = WEB_PLAIN, .type = &accepted_terms_web},
 };
 static const struct web_type series_create_request_web = {&series_create_request_type, series_create_request_fields, ""};
 
@@ -4054,6 +4236,34 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Replaces a user's profile.",
      .method = METHOD_NUMBER_AUTH_SET_PROFILE, .request = &set_profile_request_web, .reply = &get_profile_reply_web,
      .result = ""},
+    {.name = "check_password", .verb = "POST", .path = "/v1/password/check",
+     .doc = "Refuses a password that is short or easy to guess. It changes nothing.",
+     .method = METHOD_NUMBER_AUTH_CHECK_PASSWORD, .request = &check_password_request_web, .reply = &empty_web,
+     .result = ""},
+    {.name = "enable_factor", .verb = "POST", .path = "/v1/factor",
+     .doc = "Turns on an account's second factor, and ends its sessions.",
+     .method = METHOD_NUMBER_AUTH_ENABLE_FACTOR, .request = &enable_factor_request_web, .reply = &change_password_reply_web,
+     .result = ""},
+    {.name = "disable_factor", .verb = "POST", .path = "/v1/factor/disable",
+     .doc = "Turns off an account's second factor, and ends its sessions.",
+     .method = METHOD_NUMBER_AUTH_DISABLE_FACTOR, .request = &login_request_web, .reply = &change_password_reply_web,
+     .result = ""},
+    {.name = "reset_factor", .verb = "DELETE", .path = "/v1/users/{login}/factor",
+     .doc = "Removes the second factor of a user who has lost it. For administrators.",
+     .method = METHOD_NUMBER_AUTH_RESET_FACTOR, .request = &find_user_request_web, .reply = &change_password_reply_web,
+     .result = ""},
+    {.name = "request_confirmation", .verb = "POST", .path = "/v1/users/{login}/confirmation",
+     .doc = "Mails a link that confirms the address in the user's profile.",
+     .method = METHOD_NUMBER_AUTH_REQUEST_CONFIRMATION, .request = &get_profile_request_web, .reply = &empty_web,
+     .result = ""},
+    {.name = "confirm_email", .verb = "POST", .path = "/v1/users/{login}/confirm",
+     .doc = "Confirms the address in the caller's profile with the code from that link.",
+     .method = METHOD_NUMBER_AUTH_CONFIRM_EMAIL, .request = &confirm_email_request_web, .reply = &empty_web,
+     .result = ""},
+    {.name = "close_account", .verb = "POST", .path = "/v1/users/{login}/close",
+     .doc = "Deletes the caller's own account. Erase their data first, with POST /v1/erasures.",
+     .method = METHOD_NUMBER_AUTH_CLOSE_ACCOUNT, .request = &close_account_request_web, .reply = &set_role_reply_web,
+     .result = ""},
     {.name = "delete_user", .verb = "DELETE", .path = "/v1/users/{login}",
      .doc = "Deletes an account and frees its login. Its bookings are kept. For administrators.",
      .method = METHOD_NUMBER_AUTH_DELETE_USER, .request = &delete_user_request_web, .reply = &set_role_reply_web,
@@ -4322,6 +4532,22 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Lists those who have recently acted for a provider without being members.",
      .method = METHOD_NUMBER_CATALOG_LIST_MISSING_MEMBERS, .request = &list_members_request_web, .reply = &list_missing_members_reply_web,
      .result = "members"},
+    {.name = "require_factor", .verb = "PUT", .path = "/v1/providers/{id}/factor",
+     .doc = "Sets whether a provider's members must log in with a second factor.",
+     .method = METHOD_NUMBER_CATALOG_REQUIRE_FACTOR, .request = &require_factor_request_web, .reply = &empty_web,
+     .result = ""},
+    {.name = "invite_member", .verb = "POST", .path = "/v1/providers/{id}/invitations",
+     .doc = "Mails a link that makes one user a member. It works for a week.",
+     .method = METHOD_NUMBER_CATALOG_INVITE_MEMBER, .request = &invite_member_request_web, .reply = &staff_invitation_web,
+     .result = ""},
+    {.name = "withdraw_invitation", .verb = "POST", .path = "/v1/providers/{id}/invitations/withdraw",
+     .doc = "Ends the invitation to an address.",
+     .method = METHOD_NUMBER_CATALOG_WITHDRAW_INVITATION, .request = &withdraw_invitation_request_web, .reply = &empty_web,
+     .result = ""},
+    {.name = "accept_invitation", .verb = "POST", .path = "/v1/providers/{id}/invitations/accept",
+     .doc = "Makes the caller a member, with the code of an invitation.",
+     .method = METHOD_NUMBER_CATALOG_ACCEPT_INVITATION, .request = &accept_invitation_request_web, .reply = &add_members_reply_web,
+     .result = ""},
     {.name = "get_menu", .verb = "GET", .path = "/v1/providers/{id}/menu",
      .doc = "Returns a restaurant's menu as a guest sees it, for now or for a chosen time.",
      .method = METHOD_NUMBER_MENU_GET, .request = &menu_get_request_web, .reply = &menu_get_reply_web,
@@ -4477,6 +4703,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Exports all data stored about the caller: account, bookings, orders, memberships and messages.",
      .method = METHOD_NUMBER_AUTH_EXPORT, .request = &export_request_web, .reply = &export_reply_web,
      .result = "rows"},
+    {.name = "erase_person", .verb = "POST", .path = "/v1/erasures",
+     .doc = "Erases a step of a person's data. Begin with an `about` of 32 zeros, and repeat with `cursor` or `next` until the response has neither.",
+     .method = METHOD_NUMBER_AUTH_ERASE, .request = &erase_request_web, .reply = &erase_reply_web,
+     .result = ""},
     {.name = "add_provider_photo", .verb = "POST", .path = "/v1/providers/{id}/photos",
      .doc = "Adds a photo to a provider. The body is a JPEG, PNG or WebP file. Location data and other metadata are removed.",
      .method = METHOD_NUMBER_PHOTO_CREATE, .request = &photo_create_request_web, .reply = &photo_upload_reply_web,
@@ -4509,6 +4739,30 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Deletes a promotion code. Reservations that have it keep their discount. For the provider's owner.",
      .method = METHOD_NUMBER_CATALOG_DELETE_PROMOTION, .request = &delete_promotion_request_web, .reply = &empty_web,
      .result = ""},
+    {.name = "set_legal", .verb = "PUT", .path = "/v1/providers/{id}/legal",
+     .doc = "Publishes a provider's imprint, privacy notice and terms as a new revision.",
+     .method = METHOD_NUMBER_CATALOG_SET_LEGAL, .request = &set_legal_request_web, .reply = &set_legal_reply_web,
+     .result = ""},
+    {.name = "get_legal", .verb = "GET", .path = "/v1/providers/{id}/legal",
+     .doc = "Returns a provider's imprint, privacy notice and terms.",
+     .method = METHOD_NUMBER_CATALOG_GET_LEGAL, .request = &get_legal_request_web, .reply = &legal_texts_web,
+     .result = ""},
+    {.name = "export_booking", .verb = "GET", .path = "/v1/personal-data/{about}",
+     .doc = "Exports the personal data of a reservation or an order. An owner's export is logged.",
+     .method = METHOD_NUMBER_PRIVACY_EXPORT, .request = &privacy_request_web, .reply = &privacy_export_reply_web,
+     .result = ""},
+    {.name = "erase_booking", .verb = "DELETE", .path = "/v1/personal-data/{about}",
+     .doc = "Erases the personal data of a reservation or an order that has ended.",
+     .method = METHOD_NUMBER_PRIVACY_ERASE, .request = &privacy_request_web, .reply = &privacy_erase_reply_web,
+     .result = ""},
+    {.name = "record_export", .verb = "POST", .path = "/v1/personal-data/{about}/exports",
+     .doc = "Logs that the caller exports a list with guests' data.",
+     .method = METHOD_NUMBER_PRIVACY_RECORD, .request = &privacy_record_request_web, .reply = &empty_web,
+     .result = ""},
+    {.name = "list_privacy_log", .verb = "GET", .path = "/v1/providers/{id}/privacy-log",
+     .doc = "Lists who exported or erased the data of a provider's guests.",
+     .method = METHOD_NUMBER_PRIVACY_LOG, .request = &privacy_log_request_web, .reply = &privacy_log_reply_web,
+     .result = "entries"},
     {.name = "report_occupancy", .verb = "GET", .path = "/v1/reports/{provider}/occupancy",
      .doc = "Reports occupancy, room revenue, ADR and RevPAR for each night and in total.",
      .method = METHOD_NUMBER_REPORT_OCCUPANCY, .request = &report_bookings_request_web, .reply = &report_occupancy_reply_web,

@@ -76,6 +76,7 @@ struct codec_field {
     bool secret;    /* never logged, never fingerprinted */
     uint16_t rules; /* the lowest number of rules that it may be used under; 0: any */
     uint8_t only;   /* enum codec_only; a field that is not everywhere is optional */
+    bool personal;  /* it can identify a person, and erasure removes it */
     uint32_t offset, has_offset, count_offset;
     uint32_t element_size; /* C size of the field, or of one element */
     uint64_t min, max;

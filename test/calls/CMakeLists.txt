@@ -1,7 +1,7 @@
 # The all-calls generator: see client/manual/contributors/simulation.md.
 add_library(all_calls STATIC calls_world.c calls_leader.c calls_steps.c calls_draw.c calls_hints.c
   calls_check_menus.c calls_orders.c
-  calls_check_contacts.c
+  calls_check_contacts.c calls_accounts.c
   calls_units.c calls_tables.c calls_venues.c calls_calendars.c
   calls_check_prices.c calls_draw_prices.c calls_draw_cards.c
   calls_check_presentation.c calls_signup.c

@@ -255,6 +255,10 @@ bool calls_short_name_steps (struct calls_world *world, struct calls_call *call)
 /* Runs a read, and some reads again in slices. The reply is in the service arena. */
 void calls_read_checked (struct calls_shard *shard, const struct read_input *input, struct services_reply *reply);
 
+/* ---- calls_accounts.c */
+
+void calls_draw_accounts (struct calls_world *world, const struct method *method, void *request);
+
 /* ---- calls_signup.c */
 
 void calls_draw_signup (struct calls_world *world, const struct method *method, void *request);

@@ -9,6 +9,9 @@ static void check_metadata (struct calls_shard *shard, const struct calls_change
         return; /* a retention period has ended */
     if (world->cause == NULL)
         calls_fail ("metadata is written without a call", &party);
+    if (world->cause->method->number == METHOD_NUMBER_PRIVACY_ERASE && change->after.data == NULL &&
+        calls_load (world, TABLE_PROVIDER, &party) == NULL)
+        return; /* an owner erases a guest */
     const struct calls_person *caller = world->cause->caller;
     const struct provider *provider = calls_load (world, TABLE_PROVIDER, &party);
     if (id_equal (&party, &caller->principal.id) || calls_is_operator (caller))

@@ -31,6 +31,19 @@ static bool is_user (struct calls_world *world, const struct id *user)
                hash == id_hash (user));
 }
 
+/* The caller joins in the role of an invitation that was mailed. */
+static bool is_invited (struct calls_shard *shard, const struct member *member)
+{
+    const struct staff_invitations *all = calls_decode (shard->world, &staff_invitations_type,
+        calls_row_before (shard, key_entity (TABLE_INVITATIONS, &member->provider)));
+    for (size_t i = 0; all != NULL && i < all->invitations_count; i++)
+        if (all->invitations[i].has_digest && all->invitations[i].role == member->role &&
+            all->invitations[i].job == member->job)
+            return shard->world->cause->method->number == METHOD_NUMBER_CATALOG_ACCEPT_INVITATION &&
+                   is_user (shard->world, &member->member);
+    return false;
+}
+
 static void check_member (struct calls_shard *shard, const struct calls_change *change)
 {
     struct calls_world *world = shard->world;
@@ -40,8 +53,9 @@ static void check_member (struct calls_shard *shard, const struct calls_change *
                         *member = after != NULL ? after : before;
     bool founded = calls_row_before (shard, key_entity (TABLE_PROVIDER, &member->provider)).data == NULL;
     bool leaves = after == NULL && is_user (world, &member->member);
-    bool same = before != NULL && after != NULL && before->role == after->role;
-    if (!founded && !leaves && !same && !calls_is_operator (caller) &&
+    bool same = before != NULL && after != NULL && before->role == after->role && before->job == after->job;
+    bool joins = before == NULL && is_invited (shard, member);
+    if (!founded && !leaves && !joins && !same && !calls_is_operator (caller) &&
         calls_role_at (world, &member->provider, caller) != MEMBER_ROLE_OWNER)
         calls_fail ("a stranger changes who works for a provider", &member->provider);
 }
@@ -59,6 +73,18 @@ static bool is_reset_by_mail (
            before->profile_version == after->profile_version;
 }
 
+/* An operator sets the code of a confirmation that the user has asked for, and nothing else. */
+static bool is_confirmation (
+    const struct calls_call *cause, struct bytes row, const struct user_record *before, struct user_record after)
+{
+    uint8_t rest[USER_RECORD_ENCODED_MAX];
+    size_t len = 0;
+    after.confirmation = before->confirmation;
+    return calls_is_operator (cause->caller) && before->confirmation.open &&
+           codec_encode (&user_record_type, &after, rest, sizeof rest, &len) == STATUS_OK &&
+           bytes_equal (row, bytes_of (rest, len));
+}
+
 static void check_user (struct calls_world *world, const struct calls_change *change)
 {
     const struct user_record *before = calls_decode (world, &user_record_type, change->before),
@@ -72,8 +98,12 @@ static void check_user (struct calls_world *world, const struct calls_change *ch
             calls_fail ("a new user has more roles than a customer", &after->user);
         return;
     }
-    if (!is_user (world, &before->user) && !is_reset_by_mail (world->cause, before, after))
+    if (!is_user (world, &before->user) && !is_reset_by_mail (world->cause, before, after) &&
+        !is_confirmation (world->cause, change->before, before, *after))
         calls_fail ("a stranger changes a user", &before->user);
+    if (before->has_factor && !after->has_factor && !after->deleted &&
+        world->cause->method->number != METHOD_NUMBER_AUTH_DISABLE_FACTOR)
+        calls_fail ("a second factor is lost", &before->user);
     if ((after->roles & ~before->roles) != 0 || (before->locked && !after->locked && !after->deleted))
         calls_fail ("a user gains rights without an administrator", &before->user);
 }

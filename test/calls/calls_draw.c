@@ -271,6 +271,7 @@ void *calls_draw_request (struct calls_world *world, const struct method *method
     calls_draw_prices (&draw, method, request);
     *subject = draw.subject;
     calls_shape_menus (world, method, request);
+    calls_draw_accounts (world, method, request);
     calls_draw_signup (world, method, request);
     calls_draw_cards (world, method, request);
 

@@ -65,11 +65,11 @@ unsigned calls_hint_presence (const struct codec_field *field)
                                     "version slot_minutes people state owner zone amount_minor provider member person"))
         return 8;
     if (calls_name_in (field->name, "rate_plans occupancy extras rate_plan adults children agreed_price_minor "
-                                    "promotion_code extra"))
+                                    "promotion_code extra accepted_terms"))
         return 1; /* calls_draw_prices adds values that fit */
     if (calls_name_in (field->name, "tip_minor discount_minor refunded line delivery_zones eat_in_tax_rate for_orders"))
         return 3; /* calls_orders.c adds values that fit */
-    if (calls_name_in (field->name, "sold_out_day paused_until_ms handovers choice number"))
+    if (calls_name_in (field->name, "sold_out_day paused_until_ms handovers choice number job"))
         return 10;
     if (calls_name_in (field->name,
             "imported agreed_total_minor use group_rules party_price unit pay_later replaces venue start_time shifts"))

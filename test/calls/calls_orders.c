@@ -162,7 +162,7 @@ static void check_new (struct calls_world *world, const struct order *order)
     check_zone (&provider->menu, order);
     for (const struct order_line *line = order->lines; line < order->lines + order->lines_count; line++) {
         const struct offer *offer = calls_load (world, TABLE_OFFER, &line->offer);
-        bool differs = order->has_table && offer->dish.has_eat_in_tax_rate;
+        bool differs = order->handover == HANDOVER_TABLE && offer->dish.has_eat_in_tax_rate;
         if (line->has_tax_rate && line->tax_rate != (differs ? offer->dish.eat_in_tax_rate : offer->tax_rate))
             calls_fail ("a dish has not the VAT rate of its handover", &order->order);
     }

@@ -231,8 +231,20 @@ static int list (struct missing *missing, const char *name)
         json_array_append_new (rows, json_pack ("{s:s, s:s, s:s, s:I}", "member", digits, "who", who, "role", role,
                                          "since_ms", (json_int_t) member->since_ms));
         grid_add (&grid, who);
-        grid_add (&grid, role);
+        const char *job = member->has_job ? codec_enum_name (&staff_job_enum, member->job) : NULL;
+        if (job != NULL)
+            json_object_set_new (json_array_get (rows, i), "job", json_string (job));
+        grid_add (&grid, job != NULL ? job : role);
         grid_add (&grid, show_time (&missing->directory, &provider->id, member->since_ms, since));
+    }
+    for (size_t i = 0; i < reply->invitations_count; i++) {
+        const struct staff_invitation *one = &reply->invitations[i];
+        char who[256];
+        snprintf (who, sizeof who, "%.*s", (int) one->email.len, (const char *) one->email.data);
+        grid_add (&grid, who);
+        grid_add (&grid, one->has_job ? codec_enum_name (&staff_job_enum, one->job)
+                                      : codec_enum_name (&member_role_enum, one->role));
+        grid_add (&grid, "invited");
     }
     if (missing->directory.cli->json)
         cli_print_json (json_pack ("{s:O, s:b}", "members", rows, "any_staff", reply->any_staff));

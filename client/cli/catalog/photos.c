@@ -20,8 +20,9 @@ struct job {
     struct id subject;
     const char *caption; /* NULL: not given */
     uint64_t position;   /* 0: not given */
-    void *record;        /* the reply of catalog.Get, into which `photos` points */
-    const struct photo *photos;
+    void *record;        /* the reply of catalog.Get, which has the captions */
+    bool logo;
+    struct photo photos[PHOTO_GALLERY_PHOTOS_COUNT_MAX + 1]; /* a logo is the last one */
     size_t photos_count;
 };
 
@@ -40,8 +41,11 @@ static int load_photos (struct job *job)
     const struct catalog_get_reply *reply = job->record;
     if (reply == NULL)
         return code;
-    job->photos = reply->has_offer ? reply->offer.photos : reply->provider.photos;
     job->photos_count = reply->has_offer ? reply->offer.photos_count : reply->provider.photos_count;
+    for (size_t i = 0; i < job->photos_count; i++)
+        job->photos[i] = reply->has_offer ? reply->offer.photos[i] : reply->provider.photos[i];
+    if (!reply->has_offer && reply->provider.has_logo)
+        job->photos[job->photos_count++] = reply->provider.logo;
     return CLI_OK;
 }
 
@@ -87,8 +91,8 @@ static int list (struct job *job)
         grid_add (&grid, codec_enum_name (&photo_format_enum, photo->format));
         grid_addf (&grid, "%u x %u", (unsigned) photo->width, (unsigned) photo->height);
         grid_addf (&grid, "%u", (unsigned) (photo->size + 1023) / 1024);
-        grid_addf (
-            &grid, "%.*s", (int) photo->caption.len, photo->has_caption ? (const char *) photo->caption.data : "");
+        grid_addf (&grid, "%s%.*s", photo->logo ? "(logo) " : "", (int) photo->caption.len,
+            photo->has_caption ? (const char *) photo->caption.data : "");
     }
     show_table (&grid, NULL, "photos");
     return CLI_OK;
@@ -172,7 +176,9 @@ static int edit (struct job *job)
         .has_caption = job->caption != NULL,
         .caption = bytes_text (job->caption != NULL ? job->caption : ""),
         .has_position = job->position > 0,
-        .position = job->position};
+        .position = job->position,
+        .has_logo = job->logo,
+        .logo = job->logo};
     return code == CLI_OK ? change (job, METHOD_NUMBER_PHOTO_UPDATE, &request) : code;
 }
 
@@ -241,6 +247,7 @@ static int run (struct cli *cli, const struct photo_verb *verb)
         return CLI_OK;
     }
     job.caption = verb->takes_caption ? cli_take (cli, "--caption", &bad) : NULL;
+    job.logo = verb->takes_position && cli_take_flag (cli, "--logo");
     if (verb->takes_position)
         job.position = cli_take_number (cli, "--position", 0, 1, PHOTO_GALLERY_PHOTOS_COUNT_MAX, &bad);
     cli->provider = cli_take (cli, "--provider", &bad);
@@ -289,9 +296,9 @@ int cli_photo_list (struct cli *cli)
 int cli_photo_edit (struct cli *cli)
 {
     static const struct photo_verb verb = {"edit", 2, true, true, edit,
-        "NAME NUMBER [--caption TEXT] [--position NUMBER]\n\n"
-        "Changes the caption or the position of a photo. An empty caption removes it." NAMES
-        "\nExample: maitre photo edit Double 3 --position 1\n"};
+        "NAME NUMBER [--caption TEXT] [--position NUMBER] [--logo]\n\n"
+        "Changes the caption or the position of a photo. An empty caption removes it.\n"
+        "--logo makes a provider's photo its logo." NAMES "\nExample: maitre photo edit Double 3 --position 1\n"};
     return run (cli, &verb);
 }
 

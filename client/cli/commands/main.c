@@ -35,6 +35,7 @@ const struct cli_command cli_commands[] = {
     {"reserve", "hold, book, confirm, move and cancel", run_group},
     {"series", "book, move and cancel the same time every week", run_group},
     {"groups", "customer groups, such as a club's members", run_group},
+    {"privacy", "export and erase a guest's personal data", run_group},
     {"calendar", "iCalendar feeds of booking portals, and for staff", run_group},
     {"units", "named rooms and tables: assign, lock, block and clean them", run_group},
     {"plan", "show the room or table plan (the same as units plan)", run_plan},

@@ -68,6 +68,10 @@ enum table {
     TABLE_METADATA = 200,       /* object, party                metadata-record */
     TABLE_CONTACT_DAYS,         /* provider                     its contact_days, u32 */
     TABLE_CONTACT_DUE,          /* due u64, id, job u8          empty, or how far a scan is: contact_retention.c */
+    TABLE_FACTOR_REQUIRED,      /* provider                     empty: its members need a second factor */
+    TABLE_INVITATIONS,          /* provider                     staff-invitations */
+    TABLE_LEGAL,                /* provider, revision u32       legal-texts */
+    TABLE_PRIVACY_LOG,          /* provider, number u64         privacy-entry */
     TABLE_USER = 64,            /* normalised login             user */
     TABLE_USER_ID,              /* user                         normalised login */
     TABLE_SESSION,              /* user, session                session */

@@ -40,10 +40,15 @@ static bool membership_holds (
         !(rights_load_member (call, provider, &maker->who, &member) && member.since_ms == maker->member_since_ms))
         return false;
     struct service_call as_member = *call;
-    as_member.principal = (struct principal){.id = maker->who, .kind = PRINCIPAL_KIND_USER};
+    as_member.principal = (struct principal){.id = maker->who, .kind = PRINCIPAL_KIND_USER, .second_factor = true};
     bool may = rights_may (&as_member, provider, right);
     call->damaged = as_member.damaged;
     return may;
+}
+
+bool link_maker_manages (struct service_call *call, const struct id *provider, const struct link_maker *maker)
+{
+    return membership_holds (call, provider, maker, RIGHT_MANAGE);
 }
 
 bool link_calendar_works (struct service_call *call, const struct calendar *calendar)

@@ -26,6 +26,9 @@ struct link_maker link_maker_of_caller (struct service_call *call, const struct 
 /* False if the maker is unknown. */
 bool link_maker_of_calendar (const struct calendar *calendar, struct link_maker *maker);
 
+/* False if the maker was an owner of the provider, and no longer is. */
+bool link_maker_manages (struct service_call *call, const struct id *provider, const struct link_maker *maker);
+
 /* Whether the memberships behind the calendar's address still hold. */
 bool link_calendar_works (struct service_call *call, const struct calendar *calendar);
 

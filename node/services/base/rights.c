@@ -4,12 +4,13 @@
 #include "schemas/runtime/assert.h"
 
 #define RIGHTS_ALL                                                                                                     \
-    (RIGHT_MANAGE | RIGHT_STOCK | RIGHT_BOOKINGS | RIGHT_APPROVE | RIGHT_FOR_OTHERS | RIGHT_ORDERS | RIGHT_DELIVER)
+    (RIGHT_MANAGE | RIGHT_STOCK | RIGHT_BOOKINGS | RIGHT_APPROVE | RIGHT_FOR_OTHERS | RIGHT_ORDERS | RIGHT_DELIVER |   \
+        RIGHT_REPORTS | RIGHT_ROOMS)
 
 /* Who delivers is asked for by role or membership alone: an owner does not claim what a courier is waiting for. */
 static const unsigned rights_of_role[] = {
     [MEMBER_ROLE_OWNER] = RIGHTS_ALL & ~RIGHT_DELIVER,
-    [MEMBER_ROLE_STAFF] = RIGHT_STOCK | RIGHT_BOOKINGS | RIGHT_APPROVE | RIGHT_FOR_OTHERS | RIGHT_ORDERS,
+    [MEMBER_ROLE_STAFF] = RIGHTS_ALL & ~(RIGHT_MANAGE | RIGHT_DELIVER),
     [MEMBER_ROLE_KITCHEN] = RIGHT_STOCK | RIGHT_ORDERS,
     [MEMBER_ROLE_COURIER] = RIGHT_DELIVER,
 };
@@ -62,6 +63,21 @@ static unsigned rights_of_roles (const struct service_call *call)
     return rights;
 }
 
+bool rights_lacks_factor (struct service_call *call, const struct id *provider)
+{
+    struct key key = key_entity (TABLE_FACTOR_REQUIRED, provider);
+    return call->principal.kind == PRINCIPAL_KIND_USER && !call->principal.second_factor && service_exists (call, &key);
+}
+
+static unsigned rights_of_member (const struct member *member)
+{
+    maitre_assert (member->role < sizeof rights_of_role / sizeof *rights_of_role);
+    unsigned rights = rights_of_role[member->role];
+    return !member->has_job                  ? rights
+           : member->job == STAFF_JOB_WAITER ? rights & ~(unsigned) RIGHT_REPORTS
+                                             : RIGHT_ROOMS;
+}
+
 static unsigned find_rights (struct service_call *call, const struct id *provider)
 {
     const struct principal *caller = &call->principal;
@@ -71,10 +87,8 @@ static unsigned find_rights (struct service_call *call, const struct id *provide
         return rights | (RIGHTS_ALL & ~RIGHT_DELIVER) | rights_of_roles (call);
     if (caller->kind == PRINCIPAL_KIND_ANONYMOUS)
         return 0;
-    if (rights_load_member (call, provider, &caller->id, &member)) {
-        maitre_assert (member.role < sizeof rights_of_role / sizeof *rights_of_role);
-        return rights | rights_of_role[member.role];
-    }
+    if (rights_load_member (call, provider, &caller->id, &member))
+        return rights_lacks_factor (call, provider) ? 0 : rights | rights_of_member (&member);
     struct key key = key_entity (TABLE_PROVIDER, provider);
     struct provider stored;
     bool exists = service_load (call, &key, &provider_type, &stored);
@@ -82,7 +96,8 @@ static unsigned find_rights (struct service_call *call, const struct id *provide
         return rights;
     rights |= rights_of_roles (call);
     if (exists && stored.has_owner && id_equal (&stored.owner, &caller->id))
-        rights |= RIGHT_MANAGE | RIGHT_STOCK | RIGHT_BOOKINGS | RIGHT_APPROVE | RIGHT_ORDERS;
+        rights |=
+            RIGHT_MANAGE | RIGHT_STOCK | RIGHT_BOOKINGS | RIGHT_APPROVE | RIGHT_ORDERS | RIGHT_REPORTS | RIGHT_ROOMS;
     return rights;
 }
 

@@ -11,6 +11,9 @@
  *   kitchen   orders; how much there is, open or paused
  *   courier   claims and delivers orders
  *
+ * A job narrows the role staff: a waiter reads no reports, and a housekeeper only looks after the rooms. Where the provider requires
+ * a second factor, a membership gives nothing to a user who logged in without one.
+ *
  * Operators may all of it everywhere. So may, in part, who could in the first release:
  *   - API keys of the scope all_providers book and order for anybody; with the role staff or courier they do what that role did.
  *   - A provider whose record counts no members is older than memberships. Its owner is who its record names, and until the first members are
@@ -31,6 +34,8 @@ enum right {
     RIGHT_FOR_OTHERS = 16, /* book and order in a customer's name */
     RIGHT_ORDERS = 32,     /* see and advance its orders */
     RIGHT_DELIVER = 64,    /* claim its orders */
+    RIGHT_REPORTS = 128,   /* read its reports, and its lists of all payments, receipts and invoices */
+    RIGHT_ROOMS = 256,     /* see which rooms are in use, and mark them as clean or dirty */
 };
 
 /* What the caller may do for the provider. */
@@ -41,6 +46,9 @@ static inline bool rights_may (struct service_call *call, const struct id *provi
 {
     return (rights_of (call, provider) & right) != 0;
 }
+
+/* True when the provider requires a second factor, and the caller is a user who logged in without one. */
+bool rights_lacks_factor (struct service_call *call, const struct id *provider);
 
 /* An API key that acts for all providers, as those of the first release do. */
 bool rights_is_machine (const struct service_call *call);

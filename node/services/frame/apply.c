@@ -4,6 +4,7 @@
 #include "node/services/accounts/contact/contact_retention.h"
 #include "node/services/accounts/places/places.h"
 #include "node/services/accounts/signup/signup.h"
+#include "node/services/actor.h"
 #include "node/services/base/outcomes/outcomes.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/hold.h"
@@ -53,7 +54,7 @@ static enum status apply_command (struct service_call *call, const struct log_en
         return STATUS_DATA_LOSS;
     maitre_assert (call->method->number == entry->method);
     maitre_assert (call->method->class == METHOD_WRITE || call->method->class == METHOD_SYSTEM_WRITE);
-    call->principal = (struct principal){entry->actor.principal, entry->actor.kind, entry->actor.roles};
+    call->principal = actor_principal (&entry->actor);
     call->request_id = entry->request_id;
     call->body = entry->body;
     call->prepared = entry->prepared;
@@ -191,7 +192,7 @@ enum status services_encode_command (const struct method *method, const struct p
         .has_request_id = true,
         .request_id = *request_id,
         .has_actor = true,
-        .actor = {.principal = principal->id, .kind = principal->kind, .roles = principal->roles},
+        .actor = actor_of (principal),
         .has_body = true,
         .body = body,
         .has_prepared = prepared.len > 0,

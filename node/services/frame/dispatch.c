@@ -3,6 +3,7 @@
 
 #include "node/services/accounts/auth/auth.h"
 #include "node/services/accounts/group/group.h"
+#include "node/services/accounts/legal/legal.h"
 #include "node/services/accounts/members/members.h"
 #include "node/services/accounts/person/person.h"
 #include "node/services/accounts/places/places.h"
@@ -42,7 +43,7 @@ _Static_assert(METHOD_NUMBER_MAX <= UINT16_MAX, "the table is short enough to be
 static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_AUTH_REGISTER] = {.apply = auth_register_apply, .prepare = auth_register_prepare, .anonymous = true},
     [METHOD_NUMBER_AUTH_LOGIN] = {.apply = auth_login_apply,
-        .prepare = auth_login_prepare,
+        .prepare = auth_password_prepare,
         .guard = auth_login_guard,
         .anonymous = true},
     [METHOD_NUMBER_AUTH_REFRESH] = {.apply = auth_refresh_apply,
@@ -70,6 +71,21 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_AUTH_ISSUE_RESET] = {.apply = auth_issue_reset_apply, .prepare = auth_issue_reset_prepare},
     [METHOD_NUMBER_AUTH_GET_PROFILE] = {.read = auth_get_profile_read},
     [METHOD_NUMBER_AUTH_SET_PROFILE] = {.apply = auth_set_profile_apply},
+    [METHOD_NUMBER_AUTH_ENABLE_FACTOR] = {.apply = auth_enable_factor_apply,
+        .prepare = auth_password_prepare,
+        .anonymous = true},
+    [METHOD_NUMBER_AUTH_DISABLE_FACTOR] = {.apply = auth_disable_factor_apply,
+        .prepare = auth_password_prepare,
+        .anonymous = true},
+    [METHOD_NUMBER_AUTH_RESET_FACTOR] = {.apply = auth_reset_factor_apply},
+    [METHOD_NUMBER_AUTH_REQUEST_CONFIRMATION] = {.apply = auth_request_confirmation_apply},
+    [METHOD_NUMBER_AUTH_ISSUE_CONFIRMATION] = {.apply = auth_issue_confirmation_apply, .prepare = auth_code_prepare},
+    [METHOD_NUMBER_AUTH_CONFIRM_EMAIL] = {.apply = auth_confirm_email_apply, .prepare = auth_code_prepare},
+    [METHOD_NUMBER_AUTH_CLOSE_ACCOUNT] = {.apply = auth_close_account_apply, .prepare = auth_password_prepare},
+    [METHOD_NUMBER_PRIVACY_EXPORT] = {.read = person_export_booking_read},
+    [METHOD_NUMBER_PRIVACY_ERASE] = {.apply = person_erase_booking_apply},
+    [METHOD_NUMBER_PRIVACY_RECORD] = {.apply = person_record_apply},
+    [METHOD_NUMBER_PRIVACY_LOG] = {.read = person_log_read},
     [METHOD_NUMBER_AUTH_EXPORT] = {.read = person_export_read},
     [METHOD_NUMBER_AUTH_ERASE] = {.apply = person_erase_apply},
     [METHOD_NUMBER_AUTH_GET_CONTACT] = {.read = person_get_contact_read},
@@ -98,6 +114,13 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
 
     [METHOD_NUMBER_CATALOG_ADD_MEMBERS] = {.apply = members_add_apply},
     [METHOD_NUMBER_CATALOG_REMOVE_MEMBER] = {.apply = members_remove_apply},
+    [METHOD_NUMBER_CATALOG_REQUIRE_FACTOR] = {.apply = members_require_factor_apply},
+    [METHOD_NUMBER_CATALOG_INVITE_MEMBER] = {.apply = members_invite_apply},
+    [METHOD_NUMBER_CATALOG_WITHDRAW_INVITATION] = {.apply = members_withdraw_apply},
+    [METHOD_NUMBER_CATALOG_ISSUE_INVITATION] = {.apply = members_issue_apply, .prepare = auth_code_prepare},
+    [METHOD_NUMBER_CATALOG_ACCEPT_INVITATION] = {.apply = members_accept_apply, .prepare = auth_code_prepare},
+    [METHOD_NUMBER_CATALOG_SET_LEGAL] = {.apply = legal_set_apply},
+    [METHOD_NUMBER_CATALOG_GET_LEGAL] = {.read = legal_get_read, .anonymous = true},
     [METHOD_NUMBER_CATALOG_LIST_MEMBERS] = {.read = members_list_read},
     [METHOD_NUMBER_CATALOG_LIST_MISSING_MEMBERS] = {.read = members_missing_read},
     [METHOD_NUMBER_CATALOG_CHECK_LINK] = {.read = link_check_read},

@@ -25,7 +25,9 @@ bool api_owns (const char *path)
 static bool takes_password (const char *method)
 {
     return strcmp (method, "auth.Login") == 0 || strcmp (method, "auth.Register") == 0 ||
-           strcmp (method, "auth.ChangePassword") == 0 || strcmp (method, "auth.ForgotPassword") == 0;
+           strcmp (method, "auth.ChangePassword") == 0 || strcmp (method, "auth.ForgotPassword") == 0 ||
+           strcmp (method, "auth.EnableFactor") == 0 || strcmp (method, "auth.DisableFactor") == 0 ||
+           strcmp (method, "auth.CheckPassword") == 0;
 }
 
 bool api_call (struct exchange *exchange, const char *method, struct bytes body, const char *token,

@@ -317,6 +317,9 @@ static void log_in (struct exchange *exchange)
     const char *password = json_string_value (json_object_get (input, "password"));
     request.login = bytes_text (login != NULL ? login : "");
     request.password = bytes_text (password != NULL ? password : "");
+    const char *otp = json_string_value (json_object_get (input, "otp"));
+    request.otp = bytes_text (otp != NULL ? otp : "");
+    request.has_otp = request.otp.len > 0;
     if (codec_encode (&login_request_type, &request, body, sizeof body, &len) != STATUS_OK) {
         problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_REQUEST", login == NULL ? "login" : NULL,
             "send a login of %d to %d characters and a password as JSON", LOGIN_LEN_MIN, LOGIN_LEN_MAX);

@@ -313,6 +313,7 @@ static const char session[] =
     "read.\",\"tags\":[\"session\"],\"requestBody\":{\"required\":true,\"content\":{\"application/json\":{"
     "\"schema\":{\"type\":\"object\",\"required\":[\"login\",\"password\"],\"properties\":{\"login\":{\"type\":"
     "\"string\"},"
+    "\"otp\":{\"type\":\"string\",\"maxLength\":40},"
     "\"password\":{\"type\":\"string\"}}}}}},\"responses\":{\"200\":{\"$ref\":\"#/components/responses/Session\"},"
     "\"4XX\":{\"$ref\":\"#/components/responses/Problem\"}}},"
     "\"delete\":{\"operationId\":\"log_out\",\"summary\":\"Logs the browser out and ends the "

@@ -140,6 +140,8 @@ void answer_finish (struct exchange *exchange)
 {
     char id[ID_TEXT_LEN + 1];
     answer_header (exchange, "X-Content-Type-Options", "nosniff");
+    if (visitor_uses_tls (exchange))
+        answer_header (exchange, MHD_HTTP_HEADER_STRICT_TRANSPORT_SECURITY, "max-age=31536000");
     allow_origin (exchange);
     limits_tell (exchange);
     if (!id_is_zero (&exchange->request_id)) {

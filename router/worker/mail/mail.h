@@ -37,7 +37,11 @@ enum mail_news {
     MAIL_UNANSWERED = 'u',
     MAIL_APPROVED = 'h', /* the request has become a hold */
     MAIL_REMINDER = 'R',
-    MAIL_RESET = 'P',         /* node/services/accounts/auth/auth_forgot.c makes this task */
+    MAIL_RESET = 'P',   /* node/services/accounts/auth/auth_forgot.c makes this task */
+    MAIL_CONFIRM = 'V', /* auth_mail.c beside it makes these four */
+    MAIL_INVITATION = 'J',
+    MAIL_PASSWORD = 'W',
+    MAIL_FACTOR = 'T',
     MAIL_CONFLICTS = 'K',     /* to the business; node/services/inventory/portal/portal_sync.c makes this task */
     MAIL_FEED_FAILING = 'F',  /* the same */
     MAIL_REFUND_FAILED = 'U', /* these two go to the business, and are about a payment */
@@ -59,6 +63,12 @@ static inline bool mail_is_notification (enum mail_news news)
 {
     return mail_is_alert (news) || news == MAIL_NOTIFY_BOOKED || news == MAIL_NOTIFY_REQUESTED ||
            news == MAIL_NOTIFY_CHANGED || news == MAIL_NOTIFY_CANCELLED;
+}
+
+static inline bool mail_is_about_account (enum mail_news news)
+{
+    return news == MAIL_RESET || news == MAIL_CONFIRM || news == MAIL_INVITATION || news == MAIL_PASSWORD ||
+           news == MAIL_FACTOR;
 }
 
 struct mail_sender {
@@ -91,10 +101,11 @@ struct mail_about {
     size_t items_count;
     struct mail_removed removed[MAIL_ITEMS_MAX]; /* what stood behind the last item; the highest position first */
     size_t removed_count;
-    struct maitred_catalog_get_reply *provider; /* NULL in a reset mail, which has the next two */
+    struct maitred_catalog_get_reply *provider; /* NULL in a mail about an account, which has the next two */
     const char *login;
     uint64_t link_ttl_ms;
-    char replaces[REFERENCE_LEN + 1]; /* the booking for which it asks for other dates; empty: none */
+    const char *imprint, *legal_link, *logo_link; /* of the business; each may be NULL */
+    char replaces[REFERENCE_LEN + 1];             /* the booking for which it asks for other dates; empty: none */
     /* The next date of a series that the same call changed. It has its news, reservation and offers, and borrows `provider`. */
     struct mail_about *next_date;
     struct maitred_reserve_get_reply *date_reply; /* in a series, the memory of `reservation` */
@@ -119,7 +130,7 @@ char *mail_text (const struct mail_about *about);
 struct mail_body {
     char subject[400];
     char *text;
-    size_t rest_at, link_at; /* in the text: what follows the heading, and the link if there is one */
+    size_t rest_at, link_at, legal_at; /* in the text: what follows the heading, and the links that it has */
 };
 
 /* False: no memory. Otherwise the caller frees body->text. */
@@ -244,6 +255,14 @@ enum mail_word {
     MAIL_WORD_REFUND,
     MAIL_WORD_VIEW_LINK,
     MAIL_WORD_RESET,
+    MAIL_WORD_CONFIRM,
+    MAIL_WORD_CONFIRM_TEXT,
+    MAIL_WORD_INVITATION,
+    MAIL_WORD_INVITATION_TEXT,
+    MAIL_WORD_PASSWORD,
+    MAIL_WORD_FACTOR,
+    MAIL_WORD_NOT_YOU,
+    MAIL_WORD_LEGAL,
     MAIL_WORD_RESET_ACCOUNT,
     MAIL_WORD_RESET_LINK, /* @ is a number */
     MAIL_WORD_RESET_BUTTON,

@@ -1,5 +1,5 @@
 /* The HTML part, made from the text part, so that both always say the same. Everything is escaped, and only the worker's
- * own link becomes a link. It loads nothing from anywhere. */
+ * own links become links. It loads only the business's logo, from the site. */
 #include <string.h>
 
 #include "router/worker/mail/mail.h"
@@ -28,11 +28,19 @@ static void put_button (FILE *out, const struct mail_about *about)
         out);
     put_escaped (out, about->link, strlen (about->link));
     fprintf (out, "\">%s</a>",
-        mail_word (about->language, about->news == MAIL_RESET          ? MAIL_WORD_RESET_BUTTON
-                                    : about->news == MAIL_CONFLICTS    ? MAIL_WORD_CONFLICTS_BUTTON
-                                    : about->news == MAIL_FEED_FAILING ? MAIL_WORD_CALENDARS_BUTTON
-                                    : about->order != NULL             ? MAIL_WORD_ORDER_BUTTON
-                                                                       : MAIL_WORD_BOOKING_BUTTON));
+        mail_word (about->language, about->news == MAIL_RESET             ? MAIL_WORD_RESET_BUTTON
+                                    : mail_is_about_account (about->news) ? mail_subject (about->news)
+                                    : about->news == MAIL_CONFLICTS       ? MAIL_WORD_CONFLICTS_BUTTON
+                                    : about->news == MAIL_FEED_FAILING    ? MAIL_WORD_CALENDARS_BUTTON
+                                    : about->order != NULL                ? MAIL_WORD_ORDER_BUTTON
+                                                                          : MAIL_WORD_BOOKING_BUTTON));
+}
+
+static void put_legal_link (FILE *out, const struct mail_about *about)
+{
+    fputs ("<a href=\"", out);
+    put_escaped (out, about->legal_link, strlen (about->legal_link));
+    fprintf (out, "\">%s</a>", mail_word (about->language, MAIL_WORD_LEGAL));
 }
 
 /* Items are indented by two spaces, and their extras by four. */
@@ -58,8 +66,14 @@ char *mail_html (const struct mail_about *about, const struct mail_body *body)
     put_escaped (out, body->subject, strlen (body->subject));
     fputs ("</title></head>\n<body style=\"margin:0;padding:16px;background:#f2f4f5\">\n"
            "<div style=\"max-width:560px;margin:0 auto;padding:24px;border-radius:8px;background:#ffffff;color:#1d2428;"
-           "font:16px/1.5 Arial,Helvetica,sans-serif\">\n<h1 style=\"margin:0 0 16px;font-size:22px\">",
+           "font:16px/1.5 Arial,Helvetica,sans-serif\">\n",
         out);
+    if (about->logo_link != NULL) {
+        fputs ("<img alt=\"\" height=\"48\" style=\"margin:0 0 16px\" src=\"", out);
+        put_escaped (out, about->logo_link, strlen (about->logo_link));
+        fputs ("\">\n", out);
+    }
+    fputs ("<h1 style=\"margin:0 0 16px;font-size:22px\">", out);
     put_escaped (out, body->subject, strlen (body->subject));
     fputs ("</h1>\n", out);
     bool in_paragraph = false;
@@ -69,6 +83,8 @@ char *mail_html (const struct mail_about *about, const struct mail_body *body)
         in_paragraph = len > 0;
         if (about->link != NULL && line == body->text + body->link_at)
             put_button (out, about);
+        else if (about->legal_link != NULL && line == body->text + body->legal_at)
+            put_legal_link (out, about);
         else
             put_line (out, line, len);
         line += len;

@@ -137,7 +137,7 @@ static struct quota quota_of (const struct mail_charge *mail, const char *scope,
 /* Returns their number. The first one is that of the customer at the provider. */
 static size_t list_quotas (const struct mail_charge *mail, struct quota quotas[QUOTAS_MAX])
 {
-    if (mail->purpose == MAIL_FOR_RESET) { /* the cluster limits each account */
+    if (mail->purpose >= MAIL_FOR_RESET) { /* about an account */
         quotas[0] = quota_of (mail, "all", NULL, NULL, MAIL_LIMIT_RESETS, 0);
         return 1;
     }

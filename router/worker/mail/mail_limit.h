@@ -27,7 +27,8 @@
 #define MAIL_LIMIT_RESETS 60 /* for all accounts together */
 #define MAIL_LIMIT_FIRST 3   /* mails of one customer and provider that may use the reserves */
 
-enum mail_purpose { MAIL_FOR_CUSTOMER, MAIL_FOR_BUSINESS, MAIL_FOR_RESET };
+/* A notice to a confirmed address has a purpose of its own, so that a stranger's account cannot use up its total. */
+enum mail_purpose { MAIL_FOR_CUSTOMER, MAIL_FOR_BUSINESS, MAIL_FOR_RESET, MAIL_FOR_UNCONFIRMED, MAIL_FOR_CONFIRMED };
 
 /* What a mail is counted by. */
 struct mail_charge {

@@ -50,6 +50,14 @@ enum mail_word mail_subject (enum mail_news news)
         return MAIL_WORD_REMINDER;
     case MAIL_RESET:
         return MAIL_WORD_RESET;
+    case MAIL_CONFIRM:
+        return MAIL_WORD_CONFIRM;
+    case MAIL_INVITATION:
+        return MAIL_WORD_INVITATION;
+    case MAIL_PASSWORD:
+        return MAIL_WORD_PASSWORD;
+    case MAIL_FACTOR:
+        return MAIL_WORD_FACTOR;
     case MAIL_NOTIFY_BOOKED:
         return MAIL_WORD_NOTIFY_BOOKED;
     case MAIL_NOTIFY_REQUESTED:

@@ -515,6 +515,28 @@ static void put_reset (struct text *text, const struct mail_about *about, struct
     put (text, "\r\n%s\r\n", word (text, MAIL_WORD_RESET_IGNORE));
 }
 
+static void put_account (struct text *text, const struct mail_about *about, struct mail_body *body)
+{
+    put_field (text, MAIL_WORD_RESET_ACCOUNT, about->login);
+    put (text, "%s\r\n",
+        word (text, about->news == MAIL_CONFIRM      ? MAIL_WORD_CONFIRM_TEXT
+                    : about->news == MAIL_INVITATION ? MAIL_WORD_INVITATION_TEXT
+                                                     : MAIL_WORD_NOT_YOU));
+    if (about->link != NULL)
+        put_link (text, about, body);
+}
+
+static void put_legal (struct text *text, const struct mail_about *about, struct mail_body *body)
+{
+    if (about->imprint != NULL && about->imprint[0] != '\0')
+        put (text, "\r\n%s\r\n", about->imprint);
+    if (about->legal_link == NULL)
+        return;
+    put (text, "\r\n");
+    body->legal_at = (size_t) ftell (text->out);
+    put (text, "%s: %s\r\n", word (text, MAIL_WORD_LEGAL), about->legal_link);
+}
+
 bool mail_body_write (const struct mail_about *about, struct mail_body *body)
 {
     char subject[sizeof body->subject];
@@ -523,14 +545,16 @@ bool mail_body_write (const struct mail_about *about, struct mail_body *body)
     struct text text = {.language = about->language, .out = open_memstream (&body->text, &len)};
     if (text.out == NULL)
         return false;
-    bool resets = about->news == MAIL_RESET;
-    snprintf (subject, sizeof subject, "%s%s%s", resets ? "" : about->provider->provider->name, resets ? "" : ": ",
+    bool is_named = about->provider != NULL;
+    snprintf (subject, sizeof subject, "%s%s%s", is_named ? about->provider->provider->name : "", is_named ? ": " : "",
         word (&text, mail_subject (about->news)));
     mail_one_line (subject, body->subject, sizeof body->subject);
     put (&text, "%s\r\n\r\n", body->subject);
     body->rest_at = (size_t) ftell (text.out);
-    if (resets)
+    if (about->news == MAIL_RESET)
         put_reset (&text, about, body);
+    else if (mail_is_about_account (about->news))
+        put_account (&text, about, body);
     else if (about->news == MAIL_CONFLICTS)
         put_conflicts (&text, about, body);
     else if (about->news == MAIL_FEED_FAILING)
@@ -539,5 +563,6 @@ bool mail_body_write (const struct mail_about *about, struct mail_body *body)
         put_payment_alert (&text, about, body);
     else
         put_sale (&text, about, body);
+    put_legal (&text, about, body);
     return mail_stream_close (text.out, &body->text) != NULL;
 }

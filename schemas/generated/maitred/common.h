@@ -512,6 +512,11 @@ struct maitred_commitment {
     bool detached; /* it is what a room has lost of its price, and no room is set against it */
 };
 
+struct maitred_accepted_terms {
+    struct maitre_id provider;
+    uint32_t revision; /* of catalog.GetLegal */
+};
+
 struct maitred_reservation {
     struct maitre_id reservation;
     enum maitre_reserve_state state; /* coarse, for older programs: use the stage */
@@ -608,6 +613,10 @@ struct maitred_reservation {
     bool has_pay_later;
     bool pay_later; /* a request that becomes a hold when it is approved, if it has a deposit */
     struct maitre_id replaces; /* optional; it asks for other dates for this booking */
+    bool has_readdressed_ms;
+    uint64_t readdressed_ms; /* stored only: when its e-mail address was last replaced, which ended the links in earlier mails */
+    const struct maitred_accepted_terms *accepted_terms; /* optional; the providers' legal texts that the customer accepted */
+    size_t accepted_terms_count;
 };
 
 #define MAITRED_ORDER_STATE_PLACED MAITRE_ENUM (maitre_order_state, 1)
@@ -786,6 +795,10 @@ struct maitred_order {
     uint64_t refunded_minor; /* what its refunded portions cost after the discount; deducted from the total */
     bool has_minimum_minor;
     uint64_t minimum_minor; /* the minimum order of its delivery zone at the time of ordering */
+    bool has_readdressed_ms;
+    uint64_t readdressed_ms; /* stored only: when its e-mail address was last replaced, which ended the links in earlier mails */
+    const struct maitred_accepted_terms *accepted_terms; /* optional; the providers' legal texts that the customer accepted */
+    size_t accepted_terms_count;
 };
 
 enum maitred_member_role {
@@ -805,6 +818,20 @@ static inline const char *maitred_member_role_name (enum maitred_member_role val
     }
 }
 
+/* These are not roles, because programs of earlier releases could not decode a list of members with a new role. */
+enum maitred_staff_job {
+    MAITRED_STAFF_JOB_WAITER = 1,
+    MAITRED_STAFF_JOB_HOUSEKEEPER = 2
+};
+static inline const char *maitred_staff_job_name (enum maitred_staff_job value)
+{
+    switch (value + 0LL) {
+    case 1: return "waiter";
+    case 2: return "housekeeper";
+    default: return "unknown";
+    }
+}
+
 struct maitred_member {
     struct maitre_id provider;
     struct maitre_id member; /* a user or an API key */
@@ -812,6 +839,7 @@ struct maitred_member {
     const char *login; /* optional; the login as it was given, for display */
     uint64_t since_ms; /* when they became a member, in any role */
     struct maitre_id added_by;
+    enum maitred_staff_job job; /* optional; narrows the role staff; absent: the front desk */
 };
 
 /* A participant in a conversation. */
@@ -1060,6 +1088,18 @@ struct maitred_ledger_entry {
     enum maitred_account_kind other; /* the account on the other side of the transfer */
     struct maitre_id payment; /* optional */
     const char *note; /* optional */
+};
+
+/* Stored apart from the entries, so that erasure removes one row. */
+struct maitred_contact_change {
+    uint64_t version;
+    struct maitred_contact before;
+    struct maitred_contact after;
+};
+
+struct maitred_contact_changes {
+    const struct maitred_contact_change *changes;
+    size_t changes_count;
 };
 
 enum maitred_invoice_kind {
@@ -1337,6 +1377,31 @@ struct maitred_photo {
     uint32_t height;
     uint32_t size; /* of the file, in bytes */
     const char *caption; /* optional; also the alternative text */
+    bool has_logo;
+    bool logo; /* it is the provider's logo */
+};
+
+/* The right that a link came from: a membership of the provider, or the role operator or admin of an account or API key */
+enum maitred_link_right {
+    MAITRED_LINK_RIGHT_MEMBER = 1,
+    MAITRED_LINK_RIGHT_OPERATOR_ACCOUNT = 2,
+    MAITRED_LINK_RIGHT_OPERATOR_KEY = 3
+};
+static inline const char *maitred_link_right_name (enum maitred_link_right value)
+{
+    switch (value + 0LL) {
+    case 1: return "member";
+    case 2: return "operator_account";
+    case 3: return "operator_key";
+    default: return "unknown";
+    }
+}
+
+struct maitred_link_maker {
+    struct maitre_id who; /* the account or API key */
+    enum maitred_link_right right;
+    bool has_member_since_ms;
+    uint64_t member_since_ms; /* stored only: tells their membership from a later one */
 };
 
 /* From rules-2 on: a request holds what it asks for until the provider approves or declines it; who joins the waitlist for what is sold out
@@ -1466,29 +1531,6 @@ struct maitred_feed_event {
     enum maitred_payment_alert alert; /* optional; for payment events: why the provider should look at the payment */
     bool has_with_series;
     bool with_series; /* one call changed several bookings of a series, and this is not the earliest of them */
-};
-
-/* The right that a link came from: a membership of the provider, or the role operator or admin of an account or API key */
-enum maitred_link_right {
-    MAITRED_LINK_RIGHT_MEMBER = 1,
-    MAITRED_LINK_RIGHT_OPERATOR_ACCOUNT = 2,
-    MAITRED_LINK_RIGHT_OPERATOR_KEY = 3
-};
-static inline const char *maitred_link_right_name (enum maitred_link_right value)
-{
-    switch (value + 0LL) {
-    case 1: return "member";
-    case 2: return "operator_account";
-    case 3: return "operator_key";
-    default: return "unknown";
-    }
-}
-
-struct maitred_link_maker {
-    struct maitre_id who; /* the account or API key */
-    enum maitred_link_right right;
-    bool has_member_since_ms;
-    uint64_t member_since_ms; /* stored only: tells their membership from a later one */
 };
 
 /* The amount due to a provider for a booking. */
@@ -1786,6 +1828,11 @@ MAITRE_FIELDS maitred_commitment_fields[] = {
     {13, sizeof (bool), offsetof (struct maitred_commitment, detached), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_commitment_layout = {sizeof (struct maitred_commitment), 13, maitred_commitment_fields};
+MAITRE_FIELDS maitred_accepted_terms_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_accepted_terms, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_accepted_terms, revision), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_accepted_terms_layout = {sizeof (struct maitred_accepted_terms), 2, maitred_accepted_terms_fields};
 MAITRE_FIELDS maitred_reservation_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_reserve_state), offsetof (struct maitred_reservation, state), MAITRE_ALONE, NULL},
@@ -1845,8 +1892,10 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {410, sizeof (struct maitre_id), offsetof (struct maitred_reservation, series), MAITRE_ALONE, NULL},
     {411, sizeof (bool), offsetof (struct maitred_reservation, pay_later), offsetof (struct maitred_reservation, has_pay_later), NULL},
     {412, sizeof (struct maitre_id), offsetof (struct maitred_reservation, replaces), MAITRE_ALONE, NULL},
+    {470, sizeof (uint64_t), offsetof (struct maitred_reservation, readdressed_ms), offsetof (struct maitred_reservation, has_readdressed_ms), NULL},
+    {471, sizeof (struct maitred_accepted_terms), offsetof (struct maitred_reservation, accepted_terms), offsetof (struct maitred_reservation, accepted_terms_count), &maitred_accepted_terms_layout},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 58, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 60, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},
@@ -1910,8 +1959,10 @@ MAITRE_FIELDS maitred_order_fields[] = {
     {402, sizeof (uint64_t), offsetof (struct maitred_order, discount_minor), offsetof (struct maitred_order, has_discount_minor), NULL},
     {403, sizeof (uint64_t), offsetof (struct maitred_order, refunded_minor), offsetof (struct maitred_order, has_refunded_minor), NULL},
     {404, sizeof (uint64_t), offsetof (struct maitred_order, minimum_minor), offsetof (struct maitred_order, has_minimum_minor), NULL},
+    {470, sizeof (uint64_t), offsetof (struct maitred_order, readdressed_ms), offsetof (struct maitred_order, has_readdressed_ms), NULL},
+    {471, sizeof (struct maitred_accepted_terms), offsetof (struct maitred_order, accepted_terms), offsetof (struct maitred_order, accepted_terms_count), &maitred_accepted_terms_layout},
 };
-MAITRE_LAYOUT maitred_order_layout = {sizeof (struct maitred_order), 37, maitred_order_fields};
+MAITRE_LAYOUT maitred_order_layout = {sizeof (struct maitred_order), 39, maitred_order_fields};
 MAITRE_FIELDS maitred_member_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_member, provider), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_member, member), MAITRE_ALONE, NULL},
@@ -1919,8 +1970,9 @@ MAITRE_FIELDS maitred_member_fields[] = {
     {4, sizeof (const char *), offsetof (struct maitred_member, login), MAITRE_ALONE, NULL},
     {5, sizeof (uint64_t), offsetof (struct maitred_member, since_ms), MAITRE_ALONE, NULL},
     {6, sizeof (struct maitre_id), offsetof (struct maitred_member, added_by), MAITRE_ALONE, NULL},
+    {470, sizeof (enum maitred_staff_job), offsetof (struct maitred_member, job), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_member_layout = {sizeof (struct maitred_member), 6, maitred_member_fields};
+MAITRE_LAYOUT maitred_member_layout = {sizeof (struct maitred_member), 7, maitred_member_fields};
 MAITRE_FIELDS maitred_talker_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_talker, person), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_talker, login), MAITRE_ALONE, NULL},
@@ -2005,6 +2057,16 @@ MAITRE_FIELDS maitred_ledger_entry_fields[] = {
     {9, sizeof (const char *), offsetof (struct maitred_ledger_entry, note), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_ledger_entry_layout = {sizeof (struct maitred_ledger_entry), 9, maitred_ledger_entry_fields};
+MAITRE_FIELDS maitred_contact_change_fields[] = {
+    {1, sizeof (uint64_t), offsetof (struct maitred_contact_change, version), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitred_contact), offsetof (struct maitred_contact_change, before), MAITRE_ALONE, &maitred_contact_layout},
+    {3, sizeof (struct maitred_contact), offsetof (struct maitred_contact_change, after), MAITRE_ALONE, &maitred_contact_layout},
+};
+MAITRE_LAYOUT maitred_contact_change_layout = {sizeof (struct maitred_contact_change), 3, maitred_contact_change_fields};
+MAITRE_FIELDS maitred_contact_changes_fields[] = {
+    {1, sizeof (struct maitred_contact_change), offsetof (struct maitred_contact_changes, changes), offsetof (struct maitred_contact_changes, changes_count), &maitred_contact_change_layout},
+};
+MAITRE_LAYOUT maitred_contact_changes_layout = {sizeof (struct maitred_contact_changes), 1, maitred_contact_changes_fields};
 MAITRE_FIELDS maitred_invoice_tax_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_invoice_tax, tax_rate), MAITRE_ALONE, NULL},
     {2, sizeof (int64_t), offsetof (struct maitred_invoice_tax, net_minor), MAITRE_ALONE, NULL},
@@ -2109,8 +2171,15 @@ MAITRE_FIELDS maitred_photo_fields[] = {
     {4, sizeof (uint32_t), offsetof (struct maitred_photo, height), MAITRE_ALONE, NULL},
     {5, sizeof (uint32_t), offsetof (struct maitred_photo, size), MAITRE_ALONE, NULL},
     {6, sizeof (const char *), offsetof (struct maitred_photo, caption), MAITRE_ALONE, NULL},
+    {470, sizeof (bool), offsetof (struct maitred_photo, logo), offsetof (struct maitred_photo, has_logo), NULL},
 };
-MAITRE_LAYOUT maitred_photo_layout = {sizeof (struct maitred_photo), 6, maitred_photo_fields};
+MAITRE_LAYOUT maitred_photo_layout = {sizeof (struct maitred_photo), 7, maitred_photo_fields};
+MAITRE_FIELDS maitred_link_maker_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_link_maker, who), MAITRE_ALONE, NULL},
+    {2, sizeof (enum maitred_link_right), offsetof (struct maitred_link_maker, right), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_link_maker, member_since_ms), offsetof (struct maitred_link_maker, has_member_since_ms), NULL},
+};
+MAITRE_LAYOUT maitred_link_maker_layout = {sizeof (struct maitred_link_maker), 3, maitred_link_maker_fields};
 MAITRE_FIELDS maitred_avail_obstacle_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_avail_obstacle, status), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_avail_obstacle, reason), MAITRE_ALONE, NULL},
@@ -2165,12 +2234,6 @@ MAITRE_FIELDS maitred_feed_event_fields[] = {
     {410, sizeof (bool), offsetof (struct maitred_feed_event, with_series), offsetof (struct maitred_feed_event, has_with_series), NULL},
 };
 MAITRE_LAYOUT maitred_feed_event_layout = {sizeof (struct maitred_feed_event), 24, maitred_feed_event_fields};
-MAITRE_FIELDS maitred_link_maker_fields[] = {
-    {1, sizeof (struct maitre_id), offsetof (struct maitred_link_maker, who), MAITRE_ALONE, NULL},
-    {2, sizeof (enum maitred_link_right), offsetof (struct maitred_link_maker, right), MAITRE_ALONE, NULL},
-    {3, sizeof (uint64_t), offsetof (struct maitred_link_maker, member_since_ms), offsetof (struct maitred_link_maker, has_member_since_ms), NULL},
-};
-MAITRE_LAYOUT maitred_link_maker_layout = {sizeof (struct maitred_link_maker), 3, maitred_link_maker_fields};
 MAITRE_FIELDS maitred_bill_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_bill, about), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_bill_kind), offsetof (struct maitred_bill, kind), MAITRE_ALONE, NULL},

@@ -93,6 +93,8 @@ struct maitred_order_place_request {
     bool has_tip_minor;
     uint64_t tip_minor; /* added to the total, without VAT */
     const char *promotion_code; /* optional; reduces the lines, but not the delivery fee or the tip */
+    const struct maitred_accepted_terms *accepted_terms; /* optional; the legal texts that were shown; refuse (TERMS_CHANGED) if there are newer ones */
+    size_t accepted_terms_count;
 };
 
 struct maitred_order_reply {
@@ -285,8 +287,9 @@ MAITRE_FIELDS maitred_order_place_request_fields[] = {
     {152, sizeof (const char *), offsetof (struct maitred_order_place_request, table), MAITRE_ALONE, NULL},
     {400, sizeof (uint64_t), offsetof (struct maitred_order_place_request, tip_minor), offsetof (struct maitred_order_place_request, has_tip_minor), NULL},
     {401, sizeof (const char *), offsetof (struct maitred_order_place_request, promotion_code), MAITRE_ALONE, NULL},
+    {471, sizeof (struct maitred_accepted_terms), offsetof (struct maitred_order_place_request, accepted_terms), offsetof (struct maitred_order_place_request, accepted_terms_count), &maitred_accepted_terms_layout},
 };
-MAITRE_LAYOUT maitred_order_place_request_layout = {sizeof (struct maitred_order_place_request), 17, maitred_order_place_request_fields};
+MAITRE_LAYOUT maitred_order_place_request_layout = {sizeof (struct maitred_order_place_request), 18, maitred_order_place_request_fields};
 MAITRE_FIELDS maitred_order_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_reply, order), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_order_state), offsetof (struct maitred_order_reply, state), MAITRE_ALONE, NULL},

@@ -31,6 +31,8 @@ struct maitred_photo_update_request {
     struct maitre_id photo;
     const char *caption; /* optional; an empty text removes the caption */
     uint32_t position; /* optional; 1 makes it the cover photo; a number past the end makes it the last */
+    bool has_logo;
+    bool logo; /* makes a provider's photo its only logo, or an ordinary photo again */
 };
 
 struct maitred_photo_gallery_reply {
@@ -80,8 +82,9 @@ MAITRE_FIELDS maitred_photo_update_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_photo_update_request, photo), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_photo_update_request, caption), MAITRE_ALONE, NULL},
     {3, sizeof (uint32_t), offsetof (struct maitred_photo_update_request, position), MAITRE_ALONE, NULL},
+    {470, sizeof (bool), offsetof (struct maitred_photo_update_request, logo), offsetof (struct maitred_photo_update_request, has_logo), NULL},
 };
-MAITRE_LAYOUT maitred_photo_update_request_layout = {sizeof (struct maitred_photo_update_request), 3, maitred_photo_update_request_fields};
+MAITRE_LAYOUT maitred_photo_update_request_layout = {sizeof (struct maitred_photo_update_request), 4, maitred_photo_update_request_fields};
 MAITRE_FIELDS maitred_photo_gallery_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_photo_gallery_reply, subject), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_photo_gallery_reply, subject_version), MAITRE_ALONE, NULL},

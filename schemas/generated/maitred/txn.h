@@ -13,6 +13,8 @@ struct maitred_actor {
     struct maitre_id principal;
     enum maitred_principal_kind kind;
     uint32_t roles; /* bits of maitred_role */
+    bool has_second_factor;
+    bool second_factor; /* the user logged in with a second factor */
 };
 
 /* What became of a reservation, for what it has in another shard; or the other way round. Only the newest version matters. */
@@ -40,6 +42,8 @@ struct maitred_txn_news {
     uint64_t waived_minor; /* from a part: how much of its fees has been waived in all */
     bool has_alone;
     bool alone; /* for a part: as in a reservation */
+    const struct maitred_accepted_terms *accepted_terms; /* optional; the providers' legal texts that the customer accepted */
+    size_t accepted_terms_count;
 };
 
 struct maitred_txn_prepare_request {
@@ -128,8 +132,9 @@ MAITRE_FIELDS maitred_actor_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_actor, principal), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_principal_kind), offsetof (struct maitred_actor, kind), MAITRE_ALONE, NULL},
     {3, sizeof (uint32_t), offsetof (struct maitred_actor, roles), MAITRE_ALONE, NULL},
+    {470, sizeof (bool), offsetof (struct maitred_actor, second_factor), offsetof (struct maitred_actor, has_second_factor), NULL},
 };
-MAITRE_LAYOUT maitred_actor_layout = {sizeof (struct maitred_actor), 3, maitred_actor_fields};
+MAITRE_LAYOUT maitred_actor_layout = {sizeof (struct maitred_actor), 4, maitred_actor_fields};
 MAITRE_FIELDS maitred_txn_news_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_txn_news, to), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_txn_news, from), MAITRE_ALONE, NULL},
@@ -146,8 +151,9 @@ MAITRE_FIELDS maitred_txn_news_fields[] = {
     {61, sizeof (uint64_t), offsetof (struct maitred_txn_news, contact_ms), offsetof (struct maitred_txn_news, has_contact_ms), NULL},
     {220, sizeof (uint64_t), offsetof (struct maitred_txn_news, waived_minor), offsetof (struct maitred_txn_news, has_waived_minor), NULL},
     {400, sizeof (bool), offsetof (struct maitred_txn_news, alone), offsetof (struct maitred_txn_news, has_alone), NULL},
+    {471, sizeof (struct maitred_accepted_terms), offsetof (struct maitred_txn_news, accepted_terms), offsetof (struct maitred_txn_news, accepted_terms_count), &maitred_accepted_terms_layout},
 };
-MAITRE_LAYOUT maitred_txn_news_layout = {sizeof (struct maitred_txn_news), 15, maitred_txn_news_fields};
+MAITRE_LAYOUT maitred_txn_news_layout = {sizeof (struct maitred_txn_news), 16, maitred_txn_news_fields};
 MAITRE_FIELDS maitred_txn_prepare_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_txn_prepare_request, part), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_txn_prepare_request, whole), MAITRE_ALONE, NULL},

@@ -223,6 +223,9 @@ node_create() {
       [ $was_running = 0 ] || systemctl start "maitred@$node"
       fail "no node was created; the message above says why.${given[join]:+ If you need a new invitation, run maitred setup --invite on a machine of the cluster.}"
     fi
+    # A restored cluster may have programs that register short passwords.
+    [ -n "${given[restore]:-}" ] || grep -q '^strong_passwords' "$STAGE_DIR"/node-*.conf ||
+      sed -i '$ a strong_passwords = 1' "$STAGE_DIR"/node-*.conf
     note_set stage-complete
   fi
   stage_install

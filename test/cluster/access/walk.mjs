@@ -6,6 +6,7 @@ import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { png } from "../gateway/pictures.mjs";
+import { newFactor } from "../gateway/totp.mjs";
 
 const { BIN: bin, ROOT: root, MAITRE_TOKEN: admin } = process.env;
 const everybody = "ncdrmoa", users = "cdrmoa", password = "open sesame";
@@ -150,6 +151,19 @@ const walk = [
   ["auth.Export", users, () => ({})],
   ["auth.Export", "ca", () => ({ person: ids.c })],
   ["auth.Erase", "a", () => ({ about: hotel, person: random (16) })],
+  ["auth.Erase", "da", () => ({ about: hotel, person: ids.d })],
+  ["auth.CheckPassword", everybody, () => ({ login: "ann", password: "walnut ferry lantern" })],
+  ["auth.EnableFactor", everybody, async () => ({ login: (await newcomer ()).login, password, ...newFactor () })],
+  ["auth.DisableFactor", everybody, () => ({ login: logins.d, password }), { fine: ["WRONG_STATE"] }],
+  ["auth.ResetFactor", "a", () => ({ login: logins.d }), { fine: ["WRONG_STATE"] }],
+  ["auth.RequestConfirmation", "da", () => ({ login: logins.d }), { fine: ["BAD_EMAIL"] }],
+  ["auth.IssueConfirmation", "oa", () => ({ user: ids.d, code: random (16) }), { fine: ["WRONG_STATE"] }],
+  ["auth.ConfirmEmail", "d", () => ({ login: logins.d, code: random (16) }), { fine: ["BAD_CODE"] }],
+  ["auth.CloseAccount", "d", () => ({ login: logins.d, password, check_only: true })],
+  ["privacy.Export", "coa", async () => ({ about: await booked () })],
+  ["privacy.Erase", "coa", async () => ({ about: await booked ("hold") }), { fine: ["NOT_ENDED"] }],
+  ["privacy.Record", "moa", () => ({ about: hotel, rows: 3 })],
+  ["privacy.Log", "oa", () => ({ provider: hotel }), { sees: rows ("entries") }],
   ["auth.WhoAmI", everybody, () => ({})],
   ["auth.CreateApiKey", "a", () => ({ key: random (16), name: "walk", roles: 0 })],
   ["auth.RevokeApiKey", "a", () => ({ key: random (16) })],
@@ -189,6 +203,13 @@ const walk = [
     return { provider: hotel, member };
   }],
   ["catalog.ListMembers", "moa", () => ({ provider: hotel })],
+  ["catalog.RequireFactor", "oa", () => ({ provider: hotel, required: false })],
+  ["catalog.InviteMember", "oa", who => ({ provider: hotel, email: `${who}@example.com`, role: "staff" })],
+  ["catalog.WithdrawInvitation", "oa", who => ({ provider: hotel, email: `${who}@example.com` })],
+  ["catalog.IssueInvitation", "oa", () => ({ provider: hotel, invitation: hotel, code: random (16) }), { fine: ["NO_INVITATION"] }],
+  ["catalog.AcceptInvitation", "d", () => ({ provider: hotel, login: logins.d, code: random (16) }), { fine: ["NO_INVITATION"] }],
+  ["catalog.SetLegal", "oa", () => ({ provider: hotel, imprint: "Walk Ltd" })],
+  ["catalog.GetLegal", everybody, () => ({ provider: hotel })],
   ["catalog.ListMissingMembers", "oa", () => ({ provider: hotel })],
   ["catalog.ArchiveOffer", "oa", () => ({ offer: suite })],
   ["catalog.RestoreOffer", "oa", () => ({ offer: suite })],

@@ -5,6 +5,8 @@ import { test } from "node:test";
 import { reportStay } from "./calendars.mjs";
 import { admin, good } from "./door.mjs";
 import { png } from "./pictures.mjs";
+import { issue } from "./privacy.mjs";
+import { newFactor } from "./totp.mjs";
 
 const { json: openapi } = await good ("GET", "/openapi.json");
 /** @type {Record<string, {verb: string, path: string, operation: any}>} */
@@ -92,6 +94,23 @@ test ("every example does what it says", async () => {
   await send ("update_reservation");
   await book ();
   await send ("release_reservation");
+
+  // Eve joins the staff, and later closes her account.
+  const eve = body_of ("close_account");
+  real.set (body_of ("erase_person").person, (await good ("POST", "/v1/register", { body: eve })).json.user);
+  real.set (body_of ("enable_factor").otp, newFactor ().otp);
+  for (const name of ["check_password", "enable_factor", "disable_factor", "enable_factor", "require_factor", "invite_member",
+    "withdraw_invitation", "set_legal", "get_legal", "export_booking", "erase_booking", "record_export"])
+    await send (name);
+  await send ("reset_factor", admin);
+  assert.equal ((await send ("list_privacy_log")).json.entries.length, 3);
+  const { json: hers } = await good ("POST", "/v1/login", { body: eve });
+  await good ("PUT", "/v1/users/eve/profile", { token: hers.access_token, body: { profile: { email: "eve@example.com" } } });
+  await send ("request_confirmation", hers.access_token);
+  issue ("auth.IssueConfirmation", { user: hers.user });
+  issue ("catalog.IssueInvitation", { provider: put (parameter_of ("get_provider", "id")), invitation: (await send ("invite_member")).json.id });
+  for (const name of ["confirm_email", "accept_invitation", "erase_person", "close_account"])
+    await send (name, hers.access_token);
 
   // Two tables that are on sale now.
   const { json: tables } = await good ("POST", "/v1/offers", { token, body: { provider: put (body_of ("create_offer").provider), kind: "table",

@@ -7,6 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { calendarRoutes } from "./calendars.mjs";
 import { admin, call, good, hotel, key, password, person } from "./door.mjs";
 import { png } from "./pictures.mjs";
+import { privacyRoutes } from "./privacy.mjs";
 import { scheduleRoutes } from "./schedules.mjs";
 
 /**
@@ -375,6 +376,7 @@ const routes = {
       wrong: { body: { unit, from: "1", to: "3" }, field: "reason" }, check: (json) => assert.equal (json.moved, 1) };
   },
   ...calendarRoutes,
+  ...privacyRoutes,
   ...scheduleRoutes,
   unblock_unit: async () => {
     const { id, names: [unit] } = await named ();

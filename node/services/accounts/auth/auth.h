@@ -1,7 +1,7 @@
 /* Users, their sessions, and API keys.
  *
  * Room: node/services/accounts/auth, pure; internal to the services. A user lives in the shard of the normalised login, an API key in the
- * system shard. No secret comes here: a password arrives as a hash or as a verdict in `prepared`, tokens are added to the reply
+ * system shard. No password comes here: it arrives as a hash or as a verdict in `prepared`, tokens are added to the reply
  * by node/identity.
  *
  * Invariants (auth_recount)
@@ -9,7 +9,7 @@
  *   2. A user's id is a function of the login, and of how many deleted users had it before; its placement hash is the login's.
  *   3. A user has at most AUTH_SESSIONS_MAX sessions: the oldest makes room.
  *   4. A session's sequence grows with every refresh. A refresh with an older one means that two parties have the token: the
- *      session is removed (the only refusal that changes something).
+ *      session is removed. This refusal changes something, as does that of a wrong one-time code.
  *   5. An API key, once revoked, stays revoked; its row never leaves.
  */
 #ifndef MAITRED_NODE_SERVICES_AUTH_AUTH_H
@@ -54,6 +54,18 @@ void auth_prepare_verify (struct services_prepare *prepare, const struct user_re
  * CREDENTIALS_CHANGED, BAD_CREDENTIALS, LOCKED. */
 bool auth_check_verdict (struct service_call *call, struct bytes login, struct user_record *user);
 
+/* The `prepare` of a request whose first two fields are a login and its password. */
+service_prepare auth_password_prepare;
+
+/* The `prepare` of a request whose secrets are codes. Its handler reads them: the log has only the rows that it writes. */
+service_prepare auth_code_prepare;
+
+/* What is stored of a random code, in the arena. */
+struct bytes auth_digest (struct service_call *call, struct bytes code);
+
+/* Stores a user whose credentials have changed, ends their sessions, and answers. */
+void auth_finish_change (struct service_call *call, const struct user_record *user);
+
 uint64_t auth_count_sessions (struct service_call *call, const struct id *user);
 
 /* Removes the user's sessions, or only that one; returns how many there were. */
@@ -69,7 +81,6 @@ service_apply auth_change_password_apply;
 
 /* ---- auth_sessions.c: `prepared` of Login is a verdict: one byte (1: the password is right) and the 8-byte version of the
  * credentials that were looked at; of Refresh one byte (1: the token is ours), 16 of session, 8 of sequence */
-service_prepare auth_login_prepare;
 service_guard auth_login_guard;
 service_apply auth_login_apply;
 service_prepare auth_refresh_prepare;
@@ -84,6 +95,7 @@ service_apply auth_lock_apply;
 service_prepare auth_reset_password_prepare;
 service_apply auth_reset_password_apply;
 service_apply auth_delete_user_apply;
+service_apply auth_close_account_apply;
 
 /* False after refusing: only administrators do this. */
 bool auth_is_admin (struct service_call *call, const char *message);
@@ -113,11 +125,43 @@ bool auth_may_reset_by_mail (const struct service_call *call, const struct user_
 /* To be called before the user's profile gets another e-mail address. */
 void auth_address_changes (const struct service_call *call, struct user_record *user);
 /* To be called when the user gets another password, however it came. */
-void auth_password_changes (const struct service_call *call, struct user_record *user);
+void auth_password_changes (struct service_call *call, struct user_record *user);
+
+/* ---- auth_factor.c: `prepared` is a verdict */
+service_apply auth_enable_factor_apply;
+service_apply auth_disable_factor_apply;
+service_apply auth_reset_factor_apply;
+
+/* Passes a user without a second factor. Otherwise it uses the code up or counts it as wrong, and stores the user. False after
+ * refusing. */
+bool auth_factor_check (struct service_call *call, struct user_record *user, struct bytes otp);
+/* The same for a repeated login, which must bring the code that its session began with. */
+bool auth_factor_check_repeat (
+    struct service_call *call, struct user_record *user, struct bytes otp, struct bytes digest);
+
+/* ---- auth_mail.c */
+service_apply auth_issue_confirmation_apply;
+service_apply auth_confirm_email_apply;
+
+/* The values of enum mail_news in router/worker/mail/mail.h. */
+enum auth_mail {
+    AUTH_MAIL_CONFIRM = 'V',
+    AUTH_MAIL_INVITATION = 'J',
+    AUTH_MAIL_PASSWORD = 'W',
+    AUTH_MAIL_FACTOR = 'T'
+};
+
+/* Leaves a task for maitre-worker. `place` is the provider or the user. False after refusing (TOO_MANY_TASKS). */
+bool auth_mail_add (struct service_call *call, enum auth_mail mail, const struct id *place, const struct id *about);
+/* A security notice. It never refuses: a full queue must not keep a stolen password valid. */
+void auth_mail_notify (struct service_call *call, enum auth_mail mail, const struct user_record *user);
+/* Answers auth.RequestConfirmation. */
+void auth_mail_confirm (struct service_call *call, struct user_record *user);
 
 /* ---- auth_profile.c */
 service_apply auth_get_profile_read;
 service_apply auth_set_profile_apply;
+service_apply auth_request_confirmation_apply;
 
 /* A new password, however it came, ends a code that would set another one. */
 static inline void auth_forget_code (struct user_record *user)

@@ -1,5 +1,7 @@
 #include "node/services/accounts/auth/auth.h"
 
+#include <sodium/crypto_hash_sha256.h>
+
 #include "schemas/runtime/placement_hash.h"
 #include "schemas/runtime/assert.h"
 
@@ -96,6 +98,42 @@ void auth_prepare_verify (struct services_prepare *prepare, const struct user_re
     prepare->hash = user != NULL ? user->hash : DUMMY_HASH;
     maitre_assert (prepare->hash.len <= PASSWORD_HASH_LEN_MAX);
     prepare->credentials_version = user != NULL ? user->version : AUTH_NOBODY_VERSION;
+}
+
+void auth_password_prepare (struct service_call *call, struct services_prepare *prepare, struct bytes *logged_body)
+{
+    const struct codec_type *type = call->method->request;
+    uint8_t *logged = service_clone (call, call->request, 1, 0, type->size);
+    maitre_assert (type->fields[0].kind == CODEC_TEXT && type->fields[1].secret);
+    const struct bytes *login = (const void *) (logged + type->fields[0].offset);
+    struct bytes *password = (void *) (logged + type->fields[1].offset), normalised;
+    struct user_record user;
+    if (!auth_normalise (call, *login, &normalised))
+        return;
+    auth_prepare_verify (prepare, auth_load_user (call, normalised, &user) ? &user : NULL, *password);
+    *password = AUTH_NO_SECRET;
+    *logged_body = service_encode (call, type, logged);
+}
+
+void auth_code_prepare (struct service_call *call, struct services_prepare *prepare, struct bytes *logged_body)
+{
+    (void) prepare;
+    *logged_body = service_encode (call, call->method->request, call->request);
+}
+
+struct bytes auth_digest (struct service_call *call, struct bytes code)
+{
+    uint8_t *digest = service_alloc (call, crypto_hash_sha256_BYTES);
+    crypto_hash_sha256 (digest, code.data, code.len);
+    return bytes_of (digest, crypto_hash_sha256_BYTES);
+}
+
+void auth_finish_change (struct service_call *call, const struct user_record *user)
+{
+    struct change_password_reply reply = {.user = user->user, .has_changed_ms = true, .changed_ms = call->time_ms};
+    auth_store_user (call, user);
+    (void) auth_remove_sessions (call, &user->user, NULL);
+    service_reply_ok (call, &change_password_reply_type, &reply);
 }
 
 bool auth_check_verdict (struct service_call *call, struct bytes login, struct user_record *user)

@@ -47,6 +47,7 @@ void auth_address_changes (const struct service_call *call, struct user_record *
 {
     struct mail_reset *reset = &user->mail_reset;
     bool trusted = (call->principal.roles & ROLE_ADMIN) != 0 || call->time_ms < user->created_ms + NEW_ACCOUNT_MS;
+    user->confirmation.open = false;
     if (reset->mailed)
         auth_forget_code (user);
     reset->has_open = reset->open = false;
@@ -55,8 +56,9 @@ void auth_address_changes (const struct service_call *call, struct user_record *
     user->has_mail_reset = user->has_mail_reset || !trusted;
 }
 
-void auth_password_changes (const struct service_call *call, struct user_record *user)
+void auth_password_changes (struct service_call *call, struct user_record *user)
 {
+    auth_mail_notify (call, AUTH_MAIL_PASSWORD, user);
     auth_forget_code (user);
     if (call->time_ms < user->mail_reset.address_from_ms)
         user->mail_reset.address_from_ms = NEVER_MS;

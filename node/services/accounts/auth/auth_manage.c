@@ -1,6 +1,7 @@
 /* What administrators do with users: look up, lock, give a new password, delete. */
 #include "node/services/accounts/auth/auth.h"
 
+#include "schemas/generated/pay.h"
 #include "schemas/runtime/assert.h"
 
 bool auth_is_admin (struct service_call *call, const char *message)
@@ -98,6 +99,23 @@ void auth_lock_apply (struct service_call *call)
     answer_roles (call, &user, user.locked ? 0 : user.roles);
 }
 
+static void delete_user (struct service_call *call, const struct user_record *user)
+{
+    struct key id_key = key_entity (TABLE_USER_ID, &user->user);
+    struct user_record left = {.user = user->user,
+        .login = user->login,
+        .version = user->version,
+        .created_ms = user->created_ms,
+        .has_deleted = true,
+        .deleted = true,
+        .has_users_before = user->has_users_before,
+        .users_before = user->users_before};
+    (void) auth_remove_sessions (call, &user->user, NULL);
+    service_remove (call, &id_key);
+    auth_store_user (call, &left);
+    answer_roles (call, user, 0);
+}
+
 void auth_delete_user_apply (struct service_call *call)
 {
     const struct delete_user_request *request = call->request;
@@ -105,19 +123,42 @@ void auth_delete_user_apply (struct service_call *call)
     if (!auth_is_admin (call, "only an administrator deletes accounts; ask one") ||
         !open_user (call, request->login, &user))
         return;
-    struct key id_key = key_entity (TABLE_USER_ID, &user.user);
-    struct user_record left = {.user = user.user,
-        .login = user.login,
-        .version = user.version,
-        .created_ms = user.created_ms,
-        .has_deleted = true,
-        .deleted = true,
-        .has_users_before = user.has_users_before,
-        .users_before = user.users_before};
-    (void) auth_remove_sessions (call, &user.user, NULL);
-    service_remove (call, &id_key);
-    auth_store_user (call, &left);
-    answer_roles (call, &user, 0);
+    delete_user (call, &user);
+}
+
+static bool find_money (void *found, struct bytes key, struct bytes value)
+{
+    struct account account;
+    (void) key;
+    *(bool *) found = codec_decode (&account_type, value, CODEC_STRICT, NULL, &account, NULL) == STATUS_OK &&
+                      (account.kind == ACCOUNT_KIND_WALLET || account.kind == ACCOUNT_KIND_HELD) &&
+                      account.balance_minor != 0;
+    return !*(bool *) found;
+}
+
+void auth_close_account_apply (struct service_call *call)
+{
+    const struct close_account_request *request = call->request;
+    struct user_record user;
+    bool has_money = false;
+    if (!auth_check_verdict (call, request->login, &user))
+        return;
+    struct key from = key_entity (TABLE_ACCOUNT, &user.user), to = from;
+    key_after_prefix (&to);
+    state_scan (call->state, key_of (&from), key_of (&to), false, find_money, &has_money);
+    if (!id_equal (&user.user, &call->principal.id))
+        service_refuse (
+            call, STATUS_PERMISSION_DENIED, "NOT_YOURS", "only its user closes an account; log in as that user", NULL);
+    else if ((user.roles & (ROLE_OPERATOR | ROLE_ADMIN)) != 0)
+        service_refuse (call, STATUS_PERMISSION_DENIED, "NOT_ALLOWED",
+            "this account runs the cluster; ask an administrator to delete it", NULL);
+    else if (has_money)
+        service_refuse (call, STATUS_FAILED_PRECONDITION, "WALLET_NOT_EMPTY",
+            "the wallet still has money; spend it, or ask the operator to pay it out", NULL);
+    else if (request->check_only)
+        service_reply_ok (call, &set_role_reply_type, &(struct set_role_reply){.user = user.user, .roles = user.roles});
+    else
+        delete_user (call, &user);
 }
 
 /* ---- ResetPassword */
@@ -151,8 +192,5 @@ void auth_reset_password_apply (struct service_call *call)
     user.hash = call->prepared;
     user.version++;
     auth_password_changes (call, &user);
-    auth_store_user (call, &user);
-    (void) auth_remove_sessions (call, &user.user, NULL);
-    struct change_password_reply reply = {.user = user.user, .has_changed_ms = true, .changed_ms = call->time_ms};
-    service_reply_ok (call, &change_password_reply_type, &reply);
+    auth_finish_change (call, &user);
 }

@@ -7,6 +7,10 @@
 static void answer (struct service_call *call, const struct user_record *user)
 {
     struct get_profile_reply reply = {.login = user->login, .profile = user->profile, .version = user->profile_version};
+    reply.has_confirmed_email = user->has_confirmed_email;
+    reply.confirmed_email = user->confirmed_email;
+    reply.has_recovery_codes = user->has_factor;
+    reply.recovery_codes = user->factor.recovery_count;
     service_reply_ok (call, &get_profile_reply_type, &reply);
 }
 
@@ -58,4 +62,12 @@ void auth_set_profile_apply (struct service_call *call)
     user.profile_version++;
     auth_store_user (call, &user);
     answer (call, &user);
+}
+
+void auth_request_confirmation_apply (struct service_call *call)
+{
+    const struct get_profile_request *request = call->request;
+    struct user_record user;
+    if (open_user (call, request->login, ROLE_ADMIN, &user))
+        auth_mail_confirm (call, &user);
 }

@@ -113,7 +113,8 @@ bool auth_redeem_reset_guard (struct service_call *call)
 void auth_redeem_reset_apply (struct service_call *call)
 {
     struct user_record user;
-    if (!check_code (call, &user))
+    const struct change_password_request *request = call->request;
+    if (!check_code (call, &user) || !auth_factor_check (call, &user, request->otp))
         return;
     struct bytes hash = bytes_of (call->prepared.data + VERDICT_BYTES, call->prepared.len - VERDICT_BYTES);
     if (!auth_read_hash (call, hash))
@@ -121,8 +122,5 @@ void auth_redeem_reset_apply (struct service_call *call)
     user.hash = hash;
     user.version++;
     auth_password_changes (call, &user);
-    auth_store_user (call, &user);
-    (void) auth_remove_sessions (call, &user.user, NULL);
-    struct change_password_reply reply = {.user = user.user, .has_changed_ms = true, .changed_ms = call->time_ms};
-    service_reply_ok (call, &change_password_reply_type, &reply);
+    auth_finish_change (call, &user);
 }

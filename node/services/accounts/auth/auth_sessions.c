@@ -1,6 +1,7 @@
 /* Login, Refresh, Revoke: the sessions of a user. A session's id is the request id of its login. */
 #include "node/services/accounts/auth/auth.h"
 
+#include "node/services/base/outcomes/outcomes.h"
 #include "schemas/runtime/assert.h"
 
 #define REFRESH_BYTES (1 + ID_SIZE + 8)
@@ -23,6 +24,8 @@ static void reply_session (struct service_call *call, const struct user_record *
     struct login_reply reply = {.user = user->user,
         .roles = user->roles,
         .session = *session,
+        .has_second_factor = record->has_otp_digest,
+        .second_factor = record->has_otp_digest,
         .sequence = record->sequence,
         .issued_ms = record->issued_ms,
         .access_expires_ms = record->issued_ms + AUTH_ACCESS_TTL_MS};
@@ -31,28 +34,22 @@ static void reply_session (struct service_call *call, const struct user_record *
 
 /* ---- Login */
 
-void auth_login_prepare (struct service_call *call, struct services_prepare *prepare, struct bytes *logged_body)
-{
-    const struct login_request *request = call->request;
-    struct bytes normalised;
-    struct user_record user;
-    if (!auth_normalise (call, request->login, &normalised))
-        return;
-    bool known = auth_load_user (call, normalised, &user);
-    auth_prepare_verify (prepare, known ? &user : NULL, request->password);
-    struct login_request logged = *request;
-    logged.password = AUTH_NO_SECRET;
-    *logged_body = service_encode (call, &login_request_type, &logged);
-    maitre_assert (prepare->kind == SERVICES_PREPARE_VERIFY);
-    maitre_assert (logged_body->data != call->body.data);
-}
-
+/* A repeat gets the tokens again, and a session's id is no secret. So it must bring the second factor again too. */
 bool auth_login_guard (struct service_call *call)
 {
     maitre_assert (!call->answered);
     const struct login_request *request = call->request;
     struct user_record user;
-    return auth_check_verdict (call, request->login, &user);
+    struct request_record record;
+    struct session_record session = {0};
+    if (!auth_check_verdict (call, request->login, &user))
+        return false;
+    if (!user.has_factor || !outcomes_find (call, &call->request_id, &call->principal.id, &record) ||
+        record.status != STATUS_OK)
+        return true;
+    struct key key = session_key (&user.user, &call->request_id);
+    (void) service_load (call, &key, &session_record_type, &session);
+    return auth_factor_check_repeat (call, &user, request->otp, session.otp_digest);
 }
 
 struct oldest {
@@ -94,8 +91,12 @@ void auth_login_apply (struct service_call *call)
     bool verified = auth_check_verdict (call, request->login, &user);
     maitre_assert (verified);
     maitre_assert (call->prepared.data[0] != 0);
+    if (!auth_factor_check (call, &user, request->otp))
+        return;
     make_room_for_session (call, &user.user);
-    struct session_record session = {.sequence = 1, .issued_ms = call->time_ms};
+    struct session_record session = {.sequence = 1, .issued_ms = call->time_ms, .has_otp_digest = user.has_factor};
+    if (user.has_factor)
+        session.otp_digest = auth_digest (call, request->otp);
     struct key key = session_key (&user.user, &call->request_id);
     service_store (call, &key, &session_record_type, &session);
     reply_session (call, &user, &call->request_id, &session);

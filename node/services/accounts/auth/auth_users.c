@@ -150,7 +150,7 @@ void auth_change_password_apply (struct service_call *call)
 {
     const struct change_password_request *request = call->request;
     struct user_record user;
-    if (!auth_check_verdict (call, request->login, &user))
+    if (!auth_check_verdict (call, request->login, &user) || !auth_factor_check (call, &user, request->otp))
         return;
     maitre_assert (call->prepared.len >= VERDICT_BYTES);
     struct bytes hash = bytes_of (call->prepared.data + VERDICT_BYTES, call->prepared.len - VERDICT_BYTES);
@@ -160,8 +160,5 @@ void auth_change_password_apply (struct service_call *call)
     user.version++;
     auth_password_changes (call, &user);
     maitre_assert (!bytes_equal (user.hash, AUTH_NO_SECRET));
-    auth_store_user (call, &user);
-    (void) auth_remove_sessions (call, &user.user, NULL);
-    struct change_password_reply reply = {.user = user.user, .has_changed_ms = true, .changed_ms = call->time_ms};
-    service_reply_ok (call, &change_password_reply_type, &reply);
+    auth_finish_change (call, &user);
 }

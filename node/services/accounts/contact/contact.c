@@ -2,6 +2,7 @@
 #include "node/services/accounts/contact/contact.h"
 
 #include "node/services/accounts/contact/contact_metadata.h"
+#include "node/services/accounts/legal/legal.h"
 #include "node/services/inventory/stock/offer.h"
 #include "schemas/generated/pay.h"
 
@@ -44,7 +45,10 @@ bool contact_begin_reservation (
         call, &reservation->customer, &given, &request->contact_defaults, reservation->note, &reservation->contact);
     reservation->has_contact_ms = reservation->has_contact;
     reservation->contact_ms = call->time_ms;
-    return true;
+    reservation->has_accepted_terms = request->has_accepted_terms;
+    reservation->accepted_terms = request->accepted_terms;
+    reservation->accepted_terms_count = request->accepted_terms_count;
+    return legal_check_accepted (call, request->accepted_terms, request->accepted_terms_count);
 }
 
 bool contact_begin_order (struct service_call *call, const struct order_place_request *request, struct order *order)
@@ -54,7 +58,10 @@ bool contact_begin_order (struct service_call *call, const struct order_place_re
         return false;
     order->has_contact =
         complete (call, &order->customer, &given, &request->contact_defaults, order->note, &order->contact);
-    return true;
+    order->has_accepted_terms = request->has_accepted_terms;
+    order->accepted_terms = request->accepted_terms;
+    order->accepted_terms_count = request->accepted_terms_count;
+    return legal_check_accepted (call, request->accepted_terms, request->accepted_terms_count);
 }
 
 /* ---- corrections */
@@ -70,10 +77,22 @@ static bool drop_name (const struct contact *change, bool *has_note, struct byte
     return true;
 }
 
+/* The links that were mailed to the old address end: node/calls/lookups_privacy.c. */
+static void readdress (
+    const struct service_call *call, const struct contact *change, struct bytes old, bool *has, uint64_t *at_ms)
+{
+    if (!change->has_email || old.len == 0 || bytes_equal (old, change->email))
+        return;
+    *has = true;
+    *at_ms = call->time_ms > *at_ms ? call->time_ms : *at_ms + 1;
+}
+
 bool contact_correct_reservation (
     struct service_call *call, const struct contact *change, struct reservation *reservation)
 {
     const struct contact before = reservation->contact;
+    readdress (call, change, before.has_email ? before.email : reservation->email, &reservation->has_readdressed_ms,
+        &reservation->readdressed_ms);
     bool changed = drop_name (change, &reservation->has_note, &reservation->note);
     if (change->has_email && reservation->has_email) { /* older clients read this copy */
         changed = changed || !bytes_equal (reservation->email, change->email);
@@ -88,9 +107,10 @@ bool contact_correct_reservation (
     return true;
 }
 
-bool contact_correct_order (const struct contact *change, struct order *order)
+bool contact_correct_order (struct service_call *call, const struct contact *change, struct order *order)
 {
     const struct contact before = order->contact;
+    readdress (call, change, before.email, &order->has_readdressed_ms, &order->readdressed_ms);
     bool changed = drop_name (change, &order->has_note, &order->note);
     order->has_contact = contact_merge (&order->contact, change);
     return changed || !contact_equal (&before, &order->contact);
@@ -169,10 +189,18 @@ void contact_put_news (const struct reservation *whole, struct txn_news *news)
     news->contact_ms = whole->contact_ms;
     news->has_contact = whole->has_contact;
     news->contact = whole->contact;
+    news->has_accepted_terms = whole->has_accepted_terms;
+    news->accepted_terms = whole->accepted_terms;
+    news->accepted_terms_count = whole->accepted_terms_count;
 }
 
 bool contact_take_news (const struct txn_news *news, struct reservation *part)
 {
+    if (news->has_accepted_terms) {
+        part->has_accepted_terms = news->has_accepted_terms;
+        part->accepted_terms = news->accepted_terms;
+        part->accepted_terms_count = news->accepted_terms_count;
+    }
     if (!news->has_contact_ms || news->contact_ms <= part->contact_ms)
         return false;
     struct contact usable = contact_usable (&news->contact);
@@ -195,20 +223,19 @@ static void forget_changes (struct service_call *call, const struct id *id)
 
 bool contact_forget_reservation (struct service_call *call, struct reservation *reservation)
 {
-    bool had = reservation->has_contact || reservation->has_note || reservation->has_email;
-    reservation->has_contact = reservation->has_email = false;
-    reservation->has_note = reservation->has_note && PLANTED (ERASE_KEEPS_NOTES);
+    struct bytes note = reservation->note;
+    bool had = contact_clear_personal (&reservation_type, reservation);
+    if (PLANTED (ERASE_KEEPS_NOTES)) {
+        reservation->has_note = note.len > 0;
+        reservation->note = note;
+    }
     forget_changes (call, &reservation->reservation);
     return contact_metadata_remove (call, &reservation->reservation, &reservation->customer) || had;
 }
 
 bool contact_forget_order (struct service_call *call, struct order *order)
 {
-    bool had = order->has_contact || order->has_note || order->has_address || order->has_postcode;
-    order->has_contact = order->has_note = order->has_address = false;
-    order->has_postcode = false;
+    bool had = contact_clear_personal (&order_type, order);
     forget_changes (call, &order->order);
-    for (size_t i = 0; i < order->history_count; i++)
-        order->history[i].has_note = false;
     return contact_metadata_remove (call, &order->order, &order->customer) || had;
 }

@@ -39,6 +39,11 @@ bool contact_equal (const struct contact *a, const struct contact *b);
 /* The NAME of a note "Guest: NAME; REST", or an empty text. *rest, if not NULL, is the note without the name. */
 struct bytes contact_name_in_note (struct bytes note, struct bytes *rest);
 
+/* ---- contact_personal.c */
+
+/* Removes or empties the personal fields at any depth. Returns whether there was anything. */
+bool contact_clear_personal (const struct codec_type *type, void *record);
+
 /* ---- contact.c */
 
 /* Gives a new record, which has its customer and note, the request's contact. False after refusing. */
@@ -49,7 +54,7 @@ bool contact_begin_order (struct service_call *call, const struct order_place_re
 /* Applies a checked correction. False if it changes nothing. */
 bool contact_correct_reservation (
     struct service_call *call, const struct contact *change, struct reservation *reservation);
-bool contact_correct_order (const struct contact *change, struct order *order);
+bool contact_correct_order (struct service_call *call, const struct contact *change, struct order *order);
 
 /* For a reply, once what the caller may not see is removed: completes the contact from an old note and `email`. */
 void contact_show_reservation (struct reservation *reservation);
@@ -65,8 +70,8 @@ void contact_put_news (const struct reservation *whole, struct txn_news *news);
 /* Gives a part the contact in the news, if that is newer than its own. Returns whether it was. */
 bool contact_take_news (const struct txn_news *news, struct reservation *part);
 
-/* Removes all that identifies the customer, and the customer's metadata. The caller stores the record. Returns whether
- * there was anything. */
+/* Removes all that identifies the customer, the customer's metadata and the desks' notes. The caller stores the record.
+ * Returns whether there was anything. */
 bool contact_forget_reservation (struct service_call *call, struct reservation *reservation);
 bool contact_forget_order (struct service_call *call, struct order *order);
 

@@ -106,13 +106,31 @@ void contact_metadata_commit (struct service_call *call, const struct contact_me
         service_store (call, &plan->key, &metadata_record_type, &plan->record);
 }
 
-bool contact_metadata_remove (struct service_call *call, const struct id *object, const struct id *party)
+static bool visit_party (void *party, struct bytes key, struct bytes value)
 {
-    struct key key = key_pair (TABLE_METADATA, object, party);
-    if (!service_exists (call, &key))
-        return false;
-    service_remove (call, &key);
-    return true;
+    (void) value;
+    (void) key_read_id (key, 1 + ID_SIZE, party);
+    return false;
+}
+
+bool contact_metadata_remove (struct service_call *call, const struct id *object, const struct id *customer)
+{
+    const struct metadata_entry note = {.key = BYTES_LITERAL ("desk_note")};
+    struct key from = key_entity (TABLE_METADATA, object), to = from;
+    bool had = false;
+    key_after_prefix (&to);
+    for (;;) {
+        struct id party = {{0}};
+        struct contact_metadata plan;
+        state_scan (call->state, key_of (&from), key_of (&to), false, visit_party, &party);
+        if (id_is_zero (&party) ||
+            !contact_metadata_plan (call, object, &party, &note, 1, id_equal (&party, customer), &plan))
+            return had;
+        contact_metadata_commit (call, &plan);
+        had = had || plan.changed;
+        from = plan.key;
+        key_bytes (&from, BYTES_LITERAL ("\0"));
+    }
 }
 
 /* ---- replies. Finding the party may load providers, which must not count towards the size of a page. */

@@ -35,8 +35,8 @@ bool contact_metadata_plan (struct service_call *call, const struct id *object, 
 /* Stores the change. A zeroed plan changes nothing. */
 void contact_metadata_commit (struct service_call *call, const struct contact_metadata *plan);
 
-/* Returns whether there was any. */
-bool contact_metadata_remove (struct service_call *call, const struct id *object, const struct id *party);
+/* Removes the customer's metadata, and the key desk_note of all others. Returns whether there was any. */
+bool contact_metadata_remove (struct service_call *call, const struct id *object, const struct id *customer);
 
 /* The party's list; false if it has none. */
 bool contact_metadata_load (struct service_call *call, const struct id *object, const struct id *party,

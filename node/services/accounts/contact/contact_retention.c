@@ -136,28 +136,39 @@ static uint64_t reservation_days (struct service_call *call, const struct reserv
     return shortest;
 }
 
-static uint64_t reservation_due (struct service_call *call, const struct reservation *reservation)
+uint64_t contact_retention_reservation_end (struct service_call *call, const struct reservation *reservation)
 {
     if (reservation->state == RESERVE_STATE_HELD || reservation->stage == RESERVE_STAGE_WAITING ||
         reservation->history_count == 0)
         return NEVER;
-    uint64_t days = reservation_days (call, reservation);
     uint64_t end_ms = reservation->history[reservation->history_count - 1].at_ms;
-    if (days > 0 && reservation->state == RESERVE_STATE_CONFIRMED) {
+    if (reservation->state == RESERVE_STATE_CONFIRMED) {
         end_ms = later (end_ms, contact_retention_items_end (call, reservation));
         for (size_t i = 0; i < reservation->parts_count; i++)
             end_ms = later (end_ms, reservation->parts[i].ends_ms);
     }
-    return due_after (end_ms, days);
+    return end_ms;
 }
 
-static uint64_t order_due (struct service_call *call, const struct order *order)
+static uint64_t reservation_due (struct service_call *call, const struct reservation *reservation)
+{
+    uint64_t days = reservation->state == RESERVE_STATE_HELD ? 0 : reservation_days (call, reservation);
+    return days == 0 ? NEVER : due_after (contact_retention_reservation_end (call, reservation), days);
+}
+
+uint64_t contact_retention_order_end (const struct order *order)
 {
     uint64_t state = order->state;
     if (state == ORDER_STATE_PLACED || state == ORDER_STATE_ACCEPTED || state == ORDER_STATE_PREPARING ||
         state == ORDER_STATE_READY || state == ORDER_STATE_IN_TRANSIT || order->history_count == 0)
         return NEVER;
-    return due_after (order->history[order->history_count - 1].at_ms, days_of (call, &order->provider));
+    return order->history[order->history_count - 1].at_ms;
+}
+
+static uint64_t order_due (struct service_call *call, const struct order *order)
+{
+    uint64_t end_ms = contact_retention_order_end (order);
+    return end_ms == NEVER ? NEVER : due_after (end_ms, days_of (call, &order->provider));
 }
 
 void contact_retention_queue_reservation (struct service_call *call, const struct reservation *reservation)
@@ -200,8 +211,8 @@ static void look_at_order (struct service_call *call, const struct id *id)
         queue (call, due_ms, id, JOB_ORDER);
         return;
     }
-    (void) contact_forget_order (call, &order); /* its result does not count the notes in the history */
-    service_store (call, &key, &order_type, &order);
+    if (contact_forget_order (call, &order))
+        service_store (call, &key, &order_type, &order);
 }
 
 static void look_at (struct service_call *call, const struct id *id, bool order)

@@ -35,6 +35,10 @@ void contact_retention_queue_order (struct service_call *call, const struct orde
 /* When the last of the reservation's items in this shard ends. CONTACT_RETENTION_OPEN: one has no date and is still unused. */
 uint64_t contact_retention_items_end (struct service_call *call, const struct reservation *reservation);
 
+/* When the record ends, or CONTACT_RETENTION_OPEN. */
+uint64_t contact_retention_reservation_end (struct service_call *call, const struct reservation *reservation);
+uint64_t contact_retention_order_end (const struct order *order);
+
 /* The time of the first row of the queue from `from_ms` on; UINT64_MAX if there is none. */
 uint64_t contact_retention_deadline (struct state *state, uint64_t from_ms);
 

@@ -97,8 +97,7 @@ static bool choose (struct service_call *call, bool has_login, struct bytes logi
     return true;
 }
 
-/* The provider of a change of members; false after refusing. */
-static bool open_provider (struct service_call *call, const struct id *id, struct provider *provider)
+bool members_open_provider (struct service_call *call, const struct id *id, struct provider *provider)
 {
     struct key key = key_entity (TABLE_PROVIDER, id);
     if (!service_load (call, &key, &provider_type, provider)) {
@@ -109,7 +108,7 @@ static bool open_provider (struct service_call *call, const struct id *id, struc
     if (rights_may (call, id, RIGHT_MANAGE))
         return true;
     service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
-        "only the provider's owner and operators change who its members are; ask one of them", "provider");
+        "only the provider's owner and operators may do this; ask one of them", "provider");
     return false;
 }
 
@@ -142,12 +141,19 @@ static bool is_among (const struct id *who, const struct id *ids, size_t count)
     return false;
 }
 
-void members_add_apply (struct service_call *call)
+bool members_check_job (struct service_call *call, uint64_t role, bool has_job)
 {
-    const struct add_members_request *request = call->request;
-    struct provider provider;
-    if (!open_provider (call, &request->provider, &provider))
-        return;
+    if (!has_job || role == MEMBER_ROLE_STAFF)
+        return true;
+    service_refuse_field (
+        call, STATUS_INVALID_ARGUMENT, "BAD_MEMBER", "only the role staff has jobs; leave the job out", "job");
+    return false;
+}
+
+void members_add (struct service_call *call, const struct provider *present, const struct add_members_request *request,
+    const struct id *by)
+{
+    struct provider provider = *present;
     struct id ids[MEMBERS_MAX + ADD_MEMBERS_REQUEST_MEMBERS_COUNT_MAX + 1];
     size_t count = members_gather (call, &request->provider, ids);
     if (count == 0 && provider.has_owner)
@@ -160,8 +166,11 @@ void members_add_apply (struct service_call *call)
             .role = wanted->role,
             .has_login = wanted->has_login,
             .since_ms = call->time_ms,
-            .added_by = call->principal.id};
-        if (!choose (call, wanted->has_login, wanted->login, wanted->has_member, &wanted->member, &member->login,
+            .added_by = *by,
+            .has_job = wanted->has_job,
+            .job = wanted->job};
+        if (!members_check_job (call, wanted->role, wanted->has_job) ||
+            !choose (call, wanted->has_login, wanted->login, wanted->has_member, &wanted->member, &member->login,
                 &member->member))
             return;
         if (wanted->has_login)
@@ -188,6 +197,42 @@ void members_add_apply (struct service_call *call)
     finish (call, &provider, count);
 }
 
+void members_add_apply (struct service_call *call)
+{
+    const struct add_members_request *request = call->request;
+    struct provider provider;
+    if (members_open_provider (call, &request->provider, &provider))
+        members_add (call, &provider, request, &call->principal.id);
+}
+
+/* ---- RequireFactor */
+
+static void refuse_without_factor (struct service_call *call)
+{
+    service_refuse (call, STATUS_PERMISSION_DENIED, "FACTOR_REQUIRED",
+        "this needs a second factor; turn one on for your account, then log in again", NULL);
+}
+
+void members_require_factor_apply (struct service_call *call)
+{
+    const struct require_factor_request *request = call->request;
+    struct key key = key_entity (TABLE_FACTOR_REQUIRED, &request->provider);
+    struct provider provider;
+    if (!members_open_provider (call, &request->provider, &provider))
+        return;
+    if (!request->required)
+        service_remove (call, &key);
+    else if (!provider.has_members)
+        service_refuse (call, STATUS_NOT_FOUND, "NO_MEMBER", "the provider has no members yet; add them first", NULL);
+    else if (call->principal.kind == PRINCIPAL_KIND_USER && !call->principal.second_factor &&
+             !service_is_operator (call))
+        refuse_without_factor (call); /* the owner would lose access */
+    else
+        service_mark (call, &key);
+    if (!call->answered)
+        service_reply_ok (call, &empty_type, &(struct empty){0});
+}
+
 /* ---- RemoveMember */
 
 void members_remove_apply (struct service_call *call)
@@ -196,7 +241,7 @@ void members_remove_apply (struct service_call *call)
     struct provider provider;
     struct id who, ids[MEMBERS_MAX];
     struct bytes login;
-    if (!open_provider (call, &request->provider, &provider) ||
+    if (!members_open_provider (call, &request->provider, &provider) ||
         !choose (call, request->has_login, request->login, request->has_member, &request->member, &login, &who))
         return;
     size_t count = members_gather (call, &request->provider, ids);
@@ -222,7 +267,14 @@ void members_list_read (struct service_call *call)
 {
     const struct list_members_request *request = call->request;
     struct id ids[MEMBERS_MAX];
-    if (rights_of (call, &request->provider) == 0) {
+    struct member own;
+    unsigned rights = rights_of (call, &request->provider);
+    if (rights == 0 && rights_lacks_factor (call, &request->provider) &&
+        rights_load_member (call, &request->provider, &call->principal.id, &own)) {
+        refuse_without_factor (call);
+        return;
+    }
+    if (rights == 0) {
         service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
             "only members of the provider and operators see who its members are; ask one of them", "provider");
         return;
@@ -231,6 +283,14 @@ void members_list_read (struct service_call *call)
     struct list_members_reply reply = {.members = service_alloc (call, (count + 1) * sizeof *reply.members),
         .members_count = count,
         .any_staff = count == 0};
+    struct key factor = key_entity (TABLE_FACTOR_REQUIRED, &request->provider);
+    struct key invited = key_entity (TABLE_INVITATIONS, &request->provider);
+    struct staff_invitations all = {0};
+    reply.has_factor_required = reply.factor_required = service_exists (call, &factor);
+    reply.has_invitations =
+        (rights & RIGHT_MANAGE) != 0 && service_load (call, &invited, &staff_invitations_type, &all);
+    reply.invitations = all.invitations;
+    reply.invitations_count = all.invitations_count;
     for (size_t i = 0; i < count; i++)
         if (!rights_load_member (call, &request->provider, &ids[i], &reply.members[i]))
             service_damage (call);

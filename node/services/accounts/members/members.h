@@ -29,4 +29,19 @@ service_recount members_recount;
 /* The ids of a provider's members in order; returns how many there are, at most MEMBERS_MAX. */
 size_t members_gather (struct service_call *call, const struct id *provider, struct id ids[MEMBERS_MAX]);
 
+/* Loads a provider that the caller manages. False after refusing. */
+bool members_open_provider (struct service_call *call, const struct id *id, struct provider *provider);
+
+/* False after refusing a job for another role than staff. */
+bool members_check_job (struct service_call *call, uint64_t role, bool has_job);
+
+/* Adds members on the authority of `by`, which the caller has checked, and answers. */
+void members_add (struct service_call *call, const struct provider *present, const struct add_members_request *request,
+    const struct id *by);
+
+service_apply members_require_factor_apply;
+
+/* members_invite.c */
+service_apply members_invite_apply, members_withdraw_apply, members_issue_apply, members_accept_apply;
+
 #endif

@@ -34,4 +34,7 @@ service_apply person_get_contact_read; /* person_contact.c, as the two below */
 service_apply person_update_reservation_apply;
 service_apply person_update_order_apply;
 
+/* person_booking.c */
+service_apply person_export_booking_read, person_erase_booking_apply, person_record_apply, person_log_read;
+
 #endif

@@ -101,7 +101,7 @@ void person_update_order_apply (struct service_call *call)
     if (!contact_metadata_plan (
             call, &order.order, &party, request->metadata, request->metadata_count, false, &metadata))
         return;
-    if (contact_correct_order (&change, &order) || metadata.changed) {
+    if (contact_correct_order (call, &change, &order) || metadata.changed) {
         contact_metadata_commit (call, &metadata);
         order.has_updates = true;
         order.updates++;

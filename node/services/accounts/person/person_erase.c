@@ -3,6 +3,7 @@
 
 #include "node/services/accounts/auth/auth.h"
 #include "node/services/accounts/contact/contact.h"
+#include "node/services/accounts/contact/contact_retention.h"
 #include "node/services/base/rights.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/messaging/events/events.h"
@@ -16,9 +17,18 @@ struct erasing {
     struct id person;
     struct person_place place;
     uint64_t emptied;
+    bool own; /* the person asks, so what a business still needs is kept */
+    uint64_t kept;
     struct id ids[PERSON_STEP_ROWS_MAX];
     size_t count;
 };
+
+static bool keeps (const struct service_call *call, struct erasing *erasing, uint64_t end_ms)
+{
+    bool is_needed = erasing->own && end_ms > call->time_ms;
+    erasing->kept += is_needed;
+    return is_needed;
+}
 
 static void empty_reservation (struct service_call *call, struct erasing *erasing, const struct id *id)
 {
@@ -28,7 +38,8 @@ static void empty_reservation (struct service_call *call, struct erasing *erasin
         service_damage (call);
         return;
     }
-    if (!contact_forget_reservation (call, &row))
+    if (keeps (call, erasing, contact_retention_reservation_end (call, &row)) ||
+        !contact_forget_reservation (call, &row))
         return;
     erasing->emptied++;
     reserve_lookup_store (call, &row);
@@ -42,6 +53,8 @@ static void empty_order (struct service_call *call, struct erasing *erasing, con
         service_damage (call);
         return;
     }
+    if (keeps (call, erasing, contact_retention_order_end (&row)))
+        return;
     erasing->emptied += contact_forget_order (call, &row);
     service_store (call, &key, &order_type, &row);
 }
@@ -61,9 +74,7 @@ static bool empty_messages (struct service_call *call, struct erasing *erasing, 
             service_damage (call);
             return false;
         }
-        if (id_equal (&message.from, &erasing->person) && message.text.len > 0) {
-            message.text.len = 0;
-            message.has_login = false;
+        if (id_equal (&message.from, &erasing->person) && contact_clear_personal (&message_type, &message)) {
             service_store (call, &key, &message_type, &message);
             erasing->emptied++;
         }
@@ -84,12 +95,11 @@ static bool empty_conversation (struct service_call *call, struct erasing *erasi
         service_damage (call);
         return false;
     }
-    if (!talker.left) {
-        conversation.people--;
-        service_store (call, &key, &conversation_type, &conversation);
-    }
-    erasing->emptied += talker.has_login;
-    talker.has_login = false;
+    if (id_equal (&conversation.started_by, &erasing->person) && !conversation.has_provider)
+        erasing->emptied += contact_clear_personal (&conversation_type, &conversation);
+    conversation.people -= !talker.left;
+    service_store (call, &key, &conversation_type, &conversation);
+    erasing->emptied += contact_clear_personal (&talker_type, &talker);
     talker.has_left = talker.left = true;
     service_store (call, &row, &talker_type, &talker);
     return empty_messages (call, erasing, &conversation);
@@ -114,7 +124,8 @@ static void end_membership (struct service_call *call, struct erasing *erasing, 
     }
     erasing->emptied++;
     if (provider.has_owner && id_equal (&provider.owner, &erasing->person)) {
-        member.has_login = false;
+        erasing->kept += erasing->own;
+        (void) contact_clear_personal (&member_type, &member);
         service_store (call, &row, &member_type, &member);
         return;
     }
@@ -175,7 +186,10 @@ void person_erase_apply (struct service_call *call)
     const struct erase_request *request = call->request;
     struct erasing *erasing = service_zero (call, sizeof *erasing);
     erasing->person = request->person;
-    if (!auth_is_admin (call, "only an administrator erases what is kept about somebody; ask one"))
+    erasing->own = call->principal.kind == PRINCIPAL_KIND_USER && id_equal (&request->person, &call->principal.id) &&
+                   (call->principal.roles & ROLE_ADMIN) == 0;
+    if (!erasing->own &&
+        !auth_is_admin (call, "only an administrator erases what is kept about somebody else; ask one"))
         return;
     if (!person_place_read (request->has_cursor ? request->cursor : (struct bytes){0}, &erasing->place) ||
         erasing->place.stage >= STAGES) {
@@ -183,14 +197,23 @@ void person_erase_apply (struct service_call *call)
             call, STATUS_INVALID_ARGUMENT, "BAD_CURSOR", "no reply gave this cursor; begin without one", "cursor");
         return;
     }
-    bool done = erasing->place.stage == STAGE_EVENTS
-                    ? events_forget (call, &erasing->person, &erasing->place.number, &erasing->emptied)
-                    : erase_rows (call, erasing);
-    if (call->damaged)
-        return;
-    if (done)
-        erasing->place = (struct person_place){.stage = (uint8_t) (erasing->place.stage + 1)};
-    struct erase_reply reply = {.emptied = erasing->emptied, .has_cursor = erasing->place.stage < STAGES};
+    /* People do not remove themselves from the record of who changed what. A browser asks every shard, so it gets no empty steps. */
+    uint8_t stages = erasing->own ? STAGE_EVENTS : STAGES;
+    for (bool more = true; more && erasing->place.stage < stages;) {
+        bool done = erasing->place.stage == STAGE_EVENTS
+                        ? events_forget (call, &erasing->person, &erasing->place.number, &erasing->emptied)
+                        : erase_rows (call, erasing);
+        if (call->damaged)
+            return;
+        if (done)
+            erasing->place = (struct person_place){.stage = (uint8_t) (erasing->place.stage + 1)};
+        more = done && erasing->own && erasing->count == 0;
+    }
+    struct erase_reply reply = {.emptied = erasing->emptied,
+        .has_cursor = erasing->place.stage<stages, .has_kept = erasing->kept> 0,
+        .kept = erasing->kept,
+        .next = id_make (0, call->config->shard, 0)};
+    reply.has_next = !reply.has_cursor && call->config->shard < call->config->shard_count;
     if (reply.has_cursor)
         reply.cursor = person_place_write (call, &erasing->place);
     service_reply_ok (call, &erase_reply_type, &reply);

@@ -63,6 +63,8 @@ static bool read_account (struct service_call *call, struct export *export)
         .display_name = user.display_name,
         .has_profile = user.has_profile,
         .profile = user.profile,
+        .has_confirmed_email = user.has_confirmed_email,
+        .confirmed_email = user.confirmed_email,
         .sessions = auth_count_sessions (call, &user.user)};
     return take (call, export, EXPORT_WHAT_ACCOUNT, before);
 }
@@ -91,7 +93,7 @@ static enum service_row reservation_row (struct service_call *call, void *argume
     row->has_reservation = service_load (call, &key, &reservation_type, &row->reservation);
     if (row->has_reservation) {
         struct reservation *reservation = &row->reservation;
-        reservation->has_updates = reservation->has_contact_ms = false;
+        reservation->has_updates = reservation->has_readdressed_ms = reservation->has_contact_ms = false;
         contact_show_reservation (reservation);
         add_contact_changes (call, id, row);
         reservation->has_metadata =
@@ -109,7 +111,7 @@ static enum service_row order_row (struct service_call *call, void *argument, co
     uint64_t what = export->place.stage == EXPORT_WHAT_DELIVERY ? EXPORT_WHAT_DELIVERY : EXPORT_WHAT_ORDER;
     row->has_order = service_load (call, &key, &order_type, &row->order);
     if (row->has_order && what == EXPORT_WHAT_ORDER) {
-        row->order.has_updates = false;
+        row->order.has_updates = row->order.has_readdressed_ms = false;
         contact_show_order (&row->order);
         add_contact_changes (call, id, row);
         row->order.has_metadata =
@@ -117,6 +119,7 @@ static enum service_row order_row (struct service_call *call, void *argument, co
     }
     if (what == EXPORT_WHAT_DELIVERY) { /* the address and the notes are the customer's data, not the courier's */
         row->order.has_address = row->order.has_postcode = row->order.has_note = row->order.has_contact = false;
+        row->order.has_readdressed_ms = false;
         for (size_t i = 0; i < row->order.history_count; i++) {
             struct order_history *step = &row->order.history[i];
             step->has_note = step->has_note && id_equal (&step->actor, &export->person);

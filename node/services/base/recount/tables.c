@@ -19,6 +19,7 @@
 #include "schemas/generated/person.h"
 #include "schemas/generated/photo.h"
 #include "schemas/generated/placement.h"
+#include "schemas/generated/privacy.h"
 #include "schemas/generated/reserve.h"
 #include "schemas/generated/series.h"
 #include "schemas/generated/short_name.h"
@@ -88,6 +89,10 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_METADATA] = {1 + 2 * ID_SIZE, &metadata_record_type},
     [TABLE_CONTACT_DAYS] = {1 + ID_SIZE},
     [TABLE_CONTACT_DUE] = {1 + 8 + ID_SIZE + 1},
+    [TABLE_FACTOR_REQUIRED] = {1 + ID_SIZE},
+    [TABLE_INVITATIONS] = {1 + ID_SIZE, &staff_invitations_type},
+    [TABLE_LEGAL] = {1 + ID_SIZE + 4, &legal_texts_type},
+    [TABLE_PRIVACY_LOG] = {1 + ID_SIZE + 8, &privacy_entry_type},
     [TABLE_USER] = {ANY_LEN, &user_record_type},
     [TABLE_USER_ID] = {1 + ID_SIZE},
     [TABLE_SESSION] = {1 + 2 * ID_SIZE, &session_record_type},

@@ -44,7 +44,7 @@ static bool may_list (struct service_call *call, const struct listing *list)
     if (service_is_operator (call) || request->has_about ||
         (list->customer != NULL && id_equal (list->customer, &call->principal.id)) ||
         (request->has_provider &&
-            (!service_is_local (call, &request->provider) || rights_may (call, &request->provider, RIGHT_BOOKINGS))))
+            (!service_is_local (call, &request->provider) || rights_may (call, &request->provider, RIGHT_REPORTS))))
         return true;
     service_refuse (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
         "only the provider's owner and staff, and operators list others' invoices; name a provider of yours, or leave "

@@ -111,7 +111,7 @@ static bool may_list (struct service_call *call, const struct pay_list_request *
 {
     if (service_is_operator (call) || (request->has_customer && id_equal (&request->customer, &call->principal.id)) ||
         (request->has_provider &&
-            (!service_is_local (call, &request->provider) || rights_may (call, &request->provider, RIGHT_BOOKINGS))) ||
+            (!service_is_local (call, &request->provider) || rights_may (call, &request->provider, RIGHT_REPORTS))) ||
         (!request->has_customer && !request->has_provider && !(request->has_stuck && request->stuck)))
         return true;
     service_refuse (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",

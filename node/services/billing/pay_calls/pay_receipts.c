@@ -140,7 +140,7 @@ static bool choose (struct service_call *call, const struct service_page *page, 
     struct payment payment;
     struct pay_about *about = service_alloc (call, sizeof *about);
     if (service_exists (call, &key)) {
-        if (rights_may (call, &request->about, RIGHT_BOOKINGS)) {
+        if (rights_may (call, &request->about, RIGHT_REPORTS)) {
             list_provider (call, &request->about, page, list);
             return true;
         }

@@ -16,7 +16,7 @@ static bool check_query (struct service_call *call, const struct report_query *q
     if (!service_load (call, &key, &provider_type, provider))
         service_refuse_field (
             call, STATUS_NOT_FOUND, "NO_PROVIDER", "there is no such provider; check the id", "provider");
-    else if (!rights_may (call, &query->provider, RIGHT_BOOKINGS))
+    else if (!rights_may (call, &query->provider, RIGHT_REPORTS))
         service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
             "only the provider's owner and staff, and operators read its reports; name a provider of yours",
             "provider");

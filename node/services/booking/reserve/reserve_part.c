@@ -3,6 +3,7 @@
 
 #include "node/services/accounts/contact/contact.h"
 #include "node/services/accounts/contact/contact_metadata.h"
+#include "node/services/accounts/legal/legal.h"
 #include "node/services/base/rights.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "schemas/runtime/assert.h"
@@ -146,6 +147,7 @@ void reserve_show_part (struct service_call *call, struct reservation *reservati
     reservation->has_note = reservation->has_note && reads;
     reservation->has_email = reservation->has_email && reads;
     reservation->has_withdrawn = reservation->has_note_for = false;
+    legal_show_own (call, reservation);
     contact_show_reservation (reservation);
 }
 

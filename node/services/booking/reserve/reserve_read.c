@@ -103,6 +103,9 @@ void reserve_guest_key_read (struct service_call *call)
     }
     struct reserve_guest_key_reply reply = {
         .reservation = request->reservation, .customer = is_booking ? reservation.customer : order.customer};
+    reply.readdressed_ms = is_booking ? reservation.readdressed_ms : order.readdressed_ms;
+    reply.email = is_booking ? reservation.contact.email : order.contact.email;
+    reply.has_readdressed_ms = reply.has_email = reply.readdressed_ms != 0;
     service_reply_ok (call, &reserve_guest_key_reply_type, &reply);
 }
 

@@ -187,6 +187,9 @@ static struct services_reply create_date (struct run *run, struct series_date *d
         .note = request->note,
         .has_contact = request->has_contact,
         .contact = request->contact,
+        .has_accepted_terms = request->has_accepted_terms,
+        .accepted_terms = request->accepted_terms,
+        .accepted_terms_count = request->accepted_terms_count,
         .has_contact_defaults = request->has_contact_defaults,
         .contact_defaults = request->contact_defaults};
     return draft_run (run->draft, METHOD_NUMBER_RESERVE_CREATE, reserve_create_apply, &create);

@@ -2,6 +2,7 @@
 #include "node/services/booking/txn/txn_part.h"
 
 #include "node/services/accounts/contact/contact.h"
+#include "node/services/actor.h"
 #include "node/services/billing/billing.h"
 #include "node/services/booking/reserve/reserve_deposit.h"
 #include "node/services/booking/reserve/waiting.h"
@@ -250,9 +251,8 @@ size_t txn_asks (const struct services_config *config, struct state *state, cons
     const struct principal *principal = &from->principal;
     struct service_call call = {
         .config = config, .state = state, .arena = arena, .method = from->method, .principal = *principal};
-    struct txn_prepare_request common = {.attempt = attempt,
-        .request_id = from->request_id,
-        .actor = {.principal = principal->id, .kind = principal->kind, .roles = principal->roles}};
+    struct txn_prepare_request common = {
+        .attempt = attempt, .request_id = from->request_id, .actor = actor_of (principal)};
     struct reservation whole;
     struct reserve_item *items;
     size_t items_count, count = 0;

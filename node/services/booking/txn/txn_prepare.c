@@ -1,6 +1,7 @@
 /* txn.Prepare: takes units for a reservation that another shard decides; and how they are given back when it does not come about. */
 #include "node/services/booking/txn/txn_part.h"
 
+#include "node/services/actor.h"
 #include "node/services/base/ids.h"
 #include "node/services/base/rights.h"
 #include "node/services/booking/reserve/reserve_change_request.h"
@@ -200,7 +201,7 @@ static void prepare (struct service_call *call)
     struct reservation present;
     if (!txn_from_node (call) || !open_present (call, request, &present) || !is_newest (call, request))
         return;
-    call->principal = (struct principal){request->actor.principal, request->actor.kind, request->actor.roles};
+    call->principal = actor_principal (&request->actor);
     call->order = &request->request_id;
     if (request->reinstates) {
         reinstate (call, request, present);

@@ -329,6 +329,17 @@ void photo_update_apply (struct service_call *call)
         photo.has_caption = request->caption.len > 0;
         photo.caption = request->caption;
     }
+    if (request->logo && !id_equal (&record.subject, &record.provider)) {
+        service_refuse_field (
+            call, STATUS_NOT_FOUND, "NO_PHOTO", "this photo is an offer's; upload the logo for the provider", "logo");
+        return;
+    }
+    if (request->has_logo && request->logo != photo.logo) {
+        for (size_t i = 0; i < gallery.photos_count; i++)
+            gallery.photos[i].has_logo = gallery.photos[i].logo = false;
+        photo.has_logo = photo.logo = request->logo;
+        changed = true;
+    }
     for (; from < to; from++)
         gallery.photos[from] = gallery.photos[from + 1];
     for (; from > to; from--)

@@ -337,7 +337,7 @@ void units_clean_apply (struct service_call *call)
     struct id published = {{0}};
     struct unit unit;
     uint32_t number;
-    if (!unit_calls_open_provider (call, &request->provider, RIGHT_BOOKINGS))
+    if (!unit_calls_open_provider (call, &request->provider, RIGHT_ROOMS))
         return;
     for (size_t i = 0; i < request->units_count; i++)
         if (!unit_calls_find (call, &request->provider, request->units[i], "units", &unit, &number))

@@ -37,7 +37,7 @@ static bool listing_open (
     struct service_call *call, const struct id *provider, const struct id *only, struct listing *list)
 {
     *list = (struct listing){.provider = provider, .only = only};
-    if (!unit_calls_open_provider (call, provider, RIGHT_BOOKINGS) || !service_page_open (call, &list->page))
+    if (!unit_calls_open_provider (call, provider, RIGHT_ROOMS) || !service_page_open (call, &list->page))
         return false;
     const uint8_t *in = list->page.cursor.data;
     if (list->page.cursor.len != POSITION_BYTES) {
@@ -218,10 +218,12 @@ static bool describe_guest (struct service_call *call, const struct offer_head *
     row->decimals = offer_decimals (reservation.currency);
     row->currency =
         bytes_of (memcpy (texts->currency, reservation.currency.data, sizeof texts->currency), sizeof texts->currency);
+    struct reserve_part part = reserve_part (call, &reservation, RIGHT_BOOKINGS);
+    if (part.items == 0)
+        return true; /* a housekeeper sees neither the name nor the balance */
     reserve_owes (call, &reservation, &head->provider, &bill);
     row->has_due_minor = true;
     row->due_minor = bill_left_to_pay (call, &bill);
-    struct reserve_part part = reserve_part (call, &reservation, RIGHT_BOOKINGS);
     reserve_show_part (call, &reservation, &part);
     row->has_guest = reservation.has_contact && reservation.contact.name.len > 0;
     if (row->has_guest)

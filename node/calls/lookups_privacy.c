@@ -1,0 +1,65 @@
+/* The lookups that protect personal data.
+ *
+ *   any call with a mail's link          the booking's address has not been replaced since the link was made
+ *   privacy.Export                       privacy.Record comes first, because a read cannot write to the privacy log
+ *   auth.DeleteUser, auth.CloseAccount   the account's application to open a business is deleted first
+ */
+#include "node/calls/lookups_internal.h"
+#include "schemas/generated/privacy.h"
+#include "schemas/generated/signup.h"
+
+static void delete_application (struct lookup *lookup, struct id user)
+{
+    add_question (lookup, METHOD_NUMBER_CATALOG_DECIDE_APPLICATION, 0,
+        &(struct decide_application_request){.user = user, .decision = APPLICATION_DECISION_DELETE});
+}
+
+static bool decode (const struct call *call, uint32_t method, struct bytes body, void *request)
+{
+    return call->method->number == method &&
+           codec_decode (call->method->request, body, CODEC_LENIENT, NULL, request, NULL) == STATUS_OK;
+}
+
+void lookups_privacy_begin (struct lookup *lookup, const struct call *call, struct bytes body)
+{
+    struct privacy_request export;
+    struct close_account_request closing;
+    if (call_is_by_mail_link (call)) {
+        lookup->check = CHECK_MAIL_LINK;
+        add_question (lookup, METHOD_NUMBER_RESERVE_GUEST_KEY, id_hash (&call->token_session),
+            &(struct reserve_guest_key_request){.reservation = call->token_session});
+    } else if (decode (call, METHOD_NUMBER_PRIVACY_EXPORT, body, &export)) {
+        lookup->check = CHECK_EXPORT;
+        add_question (lookup, METHOD_NUMBER_PRIVACY_RECORD, id_hash (&export.about),
+            &(struct privacy_record_request){.about = export.about});
+    } else if (decode (call, METHOD_NUMBER_AUTH_CLOSE_ACCOUNT, body, &closing) && !closing.check_only) {
+        lookup->check = CHECK_DELETION;
+        delete_application (lookup, call->principal.id); /* the caller may do that without a password */
+    }
+}
+
+static void check_link (struct calls *calls, struct lookup *lookup, struct call *call, struct bytes answer)
+{
+    struct reserve_guest_key_reply present;
+    lookup->link_works =
+        codec_decode (&reserve_guest_key_reply_type, answer, CODEC_LENIENT, NULL, &present, NULL) == STATUS_OK &&
+        present.readdressed_ms == call->token_issued_ms;
+    if (!lookup->link_works)
+        call_refuse (calls, call, STATUS_UNAUTHENTICATED, "TOKEN_REVOKED",
+            "the booking's e-mail address has changed since this link was sent; use the link in the latest mail", 0);
+}
+
+void lookups_privacy_answered (
+    struct calls *calls, struct lookup *lookup, struct call *call, const struct route_answer *answer)
+{
+    struct get_user_reply found;
+    if (lookup->check == CHECK_DELETION && answer->status == STATUS_NOT_FOUND)
+        return;
+    if (answer->status != STATUS_OK)
+        pass_refusal (calls, call, answer);
+    else if (lookup->check == CHECK_MAIL_LINK)
+        check_link (calls, lookup, call, answer->body);
+    else if (lookup->questions[lookup->asked - 1].method == METHOD_NUMBER_AUTH_FIND_USER &&
+             codec_decode (&get_user_reply_type, answer->body, CODEC_LENIENT, NULL, &found, NULL) == STATUS_OK)
+        delete_application (lookup, found.user);
+}

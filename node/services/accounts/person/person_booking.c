@@ -1,0 +1,177 @@
+/* The personal data of one reservation or order: privacy.Export, Erase, Record and Log. These work on bookings, because a guest
+ * without an account has another customer number in each, and an agency has one number for many guests. */
+#include "node/services/accounts/person/person.h"
+
+#include "node/services/accounts/contact/contact.h"
+#include "node/services/accounts/contact/contact_retention.h"
+#include "node/services/accounts/members/members.h"
+#include "node/services/booking/lookup/reserve_lookup.h"
+#include "node/services/booking/reserve/reserve.h"
+#include "node/services/ordering/order/order.h"
+#include "schemas/generated/privacy.h"
+
+struct booking {
+    struct privacy_export_reply data;
+    bool is_customer;
+    struct id providers[RESERVATION_ITEMS_COUNT_MAX]; /* those that the caller manages */
+    size_t providers_count;
+};
+
+static void add_provider (struct service_call *call, struct booking *booking, const struct id *provider)
+{
+    for (size_t i = 0; i < booking->providers_count; i++)
+        if (id_equal (&booking->providers[i], provider))
+            return;
+    if (rights_may (call, provider, RIGHT_MANAGE))
+        booking->providers[booking->providers_count++] = *provider;
+}
+
+/* NULL after refusing. */
+static struct booking *open_booking (struct service_call *call, const struct id *id)
+{
+    struct booking *booking = service_zero (call, sizeof *booking);
+    struct privacy_export_reply *data = &booking->data;
+    struct offer_head head;
+    data->has_reservation = reserve_load (call, id, &data->reservation);
+    data->has_order = !data->has_reservation && order_load (call, id, &data->order);
+    for (size_t i = 0; i < data->reservation.items_count; i++)
+        if (offer_head_load (call, &data->reservation.items[i].offer, &head))
+            add_provider (call, booking, &head.provider);
+    if (data->has_order)
+        add_provider (call, booking, &data->order.provider);
+    booking->is_customer =
+        id_equal (data->has_order ? &data->order.customer : &data->reservation.customer, &call->principal.id);
+    if ((data->has_reservation || data->has_order) &&
+        (booking->is_customer || booking->providers_count > 0 || service_is_operator (call)))
+        return booking;
+    service_refuse_field (call, STATUS_NOT_FOUND, "NO_BOOKING",
+        "there is no such booking of yours, or of a provider that you own; check the id", "about");
+    return NULL;
+}
+
+static struct key entry_key (const struct id *provider, uint64_t number)
+{
+    struct key key = key_entity (TABLE_PRIVACY_LOG, provider);
+    key_u64 (&key, number);
+    return key;
+}
+
+static uint64_t last_entry (struct service_call *call, const struct id *provider)
+{
+    return service_last_number (call, key_entity (TABLE_PRIVACY_LOG, provider));
+}
+
+static void add_entry (struct service_call *call, const struct id *provider, struct privacy_entry entry)
+{
+    struct key key = entry_key (provider, last_entry (call, provider) + 1);
+    entry.at_ms = call->time_ms;
+    entry.actor = call->principal.id;
+    service_store (call, &key, &privacy_entry_type, &entry);
+}
+
+static void record (
+    struct service_call *call, const struct booking *booking, const struct id *id, enum privacy_action action)
+{
+    struct privacy_entry entry = {.action = action,
+        .has_reservation = booking->data.has_reservation,
+        .reservation = *id,
+        .has_order = booking->data.has_order,
+        .order = *id};
+    for (size_t i = 0; i < booking->providers_count; i++)
+        add_entry (call, &booking->providers[i], entry);
+}
+
+void person_record_apply (struct service_call *call)
+{
+    const struct privacy_record_request *request = call->request;
+    struct key key = key_entity (TABLE_PROVIDER, &request->about);
+    if (service_exists (call, &key) && rights_may (call, &request->about, RIGHT_ORDERS)) {
+        add_entry (call, &request->about,
+            (struct privacy_entry){
+                .action = PRIVACY_ACTION_LIST_EXPORT, .has_rows = request->has_rows, .rows = request->rows});
+    } else {
+        const struct booking *booking = open_booking (call, &request->about);
+        if (booking == NULL)
+            return;
+        record (call, booking, &request->about, PRIVACY_ACTION_GUEST_EXPORT);
+    }
+    service_reply_ok (call, &empty_type, &(struct empty){0});
+}
+
+void person_export_booking_read (struct service_call *call)
+{
+    const struct privacy_request *request = call->request;
+    struct key key = key_entity (TABLE_CONTACT_CHANGES, &request->about);
+    struct booking *booking = open_booking (call, &request->about);
+    if (booking == NULL)
+        return;
+    struct privacy_export_reply *data = &booking->data;
+    if (data->has_order) {
+        order_show (call, &data->order, order_parts (call, &data->order));
+        order_show_due (call, &data->order);
+    } else {
+        struct reserve_part part = reserve_part (call, &data->reservation, RIGHT_BOOKINGS);
+        reserve_show_part (call, &data->reservation, &part);
+        reserve_show_row (call, &data->reservation);
+    }
+    data->has_contact_changes = service_load (call, &key, &contact_changes_type, &data->contact_changes);
+    service_reply_ok (call, &privacy_export_reply_type, data);
+}
+
+void person_erase_booking_apply (struct service_call *call)
+{
+    const struct privacy_request *request = call->request;
+    struct key key = key_entity (TABLE_ORDER, &request->about);
+    struct id parts[RESERVATION_PARTS_COUNT_MAX];
+    struct privacy_erase_reply reply = {.parts = parts};
+    struct booking *booking = open_booking (call, &request->about);
+    if (booking == NULL)
+        return;
+    struct reservation *reservation = &booking->data.reservation;
+    struct order *order = booking->data.has_order ? &booking->data.order : NULL;
+    if ((order != NULL ? contact_retention_order_end (order) : contact_retention_reservation_end (call, reservation)) >
+        call->time_ms) {
+        service_refuse (call, STATUS_FAILED_PRECONDITION, "NOT_ENDED",
+            "the provider needs these details until the booking has ended; cancel it, or erase them afterwards", NULL);
+        return;
+    }
+    if (order != NULL && contact_forget_order (call, order))
+        service_store (call, &key, &order_type, order);
+    else if (order == NULL && contact_forget_reservation (call, reservation))
+        reserve_lookup_store (call, reservation);
+    record (call, booking, &request->about, PRIVACY_ACTION_GUEST_ERASURE);
+    for (size_t i = 0; i < reservation->parts_count && (booking->is_customer || service_is_operator (call)); i++)
+        parts[reply.parts_count++] = reservation->parts[i].reservation;
+    reply.has_parts = reply.parts_count > 0;
+    service_reply_ok (call, &privacy_erase_reply_type, &reply);
+}
+
+void person_log_read (struct service_call *call)
+{
+    const struct privacy_log_request *request = call->request;
+    struct provider provider;
+    struct service_page page;
+    uint8_t cursor[sizeof (uint64_t)];
+    if (!members_open_provider (call, &request->provider, &provider) || !service_page_open (call, &page))
+        return;
+    struct privacy_log_reply reply = {.entries = service_alloc (call, page.limit * sizeof *reply.entries)};
+    uint64_t number = last_entry (call, &request->provider);
+    if (page.cursor.len == sizeof cursor && bytes_get_u64 (page.cursor.data) < number)
+        number = bytes_get_u64 (page.cursor.data);
+    for (; number > 0 && service_page_room (&page, reply.entries_count, PRIVACY_ENTRY_ENCODED_MAX); number--) {
+        struct privacy_entry *entry = &reply.entries[reply.entries_count++];
+        struct key key = entry_key (&request->provider, number);
+        struct member member = {0};
+        if (!service_load (call, &key, &privacy_entry_type, entry)) {
+            service_damage (call);
+            return;
+        }
+        entry->has_actor_login =
+            rights_load_member (call, &request->provider, &entry->actor, &member) && member.has_login;
+        entry->actor_login = member.login;
+    }
+    bytes_put_u64 (cursor, number);
+    reply.has_page_token = number > 0;
+    reply.page_token = service_page_token (call, &page, bytes_of (cursor, sizeof cursor));
+    service_reply_ok (call, &privacy_log_reply_type, &reply);
+}

@@ -1,0 +1,67 @@
+/* Likely requests about second factors and invitations. */
+#include <liboath/oath.h>
+
+#include "test/calls/calls.h"
+
+#define FACTOR_KEY "12345678901234567890"
+
+static struct bytes draw_otp (struct calls_world *world)
+{
+    char *code = calls_zero (&world->step_arena, 8);
+    if (oath_totp_generate (FACTOR_KEY, sizeof FACTOR_KEY - 1, (time_t) (world->now_ms / 1000), 30, 0, 6, code) !=
+        OATH_OK)
+        calls_fail ("no one-time code can be made", NULL);
+    return bytes_text (code);
+}
+
+/* Names a provider that has an invitation, if there is one. Returns the invitation's id. */
+static struct id draw_invitation (struct calls_world *world, struct id *provider)
+{
+    for (size_t i = 0; i < world->known_count; i++) {
+        const struct staff_invitations *all = world->known[i].table != TABLE_PROVIDER
+                                                  ? NULL
+                                                  : calls_decode (world, &staff_invitations_type,
+                                                        calls_row (calls_shard_of (world, &world->known[i].id),
+                                                            key_entity (TABLE_INVITATIONS, &world->known[i].id)));
+        if (all != NULL) {
+            *provider = world->known[i].id;
+            return all->invitations->invitation;
+        }
+    }
+    return *provider;
+}
+
+void calls_draw_accounts (struct calls_world *world, const struct method *method, void *request)
+{
+    static struct bytes recovery = {.data = (const uint8_t *) "K7QDM2XAP4ZTW6BN", .len = 16};
+    struct enable_factor_request *enable = request;
+    struct login_request *login = request;
+    struct issue_invitation_request *issue = request;
+    switch (method->number) {
+    case METHOD_NUMBER_AUTH_ENABLE_FACTOR:
+        if (calls_chance (world, 50))
+            *enable = (struct enable_factor_request){.login = enable->login,
+                .password = enable->password,
+                .factor_key = BYTES_LITERAL ("GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ"),
+                .otp = draw_otp (world),
+                .recovery_codes = &recovery,
+                .recovery_codes_count = 1};
+        break;
+    case METHOD_NUMBER_AUTH_LOGIN:
+    case METHOD_NUMBER_AUTH_DISABLE_FACTOR:
+        if (login->has_otp && calls_chance (world, 70))
+            login->otp = calls_chance (world, 80) ? draw_otp (world) : recovery;
+        break;
+    case METHOD_NUMBER_CATALOG_REQUIRE_FACTOR: /* nobody has one, so the provider's members can do nothing from then on */
+        ((struct require_factor_request *) request)->required = calls_chance (world, 10);
+        break;
+    case METHOD_NUMBER_CATALOG_ISSUE_INVITATION:
+        issue->invitation = draw_invitation (world, &issue->provider);
+        break;
+    case METHOD_NUMBER_CATALOG_ACCEPT_INVITATION:
+        (void) draw_invitation (world, &((struct accept_invitation_request *) request)->provider);
+        break;
+    default:
+        break;
+    }
+}

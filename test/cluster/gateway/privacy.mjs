@@ -1,0 +1,82 @@
+// The routes of second factors, invitations, legal texts and personal data, for routes.mjs.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { admin, good, hotel, password, person } from "./door.mjs";
+import { newFactor, recoveryCode } from "./totp.mjs";
+
+const nowhere = "0".repeat (31) + "1", code = "the code from the link in the mail", email = "eve@example.com";
+const post = async (path, body) => (await good ("POST", path, { token: admin, body })).json;
+
+/** Registers a link's code, as the worker does. */
+export const issue = (method, request) => execFileSync (`${process.env.BIN}/maitre`, ["call", method, JSON.stringify ({ ...request, code })]);
+
+async function withFactor () {
+  const { login } = await person ();
+  await post ("/v1/factor", { login, password, ...newFactor () });
+  return login;
+}
+async function withAddress () {
+  const user = await person ();
+  await good ("PUT", `/v1/users/${user.login}/profile`, { token: admin, body: { profile: { email } } });
+  return user;
+}
+async function invited () {
+  const { provider } = await hotel (), path = `/v1/providers/${provider}/invitations`;
+  issue ("catalog.IssueInvitation", { provider, invitation: (await post (path, { email, role: "staff" })).id });
+  return path;
+}
+const atProvider = (rest, more) => async () => ({ path: `/v1/providers/${(await hotel ()).provider}/${rest}`, token: admin,
+  wrong: { path: `/v1/providers/${nowhere}/${rest}`, code: 404 }, ...more });
+const atBooking = (rest, more) => async () => {
+  const items = [{ offer: (await hotel ()).room, from: "2047-01-01", to: "2047-01-02" }];
+  const { id } = await post ("/v1/reservations", { mode: "book", items, contact: { email } });
+  await post (`/v1/reservations/${id}/cancel`);
+  return { path: `/v1/personal-data/${id}${rest}`, token: admin, wrong: { path: `/v1/personal-data/${nowhere}${rest}`, code: 404 }, ...more };
+};
+
+export const privacyRoutes = {
+  check_password: async () => ({ path: "/v1/password/check", body: { login: "eve", password: "walnut ferry lantern" }, repeats: false,
+    wrong: { body: { login: "eve", password: "Password123!" } } }),
+  enable_factor: async () => {
+    const body = { login: (await person ()).login, password, ...newFactor () };
+    return { path: "/v1/factor", body, wrong: { body: { ...body, recovery_codes: ["short"] } } };
+  },
+  disable_factor: async () => {
+    const login = await withFactor ();
+    return { path: "/v1/factor/disable", body: { login, password, otp: recoveryCode }, wrong: { body: { login, password }, code: 401 } };
+  },
+  reset_factor: async () => ({ path: `/v1/users/${await withFactor ()}/factor`, token: admin, wrong: { path: "/v1/users/nobody/factor", code: 404 } }),
+  request_confirmation: async () => {
+    const { login, token } = await withAddress ();
+    return { path: `/v1/users/${login}/confirmation`, token, wrong: { path: "/v1/users/nobody/confirmation", code: 403 } };
+  },
+  confirm_email: async () => {
+    const { login, token, session } = await withAddress ();
+    await post (`/v1/users/${login}/confirmation`);
+    issue ("auth.IssueConfirmation", { user: session.user });
+    return { path: `/v1/users/${login}/confirm`, token, body: { code }, wrong: { body: { code: "guess" }, field: "code" } };
+  },
+  close_account: async () => {
+    const { login, token } = await person ();
+    return { path: `/v1/users/${login}/close`, token, body: { password, check_only: true }, wrong: { body: { password: "guess" }, code: 401 } };
+  },
+  erase_person: async () => {
+    const { token, session } = await person (), about = "0".repeat (32);
+    return { path: "/v1/erasures", token, body: { about, person: session.user }, wrong: { body: { about, person: nowhere }, code: 403 },
+      check: json => assert.ok (json.next) };
+  },
+  require_factor: atProvider ("factor", { body: { required: false } }),
+  invite_member: atProvider ("invitations", { body: { email, role: "staff" }, wrong: { body: { email, role: "owner", job: "waiter" }, field: "job" } }),
+  withdraw_invitation: async () => ({ path: `${await invited ()}/withdraw`, token: admin, body: { email },
+    wrong: { body: { email: "bob@example.com" }, code: 404 } }),
+  accept_invitation: async () => {
+    const { login, token } = await person ();
+    return { path: `${await invited ()}/accept`, token, body: { login, code }, wrong: { body: { login, code: "guess" }, code: 404 } };
+  },
+  set_legal: atProvider ("legal", { body: { imprint: "Seaview Ltd" }, check: json => assert.equal (json.revision, 1) }),
+  get_legal: atProvider ("legal", { token: undefined, check: json => assert.equal (json.conditions, "") }),
+  export_booking: atBooking ("", { check: json => assert.equal (json.reservation.contact.email, email) }),
+  erase_booking: atBooking (""),
+  record_export: atBooking ("/exports", { body: {} }),
+  list_privacy_log: atProvider ("privacy-log"),
+};
