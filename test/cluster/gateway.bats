@@ -133,6 +133,8 @@ certificate() { # SERIAL
   "$BIN/maitre-gateway" --listen "127.0.0.1:$SECOND_PORT" --tls-cert cert.pem --tls-key key.pem --pid-file gateway.pid 3>&- &
   secure() { curl -sf --cacert cert.pem "https://localhost:$SECOND_PORT/readyz"; }
   until_true 20 secure
+  matches '*Strict-Transport-Security: max-age=31536000*' "$(curl -si --cacert cert.pem "https://localhost:$SECOND_PORT/readyz")"
+  [[ $(curl -si "$MAITRE_URL/readyz") != *Strict-Transport-Security* ]]
   certificate 2
   run secure
   [ "$status" != 0 ] # the new one is not in use yet

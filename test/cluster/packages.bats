@@ -47,12 +47,12 @@ teardown() {
   install_on 1
   run -0 on 1 'maitred setup --shards 4'
   matches '*self-signed*https://10.77.0.11/reset#admin/*' "$output"
-  local reset="{\"login\": \"admin\", \"old_password\": \"${output##*/}\", \"new_password\": \"a long password\"}" token
+  local reset="{\"login\": \"admin\", \"old_password\": \"${output##*/}\", \"new_password\": \"walnut ferry lantern\"}" token
   trust 1
   matches '<!doctype html>*' "$(web https://10.77.0.11/reset)"
   post https://10.77.0.11/v1/reset "$reset" --fail
   run -22 post https://10.77.0.11/v1/reset "$reset" --fail
-  token=$(post https://10.77.0.11/v1/login '{"login": "admin", "password": "a long password"}' | json access_token)
+  token=$(post https://10.77.0.11/v1/login '{"login": "admin", "password": "walnut ferry lantern"}' | json access_token)
   matches '*"admin"*' "$(web https://10.77.0.11/v1/me --header "Authorization: Bearer $token" | jq -c .roles)"
   on 1 "maitre catalog put-provider hotel Bellevue --zone Europe/London
     maitre catalog put-offer Bellevue room Double --price 'GBP 90.00' --bucket-kind night --capacity 1 --first-bucket 2050-01-01 --last-bucket 2050-12-31"
@@ -75,7 +75,9 @@ teardown() {
     '--revoke-keys 1' '--revoke-keys x' '--backups /var' '--backups /root/backups'; do
     run -2 on 1 "maitred setup $wrong </dev/null"
   done
-  on 1 'echo a long password | maitre auth register visitor --password-stdin'
+  run on 1 'echo password123 | maitre auth register visitor --password-stdin'
+  matches '*easy to guess*' "$output"
+  on 1 'echo walnut ferry lantern | maitre auth register visitor --password-stdin'
   run -1 on 1 'maitred setup --admin visitor'
   same 1 "$(on 1 'maitre auth user visitor --json' | json roles)" "roles of an account that somebody else registered"
   same "$processes" "$(process_ids 1)" processes
@@ -193,7 +195,7 @@ teardown() {
   run -2 on 2 'maitred setup --start-over --yes --restore rewound'
   matches '*has restored that backup already*' "$output"
   trust 2
-  post https://10.77.0.12/v1/login '{"login": "admin", "password": "a long password"}' --fail
+  post https://10.77.0.12/v1/login '{"login": "admin", "password": "walnut ferry lantern"}' --fail
   same '["Bellevue"]' "$(web https://10.77.0.12/v1/providers | jq -c '.providers | map(.name)')" providers
   matches '*confirmed*' "$(on 2 'maitre reserve list --provider Bellevue --all')"
   until_true 30 on 2 'ls -d /mnt/shared/archive/*Z | sed -n 2p | grep .' # the new cluster's first backup

@@ -12,7 +12,7 @@ import sys
 class Page(html.parser.HTMLParser):
     """Checks that tags are balanced and are the worker's own, and collects the links."""
 
-    EMPTY = {"meta", "br"}
+    EMPTY = {"meta", "br", "img"}
     PAIRED = {"html", "head", "title", "body", "div", "h1", "p", "strong", "a"}
 
     def __init__(self):
@@ -21,6 +21,7 @@ class Page(html.parser.HTMLParser):
 
     def handle_starttag(self, tag, attrs):
         assert tag in self.EMPTY | self.PAIRED, f"unexpected <{tag}>"
+        assert tag != "img" or "/v1/photos/" in dict(attrs)["src"], "a picture that is not the logo"
         self.links += [value for name, value in attrs if name == "href"]
         if tag in self.PAIRED:
             self.open.append(tag)

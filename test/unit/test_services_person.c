@@ -32,11 +32,12 @@ static struct principal enroll (const char *login)
         .id = auth_user_id (bytes_text (login)), .kind = PRINCIPAL_KIND_USER, .roles = ROLE_CUSTOMER};
 }
 
+/* A test that writes rows by itself passes a state, and gets no second replica. */
 static int set_up (void **state)
 {
-    (void) state;
     rig_init (w, 1);
-    world_add_twin (w);
+    if (*state == NULL)
+        world_add_twin (w);
     admin = world_admin ();
     ann = enroll ("ann");
     bob = enroll ("bob");
@@ -282,7 +283,7 @@ static void test_services_person__everything_is_emptied_and_the_books_stay (void
     uint64_t sold = world_bucket (w, &soup.offer, 0).confirmed;
     assert_true (is_kept ("Ann Daly"));
     struct erase_request request = {.about = provider, .person = ann.id};
-    assert_refused (world_call (w, METHOD_NUMBER_AUTH_ERASE, &ann, &request), STATUS_PERMISSION_DENIED, "ADMIN_ONLY");
+    assert_refused (world_call (w, METHOD_NUMBER_AUTH_ERASE, &bob, &request), STATUS_PERMISSION_DENIED, "ADMIN_ONLY");
     request.has_cursor = true;
     request.cursor = BYTES_LITERAL ("no cursor");
     assert_refused (world_call (w, METHOD_NUMBER_AUTH_ERASE, &admin, &request), STATUS_INVALID_ARGUMENT, "BAD_CURSOR");
@@ -308,6 +309,104 @@ static void test_services_person__everything_is_emptied_and_the_books_stay (void
     assert_true (erase () >= 5); /* again, as after an interruption */
 }
 
+/* ---- every free text */
+
+#define CANARY "canary@example.com"
+
+/* The texts of a person's records that erasure keeps: they are copied from the catalog, or name what was sold. */
+static const char kept_texts[] =
+    " reserve_item.rate_plan extra_choice.code reserve_line.name reserve_line.code reservation_fee.name"
+    " promotion_use.code promotion_use.name sold_terms.rate_plan sold_stay.rate_plan commitment.rate_plan"
+    " order_line.name order_line.options ";
+
+/* Writes the canary into every personal text, and fails at a text that is neither personal nor listed. `record` may be NULL. */
+static void fill (const struct codec_type *type, uint8_t *record, bool personal)
+{
+    for (const struct codec_field *field = type->fields; field < type->fields + type->field_count; field++) {
+        char name[CODEC_PATH_SIZE];
+        bool marked = personal || field->personal, is_text = field->kind == CODEC_TEXT || field->kind == CODEC_BYTES;
+        uint8_t *value = record != NULL ? record + field->offset : NULL;
+        if (field->only == CODEC_REPLY_ONLY || strcmp (field->name, "currency") == 0)
+            continue;
+        if (value != NULL && field->array)
+            memcpy (&value, value, sizeof value);
+        if (value != NULL && marked && field->optional && (is_text || field->kind == CODEC_MAP))
+            record[field->has_offset] = 1;
+        snprintf (name, sizeof name, " %s.%s ", type->name, field->name);
+        if (field->kind == CODEC_MAP)
+            fill (field->type, value, marked);
+        else if (is_text && !marked && strstr (kept_texts, name) == NULL)
+            fail_msg ("mark%sas personal in the schema, or list it in kept_texts", name);
+        else if (is_text && marked && value != NULL)
+            *(struct bytes *) value = bytes_of (CANARY, field->max < sizeof CANARY ? field->max : sizeof CANARY - 1);
+    }
+}
+
+static void fill_row (struct key key, const struct codec_type *type)
+{
+    uint8_t out[RIG_BYTES_MAX];
+    struct bytes stored;
+    arena_reset (&w->arena);
+    void *record = arena_alloc (&w->arena, type->size);
+    assert_true (state_get (&w->state, key_of (&key), &stored));
+    assert_int_equal (codec_decode (type, stored, CODEC_STRICT, &w->arena, record, NULL), STATUS_OK);
+    fill (type, record, false);
+    stored = rig_encode (type, record, out);
+    assert_non_null (memmem (stored.data, stored.len, "canary", 6));
+    state_put (&w->state, key_of (&key), stored);
+}
+
+static void test_services_person__erasure_reaches_every_free_text (void **state)
+{
+    (void) state;
+    struct metadata_entry entries[] = {
+        {BYTES_LITERAL ("desk_note"), BYTES_LITERAL (CANARY)}, {BYTES_LITERAL ("pms"), BYTES_LITERAL ("folio 4711")}};
+    struct reserve_item item = world_item (&soup.offer, 0, 1, 1);
+    struct reserve_create_request book = {.reservation = rig_id (w, id_hash (&provider)),
+        .mode = RESERVE_MODE_BOOK,
+        .items = &item,
+        .items_count = 1,
+        .has_metadata = true,
+        .metadata = &(struct metadata_entry){BYTES_LITERAL (CANARY), BYTES_LITERAL (CANARY)},
+        .metadata_count = 1};
+    struct reserve_update_request update = {.reservation = book.reservation,
+        .has_contact = true,
+        .contact = {.has_name = true, .name = BYTES_LITERAL (CANARY)},
+        .has_metadata = true,
+        .metadata = entries,
+        .metadata_count = 2};
+    struct order_place_request order = {.order = rig_id (w, id_hash (&provider)),
+        .provider = provider,
+        .lines = &(struct order_line){.offer = soup.offer, .quantity = 1},
+        .lines_count = 1};
+    struct id talk = message_pair_id (&ann.id, &bob.id);
+    live (0, 1);
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &ann, &book), STATUS_OK);
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_UPDATE, &bob, &update), STATUS_OK);
+    assert_int_equal (world_call (w, METHOD_NUMBER_ORDER_PLACE, &ann, &order), STATUS_OK);
+    fill_row (key_entity (TABLE_RESERVATION, &book.reservation), &reservation_type);
+    fill_row (key_entity (TABLE_ORDER, &order.order), &order_type);
+    fill_row (key_entity (TABLE_CONVERSATION, &talk), &conversation_type);
+    fill_row (key_pair (TABLE_TALKER, &talk, &ann.id), &talker_type);
+    fill_row (message_key (&talk, 1), &message_type);
+    fill_row (key_pair (TABLE_MEMBER, &provider, &ann.id), &member_type);
+    erase ();
+    assert_false (is_kept ("canary"));
+    assert_true (is_kept ("folio 4711"));
+}
+
+static void test_services_person__ones_own_erasure_keeps_open_bookings (void **state)
+{
+    (void) state;
+    struct erase_request request = {.about = provider, .person = ann.id};
+    struct erase_reply reply;
+    live (0, 0);
+    assert_int_equal (world_call (w, METHOD_NUMBER_AUTH_ERASE, &ann, &request), STATUS_OK);
+    world_reply (w, &erase_reply_type, &reply);
+    assert_int_equal (reply.kept, 1);
+    assert_true (is_kept ("quiet room"));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_person__##name, set_up, tear_down)
 
 int main (void)
@@ -318,6 +417,9 @@ int main (void)
         TEST (a_short_code_is_refused_before_the_log),
         TEST (everything_is_told_whatever_the_page),
         TEST (everything_is_emptied_and_the_books_stay),
+        cmocka_unit_test_prestate_setup_teardown (
+            test_services_person__erasure_reaches_every_free_text, set_up, tear_down, w),
+        TEST (ones_own_erasure_keeps_open_bookings),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -30,13 +30,13 @@ task ("G15: register in German, edit the profile, change the password and downlo
     { name: "Jörg Müller", email: "joerg@example.com", language: "de", telephone: "030 1234", addresses: ["Kai 1", "Markt 2"] });
   await checkPage (page, "account");
 
-  await enter (page, { "Aktuelles Passwort": "not this one", "Neues Passwort": "another horse" });
+  await enter (page, { "Aktuelles Passwort": "not this one", "Neues Passwort": "walnut ferry lantern" });
   await press (page, "Passwort ändern");
   await see (page, "Das aktuelle Passwort ist falsch.");
   await enter (page, { "Aktuelles Passwort": password });
   await press (page, "Passwort ändern");
   await see (page, "Ihr Passwort wurde geändert.");
-  assert.ok (await logsIn (login, "another horse"));
+  assert.ok (await logsIn (login, "walnut ferry lantern"));
   const [file] = await Promise.all ([page.waitForEvent ("download"), press (page, "Meine Daten herunterladen")]);
   assert.equal (JSON.parse (readFileSync (await file.path (), "utf8")).rows[0].account.profile.telephone, "030 1234");
 });
@@ -63,12 +63,12 @@ task ("G15: a forgotten password is reset by a mailed link, once", async () => {
   await page.goto (link);
   await page.getByLabel ("New password").waitFor ();
   await checkPage (page, "reset");
-  await choose (page, "another horse");
+  await choose (page, "walnut ferry lantern");
   await page.getByRole ("heading", { name: "Your details" }).waitFor ();
   const later = await visit (link);
   await choose (later, "a third horse");
   await see (later, "This link has expired or was already used.");
-  assert.ok (await logsIn (login, "another horse"));
+  assert.ok (await logsIn (login, "walnut ferry lantern"));
 });
 
 task ("G15: see the wallet and fill it by card", async () => {
@@ -102,7 +102,7 @@ task ("A1: search accounts, change roles, lock, make a password link, credit a w
   const link = await page.getByLabel ("Link for a new password").inputValue ();
   await checkPage (page, "admin-account");
   const own = await visit (link);
-  await enter (own, { "New password": "another horse" });
+  await enter (own, { "New password": "walnut ferry lantern" });
   await press (own, "Save and log in");
   await own.getByRole ("link", { name: "Administration" }).waitFor ();
 
@@ -114,7 +114,7 @@ task ("A1: search accounts, change roles, lock, make a password link, credit a w
   await press (page, "Lock");
   await press (page, "Lock account");
   await see (page, "This account is locked.");
-  assert.ok (!await logsIn (user.login, "another horse"));
+  assert.ok (!await logsIn (user.login, "walnut ferry lantern"));
   await press (page, "Close");
   await enter (page, { "Login, name or e-mail": "", Role: "Operator", "Only locked": true });
   await page.getByRole ("row", { name: new RegExp (`${user.login} ?Locked.*Customer, Operator`) }).waitFor ();

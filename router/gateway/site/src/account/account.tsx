@@ -2,14 +2,17 @@ import { isRefusal, read, write } from "@/api/client";
 import { useQuery } from "@/api/query";
 import { useSession } from "@/api/session";
 import type { Result, Schemas } from "@/api/types";
-import { download } from "@/lib/download";
+import { downloadJson } from "@/lib/download";
 import { language, languages, t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
 import { SelectField, TextField, useDraft } from "@/ui/fields";
 import { Loaded, Page } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
-import { NewPasswordField } from "./credentials";
+import { CloseAccount } from "./close";
+import { checkPassword, logInAgain, NewPasswordField, useOtp } from "./credentials";
+import { EmailStatus } from "./email-status";
+import { Factor } from "./factor";
 import { AccountTabs } from "./tabs";
 
 const ADDRESSES_MAX = 8;
@@ -60,11 +63,15 @@ function Password({ login }: { login: string }) {
   const session = useSession();
   const blank = { old_password: "", new_password: "" };
   const { draft, bind, change } = useDraft(blank);
+  const { otp, field, watch } = useOtp();
   const save = async () => {
-    await write("post", "/v1/password", {}, { login, ...draft }).catch((error: unknown) => {
-      throw isRefusal(error, "BAD_CREDENTIALS") ? new InputError(t("The current password is wrong.")) : error;
-    });
-    await write("post", "/v1/session", {}, { login, password: draft.new_password }); // the change ended every session
+    await checkPassword(login, draft.new_password);
+    await write("post", "/v1/password", {}, { login, ...draft, otp })
+      .catch(watch)
+      .catch((error: unknown) => {
+        throw isRefusal(error, "BAD_CREDENTIALS") ? new InputError(t("The current password is wrong.")) : error;
+      });
+    await logInAgain(login, draft.new_password, otp);
     await session.reload();
     change(blank);
     toast(t("Your password is changed."));
@@ -82,6 +89,7 @@ function Password({ login }: { login: string }) {
         {...bind("old_password")}
       />
       <NewPasswordField label={t("New password")} {...bind("new_password")} />
+      {field}
     </Form>
   );
 }
@@ -90,8 +98,11 @@ async function exportData(login: string) {
   const pages: Result<"get", "/v1/me/data">[] = [];
   do pages.push(await read("/v1/me/data", { page_token: pages.at(-1)?.page_token }));
   while (pages.at(-1)?.page_token);
-  const data = { rows: pages.flatMap(page => page.rows), invoices: pages.flatMap(page => page.invoices ?? []) };
-  download(new Blob([JSON.stringify(data, null, 2)], { type: "application/json" }), `${login}.json`);
+  const lists = (["rows", "invoices", "applications", "groups"] as const).map(name => [
+    name,
+    pages.flatMap((page): unknown[] => page[name] ?? []),
+  ]);
+  downloadJson(Object.fromEntries(lists), login);
 }
 
 export default function Account() {
@@ -100,17 +111,16 @@ export default function Account() {
   return (
     <Page title={t("Account")} subtitle={login} class="narrow">
       <AccountTabs />
+      {query.data && <EmailStatus stored={query.data} />}
       <Loaded query={query}>{stored => <Profile stored={stored} />}</Loaded>
       <Password login={login} />
+      {query.data && <Factor login={login} codesLeft={query.data.recovery_codes} />}
       <div class="card stack">
         <h2>{t("Your data")}</h2>
-        <p class="muted">
-          {t(
-            "Download your account, bookings, orders, messages and payments. To have them erased, ask the administrator of this site.",
-          )}
-        </p>
-        <div>
+        <p class="muted">{t("Download your account, bookings, orders, messages and payments.")}</p>
+        <div class="row">
           <ActionButton onClick={() => exportData(login)}>{t("Download my data")}</ActionButton>
+          <CloseAccount />
         </div>
       </div>
     </Page>

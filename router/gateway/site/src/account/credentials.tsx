@@ -1,5 +1,6 @@
 // What the pages for logging in, registering and resetting a password share.
 import { useState } from "preact/hooks";
+import { ask, isRefusal, write } from "@/api/client";
 import { useQueryString, withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { Checkbox, Field, TextField } from "@/ui/fields";
@@ -51,3 +52,35 @@ export function NewPasswordField({ label, ...props }: Props & { label: string })
     </div>
   );
 }
+
+/** The site refuses weak passwords even where the API takes them. */
+export const checkPassword = (login: string, password: string) => ask("/v1/password/check", {}, { login, password });
+
+/** The field for a second factor. It appears once `watch` has seen the server ask for one. */
+export function useOtp(always = false) {
+  const [asked, setAsked] = useState(always);
+  const [value, setValue] = useState("");
+  const watch = (error: unknown) => {
+    if (isRefusal(error, "OTP_REQUIRED")) setAsked(true);
+    throw error;
+  };
+  const field = asked && (
+    <TextField
+      label={t("Code or recovery code")}
+      required
+      maxLength={40}
+      autocomplete="one-time-code"
+      value={value}
+      onChange={setValue}
+    />
+  );
+  return { otp: value || undefined, field, watch };
+}
+
+export const PasswordField = (props: Props) => (
+  <TextField label={t("Password")} type="password" required autocomplete="current-password" {...props} />
+);
+
+/** A new password ends every session. A code works once, so a user with a second factor goes to the login page. */
+export const logInAgain = (login: string, password: string, otp?: string) =>
+  otp ? write("delete", "/v1/session", {}) : write("post", "/v1/session", {}, { login, password });

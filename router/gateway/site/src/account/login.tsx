@@ -3,17 +3,18 @@ import { useSession } from "@/api/session";
 import { Redirect } from "@/app/routing";
 import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
-import { TextField, useDraft } from "@/ui/fields";
+import { useDraft } from "@/ui/fields";
 import { Page } from "@/ui/page";
-import { LoginField, useBack } from "./credentials";
+import { LoginField, PasswordField, useBack, useOtp } from "./credentials";
 
 export default function Login() {
   const session = useSession();
   const { back, withBack } = useBack();
   const { draft, bind } = useDraft({ login: "", password: "" });
+  const { otp, field, watch } = useOtp();
   if (session.login) return <Redirect to={back} />;
   const logIn = async () => {
-    await write("post", "/v1/session", {}, draft);
+    await write("post", "/v1/session", {}, { ...draft, otp }).catch(watch);
     await session.reload();
   };
   return (
@@ -25,13 +26,8 @@ export default function Login() {
         buttons={<a href="/reset">{t("Forgot your password?")}</a>}
       >
         <LoginField {...bind("login")} />
-        <TextField
-          label={t("Password")}
-          type="password"
-          required
-          autocomplete="current-password"
-          {...bind("password")}
-        />
+        <PasswordField {...bind("password")} />
+        {field}
       </Form>
       <p>
         {t("New here?")} <a href={withBack("/register")}>{t("Create an account")}</a>

@@ -7,7 +7,7 @@ import { Form } from "@/ui/action";
 import { TextField, useDraft } from "@/ui/fields";
 import { Page } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
-import { LoginField, NewPasswordField, useBack } from "./credentials";
+import { checkPassword, LoginField, NewPasswordField, useBack } from "./credentials";
 
 export default function Register() {
   const session = useSession();
@@ -18,6 +18,7 @@ export default function Register() {
   const register = async () => {
     const { name, email, login, password } = draft;
     if (login.includes("/")) throw new InputError(t("A login cannot contain a slash.")); // it is a part of API paths
+    await checkPassword(login, password);
     if (registered.current !== login) await write("post", "/v1/register", {}, { login, password });
     registered.current = login;
     await write("post", "/v1/session", {}, { login, password });

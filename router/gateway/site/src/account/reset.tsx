@@ -8,7 +8,7 @@ import { Form } from "@/ui/action";
 import { Page } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
-import { LoginField, NewPasswordField } from "./credentials";
+import { checkPassword, logInAgain, LoginField, NewPasswordField, useOtp } from "./credentials";
 
 interface Link {
   login: string;
@@ -60,15 +60,17 @@ function NewPassword({ login, code, onAskAgain }: Link & { onAskAgain: () => voi
   const session = useSession();
   const navigate = useNavigate();
   const [password, setPassword] = useState("");
+  const { otp, field, watch } = useOtp();
   const save = async () => {
-    await write("post", "/v1/reset", {}, { login, old_password: code, new_password: password }).catch(
-      (error: unknown) => {
+    await checkPassword(login, password);
+    await write("post", "/v1/reset", {}, { login, old_password: code, new_password: password, otp })
+      .catch(watch)
+      .catch((error: unknown) => {
         throw isRefusal(error, "BAD_CODE")
           ? new InputError(t("This link has expired or was already used. Ask for a new one."))
           : error;
-      },
-    );
-    await write("post", "/v1/session", {}, { login, password });
+      });
+    await logInAgain(login, password, otp);
     await session.reload();
     toast(t("Your password is changed."));
     navigate("/account", true);
@@ -83,6 +85,7 @@ function NewPassword({ login, code, onAskAgain }: Link & { onAskAgain: () => voi
       <Form onSubmit={save} submit={t("Save and log in")} class="card" buttons={askAgain}>
         <input hidden readOnly autocomplete="username" value={login} />
         <NewPasswordField label={t("New password")} value={password} onChange={setPassword} />
+        {field}
       </Form>
     </Page>
   );

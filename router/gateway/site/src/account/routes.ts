@@ -5,5 +5,7 @@ export const accountRoutes: Route[] = [
   route("/register", () => import("./register")),
   route("/reset", () => import("./reset")),
   route("/account", () => import("./account"), { login: true }),
+  route("/account/confirm", () => import("./mail-link")),
+  route("/account/join", () => import("./mail-link")),
   route("/wallet", () => import("./wallet"), { login: true }),
 ];

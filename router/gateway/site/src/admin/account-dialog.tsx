@@ -61,6 +61,11 @@ function Access({ user: { login, locked }, onDeleted }: { user: User; onDeleted:
     await write("put", "/v1/users/{login}/reset", { login }, { code });
     setLink(`${location.origin}/reset#${encodeURIComponent(login)}/${code}`);
   };
+  const resetFactor = async () => {
+    const text = "Do this only when you are sure who is asking. The password alone then opens the account.";
+    if (await confirm({ title: `Turn off two-step login for ${login}?`, text, button: "Turn off", danger: true }))
+      await write("delete", "/v1/users/{login}/factor", { login });
+  };
   const remove = async () => {
     const text = "Its bookings stay, and somebody else can register the login. This cannot be undone.";
     if (!(await confirm({ title: `Delete ${login}?`, text, button: "Delete account", danger: true }))) return;
@@ -71,6 +76,7 @@ function Access({ user: { login, locked }, onDeleted }: { user: User; onDeleted:
     <>
       <div class="row">
         <ActionButton onClick={makeLink}>Make a password link</ActionButton>
+        <ActionButton onClick={resetFactor}>Turn off two-step login</ActionButton>
         <ActionButton onClick={lock}>{locked ? "Unlock" : "Lock"}</ActionButton>
         <ActionButton class="danger" onClick={remove}>
           Delete

@@ -3,7 +3,7 @@ import { createContext } from "preact";
 import { useContext } from "preact/hooks";
 import { isEmbedded } from "@/app/embedded";
 import { localZone } from "@/lib/dates";
-import { read } from "./client";
+import { isRefusal, read } from "./client";
 import type { Provider } from "./types";
 
 export async function readProviderId(name: string): Promise<string> {
@@ -15,6 +15,13 @@ export async function readProviderId(name: string): Promise<string> {
 export async function readProvider(name: string): Promise<Provider> {
   return read("/v1/providers/{id}", { id: await readProviderId(name) });
 }
+
+/** The latest legal texts. A cluster that is being upgraded has none yet. */
+export const readLegal = (id: string) =>
+  read("/v1/providers/{id}/legal", { id }).catch((error: unknown) => {
+    if (isRefusal(error, "UPGRADE_PENDING", "NO_SUCH_METHOD")) return undefined;
+    throw error;
+  });
 
 /** A club, a hall, a band or the like. Its staff work with a diary, and have no guests who stay or dine. */
 export const isVenue = ({ kind }: Provider) => kind !== "hotel" && kind !== "restaurant";

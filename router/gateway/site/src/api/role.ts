@@ -5,16 +5,25 @@ import { isRefusal, read } from "./client";
 import { hasRole } from "./session";
 import type { Schemas, Session } from "./types";
 
-export type Role = Schemas["Member"]["role"];
+type Member = Pick<Schemas["Member"], "role" | "job">;
+
+/** The site shows a job of the staff as a role of its own. */
+export type Role = NonNullable<Member["role" | "job"]>;
+
+export const roleOf = ({ role, job }: Member): Role => job ?? role;
+export const roleFields = (role: Role): Member =>
+  role === "waiter" || role === "housekeeper" ? { role: "staff", job: role } : { role };
 
 export async function readRole(provider: string, session: Session): Promise<Role | undefined> {
   if (hasRole(session, "admin", "operator")) return "owner";
   try {
     const { members, any_staff } = await read("/v1/providers/{id}/members", { id: provider });
-    const role = members.find(({ member }) => member === session.user)?.role;
+    const own = members.find(({ member }) => member === session.user);
+    const role = own && roleOf(own);
     if (role || !any_staff) return role;
     return hasRole(session, "staff") ? "owner" : hasRole(session, "courier") ? "courier" : undefined;
   } catch (error) {
+    if (isRefusal(error, "FACTOR_REQUIRED")) throw error;
     if (isRefusal(error) && [403, 404].includes(error.problem.status)) return undefined;
     throw error;
   }

@@ -3,12 +3,13 @@ import { useEffect, useErrorBoundary, useRef, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { apiEvents, read, write } from "@/api/client";
 import { SessionContext } from "@/api/session";
-import type { Session } from "@/api/types";
+import type { Provider, Session } from "@/api/types";
 import { isEnglishPage, isStaffPage, language, languages, loadLanguage, t, type Language } from "@/lib/i18n";
 import { preferences } from "@/lib/storage";
 import { ConfirmHost } from "@/ui/dialog";
 import { SelectField } from "@/ui/fields";
 import { ToastHost } from "@/ui/toast";
+import { Brand, BrandContext, LegalLink } from "./brand";
 import { isEmbedded, isInsideForm } from "./embedded";
 import { Header } from "./header";
 import { Outside } from "./outside";
@@ -47,6 +48,7 @@ export function App({ firstSession }: { firstSession: Session }) {
   const { path } = useLocation();
   const [session, setSession] = useState(firstSession);
   const [chosen, setChosen] = useState(0);
+  const [brand, setBrand] = useState<Provider | undefined>(undefined);
   const main = useNewPageFocus(path);
   const reload = async () => setSession(await read("/v1/session", {}));
   useEffect(() => {
@@ -70,9 +72,19 @@ export function App({ firstSession }: { firstSession: Session }) {
   return (
     <SessionContext.Provider value={{ ...session, reload }}>
       <div key={chosen} class={forStaff ? "site dense" : "site"}>
-        {!isEmbedded && <Header />}
+        {isEmbedded ? (
+          brand?.logo && (
+            <header class="site-header">
+              <Brand provider={brand} />
+            </header>
+          )
+        ) : (
+          <Header brand={brand} />
+        )}
         <main id="main" ref={main} tabIndex={-1}>
-          <Content />
+          <BrandContext.Provider value={setBrand}>
+            <Content />
+          </BrandContext.Provider>
           <ToastHost />
           <ConfirmHost />
         </main>
@@ -91,7 +103,10 @@ export function App({ firstSession }: { firstSession: Session }) {
               {t("Help")}
             </a>
           )}
-          {!forStaff && !isEmbedded && <a href="/setup">{t("List your business")}</a>}
+          {brand && <LegalLink provider={brand} />}
+          {!forStaff &&
+            !isEmbedded &&
+            (brand ? <a href="/">{t("All businesses")}</a> : <a href="/setup">{t("List your business")}</a>)}
         </footer>
       </div>
     </SessionContext.Provider>

@@ -3,11 +3,13 @@ import { isRefusal } from "@/api/client";
 import { ProviderContext, readProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { Loaded, NotFound } from "@/ui/page";
+import { useBrand } from "./brand";
 import { businessRoutes } from "./routes";
 import { Routes, type PageProps } from "./routing";
 
 export default function BusinessFrame({ name }: PageProps<"name">) {
   const query = useQuery(() => readProvider(name), [name]);
+  useBrand(query.data);
   if (isRefusal(query.error) && [400, 404].includes(query.error.problem.status)) return <NotFound />;
   return (
     <Loaded query={query}>

@@ -2,11 +2,13 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { write } from "@/api/client";
 import { hasRole, loginUrl, useSession } from "@/api/session";
+import type { Provider } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { storage } from "@/lib/storage";
 import { ActionButton } from "@/ui/action";
+import { Brand } from "./brand";
 
-async function logOut() {
+export async function logOut() {
   await write("delete", "/v1/session", {});
   storage.clear();
   location.assign("/"); // a new page keeps nothing of the user in memory
@@ -34,7 +36,7 @@ function useFoldedMenu() {
   return { ref: button, "aria-expanded": open, onClick: () => setOpen(!open) };
 }
 
-export function Header() {
+export function Header({ brand }: { brand: Provider | undefined }) {
   const session = useSession();
   const { path } = useLocation();
   const toggle = useFoldedMenu();
@@ -48,10 +50,14 @@ export function Header() {
       <a class="skip" href="#main" onClick={skip}>
         {t("Skip to the content")}
       </a>
-      <a class="brand" href="/">
-        <img src="/icon.svg" alt="" width="26" height="26" />
-        maitred
-      </a>
+      {brand ? (
+        <Brand provider={brand} />
+      ) : (
+        <a class="brand" href="/">
+          <img src="/icon.svg" alt="" width="26" height="26" />
+          maitred
+        </a>
+      )}
       {session.login && (
         <button
           type="button"

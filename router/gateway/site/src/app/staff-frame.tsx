@@ -1,5 +1,6 @@
 // The staff pages of one business: its tabs, and the event feed that keeps them current.
 import { useLocation } from "preact-iso/router";
+import { isRefusal } from "@/api/client";
 import { Live } from "@/api/live";
 import { businessUrl, isVenue, ProviderContext, readProvider, readProviderId, staffUrl } from "@/api/provider";
 import { useQuery } from "@/api/query";
@@ -14,6 +15,11 @@ import { staffRoutes } from "./routes";
 import { Redirect, Routes, type PageProps } from "./routing";
 
 function tabsOf(provider: Provider, role: Role, trades: Trades): [path: string, text: string][] {
+  if (role === "housekeeper") return [["/housekeeping", t("Housekeeping")]];
+  if (role === "waiter")
+    return tabsOf(provider, "staff", trades).filter(([path]) =>
+      /^\/(tables|kitchen|dishes|orders|bookings)$/.test(path),
+    );
   const { kind } = provider;
   const desk = role === "owner" || role === "staff";
   const restaurant = kind === "restaurant";
@@ -46,7 +52,7 @@ function Workplace({ provider, role }: { provider: Provider; role: Role }) {
   if (!section && tabs[0]) return <Redirect to={tabs[0][0]} />;
   return (
     <ProviderContext.Provider value={provider}>
-      <RoleContext.Provider value={role}>
+      <RoleContext.Provider value={role === "waiter" ? "staff" : role}>
         <div class="staff-bar no-print">
           <a class="staff-name" href={businessUrl(provider)}>
             {provider.name}
@@ -69,6 +75,14 @@ export default function StaffFrame({ name }: PageProps<"name">) {
     const [provider, role] = await Promise.all([readProvider(id), readRole(id, session)]);
     return { provider, role };
   }, [name, session.user]);
+  if (isRefusal(query.error, "FACTOR_REQUIRED"))
+    return (
+      <Page title={t("This business requires two-step login")} class="narrow">
+        <p>
+          <a href="/account">{t("Turn on two-step login for your own account first.")}</a>
+        </p>
+      </Page>
+    );
   return (
     <Loaded query={query}>
       {({ provider, role }) =>

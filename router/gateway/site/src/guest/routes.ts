@@ -21,6 +21,7 @@ export const guestRoutes: Route[] = [
 export const guestBusinessRoutes: Route[] = [
   route("/", () => import("./business/business")),
   route("/book", () => import("./checkout/checkout")),
+  route("/legal", () => import("./privacy/legal")),
   booking,
 ];
 

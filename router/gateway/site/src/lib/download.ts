@@ -6,3 +6,6 @@ export function download(file: Blob, name: string) {
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }
+
+export const downloadJson = (data: unknown, name: string) =>
+  download(new Blob([JSON.stringify(data, null, 2)], { type: "application/json" }), `${name}.json`);

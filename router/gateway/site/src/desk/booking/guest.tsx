@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
+import { AcceptedTerms } from "@/guest/privacy/accept";
 import { withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
@@ -89,6 +90,7 @@ export function Guest({ booking }: { booking: Booking }) {
             </dd>,
           ])}
       </dl>
+      <AcceptedTerms terms={booking.accepted_terms} />
       <div class="row no-print">
         <button onClick={() => setEditing(true)}>{t("Edit guest")}</button>
         <a class="button" href={withQuery(staffUrl(provider, "/new"), { again: booking.id })}>

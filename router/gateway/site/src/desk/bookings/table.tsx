@@ -17,7 +17,7 @@ import {
   unitWord,
 } from "../shared/bookings";
 import type { Booking } from "../shared/bookings";
-import { csvAmount, csvMoment, saveCsv, type CsvColumn } from "../shared/export";
+import { csvAmount, csvMoment, saveGuestCsv, type CsvColumn } from "../shared/export";
 import "../shared/desk.css";
 
 export const StageBadge = ({ booking: { stage } }: { booking: Booking }) => (
@@ -135,5 +135,5 @@ export function saveBookings(name: string, bookings: Booking[], provider: Provid
     [t("Booked"), row => csvMoment(row.created_at, provider.zone)],
     [t("Note"), row => row.note],
   ];
-  saveCsv(name, columns, bookings);
+  return saveGuestCsv(provider.id, name, columns, bookings);
 }

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { useRole } from "@/api/role";
 import { useQueryString, withQuery } from "@/lib/address";
 import { addDays, isDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
@@ -50,6 +51,7 @@ export default function Housekeeping() {
   const provider = useProvider();
   const today = useToday();
   const [{ show }] = useQueryString();
+  const mayBlock = useRole() !== "housekeeper";
   const [block, setBlock] = useState<Block | "new" | undefined>(undefined);
   const query = useQuery(() => readPlan(provider.id, addDays(today, -1), 2), [provider.id, today]);
   const all = query.data ? roomsOf(query.data, today) : [];
@@ -66,7 +68,7 @@ export default function Housekeeping() {
   const urlOf = (show?: string) => withQuery(staffUrl(provider, "/housekeeping"), { show });
   const actions = all.length > 0 && (
     <>
-      <button onClick={() => setBlock("new")}>{t("Block a room")}</button>
+      {mayBlock && <button onClick={() => setBlock("new")}>{t("Block a room")}</button>}
       <button onClick={() => print()}>{t("Print")}</button>
       <ExportButton onClick={() => saveCsv(`housekeeping-${today}`, columns(), rooms)} />
     </>
@@ -125,7 +127,7 @@ export default function Housekeeping() {
                         </td>
                         <td class="desk-clip">
                           {room.block ? (
-                            <button class="quiet small" onClick={() => setBlock(room.block)}>
+                            <button class="quiet small" disabled={!mayBlock} onClick={() => setBlock(room.block)}>
                               {t("Blocked: {reason}", { reason: room.block.reason })}
                             </button>
                           ) : (

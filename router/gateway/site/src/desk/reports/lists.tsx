@@ -8,7 +8,7 @@ import { ActionButton } from "@/ui/action";
 import { saveBookings } from "../bookings/table";
 import { methodName, percent } from "../money/methods";
 import { readBookings } from "../shared/bookings";
-import { csvAmount, csvMoment, saveCsv, type CsvColumn } from "../shared/export";
+import { csvAmount, csvMoment, saveCsv, saveGuestCsv, type CsvColumn } from "../shared/export";
 import type { Span } from "./definitions";
 import "../money/folio.css";
 
@@ -60,7 +60,7 @@ async function saveReceipts({ id, zone }: Provider, span: Span) {
     [t("Included VAT"), row => csvAmount(row.sign * row.tax_minor, row.currency)],
     [t("Currency"), row => row.currency],
   ];
-  saveCsv(nameOf("receipts", span), columns, rows);
+  await saveGuestCsv(span.provider, nameOf("receipts", span), columns, rows);
 }
 
 /** A row for each VAT rate of each invoice and credit note. */
@@ -80,7 +80,7 @@ async function saveInvoices(span: Span) {
     [t("Gross"), row => csvAmount(row.amount_minor, row.currency)],
     [t("Currency"), row => row.currency],
   ];
-  saveCsv(nameOf("invoices", span), columns, rows);
+  await saveGuestCsv(span.provider, nameOf("invoices", span), columns, rows);
 }
 
 async function saveOrders({ zone }: Provider, span: Span) {
@@ -106,7 +106,7 @@ async function saveOrders({ zone }: Provider, span: Span) {
       return [page.orders, page.page_token];
     },
   );
-  saveCsv(nameOf("orders", span), columns, orders);
+  await saveGuestCsv(span.provider, nameOf("orders", span), columns, orders);
 }
 
 async function saveOffers({ id }: Provider) {

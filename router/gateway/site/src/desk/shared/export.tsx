@@ -1,5 +1,6 @@
 // Tables as CSV files, with the columns that people see and amounts in whole units of their currency. The server's CSV of
 // a list has one page of raw records, with ids in place of names, so only the reports are downloaded from it.
+import { isRefusal, write } from "@/api/client";
 import { clockOf, dayOf } from "@/lib/dates";
 import { download } from "@/lib/download";
 import { t } from "@/lib/i18n";
@@ -20,6 +21,16 @@ export function saveCsv<Row>(name: string, columns: CsvColumn<Row>[], rows: Row[
   const lines = [columns.map(([title]) => title), ...rows.map(row => columns.map(([, cell]) => cell(row)))];
   const text = lines.map(line => `${line.map(csvCell).join(",")}\r\n`).join("");
   download(new Blob(["\uFEFF", text], { type: "text/csv" }), `${name}.csv`); // the mark tells Excel that it is UTF-8
+}
+
+/** For a list with guests' data, whose export the owner sees in the privacy log. */
+export async function saveGuestCsv<Row>(provider: string, name: string, columns: CsvColumn<Row>[], rows: Row[]) {
+  await write("post", "/v1/personal-data/{about}/exports", { about: provider }, { rows: rows.length }).catch(
+    (error: unknown) => {
+      if (!isRefusal(error, "UPGRADE_PENDING")) throw error;
+    },
+  );
+  saveCsv(name, columns, rows);
 }
 
 export const csvAmount = (minor: number | undefined, currency: string) =>

@@ -106,7 +106,7 @@ export default function Today() {
   const rows = dayList ? dayRows : openOf(list.key)?.slice((page - 1) * PAGE_ROWS, page * PAGE_ROWS);
   const save = async () => {
     const all = dayList ? (await readDay(provider.id, day, dayList, 0, Infinity)).rows : openOf(list.key);
-    saveBookings(`${list.key}-${day}`, all ?? [], provider);
+    await saveBookings(`${list.key}-${day}`, all ?? [], provider);
   };
 
   const urlOf = (key: string) => withQuery(staffUrl(provider, "/today"), { list: key, day: query.day });

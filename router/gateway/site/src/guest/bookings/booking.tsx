@@ -5,6 +5,7 @@ import { pageGuestKey, withGuestKey } from "@/api/guest-key";
 import { Live } from "@/api/live";
 import { useQuery } from "@/api/query";
 import type { Reservation } from "@/api/types";
+import { useBrand } from "@/app/brand";
 import { isEmbedded } from "@/app/embedded";
 import type { PageProps } from "@/app/routing";
 import { download } from "@/lib/download";
@@ -14,6 +15,7 @@ import { ActionButton } from "@/ui/action";
 import { Loaded, Page } from "@/ui/page";
 import { payAfterApprovalText, payLaterText, useBills, type Bill } from "../payment/bills";
 import { PayBills } from "../payment/pay";
+import { PersonalData } from "../privacy/personal-data";
 import { SeriesCard } from "../series/series";
 import { providerOf, providersOf, type Expanded } from "../shared/items";
 import { isNotYours, NoAccess } from "../shared/no-access";
@@ -126,6 +128,7 @@ function BookingPage({ id }: { id: string }) {
     history.replaceState(history.state, "", withGuestKey(location.pathname)); // a payment page returns without it
     if (stage !== "held") forgetCheckout(key);
   }, [stage]);
+  useBrand(query.data && providersOf(query.data.items, query.data.expanded ?? {})[0]);
   if (isNotYours(query.error)) return <NoAccess />;
   return (
     <Loaded query={query}>
@@ -167,6 +170,7 @@ function BookingPage({ id }: { id: string }) {
               </Loaded>
             </div>
           </div>
+          <PersonalData of={booking} />
         </Page>
       )}
     </Loaded>

@@ -12,6 +12,7 @@ import { useStored } from "@/lib/storage";
 import { ErrorMessage, useAction } from "@/ui/action";
 import { TextField } from "@/ui/fields";
 import { Empty, Loaded, Page } from "@/ui/page";
+import { useAcceptance } from "../privacy/accept";
 import { useBasket, type Basket } from "../shared/basket";
 import { isForEvents, providersOf, type Expanded, type Item } from "../shared/items";
 import { answerOf, quoteItems, type Quote } from "../shared/quote";
@@ -67,8 +68,10 @@ function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded
   );
   const { quote, refusal } = answer.data ?? {};
   const { busy, error, run } = useAction();
+  const terms = useAcceptance(providersOf(items, expanded));
 
   async function book({ mode, pay_later, total_minor }: Quote) {
+    const accepted_terms = await terms.accepted();
     if (guestKey) rememberCheckout(guestKey);
     // The price of a place from the waiting list is set when it becomes free.
     const expected_total_minor = mode === "waitlist" ? undefined : total_minor;
@@ -77,7 +80,7 @@ function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded
       "post",
       "/v1/reservations",
       {},
-      { ...body, contact: { ...form.contact, ...eventDetails.contact } },
+      { ...body, accepted_terms, contact: { ...form.contact, ...eventDetails.contact } },
       { guestKey },
     );
     navigate(bookingUrl(id, guestKey), true);
@@ -110,6 +113,7 @@ function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded
           {() => quote && <Summary quote={quote} providers={providersOf(items, expanded)} />}
         </Loaded>
         <PromotionCode />
+        {terms.fields}
         <ErrorMessage error={refusal ?? error} />
         {needsAccount && <AccountLinks />}
         {dependsOnDay(refusal) && <FirstFree basket={basket} expanded={expanded} />}

@@ -9,6 +9,7 @@ import { money } from "@/lib/money";
 import { Form } from "@/ui/action";
 import { SelectField, useDraft } from "@/ui/fields";
 import { Loaded } from "@/ui/page";
+import { useGuestAcceptance } from "../privacy/accept";
 import { firstDayOf } from "../shared/items";
 import { DayField } from "../shared/wish-fields";
 import { includedCount, SeriesDates, skippedDays } from "./dates";
@@ -37,13 +38,20 @@ export function NewSeries({ wanted, details, zone, onBooked, children }: Props) 
   const query = useQuery(() => ask("/v1/series/quote", {}, request), [request], { keepPrevious: true });
   const quote = query.data;
   const count = includedCount(quote);
+  const terms = useGuestAcceptance();
   const book = async () => {
     if (!quote) return;
     const { dates } = await write(
       "post",
       "/v1/series",
       {},
-      { ...request, ...details, skip: skippedDays(quote), expected_total_minor: quote.total_minor },
+      {
+        ...request,
+        ...details,
+        accepted_terms: await terms.accepted(),
+        skip: skippedDays(quote),
+        expected_total_minor: quote.total_minor,
+      },
     );
     onBooked(dates.find(date => date.reservation)?.reservation ?? "");
   };
@@ -75,6 +83,7 @@ export function NewSeries({ wanted, details, zone, onBooked, children }: Props) 
         {series => <SeriesDates series={series} zone={zone} skip={draft.skip} onSkip={skip => change({ skip })} />}
       </Loaded>
       {children}
+      {terms.fields}
     </Form>
   );
 }

@@ -20,6 +20,7 @@ function menuOf({ kind }: Provider): [heading: string, entries: Entry[]][] {
         ["", t("Overview")],
         ["/details", t("Details")],
         ["/photos", t("Photos")],
+        ["/legal", t("Logo and legal texts")],
         ["/hours", t("Opening hours")],
       ],
     ],
@@ -38,6 +39,7 @@ function menuOf({ kind }: Provider): [heading: string, entries: Entry[]][] {
       t("People and connections"),
       [
         ["/staff", t("Staff")],
+        ["/guest-data", t("Guests' data")],
         ["/website", t("Your web site")],
         ["/calendars", t("Calendars"), !restaurant],
         ["/import", t("Import")],

@@ -1,7 +1,7 @@
-import { isRefusal, readAll, write } from "@/api/client";
+import { isRefusal, read, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
-import type { Role } from "@/api/role";
+import { roleFields, roleOf, type Role } from "@/api/role";
 import { useSession } from "@/api/session";
 import type { Schemas } from "@/api/types";
 import { formatDay } from "@/lib/dates";
@@ -14,16 +14,28 @@ import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { linkWarning } from "../parts/link";
 import { Section } from "../parts/section";
+import { Invitations, RequireFactor } from "../privacy/access";
 import { SettingsPage } from "./frame";
 
 const roles = (): [role: Role, name: string, rights: string][] => [
   ["staff", t("Front desk"), t("Bookings, orders, payments and reports.")],
+  ["waiter", t("Waiter"), t("Tables, bookings, orders and payments. No reports.")],
+  ["housekeeper", t("Housekeeper"), t("Which rooms need cleaning. No names, money or reports.")],
   ["kitchen", t("Kitchen"), t("Orders and sold-out dishes. No money.")],
   ["courier", t("Courier"), t("Claims and delivers orders.")],
   ["owner", t("Owner"), t("Everything, including prices, settings and staff.")],
 ];
 
-function MemberRow({ member: { member, login, role, since_at } }: { member: Schemas["Member"] }) {
+const kindsOf: Partial<Record<Role, string[]>> = {
+  waiter: ["restaurant", "hotel"],
+  housekeeper: ["hotel"],
+  kitchen: ["restaurant"],
+  courier: ["restaurant"],
+};
+const rolesAt = (kind: string) => roles().filter(([role]) => kindsOf[role]?.includes(kind) ?? true);
+
+function MemberRow({ member: { member, login, since_at, ...rest } }: { member: Schemas["Member"] }) {
+  const role = roleOf(rest);
   const { id, owner, zone } = useProvider();
   const session = useSession();
   const { error, run } = useAction();
@@ -48,7 +60,7 @@ function MemberRow({ member: { member, login, role, since_at } }: { member: Sche
       "post",
       "/v1/providers/{id}/members",
       { id },
-      { members: [{ ...(login ? { login } : { member }), role: next }] },
+      { members: [{ ...(login ? { login } : { member }), ...roleFields(next) }] },
     );
     toast(t("The role of {name} is changed.", { name }));
   };
@@ -96,7 +108,12 @@ function AddMember() {
   const { id, kind } = useProvider();
   const { draft, bind, change } = useDraft<{ login: string; role: Role }>({ login: "", role: "staff" });
   const add = async () => {
-    await write("post", "/v1/providers/{id}/members", { id }, { members: [draft] }).catch((error: unknown) => {
+    await write(
+      "post",
+      "/v1/providers/{id}/members",
+      { id },
+      { members: [{ login: draft.login, ...roleFields(draft.role) }] },
+    ).catch((error: unknown) => {
       throw isRefusal(error, "NO_USER")
         ? new InputError(
             t("Nobody has the login {login}. Check it, or ask them to register first.", { login: draft.login }),
@@ -106,7 +123,6 @@ function AddMember() {
     toast(t("{login} is added. They find your business under “My business”.", { login: draft.login }));
     change({ login: "" });
   };
-  const offered = roles().filter(([role]) => kind === "restaurant" || role === "staff" || role === "owner");
   return (
     <Section
       title={t("Add somebody")}
@@ -127,7 +143,7 @@ function AddMember() {
         </div>
         <RadioGroup
           label={t("Role")}
-          options={offered.map(([role, name, rights]) => [
+          options={rolesAt(kind).map(([role, name, rights]) => [
             role,
             <>
               {name}
@@ -142,13 +158,13 @@ function AddMember() {
 }
 
 export default function StaffPage() {
-  const { id } = useProvider();
-  const query = useQuery(() => readAll("/v1/providers/{id}/members", { id }, page => page.members), [id]);
+  const { id, kind } = useProvider();
+  const query = useQuery(() => read("/v1/providers/{id}/members", { id }), [id]);
   return (
     <SettingsPage title={t("Staff")}>
       <Section title={t("Who works here")}>
         <Loaded query={query}>
-          {members =>
+          {({ members }) =>
             members.length === 0 ? (
               <p class="notice warning">
                 {t(
@@ -175,7 +191,9 @@ export default function StaffPage() {
           }
         </Loaded>
       </Section>
+      <Invitations invitations={query.data?.invitations} roles={rolesAt(kind)} />
       <AddMember />
+      {query.data && <RequireFactor required={query.data.factor_required} />}
     </SettingsPage>
   );
 }

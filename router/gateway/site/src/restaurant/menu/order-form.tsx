@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { write } from "@/api/client";
 import type { Body } from "@/api/types";
 import { CodeField } from "@/guest/checkout/code-field";
+import { useGuestAcceptance } from "@/guest/privacy/accept";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ErrorMessage, Form } from "@/ui/action";
@@ -24,6 +25,7 @@ interface Props {
 export function OrderForm({ state, request, quote, currency, who, guestKey, onPlaced, children }: Props) {
   const { basket, change } = state;
   const { data } = quote;
+  const terms = useGuestAcceptance();
   const place = async () => {
     const order = await write(
       "post",
@@ -32,6 +34,7 @@ export function OrderForm({ state, request, quote, currency, who, guestKey, onPl
       {
         ...request,
         ...who,
+        accepted_terms: await terms.accepted(),
         address: request.handover === "delivery" ? basket.address : undefined,
         table: request.handover === "table" ? basket.table : undefined,
         note: basket.note?.trim() || undefined,
@@ -87,6 +90,7 @@ export function OrderForm({ state, request, quote, currency, who, guestKey, onPl
       <CodeField code={basket.promotion_code ?? ""} onApply={code => change({ promotion_code: code || undefined })} />
       {refusesCode(data) && <ErrorMessage error={refusalOf(data?.reason ?? "")} />}
       {data?.reason === "BAD_HANDOVER" && <p class="notice warning">{t("Check your postcode above to order.")}</p>}
+      {terms.fields}
     </Form>
   );
 }

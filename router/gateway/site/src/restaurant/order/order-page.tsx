@@ -6,6 +6,7 @@ import { useSession } from "@/api/session";
 import type { Order, Provider } from "@/api/types";
 import { Redirect, type PageProps } from "@/app/routing";
 import { Pay } from "@/guest/payment/pay";
+import { PersonalData } from "@/guest/privacy/personal-data";
 import { withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
@@ -89,6 +90,7 @@ function GuestOrder({ order, provider }: { order: Order; provider: Provider }) {
           {t("Receipts")}
         </a>
       </div>
+      <PersonalData of={order} />
     </Page>
   );
 }

@@ -5,7 +5,9 @@ import { Live } from "@/api/live";
 import { useQuery } from "@/api/query";
 import { loginUrl, useSession } from "@/api/session";
 import type { Order, Provider } from "@/api/types";
+import { useBrand } from "@/app/brand";
 import { Redirect } from "@/app/routing";
+import { NoAccess } from "@/guest/shared/no-access";
 import { Loaded, NotFound } from "@/ui/page";
 
 interface Props {
@@ -18,6 +20,8 @@ function Loader({ id, children }: Props) {
     const order = await read("/v1/orders/{id}", { id });
     return { order, provider: await read("/v1/providers/{id}", { id: order.provider }) };
   }, [id]);
+  useBrand(query.data?.provider);
+  if (isRefusal(query.error, "TOKEN_REVOKED")) return <NoAccess />;
   if (isRefusal(query.error) && [400, 404].includes(query.error.problem.status)) return <NotFound />;
   return <Loaded query={query}>{({ order, provider }) => children(order, provider)}</Loaded>;
 }

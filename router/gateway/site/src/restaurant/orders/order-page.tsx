@@ -7,6 +7,7 @@ import { useRole } from "@/api/role";
 import type { Order } from "@/api/types";
 import type { PageProps } from "@/app/routing";
 import { Folio } from "@/desk/money/folio";
+import { AcceptedTerms } from "@/guest/privacy/accept";
 import { useQueryString, withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { Loaded, NotFound, Page } from "@/ui/page";
@@ -74,6 +75,7 @@ function StaffOrder({ order }: { order: Order }) {
           </p>
           {note && <p class="notice danger user-text">{note}</p>}
           <OrderLines order={order} zone={provider.zone} />
+          <AcceptedTerms terms={order.accepted_terms} />
         </section>
         <div class="stack no-print">
           {isDesk && <Folio about={order.id} />}

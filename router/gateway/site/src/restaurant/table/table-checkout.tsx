@@ -8,6 +8,7 @@ import { loginUrl, useSession } from "@/api/session";
 import type { Schemas } from "@/api/types";
 import { isEmbedded } from "@/app/embedded";
 import { ContactFields, useContact } from "@/guest/checkout/contact";
+import { useAcceptance } from "@/guest/privacy/accept";
 import { nightText } from "@/guest/shared/items";
 import { useNavigate } from "@/lib/address";
 import { formatClock, formatTime } from "@/lib/dates";
@@ -65,6 +66,7 @@ export function TableCheckout({ item, mode }: Props) {
   const { login } = useSession();
   const navigate = useNavigate();
   const form = useContact();
+  const terms = useAcceptance([provider]);
   const [note, setNote] = useStored(`table-note:${provider.id}`, "");
   const [newKey] = useState(newGuestKey);
   const guestKey = login ? undefined : newKey;
@@ -73,7 +75,12 @@ export function TableCheckout({ item, mode }: Props) {
     keepPrevious: true,
   });
   const book = async (expected_total_minor: number) => {
-    const details = { contact: form.contact, note: note.trim() || undefined, expected_total_minor };
+    const details = {
+      contact: form.contact,
+      note: note.trim() || undefined,
+      expected_total_minor,
+      accepted_terms: await terms.accepted(),
+    };
     const { id } = await write("post", "/v1/reservations", {}, { ...request, ...details }, { guestKey });
     setNote("");
     navigate((isEmbedded ? businessUrl(provider) : "") + `/bookings/${id}` + (guestKey ? `#key=${guestKey}` : ""));
@@ -106,6 +113,7 @@ export function TableCheckout({ item, mode }: Props) {
                   ))}
                 </ul>
               )}
+              {terms.fields}
             </Form>
           )}
         </Loaded>

@@ -1,0 +1,50 @@
+// Exports and erases the personal data of one booking or order, for its guest and for the owner.
+import { read, readAll, write } from "@/api/client";
+import type { Order, Reservation } from "@/api/types";
+import { downloadJson } from "@/lib/download";
+import { t } from "@/lib/i18n";
+import { ActionButton } from "@/ui/action";
+import { confirm } from "@/ui/dialog";
+import { toast } from "@/ui/toast";
+import { AcceptedTerms } from "./accept";
+
+export const erasureWarning = () =>
+  t("Names, contact details and notes are removed for good. Amounts and invoices stay, as tax law requires.");
+
+export async function readPersonalData(about: string) {
+  const data = await read("/v1/personal-data/{about}", { about });
+  const bill = await read("/v1/bills/{about}", { about });
+  return { ...data, bill, invoices: await readAll("/v1/invoices", { about }, page => page.invoices) };
+}
+
+export async function erasePersonalData(about: string) {
+  const { parts = [] } = await write("delete", "/v1/personal-data/{about}", { about });
+  for (const part of parts) await erasePersonalData(part);
+}
+
+export function PersonalData({ of: { id, accepted_terms } }: { of: Reservation | Order }) {
+  const erase = async () => {
+    if (
+      !(await confirm({
+        title: t("Erase my details"),
+        text: erasureWarning(),
+        button: t("Erase for good"),
+        danger: true,
+      }))
+    )
+      return;
+    await erasePersonalData(id);
+    toast(t("The details are erased."));
+  };
+  return (
+    <div class="row no-print">
+      <AcceptedTerms terms={accepted_terms} />
+      <ActionButton class="quiet small" onClick={async () => downloadJson(await readPersonalData(id), id)}>
+        {t("Download my data")}
+      </ActionButton>
+      <ActionButton class="quiet small" onClick={erase}>
+        {t("Erase my details")}
+      </ActionButton>
+    </div>
+  );
+}
