@@ -8,6 +8,7 @@ import { businessRoutes } from "./business.mjs";
 import { calendarRoutes } from "./calendars.mjs";
 import { admin, call, good, hotel, key, password, person } from "./door.mjs";
 import { png } from "./pictures.mjs";
+import { privacyRoutes } from "./privacy.mjs";
 import { scheduleRoutes } from "./schedules.mjs";
 
 /**
@@ -381,6 +382,7 @@ const routes = {
   },
   ...calendarRoutes,
   ...businessRoutes,
+  ...privacyRoutes,
   ...scheduleRoutes,
   unblock_unit: async () => {
     const { id, names: [unit] } = await named ();
