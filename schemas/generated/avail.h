@@ -94,7 +94,7 @@ struct avail_result {
     struct bytes provider_short_name;
 };
 #define AVAIL_RESULT_CANCELLATION_COUNT_MAX 8
-#define AVAIL_RESULT_ENCODED_MAX 1460
+#define AVAIL_RESULT_ENCODED_MAX 1468
 #define AVAIL_RESULT_ARENA_MAX (UINT64_C (0) \
     + 1 * AVAIL_OPTION_ARENA_MAX \
     + 8 * sizeof (struct reserve_cancel_period) + ARENA_ALIGNMENT)
@@ -109,7 +109,7 @@ struct avail_search_reply {
     uint64_t missing_shards; /* with `partial`: the number of shards that this page leaves out */
 };
 #define AVAIL_SEARCH_REPLY_RESULTS_COUNT_MAX 1000
-#define AVAIL_SEARCH_REPLY_ENCODED_MAX 1460615
+#define AVAIL_SEARCH_REPLY_ENCODED_MAX 1468615
 #define AVAIL_SEARCH_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct avail_result) + ARENA_ALIGNMENT \
     + 1000 * AVAIL_RESULT_ARENA_MAX)

@@ -71,7 +71,7 @@ struct offer_prices {
 #define OFFER_PRICES_OPTIONS_COUNT_MAX 12
 #define OFFER_PRICES_RATE_PLANS_COUNT_MAX 8
 #define OFFER_PRICES_EXTRAS_COUNT_MAX 16
-#define OFFER_PRICES_ENCODED_MAX 56534
+#define OFFER_PRICES_ENCODED_MAX 56726
 #define OFFER_PRICES_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -113,7 +113,7 @@ struct change_record {
     struct bytes old_currency; /* of `before`, if it is another one */
 };
 #define CHANGE_RECORD_DAYS_COUNT_MAX 3660
-#define CHANGE_RECORD_ENCODED_MAX 211963
+#define CHANGE_RECORD_ENCODED_MAX 212347
 #define CHANGE_RECORD_ARENA_MAX (UINT64_C (0) \
     + 1 * OFFER_PRICES_ARENA_MAX \
     + 1 * OFFER_PRICES_ARENA_MAX \

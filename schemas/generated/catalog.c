@@ -365,13 +365,20 @@ static const struct codec_field photo_fields[] = {
      .offset = offsetof (struct photo, caption), .element_size = sizeof (struct bytes),
      .optional = true, .has_offset = offsetof (struct photo, has_caption),
      .min = UINT64_C (0), .max = UINT64_C (200)},
+    {.name = "logo", .key = 470, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct photo, logo), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct photo, has_logo),
+     .rules = 4,
+     .min = UINT64_C (0), .max = UINT64_C (1)},
 };
 const struct codec_type photo_type = {
     .name = "photo",
     .fields = photo_fields,
-    .field_count = 6,
+    .field_count = 7,
     .size = sizeof (struct photo),
     .depth = 1,
+    .rules = 4,
     .required = UINT64_C (0x1f),
     .encoded_max = PHOTO_ENCODED_MAX,
     .arena_max = PHOTO_ARENA_MAX,
@@ -528,11 +535,24 @@ static const struct codec_field provider_fields[] = {
      .count_expected = "must have 0..10 elements",
      .rules = 3,
      .min = UINT64_C (1), .max = UINT64_C (200)},
+    {.name = "suspended_ms", .key = 340, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct provider, suspended_ms), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct provider, has_suspended_ms),
+     .rules = 4,
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "logo", .key = 470, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct provider, logo), .element_size = sizeof (struct photo),
+     .optional = true, .has_offset = offsetof (struct provider, has_logo),
+     .rules = 4,
+     .only = CODEC_REPLY_ONLY,
+     .type = &photo_type},
 };
 const struct codec_type provider_type = {
     .name = "provider",
     .fields = provider_fields,
-    .field_count = 26,
+    .field_count = 28,
     .size = sizeof (struct provider),
     .depth = 4,
     .rules = 4,
@@ -2066,6 +2086,53 @@ const struct codec_type archive_offer_request_type = {
     .required = UINT64_C (0x1),
     .encoded_max = ARCHIVE_OFFER_REQUEST_ENCODED_MAX,
     .arena_max = ARCHIVE_OFFER_REQUEST_ARENA_MAX,
+};
+
+static const struct codec_field copy_to_all_request_fields[] = {
+    {.name = "offer", .key = 1, .kind = CODEC_ID,
+     .expected = "must be an id of 16 bytes",
+     .offset = offsetof (struct copy_to_all_request, offer), .element_size = sizeof (struct id),
+     .min = UINT64_C (16), .max = UINT64_C (16)},
+    {.name = "extras", .key = 2, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct copy_to_all_request, extras), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct copy_to_all_request, has_extras),
+     .min = UINT64_C (0), .max = UINT64_C (1)},
+    {.name = "terms", .key = 3, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct copy_to_all_request, terms), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct copy_to_all_request, has_terms),
+     .min = UINT64_C (0), .max = UINT64_C (1)},
+};
+const struct codec_type copy_to_all_request_type = {
+    .name = "copy_to_all_request",
+    .fields = copy_to_all_request_fields,
+    .field_count = 3,
+    .size = sizeof (struct copy_to_all_request),
+    .depth = 1,
+    .required = UINT64_C (0x1),
+    .encoded_max = COPY_TO_ALL_REQUEST_ENCODED_MAX,
+    .arena_max = COPY_TO_ALL_REQUEST_ARENA_MAX,
+};
+
+static const struct codec_field copy_to_all_reply_fields[] = {
+    {.name = "offers", .key = 1, .kind = CODEC_ID,
+     .expected = "must be an id of 16 bytes",
+     .offset = offsetof (struct copy_to_all_reply, offers), .element_size = sizeof (struct id),
+     .array = true, .count_offset = offsetof (struct copy_to_all_reply, offers_count),
+     .count_min = 0, .count_max = 100,
+     .count_expected = "must have 0..100 elements",
+     .min = UINT64_C (16), .max = UINT64_C (16)},
+};
+const struct codec_type copy_to_all_reply_type = {
+    .name = "copy_to_all_reply",
+    .fields = copy_to_all_reply_fields,
+    .field_count = 1,
+    .size = sizeof (struct copy_to_all_reply),
+    .depth = 1,
+    .required = UINT64_C (0x1),
+    .encoded_max = COPY_TO_ALL_REPLY_ENCODED_MAX,
+    .arena_max = COPY_TO_ALL_REPLY_ARENA_MAX,
 };
 
 static const struct codec_field adjust_capacity_request_fields[] = {

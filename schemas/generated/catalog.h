@@ -247,8 +247,10 @@ struct photo {
     uint64_t size; /* of the file, in bytes */
     bool has_caption;
     struct bytes caption; /* also the alternative text */
+    bool has_logo;
+    bool logo; /* it is the provider's logo */
 };
-#define PHOTO_ENCODED_MAX 238
+#define PHOTO_ENCODED_MAX 242
 #define PHOTO_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type photo_type;
 
@@ -332,10 +334,14 @@ struct provider {
     bool has_embed_origins;
     struct bytes *embed_origins; /* 0..10; the sites that may show its booking form in a frame */
     size_t embed_origins_count;
+    bool has_suspended_ms;
+    uint64_t suspended_ms; /* since when an operator has suspended it: it sells nothing */
+    bool has_logo;
+    struct photo logo; /* in replies only: it is not among `photos` */
 };
 #define PROVIDER_PHOTOS_COUNT_MAX 20
 #define PROVIDER_EMBED_ORIGINS_COUNT_MAX 10
-#define PROVIDER_ENCODED_MAX 39605
+#define PROVIDER_ENCODED_MAX 39942
 #define PROVIDER_ARENA_MAX (UINT64_C (0) \
     + 1 * TIME_ZONE_ARENA_MAX \
     + 1 * OPENING_ARENA_MAX \
@@ -578,7 +584,7 @@ struct offer {
 #define OFFER_GROUP_RULES_COUNT_MAX 8
 #define OFFER_CLOSURES_COUNT_MAX 32
 #define OFFER_TAX_CHANGES_COUNT_MAX 24
-#define OFFER_ENCODED_MAX 84766
+#define OFFER_ENCODED_MAX 84846
 #define OFFER_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct offer_price) + ARENA_ALIGNMENT \
     + 12 * sizeof (struct offer_option) + ARENA_ALIGNMENT \
@@ -972,6 +978,27 @@ struct archive_offer_request {
 #define ARCHIVE_OFFER_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type archive_offer_request_type;
 
+struct copy_to_all_request {
+    struct id offer; /* the offer to copy from */
+    bool has_extras;
+    bool extras; /* replace the other offers' extras */
+    bool has_terms;
+    bool terms; /* replace their prepayment, deposit, cancellation terms and no-show fee */
+};
+#define COPY_TO_ALL_REQUEST_ENCODED_MAX 23
+#define COPY_TO_ALL_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type copy_to_all_request_type;
+
+struct copy_to_all_reply {
+    struct id *offers; /* 0..100; the other offers of the same kind, period and currency that are not archived */
+    size_t offers_count;
+};
+#define COPY_TO_ALL_REPLY_OFFERS_COUNT_MAX 100
+#define COPY_TO_ALL_REPLY_ENCODED_MAX 1704
+#define COPY_TO_ALL_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 100 * sizeof (struct id) + ARENA_ALIGNMENT)
+extern const struct codec_type copy_to_all_reply_type;
+
 struct adjust_capacity_request {
     struct id offer;
     uint64_t capacity;
@@ -997,7 +1024,7 @@ struct catalog_get_reply {
     bool has_offer;
     struct offer offer;
 };
-#define CATALOG_GET_REPLY_ENCODED_MAX 124374
+#define CATALOG_GET_REPLY_ENCODED_MAX 124791
 #define CATALOG_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PROVIDER_ARENA_MAX \
     + 1 * OFFER_ARENA_MAX)
@@ -1052,7 +1079,7 @@ struct catalog_list_reply {
 };
 #define CATALOG_LIST_REPLY_PROVIDERS_COUNT_MAX 1000
 #define CATALOG_LIST_REPLY_OFFERS_COUNT_MAX 1000
-#define CATALOG_LIST_REPLY_ENCODED_MAX 124371687
+#define CATALOG_LIST_REPLY_ENCODED_MAX 124788687
 #define CATALOG_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct provider) + ARENA_ALIGNMENT \
     + 1000 * PROVIDER_ARENA_MAX \

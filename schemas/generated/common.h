@@ -17,6 +17,8 @@
 #define PAGE_TOKEN_LEN_MAX 600
 #define EVENT_CURSOR_LEN_MAX 64
 #define PAGE_SIZE_MAX UINT64_C (1000)
+#define LEGAL_REVISION_MAX UINT64_C (500)
+#define CODE_DIGEST_LEN_MAX 32
 #define METADATA_KEY_LEN_MAX 40
 #define METADATA_VALUE_LEN_MAX 500
 
@@ -38,6 +40,14 @@ struct contact {
 #define CONTACT_ENCODED_MAX 712
 #define CONTACT_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type contact_type;
+
+struct accepted_terms {
+    struct id provider;
+    uint64_t revision; /* of catalog.GetLegal */
+};
+#define ACCEPTED_TERMS_ENCODED_MAX 23
+#define ACCEPTED_TERMS_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type accepted_terms_type;
 
 /* A key and a value that a program attaches to an object. Over HTTP, a list of them is one JSON object. */
 struct metadata_entry {

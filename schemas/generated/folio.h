@@ -4,6 +4,7 @@
 
 #include "schemas/runtime/codec.h"
 #include "schemas/generated/common.h"
+#include "schemas/generated/invoice.h"
 #include "schemas/generated/order.h"
 #include "schemas/generated/reserve.h"
 
@@ -142,5 +143,49 @@ struct pay_folio_reply {
     + 1000 * sizeof (struct folio_entry) + ARENA_ALIGNMENT \
     + 1000 * FOLIO_ENTRY_ARENA_MAX)
 extern const struct codec_type pay_folio_reply_type;
+
+struct report_lines_request {
+    struct id provider;
+    uint64_t first_day;
+    uint64_t last_day; /* inclusive; a report covers at most 1100 days */
+    bool has_page_token;
+    struct bytes page_token; /* not used over HTTP, where the response has the whole report */
+};
+#define REPORT_LINES_REQUEST_ENCODED_MAX 635
+#define REPORT_LINES_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type report_lines_request_type;
+
+struct report_line {
+    uint64_t day; /* the last day of the service, or the day of posting if that is later */
+    struct bytes reference; /* the booking reference */
+    bool has_account;
+    struct bytes account; /* absent if none of the provider's rules fits */
+    uint64_t kind; /* enum posting_kind */
+    struct bytes name;
+    int64_t amount_minor; /* including VAT; positive for a sale or refund, negative for a payment */
+    bool has_tax_rate;
+    uint64_t tax_rate; /* this and the next two are absent for payments and refunds */
+    bool has_net_minor;
+    int64_t net_minor;
+    bool has_tax_minor;
+    int64_t tax_minor;
+    struct bytes currency;
+    uint64_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+};
+#define REPORT_LINE_ENCODED_MAX 323
+#define REPORT_LINE_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type report_line_type;
+
+struct report_lines_reply {
+    struct report_line *lines; /* 0..1500; by day */
+    size_t lines_count;
+    bool has_page_token;
+    struct bytes page_token;
+};
+#define REPORT_LINES_REPLY_LINES_COUNT_MAX 1500
+#define REPORT_LINES_REPLY_ENCODED_MAX 485109
+#define REPORT_LINES_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 1500 * sizeof (struct report_line) + ARENA_ALIGNMENT)
+extern const struct codec_type report_lines_reply_type;
 
 #endif

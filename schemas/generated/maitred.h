@@ -50,6 +50,7 @@
 #include "maitred/photo.h"
 #include "maitred/series.h"
 #include "maitred/groups.h"
+#include "maitred/privacy.h"
 #include "maitred/till.h"
 
 #endif

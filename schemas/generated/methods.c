@@ -742,6 +742,102 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "groups.List", .number = 330, .class = METHOD_READ,
      .request = &groups_list_request_type, .reply = &groups_list_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.ListChanges", .number = 340, .class = METHOD_READ,
+     .request = &list_changes_request_type, .reply = &changes_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.UndoChanges", .number = 341, .class = METHOD_WRITE,
+     .request = &undo_changes_request_type, .reply = &changes_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.Suspend", .number = 342, .class = METHOD_WRITE,
+     .request = &suspend_request_type, .reply = &put_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.ExportProvider", .number = 343, .class = METHOD_READ,
+     .request = &export_provider_request_type, .reply = &export_provider_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.DeleteProvider", .number = 344, .class = METHOD_WRITE,
+     .request = &delete_provider_request_type, .reply = &delete_provider_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "invoice.Pay", .number = 360, .class = METHOD_WRITE,
+     .request = &invoice_pay_request_type, .reply = &invoice_pay_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "invoice.Send", .number = 361, .class = METHOD_WRITE,
+     .request = &invoice_send_request_type, .reply = &invoice_send_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "invoice.SetSettings", .number = 362, .class = METHOD_WRITE,
+     .request = &invoice_settings_type, .reply = &invoice_seller_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "invoice.GetSettings", .number = 363, .class = METHOD_READ,
+     .request = &invoice_seller_type, .reply = &invoice_settings_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "report.Lines", .number = 364, .class = METHOD_READ,
+     .request = &report_lines_request_type, .reply = &report_lines_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "auth.CheckPassword", .number = 370, .class = METHOD_LOCAL,
+     .request = &check_password_request_type, .reply = &empty_type,
+     .route = ROUTE_NONE, .route_path = "", .route_steps_count = 0},
+    {.name = "auth.EnableFactor", .number = 371, .class = METHOD_WRITE,
+     .request = &enable_factor_request_type, .reply = &change_password_reply_type,
+     .route = ROUTE_LOGIN, .route_path = "login", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "auth.DisableFactor", .number = 372, .class = METHOD_WRITE,
+     .request = &login_request_type, .reply = &change_password_reply_type,
+     .route = ROUTE_LOGIN, .route_path = "login", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "auth.ResetFactor", .number = 373, .class = METHOD_WRITE,
+     .request = &find_user_request_type, .reply = &change_password_reply_type,
+     .route = ROUTE_LOGIN, .route_path = "login", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "auth.RequestConfirmation", .number = 374, .class = METHOD_WRITE,
+     .request = &get_profile_request_type, .reply = &empty_type,
+     .route = ROUTE_LOGIN, .route_path = "login", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "auth.IssueConfirmation", .number = 375, .class = METHOD_WRITE,
+     .request = &issue_reset_request_type, .reply = &issue_reset_reply_type,
+     .route = ROUTE_ID, .route_path = "user", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "auth.ConfirmEmail", .number = 376, .class = METHOD_WRITE,
+     .request = &confirm_email_request_type, .reply = &empty_type,
+     .route = ROUTE_LOGIN, .route_path = "login", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "auth.CloseAccount", .number = 377, .class = METHOD_WRITE,
+     .request = &close_account_request_type, .reply = &set_role_reply_type,
+     .route = ROUTE_LOGIN, .route_path = "login", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.RequireFactor", .number = 378, .class = METHOD_WRITE,
+     .request = &require_factor_request_type, .reply = &empty_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.InviteMember", .number = 379, .class = METHOD_WRITE,
+     .request = &invite_member_request_type, .reply = &staff_invitation_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.WithdrawInvitation", .number = 380, .class = METHOD_WRITE,
+     .request = &withdraw_invitation_request_type, .reply = &empty_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.IssueInvitation", .number = 381, .class = METHOD_WRITE,
+     .request = &issue_invitation_request_type, .reply = &staff_invitation_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.AcceptInvitation", .number = 382, .class = METHOD_WRITE,
+     .request = &accept_invitation_request_type, .reply = &add_members_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.SetLegal", .number = 383, .class = METHOD_WRITE,
+     .request = &set_legal_request_type, .reply = &set_legal_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.GetLegal", .number = 384, .class = METHOD_READ,
+     .request = &get_legal_request_type, .reply = &legal_texts_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "privacy.Export", .number = 385, .class = METHOD_READ,
+     .request = &privacy_request_type, .reply = &privacy_export_reply_type,
+     .route = ROUTE_ID, .route_path = "about", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "privacy.Erase", .number = 386, .class = METHOD_WRITE,
+     .request = &privacy_request_type, .reply = &privacy_erase_reply_type,
+     .route = ROUTE_ID, .route_path = "about", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "privacy.Record", .number = 387, .class = METHOD_WRITE,
+     .request = &privacy_record_request_type, .reply = &empty_type,
+     .route = ROUTE_ID, .route_path = "about", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "privacy.Log", .number = 388, .class = METHOD_READ,
+     .request = &privacy_log_request_type, .reply = &privacy_log_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "till.Close", .number = 390, .class = METHOD_WRITE,
+     .request = &till_close_request_type, .reply = &till_close_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "till.List", .number = 391, .class = METHOD_READ,
+     .request = &till_list_request_type, .reply = &till_list_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.CopyToAll", .number = 392, .class = METHOD_WRITE,
+     .request = &copy_to_all_request_type, .reply = &copy_to_all_reply_type,
+     .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
     {.name = "catalog.ChangeTax", .number = 400, .class = METHOD_WRITE,
      .request = &change_tax_request_type, .reply = &change_tax_reply_type,
      .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
@@ -756,8 +852,13 @@ static const uint16_t by_name[METHOD_COUNT] = {
     165, /* address.Validate */
     0, /* auth.AllowReset */
     17, /* auth.ChangePassword */
+    252, /* auth.CheckPassword */
+    259, /* auth.CloseAccount */
+    258, /* auth.ConfirmEmail */
     12, /* auth.CreateApiKey */
     22, /* auth.DeleteUser */
+    254, /* auth.DisableFactor */
+    253, /* auth.EnableFactor */
     23, /* auth.EndTokens */
     5, /* auth.Erase */
     4, /* auth.Export */
@@ -766,6 +867,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     194, /* auth.GetContact */
     2, /* auth.GetProfile */
     18, /* auth.GetUser */
+    257, /* auth.IssueConfirmation */
     37, /* auth.IssueReset */
     14, /* auth.ListApiKeys */
     7, /* auth.ListEndedTokens */
@@ -775,6 +877,8 @@ static const uint16_t by_name[METHOD_COUNT] = {
     1, /* auth.RedeemReset */
     15, /* auth.Refresh */
     8, /* auth.Register */
+    256, /* auth.RequestConfirmation */
+    255, /* auth.ResetFactor */
     21, /* auth.ResetPassword */
     16, /* auth.Revoke */
     13, /* auth.RevokeApiKey */
@@ -800,23 +904,31 @@ static const uint16_t by_name[METHOD_COUNT] = {
     173, /* calendar.Update */
     92, /* call.Outcome */
     93, /* call.TakeKey */
+    264, /* catalog.AcceptInvitation */
     32, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
     81, /* catalog.Apply */
     220, /* catalog.ArchiveOffer */
-    242, /* catalog.ChangeTax */
+    274, /* catalog.ChangeTax */
     225, /* catalog.CheckLink */
     89, /* catalog.ClaimOpening */
     219, /* catalog.ClaimShortName */
     232, /* catalog.Close */
+    273, /* catalog.CopyToAll */
     82, /* catalog.DecideApplication */
     168, /* catalog.DeletePromotion */
+    246, /* catalog.DeleteProvider */
+    245, /* catalog.ExportProvider */
     216, /* catalog.FindShortName */
     28, /* catalog.Get */
     204, /* catalog.GetDays */
+    266, /* catalog.GetLegal */
     79, /* catalog.GetSignup */
+    261, /* catalog.InviteMember */
+    263, /* catalog.IssueInvitation */
     29, /* catalog.List */
     83, /* catalog.ListApplications */
+    242, /* catalog.ListChanges */
     34, /* catalog.ListMembers */
     35, /* catalog.ListMissingMembers */
     169, /* catalog.ListPromotions */
@@ -831,12 +943,17 @@ static const uint16_t by_name[METHOD_COUNT] = {
     24, /* catalog.PutProvider */
     215, /* catalog.ReleaseShortName */
     33, /* catalog.RemoveMember */
+    260, /* catalog.RequireFactor */
     221, /* catalog.RestoreOffer */
     203, /* catalog.SetDays */
     43, /* catalog.SetHours */
+    265, /* catalog.SetLegal */
     26, /* catalog.SetOfferState */
     214, /* catalog.SetShortName */
     80, /* catalog.SetSignup */
+    244, /* catalog.Suspend */
+    243, /* catalog.UndoChanges */
+    262, /* catalog.WithdrawInvitation */
     90, /* cluster.Activity */
     112, /* cluster.BindFolder */
     128, /* cluster.ChangeKeyring */
@@ -884,8 +1001,12 @@ static const uint16_t by_name[METHOD_COUNT] = {
     145, /* invoice.Create */
     147, /* invoice.Credit */
     148, /* invoice.Get */
+    250, /* invoice.GetSettings */
     149, /* invoice.List */
+    247, /* invoice.Pay */
     146, /* invoice.Preview */
+    248, /* invoice.Send */
+    249, /* invoice.SetSettings */
     70, /* menu.Get */
     73, /* menu.Pause */
     71, /* menu.SetSoldOut */
@@ -933,9 +1054,14 @@ static const uint16_t by_name[METHOD_COUNT] = {
     213, /* photo.Read */
     211, /* photo.Update */
     210, /* photo.Write */
+    268, /* privacy.Erase */
+    267, /* privacy.Export */
+    270, /* privacy.Log */
+    269, /* privacy.Record */
     122, /* reflect.Schema */
     162, /* report.Covers */
-    243, /* report.Guests */
+    275, /* report.Guests */
+    251, /* report.Lines */
     161, /* report.Occupancy */
     163, /* report.Sales */
     164, /* report.Takings */
@@ -972,6 +1098,8 @@ static const uint16_t by_name[METHOD_COUNT] = {
     48, /* tables.Covers */
     47, /* tables.Seat */
     45, /* tables.Separate */
+    271, /* till.Close */
+    272, /* till.List */
     228, /* txn.Bills */
     85, /* txn.Follow */
     87, /* txn.Look */
@@ -1242,8 +1370,40 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [328] = 240,
     [329] = 241,
     [330] = 242,
-    [400] = 243,
-    [401] = 244,
+    [340] = 243,
+    [341] = 244,
+    [342] = 245,
+    [343] = 246,
+    [344] = 247,
+    [360] = 248,
+    [361] = 249,
+    [362] = 250,
+    [363] = 251,
+    [364] = 252,
+    [370] = 253,
+    [371] = 254,
+    [372] = 255,
+    [373] = 256,
+    [374] = 257,
+    [375] = 258,
+    [376] = 259,
+    [377] = 260,
+    [378] = 261,
+    [379] = 262,
+    [380] = 263,
+    [381] = 264,
+    [382] = 265,
+    [383] = 266,
+    [384] = 267,
+    [385] = 268,
+    [386] = 269,
+    [387] = 270,
+    [388] = 271,
+    [390] = 272,
+    [391] = 273,
+    [392] = 274,
+    [400] = 275,
+    [401] = 276,
 };
 
 const struct method *method_by_name (struct bytes name)

@@ -7,6 +7,7 @@
 #include "schemas/generated/auth.h"
 #include "schemas/generated/avail.h"
 #include "schemas/generated/backup.h"
+#include "schemas/generated/business.h"
 #include "schemas/generated/calendar.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/cluster.h"
@@ -28,6 +29,7 @@
 #include "schemas/generated/photo.h"
 #include "schemas/generated/placement.h"
 #include "schemas/generated/pricing.h"
+#include "schemas/generated/privacy.h"
 #include "schemas/generated/report.h"
 #include "schemas/generated/reserve.h"
 #include "schemas/generated/schedule.h"
@@ -35,6 +37,7 @@
 #include "schemas/generated/short_name.h"
 #include "schemas/generated/signup.h"
 #include "schemas/generated/tables.h"
+#include "schemas/generated/till.h"
 #include "schemas/generated/txn.h"
 #include "schemas/generated/units.h"
 #include "schemas/generated/work.h"
@@ -282,6 +285,38 @@ enum method_number {
     METHOD_NUMBER_GROUPS_ADD = 328,
     METHOD_NUMBER_GROUPS_REMOVE = 329,
     METHOD_NUMBER_GROUPS_LIST = 330,
+    METHOD_NUMBER_CATALOG_LIST_CHANGES = 340,
+    METHOD_NUMBER_CATALOG_UNDO_CHANGES = 341,
+    METHOD_NUMBER_CATALOG_SUSPEND = 342,
+    METHOD_NUMBER_CATALOG_EXPORT_PROVIDER = 343,
+    METHOD_NUMBER_CATALOG_DELETE_PROVIDER = 344,
+    METHOD_NUMBER_INVOICE_PAY = 360,
+    METHOD_NUMBER_INVOICE_SEND = 361,
+    METHOD_NUMBER_INVOICE_SET_SETTINGS = 362,
+    METHOD_NUMBER_INVOICE_GET_SETTINGS = 363,
+    METHOD_NUMBER_REPORT_LINES = 364,
+    METHOD_NUMBER_AUTH_CHECK_PASSWORD = 370,
+    METHOD_NUMBER_AUTH_ENABLE_FACTOR = 371,
+    METHOD_NUMBER_AUTH_DISABLE_FACTOR = 372,
+    METHOD_NUMBER_AUTH_RESET_FACTOR = 373,
+    METHOD_NUMBER_AUTH_REQUEST_CONFIRMATION = 374,
+    METHOD_NUMBER_AUTH_ISSUE_CONFIRMATION = 375,
+    METHOD_NUMBER_AUTH_CONFIRM_EMAIL = 376,
+    METHOD_NUMBER_AUTH_CLOSE_ACCOUNT = 377,
+    METHOD_NUMBER_CATALOG_REQUIRE_FACTOR = 378,
+    METHOD_NUMBER_CATALOG_INVITE_MEMBER = 379,
+    METHOD_NUMBER_CATALOG_WITHDRAW_INVITATION = 380,
+    METHOD_NUMBER_CATALOG_ISSUE_INVITATION = 381,
+    METHOD_NUMBER_CATALOG_ACCEPT_INVITATION = 382,
+    METHOD_NUMBER_CATALOG_SET_LEGAL = 383,
+    METHOD_NUMBER_CATALOG_GET_LEGAL = 384,
+    METHOD_NUMBER_PRIVACY_EXPORT = 385,
+    METHOD_NUMBER_PRIVACY_ERASE = 386,
+    METHOD_NUMBER_PRIVACY_RECORD = 387,
+    METHOD_NUMBER_PRIVACY_LOG = 388,
+    METHOD_NUMBER_TILL_CLOSE = 390,
+    METHOD_NUMBER_TILL_LIST = 391,
+    METHOD_NUMBER_CATALOG_COPY_TO_ALL = 392,
     METHOD_NUMBER_CATALOG_CHANGE_TAX = 400,
     METHOD_NUMBER_REPORT_GUESTS = 401,
 };
@@ -289,7 +324,7 @@ enum method_number {
 #define METHOD_NUMBER_MAX 401
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 244
+#define METHOD_COUNT 276
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

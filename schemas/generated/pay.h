@@ -167,6 +167,8 @@ struct payment {
     bool confirm; /* the hold is confirmed as soon as this payment is authorised */
     bool has_tender;
     uint64_t tender; /* enum pay_tender; with the method desk: how it was paid; absent: in cash */
+    bool has_written_off;
+    bool written_off; /* stored only: its provider is being deleted, and the shard's accounts no longer count it */
     bool has_reversed_ms;
     uint64_t reversed_ms; /* when the desk took it back as a mistake */
     bool has_given_minor;
@@ -178,7 +180,7 @@ struct payment {
 };
 #define PAYMENT_STEPS_COUNT_MAX 64
 #define PAYMENT_REVERSALS_COUNT_MAX 32
-#define PAYMENT_ENCODED_MAX 25285
+#define PAYMENT_ENCODED_MAX 25289
 #define PAYMENT_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct pay_step) + ARENA_ALIGNMENT \
     + 32 * sizeof (struct pay_reversal) + ARENA_ALIGNMENT)
@@ -410,7 +412,7 @@ extern const struct codec_type pay_get_request_type;
 struct pay_get_reply {
     struct payment payment;
 };
-#define PAY_GET_REPLY_ENCODED_MAX 25287
+#define PAY_GET_REPLY_ENCODED_MAX 25291
 #define PAY_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PAYMENT_ARENA_MAX)
 extern const struct codec_type pay_get_reply_type;
@@ -438,7 +440,7 @@ struct pay_bill_reply {
 #define PAY_BILL_REPLY_PAYMENTS_COUNT_MAX 32
 #define PAY_BILL_REPLY_BILLS_COUNT_MAX 64
 #define PAY_BILL_REPLY_PARTS_COUNT_MAX 32
-#define PAY_BILL_REPLY_ENCODED_MAX 821700
+#define PAY_BILL_REPLY_ENCODED_MAX 821828
 #define PAY_BILL_REPLY_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 32 * PAYMENT_ARENA_MAX \
@@ -471,7 +473,7 @@ struct pay_list_reply {
     struct bytes page_token;
 };
 #define PAY_LIST_REPLY_PAYMENTS_COUNT_MAX 1000
-#define PAY_LIST_REPLY_ENCODED_MAX 25285609
+#define PAY_LIST_REPLY_ENCODED_MAX 25289609
 #define PAY_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 1000 * PAYMENT_ARENA_MAX)

@@ -39,8 +39,10 @@ struct export_account {
     bool has_profile;
     struct profile profile;
     uint64_t sessions; /* the open sessions */
+    bool has_confirmed_email;
+    struct bytes confirmed_email;
 };
-#define EXPORT_ACCOUNT_ENCODED_MAX 3103
+#define EXPORT_ACCOUNT_ENCODED_MAX 3362
 #define EXPORT_ACCOUNT_ARENA_MAX (UINT64_C (0) \
     + 1 * PROFILE_ARENA_MAX)
 extern const struct codec_type export_account_type;
@@ -72,7 +74,7 @@ struct export_row {
     size_t guest_lists_count;
 };
 #define EXPORT_ROW_GUEST_LISTS_COUNT_MAX 4
-#define EXPORT_ROW_ENCODED_MAX 876118
+#define EXPORT_ROW_ENCODED_MAX 877165
 #define EXPORT_ROW_ARENA_MAX (UINT64_C (0) \
     + 1 * EXPORT_ACCOUNT_ARENA_MAX \
     + 1 * RESERVATION_ARENA_MAX \
@@ -114,7 +116,7 @@ struct export_reply {
 #define EXPORT_REPLY_INVOICES_COUNT_MAX 200
 #define EXPORT_REPLY_APPLICATIONS_COUNT_MAX 1
 #define EXPORT_REPLY_GROUPS_COUNT_MAX 200
-#define EXPORT_REPLY_ENCODED_MAX 188337995
+#define EXPORT_REPLY_ENCODED_MAX 198916995
 #define EXPORT_REPLY_ARENA_MAX (UINT64_C (0) \
     + 200 * sizeof (struct export_row) + ARENA_ALIGNMENT \
     + 200 * EXPORT_ROW_ARENA_MAX \
@@ -139,8 +141,12 @@ struct erase_reply {
     uint64_t emptied; /* records in this step */
     bool has_cursor;
     struct bytes cursor; /* absent: nothing is left in this shard */
+    bool has_kept;
+    uint64_t kept; /* in one's own erasure: the bookings and orders that have not ended, and the businesses that one owns */
+    bool has_next;
+    struct id next; /* without a cursor: `about` for the next shard; absent in the last one */
 };
-#define ERASE_REPLY_ENCODED_MAX 78
+#define ERASE_REPLY_ENCODED_MAX 110
 #define ERASE_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type erase_reply_type;
 

@@ -75,7 +75,7 @@ struct privacy_export_reply {
     bool has_contact_changes;
     struct contact_changes contact_changes; /* the contacts that it had */
 };
-#define PRIVACY_EXPORT_REPLY_ENCODED_MAX 626510
+#define PRIVACY_EXPORT_REPLY_ENCODED_MAX 675811
 #define PRIVACY_EXPORT_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX \
     + 1 * ORDER_ARENA_MAX \

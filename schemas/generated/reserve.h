@@ -627,6 +627,11 @@ struct reservation {
     bool pay_later; /* a request that becomes a hold when it is approved, if it has a deposit */
     bool has_replaces;
     struct id replaces; /* it asks for other dates for this booking */
+    bool has_readdressed_ms;
+    uint64_t readdressed_ms; /* stored only: when its e-mail address was last replaced, which ended the links in earlier mails */
+    bool has_accepted_terms;
+    struct accepted_terms *accepted_terms; /* 1..16; the providers' legal texts that the customer accepted */
+    size_t accepted_terms_count;
     bool has_guests;
     struct registered_guest *guests; /* 1..60; in replies only: for the provider's desk: who stays, the lead guest first */
     size_t guests_count;
@@ -652,8 +657,9 @@ struct reservation {
 #define RESERVATION_UNIT_MOVES_COUNT_MAX 16
 #define RESERVATION_STAYS_COUNT_MAX 16
 #define RESERVATION_COMMITMENTS_COUNT_MAX 256
+#define RESERVATION_ACCEPTED_TERMS_COUNT_MAX 16
 #define RESERVATION_GUESTS_COUNT_MAX 60
-#define RESERVATION_ENCODED_MAX 471038
+#define RESERVATION_ENCODED_MAX 471422
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -687,6 +693,7 @@ struct reservation {
     + 16 * sizeof (struct sold_stay) + ARENA_ALIGNMENT \
     + 16 * SOLD_STAY_ARENA_MAX \
     + 256 * sizeof (struct commitment) + ARENA_ALIGNMENT \
+    + 16 * sizeof (struct accepted_terms) + ARENA_ALIGNMENT \
     + 60 * sizeof (struct registered_guest) + ARENA_ALIGNMENT)
 extern const struct codec_type reservation_type;
 
@@ -724,14 +731,19 @@ struct reserve_create_request {
     bool pay_later; /* with the mode request: providers approve before their deposits are paid. It then becomes a hold, which the last deposit confirms */
     bool has_replaces;
     struct id replaces; /* with the mode request: the booking that is to move to these items. Once approved it becomes a hold, and reserve.Move of that booking takes it over */
+    bool has_accepted_terms;
+    struct accepted_terms *accepted_terms; /* 1..16; the legal texts that were shown; refuse (TERMS_CHANGED) if there are newer ones */
+    size_t accepted_terms_count;
 };
 #define RESERVE_CREATE_REQUEST_ITEMS_COUNT_MAX 16
 #define RESERVE_CREATE_REQUEST_METADATA_COUNT_MAX 20
-#define RESERVE_CREATE_REQUEST_ENCODED_MAX 21719
+#define RESERVE_CREATE_REQUEST_ACCEPTED_TERMS_COUNT_MAX 16
+#define RESERVE_CREATE_REQUEST_ENCODED_MAX 22091
 #define RESERVE_CREATE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
-    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT)
+    + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT \
+    + 16 * sizeof (struct accepted_terms) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_create_request_type;
 
 struct reserve_reply {
@@ -991,7 +1003,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 471040
+#define RESERVE_GET_REPLY_ENCODED_MAX 471424
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -1010,8 +1022,12 @@ struct reserve_guest_key_reply {
     struct id customer;
     bool has_token;
     struct bytes token;
+    bool has_readdressed_ms;
+    uint64_t readdressed_ms; /* the token carries it, and works until the address is replaced again */
+    bool has_email;
+    struct bytes email; /* with readdressed_ms: the only address that the token may be sent to */
 };
-#define RESERVE_GUEST_KEY_REPLY_ENCODED_MAX 1065
+#define RESERVE_GUEST_KEY_REPLY_ENCODED_MAX 1336
 #define RESERVE_GUEST_KEY_REPLY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type reserve_guest_key_reply_type;
 
@@ -1067,7 +1083,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 471055693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 471439693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \
@@ -1109,7 +1125,7 @@ struct reserve_list_day_reply {
     uint64_t portions; /* with `extra`: its quantity in all bookings of the list */
 };
 #define RESERVE_LIST_DAY_REPLY_RESERVATIONS_COUNT_MAX 1000
-#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 471038679
+#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 471422679
 #define RESERVE_LIST_DAY_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX)

@@ -5,6 +5,7 @@
 #include "schemas/generated/auth.h"
 #include "schemas/generated/avail.h"
 #include "schemas/generated/backup.h"
+#include "schemas/generated/business.h"
 #include "schemas/generated/calendar.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/cluster.h"
@@ -30,6 +31,7 @@
 #include "schemas/generated/photo.h"
 #include "schemas/generated/placement.h"
 #include "schemas/generated/pricing.h"
+#include "schemas/generated/privacy.h"
 #include "schemas/generated/raft.h"
 #include "schemas/generated/report.h"
 #include "schemas/generated/reserve.h"
@@ -40,6 +42,7 @@
 #include "schemas/generated/signup.h"
 #include "schemas/generated/tables.h"
 #include "schemas/generated/terms.h"
+#include "schemas/generated/till.h"
 #include "schemas/generated/token.h"
 #include "schemas/generated/txn.h"
 #include "schemas/generated/units.h"
@@ -105,6 +108,8 @@ const char schema_text[] =
     "web-validate-address = [ \"POST /v1/providers/{provider}/addresses\", \"address.Validate\", \"\", \"\" ]\n"
     "; ---- auth.cddl\n"
     "secret-password = tstr .size (1..256)\n"
+    "secret-otp = tstr .size (1..40)\n"
+    "secret-factor-key = tstr .size 32\n"
     "secret-token = tstr .size (1..1024)\n"
     "secret-web-token = tstr .size (1..1024)\n"
     "password-hash = tstr .size (0..160)\n"
@@ -122,6 +127,7 @@ const char schema_text[] =
     "login-request = {\n"
     "  &(login: 1) => login-text,\n"
     "  &(password: 2) => secret-password,\n"
+    "  ? &(otp: 470) => secret-otp .feature \"rules-4\",\n"
     "}\n"
     "login-reply = {\n"
     "  &(user: 1) => principal-id,\n"
@@ -133,6 +139,7 @@ const char schema_text[] =
     "  ? &(access_token: 7) => secret-token,\n"
     "  ? &(refresh_token: 8) => secret-token,\n"
     "  ? &(web_token: 9) => secret-web-token .feature \"rules-2\",\n"
+    "  ? &(second_factor: 470) => bool .feature \"rules-4\",\n"
     "}\n"
     "jwk = {\n"
     "  &(kty: 1) => tstr .size (1..16),\n"
@@ -167,6 +174,7 @@ const char schema_text[] =
     "  &(login: 1) => login-text,\n"
     "  &(old_password: 2) => secret-password,\n"
     "  &(new_password: 3) => secret-password,\n"
+    "  ? &(otp: 470) => secret-otp .feature \"rules-4\",\n"
     "}\n"
     "change-password-reply = {\n"
     "  &(user: 1) => principal-id,\n"
@@ -224,11 +232,45 @@ const char schema_text[] =
     "  &(login: 1) => login-text,\n"
     "  &(profile: 2) => profile,\n"
     "  &(version: 3) => uint,\n"
+    "  ? &(confirmed_email: 470) => tstr .size (3..254) .feature \"rules-4\",\n"
+    "  ? &(recovery_codes: 471) => 0..10 .feature \"rules-4\",\n"
     "}\n"
     "set-profile-request = {\n"
     "  &(login: 1) => login-text,\n"
     "  &(profile: 2) => profile,\n"
     "  ? &(version: 3) => uint,\n"
+    "}\n"
+    "check-password-request = {\n"
+    "  &(login: 1) => login-text,\n"
+    "  &(password: 2) => secret-password,\n"
+    "}\n"
+    "close-account-request = {\n"
+    "  &(login: 1) => login-text,\n"
+    "  &(password: 2) => secret-password,\n"
+    "  ? &(check_only: 3) => bool,\n"
+    "}\n"
+    "enable-factor-request = {\n"
+    "  &(login: 1) => login-text,\n"
+    "  &(password: 2) => secret-password,\n"
+    "  &(factor_key: 3) => secret-factor-key,\n"
+    "  &(otp: 4) => secret-otp,\n"
+    "  &(recovery_codes: 5) => [1*10 secret-otp],\n"
+    "}\n"
+    "second-factor = {\n"
+    "  &(key: 1) => bstr .size 20,\n"
+    "  &(step: 2) => uint,\n"
+    "  &(recovery: 3) => [0*10 code-digest],\n"
+    "  &(failures: 4) => uint,\n"
+    "  &(failed_ms: 5) => time-ms,\n"
+    "}\n"
+    "email-confirmation = {\n"
+    "  &(asked_ms: 1) => time-ms,\n"
+    "  &(open: 2) => bool,\n"
+    "  ? &(digest: 3) => code-digest,\n"
+    "}\n"
+    "confirm-email-request = {\n"
+    "  &(login: 1) => login-text,\n"
+    "  &(code: 2) => secret-password,\n"
     "}\n"
     "set-role-request = {\n"
     "  &(login: 1) => login-text,\n"
@@ -363,19 +405,23 @@ const char schema_text[] =
     "  &(hash: 4) => password-hash,\n"
     "  &(version: 5) => 1..18446744073709551615,\n"
     "  &(created_ms: 6) => time-ms,\n"
-    "  ? &(display_name: 7) => name-text,\n"
+    "  ? &(display_name: 7) => name-text .feature \"personal\",\n"
     "  ? &(locked: 8) => bool .feature \"rules-2\",\n"
     "  ? &(deleted: 9) => bool .feature \"rules-2\",\n"
     "  ? &(users_before: 10) => uint .feature \"rules-2\",\n"
-    "  ? &(profile: 11) => profile .feature \"rules-2\",\n"
+    "  ? &(profile: 11) => profile .feature [\"rules-2\", \"personal\"],\n"
     "  ? &(profile_version: 12) => uint .feature \"rules-2\",\n"
     "  ? &(code_hash: 13) => password-hash .feature \"rules-2\",\n"
     "  ? &(code_until_ms: 14) => time-ms .feature \"rules-2\",\n"
     "  ? &(mail_reset: 260) => mail-reset .feature \"rules-3\",\n"
+    "  ? &(factor: 470) => second-factor .feature \"rules-4\",\n"
+    "  ? &(confirmed_email: 471) => tstr .size (3..254) .feature [\"rules-4\", \"personal\"],\n"
+    "  ? &(confirmation: 472) => email-confirmation .feature \"rules-4\",\n"
     "}\n"
     "session-record = {\n"
     "  &(sequence: 1) => uint,\n"
     "  &(issued_ms: 2) => time-ms,\n"
+    "  ? &(otp_digest: 470) => code-digest .feature \"rules-4\",\n"
     "}\n"
     "method-auth-register = [ \"auth.Register\", 16, register-request, register-reply, \"write\", \"login:login\" ]\n"
     "method-auth-login = [ \"auth.Login\", 17, login-request, login-reply, \"write\", \"login:login\" ]\n"
@@ -399,6 +445,14 @@ const char schema_text[] =
     "method-auth-issue-reset = [ \"auth.IssueReset\", 45, issue-reset-request, issue-reset-reply, \"write\", \"id:user\" ] .feature \"rules-3\"\n"
     "method-auth-get-profile = [ \"auth.GetProfile\", 10, get-profile-request, get-profile-reply, \"read\", \"login:login\" ] .feature \"rules-2\"\n"
     "method-auth-set-profile = [ \"auth.SetProfile\", 11, set-profile-request, get-profile-reply, \"write\", \"login:login\" ] .feature \"rules-2\"\n"
+    "method-auth-check-password = [ \"auth.CheckPassword\", 370, check-password-request, empty, \"local\", \"none\" ]\n"
+    "method-auth-enable-factor = [ \"auth.EnableFactor\", 371, enable-factor-request, change-password-reply, \"write\", \"login:login\" ] .feature \"rules-4\"\n"
+    "method-auth-disable-factor = [ \"auth.DisableFactor\", 372, login-request, change-password-reply, \"write\", \"login:login\" ] .feature \"rules-4\"\n"
+    "method-auth-reset-factor = [ \"auth.ResetFactor\", 373, find-user-request, change-password-reply, \"write\", \"login:login\" ] .feature \"rules-4\"\n"
+    "method-auth-request-confirmation = [ \"auth.RequestConfirmation\", 374, get-profile-request, empty, \"write\", \"login:login\" ] .feature \"rules-4\"\n"
+    "method-auth-issue-confirmation = [ \"auth.IssueConfirmation\", 375, issue-reset-request, issue-reset-reply, \"write\", \"id:user\" ] .feature \"rules-4\"\n"
+    "method-auth-confirm-email = [ \"auth.ConfirmEmail\", 376, confirm-email-request, empty, \"write\", \"login:login\" ] .feature \"rules-4\"\n"
+    "method-auth-close-account = [ \"auth.CloseAccount\", 377, close-account-request, set-role-reply, \"write\", \"login:login\" ] .feature \"rules-4\"\n"
     "method-auth-delete-user = [ \"auth.DeleteUser\", 30, delete-user-request, set-role-reply, \"write\", \"login:login\" ] .feature \"rules-2\"\n"
     "method-auth-end-tokens = [ \"auth.EndTokens\", 31, end-tokens-request, end-tokens-reply, \"system-write\", \"none\" ] .feature \"rules-2\"\n"
     "method-auth-list-ended-tokens = [ \"auth.ListEndedTokens\", 15, list-ended-tokens-request, list-ended-tokens-reply, \"system-read\", \"none\" ] .feature \"rules-2\"\n"
@@ -415,6 +469,13 @@ const char schema_text[] =
     "web-redeem-reset = [ \"POST /v1/reset\", \"auth.RedeemReset\", \"\", \"\" ]\n"
     "web-get-profile = [ \"GET /v1/users/{login}/profile\", \"auth.GetProfile\", \"\", \"\" ]\n"
     "web-set-profile = [ \"PUT /v1/users/{login}/profile\", \"auth.SetProfile\", \"\", \"\" ]\n"
+    "web-check-password = [ \"POST /v1/password/check\", \"auth.CheckPassword\", \"\", \"\" ]\n"
+    "web-enable-factor = [ \"POST /v1/factor\", \"auth.EnableFactor\", \"\", \"\" ]\n"
+    "web-disable-factor = [ \"POST /v1/factor/disable\", \"auth.DisableFactor\", \"\", \"\" ]\n"
+    "web-reset-factor = [ \"DELETE /v1/users/{login}/factor\", \"auth.ResetFactor\", \"\", \"\" ]\n"
+    "web-request-confirmation = [ \"POST /v1/users/{login}/confirmation\", \"auth.RequestConfirmation\", \"\", \"\" ]\n"
+    "web-confirm-email = [ \"POST /v1/users/{login}/confirm\", \"auth.ConfirmEmail\", \"\", \"\" ]\n"
+    "web-close-account = [ \"POST /v1/users/{login}/close\", \"auth.CloseAccount\", \"\", \"\" ]\n"
     "web-delete-user = [ \"DELETE /v1/users/{login}\", \"auth.DeleteUser\", \"\", \"\" ]\n"
     "web-find-user = [ \"GET /v1/users/{login}\", \"auth.FindUser\", \"\", \"\" ]\n"
     "web-list-users = [ \"GET /v1/users\", \"auth.ListUsers\", \"\", \"users\" ]\n"
@@ -645,6 +706,121 @@ const char schema_text[] =
     "method-cluster-read-log = [ \"cluster.ReadLog\", 237, read-log-request, read-log-reply, \"local\", \"none\" ] .feature \"rules-3\"\n"
     "method-cluster-snapshot-close = [ \"cluster.SnapshotClose\", 139, snapshot-close-request, snapshot-close-reply, \"local\", \"none\" ]\n"
     "web-cluster-activity = [ \"GET /v1/cluster/activity\", \"cluster.Activity\", \"\", \"\" ]\n"
+    "; ---- business.cddl\n"
+    "change-kind = &(cancellation: 1, prices: 2, day_prices: 3)\n"
+    "offer-prices = {\n"
+    "  ? &(price_minor: 1) => minor-units,\n"
+    "  ? &(prices: 2) => [0*64 offer-price],\n"
+    "  ? &(options: 3) => [0*12 offer-option],\n"
+    "  ? &(rate_plans: 4) => [0*8 rate-plan],\n"
+    "  ? &(occupancy: 5) => occupancy,\n"
+    "  ? &(extras: 6) => [0*16 extra],\n"
+    "  ? &(party_price: 7) => party-price,\n"
+    "}\n"
+    "day-price-change = {\n"
+    "  &(day: 1) => day-number,\n"
+    "  ? &(before_minor: 2) => minor-units,\n"
+    "  ? &(after_minor: 3) => minor-units,\n"
+    "}\n"
+    "change-record = {\n"
+    "  &(kind: 1) => change-kind,\n"
+    "  &(at_ms: 2) => time-ms,\n"
+    "  &(actor: 3) => principal-id,\n"
+    "  &(subject: 4) => entity-id,\n"
+    "  &(currency: 5) => currency-text,\n"
+    "  ? &(before: 6) => offer-prices,\n"
+    "  ? &(after: 7) => offer-prices,\n"
+    "  ? &(days: 8) => [1*3660 day-price-change],\n"
+    "  ? &(undone_ms: 9) => time-ms,\n"
+    "  ? &(old_currency: 10) => currency-text,\n"
+    "}\n"
+    "price-part = &(base: 1, season: 2, choice: 3, plan_amount: 4, plan_percent: 5, plan_adult: 6, extra_adult: 7, single_reduction: 8,\n"
+    "  child: 9, extra: 10, party: 11, days: 12)\n"
+    "changed-price = {\n"
+    "  &(part: 1) => price-part,\n"
+    "  ? &(name: 2) => name-text,\n"
+    "  ? &(number: 3) => uint,\n"
+    "  ? &(before: 4) => int,\n"
+    "  ? &(after: 5) => int,\n"
+    "  ? &(first_day: 6) => day-number,\n"
+    "  ? &(last_day: 7) => day-number,\n"
+    "}\n"
+    "undo-outcome = &(undone: 1, partly: 2, conflict: 3)\n"
+    "provider-change = {\n"
+    "  &(kind: 1) => change-kind,\n"
+    "  &(at_ms: 2) => time-ms,\n"
+    "  &(actor: 3) => principal-id,\n"
+    "  ? &(actor_login: 4) => login-text,\n"
+    "  &(subject: 5) => entity-id,\n"
+    "  ? &(name: 6) => name-text,\n"
+    "  ? &(reference: 7) => tstr .size 6,\n"
+    "  &(currency: 8) => currency-text,\n"
+    "  ? &(old_currency: 9) => currency-text,\n"
+    "  ? &(prices: 10) => [1*100 changed-price],\n"
+    "  ? &(more_prices: 11) => uint,\n"
+    "  ? &(undone_ms: 12) => time-ms,\n"
+    "  ? &(outcome: 13) => undo-outcome,\n"
+    "  ? &(reason: 14) => reason-text,\n"
+    "  ? &(message: 15) => tstr .size (1..500),\n"
+    "}\n"
+    "list-changes-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  ? &(actor: 2) => principal-id,\n"
+    "  ? &(starts_ms: 3) => time-ms,\n"
+    "  ? &(ends_ms: 4) => time-ms,\n"
+    "  ? &(preview: 5) => bool,\n"
+    "  ? &(page_size: 6) => page-size,\n"
+    "  ? &(page_token: 7) => page-token,\n"
+    "}\n"
+    "undo-changes-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(actor: 2) => principal-id,\n"
+    "  &(starts_ms: 3) => time-ms,\n"
+    "  &(ends_ms: 4) => time-ms,\n"
+    "  ? &(page_token: 5) => page-token,\n"
+    "}\n"
+    "changes-reply = {\n"
+    "  &(changes: 1) => [0*100 provider-change],\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "}\n"
+    "suspend-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  ? &(resume: 2) => bool,\n"
+    "}\n"
+    "export-provider-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "}\n"
+    "exported-record = {\n"
+    "  &(type: 1) => tstr .size (1..64),\n"
+    "  &(of: 2) => entity-id,\n"
+    "  &(data: 3) => bstr .size (0..262144),\n"
+    "}\n"
+    "export-provider-reply = {\n"
+    "  &(records: 1) => [0*200 exported-record],\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "}\n"
+    "deletion-stage = &(checking: 1, marking: 2, sweeping: 3, done: 4)\n"
+    "deletion-record = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(stage: 2) => deletion-stage,\n"
+    "  &(position: 3) => bstr .size (0..96),\n"
+    "  &(hashes: 4) => uint,\n"
+    "}\n"
+    "delete-provider-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "}\n"
+    "delete-provider-reply = {\n"
+    "  &(stage: 1) => deletion-stage,\n"
+    "}\n"
+    "method-catalog-list-changes = [ \"catalog.ListChanges\", 340, list-changes-request, changes-reply, \"read\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-catalog-undo-changes = [ \"catalog.UndoChanges\", 341, undo-changes-request, changes-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-catalog-suspend = [ \"catalog.Suspend\", 342, suspend-request, put-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-catalog-export-provider = [ \"catalog.ExportProvider\", 343, export-provider-request, export-provider-reply, \"read\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-catalog-delete-provider = [ \"catalog.DeleteProvider\", 344, delete-provider-request, delete-provider-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "web-list-changes = [ \"GET /v1/providers/{provider}/changes\", \"catalog.ListChanges\", \"\", \"changes\" ]\n"
+    "web-undo-changes = [ \"POST /v1/providers/{provider}/changes/undo\", \"catalog.UndoChanges\", \"\", \"\" ]\n"
+    "web-suspend-provider = [ \"POST /v1/providers/{id}/suspension\", \"catalog.Suspend\", \"\", \"\" ]\n"
     "; ---- calendar.cddl\n"
     "calendar-name = tstr .size (1..60)\n"
     "calendar-url = tstr .size (0..1000)\n"
@@ -909,6 +1085,7 @@ const char schema_text[] =
     "  &(height: 4) => 1..65535,\n"
     "  &(size: 5) => photo-size,\n"
     "  ? &(caption: 6) => photo-caption,\n"
+    "  ? &(logo: 470) => bool .feature \"rules-4\",\n"
     "}\n"
     "short-name-text = tstr .size (1..64)\n"
     "telephone-text = tstr .size (1..40)\n"
@@ -940,6 +1117,8 @@ const char schema_text[] =
     "  ? &(language: 262) => tstr .size (2..35) .feature \"rules-3\",\n"
     "  ? &(reminder_hours: 263) => 0..336 .feature \"rules-3\",\n"
     "  ? &(embed_origins: 330) => [0*10 origin-text] .feature \"rules-3\",\n"
+    "  ? &(suspended_ms: 340) => time-ms .feature \"rules-4\",\n"
+    "  ? &(logo: 470) => photo .feature [\"rules-4\", \"reply-only\"],\n"
     "}\n"
     "provider-notify = &(all: 1, requests: 2, none: 3)\n"
     "policy = {\n"
@@ -1214,6 +1393,14 @@ const char schema_text[] =
     "  &(offer: 1) => own-id,\n"
     "  ? &(version: 2) => uint,\n"
     "}\n"
+    "copy-to-all-request = {\n"
+    "  &(offer: 1) => own-id,\n"
+    "  ? &(extras: 2) => bool,\n"
+    "  ? &(terms: 3) => bool,\n"
+    "}\n"
+    "copy-to-all-reply = {\n"
+    "  &(offers: 1) => [0*100 entity-id],\n"
+    "}\n"
     "adjust-capacity-request = {\n"
     "  &(offer: 1) => own-id,\n"
     "  &(capacity: 2) => 0..4294967295,\n"
@@ -1255,6 +1442,7 @@ const char schema_text[] =
     "method-catalog-patch-provider = [ \"catalog.PatchProvider\", 240, patch-provider-request, put-reply, \"write\", \"id:provider\" ] .feature \"rules-3\"\n"
     "method-catalog-set-hours = [ \"catalog.SetHours\", 53, set-hours-request, put-reply, \"write\", \"id:provider\" ] .feature \"rules-3\"\n"
     "method-catalog-patch-offer = [ \"catalog.PatchOffer\", 241, patch-offer-request, put-reply, \"write\", \"id:offer\" ] .feature \"rules-3\"\n"
+    "method-catalog-copy-to-all = [ \"catalog.CopyToAll\", 392, copy-to-all-request, copy-to-all-reply, \"write\", \"id:offer\" ] .feature \"rules-4\"\n"
     "method-catalog-set-offer-state = [ \"catalog.SetOfferState\", 34, set-offer-state-request, put-reply, \"write\", \"id:offer\" ]\n"
     "method-catalog-archive-offer = [ \"catalog.ArchiveOffer\", 253, archive-offer-request, put-reply, \"write\", \"id:offer\" ] .feature \"rules-3\"\n"
     "method-catalog-restore-offer = [ \"catalog.RestoreOffer\", 254, archive-offer-request, put-reply, \"write\", \"id:offer\" ] .feature \"rules-3\"\n"
@@ -1275,6 +1463,7 @@ const char schema_text[] =
     "web-set-offer-state = [ \"PUT /v1/offers/{id}/state\", \"catalog.SetOfferState\", \"\", \"\" ]\n"
     "web-archive-offer = [ \"POST /v1/offers/{id}/archive\", \"catalog.ArchiveOffer\", \"\", \"\" ]\n"
     "web-restore-offer = [ \"POST /v1/offers/{id}/restore\", \"catalog.RestoreOffer\", \"\", \"\" ]\n"
+    "web-copy-to-all = [ \"POST /v1/offers/{id}/copy-to-all\", \"catalog.CopyToAll\", \"\", \"\" ]\n"
     "web-adjust-capacity = [ \"PUT /v1/offers/{id}/capacity\", \"catalog.AdjustCapacity\", \"\", \"\" ]\n"
     "unit-count = 0..4294967295\n"
     "avail-query = {\n"
@@ -1631,6 +1820,12 @@ const char schema_text[] =
     "  ? &(venue: 410) => tstr .size (0..200) .feature \"rules-4\",\n"
     "  ? &(start_time: 411) => tstr .size (0..40) .feature \"rules-4\",\n"
     "}\n"
+    "accepted-terms = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(revision: 2) => legal-revision,\n"
+    "}\n"
+    "legal-revision = 1..500\n"
+    "code-digest = bstr .size 32\n"
     "metadata-key = tstr .size (1..40)\n"
     "metadata-value = tstr .size (0..500)\n"
     "metadata-entry = {\n"
@@ -1871,6 +2066,31 @@ const char schema_text[] =
     "}\n"
     "method-pay-folio = [ \"pay.Folio\", 285, pay-folio-request, pay-folio-reply, \"read\", \"id:about\" ] .feature \"rules-4\"\n"
     "web-list-folio = [ \"GET /v1/folios/{about}\", \"pay.Folio\", \"\", \"entries\" ]\n"
+    "report-lines-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(first_day: 2) => day-number,\n"
+    "  &(last_day: 3) => day-number,\n"
+    "  ? &(page_token: 4) => page-token,\n"
+    "}\n"
+    "report-line = {\n"
+    "  &(day: 1) => day-number,\n"
+    "  &(reference: 2) => tstr .size 6,\n"
+    "  ? &(account: 3) => tstr .size (1..20),\n"
+    "  &(kind: 4) => posting-kind,\n"
+    "  &(name: 5) => invoice-line-name,\n"
+    "  &(amount_minor: 6) => int,\n"
+    "  ? &(tax_rate: 7) => tax-rate,\n"
+    "  ? &(net_minor: 8) => int,\n"
+    "  ? &(tax_minor: 9) => int,\n"
+    "  &(currency: 10) => currency-text,\n"
+    "  &(decimals: 11) => 0..3,\n"
+    "}\n"
+    "report-lines-reply = {\n"
+    "  &(lines: 1) => [0*1500 report-line],\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "}\n"
+    "method-report-lines = [ \"report.Lines\", 364, report-lines-request, report-lines-reply, \"read\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "web-report-lines = [ \"GET /v1/reports/{provider}/lines\", \"report.Lines\", \"\", \"lines\" ]\n"
     "; ---- gossip.cddl\n"
     "member-uuid = bstr .size 16\n"
     "member-state = &(alive: 1, suspect: 2, dead: 3, left: 4)\n"
@@ -1969,6 +2189,9 @@ const char schema_text[] =
     "invoice-line-kind = &(item: 1, extra: 2, charge: 3, discount: 4, delivery: 5, fee: 6)\n"
     "invoice-number = 1..9007199254740991\n"
     "invoice-line-name = tstr .size (1..240)\n"
+    "invoice-logo = bstr .size (0..32768)\n"
+    "invoice-content = &(seller_tax_number: 1, seller_country: 2, buyer_address: 3, exemption_note: 4, exchange_rate: 5)\n"
+    "exchange-millionths = 1..100000000000\n"
     "invoice-line = {\n"
     "  &(kind: 1) => invoice-line-kind,\n"
     "  &(name: 2) => invoice-line-name,\n"
@@ -1983,6 +2206,12 @@ const char schema_text[] =
     "  &(net_minor: 2) => int,\n"
     "  &(tax_minor: 3) => int,\n"
     "  &(amount_minor: 4) => int,\n"
+    "}\n"
+    "invoice-booking = {\n"
+    "  &(about: 1) => entity-id,\n"
+    "  ? &(whole: 2) => entity-id,\n"
+    "  &(reference: 3) => tstr .size 6,\n"
+    "  &(line_count: 4) => 1..200,\n"
     "}\n"
     "invoice = {\n"
     "  &(provider: 1) => entity-id,\n"
@@ -2013,6 +2242,59 @@ const char schema_text[] =
     "  &(taxes: 26) => [1*200 invoice-tax],\n"
     "  &(lines: 27) => [1*200 invoice-line],\n"
     "  ? &(refunding_minor: 28) => minor-units,\n"
+    "  ? &(label: 400) => invoice-label .feature \"rules-4\",\n"
+    "  ? &(credits_label: 401) => invoice-label .feature \"rules-4\",\n"
+    "  ? &(credits_day: 402) => day-number .feature \"rules-4\",\n"
+    "  ? &(credited_by_label: 403) => invoice-label .feature [\"rules-4\", \"reply-only\"],\n"
+    "  ? &(bookings: 404) => [2*32 invoice-booking] .feature \"rules-4\",\n"
+    "  ? &(separate: 405) => bool .feature \"rules-4\",\n"
+    "  ? &(language: 406) => tstr .size (1..35) .feature \"rules-4\",\n"
+    "  ? &(seller_country: 407) => tstr .size 2 .feature \"rules-4\",\n"
+    "  ? &(buyer_country: 408) => tstr .size 2 .feature \"rules-4\",\n"
+    "  ? &(buyer_reference: 409) => tstr .size (1..80) .feature \"rules-4\",\n"
+    "  ? &(due_day: 410) => day-number .feature \"rules-4\",\n"
+    "  ? &(iban: 411) => tstr .size (1..42) .feature \"rules-4\",\n"
+    "  ? &(bic: 412) => tstr .size (1..11) .feature \"rules-4\",\n"
+    "  ? &(footer: 413) => tstr .size (1..500) .feature \"rules-4\",\n"
+    "  ? &(exemption_note: 414) => tstr .size (1..200) .feature \"rules-4\",\n"
+    "  ? &(tax_currency: 415) => currency-text .feature \"rules-4\",\n"
+    "  ? &(exchange_millionths: 416) => exchange-millionths .feature \"rules-4\",\n"
+    "  ? &(converted_tax_minor: 417) => int .feature \"rules-4\",\n"
+    "  ? &(missing: 418) => [1*8 invoice-content] .feature \"rules-4\",\n"
+    "  ? &(unpaid_minor: 419) => minor-units .feature [\"rules-4\", \"reply-only\"],\n"
+    "  ? &(mailed_to: 420) => [1*64 invoice-address] .feature [\"rules-4\", \"reply-only\"],\n"
+    "  ? &(logo: 421) => invoice-logo .feature [\"rules-4\", \"reply-only\"],\n"
+    "}\n"
+    "invoice-settings = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  ? &(legal_name: 2) => tstr .size (0..120),\n"
+    "  ? &(country: 3) => tstr .size (0..2),\n"
+    "  ? &(number_prefix: 4) => tstr .size (0..24),\n"
+    "  ? &(number_digits: 5) => 1..12,\n"
+    "  ? &(payment_days: 6) => 0..365,\n"
+    "  ? &(iban: 7) => tstr .size (0..42),\n"
+    "  ? &(bic: 8) => tstr .size (0..11),\n"
+    "  ? &(footer: 9) => tstr .size (0..500),\n"
+    "  ? &(exemption_note: 10) => tstr .size (0..200),\n"
+    "  ? &(tax_currency: 11) => tstr .size (0..3),\n"
+    "  ? &(logo: 12) => invoice-logo,\n"
+    "  ? &(accounts: 13) => [0*64 account-rule],\n"
+    "}\n"
+    "posting-kind = &(item: 1, extra: 2, charge: 3, discount: 4, delivery: 5, fee: 6, goodwill: 7, cash: 8, terminal: 9, transfer: 10, imported: 11, card: 12, wallet: 13)\n"
+    "account-rule = {\n"
+    "  &(account: 1) => tstr .size (1..20),\n"
+    "  ? &(kind: 2) => posting-kind,\n"
+    "  ? &(tax_rate: 3) => tax-rate,\n"
+    "  ? &(name: 4) => invoice-line-name,\n"
+    "}\n"
+    "invoice-address = tstr .size (3..254)\n"
+    "invoice-mail = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(number: 2) => invoice-number,\n"
+    "  &(email: 3) => invoice-address,\n"
+    "}\n"
+    "invoice-mails = {\n"
+    "  &(mails: 1) => [1*64 invoice-mail],\n"
     "}\n"
     "invoice-coverage = {\n"
     "  &(invoices: 1) => [1*32 invoice-covered],\n"
@@ -2024,8 +2306,12 @@ const char schema_text[] =
     "  &(fee_minor: 4) => minor-units,\n"
     "  &(currency: 5) => currency-text,\n"
     "  &(prints: 6) => [0*200 uint],\n"
-    "  ? &(asked_until_minor: 400) => uint .feature \"rules-4\",\n"
+    "  ? &(goodwill_minor: 401) => minor-units .feature \"rules-4\",\n"
+    "  ? &(passed_minor: 402) => minor-units .feature \"rules-4\",\n"
+    "  ? &(separate: 403) => bool .feature \"rules-4\",\n"
+    "  ? &(kept_minor: 404) => minor-units .feature \"rules-4\",\n"
     "}\n"
+    "invoice-position = 1..6400\n"
     "invoice-create-request = {\n"
     "  &(about: 1) => entity-id,\n"
     "  ? &(provider: 2) => entity-id,\n"
@@ -2034,6 +2320,14 @@ const char schema_text[] =
     "  ? &(buyer_tax_number: 5) => tstr .size (1..40),\n"
     "  ? &(note: 6) => tstr .size (1..500),\n"
     "  ? &(fee_tax_rate: 7) => tax-rate,\n"
+    "  ? &(also: 400) => [1*31 entity-id] .feature \"rules-4\",\n"
+    "  ? &(lines: 401) => [1*200 invoice-position] .feature \"rules-4\",\n"
+    "  ? &(separate: 402) => bool .feature \"rules-4\",\n"
+    "  ? &(expected_total_minor: 403) => minor-units .feature \"rules-4\",\n"
+    "  ? &(language: 404) => tstr .size (2..35) .feature \"rules-4\",\n"
+    "  ? &(buyer_country: 405) => tstr .size 2 .feature \"rules-4\",\n"
+    "  ? &(buyer_reference: 406) => tstr .size (1..80) .feature \"rules-4\",\n"
+    "  ? &(exchange_millionths: 407) => exchange-millionths .feature \"rules-4\",\n"
     "}\n"
     "invoice-credit-request = {\n"
     "  &(provider: 1) => entity-id,\n"
@@ -2046,10 +2340,35 @@ const char schema_text[] =
     "  &(total_minor: 3) => int,\n"
     "  &(currency: 4) => currency-text,\n"
     "  &(decimals: 5) => 0..3,\n"
+    "  ? &(label: 400) => invoice-label .feature \"rules-4\",\n"
+    "  ? &(missing: 401) => [1*8 invoice-content] .feature \"rules-4\",\n"
+    "}\n"
+    "invoice-pay-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(number: 2) => invoice-number,\n"
+    "  &(tender: 3) => pay-tender,\n"
+    "  ? &(amount_minor: 4) => 1..1000000000000,\n"
+    "}\n"
+    "invoice-pay-reply = {\n"
+    "  &(payments: 1) => [1*32 entity-id],\n"
+    "  &(amount_minor: 2) => minor-units,\n"
+    "  &(currency: 3) => currency-text,\n"
+    "}\n"
+    "invoice-send-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(number: 2) => invoice-number,\n"
+    "  &(email: 3) => invoice-address,\n"
+    "}\n"
+    "invoice-send-reply = {\n"
+    "  &(task: 1) => entity-id,\n"
+    "}\n"
+    "invoice-seller = {\n"
+    "  &(provider: 1) => own-id,\n"
     "}\n"
     "invoice-get-request = {\n"
     "  &(provider: 1) => entity-id,\n"
     "  &(number: 2) => invoice-number,\n"
+    "  ? &(with_logo: 400) => bool .feature \"rules-4\",\n"
     "}\n"
     "invoice-get-reply = {\n"
     "  &(invoice: 1) => invoice,\n"
@@ -2063,6 +2382,8 @@ const char schema_text[] =
     "  ? &(first_number: 6) => invoice-number,\n"
     "  ? &(page_size: 7) => page-size,\n"
     "  ? &(page_token: 8) => page-token,\n"
+    "  ? &(unpaid: 400) => bool .feature \"rules-4\",\n"
+    "  ? &(with_logo: 401) => bool .feature \"rules-4\",\n"
     "}\n"
     "invoice-list-reply = {\n"
     "  &(invoices: 1) => [0*1000 invoice],\n"
@@ -2073,11 +2394,19 @@ const char schema_text[] =
     "method-invoice-credit = [ \"invoice.Credit\", 171, invoice-credit-request, invoice-reply, \"write\", \"id:provider\" ] .feature \"rules-3\"\n"
     "method-invoice-get = [ \"invoice.Get\", 172, invoice-get-request, invoice-get-reply, \"read\", \"id:provider\" ] .feature \"rules-3\"\n"
     "method-invoice-list = [ \"invoice.List\", 173, invoice-list-request, invoice-list-reply, \"fanout\", \"none\" ] .feature \"rules-3\"\n"
+    "method-invoice-pay = [ \"invoice.Pay\", 360, invoice-pay-request, invoice-pay-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-invoice-send = [ \"invoice.Send\", 361, invoice-send-request, invoice-send-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-invoice-set-settings = [ \"invoice.SetSettings\", 362, invoice-settings, invoice-seller, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-invoice-get-settings = [ \"invoice.GetSettings\", 363, invoice-seller, invoice-settings, \"read\", \"id:provider\" ] .feature \"rules-4\"\n"
     "web-create-invoice = [ \"POST /v1/invoices\", \"invoice.Create\", \"\", \"\" ]\n"
     "web-preview-invoice = [ \"POST /v1/invoices/preview\", \"invoice.Preview\", \"\", \"invoice\" ]\n"
     "web-list-invoices = [ \"GET /v1/invoices\", \"invoice.List\", \"\", \"invoices\" ]\n"
     "web-get-invoice = [ \"GET /v1/invoices/{provider}/{number}\", \"invoice.Get\", \"\", \"invoice\" ]\n"
     "web-credit-invoice = [ \"POST /v1/invoices/{provider}/{number}/credit\", \"invoice.Credit\", \"\", \"\" ]\n"
+    "web-pay-invoice = [ \"POST /v1/invoices/{provider}/{number}/pay\", \"invoice.Pay\", \"\", \"\" ]\n"
+    "web-send-invoice = [ \"POST /v1/invoices/{provider}/{number}/send\", \"invoice.Send\", \"\", \"\" ]\n"
+    "web-set-invoice-settings = [ \"POST /v1/providers/{id}/invoice-settings\", \"invoice.SetSettings\", \"\", \"\" ]\n"
+    "web-get-invoice-settings = [ \"GET /v1/providers/{id}/invoice-settings\", \"invoice.GetSettings\", \"\", \"\" ]\n"
     "; ---- keyring.cddl\n"
     "node-keys = {\n"
     "  &(node: 1) => 1..255,\n"
@@ -2149,6 +2478,7 @@ const char schema_text[] =
     "  &(principal: 1) => principal-id,\n"
     "  &(kind: 2) => principal-kind,\n"
     "  &(roles: 3) => role-set,\n"
+    "  ? &(second_factor: 470) => bool .feature \"rules-4\",\n"
     "}\n"
     "cause-kind = &(prepared: 0, version: 1, ended: 2, payment_step: 3, wallet_step: 4)\n"
     "log-cause = {\n"
@@ -2199,18 +2529,21 @@ const char schema_text[] =
     "}\n"
     "; ---- members.cddl\n"
     "member-role = &(owner: 1, staff: 2, kitchen: 3, courier: 4)\n"
+    "staff-job = &(waiter: 1, housekeeper: 2)\n"
     "member = {\n"
     "  &(provider: 1) => entity-id,\n"
     "  &(member: 2) => principal-id,\n"
     "  &(role: 3) => member-role,\n"
-    "  ? &(login: 4) => login-text,\n"
+    "  ? &(login: 4) => login-text .feature \"personal\",\n"
     "  &(since_ms: 5) => time-ms,\n"
     "  &(added_by: 6) => principal-id,\n"
+    "  ? &(job: 470) => staff-job .feature \"rules-4\",\n"
     "}\n"
     "new-member = {\n"
     "  ? &(login: 1) => login-text,\n"
     "  &(role: 2) => member-role,\n"
     "  ? &(member: 3) => principal-id,\n"
+    "  ? &(job: 470) => staff-job .feature \"rules-4\",\n"
     "}\n"
     "add-members-request = {\n"
     "  &(provider: 1) => own-id,\n"
@@ -2232,6 +2565,44 @@ const char schema_text[] =
     "list-members-reply = {\n"
     "  &(members: 1) => [0*256 member],\n"
     "  &(any_staff: 2) => bool,\n"
+    "  ? &(factor_required: 470) => bool .feature \"rules-4\",\n"
+    "  ? &(invitations: 471) => [1*32 staff-invitation] .feature \"rules-4\",\n"
+    "}\n"
+    "require-factor-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  &(required: 2) => bool,\n"
+    "}\n"
+    "staff-invitation = {\n"
+    "  &(invitation: 1) => own-id,\n"
+    "  &(email: 2) => tstr .size (3..254),\n"
+    "  &(role: 3) => member-role,\n"
+    "  ? &(job: 4) => staff-job,\n"
+    "  &(expires_ms: 5) => time-ms,\n"
+    "  ? &(maker: 6) => link-maker .feature \"stored-only\",\n"
+    "  ? &(digest: 7) => code-digest .feature \"stored-only\",\n"
+    "}\n"
+    "staff-invitations = {\n"
+    "  &(invitations: 1) => [1*32 staff-invitation],\n"
+    "}\n"
+    "invite-member-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  &(email: 2) => tstr .size (3..254),\n"
+    "  &(role: 3) => member-role,\n"
+    "  ? &(job: 4) => staff-job,\n"
+    "}\n"
+    "withdraw-invitation-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  &(email: 2) => tstr .size (3..254),\n"
+    "}\n"
+    "issue-invitation-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  &(invitation: 2) => entity-id,\n"
+    "  &(code: 3) => secret-password,\n"
+    "}\n"
+    "accept-invitation-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  &(login: 2) => login-text,\n"
+    "  &(code: 3) => secret-password,\n"
     "}\n"
     "missing-member = {\n"
     "  &(member: 1) => principal-id,\n"
@@ -2246,10 +2617,19 @@ const char schema_text[] =
     "method-catalog-remove-member = [ \"catalog.RemoveMember\", 41, remove-member-request, add-members-reply, \"write\", \"id:provider\" ] .feature \"rules-2\"\n"
     "method-catalog-list-members = [ \"catalog.ListMembers\", 42, list-members-request, list-members-reply, \"read\", \"id:provider\" ] .feature \"rules-2\"\n"
     "method-catalog-list-missing-members = [ \"catalog.ListMissingMembers\", 43, list-members-request, list-missing-members-reply, \"read\", \"id:provider\" ] .feature \"rules-2\"\n"
+    "method-catalog-require-factor = [ \"catalog.RequireFactor\", 378, require-factor-request, empty, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-catalog-invite-member = [ \"catalog.InviteMember\", 379, invite-member-request, staff-invitation, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-catalog-withdraw-invitation = [ \"catalog.WithdrawInvitation\", 380, withdraw-invitation-request, empty, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-catalog-issue-invitation = [ \"catalog.IssueInvitation\", 381, issue-invitation-request, staff-invitation, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-catalog-accept-invitation = [ \"catalog.AcceptInvitation\", 382, accept-invitation-request, add-members-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
     "web-add-members = [ \"POST /v1/providers/{id}/members\", \"catalog.AddMembers\", \"\", \"\" ]\n"
     "web-remove-member = [ \"DELETE /v1/providers/{id}/members/{member}\", \"catalog.RemoveMember\", \"\", \"\" ]\n"
     "web-list-members = [ \"GET /v1/providers/{id}/members\", \"catalog.ListMembers\", \"\", \"\" ]\n"
     "web-list-missing-members = [ \"GET /v1/providers/{id}/missing-members\", \"catalog.ListMissingMembers\", \"\", \"members\" ]\n"
+    "web-require-factor = [ \"PUT /v1/providers/{id}/factor\", \"catalog.RequireFactor\", \"\", \"\" ]\n"
+    "web-invite-member = [ \"POST /v1/providers/{id}/invitations\", \"catalog.InviteMember\", \"\", \"\" ]\n"
+    "web-withdraw-invitation = [ \"POST /v1/providers/{id}/invitations/withdraw\", \"catalog.WithdrawInvitation\", \"\", \"\" ]\n"
+    "web-accept-invitation = [ \"POST /v1/providers/{id}/invitations/accept\", \"catalog.AcceptInvitation\", \"\", \"\" ]\n"
     "; ---- menu.cddl\n"
     "menu-get-request = {\n"
     "  &(provider: 1) => own-id,\n"
@@ -2316,7 +2696,7 @@ const char schema_text[] =
     "conversation = {\n"
     "  &(conversation: 1) => own-id,\n"
     "  &(pair: 2) => bool,\n"
-    "  ? &(title: 3) => name-text,\n"
+    "  ? &(title: 3) => name-text .feature \"personal\",\n"
     "  &(version: 4) => uint,\n"
     "  &(started_by: 5) => principal-id,\n"
     "  &(created_ms: 6) => time-ms,\n"
@@ -2329,7 +2709,7 @@ const char schema_text[] =
     "}\n"
     "talker = {\n"
     "  &(person: 1) => principal-id,\n"
-    "  ? &(login: 2) => login-text,\n"
+    "  ? &(login: 2) => login-text .feature \"personal\",\n"
     "  &(first: 3) => uint,\n"
     "  &(read: 4) => uint,\n"
     "  &(since_ms: 5) => time-ms,\n"
@@ -2340,8 +2720,8 @@ const char schema_text[] =
     "  &(number: 1) => uint,\n"
     "  &(at_ms: 2) => time-ms,\n"
     "  &(from: 3) => principal-id,\n"
-    "  &(text: 4) => tstr .size (0..4000),\n"
-    "  ? &(login: 5) => login-text,\n"
+    "  &(text: 4) => tstr .size (0..4000) .feature \"personal\",\n"
+    "  ? &(login: 5) => login-text .feature \"personal\",\n"
     "}\n"
     "find-person-request = {\n"
     "  &(login: 1) => login-text,\n"
@@ -2488,7 +2868,7 @@ const char schema_text[] =
     "  &(at_ms: 1) => time-ms,\n"
     "  &(state: 2) => order-state,\n"
     "  &(actor: 3) => principal-id,\n"
-    "  ? &(note: 4) => tstr .size (0..200),\n"
+    "  ? &(note: 4) => tstr .size (0..200) .feature \"personal\",\n"
     "  ? &(total_minor: 5) => uint .feature \"rules-2\",\n"
     "  ? &(version: 60) => uint .feature \"rules-3\",\n"
     "}\n"
@@ -2503,17 +2883,17 @@ const char schema_text[] =
     "  &(version: 8) => uint,\n"
     "  &(created_ms: 9) => time-ms,\n"
     "  ? &(courier: 10) => principal-id,\n"
-    "  ? &(address: 11) => tstr .size (0..300),\n"
-    "  ? &(note: 12) => tstr .size (0..500),\n"
+    "  ? &(address: 11) => tstr .size (0..300) .feature \"personal\",\n"
+    "  ? &(note: 12) => tstr .size (0..500) .feature \"personal\",\n"
     "  &(actor: 13) => principal-id,\n"
     "  &(history: 14) => [0*24 order-history],\n"
     "  ? &(accept_by_ms: 15) => time-ms,\n"
     "  &(keeps_stock: 16) => bool,\n"
     "  ? &(promised_ms: 17) => time-ms .feature \"rules-2\",\n"
-    "  ? &(postcode: 18) => postcode-text .feature \"rules-2\",\n"
+    "  ? &(postcode: 18) => postcode-text .feature [\"rules-2\", \"personal\"],\n"
     "  ? &(delivery_minor: 19) => minor-units .feature \"rules-2\",\n"
     "  ? &(prepaid: 20) => bool .feature \"rules-2\",\n"
-    "  ? &(contact: 60) => contact .feature \"rules-3\",\n"
+    "  ? &(contact: 60) => contact .feature [\"rules-3\", \"personal\"],\n"
     "  ? &(metadata: 61) => [0*20 metadata-entry] .feature [\"rules-3\", \"reply-only\"],\n"
     "  ? &(updates: 62) => uint .feature [\"rules-3\", \"stored-only\"],\n"
     "  ? &(due_minor: 65) => uint .feature [\"rules-3\", \"reply-only\"],\n"
@@ -2521,7 +2901,7 @@ const char schema_text[] =
     "  ? &(number: 150) => order-number .feature \"rules-3\",\n"
     "  ? &(day: 151) => day-number .feature \"rules-3\",\n"
     "  ? &(handover: 152) => handover .feature \"rules-3\",\n"
-    "  ? &(table: 153) => table-text .feature \"rules-3\",\n"
+    "  ? &(table: 153) => table-text .feature [\"rules-3\", \"personal\"],\n"
     "  ? &(wanted_ms: 154) => time-ms .feature \"rules-3\",\n"
     "  ? &(due_ms: 155) => time-ms .feature [\"rules-3\", \"reply-only\"],\n"
     "  ? &(guest: 360) => bool .feature \"rules-3\",\n"
@@ -2530,6 +2910,8 @@ const char schema_text[] =
     "  ? &(discount_minor: 402) => minor-units .feature \"rules-4\",\n"
     "  ? &(refunded_minor: 403) => minor-units .feature \"rules-4\",\n"
     "  ? &(minimum_minor: 404) => minor-units .feature \"rules-4\",\n"
+    "  ? &(readdressed_ms: 470) => time-ms .feature [\"rules-4\", \"stored-only\"],\n"
+    "  ? &(accepted_terms: 471) => [1*16 accepted-terms] .feature \"rules-4\",\n"
     "}\n"
     "order-place-request = {\n"
     "  &(order: 1) => own-id,\n"
@@ -2549,6 +2931,7 @@ const char schema_text[] =
     "  ? &(table: 152) => table-text .feature \"rules-3\",\n"
     "  ? &(tip_minor: 400) => minor-units .feature \"rules-4\",\n"
     "  ? &(promotion_code: 401) => promotion-code .feature \"rules-4\",\n"
+    "  ? &(accepted_terms: 471) => [1*16 accepted-terms] .feature \"rules-4\",\n"
     "}\n"
     "order-quote-request = {\n"
     "  &(provider: 1) => entity-id,\n"
@@ -2734,6 +3117,7 @@ const char schema_text[] =
     "pay-result = &(done: 1, refused: 2, action: 3, again: 4)\n"
     "tax-rate = 0..10000\n"
     "pay-text = tstr .size (1..200)\n"
+    "invoice-label = tstr .size (1..48)\n"
     "pay-step = {\n"
     "  &(number: 1) => 1..65535,\n"
     "  &(kind: 2) => pay-step-kind,\n"
@@ -2784,9 +3168,11 @@ const char schema_text[] =
     "  ? &(reversals: 247) => [1*32 pay-reversal] .feature \"rules-3\",\n"
     "  ? &(confirm: 300) => bool .feature \"rules-3\",\n"
     "  ? &(tender: 310) => pay-tender .feature \"rules-3\",\n"
+    "  ? &(written_off: 340) => bool .feature [\"rules-4\", \"stored-only\"],\n"
     "  ? &(reversed_ms: 400) => time-ms .feature \"rules-4\",\n"
     "  ? &(given_minor: 401) => minor-units .feature [\"rules-4\", \"stored-only\"],\n"
     "  ? &(from_till_minor: 402) => minor-units .feature [\"rules-4\", \"stored-only\"],\n"
+    "  ? &(invoice: 460) => uint .feature \"rules-4\",\n"
     "}\n"
     "bill = {\n"
     "  &(about: 1) => entity-id,\n"
@@ -2847,6 +3233,7 @@ const char schema_text[] =
     "  ? &(tender: 310) => pay-tender .feature \"rules-3\",\n"
     "  ? &(departure: 375) => day-number .feature \"rules-3\",\n"
     "  ? &(mistake: 400) => bool .feature \"rules-4\",\n"
+    "  ? &(invoices: 460) => [1*32 invoice-label] .feature \"rules-4\",\n"
     "}\n"
     "receipt-balance-line = {\n"
     "  &(name: 1) => name-text,\n"
@@ -3129,6 +3516,7 @@ const char schema_text[] =
     "  ? &(display_name: 4) => name-text,\n"
     "  ? &(profile: 5) => profile,\n"
     "  &(sessions: 6) => uint,\n"
+    "  ? &(confirmed_email: 470) => email-text .feature \"rules-4\",\n"
     "}\n"
     "export-row = {\n"
     "  &(what: 1) => export-what,\n"
@@ -3165,6 +3553,8 @@ const char schema_text[] =
     "erase-reply = {\n"
     "  &(emptied: 1) => uint,\n"
     "  ? &(cursor: 2) => erase-cursor,\n"
+    "  ? &(kept: 470) => uint .feature \"rules-4\",\n"
+    "  ? &(next: 471) => entity-id .feature \"rules-4\",\n"
     "}\n"
     "get-contact-request = {\n"
     "  &(user: 1) => principal-id,\n"
@@ -3179,6 +3569,7 @@ const char schema_text[] =
     "method-auth-export = [ \"auth.Export\", 12, export-request, export-reply, \"fanout\", \"none\" ] .feature \"rules-2\"\n"
     "method-auth-erase = [ \"auth.Erase\", 13, erase-request, erase-reply, \"write\", \"id:about\" ] .feature \"rules-2\"\n"
     "web-export-person = [ \"GET /v1/me/data\", \"auth.Export\", \"\", \"rows\" ]\n"
+    "web-erase-person = [ \"POST /v1/erasures\", \"auth.Erase\", \"\", \"\" ]\n"
     "; ---- photo.cddl\n"
     "photo-chunk = bstr .size (1..65536)\n"
     "photo-record = {\n"
@@ -3216,6 +3607,7 @@ const char schema_text[] =
     "  &(photo: 1) => own-id,\n"
     "  ? &(caption: 2) => photo-caption,\n"
     "  ? &(position: 3) => 1..20,\n"
+    "  ? &(logo: 470) => bool .feature \"rules-4\",\n"
     "}\n"
     "photo-delete-request = {\n"
     "  &(photo: 1) => own-id,\n"
@@ -3588,6 +3980,74 @@ const char schema_text[] =
     "web-list-promotions = [ \"GET /v1/providers/{provider}/promotions\", \"catalog.ListPromotions\", \"\", \"promotions\" ]\n"
     "web-put-promotion = [ \"PUT /v1/providers/{provider}/promotions/{code}\", \"catalog.PutPromotion\", \"\", \"promotion\" ]\n"
     "web-delete-promotion = [ \"DELETE /v1/providers/{provider}/promotions/{code}\", \"catalog.DeletePromotion\", \"\", \"\" ]\n"
+    "; ---- privacy.cddl\n"
+    "legal-text = tstr .size (0..24000)\n"
+    "legal-texts = {\n"
+    "  ? &(revision: 1) => legal-revision,\n"
+    "  ? &(published_ms: 2) => time-ms,\n"
+    "  &(imprint: 3) => long-text,\n"
+    "  &(privacy_notice: 4) => legal-text,\n"
+    "  &(conditions: 5) => legal-text,\n"
+    "}\n"
+    "set-legal-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  ? &(imprint: 2) => long-text,\n"
+    "  ? &(privacy_notice: 3) => legal-text,\n"
+    "  ? &(conditions: 4) => legal-text,\n"
+    "}\n"
+    "set-legal-reply = {\n"
+    "  ? &(revision: 1) => legal-revision,\n"
+    "}\n"
+    "get-legal-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  ? &(revision: 2) => legal-revision,\n"
+    "}\n"
+    "privacy-request = {\n"
+    "  &(about: 1) => entity-id,\n"
+    "}\n"
+    "privacy-export-reply = {\n"
+    "  ? &(reservation: 1) => reservation,\n"
+    "  ? &(order: 2) => order,\n"
+    "  ? &(contact_changes: 3) => contact-changes,\n"
+    "}\n"
+    "privacy-erase-reply = {\n"
+    "  ? &(parts: 1) => [1*7 entity-id],\n"
+    "}\n"
+    "privacy-action = &(list_export: 1, guest_export: 2, guest_erasure: 3)\n"
+    "privacy-entry = {\n"
+    "  &(action: 1) => privacy-action,\n"
+    "  &(at_ms: 2) => time-ms,\n"
+    "  &(actor: 3) => principal-id,\n"
+    "  ? &(reservation: 4) => entity-id,\n"
+    "  ? &(order: 5) => entity-id,\n"
+    "  ? &(rows: 6) => 0..4294967295,\n"
+    "  ? &(actor_login: 7) => login-text .feature \"reply-only\",\n"
+    "}\n"
+    "privacy-record-request = {\n"
+    "  &(about: 1) => entity-id,\n"
+    "  ? &(rows: 2) => 0..4294967295,\n"
+    "}\n"
+    "privacy-log-request = {\n"
+    "  &(provider: 1) => own-id,\n"
+    "  ? &(page_size: 2) => page-size,\n"
+    "  ? &(page_token: 3) => page-token,\n"
+    "}\n"
+    "privacy-log-reply = {\n"
+    "  &(entries: 1) => [0*1000 privacy-entry],\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "}\n"
+    "method-catalog-set-legal = [ \"catalog.SetLegal\", 383, set-legal-request, set-legal-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-catalog-get-legal = [ \"catalog.GetLegal\", 384, get-legal-request, legal-texts, \"read\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-privacy-export = [ \"privacy.Export\", 385, privacy-request, privacy-export-reply, \"read\", \"id:about\" ] .feature \"rules-4\"\n"
+    "method-privacy-erase = [ \"privacy.Erase\", 386, privacy-request, privacy-erase-reply, \"write\", \"id:about\" ] .feature \"rules-4\"\n"
+    "method-privacy-record = [ \"privacy.Record\", 387, privacy-record-request, empty, \"write\", \"id:about\" ] .feature \"rules-4\"\n"
+    "method-privacy-log = [ \"privacy.Log\", 388, privacy-log-request, privacy-log-reply, \"read\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "web-set-legal = [ \"PUT /v1/providers/{id}/legal\", \"catalog.SetLegal\", \"\", \"\" ]\n"
+    "web-get-legal = [ \"GET /v1/providers/{id}/legal\", \"catalog.GetLegal\", \"\", \"\" ]\n"
+    "web-export-booking = [ \"GET /v1/personal-data/{about}\", \"privacy.Export\", \"\", \"\" ]\n"
+    "web-erase-booking = [ \"DELETE /v1/personal-data/{about}\", \"privacy.Erase\", \"\", \"\" ]\n"
+    "web-record-export = [ \"POST /v1/personal-data/{about}/exports\", \"privacy.Record\", \"\", \"\" ]\n"
+    "web-list-privacy-log = [ \"GET /v1/providers/{id}/privacy-log\", \"privacy.Log\", \"\", \"entries\" ]\n"
     "; ---- raft.cddl\n"
     "raft-replica = 1..18446744073709551615\n"
     "raft-wire-message-type = &(prevote: 1, prevote_reply: 2, vote: 3, vote_reply: 4, append: 5, append_reply: 6, heartbeat: 7,\n"
@@ -3931,7 +4391,7 @@ const char schema_text[] =
     "  &(created_ms: 8) => time-ms,\n"
     "  ? &(hold_expires_ms: 9) => time-ms,\n"
     "  ? &(fee_minor: 10) => minor-units,\n"
-    "  ? &(note: 11) => bstr .size (0..4096),\n"
+    "  ? &(note: 11) => bstr .size (0..4096) .feature \"personal\",\n"
     "  &(actor: 12) => principal-id,\n"
     "  &(history: 13) => [0*16 reserve-event],\n"
     "  &(prices_minor: 14) => [0*16 minor-units],\n"
@@ -3943,7 +4403,7 @@ const char schema_text[] =
     "  ? &(waits_until_ms: 42) => time-ms .feature \"rules-2\",\n"
     "  ? &(place: 43) => uint .feature [\"rules-2\", \"reply-only\"],\n"
     "  ? &(reference: 44) => tstr .size 6 .feature [\"rules-2\", \"reply-only\"],\n"
-    "  ? &(email: 45) => email-text .feature \"rules-2\",\n"
+    "  ? &(email: 45) => email-text .feature [\"rules-2\", \"personal\"],\n"
     "  ? &(guest: 46) => bool .feature \"rules-2\",\n"
     "  ? &(parts: 50) => [1*7 reservation-part] .feature [\"rules-2\", \"stored-only\"],\n"
     "  ? &(whole: 51) => entity-id .feature \"rules-2\",\n"
@@ -3951,7 +4411,7 @@ const char schema_text[] =
     "  ? &(fees: 53) => [1*64 reservation-fee] .feature [\"rules-2\", \"stored-only\"],\n"
     "  ? &(wanted: 54) => [1*16 reserve-item] .feature [\"rules-2\", \"stored-only\"],\n"
     "  ? &(terms: 55) => [0*16 reserve-terms] .feature [\"rules-3\", \"stored-only\"],\n"
-    "  ? &(contact: 60) => contact .feature \"rules-3\",\n"
+    "  ? &(contact: 60) => contact .feature [\"rules-3\", \"personal\"],\n"
     "  ? &(metadata: 61) => [0*20 metadata-entry] .feature [\"rules-3\", \"reply-only\"],\n"
     "  ? &(updates: 62) => uint .feature [\"rules-3\", \"stored-only\"],\n"
     "  ? &(contact_ms: 63) => time-ms .feature [\"rules-3\", \"stored-only\"],\n"
@@ -3979,6 +4439,8 @@ const char schema_text[] =
     "  ? &(series: 410) => entity-id .feature \"rules-4\",\n"
     "  ? &(pay_later: 411) => bool .feature \"rules-4\",\n"
     "  ? &(replaces: 412) => entity-id .feature \"rules-4\",\n"
+    "  ? &(readdressed_ms: 470) => time-ms .feature [\"rules-4\", \"stored-only\"],\n"
+    "  ? &(accepted_terms: 471) => [1*16 accepted-terms] .feature \"rules-4\",\n"
     "  ? &(guests: 480) => [1*60 registered-guest] .feature [\"rules-4\", \"reply-only\"],\n"
     "}\n"
     "reserve-create-request = {\n"
@@ -3999,6 +4461,7 @@ const char schema_text[] =
     "  ? &(unit: 410) => unit-name .feature \"rules-4\",\n"
     "  ? &(pay_later: 411) => bool .feature \"rules-4\",\n"
     "  ? &(replaces: 412) => entity-id .feature \"rules-4\",\n"
+    "  ? &(accepted_terms: 471) => [1*16 accepted-terms] .feature \"rules-4\",\n"
     "}\n"
     "email-text = tstr .size (3..254)\n"
     "reserve-reply = {\n"
@@ -4159,6 +4622,8 @@ const char schema_text[] =
     "  &(reservation: 1) => own-id,\n"
     "  &(customer: 2) => principal-id,\n"
     "  ? &(token: 3) => secret-token,\n"
+    "  ? &(readdressed_ms: 470) => time-ms .feature \"rules-4\",\n"
+    "  ? &(email: 471) => tstr .size (0..254) .feature \"rules-4\",\n"
     "}\n"
     "reserve-guests = &(arriving: 1, staying: 2, leaving: 3)\n"
     "reserve-list-request = {\n"
@@ -4332,6 +4797,7 @@ const char schema_text[] =
     "  ? &(contact: 9) => contact,\n"
     "  ? &(contact_defaults: 10) => contact,\n"
     "  ? &(expected_total_minor: 11) => uint,\n"
+    "  ? &(accepted_terms: 471) => [1*16 accepted-terms] .feature \"rules-4\",\n"
     "}\n"
     "series-change-request = {\n"
     "  &(reservation: 1) => own-id,\n"
@@ -4627,6 +5093,59 @@ const char schema_text[] =
     "  ? &(no_show: 3) => terms-charge,\n"
     "  ? &(deadline_hour: 4) => 0..24,\n"
     "}\n"
+    "; ---- till.cddl\n"
+    "till-line = {\n"
+    "  ? &(clerk: 1) => principal-id,\n"
+    "  ? &(login: 2) => login-text .feature \"reply-only\",\n"
+    "  &(way: 3) => pay-way,\n"
+    "  ? &(tender: 4) => pay-tender,\n"
+    "  &(received_minor: 5) => int,\n"
+    "  &(refunded_minor: 6) => int,\n"
+    "  &(reversed_minor: 7) => int,\n"
+    "  &(amount_minor: 8) => int,\n"
+    "}\n"
+    "till-shift = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(currency: 2) => currency-text,\n"
+    "  &(version: 3) => uint,\n"
+    "  &(opened_ms: 4) => time-ms,\n"
+    "  &(lines: 5) => [0*64 till-line],\n"
+    "  &(float_minor: 6) => minor-units,\n"
+    "  &(cash_minor: 7) => int,\n"
+    "  &(expected_minor: 8) => int,\n"
+    "  ? &(number: 9) => uint,\n"
+    "  ? &(closed_ms: 10) => time-ms,\n"
+    "  ? &(clerk: 11) => principal-id,\n"
+    "  ? &(login: 12) => login-text .feature \"reply-only\",\n"
+    "  ? &(counted_minor: 13) => minor-units,\n"
+    "  ? &(difference_minor: 14) => int,\n"
+    "  ? &(next_float_minor: 15) => minor-units,\n"
+    "}\n"
+    "till-close-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(currency: 2) => currency-text,\n"
+    "  &(counted_minor: 3) => minor-units,\n"
+    "  ? &(float_minor: 4) => minor-units,\n"
+    "  ? &(next_float_minor: 5) => minor-units,\n"
+    "  ? &(version: 6) => uint,\n"
+    "}\n"
+    "till-close-reply = {\n"
+    "  &(shift: 1) => till-shift,\n"
+    "}\n"
+    "till-list-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  ? &(closed: 2) => bool,\n"
+    "  ? &(page_size: 3) => page-size,\n"
+    "  ? &(page_token: 4) => page-token,\n"
+    "}\n"
+    "till-list-reply = {\n"
+    "  &(shifts: 1) => [0*100 till-shift],\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "}\n"
+    "method-till-close = [ \"till.Close\", 390, till-close-request, till-close-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-till-list = [ \"till.List\", 391, till-list-request, till-list-reply, \"read\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "web-close-shift = [ \"POST /v1/providers/{provider}/shifts/close\", \"till.Close\", \"\", \"shift\" ]\n"
+    "web-list-shifts = [ \"GET /v1/providers/{provider}/shifts\", \"till.List\", \"\", \"shifts\" ]\n"
     "; ---- token.cddl\n"
     "token-claims = {\n"
     "  &(principal: 1) => principal-id,\n"
@@ -4637,6 +5156,7 @@ const char schema_text[] =
     "  &(audience: 6) => principal-id,\n"
     "  ? &(session: 7) => principal-id,\n"
     "  ? &(name: 8) => name-text,\n"
+    "  ? &(second_factor: 470) => bool .feature \"rules-4\",\n"
     "}\n"
     "; ---- txn.cddl\n"
     "txn-prepare-request = {\n"
@@ -4697,6 +5217,7 @@ const char schema_text[] =
     "  ? &(contact_ms: 61) => time-ms .feature \"rules-3\",\n"
     "  ? &(waived_minor: 220) => minor-units .feature \"rules-3\",\n"
     "  ? &(alone: 400) => bool .feature \"rules-4\",\n"
+    "  ? &(accepted_terms: 471) => [1*16 accepted-terms] .feature \"rules-4\",\n"
     "}\n"
     "txn-follow-request = {\n"
     "  &(news: 1) => [1*64 txn-news],\n"
@@ -5118,7 +5639,10 @@ const char schema_text[] =
 const size_t schema_text_len = sizeof schema_text - 1;
 
 const struct codec_type *const codec_types[] = {
+    &accept_invitation_request_type,
+    &accepted_terms_type,
     &account_type,
+    &account_rule_type,
     &ack_messages_reply_type,
     &ack_messages_request_type,
     &activity_reply_type,
@@ -5196,14 +5720,19 @@ const struct codec_type *const codec_types[] = {
     &change_keys_request_type,
     &change_password_reply_type,
     &change_password_request_type,
+    &change_record_type,
     &change_tax_reply_type,
     &change_tax_request_type,
+    &changed_price_type,
+    &changes_reply_type,
     &check_link_reply_type,
     &check_link_request_type,
+    &check_password_request_type,
     &child_band_type,
     &city_tax_rule_type,
     &claim_opening_request_type,
     &claim_short_name_request_type,
+    &close_account_request_type,
     &closure_booking_type,
     &closure_reply_type,
     &closure_request_type,
@@ -5217,20 +5746,27 @@ const struct codec_type *const codec_types[] = {
     &compare_reply_type,
     &compare_request_type,
     &compared_voter_type,
+    &confirm_email_request_type,
     &contact_type,
     &contact_change_type,
     &contact_changes_type,
     &contact_provider_request_type,
     &conversation_type,
     &conversation_reply_type,
+    &copy_to_all_reply_type,
+    &copy_to_all_request_type,
     &covers_quarter_type,
     &create_api_key_reply_type,
     &create_api_key_request_type,
+    &day_price_change_type,
     &day_span_type,
     &decide_application_reply_type,
     &decide_application_request_type,
     &delete_promotion_request_type,
+    &delete_provider_reply_type,
+    &delete_provider_request_type,
     &delete_user_request_type,
+    &deletion_record_type,
     &delivery_type,
     &delivery_area_type,
     &delivery_patch_type,
@@ -5241,7 +5777,9 @@ const struct codec_type *const codec_types[] = {
     &discount_period_type,
     &dish_type,
     &early_seating_type,
+    &email_confirmation_type,
     &empty_type,
+    &enable_factor_request_type,
     &end_tokens_reply_type,
     &end_tokens_request_type,
     &ended_tokens_type,
@@ -5254,9 +5792,12 @@ const struct codec_type *const codec_types[] = {
     &events_tell_reply_type,
     &events_tell_request_type,
     &export_account_type,
+    &export_provider_reply_type,
+    &export_provider_request_type,
     &export_reply_type,
     &export_request_type,
     &export_row_type,
+    &exported_record_type,
     &extra_type,
     &extra_choice_type,
     &fault_point_type,
@@ -5283,6 +5824,7 @@ const struct codec_type *const codec_types[] = {
     &get_conversation_request_type,
     &get_days_reply_type,
     &get_days_request_type,
+    &get_legal_request_type,
     &get_profile_reply_type,
     &get_profile_request_type,
     &get_user_reply_type,
@@ -5309,9 +5851,11 @@ const struct codec_type *const codec_types[] = {
     &invitation_type,
     &invitation_node_type,
     &invitation_text_type,
+    &invite_member_request_type,
     &invite_reply_type,
     &invite_request_type,
     &invoice_type,
+    &invoice_booking_type,
     &invoice_coverage_type,
     &invoice_covered_type,
     &invoice_create_request_type,
@@ -5321,8 +5865,17 @@ const struct codec_type *const codec_types[] = {
     &invoice_line_type,
     &invoice_list_reply_type,
     &invoice_list_request_type,
+    &invoice_mail_type,
+    &invoice_mails_type,
+    &invoice_pay_reply_type,
+    &invoice_pay_request_type,
     &invoice_reply_type,
+    &invoice_seller_type,
+    &invoice_send_reply_type,
+    &invoice_send_request_type,
+    &invoice_settings_type,
     &invoice_tax_type,
+    &issue_invitation_request_type,
     &issue_reset_reply_type,
     &issue_reset_request_type,
     &join_reply_type,
@@ -5342,11 +5895,13 @@ const struct codec_type *const codec_types[] = {
     &leader_hint_type,
     &leave_conversation_request_type,
     &ledger_entry_type,
+    &legal_texts_type,
     &link_maker_type,
     &list_api_keys_reply_type,
     &list_api_keys_request_type,
     &list_applications_reply_type,
     &list_applications_request_type,
+    &list_changes_request_type,
     &list_conversations_reply_type,
     &list_conversations_request_type,
     &list_ended_tokens_reply_type,
@@ -5410,6 +5965,7 @@ const struct codec_type *const codec_types[] = {
     &offer_label_type,
     &offer_option_type,
     &offer_price_type,
+    &offer_prices_type,
     &offer_warning_type,
     &open_provider_request_type,
     &opening_type,
@@ -5503,10 +6059,18 @@ const struct codec_type *const codec_types[] = {
     &portal_event_type,
     &postcode_record_type,
     &prepare_short_name_request_type,
+    &privacy_entry_type,
+    &privacy_erase_reply_type,
+    &privacy_export_reply_type,
+    &privacy_log_reply_type,
+    &privacy_log_request_type,
+    &privacy_record_request_type,
+    &privacy_request_type,
     &profile_type,
     &promotion_type,
     &promotion_use_type,
     &provider_type,
+    &provider_change_type,
     &put_hook_reply_type,
     &put_hook_request_type,
     &put_offer_request_type,
@@ -5557,6 +6121,9 @@ const struct codec_type *const codec_types[] = {
     &report_guests_reply_type,
     &report_guests_request_type,
     &report_guests_row_type,
+    &report_line_type,
+    &report_lines_reply_type,
+    &report_lines_request_type,
     &report_occupancy_reply_type,
     &report_occupancy_row_type,
     &report_sales_reply_type,
@@ -5567,6 +6134,7 @@ const struct codec_type *const codec_types[] = {
     &report_takings_row_type,
     &request_header_type,
     &request_record_type,
+    &require_factor_request_type,
     &reservation_type,
     &reservation_fee_type,
     &reservation_part_type,
@@ -5613,6 +6181,7 @@ const struct codec_type *const codec_types[] = {
     &sale_terms_type,
     &seating_type,
     &seating_shift_type,
+    &second_factor_type,
     &send_message_reply_type,
     &send_message_request_type,
     &series_change_request_type,
@@ -5627,6 +6196,8 @@ const struct codec_type *const codec_types[] = {
     &set_down_reply_type,
     &set_down_request_type,
     &set_hours_request_type,
+    &set_legal_reply_type,
+    &set_legal_request_type,
     &set_offer_state_request_type,
     &set_profile_request_type,
     &set_replication_reply_type,
@@ -5655,10 +6226,13 @@ const struct codec_type *const codec_types[] = {
     &snapshot_recount_request_type,
     &sold_stay_type,
     &sold_terms_type,
+    &staff_invitation_type,
+    &staff_invitations_type,
     &stalled_shard_type,
     &start_conversation_request_type,
     &status_reply_type,
     &status_request_type,
+    &suspend_request_type,
     &table_combination_type,
     &tables_combinations_reply_type,
     &tables_combinations_request_type,
@@ -5674,6 +6248,12 @@ const struct codec_type *const codec_types[] = {
     &task_type,
     &tax_change_type,
     &terms_charge_type,
+    &till_close_reply_type,
+    &till_close_request_type,
+    &till_line_type,
+    &till_list_reply_type,
+    &till_list_request_type,
+    &till_shift_type,
     &time_zone_type,
     &token_claims_type,
     &transfer_leader_reply_type,
@@ -5694,6 +6274,7 @@ const struct codec_type *const codec_types[] = {
     &txn_try_reply_type,
     &txn_try_request_type,
     &txn_votes_type,
+    &undo_changes_request_type,
     &unit_type,
     &unit_assignment_type,
     &unit_block_type,
@@ -5730,6 +6311,7 @@ const struct codec_type *const codec_types[] = {
     &where_request_type,
     &who_reply_type,
     &who_request_type,
+    &withdraw_invitation_request_type,
     &work_lead_reply_type,
     &work_lead_request_type,
     &work_lease_type,
@@ -5746,7 +6328,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 627;
+const size_t codec_types_count = 688;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -49,12 +49,17 @@ struct series_create_request {
     struct contact contact_defaults; /* leave it out: the node sets it from the caller's profile */
     bool has_expected_total_minor;
     uint64_t expected_total_minor; /* the total of all dates that was shown; refuse (PRICE_CHANGED) if it is different now */
+    bool has_accepted_terms;
+    struct accepted_terms *accepted_terms; /* 1..16; the legal texts that were shown; refuse (TERMS_CHANGED) if there are newer ones */
+    size_t accepted_terms_count;
 };
 #define SERIES_CREATE_REQUEST_SKIP_COUNT_MAX 53
-#define SERIES_CREATE_REQUEST_ENCODED_MAX 2597
+#define SERIES_CREATE_REQUEST_ACCEPTED_TERMS_COUNT_MAX 16
+#define SERIES_CREATE_REQUEST_ENCODED_MAX 2969
 #define SERIES_CREATE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVE_ITEM_ARENA_MAX \
-    + 53 * sizeof (uint64_t) + ARENA_ALIGNMENT)
+    + 53 * sizeof (uint64_t) + ARENA_ALIGNMENT \
+    + 16 * sizeof (struct accepted_terms) + ARENA_ALIGNMENT)
 extern const struct codec_type series_create_request_type;
 
 /* Give either item or cancel. */

@@ -38,9 +38,14 @@ struct txn_news {
     uint64_t waived_minor; /* from a part: how much of its fees has been waived in all */
     bool has_alone;
     bool alone; /* for a part: as in a reservation */
+    bool has_accepted_terms;
+    struct accepted_terms *accepted_terms; /* 1..16; the providers' legal texts that the customer accepted */
+    size_t accepted_terms_count;
 };
-#define TXN_NEWS_ENCODED_MAX 867
-#define TXN_NEWS_ARENA_MAX (UINT64_C (0))
+#define TXN_NEWS_ACCEPTED_TERMS_COUNT_MAX 16
+#define TXN_NEWS_ENCODED_MAX 1239
+#define TXN_NEWS_ARENA_MAX (UINT64_C (0) \
+    + 16 * sizeof (struct accepted_terms) + ARENA_ALIGNMENT)
 extern const struct codec_type txn_news_type;
 
 struct txn_prepare_request {
@@ -75,10 +80,11 @@ struct txn_prepare_request {
     struct id replaces; /* as in reserve.Create */
 };
 #define TXN_PREPARE_REQUEST_ITEMS_COUNT_MAX 16
-#define TXN_PREPARE_REQUEST_ENCODED_MAX 5834
+#define TXN_PREPARE_REQUEST_ENCODED_MAX 6210
 #define TXN_PREPARE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
-    + 16 * RESERVE_ITEM_ARENA_MAX)
+    + 16 * RESERVE_ITEM_ARENA_MAX \
+    + 1 * TXN_NEWS_ARENA_MAX)
 extern const struct codec_type txn_prepare_request_type;
 
 struct txn_prepare_reply {
@@ -102,7 +108,7 @@ struct txn_prepared {
     bool reinstates; /* the present part is cancelled, and has no units */
 };
 #define TXN_PREPARED_TAKEN_COUNT_MAX 64
-#define TXN_PREPARED_ENCODED_MAX 490285
+#define TXN_PREPARED_ENCODED_MAX 490669
 #define TXN_PREPARED_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX \
     + 64 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
@@ -142,9 +148,10 @@ struct txn_follow_request {
     struct reservation_part part; /* what the only news is about, as who tells it has it */
 };
 #define TXN_FOLLOW_REQUEST_NEWS_COUNT_MAX 64
-#define TXN_FOLLOW_REQUEST_ENCODED_MAX 79176
+#define TXN_FOLLOW_REQUEST_ENCODED_MAX 102984
 #define TXN_FOLLOW_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct txn_news) + ARENA_ALIGNMENT \
+    + 64 * TXN_NEWS_ARENA_MAX \
     + 1 * RESERVATION_PART_ARENA_MAX)
 extern const struct codec_type txn_follow_request_type;
 
@@ -154,9 +161,10 @@ struct txn_follow_reply {
     size_t news_count;
 };
 #define TXN_FOLLOW_REPLY_NEWS_COUNT_MAX 64
-#define TXN_FOLLOW_REPLY_ENCODED_MAX 55492
+#define TXN_FOLLOW_REPLY_ENCODED_MAX 79300
 #define TXN_FOLLOW_REPLY_ARENA_MAX (UINT64_C (0) \
-    + 64 * sizeof (struct txn_news) + ARENA_ALIGNMENT)
+    + 64 * sizeof (struct txn_news) + ARENA_ALIGNMENT \
+    + 64 * TXN_NEWS_ARENA_MAX)
 extern const struct codec_type txn_follow_reply_type;
 
 struct txn_bills_reply {

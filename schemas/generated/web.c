@@ -20,7 +20,7 @@ static const struct web_field refusal_fields[] = {
     {.name = "total_minor", .doc = "PRICE_CHANGED: the present total of a reservation or order", .form = WEB_PLAIN},
     {.name = "fee_minor", .doc = "PRICE_CHANGED: the present fee for the move or cancellation", .form = WEB_PLAIN},
     {.name = "currency", .doc = "PRICE_CHANGED: the currency of both", .form = WEB_PLAIN},
-    {.name = "offer_name", .doc = "in the refusal of an order: the name of the dish that it is about", .form = WEB_PLAIN},
+    {.name = "offer_name", .doc = "the name of the dish or other offer that the refusal is about", .form = WEB_PLAIN},
 };
 static const struct web_type refusal_web = {&refusal_type, refusal_fields, "Body of every reply whose status is not OK."};
 const struct web_type *const web_refusal = &refusal_web;
@@ -142,6 +142,7 @@ static const struct web_type register_reply_web = {&register_reply_type, registe
 static const struct web_field login_request_fields[] = {
     {.name = "login", .doc = "", .form = WEB_PLAIN},
     {.name = "password", .doc = "", .form = WEB_PLAIN},
+    {.name = "otp", .doc = "for an account with a second factor: the code from the app, or a recovery code", .form = WEB_PLAIN},
 };
 static const struct web_type login_request_web = {&login_request_type, login_request_fields, ""};
 
@@ -155,6 +156,7 @@ static const struct web_field login_reply_fields[] = {
     {.name = "access_token", .doc = "", .form = WEB_PLAIN},
     {.name = "refresh_token", .doc = "", .form = WEB_PLAIN},
     {.name = "access_token", .doc = "the access token as a JSON Web Token, which others can verify (RFC 9068)", .form = WEB_PLAIN},
+    {.name = "second_factor", .doc = "the session began with a second factor", .form = WEB_PLAIN},
 };
 static const struct web_type login_reply_web = {&login_reply_type, login_reply_fields, "The tokens are derived from (session, sequence, issued_ms), so a retry gets the same tokens and no secret is stored."};
 
@@ -184,6 +186,7 @@ static const struct web_field change_password_request_fields[] = {
     {.name = "login", .doc = "", .form = WEB_PLAIN},
     {.name = "old_password", .doc = "", .form = WEB_PLAIN},
     {.name = "new_password", .doc = "", .form = WEB_PLAIN},
+    {.name = "otp", .doc = "for an account with a second factor: the code from the app, or a recovery code", .form = WEB_PLAIN},
 };
 static const struct web_type change_password_request_web = {&change_password_request_type, change_password_request_fields, ""};
 
@@ -259,6 +262,8 @@ static const struct web_field get_profile_reply_fields[] = {
     {.name = "login", .doc = "", .form = WEB_PLAIN},
     {.name = "profile", .doc = "", .form = WEB_PLAIN, .type = &profile_web},
     {.name = "version", .doc = "", .form = WEB_PLAIN},
+    {.name = "confirmed_email", .doc = "the address that the user confirmed last. Security notices go to it", .form = WEB_PLAIN},
+    {.name = "recovery_codes", .doc = "how many are unused; absent: the account has no second factor", .form = WEB_PLAIN},
 };
 static const struct web_type get_profile_reply_web = {&get_profile_reply_type, get_profile_reply_fields, ""};
 
@@ -269,15 +274,45 @@ static const struct web_field set_profile_request_fields[] = {
 };
 static const struct web_type set_profile_request_web = {&set_profile_request_type, set_profile_request_fields, ""};
 
-static const struct web_field delete_user_request_fields[] = {
-    {.name = "login", .doc = "becomes available; whoever registers it next is a different user", .form = WEB_PLAIN},
+static const struct web_field check_password_request_fields[] = {
+    {.name = "login", .doc = "", .form = WEB_PLAIN},
+    {.name = "password", .doc = "", .form = WEB_PLAIN},
 };
-static const struct web_type delete_user_request_web = {&delete_user_request_type, delete_user_request_fields, ""};
+static const struct web_type check_password_request_web = {&check_password_request_type, check_password_request_fields, ""};
+
+static const struct web_type empty_web = {&empty_type, NULL, ""};
+
+static const struct web_field enable_factor_request_fields[] = {
+    {.name = "login", .doc = "", .form = WEB_PLAIN},
+    {.name = "password", .doc = "", .form = WEB_PLAIN},
+    {.name = "factor_key", .doc = "160 random bits in base32, for TOTP with SHA-1, six digits and 30 seconds", .form = WEB_PLAIN},
+    {.name = "otp", .doc = "the code that the app shows for this key", .form = WEB_PLAIN},
+    {.name = "recovery_codes", .doc = "each has at least 16 random letters and digits", .form = WEB_PLAIN},
+};
+static const struct web_type enable_factor_request_web = {&enable_factor_request_type, enable_factor_request_fields, "The caller generates the key and the recovery codes, so that no reply contains them."};
 
 static const struct web_field find_user_request_fields[] = {
     {.name = "login", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type find_user_request_web = {&find_user_request_type, find_user_request_fields, ""};
+
+static const struct web_field confirm_email_request_fields[] = {
+    {.name = "login", .doc = "", .form = WEB_PLAIN},
+    {.name = "code", .doc = "from the link in the mail", .form = WEB_PLAIN},
+};
+static const struct web_type confirm_email_request_web = {&confirm_email_request_type, confirm_email_request_fields, ""};
+
+static const struct web_field close_account_request_fields[] = {
+    {.name = "login", .doc = "", .form = WEB_PLAIN},
+    {.name = "password", .doc = "", .form = WEB_PLAIN},
+    {.name = "check_only", .doc = "only find out whether it would be refused", .form = WEB_PLAIN},
+};
+static const struct web_type close_account_request_web = {&close_account_request_type, close_account_request_fields, ""};
+
+static const struct web_field delete_user_request_fields[] = {
+    {.name = "login", .doc = "becomes available; whoever registers it next is a different user", .form = WEB_PLAIN},
+};
+static const struct web_type delete_user_request_web = {&delete_user_request_type, delete_user_request_fields, ""};
 
 static const struct web_field get_user_reply_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -471,6 +506,7 @@ static const struct web_field photo_fields[] = {
     {.name = "height", .doc = "", .form = WEB_PLAIN},
     {.name = "size", .doc = "of the file, in bytes", .form = WEB_PLAIN},
     {.name = "caption", .doc = "also the alternative text", .form = WEB_PLAIN},
+    {.name = "logo", .doc = "it is the provider's logo", .form = WEB_PLAIN},
 };
 static const struct web_type photo_web = {&photo_type, photo_fields, "A picture of a provider or an offer. Over HTTP, its file is at /v1/photos/{id}."};
 
@@ -550,8 +586,6 @@ static const struct web_field avail_grid_reply_fields[] = {
 };
 static const struct web_type avail_grid_reply_web = {&avail_grid_reply_type, avail_grid_reply_fields, ""};
 
-static const struct web_type empty_web = {&empty_type, NULL, ""};
-
 static const struct web_field backup_note_fields[] = {
     {.name = "ended_at", .doc = "", .form = WEB_TIME},
     {.name = "bytes", .doc = "", .form = WEB_PLAIN},
@@ -571,6 +605,75 @@ static const struct web_field activity_reply_fields[] = {
     {.name = "backup_age_ms", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type activity_reply_web = {&activity_reply_type, activity_reply_fields, ""};
+
+static const struct web_field list_changes_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "actor", .doc = "only the changes by this user or API key", .form = WEB_PLAIN},
+    {.name = "starts_at", .doc = "", .form = WEB_TIME},
+    {.name = "ends_at", .doc = "the first moment after the period", .form = WEB_TIME},
+    {.name = "preview", .doc = "say what an undo would do with each change; needs `actor`", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "at most 100 are returned", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type list_changes_request_web = {&list_changes_request_type, list_changes_request_fields, ""};
+
+static const struct web_field changed_price_fields[] = {
+    {.name = "part", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "of the choice, rate plan or extra", .form = WEB_PLAIN},
+    {.name = "number", .doc = "the season's position from 1, the child's highest age, or how many days changed", .form = WEB_PLAIN},
+    {.name = "before", .doc = "in minor units, or for plan_percent in percent; absent: there was no such price", .form = WEB_PLAIN},
+    {.name = "after", .doc = "absent: it was removed", .form = WEB_PLAIN},
+    {.name = "first_day", .doc = "of the days that changed", .form = WEB_DAY},
+    {.name = "last_day", .doc = "", .form = WEB_DAY},
+};
+static const struct web_type changed_price_web = {&changed_price_type, changed_price_fields, ""};
+
+static const struct web_field provider_change_fields[] = {
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "at", .doc = "", .form = WEB_TIME},
+    {.name = "actor", .doc = "", .form = WEB_PLAIN},
+    {.name = "actor_login", .doc = "if the actor was added as a member by a login", .form = WEB_PLAIN},
+    {.name = "subject", .doc = "the reservation or offer", .form = WEB_PLAIN},
+    {.name = "name", .doc = "of the guest or the offer", .form = WEB_PLAIN},
+    {.name = "reference", .doc = "of the booking", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "old_currency", .doc = "of the prices before, if it is another one", .form = WEB_PLAIN},
+    {.name = "prices", .doc = "", .form = WEB_PLAIN, .type = &changed_price_web},
+    {.name = "more_prices", .doc = "further prices that changed. They are undone too", .form = WEB_PLAIN},
+    {.name = "undone_at", .doc = "when an earlier call undid it", .form = WEB_TIME},
+    {.name = "outcome", .doc = "in an undo and its preview", .form = WEB_PLAIN},
+    {.name = "reason", .doc = "why it, or a part of it, cannot be undone", .form = WEB_PLAIN},
+    {.name = "message", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type provider_change_web = {&provider_change_type, provider_change_fields, ""};
+
+static const struct web_field changes_reply_fields[] = {
+    {.name = "changes", .doc = "newest first", .form = WEB_PLAIN, .type = &provider_change_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type changes_reply_web = {&changes_reply_type, changes_reply_fields, ""};
+
+static const struct web_field undo_changes_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "actor", .doc = "the user or API key whose changes are undone", .form = WEB_PLAIN},
+    {.name = "starts_at", .doc = "", .form = WEB_TIME},
+    {.name = "ends_at", .doc = "the first moment after the period", .form = WEB_TIME},
+    {.name = "page_token", .doc = "from the last reply: repeat the call until the reply has none", .form = WEB_TOKEN},
+};
+static const struct web_type undo_changes_request_web = {&undo_changes_request_type, undo_changes_request_fields, ""};
+
+static const struct web_field suspend_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "resume", .doc = "end the suspension instead", .form = WEB_PLAIN},
+};
+static const struct web_type suspend_request_web = {&suspend_request_type, suspend_request_fields, ""};
+
+static const struct web_field put_reply_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "version", .doc = "", .form = WEB_PLAIN},
+    {.name = "cursor", .doc = "the feed position after this change: a list that passes it as `after` includes the change", .form = WEB_TOKEN},
+};
+static const struct web_type put_reply_web = {&put_reply_type, put_reply_fields, ""};
 
 static const struct web_field calendar_add_request_fields[] = {
     {.name = "id", .doc = "in the provider's shard", .form = WEB_PLAIN},
@@ -869,6 +972,8 @@ static const struct web_field provider_fields[] = {
     {.name = "language", .doc = "of notifications, and of mails to guests who name none; default: \"en\"", .form = WEB_PLAIN},
     {.name = "reminder_hours", .doc = "guests are reminded this long before a visit; 0: never; default: 24", .form = WEB_PLAIN},
     {.name = "embed_origins", .doc = "the sites that may show its booking form in a frame", .form = WEB_PLAIN},
+    {.name = "suspended_at", .doc = "since when an operator has suspended it: it sells nothing", .form = WEB_TIME},
+    {.name = "logo", .doc = "in replies only: it is not among `photos`", .form = WEB_PLAIN, .type = &photo_web},
 };
 static const struct web_type provider_web = {&provider_type, provider_fields, ""};
 
@@ -1165,13 +1270,6 @@ static const struct web_field put_provider_request_fields[] = {
 };
 static const struct web_type put_provider_request_web = {&put_provider_request_type, put_provider_request_fields, ""};
 
-static const struct web_field put_reply_fields[] = {
-    {.name = "id", .doc = "", .form = WEB_PLAIN},
-    {.name = "version", .doc = "", .form = WEB_PLAIN},
-    {.name = "cursor", .doc = "the feed position after this change: a list that passes it as `after` includes the change", .form = WEB_TOKEN},
-};
-static const struct web_type put_reply_web = {&put_reply_type, put_reply_fields, ""};
-
 static const struct web_field delivery_patch_fields[] = {
     {.name = "place", .doc = "", .form = WEB_PLAIN, .type = &location_web},
     {.name = "areas", .doc = "", .form = WEB_PLAIN, .type = &delivery_area_web},
@@ -1301,6 +1399,18 @@ static const struct web_field archive_offer_request_fields[] = {
     {.name = "version", .doc = "refuse with STALE_VERSION unless this is the current version", .form = WEB_PLAIN},
 };
 static const struct web_type archive_offer_request_web = {&archive_offer_request_type, archive_offer_request_fields, ""};
+
+static const struct web_field copy_to_all_request_fields[] = {
+    {.name = "id", .doc = "the offer to copy from", .form = WEB_PLAIN},
+    {.name = "extras", .doc = "replace the other offers' extras", .form = WEB_PLAIN},
+    {.name = "terms", .doc = "replace their prepayment, deposit, cancellation terms and no-show fee", .form = WEB_PLAIN},
+};
+static const struct web_type copy_to_all_request_web = {&copy_to_all_request_type, copy_to_all_request_fields, ""};
+
+static const struct web_field copy_to_all_reply_fields[] = {
+    {.name = "offers", .doc = "the other offers of the same kind, period and currency that are not archived", .form = WEB_PLAIN},
+};
+static const struct web_type copy_to_all_reply_web = {&copy_to_all_reply_type, copy_to_all_reply_fields, ""};
 
 static const struct web_field adjust_capacity_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -1749,6 +1859,35 @@ static const struct web_field pay_folio_reply_fields[] = {
 };
 static const struct web_type pay_folio_reply_web = {&pay_folio_reply_type, pay_folio_reply_fields, ""};
 
+static const struct web_field report_lines_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "first_day", .doc = "", .form = WEB_DAY},
+    {.name = "last_day", .doc = "inclusive; a report covers at most 1100 days", .form = WEB_DAY},
+    {.name = "page_token", .doc = "not used over HTTP, where the response has the whole report", .form = WEB_TOKEN},
+};
+static const struct web_type report_lines_request_web = {&report_lines_request_type, report_lines_request_fields, ""};
+
+static const struct web_field report_line_fields[] = {
+    {.name = "day", .doc = "the last day of the service, or the day of posting if that is later", .form = WEB_DAY},
+    {.name = "reference", .doc = "the booking reference", .form = WEB_PLAIN},
+    {.name = "account", .doc = "absent if none of the provider's rules fits", .form = WEB_PLAIN},
+    {.name = "kind", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "including VAT; positive for a sale or refund, negative for a payment", .form = WEB_PLAIN},
+    {.name = "tax_rate", .doc = "this and the next two are absent for payments and refunds", .form = WEB_PLAIN},
+    {.name = "net_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "tax_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "decimals", .doc = "the currency's number of decimals: with 2, an amount of 1250 is 12.50", .form = WEB_PLAIN},
+};
+static const struct web_type report_line_web = {&report_line_type, report_line_fields, ""};
+
+static const struct web_field report_lines_reply_fields[] = {
+    {.name = "lines", .doc = "by day", .form = WEB_PLAIN, .type = &report_line_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type report_lines_reply_web = {&report_lines_reply_type, report_lines_reply_fields, ""};
+
 static const struct web_field groups_add_request_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
     {.name = "group", .doc = "", .form = WEB_PLAIN},
@@ -1806,6 +1945,14 @@ static const struct web_field invoice_create_request_fields[] = {
     {.name = "buyer_tax_number", .doc = "", .form = WEB_PLAIN},
     {.name = "note", .doc = "printed on the invoice: payment terms, or the buyer's order number", .form = WEB_PLAIN},
     {.name = "fee_tax_rate", .doc = "the VAT rate included in cancellation and no-show fees, also on the booking's receipts and later invoices; default: that of what each fee replaces", .form = WEB_PLAIN},
+    {.name = "also", .doc = "further bookings of the same provider and currency", .form = WEB_PLAIN},
+    {.name = "lines", .doc = "only these lines of the full preview, counted from 1 without its discounts", .form = WEB_PLAIN},
+    {.name = "separate", .doc = "payments that do not name this invoice count for the rest of the booking first", .form = WEB_PLAIN},
+    {.name = "expected_total_minor", .doc = "refuse any other total", .form = WEB_PLAIN},
+    {.name = "language", .doc = "default: the guest's, or else the provider's", .form = WEB_PLAIN},
+    {.name = "buyer_country", .doc = "ISO 3166; default: the seller's", .form = WEB_PLAIN},
+    {.name = "buyer_reference", .doc = "the buyer's order number or cost centre", .form = WEB_PLAIN},
+    {.name = "exchange_millionths", .doc = "the worth of one unit of the currency in the provider's tax currency: 850000 is 0.85", .form = WEB_PLAIN},
 };
 static const struct web_type invoice_create_request_web = {&invoice_create_request_type, invoice_create_request_fields, ""};
 
@@ -1815,6 +1962,8 @@ static const struct web_field invoice_reply_fields[] = {
     {.name = "total_minor", .doc = "", .form = WEB_PLAIN},
     {.name = "currency", .doc = "", .form = WEB_PLAIN},
     {.name = "decimals", .doc = "the currency's number of decimals", .form = WEB_PLAIN},
+    {.name = "label", .doc = "the number as it is printed", .form = WEB_PLAIN},
+    {.name = "missing", .doc = "required content that it lacks", .form = WEB_PLAIN},
 };
 static const struct web_type invoice_reply_web = {&invoice_reply_type, invoice_reply_fields, ""};
 
@@ -1837,16 +1986,24 @@ static const struct web_field invoice_line_fields[] = {
 };
 static const struct web_type invoice_line_web = {&invoice_line_type, invoice_line_fields, ""};
 
+static const struct web_field invoice_booking_fields[] = {
+    {.name = "about", .doc = "", .form = WEB_PLAIN},
+    {.name = "whole", .doc = "", .form = WEB_PLAIN},
+    {.name = "reference", .doc = "", .form = WEB_PLAIN},
+    {.name = "line_count", .doc = "its lines follow those of the previous booking", .form = WEB_PLAIN},
+};
+static const struct web_type invoice_booking_web = {&invoice_booking_type, invoice_booking_fields, "One booking of an invoice that has several."};
+
 static const struct web_field invoice_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
     {.name = "number", .doc = "absent in a preview", .form = WEB_PLAIN},
     {.name = "kind", .doc = "", .form = WEB_PLAIN},
     {.name = "day", .doc = "the date of issue, in the provider's time zone", .form = WEB_DAY},
     {.name = "issued_at", .doc = "", .form = WEB_TIME},
-    {.name = "about", .doc = "the reservation or order", .form = WEB_PLAIN},
+    {.name = "about", .doc = "the reservation or order; of several, the first", .form = WEB_PLAIN},
     {.name = "whole", .doc = "the reservation in another shard that `about` is a part of", .form = WEB_PLAIN},
     {.name = "reference", .doc = "the booking reference", .form = WEB_PLAIN},
-    {.name = "customer", .doc = "", .form = WEB_PLAIN},
+    {.name = "customer", .doc = "all zeros if its bookings have different customers", .form = WEB_PLAIN},
     {.name = "seller_name", .doc = "", .form = WEB_PLAIN},
     {.name = "seller_address", .doc = "", .form = WEB_PLAIN},
     {.name = "seller_tax_number", .doc = "", .form = WEB_PLAIN},
@@ -1866,6 +2023,28 @@ static const struct web_field invoice_fields[] = {
     {.name = "taxes", .doc = "by ascending tax rate", .form = WEB_PLAIN, .type = &invoice_tax_web},
     {.name = "lines", .doc = "", .form = WEB_PLAIN, .type = &invoice_line_web},
     {.name = "refunding_minor", .doc = "the part of paid_minor whose refund was pending; absent: nothing", .form = WEB_PLAIN},
+    {.name = "label", .doc = "the number as it is printed; absent: the bare number", .form = WEB_PLAIN},
+    {.name = "credits_label", .doc = "", .form = WEB_PLAIN},
+    {.name = "credits_day", .doc = "the date of the invoice that it reverses", .form = WEB_DAY},
+    {.name = "credited_by_label", .doc = "in replies only", .form = WEB_PLAIN},
+    {.name = "bookings", .doc = "", .form = WEB_PLAIN, .type = &invoice_booking_web},
+    {.name = "separate", .doc = "the buyer pays separately from the guest", .form = WEB_PLAIN},
+    {.name = "language", .doc = "", .form = WEB_PLAIN},
+    {.name = "seller_country", .doc = "", .form = WEB_PLAIN},
+    {.name = "buyer_country", .doc = "", .form = WEB_PLAIN},
+    {.name = "buyer_reference", .doc = "", .form = WEB_PLAIN},
+    {.name = "due_day", .doc = "", .form = WEB_DAY},
+    {.name = "iban", .doc = "", .form = WEB_PLAIN},
+    {.name = "bic", .doc = "", .form = WEB_PLAIN},
+    {.name = "footer", .doc = "", .form = WEB_PLAIN},
+    {.name = "exemption_note", .doc = "why the lines at 0 % have no VAT", .form = WEB_PLAIN},
+    {.name = "tax_currency", .doc = "in which the seller declares VAT, if that is another currency", .form = WEB_PLAIN},
+    {.name = "exchange_millionths", .doc = "", .form = WEB_PLAIN},
+    {.name = "converted_tax_minor", .doc = "the VAT in tax_currency", .form = WEB_PLAIN},
+    {.name = "missing", .doc = "required content that it lacks", .form = WEB_PLAIN},
+    {.name = "unpaid_minor", .doc = "in replies only: what is left to pay now; only in an invoice that is not reversed", .form = WEB_PLAIN},
+    {.name = "mailed_to", .doc = "in replies only: for the desk: the addresses of invoice.Send, until the guest's data is erased", .form = WEB_PLAIN},
+    {.name = "logo", .doc = "in replies only: the provider's present one, if with_logo is set", .form = WEB_PLAIN},
 };
 static const struct web_type invoice_web = {&invoice_type, invoice_fields, "An invoice, or a credit note that reverses one with the opposite amounts. Neither is ever changed. Each provider's invoices and credit notes are numbered together from 1, without gaps. A restore begins a new series at a higher number."};
 
@@ -1883,6 +2062,8 @@ static const struct web_field invoice_list_request_fields[] = {
     {.name = "first_number", .doc = "only those with this number or a higher one", .form = WEB_PLAIN},
     {.name = "page_size", .doc = "", .form = WEB_PLAIN},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+    {.name = "unpaid", .doc = "only invoices of which something is left to pay", .form = WEB_PLAIN},
+    {.name = "with_logo", .doc = "a provider's first document on each page has its logo", .form = WEB_PLAIN},
 };
 static const struct web_type invoice_list_request_web = {&invoice_list_request_type, invoice_list_request_fields, ""};
 
@@ -1895,6 +2076,7 @@ static const struct web_type invoice_list_reply_web = {&invoice_list_reply_type,
 static const struct web_field invoice_get_request_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
     {.name = "number", .doc = "", .form = WEB_PLAIN},
+    {.name = "with_logo", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type invoice_get_request_web = {&invoice_get_request_type, invoice_get_request_fields, ""};
 
@@ -1904,6 +2086,63 @@ static const struct web_field invoice_credit_request_fields[] = {
     {.name = "note", .doc = "the reason, printed on the credit note", .form = WEB_PLAIN},
 };
 static const struct web_type invoice_credit_request_web = {&invoice_credit_request_type, invoice_credit_request_fields, ""};
+
+static const struct web_field invoice_pay_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "number", .doc = "", .form = WEB_PLAIN},
+    {.name = "tender", .doc = "", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "default: all that is unpaid", .form = WEB_PLAIN},
+};
+static const struct web_type invoice_pay_request_web = {&invoice_pay_request_type, invoice_pay_request_fields, ""};
+
+static const struct web_field invoice_pay_reply_fields[] = {
+    {.name = "payments", .doc = "one for each booking that got some of the amount", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type invoice_pay_reply_web = {&invoice_pay_reply_type, invoice_pay_reply_fields, ""};
+
+static const struct web_field invoice_send_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "number", .doc = "", .form = WEB_PLAIN},
+    {.name = "email", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type invoice_send_request_web = {&invoice_send_request_type, invoice_send_request_fields, ""};
+
+static const struct web_field invoice_send_reply_fields[] = {
+    {.name = "task", .doc = "the worker's task", .form = WEB_PLAIN},
+};
+static const struct web_type invoice_send_reply_web = {&invoice_send_reply_type, invoice_send_reply_fields, ""};
+
+static const struct web_field account_rule_fields[] = {
+    {.name = "account", .doc = "", .form = WEB_PLAIN},
+    {.name = "kind", .doc = "default: anything that is sold", .form = WEB_PLAIN},
+    {.name = "tax_rate", .doc = "", .form = WEB_PLAIN},
+    {.name = "name", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type account_rule_web = {&account_rule_type, account_rule_fields, "The account of the lines that have all these fields. A name counts more than a kind, and a kind more than a rate."};
+
+static const struct web_field invoice_settings_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "legal_name", .doc = "default: the provider's name", .form = WEB_PLAIN},
+    {.name = "country", .doc = "ISO 3166, such as DE", .form = WEB_PLAIN},
+    {.name = "number_prefix", .doc = "such as RE-{year}-; it must not end with a digit or the year", .form = WEB_PLAIN},
+    {.name = "number_digits", .doc = "shorter numbers get leading zeros", .form = WEB_PLAIN},
+    {.name = "payment_days", .doc = "an invoice is due this long after its date; default 0", .form = WEB_PLAIN},
+    {.name = "iban", .doc = "", .form = WEB_PLAIN},
+    {.name = "bic", .doc = "", .form = WEB_PLAIN},
+    {.name = "footer", .doc = "such as the company register, or a bank account without an IBAN", .form = WEB_PLAIN},
+    {.name = "exemption_note", .doc = "why lines at 0 % have no VAT", .form = WEB_PLAIN},
+    {.name = "tax_currency", .doc = "in which the provider declares VAT; default: that of each invoice", .form = WEB_PLAIN},
+    {.name = "logo", .doc = "", .form = WEB_PLAIN},
+    {.name = "accounts", .doc = "for report.Lines", .form = WEB_PLAIN, .type = &account_rule_web},
+};
+static const struct web_type invoice_settings_web = {&invoice_settings_type, invoice_settings_fields, "A provider's settings for new invoices. In a request, an absent field stays as it is, and an empty one is removed."};
+
+static const struct web_field invoice_seller_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type invoice_seller_web = {&invoice_seller_type, invoice_seller_fields, ""};
 
 static const struct web_field check_link_request_fields[] = {
     {.name = "id", .doc = "a webhook or a calendar", .form = WEB_PLAIN},
@@ -1919,6 +2158,7 @@ static const struct web_field new_member_fields[] = {
     {.name = "login", .doc = "a user's login; otherwise set `member`", .form = WEB_PLAIN},
     {.name = "role", .doc = "", .form = WEB_PLAIN},
     {.name = "member", .doc = "the id of an API key", .form = WEB_PLAIN},
+    {.name = "job", .doc = "narrows the role staff; absent: the front desk", .form = WEB_PLAIN},
 };
 static const struct web_type new_member_web = {&new_member_type, new_member_fields, ""};
 
@@ -1954,12 +2194,26 @@ static const struct web_field member_fields[] = {
     {.name = "login", .doc = "the login as it was given, for display", .form = WEB_PLAIN},
     {.name = "since_at", .doc = "when they became a member, in any role", .form = WEB_TIME},
     {.name = "added_by", .doc = "", .form = WEB_PLAIN},
+    {.name = "job", .doc = "narrows the role staff; absent: the front desk", .form = WEB_PLAIN},
 };
 static const struct web_type member_web = {&member_type, member_fields, ""};
+
+static const struct web_field staff_invitation_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "email", .doc = "", .form = WEB_PLAIN},
+    {.name = "role", .doc = "", .form = WEB_PLAIN},
+    {.name = "job", .doc = "", .form = WEB_PLAIN},
+    {.name = "expires_at", .doc = "", .form = WEB_TIME},
+    {.name = "maker", .doc = "stored only", .form = WEB_PLAIN, .type = &link_maker_web},
+    {.name = "digest", .doc = "stored only: of the code in the latest mail", .form = WEB_PLAIN},
+};
+static const struct web_type staff_invitation_web = {&staff_invitation_type, staff_invitation_fields, ""};
 
 static const struct web_field list_members_reply_fields[] = {
     {.name = "members", .doc = "", .form = WEB_PLAIN, .type = &member_web},
     {.name = "any_staff", .doc = "true: the provider has no members yet, so anyone with the staff role may act for it", .form = WEB_PLAIN},
+    {.name = "factor_required", .doc = "members must log in with a second factor", .form = WEB_PLAIN},
+    {.name = "invitations", .doc = "for owners", .form = WEB_PLAIN, .type = &staff_invitation_web},
 };
 static const struct web_type list_members_reply_web = {&list_members_reply_type, list_members_reply_fields, ""};
 
@@ -1975,6 +2229,33 @@ static const struct web_field list_missing_members_reply_fields[] = {
     {.name = "members", .doc = "", .form = WEB_PLAIN, .type = &missing_member_web},
 };
 static const struct web_type list_missing_members_reply_web = {&list_missing_members_reply_type, list_missing_members_reply_fields, ""};
+
+static const struct web_field require_factor_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "required", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type require_factor_request_web = {&require_factor_request_type, require_factor_request_fields, ""};
+
+static const struct web_field invite_member_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "email", .doc = "an earlier invitation to this address ends", .form = WEB_PLAIN},
+    {.name = "role", .doc = "", .form = WEB_PLAIN},
+    {.name = "job", .doc = "narrows the role staff; absent: the front desk", .form = WEB_PLAIN},
+};
+static const struct web_type invite_member_request_web = {&invite_member_request_type, invite_member_request_fields, ""};
+
+static const struct web_field withdraw_invitation_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "email", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type withdraw_invitation_request_web = {&withdraw_invitation_request_type, withdraw_invitation_request_fields, ""};
+
+static const struct web_field accept_invitation_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "login", .doc = "the caller's own", .form = WEB_PLAIN},
+    {.name = "code", .doc = "from the link in the mail", .form = WEB_PLAIN},
+};
+static const struct web_type accept_invitation_request_web = {&accept_invitation_request_type, accept_invitation_request_fields, ""};
 
 static const struct web_field menu_get_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -2274,6 +2555,12 @@ static const struct web_field order_quote_reply_fields[] = {
 };
 static const struct web_type order_quote_reply_web = {&order_quote_reply_type, order_quote_reply_fields, ""};
 
+static const struct web_field accepted_terms_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "revision", .doc = "of catalog.GetLegal", .form = WEB_PLAIN},
+};
+static const struct web_type accepted_terms_web = {&accepted_terms_type, accepted_terms_fields, ""};
+
 static const struct web_field order_place_request_fields[] = {
     {.name = "id", .doc = "generated by the client, with the provider's placement hash", .form = WEB_PLAIN},
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -2292,6 +2579,7 @@ static const struct web_field order_place_request_fields[] = {
     {.name = "table", .doc = "the name or number of the table to which it is brought", .form = WEB_PLAIN},
     {.name = "tip_minor", .doc = "added to the total, without VAT", .form = WEB_PLAIN},
     {.name = "promotion_code", .doc = "reduces the lines, but not the delivery fee or the tip", .form = WEB_PLAIN},
+    {.name = "accepted_terms", .doc = "the legal texts that were shown; refuse (TERMS_CHANGED) if there are newer ones", .form = WEB_PLAIN, .type = &accepted_terms_web},
 };
 static const struct web_type order_place_request_web = {&order_place_request_type, order_place_request_fields, ""};
 
@@ -2396,6 +2684,8 @@ static const struct web_field order_fields[] = {
     {.name = "discount_minor", .doc = "what that code takes off the lines; deducted from the total", .form = WEB_PLAIN},
     {.name = "refunded_minor", .doc = "what its refunded portions cost after the discount; deducted from the total", .form = WEB_PLAIN},
     {.name = "minimum_minor", .doc = "the minimum order of its delivery zone at the time of ordering", .form = WEB_PLAIN},
+    {.name = "readdressed_at", .doc = "stored only: when its e-mail address was last replaced, which ended the links in earlier mails", .form = WEB_TIME},
+    {.name = "accepted_terms", .doc = "the providers' legal texts that the customer accepted", .form = WEB_PLAIN, .type = &accepted_terms_web},
 };
 static const struct web_type order_web = {&order_type, order_fields, ""};
 
@@ -2516,7 +2806,7 @@ static const struct web_field pay_reversal_fields[] = {
     {.name = "amount_minor", .doc = "what the processor took", .form = WEB_PLAIN},
     {.name = "booked_minor", .doc = "the part that was entered as refunded: at most what was left of the payment", .form = WEB_PLAIN},
     {.name = "at", .doc = "", .form = WEB_TIME},
-    {.name = "receipt", .doc = "the number of its credit note", .form = WEB_PLAIN},
+    {.name = "receipt", .doc = "the number of its refund receipt", .form = WEB_PLAIN},
     {.name = "returned_at", .doc = "when the money came back, because the refund failed or the dispute was won", .form = WEB_TIME},
     {.name = "lost", .doc = "the cluster itself made this refund, and a restore lost it", .form = WEB_PLAIN},
 };
@@ -2548,9 +2838,11 @@ static const struct web_field payment_fields[] = {
     {.name = "reversals", .doc = "refunds that were made at the processor, and disputes", .form = WEB_PLAIN, .type = &pay_reversal_web},
     {.name = "confirm", .doc = "the hold is confirmed as soon as this payment is authorised", .form = WEB_PLAIN},
     {.name = "tender", .doc = "with the method desk: how it was paid; absent: in cash", .form = WEB_PLAIN},
+    {.name = "written_off", .doc = "stored only: its provider is being deleted, and the shard's accounts no longer count it", .form = WEB_PLAIN},
     {.name = "reversed_at", .doc = "when the desk took it back as a mistake", .form = WEB_TIME},
     {.name = "given_minor", .doc = "stored only: its voluntary refunds", .form = WEB_PLAIN},
     {.name = "from_till_minor", .doc = "stored only: card refunds that the desk paid out of its till", .form = WEB_PLAIN},
+    {.name = "invoice", .doc = "the number of the invoice that it is for", .form = WEB_PLAIN},
 };
 static const struct web_type payment_web = {&payment_type, payment_fields, ""};
 
@@ -2675,7 +2967,7 @@ static const struct web_field receipt_fields[] = {
     {.name = "about", .doc = "", .form = WEB_PLAIN},
     {.name = "kind", .doc = "", .form = WEB_PLAIN},
     {.name = "way", .doc = "", .form = WEB_PLAIN},
-    {.name = "refund", .doc = "true for a credit note (a refund)", .form = WEB_PLAIN},
+    {.name = "refund", .doc = "true for a refund receipt", .form = WEB_PLAIN},
     {.name = "amount_minor", .doc = "", .form = WEB_PLAIN},
     {.name = "currency", .doc = "", .form = WEB_PLAIN},
     {.name = "name", .doc = "the provider's name", .form = WEB_PLAIN},
@@ -2690,7 +2982,8 @@ static const struct web_field receipt_fields[] = {
     {.name = "last_day", .doc = "its last night, or the last day of the service", .form = WEB_DAY},
     {.name = "tender", .doc = "with the method desk: how it was paid; absent: in cash", .form = WEB_PLAIN},
     {.name = "departure", .doc = "of a stay: the day after its last night", .form = WEB_DAY},
-    {.name = "mistake", .doc = "a credit note for a payment that was entered by mistake: no money moved", .form = WEB_PLAIN},
+    {.name = "mistake", .doc = "a refund receipt for a payment that was entered by mistake: no money moved", .form = WEB_PLAIN},
+    {.name = "invoices", .doc = "the invoice that was paid, or those that a refund corrects", .form = WEB_PLAIN},
 };
 static const struct web_type receipt_web = {&receipt_type, receipt_fields, "The receipt for one capture, refund or correction, with the details as they were then. Each provider's receipts are numbered from 1, without gaps. A restore begins a new series at a higher number."};
 
@@ -2762,6 +3055,7 @@ static const struct web_field export_account_fields[] = {
     {.name = "display_name", .doc = "", .form = WEB_PLAIN},
     {.name = "profile", .doc = "", .form = WEB_PLAIN, .type = &profile_web},
     {.name = "sessions", .doc = "the open sessions", .form = WEB_PLAIN},
+    {.name = "confirmed_email", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type export_account_web = {&export_account_type, export_account_fields, ""};
 
@@ -3019,6 +3313,8 @@ static const struct web_field reservation_fields[] = {
     {.name = "series", .doc = "the series that it belongs to", .form = WEB_PLAIN},
     {.name = "pay_later", .doc = "a request that becomes a hold when it is approved, if it has a deposit", .form = WEB_PLAIN},
     {.name = "replaces", .doc = "it asks for other dates for this booking", .form = WEB_PLAIN},
+    {.name = "readdressed_at", .doc = "stored only: when its e-mail address was last replaced, which ended the links in earlier mails", .form = WEB_TIME},
+    {.name = "accepted_terms", .doc = "the providers' legal texts that the customer accepted", .form = WEB_PLAIN, .type = &accepted_terms_web},
     {.name = "guests", .doc = "in replies only: for the provider's desk: who stays, the lead guest first", .form = WEB_PLAIN, .type = &registered_guest_web},
 };
 static const struct web_type reservation_web = {&reservation_type, reservation_fields, ""};
@@ -3077,6 +3373,21 @@ static const struct web_field export_reply_fields[] = {
 };
 static const struct web_type export_reply_web = {&export_reply_type, export_reply_fields, ""};
 
+static const struct web_field erase_request_fields[] = {
+    {.name = "about", .doc = "any id of the shard: one with the hash n - 1 names shard n", .form = WEB_PLAIN},
+    {.name = "person", .doc = "", .form = WEB_PLAIN},
+    {.name = "cursor", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type erase_request_web = {&erase_request_type, erase_request_fields, ""};
+
+static const struct web_field erase_reply_fields[] = {
+    {.name = "emptied", .doc = "records in this step", .form = WEB_PLAIN},
+    {.name = "cursor", .doc = "absent: nothing is left in this shard", .form = WEB_PLAIN},
+    {.name = "kept", .doc = "in one's own erasure: the bookings and orders that have not ended, and the businesses that one owns", .form = WEB_PLAIN},
+    {.name = "next", .doc = "without a cursor: `about` for the next shard; absent in the last one", .form = WEB_PLAIN},
+};
+static const struct web_type erase_reply_web = {&erase_reply_type, erase_reply_fields, ""};
+
 static const struct web_field photo_create_request_fields[] = {
     {.name = "id", .doc = "the provider or offer", .form = WEB_PLAIN},
     {.name = "size", .doc = "of the file, in bytes", .form = WEB_PLAIN},
@@ -3108,6 +3419,7 @@ static const struct web_field photo_update_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
     {.name = "caption", .doc = "an empty text removes the caption", .form = WEB_PLAIN},
     {.name = "position", .doc = "1 makes it the cover photo; a number past the end makes it the last", .form = WEB_PLAIN},
+    {.name = "logo", .doc = "makes a provider's photo its only logo, or an ordinary photo again", .form = WEB_PLAIN},
 };
 static const struct web_type photo_update_request_web = {&photo_update_request_type, photo_update_request_fields, ""};
 
@@ -3189,6 +3501,81 @@ static const struct web_field delete_promotion_request_fields[] = {
     {.name = "code", .doc = "", .form = WEB_PLAIN},
 };
 static const struct web_type delete_promotion_request_web = {&delete_promotion_request_type, delete_promotion_request_fields, ""};
+
+static const struct web_field set_legal_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "imprint", .doc = "plain text, as are the others; absent: unchanged; empty: none", .form = WEB_PLAIN},
+    {.name = "privacy_notice", .doc = "", .form = WEB_PLAIN},
+    {.name = "conditions", .doc = "the terms and conditions", .form = WEB_PLAIN},
+};
+static const struct web_type set_legal_request_web = {&set_legal_request_type, set_legal_request_fields, ""};
+
+static const struct web_field set_legal_reply_fields[] = {
+    {.name = "revision", .doc = "", .form = WEB_PLAIN},
+};
+static const struct web_type set_legal_reply_web = {&set_legal_reply_type, set_legal_reply_fields, ""};
+
+static const struct web_field get_legal_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "revision", .doc = "default: the latest", .form = WEB_PLAIN},
+};
+static const struct web_type get_legal_request_web = {&get_legal_request_type, get_legal_request_fields, ""};
+
+static const struct web_field legal_texts_fields[] = {
+    {.name = "revision", .doc = "absent: the provider has never set any", .form = WEB_PLAIN},
+    {.name = "published_at", .doc = "", .form = WEB_TIME},
+    {.name = "imprint", .doc = "", .form = WEB_PLAIN},
+    {.name = "privacy_notice", .doc = "", .form = WEB_PLAIN},
+    {.name = "conditions", .doc = "the terms and conditions", .form = WEB_PLAIN},
+};
+static const struct web_type legal_texts_web = {&legal_texts_type, legal_texts_fields, "One revision of a provider's texts. It is never changed, because bookings refer to it."};
+
+static const struct web_field privacy_request_fields[] = {
+    {.name = "about", .doc = "a reservation or an order", .form = WEB_PLAIN},
+};
+static const struct web_type privacy_request_web = {&privacy_request_type, privacy_request_fields, ""};
+
+static const struct web_field privacy_export_reply_fields[] = {
+    {.name = "reservation", .doc = "", .form = WEB_PLAIN, .type = &reservation_web},
+    {.name = "order", .doc = "", .form = WEB_PLAIN, .type = &order_web},
+    {.name = "contact_changes", .doc = "the contacts that it had", .form = WEB_PLAIN, .type = &contact_changes_web},
+};
+static const struct web_type privacy_export_reply_web = {&privacy_export_reply_type, privacy_export_reply_fields, ""};
+
+static const struct web_field privacy_erase_reply_fields[] = {
+    {.name = "parts", .doc = "for the customer: the booking's parts in other shards. Erase each of them too", .form = WEB_PLAIN},
+};
+static const struct web_type privacy_erase_reply_web = {&privacy_erase_reply_type, privacy_erase_reply_fields, ""};
+
+static const struct web_field privacy_record_request_fields[] = {
+    {.name = "about", .doc = "the provider whose list is exported, or a reservation or an order", .form = WEB_PLAIN},
+    {.name = "rows", .doc = "of the list", .form = WEB_PLAIN},
+};
+static const struct web_type privacy_record_request_web = {&privacy_record_request_type, privacy_record_request_fields, ""};
+
+static const struct web_field privacy_log_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type privacy_log_request_web = {&privacy_log_request_type, privacy_log_request_fields, ""};
+
+static const struct web_field privacy_entry_fields[] = {
+    {.name = "action", .doc = "", .form = WEB_PLAIN},
+    {.name = "at", .doc = "", .form = WEB_TIME},
+    {.name = "actor", .doc = "", .form = WEB_PLAIN},
+    {.name = "reservation", .doc = "", .form = WEB_PLAIN},
+    {.name = "order", .doc = "", .form = WEB_PLAIN},
+    {.name = "rows", .doc = "of a list", .form = WEB_PLAIN},
+    {.name = "actor_login", .doc = "in replies only: while the actor is a member of the provider", .form = WEB_PLAIN},
+};
+static const struct web_type privacy_entry_web = {&privacy_entry_type, privacy_entry_fields, ""};
+
+static const struct web_field privacy_log_reply_fields[] = {
+    {.name = "entries", .doc = "the newest first", .form = WEB_PLAIN, .type = &privacy_entry_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type privacy_log_reply_web = {&privacy_log_reply_type, privacy_log_reply_fields, ""};
 
 static const struct web_field report_bookings_request_fields[] = {
     {.name = "provider", .doc = "", .form = WEB_PLAIN},
@@ -3359,6 +3746,7 @@ static const struct web_field reserve_create_request_fields[] = {
     {.name = "unit", .doc = "the court or other unit to have, for one item with the quantity 1. Only the desk chooses rooms and tables", .form = WEB_PLAIN},
     {.name = "pay_later", .doc = "with the mode request: providers approve before their deposits are paid. It then becomes a hold, which the last deposit confirms", .form = WEB_PLAIN},
     {.name = "replaces", .doc = "with the mode request: the booking that is to move to these items. Once approved it becomes a hold, and reserve.Move of that booking takes it over", .form = WEB_PLAIN},
+    {.name = "accepted_terms", .doc = "the legal texts that were shown; refuse (TERMS_CHANGED) if there are newer ones", .form = WEB_PLAIN, .type = &accepted_terms_web},
 };
 static const struct web_type reserve_create_request_web = {&reserve_create_request_type, reserve_create_request_fields, ""};
 
@@ -3603,6 +3991,7 @@ static const struct web_field series_create_request_fields[] = {
     {.name = "contact", .doc = "", .form = WEB_PLAIN, .type = &contact_web},
     {.name = "contact_defaults", .doc = "leave it out: the node sets it from the caller's profile", .form = WEB_PLAIN, .type = &contact_web},
     {.name = "expected_total_minor", .doc = "the total of all dates that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
+    {.name = "accepted_terms", .doc = "the legal texts that were shown; refuse (TERMS_CHANGED) if there are newer ones", .form = WEB_PLAIN, .type = &accepted_terms_web},
 };
 static const struct web_type series_create_request_web = {&series_create_request_type, series_create_request_fields, ""};
 
@@ -3800,6 +4189,66 @@ static const struct web_field tables_covers_reply_fields[] = {
     {.name = "quarters", .doc = "every quarter hour of the day", .form = WEB_PLAIN, .type = &covers_quarter_web},
 };
 static const struct web_type tables_covers_reply_web = {&tables_covers_reply_type, tables_covers_reply_fields, "Holds count. No-shows do not, and a party that has left is no longer seated."};
+
+static const struct web_field till_close_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "counted_minor", .doc = "all the cash in the till, including the float", .form = WEB_PLAIN},
+    {.name = "float_minor", .doc = "the cash at the start; default: what the last shift left, or 0", .form = WEB_PLAIN},
+    {.name = "next_float_minor", .doc = "the cash that stays in the till; default: the float, or all if there is less", .form = WEB_PLAIN},
+    {.name = "version", .doc = "refuse with STALE_VERSION unless this is the open shift's version", .form = WEB_PLAIN},
+};
+static const struct web_type till_close_request_web = {&till_close_request_type, till_close_request_fields, ""};
+
+static const struct web_field till_line_fields[] = {
+    {.name = "clerk", .doc = "absent: online payments, and clerks beyond the first 56 lines", .form = WEB_PLAIN},
+    {.name = "login", .doc = "in replies only: the clerk's, while they are a member", .form = WEB_PLAIN},
+    {.name = "way", .doc = "", .form = WEB_PLAIN},
+    {.name = "tender", .doc = "with the method desk", .form = WEB_PLAIN},
+    {.name = "received_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "refunded_minor", .doc = "negative if a refund of an earlier shift has come back", .form = WEB_PLAIN},
+    {.name = "reversed_minor", .doc = "this clerk's payments that were taken back as mistakes", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "received less refunded and reversed", .form = WEB_PLAIN},
+};
+static const struct web_type till_line_web = {&till_line_type, till_line_fields, ""};
+
+static const struct web_field till_shift_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "version", .doc = "changes when cash moves or a shift is closed", .form = WEB_PLAIN},
+    {.name = "opened_at", .doc = "", .form = WEB_TIME},
+    {.name = "lines", .doc = "the takings by clerk and payment method", .form = WEB_PLAIN, .type = &till_line_web},
+    {.name = "float_minor", .doc = "the cash at the start", .form = WEB_PLAIN},
+    {.name = "cash_minor", .doc = "the takings in cash", .form = WEB_PLAIN},
+    {.name = "expected_minor", .doc = "float plus cash", .form = WEB_PLAIN},
+    {.name = "number", .doc = "this field and the following are absent while the shift is open", .form = WEB_PLAIN},
+    {.name = "closed_at", .doc = "", .form = WEB_TIME},
+    {.name = "clerk", .doc = "who closed it", .form = WEB_PLAIN},
+    {.name = "login", .doc = "in replies only", .form = WEB_PLAIN},
+    {.name = "counted_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "difference_minor", .doc = "counted less expected: negative if cash is missing", .form = WEB_PLAIN},
+    {.name = "next_float_minor", .doc = "the cash that stayed in the till", .form = WEB_PLAIN},
+};
+static const struct web_type till_shift_web = {&till_shift_type, till_shift_fields, ""};
+
+static const struct web_field till_close_reply_fields[] = {
+    {.name = "shift", .doc = "", .form = WEB_PLAIN, .type = &till_shift_web},
+};
+static const struct web_type till_close_reply_web = {&till_close_reply_type, till_close_reply_fields, ""};
+
+static const struct web_field till_list_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "closed", .doc = "the closed shifts, newest first, instead of the open ones", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type till_list_request_web = {&till_list_request_type, till_list_request_fields, ""};
+
+static const struct web_field till_list_reply_fields[] = {
+    {.name = "shifts", .doc = "", .form = WEB_PLAIN, .type = &till_shift_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type till_list_reply_web = {&till_list_reply_type, till_list_reply_fields, ""};
 
 static const struct web_field new_unit_fields[] = {
     {.name = "name", .doc = "", .form = WEB_PLAIN},
@@ -4144,6 +4593,34 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Replaces a user's profile.",
      .method = METHOD_NUMBER_AUTH_SET_PROFILE, .request = &set_profile_request_web, .reply = &get_profile_reply_web,
      .result = ""},
+    {.name = "check_password", .verb = "POST", .path = "/v1/password/check",
+     .doc = "Refuses a password that is short or easy to guess. It changes nothing.",
+     .method = METHOD_NUMBER_AUTH_CHECK_PASSWORD, .request = &check_password_request_web, .reply = &empty_web,
+     .result = ""},
+    {.name = "enable_factor", .verb = "POST", .path = "/v1/factor",
+     .doc = "Turns on an account's second factor, and ends its sessions.",
+     .method = METHOD_NUMBER_AUTH_ENABLE_FACTOR, .request = &enable_factor_request_web, .reply = &change_password_reply_web,
+     .result = ""},
+    {.name = "disable_factor", .verb = "POST", .path = "/v1/factor/disable",
+     .doc = "Turns off an account's second factor, and ends its sessions.",
+     .method = METHOD_NUMBER_AUTH_DISABLE_FACTOR, .request = &login_request_web, .reply = &change_password_reply_web,
+     .result = ""},
+    {.name = "reset_factor", .verb = "DELETE", .path = "/v1/users/{login}/factor",
+     .doc = "Removes the second factor of a user who has lost it. For administrators.",
+     .method = METHOD_NUMBER_AUTH_RESET_FACTOR, .request = &find_user_request_web, .reply = &change_password_reply_web,
+     .result = ""},
+    {.name = "request_confirmation", .verb = "POST", .path = "/v1/users/{login}/confirmation",
+     .doc = "Mails a link that confirms the address in the user's profile.",
+     .method = METHOD_NUMBER_AUTH_REQUEST_CONFIRMATION, .request = &get_profile_request_web, .reply = &empty_web,
+     .result = ""},
+    {.name = "confirm_email", .verb = "POST", .path = "/v1/users/{login}/confirm",
+     .doc = "Confirms the address in the caller's profile with the code from that link.",
+     .method = METHOD_NUMBER_AUTH_CONFIRM_EMAIL, .request = &confirm_email_request_web, .reply = &empty_web,
+     .result = ""},
+    {.name = "close_account", .verb = "POST", .path = "/v1/users/{login}/close",
+     .doc = "Deletes the caller's own account. Erase their data first, with POST /v1/erasures.",
+     .method = METHOD_NUMBER_AUTH_CLOSE_ACCOUNT, .request = &close_account_request_web, .reply = &set_role_reply_web,
+     .result = ""},
     {.name = "delete_user", .verb = "DELETE", .path = "/v1/users/{login}",
      .doc = "Deletes an account and frees its login. Its bookings are kept. For administrators.",
      .method = METHOD_NUMBER_AUTH_DELETE_USER, .request = &delete_user_request_web, .reply = &set_role_reply_web,
@@ -4196,6 +4673,18 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "cluster_activity", .verb = "GET", .path = "/v1/cluster/activity",
      .doc = "Returns whether a worker is active, and when the last backup ended. For operators.",
      .method = METHOD_NUMBER_CLUSTER_ACTIVITY, .request = &empty_web, .reply = &activity_reply_web,
+     .result = ""},
+    {.name = "list_changes", .verb = "GET", .path = "/v1/providers/{provider}/changes",
+     .doc = "Lists who cancelled bookings and changed prices, or previews an undo. For the provider's owner.",
+     .method = METHOD_NUMBER_CATALOG_LIST_CHANGES, .request = &list_changes_request_web, .reply = &changes_reply_web,
+     .result = "changes"},
+    {.name = "undo_changes", .verb = "POST", .path = "/v1/providers/{provider}/changes/undo",
+     .doc = "Undoes the cancellations and price changes that one account or key made in a period, and lists what no longer fits.",
+     .method = METHOD_NUMBER_CATALOG_UNDO_CHANGES, .request = &undo_changes_request_web, .reply = &changes_reply_web,
+     .result = ""},
+    {.name = "suspend_provider", .verb = "POST", .path = "/v1/providers/{id}/suspension",
+     .doc = "Suspends a provider, so that it sells nothing and is not listed, or resumes it. For operators.",
+     .method = METHOD_NUMBER_CATALOG_SUSPEND, .request = &suspend_request_web, .reply = &put_reply_web,
      .result = ""},
     {.name = "add_calendar", .verb = "POST", .path = "/v1/calendars",
      .doc = "Connects a room or room type to a portal's calendar, or creates a staff calendar.",
@@ -4296,6 +4785,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Restores an archived offer to the state that it had before.",
      .method = METHOD_NUMBER_CATALOG_RESTORE_OFFER, .request = &archive_offer_request_web, .reply = &put_reply_web,
      .result = ""},
+    {.name = "copy_to_all", .verb = "POST", .path = "/v1/offers/{id}/copy-to-all",
+     .doc = "Gives an offer's extras or terms to the provider's other offers of the same kind, period and currency.",
+     .method = METHOD_NUMBER_CATALOG_COPY_TO_ALL, .request = &copy_to_all_request_web, .reply = &copy_to_all_reply_web,
+     .result = ""},
     {.name = "adjust_capacity", .verb = "PUT", .path = "/v1/offers/{id}/capacity",
      .doc = "Changes an offer's capacity for a range of days, hours or slots, or for all. It cannot go below what is held or booked.",
      .method = METHOD_NUMBER_CATALOG_ADJUST_CAPACITY, .request = &adjust_capacity_request_web, .reply = &put_reply_web,
@@ -4360,6 +4853,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Lists the changes of a reservation or an order: who made each, the old and new values, and the lines that it posted.",
      .method = METHOD_NUMBER_PAY_FOLIO, .request = &pay_folio_request_web, .reply = &pay_folio_reply_web,
      .result = "entries"},
+    {.name = "report_lines", .verb = "GET", .path = "/v1/reports/{provider}/lines",
+     .doc = "Lists all sales, payments and refunds of a range of days with the provider's account numbers, for its accountant.",
+     .method = METHOD_NUMBER_REPORT_LINES, .request = &report_lines_request_web, .reply = &report_lines_reply_web,
+     .result = "lines"},
     {.name = "add_to_group", .verb = "POST", .path = "/v1/providers/{provider}/groups",
      .doc = "Adds users to a customer group, or changes the day on which their membership ends.",
      .method = METHOD_NUMBER_GROUPS_ADD, .request = &groups_add_request_web, .reply = &groups_add_reply_web,
@@ -4373,7 +4870,7 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .method = METHOD_NUMBER_GROUPS_LIST, .request = &groups_list_request_web, .reply = &groups_list_reply_web,
      .result = "customers"},
     {.name = "create_invoice", .verb = "POST", .path = "/v1/invoices",
-     .doc = "Issues an invoice for everything in a booking or order that is not invoiced yet. For the provider's front desk.",
+     .doc = "Issues an invoice for what is not invoiced yet in one or several bookings or orders. For the provider's front desk.",
      .method = METHOD_NUMBER_INVOICE_CREATE, .request = &invoice_create_request_web, .reply = &invoice_reply_web,
      .result = ""},
     {.name = "preview_invoice", .verb = "POST", .path = "/v1/invoices/preview",
@@ -4391,6 +4888,22 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "credit_invoice", .verb = "POST", .path = "/v1/invoices/{provider}/{number}/credit",
      .doc = "Reverses an invoice with a credit note, so that a new one can be issued. It moves no money. For the provider's front desk.",
      .method = METHOD_NUMBER_INVOICE_CREDIT, .request = &invoice_credit_request_web, .reply = &invoice_reply_web,
+     .result = ""},
+    {.name = "pay_invoice", .verb = "POST", .path = "/v1/invoices/{provider}/{number}/pay",
+     .doc = "Records money that the desk has received for an invoice. For the provider's front desk.",
+     .method = METHOD_NUMBER_INVOICE_PAY, .request = &invoice_pay_request_web, .reply = &invoice_pay_reply_web,
+     .result = ""},
+    {.name = "send_invoice", .verb = "POST", .path = "/v1/invoices/{provider}/{number}/send",
+     .doc = "Mails an invoice or a credit note, as a page and as an electronic invoice. For the provider's front desk.",
+     .method = METHOD_NUMBER_INVOICE_SEND, .request = &invoice_send_request_web, .reply = &invoice_send_reply_web,
+     .result = ""},
+    {.name = "set_invoice_settings", .verb = "POST", .path = "/v1/providers/{id}/invoice-settings",
+     .doc = "Changes the logo, bank details, number format or account numbers. For the provider's owner.",
+     .method = METHOD_NUMBER_INVOICE_SET_SETTINGS, .request = &invoice_settings_web, .reply = &invoice_seller_web,
+     .result = ""},
+    {.name = "get_invoice_settings", .verb = "GET", .path = "/v1/providers/{id}/invoice-settings",
+     .doc = "Returns a provider's settings for invoices. For its front desk.",
+     .method = METHOD_NUMBER_INVOICE_GET_SETTINGS, .request = &invoice_seller_web, .reply = &invoice_settings_web,
      .result = ""},
     {.name = "check_link", .verb = "GET", .path = "/v1/links/{id}",
      .doc = "Checks that the maker of a webhook or of a calendar's export still has the right to it. If not, the answer is NO_LINK.",
@@ -4412,6 +4925,22 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Lists those who have recently acted for a provider without being members.",
      .method = METHOD_NUMBER_CATALOG_LIST_MISSING_MEMBERS, .request = &list_members_request_web, .reply = &list_missing_members_reply_web,
      .result = "members"},
+    {.name = "require_factor", .verb = "PUT", .path = "/v1/providers/{id}/factor",
+     .doc = "Sets whether a provider's members must log in with a second factor.",
+     .method = METHOD_NUMBER_CATALOG_REQUIRE_FACTOR, .request = &require_factor_request_web, .reply = &empty_web,
+     .result = ""},
+    {.name = "invite_member", .verb = "POST", .path = "/v1/providers/{id}/invitations",
+     .doc = "Mails a link that makes one user a member. It works for a week.",
+     .method = METHOD_NUMBER_CATALOG_INVITE_MEMBER, .request = &invite_member_request_web, .reply = &staff_invitation_web,
+     .result = ""},
+    {.name = "withdraw_invitation", .verb = "POST", .path = "/v1/providers/{id}/invitations/withdraw",
+     .doc = "Ends the invitation to an address.",
+     .method = METHOD_NUMBER_CATALOG_WITHDRAW_INVITATION, .request = &withdraw_invitation_request_web, .reply = &empty_web,
+     .result = ""},
+    {.name = "accept_invitation", .verb = "POST", .path = "/v1/providers/{id}/invitations/accept",
+     .doc = "Makes the caller a member, with the code of an invitation.",
+     .method = METHOD_NUMBER_CATALOG_ACCEPT_INVITATION, .request = &accept_invitation_request_web, .reply = &add_members_reply_web,
+     .result = ""},
     {.name = "get_menu", .verb = "GET", .path = "/v1/providers/{id}/menu",
      .doc = "Returns a restaurant's menu as a guest sees it, for now or for a chosen time.",
      .method = METHOD_NUMBER_MENU_GET, .request = &menu_get_request_web, .reply = &menu_get_reply_web,
@@ -4567,6 +5096,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Exports all data stored about the caller: account, bookings, orders, memberships and messages.",
      .method = METHOD_NUMBER_AUTH_EXPORT, .request = &export_request_web, .reply = &export_reply_web,
      .result = "rows"},
+    {.name = "erase_person", .verb = "POST", .path = "/v1/erasures",
+     .doc = "Erases a step of a person's data. Begin with an `about` of 32 zeros, and repeat with `cursor` or `next` until the response has neither.",
+     .method = METHOD_NUMBER_AUTH_ERASE, .request = &erase_request_web, .reply = &erase_reply_web,
+     .result = ""},
     {.name = "add_provider_photo", .verb = "POST", .path = "/v1/providers/{id}/photos",
      .doc = "Adds a photo to a provider. The body is a JPEG, PNG or WebP file. Location data and other metadata are removed.",
      .method = METHOD_NUMBER_PHOTO_CREATE, .request = &photo_create_request_web, .reply = &photo_upload_reply_web,
@@ -4603,6 +5136,30 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Deletes a promotion code. Reservations that have it keep their discount. For the provider's owner.",
      .method = METHOD_NUMBER_CATALOG_DELETE_PROMOTION, .request = &delete_promotion_request_web, .reply = &empty_web,
      .result = ""},
+    {.name = "set_legal", .verb = "PUT", .path = "/v1/providers/{id}/legal",
+     .doc = "Publishes a provider's imprint, privacy notice and terms as a new revision.",
+     .method = METHOD_NUMBER_CATALOG_SET_LEGAL, .request = &set_legal_request_web, .reply = &set_legal_reply_web,
+     .result = ""},
+    {.name = "get_legal", .verb = "GET", .path = "/v1/providers/{id}/legal",
+     .doc = "Returns a provider's imprint, privacy notice and terms.",
+     .method = METHOD_NUMBER_CATALOG_GET_LEGAL, .request = &get_legal_request_web, .reply = &legal_texts_web,
+     .result = ""},
+    {.name = "export_booking", .verb = "GET", .path = "/v1/personal-data/{about}",
+     .doc = "Exports the personal data of a reservation or an order. An owner's export is logged.",
+     .method = METHOD_NUMBER_PRIVACY_EXPORT, .request = &privacy_request_web, .reply = &privacy_export_reply_web,
+     .result = ""},
+    {.name = "erase_booking", .verb = "DELETE", .path = "/v1/personal-data/{about}",
+     .doc = "Erases the personal data of a reservation or an order that has ended.",
+     .method = METHOD_NUMBER_PRIVACY_ERASE, .request = &privacy_request_web, .reply = &privacy_erase_reply_web,
+     .result = ""},
+    {.name = "record_export", .verb = "POST", .path = "/v1/personal-data/{about}/exports",
+     .doc = "Logs that the caller exports a list with guests' data.",
+     .method = METHOD_NUMBER_PRIVACY_RECORD, .request = &privacy_record_request_web, .reply = &empty_web,
+     .result = ""},
+    {.name = "list_privacy_log", .verb = "GET", .path = "/v1/providers/{id}/privacy-log",
+     .doc = "Lists who exported or erased the data of a provider's guests.",
+     .method = METHOD_NUMBER_PRIVACY_LOG, .request = &privacy_log_request_web, .reply = &privacy_log_reply_web,
+     .result = "entries"},
     {.name = "report_occupancy", .verb = "GET", .path = "/v1/reports/{provider}/occupancy",
      .doc = "Reports occupancy, room revenue, ADR and RevPAR for each night and in total.",
      .method = METHOD_NUMBER_REPORT_OCCUPANCY, .request = &report_bookings_request_web, .reply = &report_occupancy_reply_web,
@@ -4805,6 +5362,14 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Returns the guests who arrive and are seated in each quarter hour of a day.",
      .method = METHOD_NUMBER_TABLES_COVERS, .request = &tables_covers_request_web, .reply = &tables_covers_reply_web,
      .result = ""},
+    {.name = "close_shift", .verb = "POST", .path = "/v1/providers/{provider}/shifts/close",
+     .doc = "Closes the till's open shift with the counted cash, and opens the next one.",
+     .method = METHOD_NUMBER_TILL_CLOSE, .request = &till_close_request_web, .reply = &till_close_reply_web,
+     .result = "shift"},
+    {.name = "list_shifts", .verb = "GET", .path = "/v1/providers/{provider}/shifts",
+     .doc = "Lists the till's open or closed shifts, with their takings by clerk and payment method.",
+     .method = METHOD_NUMBER_TILL_LIST, .request = &till_list_request_web, .reply = &till_list_reply_web,
+     .result = "shifts"},
     {.name = "add_units", .verb = "POST", .path = "/v1/offers/{offer}/units",
      .doc = "Adds named rooms or tables to an offer. The first ones set its capacity, and its existing bookings get one each.",
      .method = METHOD_NUMBER_UNITS_ADD, .request = &units_add_request_web, .reply = &units_change_reply_web,

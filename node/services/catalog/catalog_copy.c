@@ -72,6 +72,32 @@ static void patch_one (struct service_call *draft, const struct patch_offer_requ
                 .has_offer = true, .offer = other.offer, .has_offer_name = true, .offer_name = other.name});
 }
 
+/* A patch cannot carry the extras' dated VAT rates. */
+static void copy_tax_changes (struct service_call *draft, const struct offer *source, const struct id *id)
+{
+    struct tax_change changes[2 * OFFER_TAX_CHANGES_COUNT_MAX];
+    size_t mark = draft->arena->used, count = 0;
+    struct offer other;
+    if (!source->has_tax_changes || !catalog_offer_load (draft, id, &other))
+        return;
+    for (size_t i = 0; i < other.tax_changes_count; i++)
+        if (!other.tax_changes[i].has_extra)
+            changes[count++] = other.tax_changes[i];
+    for (size_t i = 0; i < source->tax_changes_count; i++)
+        if (source->tax_changes[i].has_extra)
+            changes[count++] = source->tax_changes[i];
+    if (count > OFFER_TAX_CHANGES_COUNT_MAX) {
+        service_refuse (draft, STATUS_INVALID_ARGUMENT, "TOO_MANY",
+            "an offer would have too many changes of VAT; set the present rates in the offers first", NULL);
+        return;
+    }
+    other.has_tax_changes = count > 0;
+    other.tax_changes = changes;
+    other.tax_changes_count = count;
+    catalog_offer_store (draft, &other);
+    draft->arena->used = mark;
+}
+
 static bool check_request (struct service_call *call, const struct copy_to_all_request *request, struct offer *source)
 {
     if (!catalog_offer_load (call, &request->offer, source))
@@ -109,6 +135,8 @@ void catalog_copy_to_all_apply (struct service_call *call)
          i++) {
         patch.offer = copying.reply.offers[i];
         patch_one (draft, &patch);
+        if (request->extras && !draft->answered)
+            copy_tax_changes (draft, &copying.source, &patch.offer);
     }
     if (!draft->answered)
         service_reply_ok (draft, &copy_to_all_reply_type, &copying.reply);

@@ -25,6 +25,7 @@ struct maitred_change_password_request {
     const char *login;
     const char *old_password;
     const char *new_password;
+    const char *otp; /* optional; for an account with a second factor: the code from the app, or a recovery code */
 };
 
 struct maitred_change_password_reply {
@@ -51,6 +52,9 @@ struct maitred_get_profile_reply {
     const char *login;
     struct maitred_profile profile;
     uint64_t version;
+    const char *confirmed_email; /* optional; the address that the user confirmed last. Security notices go to it */
+    bool has_recovery_codes;
+    uint32_t recovery_codes; /* how many are unused; absent: the account has no second factor */
 };
 
 struct maitred_set_profile_request {
@@ -101,18 +105,7 @@ struct maitred_export_account {
     const char *display_name; /* optional */
     const struct maitred_profile *profile; /* optional */
     uint64_t sessions; /* the open sessions */
-};
-
-/* Stored apart from the entries, so that erasure removes one row. */
-struct maitred_contact_change {
-    uint64_t version;
-    struct maitred_contact before;
-    struct maitred_contact after;
-};
-
-struct maitred_contact_changes {
-    const struct maitred_contact_change *changes;
-    size_t changes_count;
+    const char *confirmed_email; /* optional */
 };
 
 /* Stored for one provider of a reservation. */
@@ -158,6 +151,9 @@ struct maitred_erase_request {
 struct maitred_erase_reply {
     uint64_t emptied; /* records in this step */
     struct maitre_bytes cursor; /* optional; absent: nothing is left in this shard */
+    bool has_kept;
+    uint64_t kept; /* in one's own erasure: the bookings and orders that have not ended, and the businesses that one owns */
+    struct maitre_id next; /* optional; without a cursor: `about` for the next shard; absent in the last one */
 };
 
 struct maitred_jwks_request {
@@ -217,6 +213,7 @@ struct maitred_register_reply {
 struct maitred_login_request {
     const char *login;
     const char *password;
+    const char *otp; /* optional; for an account with a second factor: the code from the app, or a recovery code */
 };
 
 /* The tokens are derived from (session, sequence, issued_ms), so a retry gets the same tokens and no secret is stored. */
@@ -230,6 +227,8 @@ struct maitred_login_reply {
     const char *access_token; /* optional */
     const char *refresh_token; /* optional */
     const char *web_token; /* optional; the access token as a JSON Web Token, which others can verify (RFC 9068) */
+    bool has_second_factor;
+    bool second_factor; /* the session began with a second factor */
 };
 
 struct maitred_set_role_request {
@@ -452,6 +451,33 @@ struct maitred_get_contact_reply {
     struct maitred_contact contact; /* from the profile; the name is the display name if the profile has none */
 };
 
+struct maitred_check_password_request {
+    const char *login;
+    const char *password;
+};
+
+/* The caller generates the key and the recovery codes, so that no reply contains them. */
+struct maitred_enable_factor_request {
+    const char *login;
+    const char *password;
+    const char *factor_key; /* 160 random bits in base32, for TOTP with SHA-1, six digits and 30 seconds */
+    const char *otp; /* the code that the app shows for this key */
+    const char *const *recovery_codes; /* each has at least 16 random letters and digits */
+    size_t recovery_codes_count;
+};
+
+struct maitred_confirm_email_request {
+    const char *login;
+    const char *code; /* from the link in the mail */
+};
+
+struct maitred_close_account_request {
+    const char *login;
+    const char *password;
+    bool has_check_only;
+    bool check_only; /* only find out whether it would be refused */
+};
+
 /* ---- where the library finds the fields: nothing to read */
 
 MAITRE_FIELDS maitred_allow_reset_request_fields[] = {
@@ -469,8 +495,9 @@ MAITRE_FIELDS maitred_change_password_request_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_change_password_request, login), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_change_password_request, old_password), MAITRE_ALONE, NULL},
     {3, sizeof (const char *), offsetof (struct maitred_change_password_request, new_password), MAITRE_ALONE, NULL},
+    {470, sizeof (const char *), offsetof (struct maitred_change_password_request, otp), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_change_password_request_layout = {sizeof (struct maitred_change_password_request), 3, maitred_change_password_request_fields};
+MAITRE_LAYOUT maitred_change_password_request_layout = {sizeof (struct maitred_change_password_request), 4, maitred_change_password_request_fields};
 MAITRE_FIELDS maitred_change_password_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_change_password_reply, user), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_change_password_reply, changed_ms), offsetof (struct maitred_change_password_reply, has_changed_ms), NULL},
@@ -492,8 +519,10 @@ MAITRE_FIELDS maitred_get_profile_reply_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_get_profile_reply, login), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_profile), offsetof (struct maitred_get_profile_reply, profile), MAITRE_ALONE, &maitred_profile_layout},
     {3, sizeof (uint64_t), offsetof (struct maitred_get_profile_reply, version), MAITRE_ALONE, NULL},
+    {470, sizeof (const char *), offsetof (struct maitred_get_profile_reply, confirmed_email), MAITRE_ALONE, NULL},
+    {471, sizeof (uint32_t), offsetof (struct maitred_get_profile_reply, recovery_codes), offsetof (struct maitred_get_profile_reply, has_recovery_codes), NULL},
 };
-MAITRE_LAYOUT maitred_get_profile_reply_layout = {sizeof (struct maitred_get_profile_reply), 3, maitred_get_profile_reply_fields};
+MAITRE_LAYOUT maitred_get_profile_reply_layout = {sizeof (struct maitred_get_profile_reply), 5, maitred_get_profile_reply_fields};
 MAITRE_FIELDS maitred_set_profile_request_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_set_profile_request, login), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_profile), offsetof (struct maitred_set_profile_request, profile), MAITRE_ALONE, &maitred_profile_layout},
@@ -513,18 +542,9 @@ MAITRE_FIELDS maitred_export_account_fields[] = {
     {4, sizeof (const char *), offsetof (struct maitred_export_account, display_name), MAITRE_ALONE, NULL},
     {5, sizeof (struct maitred_profile), offsetof (struct maitred_export_account, profile), MAITRE_POINTER, &maitred_profile_layout},
     {6, sizeof (uint64_t), offsetof (struct maitred_export_account, sessions), MAITRE_ALONE, NULL},
+    {470, sizeof (const char *), offsetof (struct maitred_export_account, confirmed_email), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_export_account_layout = {sizeof (struct maitred_export_account), 6, maitred_export_account_fields};
-MAITRE_FIELDS maitred_contact_change_fields[] = {
-    {1, sizeof (uint64_t), offsetof (struct maitred_contact_change, version), MAITRE_ALONE, NULL},
-    {2, sizeof (struct maitred_contact), offsetof (struct maitred_contact_change, before), MAITRE_ALONE, &maitred_contact_layout},
-    {3, sizeof (struct maitred_contact), offsetof (struct maitred_contact_change, after), MAITRE_ALONE, &maitred_contact_layout},
-};
-MAITRE_LAYOUT maitred_contact_change_layout = {sizeof (struct maitred_contact_change), 3, maitred_contact_change_fields};
-MAITRE_FIELDS maitred_contact_changes_fields[] = {
-    {1, sizeof (struct maitred_contact_change), offsetof (struct maitred_contact_changes, changes), offsetof (struct maitred_contact_changes, changes_count), &maitred_contact_change_layout},
-};
-MAITRE_LAYOUT maitred_contact_changes_layout = {sizeof (struct maitred_contact_changes), 1, maitred_contact_changes_fields};
+MAITRE_LAYOUT maitred_export_account_layout = {sizeof (struct maitred_export_account), 7, maitred_export_account_fields};
 MAITRE_FIELDS maitred_guest_list_fields[] = {
     {1, sizeof (struct maitred_registered_guest), offsetof (struct maitred_guest_list, guests), offsetof (struct maitred_guest_list, guests_count), &maitred_registered_guest_layout},
 };
@@ -561,8 +581,10 @@ MAITRE_LAYOUT maitred_erase_request_layout = {sizeof (struct maitred_erase_reque
 MAITRE_FIELDS maitred_erase_reply_fields[] = {
     {1, sizeof (uint64_t), offsetof (struct maitred_erase_reply, emptied), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_erase_reply, cursor), MAITRE_ALONE, NULL},
+    {470, sizeof (uint64_t), offsetof (struct maitred_erase_reply, kept), offsetof (struct maitred_erase_reply, has_kept), NULL},
+    {471, sizeof (struct maitre_id), offsetof (struct maitred_erase_reply, next), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_erase_reply_layout = {sizeof (struct maitred_erase_reply), 2, maitred_erase_reply_fields};
+MAITRE_LAYOUT maitred_erase_reply_layout = {sizeof (struct maitred_erase_reply), 4, maitred_erase_reply_fields};
 MAITRE_FIELDS maitred_jwks_request_fields[] = {
     {0, 0, 0, MAITRE_ALONE, NULL},
 };
@@ -611,8 +633,9 @@ MAITRE_LAYOUT maitred_register_reply_layout = {sizeof (struct maitred_register_r
 MAITRE_FIELDS maitred_login_request_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_login_request, login), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_login_request, password), MAITRE_ALONE, NULL},
+    {470, sizeof (const char *), offsetof (struct maitred_login_request, otp), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_login_request_layout = {sizeof (struct maitred_login_request), 2, maitred_login_request_fields};
+MAITRE_LAYOUT maitred_login_request_layout = {sizeof (struct maitred_login_request), 3, maitred_login_request_fields};
 MAITRE_FIELDS maitred_login_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_login_reply, user), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_login_reply, roles), MAITRE_ALONE, NULL},
@@ -623,8 +646,9 @@ MAITRE_FIELDS maitred_login_reply_fields[] = {
     {7, sizeof (const char *), offsetof (struct maitred_login_reply, access_token), MAITRE_ALONE, NULL},
     {8, sizeof (const char *), offsetof (struct maitred_login_reply, refresh_token), MAITRE_ALONE, NULL},
     {9, sizeof (const char *), offsetof (struct maitred_login_reply, web_token), MAITRE_ALONE, NULL},
+    {470, sizeof (bool), offsetof (struct maitred_login_reply, second_factor), offsetof (struct maitred_login_reply, has_second_factor), NULL},
 };
-MAITRE_LAYOUT maitred_login_reply_layout = {sizeof (struct maitred_login_reply), 9, maitred_login_reply_fields};
+MAITRE_LAYOUT maitred_login_reply_layout = {sizeof (struct maitred_login_reply), 10, maitred_login_reply_fields};
 MAITRE_FIELDS maitred_set_role_request_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_set_role_request, login), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_set_role_request, roles), MAITRE_ALONE, NULL},
@@ -809,6 +833,30 @@ MAITRE_FIELDS maitred_get_contact_reply_fields[] = {
     {1, sizeof (struct maitred_contact), offsetof (struct maitred_get_contact_reply, contact), MAITRE_ALONE, &maitred_contact_layout},
 };
 MAITRE_LAYOUT maitred_get_contact_reply_layout = {sizeof (struct maitred_get_contact_reply), 1, maitred_get_contact_reply_fields};
+MAITRE_FIELDS maitred_check_password_request_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_check_password_request, login), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_check_password_request, password), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_check_password_request_layout = {sizeof (struct maitred_check_password_request), 2, maitred_check_password_request_fields};
+MAITRE_FIELDS maitred_enable_factor_request_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_enable_factor_request, login), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_enable_factor_request, password), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_enable_factor_request, factor_key), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_enable_factor_request, otp), MAITRE_ALONE, NULL},
+    {5, sizeof (const char *), offsetof (struct maitred_enable_factor_request, recovery_codes), offsetof (struct maitred_enable_factor_request, recovery_codes_count), NULL},
+};
+MAITRE_LAYOUT maitred_enable_factor_request_layout = {sizeof (struct maitred_enable_factor_request), 5, maitred_enable_factor_request_fields};
+MAITRE_FIELDS maitred_confirm_email_request_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_confirm_email_request, login), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_confirm_email_request, code), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_confirm_email_request_layout = {sizeof (struct maitred_confirm_email_request), 2, maitred_confirm_email_request_fields};
+MAITRE_FIELDS maitred_close_account_request_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_close_account_request, login), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_close_account_request, password), MAITRE_ALONE, NULL},
+    {3, sizeof (bool), offsetof (struct maitred_close_account_request, check_only), offsetof (struct maitred_close_account_request, has_check_only), NULL},
+};
+MAITRE_LAYOUT maitred_close_account_request_layout = {sizeof (struct maitred_close_account_request), 3, maitred_close_account_request_fields};
 
 /* ---- calls */
 
@@ -836,7 +884,8 @@ MAITRED_LIST (maitred_invoices, "auth.Export", 180, maitred_export_request, mait
 MAITRED_LIST (maitred_applications, "auth.Export", 375, maitred_export_request, maitred_export_reply, struct maitred_application)
 MAITRED_LIST (maitred_groups, "auth.Export", 410, maitred_export_request, maitred_export_reply, struct maitred_group_customer)
 
-/* who: administrators; touches: empties names, notes, addresses and messages of the person; bookings and their prices stay */
+/* Erases a step of a person's data. Begin with an `about` of 32 zeros, and repeat with `cursor` or `next` until the response has neither.
+ * who: administrators, a user for themselves; touches: empties names, notes, addresses and messages of the person; bookings and their prices stay */
 MAITRED_CALL (maitred_auth_erase, "auth.Erase", maitred_erase_request, maitred_erase_reply)
 
 /* Returns the public key for verifying access tokens, as a JSON Web Key Set.
@@ -924,6 +973,37 @@ MAITRED_CALL (maitred_auth_issue_reset, "auth.IssueReset", maitred_issue_reset_r
 
 /* who: oneself, operators, the nodes; touches: reads the contact that the user's bookings and orders get by default */
 MAITRED_CALL (maitred_auth_get_contact, "auth.GetContact", maitred_get_contact_request, maitred_get_contact_reply)
+
+/* Refuses a password that is short or easy to guess. It changes nothing.
+ * who: anybody; touches: nothing */
+MAITRED_CALL (maitred_auth_check_password, "auth.CheckPassword", maitred_check_password_request, maitred_empty)
+
+/* Turns on an account's second factor, and ends its sessions.
+ * who: anybody who knows the password; touches: the user, and ends their sessions */
+MAITRED_CALL (maitred_auth_enable_factor, "auth.EnableFactor", maitred_enable_factor_request, maitred_change_password_reply)
+
+/* Turns off an account's second factor, and ends its sessions.
+ * who: anybody who has the password and a code; touches: the user, and ends their sessions */
+MAITRED_CALL (maitred_auth_disable_factor, "auth.DisableFactor", maitred_login_request, maitred_change_password_reply)
+
+/* Removes the second factor of a user who has lost it. For administrators.
+ * who: administrators; touches: the user, and ends their sessions */
+MAITRED_CALL (maitred_auth_reset_factor, "auth.ResetFactor", maitred_find_user_request, maitred_change_password_reply)
+
+/* Mails a link that confirms the address in the user's profile.
+ * who: the user, administrators; touches: the user, and a task for maitre-worker */
+MAITRED_CALL (maitred_auth_request_confirmation, "auth.RequestConfirmation", maitred_get_profile_request, maitred_empty)
+
+/* who: operators, for maitre-worker; touches: a user who has asked to confirm their address */
+MAITRED_CALL (maitred_auth_issue_confirmation, "auth.IssueConfirmation", maitred_issue_reset_request, maitred_issue_reset_reply)
+
+/* Confirms the address in the caller's profile with the code from that link.
+ * who: the user, with the code; touches: the user */
+MAITRED_CALL (maitred_auth_confirm_email, "auth.ConfirmEmail", maitred_confirm_email_request, maitred_empty)
+
+/* Deletes the caller's own account. Erase their data first, with POST /v1/erasures.
+ * who: the user, with their password; touches: the user; what they booked stays */
+MAITRED_CALL (maitred_auth_close_account, "auth.CloseAccount", maitred_close_account_request, maitred_set_role_reply)
 
 #ifdef __cplusplus
 }

@@ -469,6 +469,9 @@ struct maitred_provider {
     uint32_t reminder_hours; /* guests are reminded this long before a visit; 0: never; default: 24 */
     const char *const *embed_origins; /* optional; the sites that may show its booking form in a frame */
     size_t embed_origins_count;
+    bool has_suspended_ms;
+    uint64_t suspended_ms; /* since when an operator has suspended it: it sells nothing */
+    const struct maitred_photo *logo; /* optional; in replies only: it is not among `photos` */
 };
 
 /* The name and VAT rate of an offer. */
@@ -643,6 +646,7 @@ struct maitred_new_member {
     const char *login; /* optional; a user's login; otherwise set `member` */
     enum maitred_member_role role;
     struct maitre_id member; /* optional; the id of an API key */
+    enum maitred_staff_job job; /* optional; narrows the role staff; absent: the front desk */
 };
 
 /* Adds members atomically. Once a provider that predates memberships has members, other users with the `staff` role can no longer act for it. */
@@ -669,10 +673,24 @@ struct maitred_list_members_request {
     struct maitre_id provider;
 };
 
+struct maitred_staff_invitation {
+    struct maitre_id invitation;
+    const char *email;
+    enum maitred_member_role role;
+    enum maitred_staff_job job; /* optional */
+    uint64_t expires_ms;
+    const struct maitred_link_maker *maker; /* optional; stored only */
+    struct maitre_bytes digest; /* optional; stored only: of the code in the latest mail */
+};
+
 struct maitred_list_members_reply {
     const struct maitred_member *members;
     size_t members_count;
     bool any_staff; /* true: the provider has no members yet, so anyone with the staff role may act for it */
+    bool has_factor_required;
+    bool factor_required; /* members must log in with a second factor */
+    const struct maitred_staff_invitation *invitations; /* optional; for owners */
+    size_t invitations_count;
 };
 
 /* Someone who has recently acted for the provider without being a member. */
@@ -1094,6 +1112,250 @@ struct maitred_closure_reply {
     uint64_t kept; /* all bookings in the period that are kept, also those that are not listed */
 };
 
+struct maitred_list_changes_request {
+    struct maitre_id provider;
+    struct maitre_id actor; /* optional; only the changes by this user or API key */
+    bool has_starts_ms;
+    uint64_t starts_ms;
+    bool has_ends_ms;
+    uint64_t ends_ms; /* the first moment after the period */
+    bool has_preview;
+    bool preview; /* say what an undo would do with each change; needs `actor` */
+    bool has_page_size;
+    uint32_t page_size; /* at most 100 are returned */
+    struct maitre_bytes page_token; /* optional */
+};
+
+enum maitred_change_kind {
+    MAITRED_CHANGE_KIND_CANCELLATION = 1,
+    MAITRED_CHANGE_KIND_PRICES = 2,
+    MAITRED_CHANGE_KIND_DAY_PRICES = 3
+};
+static inline const char *maitred_change_kind_name (enum maitred_change_kind value)
+{
+    switch (value + 0LL) {
+    case 1: return "cancellation";
+    case 2: return "prices";
+    case 3: return "day_prices";
+    default: return "unknown";
+    }
+}
+
+enum maitred_price_part {
+    MAITRED_PRICE_PART_BASE = 1,
+    MAITRED_PRICE_PART_SEASON = 2,
+    MAITRED_PRICE_PART_CHOICE = 3,
+    MAITRED_PRICE_PART_PLAN_AMOUNT = 4,
+    MAITRED_PRICE_PART_PLAN_PERCENT = 5,
+    MAITRED_PRICE_PART_PLAN_ADULT = 6,
+    MAITRED_PRICE_PART_EXTRA_ADULT = 7,
+    MAITRED_PRICE_PART_SINGLE_REDUCTION = 8,
+    MAITRED_PRICE_PART_CHILD = 9,
+    MAITRED_PRICE_PART_EXTRA = 10,
+    MAITRED_PRICE_PART_PARTY = 11,
+    MAITRED_PRICE_PART_DAYS = 12
+};
+static inline const char *maitred_price_part_name (enum maitred_price_part value)
+{
+    switch (value + 0LL) {
+    case 1: return "base";
+    case 2: return "season";
+    case 3: return "choice";
+    case 4: return "plan_amount";
+    case 5: return "plan_percent";
+    case 6: return "plan_adult";
+    case 7: return "extra_adult";
+    case 8: return "single_reduction";
+    case 9: return "child";
+    case 10: return "extra";
+    case 11: return "party";
+    case 12: return "days";
+    default: return "unknown";
+    }
+}
+
+struct maitred_changed_price {
+    enum maitred_price_part part;
+    const char *name; /* optional; of the choice, rate plan or extra */
+    bool has_number;
+    uint64_t number; /* the season's position from 1, the child's highest age, or how many days changed */
+    bool has_before;
+    int64_t before; /* in minor units, or for plan_percent in percent; absent: there was no such price */
+    bool has_after;
+    int64_t after; /* absent: it was removed */
+    bool has_first_day;
+    uint32_t first_day; /* of the days that changed */
+    bool has_last_day;
+    uint32_t last_day;
+};
+
+enum maitred_undo_outcome {
+    MAITRED_UNDO_OUTCOME_UNDONE = 1,
+    MAITRED_UNDO_OUTCOME_PARTLY = 2,
+    MAITRED_UNDO_OUTCOME_CONFLICT = 3
+};
+static inline const char *maitred_undo_outcome_name (enum maitred_undo_outcome value)
+{
+    switch (value + 0LL) {
+    case 1: return "undone";
+    case 2: return "partly";
+    case 3: return "conflict";
+    default: return "unknown";
+    }
+}
+
+struct maitred_provider_change {
+    enum maitred_change_kind kind;
+    uint64_t at_ms;
+    struct maitre_id actor;
+    const char *actor_login; /* optional; if the actor was added as a member by a login */
+    struct maitre_id subject; /* the reservation or offer */
+    const char *name; /* optional; of the guest or the offer */
+    const char *reference; /* optional; of the booking */
+    const char *currency;
+    const char *old_currency; /* optional; of the prices before, if it is another one */
+    const struct maitred_changed_price *prices; /* optional */
+    size_t prices_count;
+    bool has_more_prices;
+    uint64_t more_prices; /* further prices that changed. They are undone too */
+    bool has_undone_ms;
+    uint64_t undone_ms; /* when an earlier call undid it */
+    enum maitred_undo_outcome outcome; /* optional; in an undo and its preview */
+    const char *reason; /* optional; why it, or a part of it, cannot be undone */
+    const char *message; /* optional */
+};
+
+struct maitred_changes_reply {
+    const struct maitred_provider_change *changes; /* newest first */
+    size_t changes_count;
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_undo_changes_request {
+    struct maitre_id provider;
+    struct maitre_id actor; /* the user or API key whose changes are undone */
+    uint64_t starts_ms;
+    uint64_t ends_ms; /* the first moment after the period */
+    struct maitre_bytes page_token; /* optional; from the last reply: repeat the call until the reply has none */
+};
+
+struct maitred_suspend_request {
+    struct maitre_id provider;
+    bool has_resume;
+    bool resume; /* end the suspension instead */
+};
+
+struct maitred_export_provider_request {
+    struct maitre_id provider;
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_exported_record {
+    const char *type; /* its type in the schemas, such as "reservation"; or "photo_chunk" */
+    struct maitre_id of; /* the provider, offer, booking or other object that it belongs to */
+    struct maitre_bytes data; /* the record in CBOR, or the next bytes of a photo's file */
+};
+
+struct maitred_export_provider_reply {
+    const struct maitred_exported_record *records;
+    size_t records_count;
+    struct maitre_bytes page_token; /* optional */
+};
+
+struct maitred_delete_provider_request {
+    struct maitre_id provider;
+};
+
+/* checking: nothing has changed yet. marking: it takes no more writes. sweeping: no call sees it any more */
+enum maitred_deletion_stage {
+    MAITRED_DELETION_STAGE_CHECKING = 1,
+    MAITRED_DELETION_STAGE_MARKING = 2,
+    MAITRED_DELETION_STAGE_SWEEPING = 3,
+    MAITRED_DELETION_STAGE_DONE = 4
+};
+static inline const char *maitred_deletion_stage_name (enum maitred_deletion_stage value)
+{
+    switch (value + 0LL) {
+    case 1: return "checking";
+    case 2: return "marking";
+    case 3: return "sweeping";
+    case 4: return "done";
+    default: return "unknown";
+    }
+}
+
+struct maitred_delete_provider_reply {
+    enum maitred_deletion_stage stage; /* repeat the call until it is `done` */
+};
+
+struct maitred_require_factor_request {
+    struct maitre_id provider;
+    bool required;
+};
+
+struct maitred_invite_member_request {
+    struct maitre_id provider;
+    const char *email; /* an earlier invitation to this address ends */
+    enum maitred_member_role role;
+    enum maitred_staff_job job; /* optional; narrows the role staff; absent: the front desk */
+};
+
+struct maitred_withdraw_invitation_request {
+    struct maitre_id provider;
+    const char *email;
+};
+
+struct maitred_issue_invitation_request {
+    struct maitre_id provider;
+    struct maitre_id invitation;
+    const char *code; /* a random code of at least 20 characters, generated by the caller */
+};
+
+struct maitred_accept_invitation_request {
+    struct maitre_id provider;
+    const char *login; /* the caller's own */
+    const char *code; /* from the link in the mail */
+};
+
+struct maitred_set_legal_request {
+    struct maitre_id provider;
+    const char *imprint; /* optional; plain text, as are the others; absent: unchanged; empty: none */
+    const char *privacy_notice; /* optional */
+    const char *conditions; /* optional; the terms and conditions */
+};
+
+struct maitred_set_legal_reply {
+    uint32_t revision; /* optional */
+};
+
+struct maitred_get_legal_request {
+    struct maitre_id provider;
+    uint32_t revision; /* optional; default: the latest */
+};
+
+/* One revision of a provider's texts. It is never changed, because bookings refer to it. */
+struct maitred_legal_texts {
+    uint32_t revision; /* optional; absent: the provider has never set any */
+    bool has_published_ms;
+    uint64_t published_ms;
+    const char *imprint;
+    const char *privacy_notice;
+    const char *conditions; /* the terms and conditions */
+};
+
+struct maitred_copy_to_all_request {
+    struct maitre_id offer; /* the offer to copy from */
+    bool has_extras;
+    bool extras; /* replace the other offers' extras */
+    bool has_terms;
+    bool terms; /* replace their prepayment, deposit, cancellation terms and no-show fee */
+};
+
+struct maitred_copy_to_all_reply {
+    const struct maitre_id *offers; /* the other offers of the same kind, period and currency that are not archived */
+    size_t offers_count;
+};
+
 struct maitred_change_tax_request {
     struct maitre_id offer;
     uint32_t first_day; /* today or later. It replaces the changes that were entered for this day or later */
@@ -1403,8 +1665,10 @@ MAITRE_FIELDS maitred_provider_fields[] = {
     {262, sizeof (const char *), offsetof (struct maitred_provider, language), MAITRE_ALONE, NULL},
     {263, sizeof (uint32_t), offsetof (struct maitred_provider, reminder_hours), offsetof (struct maitred_provider, has_reminder_hours), NULL},
     {330, sizeof (const char *), offsetof (struct maitred_provider, embed_origins), offsetof (struct maitred_provider, embed_origins_count), NULL},
+    {340, sizeof (uint64_t), offsetof (struct maitred_provider, suspended_ms), offsetof (struct maitred_provider, has_suspended_ms), NULL},
+    {470, sizeof (struct maitred_photo), offsetof (struct maitred_provider, logo), MAITRE_POINTER, &maitred_photo_layout},
 };
-MAITRE_LAYOUT maitred_provider_layout = {sizeof (struct maitred_provider), 26, maitred_provider_fields};
+MAITRE_LAYOUT maitred_provider_layout = {sizeof (struct maitred_provider), 28, maitred_provider_fields};
 MAITRE_FIELDS maitred_offer_label_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_offer_label, name), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_offer_label, tax_rate), MAITRE_ALONE, NULL},
@@ -1521,8 +1785,9 @@ MAITRE_FIELDS maitred_new_member_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_new_member, login), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_member_role), offsetof (struct maitred_new_member, role), MAITRE_ALONE, NULL},
     {3, sizeof (struct maitre_id), offsetof (struct maitred_new_member, member), MAITRE_ALONE, NULL},
+    {470, sizeof (enum maitred_staff_job), offsetof (struct maitred_new_member, job), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_new_member_layout = {sizeof (struct maitred_new_member), 3, maitred_new_member_fields};
+MAITRE_LAYOUT maitred_new_member_layout = {sizeof (struct maitred_new_member), 4, maitred_new_member_fields};
 MAITRE_FIELDS maitred_add_members_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_add_members_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_new_member), offsetof (struct maitred_add_members_request, members), offsetof (struct maitred_add_members_request, members_count), &maitred_new_member_layout},
@@ -1544,11 +1809,23 @@ MAITRE_FIELDS maitred_list_members_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_list_members_request, provider), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_list_members_request_layout = {sizeof (struct maitred_list_members_request), 1, maitred_list_members_request_fields};
+MAITRE_FIELDS maitred_staff_invitation_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_staff_invitation, invitation), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_staff_invitation, email), MAITRE_ALONE, NULL},
+    {3, sizeof (enum maitred_member_role), offsetof (struct maitred_staff_invitation, role), MAITRE_ALONE, NULL},
+    {4, sizeof (enum maitred_staff_job), offsetof (struct maitred_staff_invitation, job), MAITRE_ALONE, NULL},
+    {5, sizeof (uint64_t), offsetof (struct maitred_staff_invitation, expires_ms), MAITRE_ALONE, NULL},
+    {6, sizeof (struct maitred_link_maker), offsetof (struct maitred_staff_invitation, maker), MAITRE_POINTER, &maitred_link_maker_layout},
+    {7, sizeof (struct maitre_bytes), offsetof (struct maitred_staff_invitation, digest), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_staff_invitation_layout = {sizeof (struct maitred_staff_invitation), 7, maitred_staff_invitation_fields};
 MAITRE_FIELDS maitred_list_members_reply_fields[] = {
     {1, sizeof (struct maitred_member), offsetof (struct maitred_list_members_reply, members), offsetof (struct maitred_list_members_reply, members_count), &maitred_member_layout},
     {2, sizeof (bool), offsetof (struct maitred_list_members_reply, any_staff), MAITRE_ALONE, NULL},
+    {470, sizeof (bool), offsetof (struct maitred_list_members_reply, factor_required), offsetof (struct maitred_list_members_reply, has_factor_required), NULL},
+    {471, sizeof (struct maitred_staff_invitation), offsetof (struct maitred_list_members_reply, invitations), offsetof (struct maitred_list_members_reply, invitations_count), &maitred_staff_invitation_layout},
 };
-MAITRE_LAYOUT maitred_list_members_reply_layout = {sizeof (struct maitred_list_members_reply), 2, maitred_list_members_reply_fields};
+MAITRE_LAYOUT maitred_list_members_reply_layout = {sizeof (struct maitred_list_members_reply), 4, maitred_list_members_reply_fields};
 MAITRE_FIELDS maitred_missing_member_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_missing_member, member), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_member_role), offsetof (struct maitred_missing_member, role), MAITRE_ALONE, NULL},
@@ -1854,6 +2131,149 @@ MAITRE_FIELDS maitred_closure_reply_fields[] = {
     {3, sizeof (uint64_t), offsetof (struct maitred_closure_reply, kept), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_closure_reply_layout = {sizeof (struct maitred_closure_reply), 3, maitred_closure_reply_fields};
+MAITRE_FIELDS maitred_list_changes_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_list_changes_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_list_changes_request, actor), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_list_changes_request, starts_ms), offsetof (struct maitred_list_changes_request, has_starts_ms), NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_list_changes_request, ends_ms), offsetof (struct maitred_list_changes_request, has_ends_ms), NULL},
+    {5, sizeof (bool), offsetof (struct maitred_list_changes_request, preview), offsetof (struct maitred_list_changes_request, has_preview), NULL},
+    {6, sizeof (uint32_t), offsetof (struct maitred_list_changes_request, page_size), offsetof (struct maitred_list_changes_request, has_page_size), NULL},
+    {7, sizeof (struct maitre_bytes), offsetof (struct maitred_list_changes_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_list_changes_request_layout = {sizeof (struct maitred_list_changes_request), 7, maitred_list_changes_request_fields};
+MAITRE_FIELDS maitred_changed_price_fields[] = {
+    {1, sizeof (enum maitred_price_part), offsetof (struct maitred_changed_price, part), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_changed_price, name), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_changed_price, number), offsetof (struct maitred_changed_price, has_number), NULL},
+    {4, sizeof (int64_t), offsetof (struct maitred_changed_price, before), offsetof (struct maitred_changed_price, has_before), NULL},
+    {5, sizeof (int64_t), offsetof (struct maitred_changed_price, after), offsetof (struct maitred_changed_price, has_after), NULL},
+    {6, sizeof (uint32_t), offsetof (struct maitred_changed_price, first_day), offsetof (struct maitred_changed_price, has_first_day), NULL},
+    {7, sizeof (uint32_t), offsetof (struct maitred_changed_price, last_day), offsetof (struct maitred_changed_price, has_last_day), NULL},
+};
+MAITRE_LAYOUT maitred_changed_price_layout = {sizeof (struct maitred_changed_price), 7, maitred_changed_price_fields};
+MAITRE_FIELDS maitred_provider_change_fields[] = {
+    {1, sizeof (enum maitred_change_kind), offsetof (struct maitred_provider_change, kind), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_provider_change, at_ms), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitre_id), offsetof (struct maitred_provider_change, actor), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_provider_change, actor_login), MAITRE_ALONE, NULL},
+    {5, sizeof (struct maitre_id), offsetof (struct maitred_provider_change, subject), MAITRE_ALONE, NULL},
+    {6, sizeof (const char *), offsetof (struct maitred_provider_change, name), MAITRE_ALONE, NULL},
+    {7, sizeof (const char *), offsetof (struct maitred_provider_change, reference), MAITRE_ALONE, NULL},
+    {8, sizeof (const char *), offsetof (struct maitred_provider_change, currency), MAITRE_ALONE, NULL},
+    {9, sizeof (const char *), offsetof (struct maitred_provider_change, old_currency), MAITRE_ALONE, NULL},
+    {10, sizeof (struct maitred_changed_price), offsetof (struct maitred_provider_change, prices), offsetof (struct maitred_provider_change, prices_count), &maitred_changed_price_layout},
+    {11, sizeof (uint64_t), offsetof (struct maitred_provider_change, more_prices), offsetof (struct maitred_provider_change, has_more_prices), NULL},
+    {12, sizeof (uint64_t), offsetof (struct maitred_provider_change, undone_ms), offsetof (struct maitred_provider_change, has_undone_ms), NULL},
+    {13, sizeof (enum maitred_undo_outcome), offsetof (struct maitred_provider_change, outcome), MAITRE_ALONE, NULL},
+    {14, sizeof (const char *), offsetof (struct maitred_provider_change, reason), MAITRE_ALONE, NULL},
+    {15, sizeof (const char *), offsetof (struct maitred_provider_change, message), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_provider_change_layout = {sizeof (struct maitred_provider_change), 15, maitred_provider_change_fields};
+MAITRE_FIELDS maitred_changes_reply_fields[] = {
+    {1, sizeof (struct maitred_provider_change), offsetof (struct maitred_changes_reply, changes), offsetof (struct maitred_changes_reply, changes_count), &maitred_provider_change_layout},
+    {2, sizeof (struct maitre_bytes), offsetof (struct maitred_changes_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_changes_reply_layout = {sizeof (struct maitred_changes_reply), 2, maitred_changes_reply_fields};
+MAITRE_FIELDS maitred_undo_changes_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_undo_changes_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_undo_changes_request, actor), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_undo_changes_request, starts_ms), MAITRE_ALONE, NULL},
+    {4, sizeof (uint64_t), offsetof (struct maitred_undo_changes_request, ends_ms), MAITRE_ALONE, NULL},
+    {5, sizeof (struct maitre_bytes), offsetof (struct maitred_undo_changes_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_undo_changes_request_layout = {sizeof (struct maitred_undo_changes_request), 5, maitred_undo_changes_request_fields};
+MAITRE_FIELDS maitred_suspend_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_suspend_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (bool), offsetof (struct maitred_suspend_request, resume), offsetof (struct maitred_suspend_request, has_resume), NULL},
+};
+MAITRE_LAYOUT maitred_suspend_request_layout = {sizeof (struct maitred_suspend_request), 2, maitred_suspend_request_fields};
+MAITRE_FIELDS maitred_export_provider_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_export_provider_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_bytes), offsetof (struct maitred_export_provider_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_export_provider_request_layout = {sizeof (struct maitred_export_provider_request), 2, maitred_export_provider_request_fields};
+MAITRE_FIELDS maitred_exported_record_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_exported_record, type), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_exported_record, of), MAITRE_ALONE, NULL},
+    {3, sizeof (struct maitre_bytes), offsetof (struct maitred_exported_record, data), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_exported_record_layout = {sizeof (struct maitred_exported_record), 3, maitred_exported_record_fields};
+MAITRE_FIELDS maitred_export_provider_reply_fields[] = {
+    {1, sizeof (struct maitred_exported_record), offsetof (struct maitred_export_provider_reply, records), offsetof (struct maitred_export_provider_reply, records_count), &maitred_exported_record_layout},
+    {2, sizeof (struct maitre_bytes), offsetof (struct maitred_export_provider_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_export_provider_reply_layout = {sizeof (struct maitred_export_provider_reply), 2, maitred_export_provider_reply_fields};
+MAITRE_FIELDS maitred_delete_provider_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_delete_provider_request, provider), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_delete_provider_request_layout = {sizeof (struct maitred_delete_provider_request), 1, maitred_delete_provider_request_fields};
+MAITRE_FIELDS maitred_delete_provider_reply_fields[] = {
+    {1, sizeof (enum maitred_deletion_stage), offsetof (struct maitred_delete_provider_reply, stage), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_delete_provider_reply_layout = {sizeof (struct maitred_delete_provider_reply), 1, maitred_delete_provider_reply_fields};
+MAITRE_FIELDS maitred_require_factor_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_require_factor_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (bool), offsetof (struct maitred_require_factor_request, required), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_require_factor_request_layout = {sizeof (struct maitred_require_factor_request), 2, maitred_require_factor_request_fields};
+MAITRE_FIELDS maitred_invite_member_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_invite_member_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_invite_member_request, email), MAITRE_ALONE, NULL},
+    {3, sizeof (enum maitred_member_role), offsetof (struct maitred_invite_member_request, role), MAITRE_ALONE, NULL},
+    {4, sizeof (enum maitred_staff_job), offsetof (struct maitred_invite_member_request, job), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_invite_member_request_layout = {sizeof (struct maitred_invite_member_request), 4, maitred_invite_member_request_fields};
+MAITRE_FIELDS maitred_withdraw_invitation_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_withdraw_invitation_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_withdraw_invitation_request, email), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_withdraw_invitation_request_layout = {sizeof (struct maitred_withdraw_invitation_request), 2, maitred_withdraw_invitation_request_fields};
+MAITRE_FIELDS maitred_issue_invitation_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_issue_invitation_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_issue_invitation_request, invitation), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_issue_invitation_request, code), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_issue_invitation_request_layout = {sizeof (struct maitred_issue_invitation_request), 3, maitred_issue_invitation_request_fields};
+MAITRE_FIELDS maitred_accept_invitation_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_accept_invitation_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_accept_invitation_request, login), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_accept_invitation_request, code), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_accept_invitation_request_layout = {sizeof (struct maitred_accept_invitation_request), 3, maitred_accept_invitation_request_fields};
+MAITRE_FIELDS maitred_set_legal_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_set_legal_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_set_legal_request, imprint), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_set_legal_request, privacy_notice), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_set_legal_request, conditions), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_set_legal_request_layout = {sizeof (struct maitred_set_legal_request), 4, maitred_set_legal_request_fields};
+MAITRE_FIELDS maitred_set_legal_reply_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_set_legal_reply, revision), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_set_legal_reply_layout = {sizeof (struct maitred_set_legal_reply), 1, maitred_set_legal_reply_fields};
+MAITRE_FIELDS maitred_get_legal_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_get_legal_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_get_legal_request, revision), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_get_legal_request_layout = {sizeof (struct maitred_get_legal_request), 2, maitred_get_legal_request_fields};
+MAITRE_FIELDS maitred_legal_texts_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_legal_texts, revision), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_legal_texts, published_ms), offsetof (struct maitred_legal_texts, has_published_ms), NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_legal_texts, imprint), MAITRE_ALONE, NULL},
+    {4, sizeof (const char *), offsetof (struct maitred_legal_texts, privacy_notice), MAITRE_ALONE, NULL},
+    {5, sizeof (const char *), offsetof (struct maitred_legal_texts, conditions), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_legal_texts_layout = {sizeof (struct maitred_legal_texts), 5, maitred_legal_texts_fields};
+MAITRE_FIELDS maitred_copy_to_all_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_copy_to_all_request, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (bool), offsetof (struct maitred_copy_to_all_request, extras), offsetof (struct maitred_copy_to_all_request, has_extras), NULL},
+    {3, sizeof (bool), offsetof (struct maitred_copy_to_all_request, terms), offsetof (struct maitred_copy_to_all_request, has_terms), NULL},
+};
+MAITRE_LAYOUT maitred_copy_to_all_request_layout = {sizeof (struct maitred_copy_to_all_request), 3, maitred_copy_to_all_request_fields};
+MAITRE_FIELDS maitred_copy_to_all_reply_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_copy_to_all_reply, offers), offsetof (struct maitred_copy_to_all_reply, offers_count), NULL},
+};
+MAITRE_LAYOUT maitred_copy_to_all_reply_layout = {sizeof (struct maitred_copy_to_all_reply), 1, maitred_copy_to_all_reply_fields};
 MAITRE_FIELDS maitred_change_tax_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_change_tax_request, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_change_tax_request, first_day), MAITRE_ALONE, NULL},
@@ -2015,6 +2435,58 @@ MAITRED_CALL (maitred_catalog_close, "catalog.Close", maitred_closure_request, m
 /* Lists the bookings that a closure would affect.
  * who: as catalog.Close; touches: nothing, it lists the bookings that catalog.Close would affect */
 MAITRED_CALL (maitred_catalog_preview_close, "catalog.PreviewClose", maitred_closure_request, maitred_closure_reply)
+
+/* Lists who cancelled bookings and changed prices, or previews an undo. For the provider's owner.
+ * who: the provider's owner, operators; touches: reads its cancellations and price changes */
+MAITRED_CALL (maitred_catalog_list_changes, "catalog.ListChanges", maitred_list_changes_request, maitred_changes_reply)
+MAITRED_LIST (maitred_changes, "catalog.ListChanges", 1, maitred_list_changes_request, maitred_changes_reply, struct maitred_provider_change)
+
+/* Undoes the cancellations and price changes that one account or key made in a period, and lists what no longer fits.
+ * who: the provider's owner, operators; touches: its cancelled bookings and its prices */
+MAITRED_CALL (maitred_catalog_undo_changes, "catalog.UndoChanges", maitred_undo_changes_request, maitred_changes_reply)
+MAITRED_LIST (maitred_catalog_undo_changes_changes, "catalog.UndoChanges", 1, maitred_undo_changes_request, maitred_changes_reply, struct maitred_provider_change)
+
+/* Suspends a provider, so that it sells nothing and is not listed, or resumes it. For operators.
+ * who: operators; touches: the provider */
+MAITRED_CALL (maitred_catalog_suspend, "catalog.Suspend", maitred_suspend_request, maitred_put_reply)
+
+/* who: operators; touches: reads all records of the provider, and its conversations if the caller is at its desk */
+MAITRED_CALL (maitred_catalog_export_provider, "catalog.ExportProvider", maitred_export_provider_request, maitred_export_provider_reply)
+MAITRED_LIST (maitred_records, "catalog.ExportProvider", 1, maitred_export_provider_request, maitred_export_provider_reply, struct maitred_exported_record)
+
+/* who: operators; touches: all records of the provider */
+MAITRED_CALL (maitred_catalog_delete_provider, "catalog.DeleteProvider", maitred_delete_provider_request, maitred_delete_provider_reply)
+
+/* Sets whether a provider's members must log in with a second factor.
+ * who: the provider's owner, operators; touches: whether its members need a second factor */
+MAITRED_CALL (maitred_catalog_require_factor, "catalog.RequireFactor", maitred_require_factor_request, maitred_empty)
+
+/* Mails a link that makes one user a member. It works for a week.
+ * who: the provider's owner, operators; touches: its invitations, and a task for maitre-worker */
+MAITRED_CALL (maitred_catalog_invite_member, "catalog.InviteMember", maitred_invite_member_request, maitred_staff_invitation)
+
+/* Ends the invitation to an address.
+ * who: the provider's owner, operators; touches: its invitations */
+MAITRED_CALL (maitred_catalog_withdraw_invitation, "catalog.WithdrawInvitation", maitred_withdraw_invitation_request, maitred_empty)
+
+/* who: operators, for maitre-worker; touches: an invitation */
+MAITRED_CALL (maitred_catalog_issue_invitation, "catalog.IssueInvitation", maitred_issue_invitation_request, maitred_staff_invitation)
+
+/* Makes the caller a member, with the code of an invitation.
+ * who: a user who has the code; touches: the provider's members and invitations */
+MAITRED_CALL (maitred_catalog_accept_invitation, "catalog.AcceptInvitation", maitred_accept_invitation_request, maitred_add_members_reply)
+
+/* Publishes a provider's imprint, privacy notice and terms as a new revision.
+ * who: the provider's owner, operators; touches: a new revision of its legal texts */
+MAITRED_CALL (maitred_catalog_set_legal, "catalog.SetLegal", maitred_set_legal_request, maitred_set_legal_reply)
+
+/* Returns a provider's imprint, privacy notice and terms.
+ * who: anybody; touches: reads a provider's legal texts */
+MAITRED_CALL (maitred_catalog_get_legal, "catalog.GetLegal", maitred_get_legal_request, maitred_legal_texts)
+
+/* Gives an offer's extras or terms to the provider's other offers of the same kind, period and currency.
+ * who: the provider's owner, operators; touches: up to 100 other offers of the provider, not their bookings */
+MAITRED_CALL (maitred_catalog_copy_to_all, "catalog.CopyToAll", maitred_copy_to_all_request, maitred_copy_to_all_reply)
 
 /* Changes the VAT rate of an offer or one of its extras from a day on, also in existing bookings. For the provider's owner.
  * who: the provider's owner, operators; touches: the offer, and the lines of its bookings from that day on */

@@ -39,7 +39,7 @@ struct maitred_refusal {
     bool has_fee_minor;
     uint64_t fee_minor; /* PRICE_CHANGED: the present fee for the move or cancellation */
     const char *currency; /* optional; PRICE_CHANGED: the currency of both */
-    const char *offer_name; /* optional; in the refusal of an order: the name of the dish that it is about */
+    const char *offer_name; /* optional; the name of the dish or other offer that the refusal is about */
 };
 
 enum maitred_role {
@@ -522,6 +522,11 @@ struct maitred_commitment {
     bool detached; /* it is what a room has lost of its price, and no room is set against it */
 };
 
+struct maitred_accepted_terms {
+    struct maitre_id provider;
+    uint32_t revision; /* of catalog.GetLegal */
+};
+
 /* A person who stays, as the provider's desk has registered them. */
 struct maitred_registered_guest {
     const char *name;
@@ -630,6 +635,10 @@ struct maitred_reservation {
     bool has_pay_later;
     bool pay_later; /* a request that becomes a hold when it is approved, if it has a deposit */
     struct maitre_id replaces; /* optional; it asks for other dates for this booking */
+    bool has_readdressed_ms;
+    uint64_t readdressed_ms; /* stored only: when its e-mail address was last replaced, which ended the links in earlier mails */
+    const struct maitred_accepted_terms *accepted_terms; /* optional; the providers' legal texts that the customer accepted */
+    size_t accepted_terms_count;
     const struct maitred_registered_guest *guests; /* optional; in replies only: for the provider's desk: who stays, the lead guest first */
     size_t guests_count;
 };
@@ -810,6 +819,10 @@ struct maitred_order {
     uint64_t refunded_minor; /* what its refunded portions cost after the discount; deducted from the total */
     bool has_minimum_minor;
     uint64_t minimum_minor; /* the minimum order of its delivery zone at the time of ordering */
+    bool has_readdressed_ms;
+    uint64_t readdressed_ms; /* stored only: when its e-mail address was last replaced, which ended the links in earlier mails */
+    const struct maitred_accepted_terms *accepted_terms; /* optional; the providers' legal texts that the customer accepted */
+    size_t accepted_terms_count;
 };
 
 enum maitred_member_role {
@@ -829,6 +842,20 @@ static inline const char *maitred_member_role_name (enum maitred_member_role val
     }
 }
 
+/* These are not roles, because programs of earlier releases could not decode a list of members with a new role. */
+enum maitred_staff_job {
+    MAITRED_STAFF_JOB_WAITER = 1,
+    MAITRED_STAFF_JOB_HOUSEKEEPER = 2
+};
+static inline const char *maitred_staff_job_name (enum maitred_staff_job value)
+{
+    switch (value + 0LL) {
+    case 1: return "waiter";
+    case 2: return "housekeeper";
+    default: return "unknown";
+    }
+}
+
 struct maitred_member {
     struct maitre_id provider;
     struct maitre_id member; /* a user or an API key */
@@ -836,6 +863,7 @@ struct maitred_member {
     const char *login; /* optional; the login as it was given, for display */
     uint64_t since_ms; /* when they became a member, in any role */
     struct maitre_id added_by;
+    enum maitred_staff_job job; /* optional; narrows the role staff; absent: the front desk */
 };
 
 /* A participant in a conversation. */
@@ -981,7 +1009,7 @@ struct maitred_pay_reversal {
     uint64_t booked_minor; /* the part that was entered as refunded: at most what was left of the payment */
     uint64_t at_ms;
     bool has_receipt;
-    uint64_t receipt; /* the number of its credit note */
+    uint64_t receipt; /* the number of its refund receipt */
     bool has_returned_ms;
     uint64_t returned_ms; /* when the money came back, because the refund failed or the dispute was won */
     bool has_lost;
@@ -1038,12 +1066,16 @@ struct maitred_payment {
     bool has_confirm;
     bool confirm; /* the hold is confirmed as soon as this payment is authorised */
     enum maitred_pay_tender tender; /* optional; with the method desk: how it was paid; absent: in cash */
+    bool has_written_off;
+    bool written_off; /* stored only: its provider is being deleted, and the shard's accounts no longer count it */
     bool has_reversed_ms;
     uint64_t reversed_ms; /* when the desk took it back as a mistake */
     bool has_given_minor;
     uint64_t given_minor; /* stored only: its voluntary refunds */
     bool has_from_till_minor;
     uint64_t from_till_minor; /* stored only: card refunds that the desk paid out of its till */
+    bool has_invoice;
+    uint64_t invoice; /* the number of the invoice that it is for */
 };
 
 /* held: authorised out of a wallet; card: with the processor; shards: on its way between shards; outside: paid in and out by operators
@@ -1084,6 +1116,18 @@ struct maitred_ledger_entry {
     enum maitred_account_kind other; /* the account on the other side of the transfer */
     struct maitre_id payment; /* optional */
     const char *note; /* optional */
+};
+
+/* Stored apart from the entries, so that erasure removes one row. */
+struct maitred_contact_change {
+    uint64_t version;
+    struct maitred_contact before;
+    struct maitred_contact after;
+};
+
+struct maitred_contact_changes {
+    const struct maitred_contact_change *changes;
+    size_t changes_count;
 };
 
 enum maitred_invoice_kind {
@@ -1138,6 +1182,34 @@ struct maitred_invoice_line {
     uint32_t tax_rate;
 };
 
+/* One booking of an invoice that has several. */
+struct maitred_invoice_booking {
+    struct maitre_id about;
+    struct maitre_id whole; /* optional */
+    const char *reference;
+    uint32_t line_count; /* its lines follow those of the previous booking */
+};
+
+/* What EU law asks of a full invoice, or EN 16931 of an electronic one */
+enum maitred_invoice_content {
+    MAITRED_INVOICE_CONTENT_SELLER_TAX_NUMBER = 1,
+    MAITRED_INVOICE_CONTENT_SELLER_COUNTRY = 2,
+    MAITRED_INVOICE_CONTENT_BUYER_ADDRESS = 3,
+    MAITRED_INVOICE_CONTENT_EXEMPTION_NOTE = 4,
+    MAITRED_INVOICE_CONTENT_EXCHANGE_RATE = 5
+};
+static inline const char *maitred_invoice_content_name (enum maitred_invoice_content value)
+{
+    switch (value + 0LL) {
+    case 1: return "seller_tax_number";
+    case 2: return "seller_country";
+    case 3: return "buyer_address";
+    case 4: return "exemption_note";
+    case 5: return "exchange_rate";
+    default: return "unknown";
+    }
+}
+
 /* An invoice, or a credit note that reverses one with the opposite amounts. Neither is ever changed. Each provider's
  * invoices and credit notes are numbered together from 1, without gaps. A restore begins a new series at a higher number. */
 struct maitred_invoice {
@@ -1146,10 +1218,10 @@ struct maitred_invoice {
     enum maitred_invoice_kind kind;
     uint32_t day; /* the date of issue, in the provider's time zone */
     uint64_t issued_ms;
-    struct maitre_id about; /* the reservation or order */
+    struct maitre_id about; /* the reservation or order; of several, the first */
     struct maitre_id whole; /* optional; the reservation in another shard that `about` is a part of */
     const char *reference; /* the booking reference */
-    struct maitre_id customer;
+    struct maitre_id customer; /* all zeros if its bookings have different customers */
     const char *seller_name;
     const char *seller_address;
     const char *seller_tax_number; /* optional */
@@ -1174,6 +1246,36 @@ struct maitred_invoice {
     size_t lines_count;
     bool has_refunding_minor;
     uint64_t refunding_minor; /* the part of paid_minor whose refund was pending; absent: nothing */
+    const char *label; /* optional; the number as it is printed; absent: the bare number */
+    const char *credits_label; /* optional */
+    bool has_credits_day;
+    uint32_t credits_day; /* the date of the invoice that it reverses */
+    const char *credited_by_label; /* optional; in replies only */
+    const struct maitred_invoice_booking *bookings; /* optional */
+    size_t bookings_count;
+    bool has_separate;
+    bool separate; /* the buyer pays separately from the guest */
+    const char *language; /* optional */
+    const char *seller_country; /* optional */
+    const char *buyer_country; /* optional */
+    const char *buyer_reference; /* optional */
+    bool has_due_day;
+    uint32_t due_day;
+    const char *iban; /* optional */
+    const char *bic; /* optional */
+    const char *footer; /* optional */
+    const char *exemption_note; /* optional; why the lines at 0 % have no VAT */
+    const char *tax_currency; /* optional; in which the seller declares VAT, if that is another currency */
+    uint64_t exchange_millionths; /* optional */
+    bool has_converted_tax_minor;
+    int64_t converted_tax_minor; /* the VAT in tax_currency */
+    const enum maitred_invoice_content *missing; /* optional; required content that it lacks */
+    size_t missing_count;
+    bool has_unpaid_minor;
+    uint64_t unpaid_minor; /* in replies only: what is left to pay now; only in an invoice that is not reversed */
+    const char *const *mailed_to; /* optional; in replies only: for the desk: the addresses of invoice.Send, until the guest's data is erased */
+    size_t mailed_to_count;
+    struct maitre_bytes logo; /* optional; in replies only: the provider's present one, if with_logo is set */
 };
 
 #define MAITRED_PROVIDER_KIND_HOTEL MAITRE_ENUM (maitre_provider_kind, 1)
@@ -1361,6 +1463,31 @@ struct maitred_photo {
     uint32_t height;
     uint32_t size; /* of the file, in bytes */
     const char *caption; /* optional; also the alternative text */
+    bool has_logo;
+    bool logo; /* it is the provider's logo */
+};
+
+/* The right that a link came from: a membership of the provider, or the role operator or admin of an account or API key */
+enum maitred_link_right {
+    MAITRED_LINK_RIGHT_MEMBER = 1,
+    MAITRED_LINK_RIGHT_OPERATOR_ACCOUNT = 2,
+    MAITRED_LINK_RIGHT_OPERATOR_KEY = 3
+};
+static inline const char *maitred_link_right_name (enum maitred_link_right value)
+{
+    switch (value + 0LL) {
+    case 1: return "member";
+    case 2: return "operator_account";
+    case 3: return "operator_key";
+    default: return "unknown";
+    }
+}
+
+struct maitred_link_maker {
+    struct maitre_id who; /* the account or API key */
+    enum maitred_link_right right;
+    bool has_member_since_ms;
+    uint64_t member_since_ms; /* stored only: tells their membership from a later one */
 };
 
 /* From rules-2 on: a request holds what it asks for until the provider approves or declines it; who joins the waitlist for what is sold out
@@ -1492,29 +1619,6 @@ struct maitred_feed_event {
     bool with_series; /* one call changed several bookings of a series, and this is not the earliest of them */
 };
 
-/* The right that a link came from: a membership of the provider, or the role operator or admin of an account or API key */
-enum maitred_link_right {
-    MAITRED_LINK_RIGHT_MEMBER = 1,
-    MAITRED_LINK_RIGHT_OPERATOR_ACCOUNT = 2,
-    MAITRED_LINK_RIGHT_OPERATOR_KEY = 3
-};
-static inline const char *maitred_link_right_name (enum maitred_link_right value)
-{
-    switch (value + 0LL) {
-    case 1: return "member";
-    case 2: return "operator_account";
-    case 3: return "operator_key";
-    default: return "unknown";
-    }
-}
-
-struct maitred_link_maker {
-    struct maitre_id who; /* the account or API key */
-    enum maitred_link_right right;
-    bool has_member_since_ms;
-    uint64_t member_since_ms; /* stored only: tells their membership from a later one */
-};
-
 /* The amount due to a provider for a booking. */
 struct maitred_bill {
     struct maitre_id about;
@@ -1542,6 +1646,42 @@ struct maitred_bill {
     bool has_fees_given_minor;
     uint64_t fees_given_minor; /* stored only: the part of given_minor that was for fees */
 };
+
+/* What was sold, or from `cash` on how it was paid */
+enum maitred_posting_kind {
+    MAITRED_POSTING_KIND_ITEM = 1,
+    MAITRED_POSTING_KIND_EXTRA = 2,
+    MAITRED_POSTING_KIND_CHARGE = 3,
+    MAITRED_POSTING_KIND_DISCOUNT = 4,
+    MAITRED_POSTING_KIND_DELIVERY = 5,
+    MAITRED_POSTING_KIND_FEE = 6,
+    MAITRED_POSTING_KIND_GOODWILL = 7,
+    MAITRED_POSTING_KIND_CASH = 8,
+    MAITRED_POSTING_KIND_TERMINAL = 9,
+    MAITRED_POSTING_KIND_TRANSFER = 10,
+    MAITRED_POSTING_KIND_IMPORTED = 11,
+    MAITRED_POSTING_KIND_CARD = 12,
+    MAITRED_POSTING_KIND_WALLET = 13
+};
+static inline const char *maitred_posting_kind_name (enum maitred_posting_kind value)
+{
+    switch (value + 0LL) {
+    case 1: return "item";
+    case 2: return "extra";
+    case 3: return "charge";
+    case 4: return "discount";
+    case 5: return "delivery";
+    case 6: return "fee";
+    case 7: return "goodwill";
+    case 8: return "cash";
+    case 9: return "terminal";
+    case 10: return "transfer";
+    case 11: return "imported";
+    case 12: return "card";
+    case 13: return "wallet";
+    default: return "unknown";
+    }
+}
 
 /* ---- where the library finds the fields: nothing to read */
 
@@ -1817,6 +1957,11 @@ MAITRE_FIELDS maitred_commitment_fields[] = {
     {13, sizeof (bool), offsetof (struct maitred_commitment, detached), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_commitment_layout = {sizeof (struct maitred_commitment), 13, maitred_commitment_fields};
+MAITRE_FIELDS maitred_accepted_terms_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_accepted_terms, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_accepted_terms, revision), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_accepted_terms_layout = {sizeof (struct maitred_accepted_terms), 2, maitred_accepted_terms_fields};
 MAITRE_FIELDS maitred_registered_guest_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_registered_guest, name), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_registered_guest, item), MAITRE_ALONE, NULL},
@@ -1887,9 +2032,11 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {410, sizeof (struct maitre_id), offsetof (struct maitred_reservation, series), MAITRE_ALONE, NULL},
     {411, sizeof (bool), offsetof (struct maitred_reservation, pay_later), offsetof (struct maitred_reservation, has_pay_later), NULL},
     {412, sizeof (struct maitre_id), offsetof (struct maitred_reservation, replaces), MAITRE_ALONE, NULL},
+    {470, sizeof (uint64_t), offsetof (struct maitred_reservation, readdressed_ms), offsetof (struct maitred_reservation, has_readdressed_ms), NULL},
+    {471, sizeof (struct maitred_accepted_terms), offsetof (struct maitred_reservation, accepted_terms), offsetof (struct maitred_reservation, accepted_terms_count), &maitred_accepted_terms_layout},
     {480, sizeof (struct maitred_registered_guest), offsetof (struct maitred_reservation, guests), offsetof (struct maitred_reservation, guests_count), &maitred_registered_guest_layout},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 59, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 61, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},
@@ -1953,8 +2100,10 @@ MAITRE_FIELDS maitred_order_fields[] = {
     {402, sizeof (uint64_t), offsetof (struct maitred_order, discount_minor), offsetof (struct maitred_order, has_discount_minor), NULL},
     {403, sizeof (uint64_t), offsetof (struct maitred_order, refunded_minor), offsetof (struct maitred_order, has_refunded_minor), NULL},
     {404, sizeof (uint64_t), offsetof (struct maitred_order, minimum_minor), offsetof (struct maitred_order, has_minimum_minor), NULL},
+    {470, sizeof (uint64_t), offsetof (struct maitred_order, readdressed_ms), offsetof (struct maitred_order, has_readdressed_ms), NULL},
+    {471, sizeof (struct maitred_accepted_terms), offsetof (struct maitred_order, accepted_terms), offsetof (struct maitred_order, accepted_terms_count), &maitred_accepted_terms_layout},
 };
-MAITRE_LAYOUT maitred_order_layout = {sizeof (struct maitred_order), 37, maitred_order_fields};
+MAITRE_LAYOUT maitred_order_layout = {sizeof (struct maitred_order), 39, maitred_order_fields};
 MAITRE_FIELDS maitred_member_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_member, provider), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_member, member), MAITRE_ALONE, NULL},
@@ -1962,8 +2111,9 @@ MAITRE_FIELDS maitred_member_fields[] = {
     {4, sizeof (const char *), offsetof (struct maitred_member, login), MAITRE_ALONE, NULL},
     {5, sizeof (uint64_t), offsetof (struct maitred_member, since_ms), MAITRE_ALONE, NULL},
     {6, sizeof (struct maitre_id), offsetof (struct maitred_member, added_by), MAITRE_ALONE, NULL},
+    {470, sizeof (enum maitred_staff_job), offsetof (struct maitred_member, job), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_member_layout = {sizeof (struct maitred_member), 6, maitred_member_fields};
+MAITRE_LAYOUT maitred_member_layout = {sizeof (struct maitred_member), 7, maitred_member_fields};
 MAITRE_FIELDS maitred_talker_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_talker, person), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_talker, login), MAITRE_ALONE, NULL},
@@ -2031,11 +2181,13 @@ MAITRE_FIELDS maitred_payment_fields[] = {
     {247, sizeof (struct maitred_pay_reversal), offsetof (struct maitred_payment, reversals), offsetof (struct maitred_payment, reversals_count), &maitred_pay_reversal_layout},
     {300, sizeof (bool), offsetof (struct maitred_payment, confirm), offsetof (struct maitred_payment, has_confirm), NULL},
     {310, sizeof (enum maitred_pay_tender), offsetof (struct maitred_payment, tender), MAITRE_ALONE, NULL},
+    {340, sizeof (bool), offsetof (struct maitred_payment, written_off), offsetof (struct maitred_payment, has_written_off), NULL},
     {400, sizeof (uint64_t), offsetof (struct maitred_payment, reversed_ms), offsetof (struct maitred_payment, has_reversed_ms), NULL},
     {401, sizeof (uint64_t), offsetof (struct maitred_payment, given_minor), offsetof (struct maitred_payment, has_given_minor), NULL},
     {402, sizeof (uint64_t), offsetof (struct maitred_payment, from_till_minor), offsetof (struct maitred_payment, has_from_till_minor), NULL},
+    {460, sizeof (uint64_t), offsetof (struct maitred_payment, invoice), offsetof (struct maitred_payment, has_invoice), NULL},
 };
-MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 28, maitred_payment_fields};
+MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 30, maitred_payment_fields};
 MAITRE_FIELDS maitred_ledger_entry_fields[] = {
     {1, sizeof (enum maitred_account_kind), offsetof (struct maitred_ledger_entry, kind), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_ledger_entry, currency), MAITRE_ALONE, NULL},
@@ -2048,6 +2200,16 @@ MAITRE_FIELDS maitred_ledger_entry_fields[] = {
     {9, sizeof (const char *), offsetof (struct maitred_ledger_entry, note), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_ledger_entry_layout = {sizeof (struct maitred_ledger_entry), 9, maitred_ledger_entry_fields};
+MAITRE_FIELDS maitred_contact_change_fields[] = {
+    {1, sizeof (uint64_t), offsetof (struct maitred_contact_change, version), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitred_contact), offsetof (struct maitred_contact_change, before), MAITRE_ALONE, &maitred_contact_layout},
+    {3, sizeof (struct maitred_contact), offsetof (struct maitred_contact_change, after), MAITRE_ALONE, &maitred_contact_layout},
+};
+MAITRE_LAYOUT maitred_contact_change_layout = {sizeof (struct maitred_contact_change), 3, maitred_contact_change_fields};
+MAITRE_FIELDS maitred_contact_changes_fields[] = {
+    {1, sizeof (struct maitred_contact_change), offsetof (struct maitred_contact_changes, changes), offsetof (struct maitred_contact_changes, changes_count), &maitred_contact_change_layout},
+};
+MAITRE_LAYOUT maitred_contact_changes_layout = {sizeof (struct maitred_contact_changes), 1, maitred_contact_changes_fields};
 MAITRE_FIELDS maitred_invoice_tax_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_invoice_tax, tax_rate), MAITRE_ALONE, NULL},
     {2, sizeof (int64_t), offsetof (struct maitred_invoice_tax, net_minor), MAITRE_ALONE, NULL},
@@ -2065,6 +2227,13 @@ MAITRE_FIELDS maitred_invoice_line_fields[] = {
     {7, sizeof (uint32_t), offsetof (struct maitred_invoice_line, tax_rate), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_invoice_line_layout = {sizeof (struct maitred_invoice_line), 7, maitred_invoice_line_fields};
+MAITRE_FIELDS maitred_invoice_booking_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_invoice_booking, about), MAITRE_ALONE, NULL},
+    {2, sizeof (struct maitre_id), offsetof (struct maitred_invoice_booking, whole), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_invoice_booking, reference), MAITRE_ALONE, NULL},
+    {4, sizeof (uint32_t), offsetof (struct maitred_invoice_booking, line_count), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_invoice_booking_layout = {sizeof (struct maitred_invoice_booking), 4, maitred_invoice_booking_fields};
 MAITRE_FIELDS maitred_invoice_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_invoice, provider), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_invoice, number), MAITRE_ALONE, NULL},
@@ -2094,8 +2263,30 @@ MAITRE_FIELDS maitred_invoice_fields[] = {
     {26, sizeof (struct maitred_invoice_tax), offsetof (struct maitred_invoice, taxes), offsetof (struct maitred_invoice, taxes_count), &maitred_invoice_tax_layout},
     {27, sizeof (struct maitred_invoice_line), offsetof (struct maitred_invoice, lines), offsetof (struct maitred_invoice, lines_count), &maitred_invoice_line_layout},
     {28, sizeof (uint64_t), offsetof (struct maitred_invoice, refunding_minor), offsetof (struct maitred_invoice, has_refunding_minor), NULL},
+    {400, sizeof (const char *), offsetof (struct maitred_invoice, label), MAITRE_ALONE, NULL},
+    {401, sizeof (const char *), offsetof (struct maitred_invoice, credits_label), MAITRE_ALONE, NULL},
+    {402, sizeof (uint32_t), offsetof (struct maitred_invoice, credits_day), offsetof (struct maitred_invoice, has_credits_day), NULL},
+    {403, sizeof (const char *), offsetof (struct maitred_invoice, credited_by_label), MAITRE_ALONE, NULL},
+    {404, sizeof (struct maitred_invoice_booking), offsetof (struct maitred_invoice, bookings), offsetof (struct maitred_invoice, bookings_count), &maitred_invoice_booking_layout},
+    {405, sizeof (bool), offsetof (struct maitred_invoice, separate), offsetof (struct maitred_invoice, has_separate), NULL},
+    {406, sizeof (const char *), offsetof (struct maitred_invoice, language), MAITRE_ALONE, NULL},
+    {407, sizeof (const char *), offsetof (struct maitred_invoice, seller_country), MAITRE_ALONE, NULL},
+    {408, sizeof (const char *), offsetof (struct maitred_invoice, buyer_country), MAITRE_ALONE, NULL},
+    {409, sizeof (const char *), offsetof (struct maitred_invoice, buyer_reference), MAITRE_ALONE, NULL},
+    {410, sizeof (uint32_t), offsetof (struct maitred_invoice, due_day), offsetof (struct maitred_invoice, has_due_day), NULL},
+    {411, sizeof (const char *), offsetof (struct maitred_invoice, iban), MAITRE_ALONE, NULL},
+    {412, sizeof (const char *), offsetof (struct maitred_invoice, bic), MAITRE_ALONE, NULL},
+    {413, sizeof (const char *), offsetof (struct maitred_invoice, footer), MAITRE_ALONE, NULL},
+    {414, sizeof (const char *), offsetof (struct maitred_invoice, exemption_note), MAITRE_ALONE, NULL},
+    {415, sizeof (const char *), offsetof (struct maitred_invoice, tax_currency), MAITRE_ALONE, NULL},
+    {416, sizeof (uint64_t), offsetof (struct maitred_invoice, exchange_millionths), MAITRE_ALONE, NULL},
+    {417, sizeof (int64_t), offsetof (struct maitred_invoice, converted_tax_minor), offsetof (struct maitred_invoice, has_converted_tax_minor), NULL},
+    {418, sizeof (enum maitred_invoice_content), offsetof (struct maitred_invoice, missing), offsetof (struct maitred_invoice, missing_count), NULL},
+    {419, sizeof (uint64_t), offsetof (struct maitred_invoice, unpaid_minor), offsetof (struct maitred_invoice, has_unpaid_minor), NULL},
+    {420, sizeof (const char *), offsetof (struct maitred_invoice, mailed_to), offsetof (struct maitred_invoice, mailed_to_count), NULL},
+    {421, sizeof (struct maitre_bytes), offsetof (struct maitred_invoice, logo), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_invoice_layout = {sizeof (struct maitred_invoice), 28, maitred_invoice_fields};
+MAITRE_LAYOUT maitred_invoice_layout = {sizeof (struct maitred_invoice), 50, maitred_invoice_fields};
 MAITRE_FIELDS maitred_application_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_application, user), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_provider_kind), offsetof (struct maitred_application, kind), MAITRE_ALONE, NULL},
@@ -2152,8 +2343,15 @@ MAITRE_FIELDS maitred_photo_fields[] = {
     {4, sizeof (uint32_t), offsetof (struct maitred_photo, height), MAITRE_ALONE, NULL},
     {5, sizeof (uint32_t), offsetof (struct maitred_photo, size), MAITRE_ALONE, NULL},
     {6, sizeof (const char *), offsetof (struct maitred_photo, caption), MAITRE_ALONE, NULL},
+    {470, sizeof (bool), offsetof (struct maitred_photo, logo), offsetof (struct maitred_photo, has_logo), NULL},
 };
-MAITRE_LAYOUT maitred_photo_layout = {sizeof (struct maitred_photo), 6, maitred_photo_fields};
+MAITRE_LAYOUT maitred_photo_layout = {sizeof (struct maitred_photo), 7, maitred_photo_fields};
+MAITRE_FIELDS maitred_link_maker_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_link_maker, who), MAITRE_ALONE, NULL},
+    {2, sizeof (enum maitred_link_right), offsetof (struct maitred_link_maker, right), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_link_maker, member_since_ms), offsetof (struct maitred_link_maker, has_member_since_ms), NULL},
+};
+MAITRE_LAYOUT maitred_link_maker_layout = {sizeof (struct maitred_link_maker), 3, maitred_link_maker_fields};
 MAITRE_FIELDS maitred_avail_obstacle_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_avail_obstacle, status), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_avail_obstacle, reason), MAITRE_ALONE, NULL},
@@ -2208,12 +2406,6 @@ MAITRE_FIELDS maitred_feed_event_fields[] = {
     {410, sizeof (bool), offsetof (struct maitred_feed_event, with_series), offsetof (struct maitred_feed_event, has_with_series), NULL},
 };
 MAITRE_LAYOUT maitred_feed_event_layout = {sizeof (struct maitred_feed_event), 24, maitred_feed_event_fields};
-MAITRE_FIELDS maitred_link_maker_fields[] = {
-    {1, sizeof (struct maitre_id), offsetof (struct maitred_link_maker, who), MAITRE_ALONE, NULL},
-    {2, sizeof (enum maitred_link_right), offsetof (struct maitred_link_maker, right), MAITRE_ALONE, NULL},
-    {3, sizeof (uint64_t), offsetof (struct maitred_link_maker, member_since_ms), offsetof (struct maitred_link_maker, has_member_since_ms), NULL},
-};
-MAITRE_LAYOUT maitred_link_maker_layout = {sizeof (struct maitred_link_maker), 3, maitred_link_maker_fields};
 MAITRE_FIELDS maitred_bill_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_bill, about), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitred_bill_kind), offsetof (struct maitred_bill, kind), MAITRE_ALONE, NULL},

@@ -146,6 +146,36 @@ struct maitred_report_takings_reply {
     struct maitre_bytes page_token; /* optional; absent on the last page, and always over HTTP */
 };
 
+struct maitred_report_lines_request {
+    struct maitre_id provider;
+    uint32_t first_day;
+    uint32_t last_day; /* inclusive; a report covers at most 1100 days */
+    struct maitre_bytes page_token; /* optional; not used over HTTP, where the response has the whole report */
+};
+
+struct maitred_report_line {
+    uint32_t day; /* the last day of the service, or the day of posting if that is later */
+    const char *reference; /* the booking reference */
+    const char *account; /* optional; absent if none of the provider's rules fits */
+    enum maitred_posting_kind kind;
+    const char *name;
+    int64_t amount_minor; /* including VAT; positive for a sale or refund, negative for a payment */
+    bool has_tax_rate;
+    uint32_t tax_rate; /* this and the next two are absent for payments and refunds */
+    bool has_net_minor;
+    int64_t net_minor;
+    bool has_tax_minor;
+    int64_t tax_minor;
+    const char *currency;
+    uint32_t decimals; /* the currency's number of decimals: with 2, an amount of 1250 is 12.50 */
+};
+
+struct maitred_report_lines_reply {
+    const struct maitred_report_line *lines; /* by day */
+    size_t lines_count;
+    struct maitre_bytes page_token; /* optional */
+};
+
 struct maitred_report_guests_request {
     struct maitre_id provider;
     uint32_t first_day;
@@ -292,6 +322,32 @@ MAITRE_FIELDS maitred_report_takings_reply_fields[] = {
     {3, sizeof (struct maitre_bytes), offsetof (struct maitred_report_takings_reply, page_token), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_report_takings_reply_layout = {sizeof (struct maitred_report_takings_reply), 3, maitred_report_takings_reply_fields};
+MAITRE_FIELDS maitred_report_lines_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_report_lines_request, provider), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_report_lines_request, first_day), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_report_lines_request, last_day), MAITRE_ALONE, NULL},
+    {4, sizeof (struct maitre_bytes), offsetof (struct maitred_report_lines_request, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_report_lines_request_layout = {sizeof (struct maitred_report_lines_request), 4, maitred_report_lines_request_fields};
+MAITRE_FIELDS maitred_report_line_fields[] = {
+    {1, sizeof (uint32_t), offsetof (struct maitred_report_line, day), MAITRE_ALONE, NULL},
+    {2, sizeof (const char *), offsetof (struct maitred_report_line, reference), MAITRE_ALONE, NULL},
+    {3, sizeof (const char *), offsetof (struct maitred_report_line, account), MAITRE_ALONE, NULL},
+    {4, sizeof (enum maitred_posting_kind), offsetof (struct maitred_report_line, kind), MAITRE_ALONE, NULL},
+    {5, sizeof (const char *), offsetof (struct maitred_report_line, name), MAITRE_ALONE, NULL},
+    {6, sizeof (int64_t), offsetof (struct maitred_report_line, amount_minor), MAITRE_ALONE, NULL},
+    {7, sizeof (uint32_t), offsetof (struct maitred_report_line, tax_rate), offsetof (struct maitred_report_line, has_tax_rate), NULL},
+    {8, sizeof (int64_t), offsetof (struct maitred_report_line, net_minor), offsetof (struct maitred_report_line, has_net_minor), NULL},
+    {9, sizeof (int64_t), offsetof (struct maitred_report_line, tax_minor), offsetof (struct maitred_report_line, has_tax_minor), NULL},
+    {10, sizeof (const char *), offsetof (struct maitred_report_line, currency), MAITRE_ALONE, NULL},
+    {11, sizeof (uint32_t), offsetof (struct maitred_report_line, decimals), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_report_line_layout = {sizeof (struct maitred_report_line), 11, maitred_report_line_fields};
+MAITRE_FIELDS maitred_report_lines_reply_fields[] = {
+    {1, sizeof (struct maitred_report_line), offsetof (struct maitred_report_lines_reply, lines), offsetof (struct maitred_report_lines_reply, lines_count), &maitred_report_line_layout},
+    {2, sizeof (struct maitre_bytes), offsetof (struct maitred_report_lines_reply, page_token), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_report_lines_reply_layout = {sizeof (struct maitred_report_lines_reply), 2, maitred_report_lines_reply_fields};
 MAITRE_FIELDS maitred_report_guests_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_report_guests_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_report_guests_request, first_day), MAITRE_ALONE, NULL},
@@ -345,6 +401,11 @@ MAITRED_LIST (maitred_report_sales_totals, "report.Sales", 2, maitred_report_sal
 MAITRED_CALL (maitred_report_takings, "report.Takings", maitred_report_takings_request, maitred_report_takings_reply)
 MAITRED_LIST (maitred_report_takings_days, "report.Takings", 1, maitred_report_takings_request, maitred_report_takings_reply, struct maitred_report_takings_row)
 MAITRED_LIST (maitred_report_takings_totals, "report.Takings", 2, maitred_report_takings_request, maitred_report_takings_reply, struct maitred_report_takings_row)
+
+/* Lists all sales, payments and refunds of a range of days with the provider's account numbers, for its accountant.
+ * who: the provider's owner and staff, operators; touches: reads its bookings' folios */
+MAITRED_CALL (maitred_report_lines, "report.Lines", maitred_report_lines_request, maitred_report_lines_reply)
+MAITRED_LIST (maitred_lines, "report.Lines", 1, maitred_report_lines_request, maitred_report_lines_reply, struct maitred_report_line)
 
 /* Reports arrivals, person-nights and city tax for each night and in total, optionally by country.
  * who: the provider's owner and staff, operators; touches: reads its reservations and their guest lists */

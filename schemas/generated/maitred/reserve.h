@@ -33,6 +33,8 @@ struct maitred_reserve_create_request {
     bool has_pay_later;
     bool pay_later; /* with the mode request: providers approve before their deposits are paid. It then becomes a hold, which the last deposit confirms */
     struct maitre_id replaces; /* optional; with the mode request: the booking that is to move to these items. Once approved it becomes a hold, and reserve.Move of that booking takes it over */
+    const struct maitred_accepted_terms *accepted_terms; /* optional; the legal texts that were shown; refuse (TERMS_CHANGED) if there are newer ones */
+    size_t accepted_terms_count;
 };
 
 struct maitred_reserve_confirm_request {
@@ -185,6 +187,9 @@ struct maitred_reserve_guest_key_reply {
     struct maitre_id reservation;
     struct maitre_id customer;
     const char *token; /* optional */
+    bool has_readdressed_ms;
+    uint64_t readdressed_ms; /* the token carries it, and works until the address is replaced again */
+    const char *email; /* optional; with readdressed_ms: the only address that the token may be sent to */
 };
 
 enum maitred_reserve_day_list {
@@ -322,8 +327,9 @@ MAITRE_FIELDS maitred_reserve_create_request_fields[] = {
     {410, sizeof (const char *), offsetof (struct maitred_reserve_create_request, unit), MAITRE_ALONE, NULL},
     {411, sizeof (bool), offsetof (struct maitred_reserve_create_request, pay_later), offsetof (struct maitred_reserve_create_request, has_pay_later), NULL},
     {412, sizeof (struct maitre_id), offsetof (struct maitred_reserve_create_request, replaces), MAITRE_ALONE, NULL},
+    {471, sizeof (struct maitred_accepted_terms), offsetof (struct maitred_reserve_create_request, accepted_terms), offsetof (struct maitred_reserve_create_request, accepted_terms_count), &maitred_accepted_terms_layout},
 };
-MAITRE_LAYOUT maitred_reserve_create_request_layout = {sizeof (struct maitred_reserve_create_request), 17, maitred_reserve_create_request_fields};
+MAITRE_LAYOUT maitred_reserve_create_request_layout = {sizeof (struct maitred_reserve_create_request), 18, maitred_reserve_create_request_fields};
 MAITRE_FIELDS maitred_reserve_confirm_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_confirm_request, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_reserve_item), offsetof (struct maitred_reserve_confirm_request, items), offsetof (struct maitred_reserve_confirm_request, items_count), &maitred_reserve_item_layout},
@@ -416,8 +422,10 @@ MAITRE_FIELDS maitred_reserve_guest_key_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_guest_key_reply, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_reserve_guest_key_reply, customer), MAITRE_ALONE, NULL},
     {3, sizeof (const char *), offsetof (struct maitred_reserve_guest_key_reply, token), MAITRE_ALONE, NULL},
+    {470, sizeof (uint64_t), offsetof (struct maitred_reserve_guest_key_reply, readdressed_ms), offsetof (struct maitred_reserve_guest_key_reply, has_readdressed_ms), NULL},
+    {471, sizeof (const char *), offsetof (struct maitred_reserve_guest_key_reply, email), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_reserve_guest_key_reply_layout = {sizeof (struct maitred_reserve_guest_key_reply), 3, maitred_reserve_guest_key_reply_fields};
+MAITRE_LAYOUT maitred_reserve_guest_key_reply_layout = {sizeof (struct maitred_reserve_guest_key_reply), 5, maitred_reserve_guest_key_reply_fields};
 MAITRE_FIELDS maitred_reserve_list_day_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reserve_list_day_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_reserve_list_day_request, day), offsetof (struct maitred_reserve_list_day_request, has_day), NULL},

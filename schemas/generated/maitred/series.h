@@ -23,6 +23,8 @@ struct maitred_series_create_request {
     const struct maitred_contact *contact_defaults; /* optional; leave it out: the node sets it from the caller's profile */
     bool has_expected_total_minor;
     uint64_t expected_total_minor; /* the total of all dates that was shown; refuse (PRICE_CHANGED) if it is different now */
+    const struct maitred_accepted_terms *accepted_terms; /* optional; the legal texts that were shown; refuse (TERMS_CHANGED) if there are newer ones */
+    size_t accepted_terms_count;
 };
 
 struct maitred_series_date {
@@ -88,8 +90,9 @@ MAITRE_FIELDS maitred_series_create_request_fields[] = {
     {9, sizeof (struct maitred_contact), offsetof (struct maitred_series_create_request, contact), MAITRE_POINTER, &maitred_contact_layout},
     {10, sizeof (struct maitred_contact), offsetof (struct maitred_series_create_request, contact_defaults), MAITRE_POINTER, &maitred_contact_layout},
     {11, sizeof (uint64_t), offsetof (struct maitred_series_create_request, expected_total_minor), offsetof (struct maitred_series_create_request, has_expected_total_minor), NULL},
+    {471, sizeof (struct maitred_accepted_terms), offsetof (struct maitred_series_create_request, accepted_terms), offsetof (struct maitred_series_create_request, accepted_terms_count), &maitred_accepted_terms_layout},
 };
-MAITRE_LAYOUT maitred_series_create_request_layout = {sizeof (struct maitred_series_create_request), 11, maitred_series_create_request_fields};
+MAITRE_LAYOUT maitred_series_create_request_layout = {sizeof (struct maitred_series_create_request), 12, maitred_series_create_request_fields};
 MAITRE_FIELDS maitred_series_date_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_series_date, day), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_reserve_item), offsetof (struct maitred_series_date, item), MAITRE_POINTER, &maitred_reserve_item_layout},
