@@ -6,6 +6,7 @@
 #include <cmocka.h>
 
 #include "schemas/generated/person.h"
+#include "schemas/generated/privacy.h"
 #include "schemas/generated/report.h"
 #include "test/support/pricing_world.h"
 
@@ -147,6 +148,11 @@ static void test_guest_list__is_the_desks_and_is_erased (void **state)
     assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_UPDATE, &staff, &update), STATUS_OK);
     assert_int_equal (get (&staff, &created).guests_count, 1);
     assert_int_equal (get (&alice, &created).guests_count, 0);
+    struct privacy_export_reply exported;
+    assert_int_equal (
+        world_read (w, METHOD_NUMBER_PRIVACY_EXPORT, &alice, &(struct privacy_request){created}), STATUS_OK);
+    world_reply (w, &privacy_export_reply_type, &exported);
+    assert_int_equal (exported.guest_lists_count, 1);
     struct report_guests_row total = report (true).totals[0];
     assert_true (bytes_equal (total.country, guest.country) && total.person_nights == 4);
     assert_int_equal (world_call (w, METHOD_NUMBER_AUTH_ERASE, &admin,

@@ -3,6 +3,7 @@
 #include "node/services/accounts/person/person.h"
 
 #include "node/services/accounts/contact/contact.h"
+#include "node/services/accounts/contact/contact_guests.h"
 #include "node/services/accounts/contact/contact_retention.h"
 #include "node/services/accounts/members/members.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
@@ -114,6 +115,9 @@ void person_export_booking_read (struct service_call *call)
         reserve_show_part (call, &data->reservation, &part);
         reserve_show_row (call, &data->reservation);
     }
+    if (booking->is_customer)
+        data->guest_lists_count = contact_guests_load_all (call, &request->about, &data->guest_lists);
+    data->has_guest_lists = data->guest_lists_count > 0;
     data->has_contact_changes = service_load (call, &key, &contact_changes_type, &data->contact_changes);
     service_reply_ok (call, &privacy_export_reply_type, data);
 }
