@@ -85,6 +85,11 @@ async function load (browser, storageState, path) {
 }
 
 const { hotel, restaurant, booking } = await fill ();
+const began = performance.now ();
+const month = await fetch (`${url}/v1/reports/${hotel}/lines.csv?first_day=${day (-31)}&last_day=${day (-1)}`, { headers: { authorization: `Bearer ${token}` } });
+if (!month.ok) throw new Error (await month.text ());
+const lines = (await month.text ()).split ("\n").length - 2;
+console.log (JSON.stringify ({ workload: "site", page: "a month's export", usable_ms: Math.round (performance.now () - began), lines }));
 const browser = await createRequire (`${BIN}/npm/`) ("playwright-core").chromium.launch ({
   executablePath: process.env.CHROMIUM ?? execFileSync ("sh", ["-c", "command -v chromium"], { encoding: "utf8" }).trim (),
   args: ["--disable-gpu", "--disable-background-networking"],
@@ -95,7 +100,7 @@ try {
   const stay = `from=${day (30)}&to=${day (33)}&adults=2`;
   const pages = {
     home: "/", search: `/search?${stay}`, hotel: `/${hotel}?${stay}`, menu: `/${restaurant}/menu`,
-    ...Object.fromEntries (["today", "plan", "bookings", "housekeeping", "rates", "reports"].map (name => [name, `/staff/${hotel}/${name}`])),
+    ...Object.fromEntries (["today", "plan", "bookings", "housekeeping", "rates", "invoices", "reports"].map (name => [name, `/staff/${hotel}/${name}`])),
     booking: `/staff/${hotel}/bookings/${booking}`, kitchen: `/staff/${restaurant}/kitchen`, dishes: `/staff/${restaurant}/dishes`,
   };
   for (const [name, path] of Object.entries (pages)) {
