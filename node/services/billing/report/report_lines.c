@@ -11,6 +11,7 @@
 #define ROW_BYTES 96 /* as encoded, at most, without the name */
 #define ENTRY_BYTES_MAX (FOLIO_ENTRY_LINES_COUNT_MAX * (ROW_BYTES + INVOICE_LINE_NAME_LEN_MAX))
 #define PAGE_BYTES ((REPORT_LINES_REPLY_LINES_COUNT_MAX - FOLIO_ENTRY_LINES_COUNT_MAX) * (size_t) ROW_BYTES)
+#define OPENING_STEPS 6 /* composing an entry costs as much as reading this many */
 #define INDEX_KEY_BYTES (1 + 2 * ID_SIZE + 8)
 
 _Static_assert(
@@ -146,8 +147,12 @@ static enum service_row add_unchanged (struct service_call *call, void *argument
         return SERVICE_ROW_FULL;
     if (service_exists (call, &key) || !folio_load (call, id, BILL_KIND_RESERVATION, &booking))
         return SERVICE_ROW_SKIPPED;
+    size_t steps = OPENING_STEPS;
+    for (size_t i = 0; i < booking.reservation->items_count; i++)
+        steps += reserve_item_count (&booking.reservation->items[i]) / 32;
     for (size_t number = 1, mark = call->arena->used; journal_read (call, booking, number, &entry);
-         number++, list->steps++, call->arena->used = mark) {
+         number++, call->arena->used = mark) {
+        list->steps += steps;
         if (id_equal (&entry.provider, &list->settings.provider)) {
             add_entry (list, id, &entry);
             break;
