@@ -158,7 +158,8 @@ static void put_payment (struct ubl *ubl)
     for (size_t i = 0; i < invoice->iban.len && len < sizeof iban; i++)
         if (invoice->iban.data[i] != ' ')
             iban[len++] = invoice->iban.data[i];
-    if (invoice->has_credits) { /* BR-CO-25 */
+    if (invoice->has_credits) { /* BR-CO-25. Some readers take no terms without a means; 1 is "not defined" */
+        put_within (ubl, "cac:PaymentMeans", "cbc:PaymentMeansCode", BYTES_LITERAL ("1"));
         put_within (ubl, "cac:PaymentTerms", "cbc:Note", bytes_text (document_title (invoice).s));
     } else if (len > 0) {
         begin (ubl, "cac:PaymentMeans");

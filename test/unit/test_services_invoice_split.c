@@ -354,6 +354,29 @@ static void test_lines__have_each_sale_and_payment_once_with_its_account (void *
     assert_accounts (today, today + 999, (int64_t[]){2100, 31900, -9900, 2100});
 }
 
+static void test_lines__of_one_day_fill_several_pages (void **state)
+{
+    (void) state;
+    struct account_rule all = {.account = BYTES_LITERAL ("0")};
+    struct reserve_item items[16];
+    char name[NAME_TEXT_LEN_MAX];
+    assert_int_equal (
+        set ((struct invoice_settings){.has_accounts = true, .accounts = &all, .accounts_count = 1}), STATUS_OK);
+    for (size_t i = 0; i < 16; i++) {
+        struct put_offer_request request = nights_request (&hotel, 70);
+        request.name = bytes_of (memset (name, 'a' + (int) i, sizeof name), sizeof name);
+        request.price_minor = 1;
+        struct id offer = world_put_offer (w, &request);
+        items[i] = world_item (&offer, today, 1, 1);
+    }
+    for (size_t i = 0; i < 70; i++) {
+        struct id stay = book_items (&alice, items, 16);
+        if (i % 2 == 0) /* this stores its entries */
+            assert_int_equal (attend (METHOD_NUMBER_RESERVE_CHECK_IN, &desk, &stay), STATUS_OK);
+    }
+    assert_accounts (today, today, (int64_t[]){1120, 0, 0, 0});
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (name, books_setup, teardown)
 
 int main (void)
@@ -367,6 +390,7 @@ int main (void)
         TEST (test_invoices__refuse_wrong_lines_and_bookings),
         TEST (test_invoices__have_numbers_that_name_one_document),
         TEST (test_invoices__say_what_they_lack),
+        TEST (test_lines__of_one_day_fill_several_pages),
         TEST (test_lines__have_each_sale_and_payment_once_with_its_account),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
