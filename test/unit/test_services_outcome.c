@@ -79,6 +79,8 @@ static void test_services_outcome__every_reply_fits_a_record_and_an_answer_about
         outcome->reply->encoded_max - codec_field_by_name (outcome->reply, bytes_text ("body"))->max;
     for (size_t i = 0; i < METHOD_COUNT; i++) {
         bool writes = methods[i].class == METHOD_WRITE || methods[i].class == METHOD_SYSTEM_WRITE;
+        if (methods[i].number == METHOD_NUMBER_CATALOG_UNDO_CHANGES)
+            continue; /* its pages end by size, which a static assertion in business_undo.c checks */
         /* A newcomer's list of members comes from the node that he asked, not from the log. Replies to txn.Follow are not recorded. */
         if (writes && methods[i].number != METHOD_NUMBER_CALL_OUTCOME &&
             methods[i].number != METHOD_NUMBER_CLUSTER_JOIN && methods[i].number != METHOD_NUMBER_TXN_FOLLOW)

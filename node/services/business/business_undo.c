@@ -4,6 +4,7 @@
 
 #include "node/services/base/amount.h"
 #include "node/services/base/changes/changes.h"
+#include "node/services/base/outcomes/outcomes.h"
 #include "node/services/base/trial/draft.h"
 #include "node/services/base/trial/trial.h"
 #include "node/services/booking/reserve/reserve.h"
@@ -15,10 +16,11 @@
 #define UNDO_CHANGES_MAX 20 /* in one call */
 #define PREVIEW_CHANGES_MAX 2000
 #define SCANNED_BYTES_MAX ((size_t) 256 * 1024)
-#define PAGE_BYTES 32768 /* with one more change, the reply still fits a request's record */
+#define PAGE_BYTES 28672 /* with one more change, the reply still fits a request's record */
 #define CURSOR_BYTES (8 + 4)
 
-_Static_assert(PAGE_BYTES + PROVIDER_CHANGE_ENCODED_MAX + 1024 <= 65536, "the reply of an undo can be recorded");
+_Static_assert(PAGE_BYTES + PROVIDER_CHANGE_ENCODED_MAX + 2048 <= OUTCOMES_REPLY_BYTES_MAX,
+    "the reply of an undo can be recorded");
 
 static void set_problem (struct provider_change *shown, uint64_t outcome, const char *reason, const char *message)
 {

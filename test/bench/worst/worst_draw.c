@@ -57,5 +57,6 @@ void worst_draw (struct calls_world *world, int64_t count)
 {
     for (size_t i = 0; i < METHOD_COUNT; i++)
         for (int64_t k = 0; k < count && methods[i].class != METHOD_LOCAL; k++)
-            send_drawn (world, &methods[i]);
+            if (methods[i].number != METHOD_NUMBER_CATALOG_SUSPEND) /* it would make all later sales cheap */
+                send_drawn (world, &methods[i]);
 }

@@ -91,10 +91,19 @@ function Content() {
       <PagedList pages={pages} empty={t("No cancellations or price changes in this period.")}>
         {changes => <ChangeTable label={t("Changes")} changes={changes} />}
       </PagedList>
-{newest && (<Dialog wide title={t("Undo the changes by {name}?", { name: nameOf(newest) })} onClose={() => setPreview([])}>
-<p>{t("Refunds stay made, so those amounts are due again. Bookings keep the price at which they were sold.")}</p>
-<ChangeTable label={t("Preview")} changes={preview} preview />
-<div class="row"><ActionButton class="primary" onClick={() => undo(newest)}>{t("Undo these changes")}</ActionButton></div></Dialog>)}
+      {newest && (
+        <Dialog wide title={t("Undo the changes by {name}?", { name: nameOf(newest) })} onClose={() => setPreview([])}>
+          <p>
+            {t("Refunds stay made, so those amounts are due again. Bookings keep the price at which they were sold.")}
+          </p>
+          <ChangeTable label={t("Preview")} changes={preview} preview />
+          <div class="row">
+            <ActionButton class="primary" onClick={() => undo(newest)}>
+              {t("Undo these changes")}
+            </ActionButton>
+          </div>
+        </Dialog>
+      )}
       {done && (
         <Dialog
           title={t("Undone: {count} of {all}", { count: done.length - left.length, all: done.length })}
