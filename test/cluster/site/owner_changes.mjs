@@ -51,7 +51,7 @@ task ("a guest sees that a business is suspended, and keeps the other bookings w
   for (const [i, path] of ["", ...bookings.slice (1).map (id => `/${id}`)].entries ()) {
     await page.goto (`/bookings${path}`);
     if (!path) await follow (page, "Past");
-    await see (page, /Cancelled/);
+    await see (page, /cancelled/i);
     await checkPage (page, `deleted-${i}`);
     assert.deepEqual (await page.getByRole ("alert").allInnerTexts (), []);
   }
