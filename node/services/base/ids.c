@@ -1,5 +1,4 @@
 #include "node/services/base/ids.h"
-#include "node/services/base/deleted/deleted.h"
 
 static const struct {
     const char *name;
@@ -45,7 +44,7 @@ bool ids_is_free (struct service_call *call, const struct id *id, enum id_kind k
     for (enum id_kind other = 0; other < ID_KINDS; other++)
         if (other != kind && names (call, id, other))
             return false;
-    return kind == ID_KIND_USER || !deleted_has (call->state, id);
+    return kind == ID_KIND_USER || !has_row (call, TABLE_DELETED, id);
 }
 
 bool ids_claim (struct service_call *call, const struct id *id, enum id_kind kind)

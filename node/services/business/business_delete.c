@@ -3,8 +3,6 @@
  * one provider at a time. */
 #include "node/services/business/business.h"
 
-#include <stdlib.h>
-
 #include "node/services/base/amount.h"
 #include "node/services/base/deleted/deleted.h"
 #include "node/services/billing/billing.h"
@@ -64,7 +62,8 @@ static void mark (struct service_call *call, struct deletion_record *deletion, c
 static void transfer (struct service_call *call, struct ledger_side from, struct ledger_side to, int64_t amount_minor,
     struct bytes currency)
 {
-    for (uint64_t left = (uint64_t) llabs (amount_minor); left > 0; left = amount_less (left, MINOR_UNITS_MAX))
+    for (uint64_t left = (uint64_t) (amount_minor < 0 ? -amount_minor : amount_minor); left > 0;
+         left = amount_less (left, MINOR_UNITS_MAX))
         ledger_move (call, amount_minor > 0 ? from : to, amount_minor > 0 ? to : from,
             amount_min (left, MINOR_UNITS_MAX), currency, NULL);
 }

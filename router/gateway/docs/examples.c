@@ -148,7 +148,8 @@ static const struct {
     {"preview_close", "{'provider': " HOTEL ", " STORM "}"},
     {"close", "{'provider': " HOTEL ", " STORM ", 'reason': 'Storm'}"},
     {"list_changes", "{'provider': " HOTEL "}"},
-    {"undo_changes", "{'provider': " HOTEL ", 'actor': '0190a1b2c3d400000007a1b2c3d4e5f6', " STORM "}"},
+    {"undo_changes", "{'provider': " HOTEL ", 'actor': '0190a1b2c3d400000007a1b2c3d4e5f6', "
+                     "'starts_at': '2027-06-05T14:00:00Z', 'ends_at': '2027-06-05T16:00:00Z'}"},
     {"suspend_provider", "{'id': " HOTEL ", 'resume': true}"},
     {"add_to_group", "{'provider': " HOTEL ", 'group': 'Members', 'logins': ['bob'], 'last_day': '2058-12-31'}"},
     {"list_groups", "{'provider': " HOTEL ", 'group': 'Members'}"},
