@@ -21,7 +21,13 @@ export function ItemSummary({
     <div class="guest-item">
       {photo && <Photo photo={photo} />}
       <div>
-        <h3>{dotted(countedName(offer?.name ?? "", item.quantity), unit && unitText(unit, offer), plan?.name)}</h3>
+        <h3>
+          {dotted(
+            countedName(offer?.name ?? t("No longer offered"), item.quantity),
+            unit && unitText(unit, offer),
+            plan?.name,
+          )}
+        </h3>
         {offer?.bucket_kind !== "pool" && (
           <p>{dotted(whenText(item, offer?.kind, provider?.zone), dayHoursText(offer))}</p>
         )}
