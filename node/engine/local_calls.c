@@ -62,6 +62,8 @@ static const char *class_name (enum method_class class)
     return "?";
 }
 
+_Static_assert(METHOD_COUNT > REFLECT_REPLY_METHODS_COUNT_MAX, "the first list is full");
+
 static void answer_schema (struct calls *calls, struct call *call)
 {
     struct reflect_method rows[METHOD_COUNT];
@@ -79,7 +81,12 @@ static void answer_schema (struct calls *calls, struct call *call)
             .route = bytes_text (routes[i]),
         };
     }
-    struct reflect_reply reply = {.cddl = bytes_text (schema_text), .methods = rows, .methods_count = METHOD_COUNT};
+    struct reflect_reply reply = {.cddl = bytes_text (schema_text),
+        .methods = rows,
+        .methods_count = REFLECT_REPLY_METHODS_COUNT_MAX,
+        .has_more_methods = true,
+        .more_methods = rows + REFLECT_REPLY_METHODS_COUNT_MAX,
+        .more_methods_count = METHOD_COUNT - REFLECT_REPLY_METHODS_COUNT_MAX};
     call_answer_value (calls, call, &reply);
 }
 

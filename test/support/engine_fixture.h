@@ -241,7 +241,7 @@ static inline void fixture_rot_state (const struct fixture *fixture, uint32_t no
 struct fixture_reply {
     struct reply_header header;
     uint8_t header_bytes[1024];
-    uint8_t body[256 * 1024]; /* reflect.Schema fills a good part of it */
+    uint8_t body[320 * 1024]; /* reflect.Schema fills a good part of it */
     size_t body_len;
 };
 

@@ -477,10 +477,10 @@ const walk = [
   ["cluster.SnapshotClose", "a", () => ({ save: random (16), shard: 1 }), { fine: ["NO_SNAPSHOT", "NOT_LEADER"] }],
 ];
 
-const { methods } = await good ("", "reflect.Schema");
+const { methods, more_methods } = await good ("", "reflect.Schema");
 
 test ("every method is walked, and its schema says who may call it and what it touches", () => {
-  const names = methods.map (method => method.name).sort ();
+  const names = [...methods, ...more_methods].map (method => method.name).sort ();
   assert.deepEqual ([...new Set (walk.map (([name]) => name))].sort (), names);
   const lines = readdirSync (`${root}/schemas`).filter (file => file.endsWith (".cddl"))
     .flatMap (file => readFileSync (`${root}/schemas/${file}`, "utf8").split ("\n"));

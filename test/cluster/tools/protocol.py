@@ -102,7 +102,7 @@ class Client:
         self.socket.send_multipart([cbor2.dumps(bare), cbor2.dumps({})])
         _, body = self.socket.recv_multipart()
         self.schema = Schema(cbor2.loads(body)[1])
-        self.reflected = cbor2.loads(body)[2]
+        self.reflected = cbor2.loads(body)[2] + cbor2.loads(body)[3]
 
     def connect(self, node, kind=zmq.DEALER):
         socket = self.context.socket(kind)
