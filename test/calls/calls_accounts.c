@@ -49,6 +49,8 @@ void calls_draw_accounts (struct calls_world *world, const struct method *method
         break;
     case METHOD_NUMBER_AUTH_LOGIN:
     case METHOD_NUMBER_AUTH_DISABLE_FACTOR:
+        login->has_otp = login->has_otp || method->number == METHOD_NUMBER_AUTH_DISABLE_FACTOR;
+        login->otp = BYTES_LITERAL ("000000");
         if (login->has_otp && calls_chance (world, 70))
             login->otp = calls_chance (world, 80) ? draw_otp (world) : recovery;
         break;

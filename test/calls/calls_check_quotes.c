@@ -77,7 +77,7 @@ static void check_order (struct calls_world *world, const struct calls_call *quo
     const struct order_place_request *request = call->request;
     /* Refusals of the id, the contact, the metadata and the address, which the request for a quote does not have. */
     static const char not_quoted[] =
-        "EXISTS WRONG_PLACEMENT BAD_EMAIL BAD_LANGUAGE BAD_METADATA BAD_HANDOVER UPGRADE_PENDING";
+        "EXISTS WRONG_PLACEMENT BAD_EMAIL BAD_LANGUAGE BAD_METADATA BAD_HANDOVER TERMS_CHANGED UPGRADE_PENDING";
     if (quote->reply.status != STATUS_OK) {
         if (call->reply.status == STATUS_OK)
             calls_fail ("an order is placed whose quote was refused", &request->order);

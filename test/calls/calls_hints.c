@@ -37,6 +37,9 @@ unsigned calls_hint_weight (const struct method *method)
         return 6;
     if (calls_name_in (name, "photo.Create photo.Write catalog.SetShortName"))
         return 5;
+    if (calls_name_in (name, "auth.DisableFactor auth.IssueConfirmation auth.ConfirmEmail catalog.IssueInvitation "
+                             "catalog.AcceptInvitation"))
+        return 5;
     if (calls_name_in (name, "auth.ForgotPassword auth.IssueReset"))
         return 8;
     if (calls_name_in (name, "catalog.Apply catalog.PatchOffer series.Create series.Change avail.Grid"))

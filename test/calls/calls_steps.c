@@ -175,6 +175,11 @@ static const struct calls_person *draw_caller (
 {
     if (calls_chance (world, 18))
         return &world->people[calls_below (world, CALLS_PEOPLE)];
+    if (calls_name_in (call->method->name,
+            "auth.RequestConfirmation auth.ConfirmEmail auth.CloseAccount catalog.AcceptInvitation"))
+        for (size_t i = 0; i < CALLS_PEOPLE; i++)
+            if (world->people[i].name == world->latest_login)
+                return &world->people[i];
     if (calls_name_in (call->method->name, "pay.Report pay.Reconcile"))
         return &world->people[calls_below (world, OPERATOR + 1)];
     if (tries == 0 && calls_chance (world, 80))

@@ -20,13 +20,15 @@ is_gone() { ! is_in "$CLUSTER"/data-*; }
   offer=$(new_offer "$(new_provider hotel Lighthouse)")
   booking=$(ask reservation reserve create "$offer:5" --note "note $canary end")
   for n in 1 2 3; do until_true 20 is_in "$CLUSTER/data-$n/state"; done
-  refused 5 NOT_ENDED privacy erase "$booking"
+  refused 4 NOT_ENDED privacy erase "$booking"
   call reserve cancel "$booking" >/dev/null
   matches "*$canary*" "$(call privacy export "$booking")"
   maitre privacy erase "$booking"
+  maitre bench reserve --clients 2 --seconds 2 --warmup 0 --log "$BATS_TEST_TMPDIR/booked.jsonl" >/dev/null
   until_true 20 is_gone
   for n in 1 2 3; do cluster kill $n; done
   cluster up 3>&-
+  maitre bench verify "$BATS_TEST_TMPDIR/booked.jsonl"
   same '["guest_erasure","guest_export"]' "$(call privacy log Lighthouse | jq -c '[.entries[].action]')"
 }
 

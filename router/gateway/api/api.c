@@ -318,7 +318,8 @@ void api_go_on (struct exchange *exchange)
         exchange->principal = (struct id){0};
         exchange->appointed = false;
     }
-    if (is_write (exchange->method) && !limits_admit_write (exchange))
+    bool is_logged = exchange->method->number == METHOD_NUMBER_PRIVACY_EXPORT; /* by a write */
+    if ((is_write (exchange->method) || is_logged) && !limits_admit_write (exchange))
         return;
     exchange->makes = exchange->route->made != NULL && json_object_get (exchange->input, "id") == NULL;
     if (exchange->makes)

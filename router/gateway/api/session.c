@@ -343,7 +343,8 @@ static void logged_out (struct maitre *client, uint64_t call, const struct maitr
     (void) call;
     exchange->method = method_by_number (METHOD_NUMBER_AUTH_REVOKE);
     exchange->session->ended = exchange->session->changed = true;
-    if (reply->status == MAITRE_OK || reply->status == MAITRE_UNAUTHENTICATED)
+    bool is_deleted = reply->status == MAITRE_NOT_FOUND || reply->status == MAITRE_PERMISSION_DENIED; /* the account */
+    if (reply->status == MAITRE_OK || reply->status == MAITRE_UNAUTHENTICATED || is_deleted)
         tell (exchange);
     else
         problem_from (exchange, reply);

@@ -39,10 +39,10 @@ export function PersonalData({ of: { id, accepted_terms } }: { of: Reservation |
   return (
     <div class="row no-print">
       <AcceptedTerms terms={accepted_terms} />
-      <ActionButton class="quiet small" onClick={async () => downloadJson(await readPersonalData(id), id)}>
+      <ActionButton class="small" onClick={async () => downloadJson(await readPersonalData(id), id)}>
         {t("Download my data")}
       </ActionButton>
-      <ActionButton class="quiet small" onClick={erase}>
+      <ActionButton class="small" onClick={erase}>
         {t("Erase my details")}
       </ActionButton>
     </div>
