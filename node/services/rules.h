@@ -19,6 +19,7 @@
  *   - webhooks and calendars store their maker (base/link.h)
  *   - second factors, confirmed addresses, invitations, jobs, legal texts and the privacy log
  *   - waiting lists are served, and existing stays get their first units, in steps
+ *   - the shifts of a till, and copying an offer's extras and terms
  *   - reservations store stays and commitments, and bookings a folio (client/manual/rules/money.md)
  *   - a part in another shard can be reinstated
  *   - resources, buffers, schedules, closures, series and customer groups */
