@@ -2073,6 +2073,53 @@ const struct codec_type archive_offer_request_type = {
     .arena_max = ARCHIVE_OFFER_REQUEST_ARENA_MAX,
 };
 
+static const struct codec_field copy_to_all_request_fields[] = {
+    {.name = "offer", .key = 1, .kind = CODEC_ID,
+     .expected = "must be an id of 16 bytes",
+     .offset = offsetof (struct copy_to_all_request, offer), .element_size = sizeof (struct id),
+     .min = UINT64_C (16), .max = UINT64_C (16)},
+    {.name = "extras", .key = 2, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct copy_to_all_request, extras), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct copy_to_all_request, has_extras),
+     .min = UINT64_C (0), .max = UINT64_C (1)},
+    {.name = "terms", .key = 3, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct copy_to_all_request, terms), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct copy_to_all_request, has_terms),
+     .min = UINT64_C (0), .max = UINT64_C (1)},
+};
+const struct codec_type copy_to_all_request_type = {
+    .name = "copy_to_all_request",
+    .fields = copy_to_all_request_fields,
+    .field_count = 3,
+    .size = sizeof (struct copy_to_all_request),
+    .depth = 1,
+    .required = UINT64_C (0x1),
+    .encoded_max = COPY_TO_ALL_REQUEST_ENCODED_MAX,
+    .arena_max = COPY_TO_ALL_REQUEST_ARENA_MAX,
+};
+
+static const struct codec_field copy_to_all_reply_fields[] = {
+    {.name = "offers", .key = 1, .kind = CODEC_ID,
+     .expected = "must be an id of 16 bytes",
+     .offset = offsetof (struct copy_to_all_reply, offers), .element_size = sizeof (struct id),
+     .array = true, .count_offset = offsetof (struct copy_to_all_reply, offers_count),
+     .count_min = 0, .count_max = 100,
+     .count_expected = "must have 0..100 elements",
+     .min = UINT64_C (16), .max = UINT64_C (16)},
+};
+const struct codec_type copy_to_all_reply_type = {
+    .name = "copy_to_all_reply",
+    .fields = copy_to_all_reply_fields,
+    .field_count = 1,
+    .size = sizeof (struct copy_to_all_reply),
+    .depth = 1,
+    .required = UINT64_C (0x1),
+    .encoded_max = COPY_TO_ALL_REPLY_ENCODED_MAX,
+    .arena_max = COPY_TO_ALL_REPLY_ARENA_MAX,
+};
+
 static const struct codec_field adjust_capacity_request_fields[] = {
     {.name = "offer", .key = 1, .kind = CODEC_ID,
      .expected = "must be an id of 16 bytes",

@@ -971,6 +971,27 @@ struct archive_offer_request {
 #define ARCHIVE_OFFER_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type archive_offer_request_type;
 
+struct copy_to_all_request {
+    struct id offer; /* the offer to copy from */
+    bool has_extras;
+    bool extras; /* replace the other offers' extras */
+    bool has_terms;
+    bool terms; /* replace their prepayment, deposit, cancellation terms and no-show fee */
+};
+#define COPY_TO_ALL_REQUEST_ENCODED_MAX 23
+#define COPY_TO_ALL_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type copy_to_all_request_type;
+
+struct copy_to_all_reply {
+    struct id *offers; /* 0..100; the other offers of the same kind, period and currency that are not archived */
+    size_t offers_count;
+};
+#define COPY_TO_ALL_REPLY_OFFERS_COUNT_MAX 100
+#define COPY_TO_ALL_REPLY_ENCODED_MAX 1704
+#define COPY_TO_ALL_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 100 * sizeof (struct id) + ARENA_ALIGNMENT)
+extern const struct codec_type copy_to_all_reply_type;
+
 struct adjust_capacity_request {
     struct id offer;
     uint64_t capacity;

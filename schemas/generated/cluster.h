@@ -526,11 +526,16 @@ struct reflect_reply {
     struct bytes cddl;
     struct reflect_method *methods; /* 0..256 */
     size_t methods_count;
+    bool has_more_methods;
+    struct reflect_method *more_methods; /* 1..4096; the rest: released clients accept only 256 in `methods` */
+    size_t more_methods_count;
 };
 #define REFLECT_REPLY_METHODS_COUNT_MAX 256
-#define REFLECT_REPLY_ENCODED_MAX 336651
+#define REFLECT_REPLY_MORE_METHODS_COUNT_MAX 4096
+#define REFLECT_REPLY_ENCODED_MAX 1528591
 #define REFLECT_REPLY_ARENA_MAX (UINT64_C (0) \
-    + 256 * sizeof (struct reflect_method) + ARENA_ALIGNMENT)
+    + 256 * sizeof (struct reflect_method) + ARENA_ALIGNMENT \
+    + 4096 * sizeof (struct reflect_method) + ARENA_ALIGNMENT)
 extern const struct codec_type reflect_reply_type;
 
 struct outcome_request {

@@ -91,7 +91,7 @@ struct refusal {
     bool has_currency;
     struct bytes currency; /* PRICE_CHANGED: the currency of both */
     bool has_offer_name;
-    struct bytes offer_name; /* in the refusal of an order: the name of the dish that it is about */
+    struct bytes offer_name; /* the name of the dish or other offer that the refusal is about */
 };
 #define REFUSAL_ENCODED_MAX 511
 #define REFUSAL_ARENA_MAX (UINT64_C (0))

@@ -51,5 +51,6 @@
 #include "maitred/series.h"
 #include "maitred/groups.h"
 #include "maitred/privacy.h"
+#include "maitred/till.h"
 
 #endif

@@ -799,6 +799,15 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "privacy.Log", .number = 388, .class = METHOD_READ,
      .request = &privacy_log_request_type, .reply = &privacy_log_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "till.Close", .number = 390, .class = METHOD_WRITE,
+     .request = &till_close_request_type, .reply = &till_close_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "till.List", .number = 391, .class = METHOD_READ,
+     .request = &till_list_request_type, .reply = &till_list_reply_type,
+     .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "catalog.CopyToAll", .number = 392, .class = METHOD_WRITE,
+     .request = &copy_to_all_request_type, .reply = &copy_to_all_reply_type,
+     .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
 };
 
 /* Ascending names. */
@@ -868,6 +877,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     89, /* catalog.ClaimOpening */
     219, /* catalog.ClaimShortName */
     232, /* catalog.Close */
+    263, /* catalog.CopyToAll */
     82, /* catalog.DecideApplication */
     168, /* catalog.DeletePromotion */
     216, /* catalog.FindShortName */
@@ -1040,6 +1050,8 @@ static const uint16_t by_name[METHOD_COUNT] = {
     48, /* tables.Covers */
     47, /* tables.Seat */
     45, /* tables.Separate */
+    261, /* till.Close */
+    262, /* till.List */
     228, /* txn.Bills */
     85, /* txn.Follow */
     87, /* txn.Look */
@@ -1329,6 +1341,9 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [386] = 259,
     [387] = 260,
     [388] = 261,
+    [390] = 262,
+    [391] = 263,
+    [392] = 264,
 };
 
 const struct method *method_by_name (struct bytes name)

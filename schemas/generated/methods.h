@@ -36,6 +36,7 @@
 #include "schemas/generated/short_name.h"
 #include "schemas/generated/signup.h"
 #include "schemas/generated/tables.h"
+#include "schemas/generated/till.h"
 #include "schemas/generated/txn.h"
 #include "schemas/generated/units.h"
 #include "schemas/generated/work.h"
@@ -302,12 +303,15 @@ enum method_number {
     METHOD_NUMBER_PRIVACY_ERASE = 386,
     METHOD_NUMBER_PRIVACY_RECORD = 387,
     METHOD_NUMBER_PRIVACY_LOG = 388,
+    METHOD_NUMBER_TILL_CLOSE = 390,
+    METHOD_NUMBER_TILL_LIST = 391,
+    METHOD_NUMBER_CATALOG_COPY_TO_ALL = 392,
 };
 
-#define METHOD_NUMBER_MAX 388
+#define METHOD_NUMBER_MAX 392
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 261
+#define METHOD_COUNT 264
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

@@ -41,6 +41,7 @@
 #include "schemas/generated/signup.h"
 #include "schemas/generated/tables.h"
 #include "schemas/generated/terms.h"
+#include "schemas/generated/till.h"
 #include "schemas/generated/token.h"
 #include "schemas/generated/txn.h"
 #include "schemas/generated/units.h"
@@ -1274,6 +1275,14 @@ const char schema_text[] =
     "  &(offer: 1) => own-id,\n"
     "  ? &(version: 2) => uint,\n"
     "}\n"
+    "copy-to-all-request = {\n"
+    "  &(offer: 1) => own-id,\n"
+    "  ? &(extras: 2) => bool,\n"
+    "  ? &(terms: 3) => bool,\n"
+    "}\n"
+    "copy-to-all-reply = {\n"
+    "  &(offers: 1) => [0*100 entity-id],\n"
+    "}\n"
     "adjust-capacity-request = {\n"
     "  &(offer: 1) => own-id,\n"
     "  &(capacity: 2) => 0..4294967295,\n"
@@ -1315,6 +1324,7 @@ const char schema_text[] =
     "method-catalog-patch-provider = [ \"catalog.PatchProvider\", 240, patch-provider-request, put-reply, \"write\", \"id:provider\" ] .feature \"rules-3\"\n"
     "method-catalog-set-hours = [ \"catalog.SetHours\", 53, set-hours-request, put-reply, \"write\", \"id:provider\" ] .feature \"rules-3\"\n"
     "method-catalog-patch-offer = [ \"catalog.PatchOffer\", 241, patch-offer-request, put-reply, \"write\", \"id:offer\" ] .feature \"rules-3\"\n"
+    "method-catalog-copy-to-all = [ \"catalog.CopyToAll\", 392, copy-to-all-request, copy-to-all-reply, \"write\", \"id:offer\" ] .feature \"rules-4\"\n"
     "method-catalog-set-offer-state = [ \"catalog.SetOfferState\", 34, set-offer-state-request, put-reply, \"write\", \"id:offer\" ]\n"
     "method-catalog-archive-offer = [ \"catalog.ArchiveOffer\", 253, archive-offer-request, put-reply, \"write\", \"id:offer\" ] .feature \"rules-3\"\n"
     "method-catalog-restore-offer = [ \"catalog.RestoreOffer\", 254, archive-offer-request, put-reply, \"write\", \"id:offer\" ] .feature \"rules-3\"\n"
@@ -1335,6 +1345,7 @@ const char schema_text[] =
     "web-set-offer-state = [ \"PUT /v1/offers/{id}/state\", \"catalog.SetOfferState\", \"\", \"\" ]\n"
     "web-archive-offer = [ \"POST /v1/offers/{id}/archive\", \"catalog.ArchiveOffer\", \"\", \"\" ]\n"
     "web-restore-offer = [ \"POST /v1/offers/{id}/restore\", \"catalog.RestoreOffer\", \"\", \"\" ]\n"
+    "web-copy-to-all = [ \"POST /v1/offers/{id}/copy-to-all\", \"catalog.CopyToAll\", \"\", \"\" ]\n"
     "web-adjust-capacity = [ \"PUT /v1/offers/{id}/capacity\", \"catalog.AdjustCapacity\", \"\", \"\" ]\n"
     "unit-count = 0..4294967295\n"
     "avail-query = {\n"
@@ -1616,6 +1627,7 @@ const char schema_text[] =
     "reflect-reply = {\n"
     "  &(cddl: 1) => tstr .size (0..262144),\n"
     "  &(methods: 2) => [0*256 reflect-method],\n"
+    "  ? &(more_methods: 3) => [1*4096 reflect-method],\n"
     "}\n"
     "reflect-method = {\n"
     "  &(name: 1) => tstr .size (1..64),\n"
@@ -4753,6 +4765,59 @@ const char schema_text[] =
     "  ? &(no_show: 3) => terms-charge,\n"
     "  ? &(deadline_hour: 4) => 0..24,\n"
     "}\n"
+    "; ---- till.cddl\n"
+    "till-line = {\n"
+    "  ? &(clerk: 1) => principal-id,\n"
+    "  ? &(login: 2) => login-text .feature \"reply-only\",\n"
+    "  &(way: 3) => pay-way,\n"
+    "  ? &(tender: 4) => pay-tender,\n"
+    "  &(received_minor: 5) => int,\n"
+    "  &(refunded_minor: 6) => int,\n"
+    "  &(reversed_minor: 7) => int,\n"
+    "  &(amount_minor: 8) => int,\n"
+    "}\n"
+    "till-shift = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(currency: 2) => currency-text,\n"
+    "  &(version: 3) => uint,\n"
+    "  &(opened_ms: 4) => time-ms,\n"
+    "  &(lines: 5) => [0*64 till-line],\n"
+    "  &(float_minor: 6) => minor-units,\n"
+    "  &(cash_minor: 7) => int,\n"
+    "  &(expected_minor: 8) => int,\n"
+    "  ? &(number: 9) => uint,\n"
+    "  ? &(closed_ms: 10) => time-ms,\n"
+    "  ? &(clerk: 11) => principal-id,\n"
+    "  ? &(login: 12) => login-text .feature \"reply-only\",\n"
+    "  ? &(counted_minor: 13) => minor-units,\n"
+    "  ? &(difference_minor: 14) => int,\n"
+    "  ? &(next_float_minor: 15) => minor-units,\n"
+    "}\n"
+    "till-close-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  &(currency: 2) => currency-text,\n"
+    "  &(counted_minor: 3) => minor-units,\n"
+    "  ? &(float_minor: 4) => minor-units,\n"
+    "  ? &(next_float_minor: 5) => minor-units,\n"
+    "  ? &(version: 6) => uint,\n"
+    "}\n"
+    "till-close-reply = {\n"
+    "  &(shift: 1) => till-shift,\n"
+    "}\n"
+    "till-list-request = {\n"
+    "  &(provider: 1) => entity-id,\n"
+    "  ? &(closed: 2) => bool,\n"
+    "  ? &(page_size: 3) => page-size,\n"
+    "  ? &(page_token: 4) => page-token,\n"
+    "}\n"
+    "till-list-reply = {\n"
+    "  &(shifts: 1) => [0*100 till-shift],\n"
+    "  ? &(page_token: 2) => page-token,\n"
+    "}\n"
+    "method-till-close = [ \"till.Close\", 390, till-close-request, till-close-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "method-till-list = [ \"till.List\", 391, till-list-request, till-list-reply, \"read\", \"id:provider\" ] .feature \"rules-4\"\n"
+    "web-close-shift = [ \"POST /v1/providers/{provider}/shifts/close\", \"till.Close\", \"\", \"shift\" ]\n"
+    "web-list-shifts = [ \"GET /v1/providers/{provider}/shifts\", \"till.List\", \"\", \"shifts\" ]\n"
     "; ---- token.cddl\n"
     "token-claims = {\n"
     "  &(principal: 1) => principal-id,\n"
@@ -5351,6 +5416,8 @@ const struct codec_type *const codec_types[] = {
     &contact_provider_request_type,
     &conversation_type,
     &conversation_reply_type,
+    &copy_to_all_reply_type,
+    &copy_to_all_request_type,
     &covers_quarter_type,
     &create_api_key_reply_type,
     &create_api_key_request_type,
@@ -5815,6 +5882,12 @@ const struct codec_type *const codec_types[] = {
     &talker_type,
     &task_type,
     &terms_charge_type,
+    &till_close_reply_type,
+    &till_close_request_type,
+    &till_line_type,
+    &till_list_reply_type,
+    &till_list_request_type,
+    &till_shift_type,
     &time_zone_type,
     &token_claims_type,
     &transfer_leader_reply_type,
@@ -5888,7 +5961,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 643;
+const size_t codec_types_count = 651;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

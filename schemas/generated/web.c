@@ -20,7 +20,7 @@ static const struct web_field refusal_fields[] = {
     {.name = "total_minor", .doc = "PRICE_CHANGED: the present total of a reservation or order", .form = WEB_PLAIN},
     {.name = "fee_minor", .doc = "PRICE_CHANGED: the present fee for the move or cancellation", .form = WEB_PLAIN},
     {.name = "currency", .doc = "PRICE_CHANGED: the currency of both", .form = WEB_PLAIN},
-    {.name = "offer_name", .doc = "in the refusal of an order: the name of the dish that it is about", .form = WEB_PLAIN},
+    {.name = "offer_name", .doc = "the name of the dish or other offer that the refusal is about", .form = WEB_PLAIN},
 };
 static const struct web_type refusal_web = {&refusal_type, refusal_fields, "Body of every reply whose status is not OK."};
 const struct web_type *const web_refusal = &refusal_web;
@@ -1320,6 +1320,18 @@ static const struct web_field archive_offer_request_fields[] = {
     {.name = "version", .doc = "refuse with STALE_VERSION unless this is the current version", .form = WEB_PLAIN},
 };
 static const struct web_type archive_offer_request_web = {&archive_offer_request_type, archive_offer_request_fields, ""};
+
+static const struct web_field copy_to_all_request_fields[] = {
+    {.name = "id", .doc = "the offer to copy from", .form = WEB_PLAIN},
+    {.name = "extras", .doc = "replace the other offers' extras", .form = WEB_PLAIN},
+    {.name = "terms", .doc = "replace their prepayment, deposit, cancellation terms and no-show fee", .form = WEB_PLAIN},
+};
+static const struct web_type copy_to_all_request_web = {&copy_to_all_request_type, copy_to_all_request_fields, ""};
+
+static const struct web_field copy_to_all_reply_fields[] = {
+    {.name = "offers", .doc = "the other offers of the same kind, period and currency that are not archived", .form = WEB_PLAIN},
+};
+static const struct web_type copy_to_all_reply_web = {&copy_to_all_reply_type, copy_to_all_reply_fields, ""};
 
 static const struct web_field adjust_capacity_request_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -3895,6 +3907,66 @@ static const struct web_field tables_covers_reply_fields[] = {
 };
 static const struct web_type tables_covers_reply_web = {&tables_covers_reply_type, tables_covers_reply_fields, "Holds count. No-shows do not, and a party that has left is no longer seated."};
 
+static const struct web_field till_close_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "counted_minor", .doc = "all the cash in the till, including the float", .form = WEB_PLAIN},
+    {.name = "float_minor", .doc = "the cash at the start; default: what the last shift left, or 0", .form = WEB_PLAIN},
+    {.name = "next_float_minor", .doc = "the cash that stays in the till; default: the float, or all if there is less", .form = WEB_PLAIN},
+    {.name = "version", .doc = "refuse with STALE_VERSION unless this is the open shift's version", .form = WEB_PLAIN},
+};
+static const struct web_type till_close_request_web = {&till_close_request_type, till_close_request_fields, ""};
+
+static const struct web_field till_line_fields[] = {
+    {.name = "clerk", .doc = "absent: online payments, and clerks beyond the first 56 lines", .form = WEB_PLAIN},
+    {.name = "login", .doc = "in replies only: the clerk's, while they are a member", .form = WEB_PLAIN},
+    {.name = "way", .doc = "", .form = WEB_PLAIN},
+    {.name = "tender", .doc = "with the method desk", .form = WEB_PLAIN},
+    {.name = "received_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "refunded_minor", .doc = "negative if a refund of an earlier shift has come back", .form = WEB_PLAIN},
+    {.name = "reversed_minor", .doc = "this clerk's payments that were taken back as mistakes", .form = WEB_PLAIN},
+    {.name = "amount_minor", .doc = "received less refunded and reversed", .form = WEB_PLAIN},
+};
+static const struct web_type till_line_web = {&till_line_type, till_line_fields, ""};
+
+static const struct web_field till_shift_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "currency", .doc = "", .form = WEB_PLAIN},
+    {.name = "version", .doc = "changes when cash moves or a shift is closed", .form = WEB_PLAIN},
+    {.name = "opened_at", .doc = "", .form = WEB_TIME},
+    {.name = "lines", .doc = "the takings by clerk and payment method", .form = WEB_PLAIN, .type = &till_line_web},
+    {.name = "float_minor", .doc = "the cash at the start", .form = WEB_PLAIN},
+    {.name = "cash_minor", .doc = "the takings in cash", .form = WEB_PLAIN},
+    {.name = "expected_minor", .doc = "float plus cash", .form = WEB_PLAIN},
+    {.name = "number", .doc = "this field and the following are absent while the shift is open", .form = WEB_PLAIN},
+    {.name = "closed_at", .doc = "", .form = WEB_TIME},
+    {.name = "clerk", .doc = "who closed it", .form = WEB_PLAIN},
+    {.name = "login", .doc = "in replies only", .form = WEB_PLAIN},
+    {.name = "counted_minor", .doc = "", .form = WEB_PLAIN},
+    {.name = "difference_minor", .doc = "counted less expected: negative if cash is missing", .form = WEB_PLAIN},
+    {.name = "next_float_minor", .doc = "the cash that stayed in the till", .form = WEB_PLAIN},
+};
+static const struct web_type till_shift_web = {&till_shift_type, till_shift_fields, ""};
+
+static const struct web_field till_close_reply_fields[] = {
+    {.name = "shift", .doc = "", .form = WEB_PLAIN, .type = &till_shift_web},
+};
+static const struct web_type till_close_reply_web = {&till_close_reply_type, till_close_reply_fields, ""};
+
+static const struct web_field till_list_request_fields[] = {
+    {.name = "provider", .doc = "", .form = WEB_PLAIN},
+    {.name = "closed", .doc = "the closed shifts, newest first, instead of the open ones", .form = WEB_PLAIN},
+    {.name = "page_size", .doc = "", .form = WEB_PLAIN},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type till_list_request_web = {&till_list_request_type, till_list_request_fields, ""};
+
+static const struct web_field till_list_reply_fields[] = {
+    {.name = "shifts", .doc = "", .form = WEB_PLAIN, .type = &till_shift_web},
+    {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+};
+static const struct web_type till_list_reply_web = {&till_list_reply_type, till_list_reply_fields, ""};
+
 static const struct web_field new_unit_fields[] = {
     {.name = "name", .doc = "", .form = WEB_PLAIN},
     {.name = "area", .doc = "", .form = WEB_PLAIN},
@@ -4415,6 +4487,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "restore_offer", .verb = "POST", .path = "/v1/offers/{id}/restore",
      .doc = "Restores an archived offer to the state that it had before.",
      .method = METHOD_NUMBER_CATALOG_RESTORE_OFFER, .request = &archive_offer_request_web, .reply = &put_reply_web,
+     .result = ""},
+    {.name = "copy_to_all", .verb = "POST", .path = "/v1/offers/{id}/copy-to-all",
+     .doc = "Gives an offer's extras or terms to the provider's other offers of the same kind, period and currency.",
+     .method = METHOD_NUMBER_CATALOG_COPY_TO_ALL, .request = &copy_to_all_request_web, .reply = &copy_to_all_reply_web,
      .result = ""},
     {.name = "adjust_capacity", .verb = "PUT", .path = "/v1/offers/{id}/capacity",
      .doc = "Changes an offer's capacity for a range of days, hours or slots, or for all. It cannot go below what is held or booked.",
@@ -4961,6 +5037,14 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
      .doc = "Returns the guests who arrive and are seated in each quarter hour of a day.",
      .method = METHOD_NUMBER_TABLES_COVERS, .request = &tables_covers_request_web, .reply = &tables_covers_reply_web,
      .result = ""},
+    {.name = "close_shift", .verb = "POST", .path = "/v1/providers/{provider}/shifts/close",
+     .doc = "Closes the till's open shift with the counted cash, and opens the next one.",
+     .method = METHOD_NUMBER_TILL_CLOSE, .request = &till_close_request_web, .reply = &till_close_reply_web,
+     .result = "shift"},
+    {.name = "list_shifts", .verb = "GET", .path = "/v1/providers/{provider}/shifts",
+     .doc = "Lists the till's open or closed shifts, with their takings by clerk and payment method.",
+     .method = METHOD_NUMBER_TILL_LIST, .request = &till_list_request_web, .reply = &till_list_reply_web,
+     .result = "shifts"},
     {.name = "add_units", .verb = "POST", .path = "/v1/offers/{offer}/units",
      .doc = "Adds named rooms or tables to an offer. The first ones set its capacity, and its existing bookings get one each.",
      .method = METHOD_NUMBER_UNITS_ADD, .request = &units_add_request_web, .reply = &units_change_reply_web,

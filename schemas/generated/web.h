@@ -4,7 +4,7 @@
 
 #include "schemas/runtime/web.h"
 
-#define WEB_ROUTE_COUNT 206
+#define WEB_ROUTE_COUNT 209
 extern const struct web_route web_routes[WEB_ROUTE_COUNT];
 
 /* The body of what was refused. */

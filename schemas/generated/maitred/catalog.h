@@ -1155,6 +1155,19 @@ struct maitred_legal_texts {
     const char *conditions; /* the terms and conditions */
 };
 
+struct maitred_copy_to_all_request {
+    struct maitre_id offer; /* the offer to copy from */
+    bool has_extras;
+    bool extras; /* replace the other offers' extras */
+    bool has_terms;
+    bool terms; /* replace their prepayment, deposit, cancellation terms and no-show fee */
+};
+
+struct maitred_copy_to_all_reply {
+    const struct maitre_id *offers; /* the other offers of the same kind, period and currency that are not archived */
+    size_t offers_count;
+};
+
 /* ---- where the library finds the fields: nothing to read */
 
 MAITRE_FIELDS maitred_zone_change_fields[] = {
@@ -1959,6 +1972,16 @@ MAITRE_FIELDS maitred_legal_texts_fields[] = {
     {5, sizeof (const char *), offsetof (struct maitred_legal_texts, conditions), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_legal_texts_layout = {sizeof (struct maitred_legal_texts), 5, maitred_legal_texts_fields};
+MAITRE_FIELDS maitred_copy_to_all_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_copy_to_all_request, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (bool), offsetof (struct maitred_copy_to_all_request, extras), offsetof (struct maitred_copy_to_all_request, has_extras), NULL},
+    {3, sizeof (bool), offsetof (struct maitred_copy_to_all_request, terms), offsetof (struct maitred_copy_to_all_request, has_terms), NULL},
+};
+MAITRE_LAYOUT maitred_copy_to_all_request_layout = {sizeof (struct maitred_copy_to_all_request), 3, maitred_copy_to_all_request_fields};
+MAITRE_FIELDS maitred_copy_to_all_reply_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_copy_to_all_reply, offers), offsetof (struct maitred_copy_to_all_reply, offers_count), NULL},
+};
+MAITRE_LAYOUT maitred_copy_to_all_reply_layout = {sizeof (struct maitred_copy_to_all_reply), 1, maitred_copy_to_all_reply_fields};
 
 /* ---- calls */
 
@@ -2133,6 +2156,10 @@ MAITRED_CALL (maitred_catalog_set_legal, "catalog.SetLegal", maitred_set_legal_r
 /* Returns a provider's imprint, privacy notice and terms.
  * who: anybody; touches: reads a provider's legal texts */
 MAITRED_CALL (maitred_catalog_get_legal, "catalog.GetLegal", maitred_get_legal_request, maitred_legal_texts)
+
+/* Gives an offer's extras or terms to the provider's other offers of the same kind, period and currency.
+ * who: the provider's owner, operators; touches: up to 100 other offers of the provider, not their bookings */
+MAITRED_CALL (maitred_catalog_copy_to_all, "catalog.CopyToAll", maitred_copy_to_all_request, maitred_copy_to_all_reply)
 
 #ifdef __cplusplus
 }

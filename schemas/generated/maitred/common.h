@@ -39,7 +39,7 @@ struct maitred_refusal {
     bool has_fee_minor;
     uint64_t fee_minor; /* PRICE_CHANGED: the present fee for the move or cancellation */
     const char *currency; /* optional; PRICE_CHANGED: the currency of both */
-    const char *offer_name; /* optional; in the refusal of an order: the name of the dish that it is about */
+    const char *offer_name; /* optional; the name of the dish or other offer that the refusal is about */
 };
 
 enum maitred_role {

@@ -26,6 +26,8 @@ struct maitred_reflect_reply {
     const char *cddl;
     const struct maitred_reflect_method *methods;
     size_t methods_count;
+    const struct maitred_reflect_method *more_methods; /* optional; the rest: released clients accept only 256 in `methods` */
+    size_t more_methods_count;
 };
 
 /* ---- where the library finds the fields: nothing to read */
@@ -46,8 +48,9 @@ MAITRE_LAYOUT maitred_reflect_method_layout = {sizeof (struct maitred_reflect_me
 MAITRE_FIELDS maitred_reflect_reply_fields[] = {
     {1, sizeof (const char *), offsetof (struct maitred_reflect_reply, cddl), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_reflect_method), offsetof (struct maitred_reflect_reply, methods), offsetof (struct maitred_reflect_reply, methods_count), &maitred_reflect_method_layout},
+    {3, sizeof (struct maitred_reflect_method), offsetof (struct maitred_reflect_reply, more_methods), offsetof (struct maitred_reflect_reply, more_methods_count), &maitred_reflect_method_layout},
 };
-MAITRE_LAYOUT maitred_reflect_reply_layout = {sizeof (struct maitred_reflect_reply), 2, maitred_reflect_reply_fields};
+MAITRE_LAYOUT maitred_reflect_reply_layout = {sizeof (struct maitred_reflect_reply), 3, maitred_reflect_reply_fields};
 
 /* ---- calls */
 

@@ -9,7 +9,7 @@ static bool check_desk (struct service_call *call, const struct id *provider)
     if (!service_exists (call, &key))
         service_refuse_field (
             call, STATUS_NOT_FOUND, "NO_PROVIDER", "there is no such provider; check the id", "provider");
-    else if (!rights_may (call, provider, RIGHT_BOOKINGS))
+    else if (!rights_may (call, provider, RIGHT_REPORTS))
         service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
             "only the provider's owner and staff, and operators use its till; name a provider of yours", "provider");
     return !call->answered;
