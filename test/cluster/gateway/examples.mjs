@@ -96,7 +96,7 @@ test ("every example does what it says", async () => {
   await send ("release_reservation");
 
   // Eve joins the staff, and later closes her account.
-  const eve = body_of ("close_account");
+  const eve = body_of ("check_password");
   real.set (body_of ("erase_person").person, (await good ("POST", "/v1/register", { body: eve })).json.user);
   real.set (body_of ("enable_factor").otp, newFactor ().otp);
   for (const name of ["check_password", "enable_factor", "disable_factor", "enable_factor", "require_factor", "invite_member",
