@@ -74,12 +74,18 @@ struct privacy_export_reply {
     struct order order;
     bool has_contact_changes;
     struct contact_changes contact_changes; /* the contacts that it had */
+    bool has_guest_lists;
+    struct guest_list *guest_lists; /* 1..4; for the customer: the guests that its providers have registered */
+    size_t guest_lists_count;
 };
-#define PRIVACY_EXPORT_REPLY_ENCODED_MAX 675811
+#define PRIVACY_EXPORT_REPLY_GUEST_LISTS_COUNT_MAX 4
+#define PRIVACY_EXPORT_REPLY_ENCODED_MAX 843829
 #define PRIVACY_EXPORT_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX \
     + 1 * ORDER_ARENA_MAX \
-    + 1 * CONTACT_CHANGES_ARENA_MAX)
+    + 1 * CONTACT_CHANGES_ARENA_MAX \
+    + 4 * sizeof (struct guest_list) + ARENA_ALIGNMENT \
+    + 4 * GUEST_LIST_ARENA_MAX)
 extern const struct codec_type privacy_export_reply_type;
 
 struct privacy_erase_reply {

@@ -3539,6 +3539,7 @@ static const struct web_field privacy_export_reply_fields[] = {
     {.name = "reservation", .doc = "", .form = WEB_PLAIN, .type = &reservation_web},
     {.name = "order", .doc = "", .form = WEB_PLAIN, .type = &order_web},
     {.name = "contact_changes", .doc = "the contacts that it had", .form = WEB_PLAIN, .type = &contact_changes_web},
+    {.name = "guest_lists", .doc = "for the customer: the guests that its providers have registered", .form = WEB_PLAIN, .type = &guest_list_web},
 };
 static const struct web_type privacy_export_reply_web = {&privacy_export_reply_type, privacy_export_reply_fields, ""};
 

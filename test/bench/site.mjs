@@ -1,10 +1,10 @@
-// How long the site's pages take to become usable, and how much they download, with 200 businesses, a hotel of 150 rooms
-// with 50,000 bookings, and a menu of 300 dishes. `scripts/bench site` runs it; each page is a line of JSON.
+// How long the site's pages take to become usable, and how much they download, with 200 businesses, a hotel of 300 rooms
+// with 300,000 bookings, and a menu of 300 dishes. `scripts/bench site` runs it; each page is a line of JSON.
 import { execFileSync } from "node:child_process";
 import { createRequire } from "node:module";
 
 const { MAITRE_URL: url, MAITRE_TOKEN: token, BIN } = process.env;
-const BUSINESSES = 200, ROOM_TYPES = 5, ROOMS_A_TYPE = 30, BOOKINGS = 50000, DISHES = 300, LOADS = 3;
+const BUSINESSES = 200, ROOM_TYPES = 10, ROOMS_A_TYPE = 30, BOOKINGS = 300000, DISHES = 300, LOADS = 3;
 const owner = { login: "bench-owner", password: "correct horse battery" };
 
 async function post (path, body) {
@@ -16,11 +16,11 @@ async function post (path, body) {
 
 const day = days => new Date (Date.now () + days * 86400000).toISOString ().slice (0, 10);
 const times = (count, work) => Promise.all (Array.from ({ length: count }, (_, i) => work (i)));
-const nights = { kind: "room", currency: "GBP", bucket_kind: "night", from: day (-700), to: day (500), people: 2, policy: { guests: true } };
+const nights = { kind: "room", currency: "GBP", bucket_kind: "night", from: day (-2900), to: day (500), people: 2, policy: { guests: true } };
 
-/** Stays of two to four nights, from two years ago until the room has its share of the bookings. */
+/** Stays of two to four nights, from eight years ago until the room has its share of the bookings. */
 function staysOf (room) {
-  let next = -700 + room % 3;
+  let next = -2900 + room % 3;
   return Array.from ({ length: Math.ceil (BOOKINGS / ROOM_TYPES / ROOMS_A_TYPE) }, (_, i) => {
     const at = next, length = 2 + (room + i) % 3;
     next += length + ((room + i) % 4 === 0);
@@ -100,7 +100,7 @@ try {
   const stay = `from=${day (30)}&to=${day (33)}&adults=2`;
   const pages = {
     home: "/", search: `/search?${stay}`, hotel: `/${hotel}?${stay}`, menu: `/${restaurant}/menu`,
-    ...Object.fromEntries (["today", "plan", "bookings", "housekeeping", "rates", "invoices", "reports"].map (name => [name, `/staff/${hotel}/${name}`])),
+    ...Object.fromEntries (["today", "plan", "bookings", "housekeeping", "rates", "invoices", "till", "extras", "reports"].map (name => [name, `/staff/${hotel}/${name}`])),
     booking: `/staff/${hotel}/bookings/${booking}`, kitchen: `/staff/${restaurant}/kitchen`, dishes: `/staff/${restaurant}/dishes`,
   };
   for (const [name, path] of Object.entries (pages)) {

@@ -108,12 +108,6 @@ struct maitred_export_account {
     const char *confirmed_email; /* optional */
 };
 
-/* Stored for one provider of a reservation. */
-struct maitred_guest_list {
-    const struct maitred_registered_guest *guests;
-    size_t guests_count;
-};
-
 struct maitred_export_row {
     enum maitred_export_what what; /* says which of the other fields is present */
     const struct maitred_export_account *account; /* optional */
@@ -545,10 +539,6 @@ MAITRE_FIELDS maitred_export_account_fields[] = {
     {470, sizeof (const char *), offsetof (struct maitred_export_account, confirmed_email), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_export_account_layout = {sizeof (struct maitred_export_account), 7, maitred_export_account_fields};
-MAITRE_FIELDS maitred_guest_list_fields[] = {
-    {1, sizeof (struct maitred_registered_guest), offsetof (struct maitred_guest_list, guests), offsetof (struct maitred_guest_list, guests_count), &maitred_registered_guest_layout},
-};
-MAITRE_LAYOUT maitred_guest_list_layout = {sizeof (struct maitred_guest_list), 1, maitred_guest_list_fields};
 MAITRE_FIELDS maitred_export_row_fields[] = {
     {1, sizeof (enum maitred_export_what), offsetof (struct maitred_export_row, what), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitred_export_account), offsetof (struct maitred_export_row, account), MAITRE_POINTER, &maitred_export_account_layout},

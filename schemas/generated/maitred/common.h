@@ -1130,6 +1130,12 @@ struct maitred_contact_changes {
     size_t changes_count;
 };
 
+/* Stored for one provider of a reservation. */
+struct maitred_guest_list {
+    const struct maitred_registered_guest *guests;
+    size_t guests_count;
+};
+
 enum maitred_invoice_kind {
     MAITRED_INVOICE_KIND_INVOICE = 1,
     MAITRED_INVOICE_KIND_CREDIT_NOTE = 2
@@ -2210,6 +2216,10 @@ MAITRE_FIELDS maitred_contact_changes_fields[] = {
     {1, sizeof (struct maitred_contact_change), offsetof (struct maitred_contact_changes, changes), offsetof (struct maitred_contact_changes, changes_count), &maitred_contact_change_layout},
 };
 MAITRE_LAYOUT maitred_contact_changes_layout = {sizeof (struct maitred_contact_changes), 1, maitred_contact_changes_fields};
+MAITRE_FIELDS maitred_guest_list_fields[] = {
+    {1, sizeof (struct maitred_registered_guest), offsetof (struct maitred_guest_list, guests), offsetof (struct maitred_guest_list, guests_count), &maitred_registered_guest_layout},
+};
+MAITRE_LAYOUT maitred_guest_list_layout = {sizeof (struct maitred_guest_list), 1, maitred_guest_list_fields};
 MAITRE_FIELDS maitred_invoice_tax_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_invoice_tax, tax_rate), MAITRE_ALONE, NULL},
     {2, sizeof (int64_t), offsetof (struct maitred_invoice_tax, net_minor), MAITRE_ALONE, NULL},

@@ -17,6 +17,8 @@ struct maitred_privacy_export_reply {
     const struct maitred_reservation *reservation; /* optional */
     const struct maitred_order *order; /* optional */
     const struct maitred_contact_changes *contact_changes; /* optional; the contacts that it had */
+    const struct maitred_guest_list *guest_lists; /* optional; for the customer: the guests that its providers have registered */
+    size_t guest_lists_count;
 };
 
 struct maitred_privacy_erase_reply {
@@ -79,8 +81,9 @@ MAITRE_FIELDS maitred_privacy_export_reply_fields[] = {
     {1, sizeof (struct maitred_reservation), offsetof (struct maitred_privacy_export_reply, reservation), MAITRE_POINTER, &maitred_reservation_layout},
     {2, sizeof (struct maitred_order), offsetof (struct maitred_privacy_export_reply, order), MAITRE_POINTER, &maitred_order_layout},
     {3, sizeof (struct maitred_contact_changes), offsetof (struct maitred_privacy_export_reply, contact_changes), MAITRE_POINTER, &maitred_contact_changes_layout},
+    {4, sizeof (struct maitred_guest_list), offsetof (struct maitred_privacy_export_reply, guest_lists), offsetof (struct maitred_privacy_export_reply, guest_lists_count), &maitred_guest_list_layout},
 };
-MAITRE_LAYOUT maitred_privacy_export_reply_layout = {sizeof (struct maitred_privacy_export_reply), 3, maitred_privacy_export_reply_fields};
+MAITRE_LAYOUT maitred_privacy_export_reply_layout = {sizeof (struct maitred_privacy_export_reply), 4, maitred_privacy_export_reply_fields};
 MAITRE_FIELDS maitred_privacy_erase_reply_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_privacy_erase_reply, parts), offsetof (struct maitred_privacy_erase_reply, parts_count), NULL},
 };

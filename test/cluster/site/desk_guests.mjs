@@ -104,6 +104,7 @@ task ("D8: a group's rooms have their own guests, and check in and out by themse
   await link (page, "Room plan").click ();
   await page.getByRole ("link", { name: /^Ida Alt,.*Checked in/ }).click ();
   await button (page, "Check out: 12").click ();
+  await button (dialog (page), "Check out").click ();
   await page.getByText ("12: Checked out").waitFor ();
   const now = await stored (booking);
   assert.deepEqual ([now.total_minor, now.stages.sort ()], [booking.total_minor, ["completed", "confirmed", "confirmed"]]);

@@ -188,6 +188,7 @@ export function Charges({ booking }: { booking: Booking }) {
       {(state === "cancelled" || booking.stage === "no_show") && (
         <small>{t("The folio shows what is still owed of this.")}</small>
       )}
+{booking.freed && lines.some(line => line.city_tax) && <small>{t("The folio leaves out the city tax of the nights after the check-out.")}</small>}
       {open === "post" && <PostCharge booking={booking} onClose={() => setOpen(undefined)} />}
       {open === "waive" && <WaiveFees booking={booking} onClose={() => setOpen(undefined)} />}
     </section>

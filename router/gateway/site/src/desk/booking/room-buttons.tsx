@@ -1,7 +1,10 @@
 // The rooms of a group, one by one.
 import { write } from "@/api/client";
+import { useProvider } from "@/api/provider";
+import { today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
+import { confirm } from "@/ui/dialog";
 import { Badge } from "@/ui/page";
 import { roomText, stageOf, stages, type Booking, type Item } from "../shared/bookings";
 
@@ -45,11 +48,18 @@ export function RoomButtons({ booking, item }: { booking: Booking; item: Item })
       { items: all, version, waive_fee: true, expected_total_minor: total_minor },
     );
   };
+const { zone } = useProvider();
+const attend = async (action: "check-in" | "check-out" | "undo") => {
+const text = t("The price stays the same. To charge only the nights used, change the booking first.");
+const isEarly = action === "check-out" && (item.to ?? "") > today(zone);
+if (!isEarly || (await confirm({ title: t("Early departure."), text, button: t("Check out") })))
+await write("post", `/v1/reservations/{id}/${action}`, { id }, { item: item.number, version });
+};
   const button = (text: string, action: "check-in" | "check-out" | "undo") => (
     <ActionButton
       class="small no-print"
       label={`${text}: ${roomText(booking, item)}`}
-      onClick={() => write("post", `/v1/reservations/{id}/${action}`, { id }, { item: item.number, version })}
+      onClick={() => attend(action)}
     >
       {text}
     </ActionButton>
