@@ -54,6 +54,11 @@ task ("D6: a city tax in percent with a cap, an exempt guest, their report, and 
   await field (page, "Exempt from city tax").fill ("1");
   await button (page, "Change for £276.00").click ();
   await closed (page);
+  const payment = await api ("POST", "/v1/payments", { about: booking.id, way: "desk" });
+  await button (page, "Refund").waitFor ();
+  await api ("POST", `/v1/payments/${payment.id}/refund`, { amount_minor: 3000 });
+  const { taxes } = await api ("POST", "/v1/invoices", { about: booking.id });
+  assert.equal (taxes.find (tax => tax.tax_rate === 0).amount_minor, 600, "goodwill leaves the city tax alone");
   await update (booking, { guests: [{ name: "Ann Daly", country: "IE" }, { name: "Luc Roy", country: "FR" }] });
   await link (page, "Reports").click ();
   await link (page, "Guests and city tax").click ();
@@ -108,6 +113,10 @@ task ("D8: a group's rooms have their own guests, and check in and out by themse
   await page.getByText ("12: Checked out").waitFor ();
   const now = await stored (booking);
   assert.deepEqual ([now.total_minor, now.stages.sort ()], [booking.total_minor, ["completed", "confirmed", "confirmed"]]);
+  await button (page, "Cancel this room: 13").click ();
+  await button (dialog (page), "Cancel this room").click ();
+  await page.getByText ("13: Confirmed").waitFor ({ state: "detached" });
+  assert.deepEqual ((await stored (booking)).stages.sort (), ["completed", "confirmed"]);
 });
 
 task ("D9: an overdue guest occupies their room and is found by its number; the breakfast list", async () => {

@@ -67,8 +67,9 @@ struct key receipt_balance_key (const struct bill *bill);
 
 struct receipt_book_line {
     struct receipt_balance_line stored;
-    uint64_t quantity;      /* as it is sold now */
-    int64_t price_minor;    /* of that quantity; 0: it is not sold */
+    uint64_t quantity;   /* as it is sold now */
+    int64_t price_minor; /* of that quantity; 0: it is not sold */
+    bool is_city_tax;
     int64_t invoiced_minor; /* on the invoice that the moving payment is for */
     int64_t moved_minor;    /* what the next document adds to its paid amount; negative for a refund receipt */
 };

@@ -48,14 +48,17 @@ static struct bytes shortened (struct bytes name, uint8_t text[NAME_TEXT_LEN_MAX
     return bytes_of (text, len + sizeof ELLIPSIS - 1);
 }
 
-static void add_sold (struct receipt_book *book, const struct invoice_line *sold, int64_t price_minor)
+static void add_sold (struct receipt_book *book, const struct folio_posting *posting)
 {
+    const struct invoice_line *sold = &posting->line;
+    const int64_t price_minor = sold->amount_minor - (int64_t) posting->discount_minor;
     uint8_t text[NAME_TEXT_LEN_MAX];
     if (price_minor <= 0)
         return;
     struct receipt_book_line *line = receipt_book_line (book, shortened (sold->name, text), sold->tax_rate);
     int64_t room = (int64_t) MINOR_UNITS_MAX - line->price_minor; /* older orders can cost more than is charged */
     line->quantity += sold->quantity;
+    line->is_city_tax = posting->sold != NULL && posting->sold->city_tax;
     line->price_minor += price_minor < room ? price_minor : room;
 }
 
@@ -93,7 +96,7 @@ static void add_sale (struct receipt_book *book)
     if (book->call->damaged || !bytes_equal (folio.bill.currency, book->bill.currency))
         return;
     for (const struct folio_posting *sold = folio.postings; sold < folio.postings + folio.count; sold++) {
-        add_sold (book, &sold->line, sold->line.amount_minor - (int64_t) sold->discount_minor);
+        add_sold (book, sold);
         if (sold->line.kind == INVOICE_LINE_KIND_ITEM) {
             add_days (&book->balance, &sold->line, !dated);
             dated = true;

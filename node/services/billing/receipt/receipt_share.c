@@ -61,9 +61,20 @@ static int64_t due_on_invoice (const struct receipt_book_line *line)
     return least (due (line), line->invoiced_minor);
 }
 
-static int64_t paid_on_invoice (const struct receipt_book_line *line)
+/* A city tax is the town's money, so goodwill reaches it last. */
+static int64_t earned (const struct receipt_book_line *line)
 {
-    return least (paid (line), line->invoiced_minor);
+    return line->is_city_tax ? 0 : paid (line);
+}
+
+static int64_t earned_on_invoice (const struct receipt_book_line *line)
+{
+    return least (earned (line), line->invoiced_minor);
+}
+
+static int64_t tax_on_invoice (const struct receipt_book_line *line)
+{
+    return least (paid (line) - earned (line), line->invoiced_minor);
 }
 
 static int64_t sum_of (const struct receipt_book *book, line_measure *measure)
@@ -129,7 +140,10 @@ static int64_t waive_in_proportion (struct receipt_book *book, line_measure *mea
 void receipt_share_refund (struct receipt_book *book, int64_t amount_minor)
 {
     amount_minor = refund_in_order (book, lapsed, refund_in_order (book, surplus, amount_minor));
-    if (waive_in_proportion (book, paid, waive_in_proportion (book, paid_on_invoice, amount_minor)) > 0)
+    line_measure *const order[] = {earned_on_invoice, tax_on_invoice, earned, paid};
+    for (size_t i = 0; i < sizeof order / sizeof *order; i++)
+        amount_minor = waive_in_proportion (book, order[i], amount_minor);
+    if (amount_minor > 0)
         service_damage (book->call); /* invariant 2 */
 }
 

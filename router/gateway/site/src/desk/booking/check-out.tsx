@@ -89,6 +89,7 @@ export function CheckOut({ booking, onClose }: TaskProps) {
               { date: momentText(to), amount: money(booking.total_minor, currency) },
             )}
           </p>
+{booking.lines?.some(line => line.city_tax && !line.included) && <p>{t("The city tax of these nights is taken off that price when you check out.")}</p>}
           <Shorten booking={booking} end={end} />
         </div>
       )}

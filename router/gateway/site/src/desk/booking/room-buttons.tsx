@@ -1,8 +1,9 @@
 // The rooms of a group, one by one.
-import { write } from "@/api/client";
+import { ask, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
+import { money } from "@/lib/money";
 import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { Badge } from "@/ui/page";
@@ -55,6 +56,14 @@ const isEarly = action === "check-out" && (item.to ?? "") > today(zone);
 if (!isEarly || (await confirm({ title: t("Early departure."), text, button: t("Check out") })))
 await write("post", `/v1/reservations/{id}/${action}`, { id }, { item: item.number, version });
 };
+// One room of a stay cannot be a no-show by itself.
+const cancel = async () => {
+const change = { items: items.filter(other => other !== item), guests_wish: true };
+const { fee_minor, currency } = await ask("/v1/reservations/{id}/move/quote", { id }, change);
+const title = t("Cancel {room} for a fee of {amount}?", { room: roomText(booking, item), amount: money(fee_minor, currency) });
+if (await confirm({ title, button: t("Cancel this room"), danger: true }))
+await write("post", "/v1/reservations/{id}/move", { id }, { ...change, version, expected_fee_minor: fee_minor });
+};
   const button = (text: string, action: "check-in" | "check-out" | "undo") => (
     <ActionButton
       class="small no-print"
@@ -73,6 +82,7 @@ await write("post", `/v1/reservations/{id}/${action}`, { id }, { item: item.numb
     <>
       {isGroup && <Badge tone={stages()[stage].tone}>{`${roomText(booking, item)}: ${stages()[stage].name}`}</Badge>}
       {isGroup && stage === "confirmed" && button(t("Check in"), "check-in")}
+{isGroup && stage === "confirmed" && <ActionButton class="small no-print" label={`${t("Cancel this room")}: ${roomText(booking, item)}`} onClick={cancel}>{t("Cancel this room")}</ActionButton>}
       {othersRemain && stage === "checked_in" && button(t("Check out"), "check-out")}
       {isGroup && (stage === "checked_in" || stage === "completed") && button(t("Undo"), "undo")}
       {quantity > 1 &&
