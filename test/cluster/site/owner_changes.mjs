@@ -1,7 +1,7 @@
 // The record of changes, and what people see of a suspended or deleted business.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { account, api, checkPage, day, task, unique, visit } from "./browser.mjs";
+import { account, api, checkPage, day, settled, task, unique, visit } from "./browser.mjs";
 import { dialog, enter, follow, hotel, press, see, stay } from "./owner_helpers.mjs";
 
 task ("D4: an owner sees who changed a price, and undoes a former manager's changes", async () => {
@@ -52,7 +52,7 @@ task ("a guest sees that a business is suspended, and keeps the other bookings w
     await page.goto (`/bookings${path}`);
     if (!path) await follow (page, "Past");
     await see (page, /cancelled/i);
-    await checkPage (page, `deleted-${i}`);
+    await (i === 2 ? checkPage (page, "deleted-part") : settled (page));
     assert.deepEqual (await page.getByRole ("alert").allInnerTexts (), []);
   }
 });

@@ -62,7 +62,7 @@ const bookingCard = ({ expanded, ...booking }: Row) => (
     lines={booking.items.map(item => {
       const offer = expanded?.offers?.[item.offer];
       const when = offer?.bucket_kind !== "pool" && whenText(item, offer?.kind, providerOf(item, expanded)?.zone);
-      return dotted(countedName(offer?.name ?? "", item.quantity), when);
+      return dotted(countedName(offer?.name ?? t("No longer offered"), item.quantity), when);
     })}
   />
 );

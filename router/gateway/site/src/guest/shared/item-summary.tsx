@@ -1,4 +1,5 @@
 import type { Offer, Provider } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { Photo } from "@/ui/page";
 import { countedName, dayHoursText, dotted, partyText, unitText, whenText, type Item } from "./items";
 import "./shared.css";
@@ -21,7 +22,13 @@ export function ItemSummary({
     <div class="guest-item">
       {photo && <Photo photo={photo} />}
       <div>
-        <h3>{dotted(countedName(offer?.name ?? "", item.quantity), unit && unitText(unit, offer), plan?.name)}</h3>
+        <h3>
+          {dotted(
+            countedName(offer?.name ?? t("No longer offered"), item.quantity),
+            unit && unitText(unit, offer),
+            plan?.name,
+          )}
+        </h3>
         {offer?.bucket_kind !== "pool" && (
           <p>{dotted(whenText(item, offer?.kind, provider?.zone), dayHoursText(offer))}</p>
         )}
