@@ -4,6 +4,7 @@ import { useQuery } from "@/api/query";
 import type { PageProps } from "@/app/routing";
 import { t } from "@/lib/i18n";
 import { Empty, Loaded, Page } from "@/ui/page";
+import { readParts } from "../payment/bills";
 import { isNotYours, NoAccess } from "../shared/no-access";
 import { Invoice, PrintButton, Receipt } from "./paper";
 
@@ -12,7 +13,7 @@ async function readDocuments(whole: string) {
   const bill = await read("/v1/bills/{about}", { about: whole }).catch((error: unknown) => {
     if (!isRefusal(error, "NO_BOOKING")) throw error;
   });
-  const ids = [whole, ...(bill?.parts ?? [])];
+  const ids = [whole, ...(await readParts(bill?.parts)).map(part => part.bill.about)];
   const receiptsOf = (about: string) =>
     readAll("/v1/receipts/{about}", { about, expand: ["provider"] }, ({ receipts, expanded }) =>
       receipts.map(receipt => ({ receipt, zone: expanded?.providers?.[receipt.provider]?.zone })),

@@ -1,6 +1,6 @@
 // What a reservation or an order costs, and its payments. Each provider of a joint booking has a bill of its own.
 import { useState } from "preact/hooks";
-import { read } from "@/api/client";
+import { isRefusal, read } from "@/api/client";
 import { useQuery, type Query } from "@/api/query";
 import type { Provider, Schemas } from "@/api/types";
 import { t } from "@/lib/i18n";
@@ -21,9 +21,19 @@ export const payAfterApprovalText = (deposit: number, currency: string) =>
     amount: money(deposit, currency),
   });
 
+/** The bills of a booking's parts, except those that were deleted with their business. */
+export async function readParts(parts: string[] = []) {
+  const readPart = (about: string) =>
+    read("/v1/bills/{about}", { about }).catch((error: unknown) => {
+      if (isRefusal(error, "NO_BOOKING")) return undefined;
+      throw error;
+    });
+  return (await Promise.all(parts.map(readPart))).flatMap(part => part ?? []);
+}
+
 export async function readBills(about: string): Promise<Bill[]> {
   const whole = await read("/v1/bills/{about}", { about });
-  const parts = await Promise.all((whole.parts ?? []).map(part => read("/v1/bills/{about}", { about: part })));
+  const parts = await readParts(whole.parts);
   return [whole, ...parts].flatMap(({ bill, bills = [bill], payments }) =>
     bills.map(one => ({ ...one, payments: payments.filter(({ provider }) => provider === one.provider) })),
   );
