@@ -1,4 +1,5 @@
 import type { Offer, Provider } from "@/api/types";
+import { t } from "@/lib/i18n";
 import { Photo } from "@/ui/page";
 import { countedName, dayHoursText, dotted, partyText, unitText, whenText, type Item } from "./items";
 import "./shared.css";
