@@ -635,6 +635,10 @@ struct reservation {
     bool has_guests;
     struct registered_guest *guests; /* 1..60; in replies only: for the provider's desk: who stays, the lead guest first */
     size_t guests_count;
+    bool has_unowed_tax_minor;
+    uint64_t unowed_tax_minor; /* in replies only: the city tax in the total for nights after a check-out, which is not owed */
+    bool has_coming_tax_minor;
+    uint64_t coming_tax_minor; /* in replies only: for the desk: the city tax that a check-out now would add to that */
 };
 #define RESERVATION_ITEMS_COUNT_MAX 16
 #define RESERVATION_HISTORY_COUNT_MAX 16
@@ -659,7 +663,7 @@ struct reservation {
 #define RESERVATION_COMMITMENTS_COUNT_MAX 256
 #define RESERVATION_ACCEPTED_TERMS_COUNT_MAX 16
 #define RESERVATION_GUESTS_COUNT_MAX 60
-#define RESERVATION_ENCODED_MAX 471422
+#define RESERVATION_ENCODED_MAX 471446
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -1003,7 +1007,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 471424
+#define RESERVE_GET_REPLY_ENCODED_MAX 471448
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -1083,7 +1087,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 471439693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 471463693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \
@@ -1125,7 +1129,7 @@ struct reserve_list_day_reply {
     uint64_t portions; /* with `extra`: its quantity in all bookings of the list */
 };
 #define RESERVE_LIST_DAY_REPLY_RESERVATIONS_COUNT_MAX 1000
-#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 471422679
+#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 471446679
 #define RESERVE_LIST_DAY_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX)

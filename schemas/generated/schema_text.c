@@ -4444,6 +4444,8 @@ const char schema_text[] =
     "  ? &(readdressed_ms: 470) => time-ms .feature [\"rules-4\", \"stored-only\"],\n"
     "  ? &(accepted_terms: 471) => [1*16 accepted-terms] .feature \"rules-4\",\n"
     "  ? &(guests: 480) => [1*60 registered-guest] .feature [\"rules-4\", \"reply-only\"],\n"
+    "  ? &(unowed_tax_minor: 481) => uint .feature [\"rules-4\", \"reply-only\"],\n"
+    "  ? &(coming_tax_minor: 482) => uint .feature [\"rules-4\", \"reply-only\"],\n"
     "}\n"
     "reserve-create-request = {\n"
     "  &(reservation: 1) => own-id,\n"

@@ -3316,6 +3316,8 @@ static const struct web_field reservation_fields[] = {
     {.name = "readdressed_at", .doc = "stored only: when its e-mail address was last replaced, which ended the links in earlier mails", .form = WEB_TIME},
     {.name = "accepted_terms", .doc = "the providers' legal texts that the customer accepted", .form = WEB_PLAIN, .type = &accepted_terms_web},
     {.name = "guests", .doc = "in replies only: for the provider's desk: who stays, the lead guest first", .form = WEB_PLAIN, .type = &registered_guest_web},
+    {.name = "unowed_tax_minor", .doc = "in replies only: the city tax in the total for nights after a check-out, which is not owed", .form = WEB_PLAIN},
+    {.name = "coming_tax_minor", .doc = "in replies only: for the desk: the city tax that a check-out now would add to that", .form = WEB_PLAIN},
 };
 static const struct web_type reservation_web = {&reservation_type, reservation_fields, ""};
 

@@ -641,6 +641,10 @@ struct maitred_reservation {
     size_t accepted_terms_count;
     const struct maitred_registered_guest *guests; /* optional; in replies only: for the provider's desk: who stays, the lead guest first */
     size_t guests_count;
+    bool has_unowed_tax_minor;
+    uint64_t unowed_tax_minor; /* in replies only: the city tax in the total for nights after a check-out, which is not owed */
+    bool has_coming_tax_minor;
+    uint64_t coming_tax_minor; /* in replies only: for the desk: the city tax that a check-out now would add to that */
 };
 
 #define MAITRED_ORDER_STATE_PLACED MAITRE_ENUM (maitre_order_state, 1)
@@ -2041,8 +2045,10 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {470, sizeof (uint64_t), offsetof (struct maitred_reservation, readdressed_ms), offsetof (struct maitred_reservation, has_readdressed_ms), NULL},
     {471, sizeof (struct maitred_accepted_terms), offsetof (struct maitred_reservation, accepted_terms), offsetof (struct maitred_reservation, accepted_terms_count), &maitred_accepted_terms_layout},
     {480, sizeof (struct maitred_registered_guest), offsetof (struct maitred_reservation, guests), offsetof (struct maitred_reservation, guests_count), &maitred_registered_guest_layout},
+    {481, sizeof (uint64_t), offsetof (struct maitred_reservation, unowed_tax_minor), offsetof (struct maitred_reservation, has_unowed_tax_minor), NULL},
+    {482, sizeof (uint64_t), offsetof (struct maitred_reservation, coming_tax_minor), offsetof (struct maitred_reservation, has_coming_tax_minor), NULL},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 61, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 63, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},

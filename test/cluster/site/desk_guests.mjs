@@ -177,3 +177,15 @@ task ("H6: the desk is warned of a closed day, and new dates get their usual ter
   await page.getByLabel ("The guest did not ask for this").check ();
   await dialog (page).getByText (/Cancellation: free/).waitFor ();
 });
+
+task ("D6: an early check-out collects no city tax for the unused nights", async () => {
+  const inn = await hotel ({ terms: { extras: [{ code: "tax", name: "Tax", price_minor: 300, per: "night", mandatory: true, city_tax: true }] } });
+  const booking = await act (await inn.book ("Ann Daly", -1, 2), "check-in");
+  const page = await inn.open (`/bookings/${booking.id}`);
+  await button (page, "Check out").click ();
+  await button (dialog (page), "Take payment").click ();
+  await button (page, "Record £273.00 in cash").click ();
+  await button (page.getByRole ("dialog"), "Check out").click ();
+  await row (page, /City tax for unused nights.*-£6\.00/).waitFor ();
+  assert.equal ((await stored (booking)).due_minor, 0);
+});

@@ -9,6 +9,7 @@
 #include "node/services/booking/reserve/reserve_terms.h"
 #include "node/services/booking/reserve/reserve_units.h"
 #include "node/services/booking/reserve/waiting.h"
+#include "node/services/inventory/stock/calendar.h"
 
 #include "schemas/generated/order.h"
 #include "schemas/runtime/assert.h"
@@ -22,6 +23,30 @@ static void show_numbers (struct service_call *call, struct reservation *reserva
     }
 }
 
+static uint64_t amount_from (const struct reserve_line *line, uint64_t night)
+{
+    return amount_min (line->count, amount_less (line->first + line->count, night)) * line->quantity *
+           line->unit_price_minor;
+}
+
+/* The items of other shards come last, and have no lines here. */
+static void show_city_tax (struct service_call *call, struct reservation *shown)
+{
+    for (size_t i = 0; shown->state == RESERVE_STATE_CONFIRMED && i < shown->lines_count; i++) {
+        const struct reserve_line *tax = &shown->lines[i];
+        if (!tax->city_tax || tax->included)
+            continue;
+        const struct reserve_item *item = &shown->items[tax->item];
+        const struct offer_head head = offer_head_of (call, &item->offer);
+        shown->unowed_tax_minor += amount_from (tax, item->first + reserve_item_taken (shown, item));
+        if (reserve_item_stage (shown, tax->item) == RESERVE_STAGE_CHECKED_IN &&
+            head.bucket_kind == BUCKET_KIND_NIGHT && pricing_is_desk (call, &item->offer))
+            shown->coming_tax_minor += amount_from (tax, calendar_bucket (call, &head, call->time_ms));
+    }
+    shown->has_unowed_tax_minor = shown->unowed_tax_minor > 0;
+    shown->has_coming_tax_minor = shown->coming_tax_minor > 0;
+}
+
 void reserve_show_row (struct service_call *call, struct reservation *reservation)
 {
     reservation->items =
@@ -32,6 +57,7 @@ void reserve_show_row (struct service_call *call, struct reservation *reservatio
     reservation->has_changed_ms = true;
     reservation->changed_ms = reserve_lookup_changed_ms (reservation);
     reserve_units_show (call, reservation);
+    show_city_tax (call, reservation);
     reservation->has_lines = false;
     reservation->has_stays = reservation->has_fees = false; /* in a form that a shard at cluster version 3 lacks */
     /* What is in other shards is among the items, and not among the stages. */

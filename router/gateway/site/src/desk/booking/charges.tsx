@@ -171,6 +171,7 @@ export function Charges({ booking }: { booking: Booking }) {
               <td class="number">{money(line.amount_minor, currency)}</td>
             </tr>
           ))}
+{booking.unowed_tax_minor !== undefined && <tr><td colSpan={2}>{t("City tax for unused nights")}</td><td class="wide-only" colSpan={3} /><td class="number">{money(-booking.unowed_tax_minor, currency)}</td></tr>}
           {fees > 0 && (
             <tr>
               <td colSpan={2}>
@@ -188,7 +189,6 @@ export function Charges({ booking }: { booking: Booking }) {
       {(state === "cancelled" || booking.stage === "no_show") && (
         <small>{t("The folio shows what is still owed of this.")}</small>
       )}
-{booking.freed && lines.some(line => line.city_tax) && <small>{t("The folio leaves out the city tax of the nights after the check-out.")}</small>}
       {open === "post" && <PostCharge booking={booking} onClose={() => setOpen(undefined)} />}
       {open === "waive" && <WaiveFees booking={booking} onClose={() => setOpen(undefined)} />}
     </section>

@@ -14,7 +14,7 @@ import { InvoiceWarning } from "../money/invoices";
 import { needsAttention } from "../money/methods";
 import { PaymentRow } from "../money/payment-row";
 import { TakePayment } from "../money/take-payment";
-import { momentText, periodText, typesText, unitsText, type Booking, type Item } from "../shared/bookings";
+import { momentText, owedTotal, periodText, typesText, unitsText, type Booking, type Item } from "../shared/bookings";
 import { currentQuote } from "../shared/quote";
 
 export interface TaskProps {
@@ -61,7 +61,9 @@ export function CheckOut({ booking, onClose }: TaskProps) {
   const { id, name, version, from, to, currency } = booking;
   const [paying, setPaying] = useState(false);
   const folio = useQuery(() => readBill(id, provider.id), [id]);
-  const due = folio.data?.bill.due_minor ?? booking.due_minor ?? 0;
+const { coming_tax_minor: dropped = 0 } = booking;
+const due = Math.max((folio.data?.bill.due_minor ?? booking.due_minor ?? 0) - dropped, 0);
+const total = owedTotal(booking) - dropped;
   const day = today(provider.zone);
   const end = isDay(from) && from >= day ? addDays(from, 1) : day; // a stay has at least one night
   const checkOut = async () => {
@@ -76,7 +78,7 @@ export function CheckOut({ booking, onClose }: TaskProps) {
       {isDay(to) && to > day && to <= end && (
         <p class="notice info">
           {t("The guest leaves without staying the night. One night is charged, and the total is {amount}.", {
-            amount: money(booking.total_minor, currency),
+            amount: money(total, currency),
           })}
         </p>
       )}
@@ -86,13 +88,13 @@ export function CheckOut({ booking, onClose }: TaskProps) {
             <strong>{t("Early departure.")}</strong>{" "}
             {t(
               "The stay is booked until {date}. The remaining nights go on sale again, and the price stays {amount}.",
-              { date: momentText(to), amount: money(booking.total_minor, currency) },
+              { date: momentText(to), amount: money(total, currency) },
             )}
           </p>
-{booking.lines?.some(line => line.city_tax && !line.included) && <p>{t("The city tax of these nights is taken off that price when you check out.")}</p>}
           <Shorten booking={booking} end={end} />
         </div>
       )}
+{dropped > 0 && <p>{t("This is without {amount} of city tax for the unused nights.", { amount: money(dropped, currency) })}</p>}
       {due > 0 && (
         <div class="notice danger row between">
           <strong>{t("Open balance: {amount}", { amount: money(due, currency) })}</strong>
@@ -111,7 +113,7 @@ export function CheckOut({ booking, onClose }: TaskProps) {
         danger={due > 0}
         disabled={folio.loading}
       />
-      {paying && folio.data && <TakePayment bill={folio.data.bill} onClose={() => setPaying(false)} />}
+      {paying && folio.data && <TakePayment bill={{ ...folio.data.bill, due_minor: due }} onClose={() => setPaying(false)} />}
     </>
   );
 }

@@ -15,6 +15,7 @@ import {
   typesText,
   unitsText,
   unitWord,
+  owedTotal,
 } from "../shared/bookings";
 import type { Booking } from "../shared/bookings";
 import { csvAmount, csvMoment, saveGuestCsv, type CsvColumn } from "../shared/export";
@@ -128,7 +129,7 @@ export function saveBookings(name: string, bookings: Booking[], provider: Provid
     [t("Type"), typesText],
     [unitWord(provider).Noun, unitsText],
     [t("Guests"), guestCount],
-    [t("Total"), row => csvAmount(row.total_minor, row.currency)],
+    [t("Total"), row => csvAmount(owedTotal(row), row.currency)],
     [t("Fees"), row => csvAmount(row.fee_minor, row.currency)],
     [t("Balance ## of a booking"), row => csvAmount(row.due_minor, row.currency)],
     [t("Currency"), row => row.currency],

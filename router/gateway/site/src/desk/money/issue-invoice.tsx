@@ -165,12 +165,14 @@ export function IssueInvoice({ about, replaces, onClose }: { about: string; repl
   );
   const [omitted, setOmitted] = useState<number[]>([]);
   const [rate, setRate] = useState<number | undefined>(undefined);
+  const [feeRate, setFeeRate] = useState<number | undefined>(undefined);
   const [ticked, setTicked] = useState(replaces?.separate);
   const texts: Partial<typeof draft> = Object.fromEntries(Object.entries(draft).filter(([, text]) => text?.trim()));
   const separate = ticked ?? texts.buyer_name !== undefined;
 
   // A preview asks only whether the buyer has a name and an address, so that typing them does not renew it.
-  const sale = { about, provider: provider.id, also: further.length > 0 ? further.map(({ id }) => id) : undefined };
+  const fee_tax_rate = feeRate && Math.round(feeRate * 100);
+const sale = { about, fee_tax_rate, provider: provider.id, also: further.length > 0 ? further.map(({ id }) => id) : undefined };
   const whole = useQuery(() => ask("/v1/invoices/preview", {}, { ...sale, buyer_name: "-" }), [sale]).data;
   const lines =
     omitted.length > 0
@@ -236,6 +238,7 @@ export function IssueInvoice({ about, replaces, onClose }: { about: string; repl
         <div class="columns">
           <FurtherBookings about={about} value={further} onChange={changeBookings} />
           <TextField label={t("Note on the invoice")} maxLength={500} {...bind("note")} />
+{(feeRate !== undefined || (whole ?? invoice)?.lines.some(({ kind }) => kind === "fee")) && <NumberField label={t("VAT on fees in %")} max={100} step={0.01} value={feeRate} onChange={setFeeRate} />}
           {whole?.tax_currency && (
             <NumberField
               label={t("Exchange rate: 1 {from} in {to}", { from: whole.currency, to: whole.tax_currency })}

@@ -184,3 +184,6 @@ export const isAwaited = (booking: Booking, zone?: string) =>
       /^\d{4}-/.test(item.from ?? "") &&
       dayOf(item.from ?? "", zone) <= today(zone),
   );
+
+/** The total without the city tax of nights after a check-out. */
+export const owedTotal = ({ total_minor, unowed_tax_minor = 0 }: Reservation) => total_minor - unowed_tax_minor;
