@@ -161,7 +161,7 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_INVOICE_SETTINGS] = {1 + ID_SIZE, &invoice_settings_type},
     [TABLE_INVOICE_UNPAID] = {1 + 2 * ID_SIZE + 8},
     [TABLE_INVOICE_MAIL] = {1 + ID_SIZE, &invoice_mails_type},
-    [TABLE_FOLIO_DAY] = {1 + 2 * ID_SIZE + 8},
+    [TABLE_FOLIO_DAY] = {1 + 2 * ID_SIZE + 8, .owners = {FIRST, SECOND + 4}},
     [TABLE_ORDER_TIME] = {1 + ID_SIZE + 8 + ID_SIZE},
     [TABLE_ORDER_BACKFILL] = {1},
     [TABLE_GOODWILL] = {1 + 2 * ID_SIZE + CURRENCY_LEN, .owners = {FIRST, SECOND}},
