@@ -62,6 +62,21 @@ static void test_resources__the_house_takes_its_rooms (void **state)
     assert_refused (world_call (w, METHOD_NUMBER_UNITS_UPDATE, &admin, &rename), REFUSED, "IN_USE");
 }
 
+static void test_resources__a_band_with_two_packages_is_available_once (void **state)
+{
+    (void) state;
+    struct id full = venue (OFFER_KIND_BAND, 1440, 1), duo = venue (OFFER_KIND_BAND, 1440, 1);
+    struct report_occupancy_reply report;
+    assert_ok (take (&full, "B"));
+    assert_ok (take (&duo, "B"));
+    (void) book (&alice, &duo, TUESDAY, 1);
+    assert_ok (world_read (w, METHOD_NUMBER_REPORT_OCCUPANCY, &desk,
+        &(struct report_bookings_request){
+            .provider = hotel, .first_day = TUESDAY, .last_day = TUESDAY, .has_kind = true, .kind = OFFER_KIND_BAND}));
+    world_reply (w, &report_occupancy_reply_type, &report);
+    assert_int_equal (report.totals->occupancy, 10000);
+}
+
 static uint64_t minutes_used (uint64_t kind)
 {
     struct report_covers_reply report;
@@ -270,6 +285,7 @@ int main (void)
     const struct CMUnitTest tests[] = {
         TEST (two_packages_share_a_band),
         TEST (the_house_takes_its_rooms),
+        TEST (a_band_with_two_packages_is_available_once),
         TEST (a_hire_of_days_has_only_their_hours),
         TEST (a_class_keeps_its_court),
         TEST (bad_settings_are_refused),

@@ -15,8 +15,9 @@ enum { AVAILABLE, SOLD, NO_SHOWS, REVENUE };
 /* An offer that the report is about. */
 struct room_type {
     struct offer_head head;
-    uint32_t closed_day; /* supply.h */
-    uint32_t takes;      /* the named rooms of other types that it is made of, as a whole house is */
+    uint32_t closed_day;     /* supply.h */
+    uint32_t takes;          /* the named rooms of other types that it is made of, as a whole house is */
+    struct resource_use use; /* of a band or a hall, which counts as the resources that it takes */
 };
 
 struct hotel {
@@ -24,6 +25,7 @@ struct hotel {
     const struct report_bookings_request *request;
     struct room_type *types; /* in the order of their ids */
     size_t count;
+    struct resource_users users;
 };
 
 /* ---- the room types */
@@ -48,8 +50,11 @@ static enum service_row gather_type (struct service_call *call, void *argument, 
         return SERVICE_ROW_SKIPPED;
     if (hotel->count == REPORT_CELLS_MAX)
         return SERVICE_ROW_FULL;
-    hotel->types[hotel->count++] = (struct room_type){
+    struct room_type *type = &hotel->types[hotel->count++];
+    *type = (struct room_type){
         head, supply_closed_day (call, &head), hotel->request->by_offer ? 0 : rooms_taken (call, &head)};
+    if (!hotel->request->by_offer && type->takes == 0 && head.kind != OFFER_KIND_ROOM && id_is_zero (&head.quota))
+        type->use = resource_use_of (&hotel->users, id);
     return SERVICE_ROW_SKIPPED; /* the list takes its memory back */
 }
 
@@ -137,6 +142,39 @@ static void add_sharing (const struct hotel *hotel, size_t i, bool *done, struct
     }
 }
 
+/* Each resource is available once, on the days on which any offer sells it. */
+static void add_resources (const struct hotel *hotel)
+{
+    struct report *report = hotel->report;
+    size_t mark = report->call->arena->used, count = 0;
+    struct {
+        struct bytes name;
+        struct rooms counted;
+    } *seen = service_zero (report->call, hotel->users.users_count > 0 ? RESOURCE_NAMES_MAX * sizeof *seen : 0);
+    for (const struct room_type *type = hotel->types; type < hotel->types + hotel->count; type++) {
+        if (type->use.resources_count == 0)
+            continue;
+        const struct rooms rooms = read_rooms (report, &type->head, type->closed_day);
+        for (size_t i = 0; i < type->use.resources_count; i++, report->steps++) {
+            size_t at = 0;
+            while (at < count && !bytes_equal (seen[at].name, type->use.resources[i]))
+                at++;
+            maitre_assert (at < RESOURCE_NAMES_MAX);
+            seen[at].name = type->use.resources[i];
+            count += at == count;
+            for (size_t day = 0; day < REPORT_WINDOW_DAYS_MAX; day++) {
+                int64_t sums[REPORT_SUMS] = {[AVAILABLE] = rooms.of[day] - seen[at].counted.of[day]};
+                if (sums[AVAILABLE] < 0)
+                    continue;
+                add (hotel, report->first_day + day, &type->head.offer,
+                    bytes_of (type->head.currency, sizeof type->head.currency), sums);
+                seen[at].counted.of[day] = rooms.of[day];
+            }
+        }
+    }
+    report->call->arena->used = mark;
+}
+
 static void add_available (const struct hotel *hotel)
 {
     struct report *report = hotel->report;
@@ -145,7 +183,8 @@ static void add_available (const struct hotel *hotel)
         const struct offer_head *head = &hotel->types[i].head;
         bool shares = !id_is_zero (&head->quota);
         /* If the quota is itself a room type, it has all these rooms. */
-        if (done[i] || hotel->types[i].takes > 0 || (shares && !by_offer && find_type (hotel, &head->quota) != NULL))
+        if (done[i] || hotel->types[i].takes > 0 || hotel->types[i].use.resources_count > 0 ||
+            (shares && !by_offer && find_type (hotel, &head->quota) != NULL))
             continue;
         struct rooms rooms = read_rooms (report, head, hotel->types[i].closed_day);
         if (shares && !by_offer)
@@ -179,8 +218,9 @@ static void add_nights (const struct hotel *hotel, const struct reservation *boo
         booking->state == RESERVE_STATE_CANCELLED || reserve_item_stage (booking, i) == RESERVE_STAGE_NO_SHOW;
     uint64_t end = no_show ? item->first + reserve_item_count (item) : slept_until (booking, i);
     int64_t sums[REPORT_SUMS] = {0};
+    const struct room_type *type = find_type (hotel, &item->offer);
     sums[no_show ? NO_SHOWS : SOLD] =
-        (int64_t) (reserve_item_quantity (item) * amount_max (find_type (hotel, &item->offer)->takes, 1));
+        (int64_t) (reserve_item_quantity (item) * amount_max (type->takes + type->use.resources_count, 1));
     for (uint64_t day = report->first_day; day <= report->last_day; day++)
         if (day >= item->first && day < end)
             add (hotel, day, &item->offer, booking->currency, sums);
@@ -233,6 +273,7 @@ static bool add_window (struct report *report, void *argument)
     if (!report_bookings_walk (report, add_booking, argument))
         return false;
     add_available (argument);
+    add_resources (argument);
     return true;
 }
 
@@ -285,6 +326,7 @@ void report_occupancy_read (struct service_call *call)
         .types = service_alloc (call, REPORT_CELLS_MAX * sizeof *hotel.types)};
     struct key offers = key_entity (TABLE_PROVIDER_OFFER, &report->query.provider);
     const struct service_page all = {.limit = PAGE_SIZE_MAX};
+    resource_users_load (call, &report->query.provider, &hotel.users);
     report->too_large = service_list (call, &all, &offers, false, gather_type, &hotel).len > 0;
     if (!report_run (report, window_days (&hotel), add_window, &hotel))
         return;

@@ -21,7 +21,7 @@ struct listing {
     } * sources;
 };
 
-/* "Ann Daly: 2 x Double, 3 guests (K7M2QP)" */
+/* "Ann Daly: 2 x Double, 3 guests (K7M2QP)", followed by a start time and a venue if they fit. */
 static struct bytes summarise (struct service_call *call, const struct reservation *booked,
     const struct reserve_item *item, char out[CALENDAR_SUMMARY_LEN_MAX + 1])
 {
@@ -42,6 +42,13 @@ static struct bytes summarise (struct service_call *call, const struct reservati
     (void) snprintf (out, CALENDAR_SUMMARY_LEN_MAX + 1, "%.*s%s%s%.*s%s (%s)", (int) guest.len,
         (const char *) guest.data, guest.len > 0 ? ": " : "", quantity, (int) offer.name.len,
         (const char *) offer.name.data, people, reference);
+    const struct bytes details[] = {booked->contact.start_time, booked->contact.venue};
+    for (size_t i = 0; i < sizeof details / sizeof *details; i++) {
+        size_t len = strlen (out);
+        if (details[i].len > 0 && len + 2 + details[i].len <= CALENDAR_SUMMARY_LEN_MAX)
+            (void) snprintf (out + len, CALENDAR_SUMMARY_LEN_MAX + 1 - len, ", %.*s", (int) details[i].len,
+                (const char *) details[i].data);
+    }
     call->arena->used = mark;
     return bytes_text (out);
 }

@@ -111,7 +111,12 @@ export function StageButtons({ booking, onTask, inRow = false }: Props) {
   const change = task(t("Change booking"), "change");
   const buttons: Partial<Record<Booking["stage"], [everyday: ComponentChildren[], others: ComponentChildren[]]>> = {
     confirmed: [
-      hasBegun ? [button(t("Check in"), checkIn, "primary"), !booking.stages?.includes("completed") && task(t("No-show"), "noShow")] : [],
+      hasBegun
+        ? [
+            button(t("Check in"), checkIn, "primary"),
+            !booking.stages?.includes("completed") && task(t("No-show"), "noShow"),
+          ]
+        : [],
       [change, task(t("Cancel booking"), "cancel", "danger")],
     ],
     checked_in: [

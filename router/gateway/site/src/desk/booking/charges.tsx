@@ -171,7 +171,13 @@ export function Charges({ booking }: { booking: Booking }) {
               <td class="number">{money(line.amount_minor, currency)}</td>
             </tr>
           ))}
-{booking.unowed_tax_minor !== undefined && <tr><td colSpan={2}>{t("City tax for unused nights")}</td><td class="wide-only" colSpan={3} /><td class="number">{money(-booking.unowed_tax_minor, currency)}</td></tr>}
+          {booking.unowed_tax_minor !== undefined && (
+            <tr>
+              <td colSpan={2}>{t("City tax for unused nights")}</td>
+              <td class="wide-only" colSpan={3} />
+              <td class="number">{money(-booking.unowed_tax_minor, currency)}</td>
+            </tr>
+          )}
           {fees > 0 && (
             <tr>
               <td colSpan={2}>

@@ -61,9 +61,9 @@ export function CheckOut({ booking, onClose }: TaskProps) {
   const { id, name, version, from, to, currency } = booking;
   const [paying, setPaying] = useState(false);
   const folio = useQuery(() => readBill(id, provider.id), [id]);
-const { coming_tax_minor: dropped = 0 } = booking;
-const due = Math.max((folio.data?.bill.due_minor ?? booking.due_minor ?? 0) - dropped, 0);
-const total = owedTotal(booking) - dropped;
+  const { coming_tax_minor: dropped = 0 } = booking;
+  const due = Math.max((folio.data?.bill.due_minor ?? booking.due_minor ?? 0) - dropped, 0);
+  const total = owedTotal(booking) - dropped;
   const day = today(provider.zone);
   const end = isDay(from) && from >= day ? addDays(from, 1) : day; // a stay has at least one night
   const checkOut = async () => {
@@ -94,7 +94,9 @@ const total = owedTotal(booking) - dropped;
           <Shorten booking={booking} end={end} />
         </div>
       )}
-{dropped > 0 && <p>{t("This is without {amount} of city tax for the unused nights.", { amount: money(dropped, currency) })}</p>}
+      {dropped > 0 && (
+        <p>{t("This is without {amount} of city tax for the unused nights.", { amount: money(dropped, currency) })}</p>
+      )}
       {due > 0 && (
         <div class="notice danger row between">
           <strong>{t("Open balance: {amount}", { amount: money(due, currency) })}</strong>
@@ -113,7 +115,9 @@ const total = owedTotal(booking) - dropped;
         danger={due > 0}
         disabled={folio.loading}
       />
-      {paying && folio.data && <TakePayment bill={{ ...folio.data.bill, due_minor: due }} onClose={() => setPaying(false)} />}
+      {paying && folio.data && (
+        <TakePayment bill={{ ...folio.data.bill, due_minor: due }} onClose={() => setPaying(false)} />
+      )}
     </>
   );
 }

@@ -49,27 +49,26 @@ export function RoomButtons({ booking, item }: { booking: Booking; item: Item })
       { items: all, version, waive_fee: true, expected_total_minor: total_minor },
     );
   };
-const { zone } = useProvider();
-const attend = async (action: "check-in" | "check-out" | "undo") => {
-const text = t("The price stays the same. To charge only the nights used, change the booking first.");
-const isEarly = action === "check-out" && (item.to ?? "") > today(zone);
-if (!isEarly || (await confirm({ title: t("Early departure."), text, button: t("Check out") })))
-await write("post", `/v1/reservations/{id}/${action}`, { id }, { item: item.number, version });
-};
-// One room of a stay cannot be a no-show by itself.
-const cancel = async () => {
-const change = { items: items.filter(other => other !== item), guests_wish: true };
-const { fee_minor, currency } = await ask("/v1/reservations/{id}/move/quote", { id }, change);
-const title = t("Cancel {room} for a fee of {amount}?", { room: roomText(booking, item), amount: money(fee_minor, currency) });
-if (await confirm({ title, button: t("Cancel this room"), danger: true }))
-await write("post", "/v1/reservations/{id}/move", { id }, { ...change, version, expected_fee_minor: fee_minor });
-};
+  const { zone } = useProvider();
+  const attend = async (action: "check-in" | "check-out" | "undo") => {
+    const text = t("The price stays the same. To charge only the nights used, change the booking first.");
+    const isEarly = action === "check-out" && (item.to ?? "") > today(zone);
+    if (!isEarly || (await confirm({ title: t("Early departure."), text, button: t("Check out") })))
+      await write("post", `/v1/reservations/{id}/${action}`, { id }, { item: item.number, version });
+  };
+  // One room of a stay cannot be a no-show by itself.
+  const cancel = async () => {
+    const change = { items: items.filter(other => other !== item), guests_wish: true };
+    const { fee_minor, currency } = await ask("/v1/reservations/{id}/move/quote", { id }, change);
+    const title = t("Cancel {room} for a fee of {amount}?", {
+      room: roomText(booking, item),
+      amount: money(fee_minor, currency),
+    });
+    if (await confirm({ title, button: t("Cancel this room"), danger: true }))
+      await write("post", "/v1/reservations/{id}/move", { id }, { ...change, version, expected_fee_minor: fee_minor });
+  };
   const button = (text: string, action: "check-in" | "check-out" | "undo") => (
-    <ActionButton
-      class="small no-print"
-      label={`${text}: ${roomText(booking, item)}`}
-      onClick={() => attend(action)}
-    >
+    <ActionButton class="small no-print" label={`${text}: ${roomText(booking, item)}`} onClick={() => attend(action)}>
       {text}
     </ActionButton>
   );
@@ -82,7 +81,15 @@ await write("post", "/v1/reservations/{id}/move", { id }, { ...change, version, 
     <>
       {isGroup && <Badge tone={stages()[stage].tone}>{`${roomText(booking, item)}: ${stages()[stage].name}`}</Badge>}
       {isGroup && stage === "confirmed" && button(t("Check in"), "check-in")}
-{isGroup && stage === "confirmed" && <ActionButton class="small no-print" label={`${t("Cancel this room")}: ${roomText(booking, item)}`} onClick={cancel}>{t("Cancel this room")}</ActionButton>}
+      {isGroup && stage === "confirmed" && (
+        <ActionButton
+          class="small no-print"
+          label={`${t("Cancel this room")}: ${roomText(booking, item)}`}
+          onClick={cancel}
+        >
+          {t("Cancel this room")}
+        </ActionButton>
+      )}
       {othersRemain && stage === "checked_in" && button(t("Check out"), "check-out")}
       {isGroup && (stage === "checked_in" || stage === "completed") && button(t("Undo"), "undo")}
       {quantity > 1 &&

@@ -172,7 +172,12 @@ export function IssueInvoice({ about, replaces, onClose }: { about: string; repl
 
   // A preview asks only whether the buyer has a name and an address, so that typing them does not renew it.
   const fee_tax_rate = feeRate && Math.round(feeRate * 100);
-const sale = { about, fee_tax_rate, provider: provider.id, also: further.length > 0 ? further.map(({ id }) => id) : undefined };
+  const sale = {
+    about,
+    fee_tax_rate,
+    provider: provider.id,
+    also: further.length > 0 ? further.map(({ id }) => id) : undefined,
+  };
   const whole = useQuery(() => ask("/v1/invoices/preview", {}, { ...sale, buyer_name: "-" }), [sale]).data;
   const lines =
     omitted.length > 0
@@ -238,7 +243,9 @@ const sale = { about, fee_tax_rate, provider: provider.id, also: further.length 
         <div class="columns">
           <FurtherBookings about={about} value={further} onChange={changeBookings} />
           <TextField label={t("Note on the invoice")} maxLength={500} {...bind("note")} />
-{(feeRate !== undefined || (whole ?? invoice)?.lines.some(({ kind }) => kind === "fee")) && <NumberField label={t("VAT on fees in %")} max={100} step={0.01} value={feeRate} onChange={setFeeRate} />}
+          {(feeRate !== undefined || (whole ?? invoice)?.lines.some(({ kind }) => kind === "fee")) && (
+            <NumberField label={t("VAT on fees in %")} max={100} step={0.01} value={feeRate} onChange={setFeeRate} />
+          )}
           {whole?.tax_currency && (
             <NumberField
               label={t("Exchange rate: 1 {from} in {to}", { from: whole.currency, to: whole.tax_currency })}

@@ -49,11 +49,14 @@ function choicesOf(offers: Offer[], hasDishes: boolean): Choice[] {
   ];
   const nameOf = (kind: Offer["kind"]) => kindNames()[kind] ?? t("Other bookings");
   return [
-    ...kinds(true).map(kind => ({
-      key: `occupancy-${kind}`,
-      name: kind === "room" ? t("Occupancy") : t("{name}: occupancy", { name: nameOf(kind) }),
-      load: (span: Span) => readOccupancy(span, kind),
-    })),
+    // Occupancy counts whole days, so it would show a hall as empty that is busy by the hour.
+    ...kinds(true)
+      .filter(kind => kind === "room" || !kinds(false).includes(kind))
+      .map(kind => ({
+        key: `occupancy-${kind}`,
+        name: kind === "room" ? t("Occupancy") : t("{name}: occupancy", { name: nameOf(kind) }),
+        load: (span: Span) => readOccupancy(span, kind),
+      })),
     ...[...new Set([...kinds(false), ...kinds(true).filter(kind => kind !== "room")])].map(kind => ({
       key: `covers-${kind}`,
       name: kind === "table" ? t("Covers") : nameOf(kind),

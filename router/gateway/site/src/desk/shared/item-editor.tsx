@@ -30,7 +30,7 @@ function nextSession({ use: { sessions = [] } = {} }: Offer, from: string, zone?
 }
 
 /** One night, hour or sitting of the offer, beginning as near to `near` as its kind of calendar allows. */
-export function firstPeriod(offer: Offer, near: string | undefined, zone?: string): Period {
+export function firstPeriod(offer: Offer, near: string | undefined, zone?: string, minutes?: number): Period {
   const step = stepMinutes(offer);
   const day = near && /^\d{4}-/.test(near) ? dayOf(near, zone) : today(zone);
   if (offer.bucket_kind === "night") return { from: day, to: addDays(day, 1) };
@@ -39,7 +39,10 @@ export function firstPeriod(offer: Offer, near: string | undefined, zone?: strin
   const wanted = near?.includes("T") ? near : timeAt(day, nextHour, zone);
   const from = nextSession(offer, wanted, zone) ?? wanted;
   const session = sessionMinutes(offer, from, zone);
-  return { from, to: addMinutes(from, session ?? Math.ceil((offer.kind === "table" ? 90 : 60) / step) * step) };
+  return {
+    from,
+    to: addMinutes(from, session ?? Math.ceil((minutes ?? (offer.kind === "table" ? 90 : 60)) / step) * step),
+  };
 }
 
 /** How many of each offer are free throughout the period. Undefined if the search cannot tell. */
@@ -149,10 +152,12 @@ function ItemFields({ item, offers, legend, onChange, onRemove }: FieldsProps) {
     other.bucket_kind === offer.bucket_kind && stepMinutes(other) === stepMinutes(offer);
   const chooseOffer = (id: string) => {
     const next = offers.find(other => other.id === id) ?? offer;
+    const minutes =
+      item.from?.includes("T") && item.to ? (Date.parse(item.to) - Date.parse(item.from)) / 60_000 : undefined;
     const period =
       isAlike(next) && !hasSessions(next)
         ? {}
-        : { from: undefined, to: undefined, ...firstPeriod(next, item.from, provider.zone) };
+        : { from: undefined, to: undefined, ...firstPeriod(next, item.from, provider.zone, minutes) };
     const extras = item.extras?.filter(({ code }) => next.extras?.some(extra => extra.code === code));
     const keepsPlan = !item.rate_plan || next.rate_plans?.some(plan => plan.code === item.rate_plan);
     change({ offer: id, ...period, extras, rate_plan: keepsPlan ? item.rate_plan : "", agreed_price_minor: undefined });

@@ -33,14 +33,22 @@ export function CancellationTerms(props: { periods: Schemas["ReserveCancelPeriod
 }
 
 /** A change of a booking: its totals before and after, and the fee. */
-export function ChangeSums({ quote, before }: { quote: Quote; before: { total_minor: number; unowed_tax_minor?: number; currency: string } }) {
+export function ChangeSums({
+  quote,
+  before,
+}: {
+  quote: Quote;
+  before: { total_minor: number; unowed_tax_minor?: number; currency: string };
+}) {
   const { currency } = quote;
   return (
     <dl class="folio-sums">
       <Sum name={t("Present total")} minor={before.total_minor} currency={before.currency} />
       <Sum name={t("New total")} minor={quote.total_minor} currency={currency} />
       {quote.fee_minor > 0 && <Sum name={t("Fee for this change")} minor={quote.fee_minor} currency={currency} />}
-{before.unowed_tax_minor !== undefined && <Sum name={t("City tax for unused nights")} minor={-before.unowed_tax_minor} currency={before.currency} />}
+      {before.unowed_tax_minor !== undefined && (
+        <Sum name={t("City tax for unused nights")} minor={-before.unowed_tax_minor} currency={before.currency} />
+      )}
       {quote.due_minor !== undefined && (
         <Sum name={t("New balance")} minor={quote.due_minor} currency={currency} total />
       )}

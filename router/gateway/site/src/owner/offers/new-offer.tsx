@@ -103,6 +103,8 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
     const use = draft.after_minutes
       ? { after_minutes: draft.after_minutes, day_period: needsDayPeriod ? draft.day_period : undefined }
       : undefined;
+    // A date is pencilled in, and its deposit comes by bank transfer.
+    const week = approval && draft.period === "night" ? 7 * 86_400_000 : undefined;
     const values = {
       name,
       currency,
@@ -111,7 +113,7 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
       people,
       use,
       terms: draft.lateFee ? { cancellation: feeFromStart, deadline_hour } : undefined,
-      policy: { guests: true, approval, opening_hours },
+      policy: { guests: true, approval, opening_hours, hold_ttl_ms: week, answer_ttl_ms: week },
     };
     const range = longRange(draft.period === "night", provider.zone);
     const rest = { provider: provider.id, capacity, sale_days: isTable ? 180 : 730, state: "paused" } as const;
