@@ -27,7 +27,7 @@ endfunction()
 
 file(GLOB world CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/test/support/shard_world*.c)
 maitred_alloc_test(test_alloc_pure SOURCES ${world} FAULTY shard machine legacy services placement keyring raft gossip route ring LIBS fiber tree zone
-  PkgConfig::UTF8PROC PkgConfig::LZ4)
+  PkgConfig::UTF8PROC PkgConfig::CODES PkgConfig::LZ4)
 maitred_alloc_test(test_alloc_tree FAULTY tree)
 
 if(TARGET maitre_objects)
