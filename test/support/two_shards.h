@@ -12,7 +12,7 @@
 static struct world here, there, *const w = &here, *const o = &there;
 static struct id hall, music;
 static struct principal alice, bob, node;
-static uint8_t memory[4 * 1024 * 1024];
+static uint8_t memory[8 * 1024 * 1024];
 static struct arena arena;
 
 static uint64_t founding_version = RULES_NEWEST; /* of both shards, at the next setup */

@@ -453,6 +453,8 @@ static void test_services_sessions__a_field_more_or_less_at_the_end_is_another_b
     struct reserve_create_request request = booking (&item);
     request.email = BYTES_LITERAL ("ann@example.com");
     request.promotion_code = BYTES_LITERAL ("SPRING");
+    request.accepted_terms = &(struct accepted_terms){.revision = 1};
+    request.accepted_terms_count = 1;
     const struct codec_field *last = &reserve_create_request_type.fields[reserve_create_request_type.field_count - 1];
     assert_true (last->optional);
     bool *has_last = (bool *) ((uint8_t *) &request + last->has_offset);

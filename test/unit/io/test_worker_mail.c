@@ -51,7 +51,7 @@ static void test_worker_mail__says_what_by_the_provider_s_clocks (void **state)
     assert_non_null (strstr (mail, "Message-ID: <0123@example.com>\r\n"));
     assert_non_null (strstr (mail, "Date: Wed, 01 Jul 2026 10:00:00 +0000\r\n"));
     assert_null (strstr (mail, "\nBcc:"));
-    assert_non_null (strstr (body, "  Hall x 2, Wed 1 July 2026, 11:00\r\n"));
+    assert_non_null (strstr (body, "  Hall x 2, Wed 1 July 2026, 11:00 - 12:00\r\n"));
     assert_non_null (strstr (body, "Total: GBP 123.45\r\nReference: ABC234\r\n"));
     assert_non_null (strstr (body, "holding it until Wed 1 July 2026, 12:00. Please confirm"));
     assert_null (strstr (body, "http"));
@@ -62,7 +62,7 @@ static void test_worker_mail__says_what_by_the_provider_s_clocks (void **state)
     about.link = "https://book.example.com/bookings/1#key=2";
     about.secret = true;
     body = body_of (&about);
-    assert_non_null (strstr (body, "  Hall x 2, Mi. 1. Juli 2026, 11:00\r\n"));
+    assert_non_null (strstr (body, "  Hall x 2, Mi. 1. Juli 2026, 11:00 - 12:00\r\n"));
     assert_non_null (strstr (body, "ist bis Mi. 1. Juli 2026, 12:00 f\xc3\xbcr Sie"));
     assert_non_null (strstr (body, "/bookings/1#key=2\r\nWer diesen Link hat"));
     free (body);

@@ -26,6 +26,24 @@ static bool complete (struct service_call *call, const struct id *customer, cons
     return contact_merge (contact, given);
 }
 
+/* The caller may name any provider. Of those in this shard, only the reservation's own are recorded. */
+static void keep_terms (
+    struct service_call *call, const struct accepted_terms *terms, size_t count, struct reservation *reservation)
+{
+    reservation->accepted_terms = service_alloc (call, count * sizeof *terms);
+    reservation->accepted_terms_count = 0;
+    for (size_t i = 0; i < count; i++) {
+        bool is_kept = !service_is_local (call, &terms[i].provider);
+        for (size_t k = 0; k < reservation->items_count && !is_kept; k++) {
+            const struct offer_head head = offer_head_of (call, &reservation->items[k].offer);
+            is_kept = id_equal (&head.provider, &terms[i].provider);
+        }
+        if (is_kept)
+            reservation->accepted_terms[reservation->accepted_terms_count++] = terms[i];
+    }
+    reservation->has_accepted_terms = reservation->accepted_terms_count > 0;
+}
+
 bool contact_begin_reservation (
     struct service_call *call, const struct reserve_create_request *request, struct reservation *reservation)
 {
@@ -46,9 +64,7 @@ bool contact_begin_reservation (
         call, &reservation->customer, &given, &request->contact_defaults, reservation->note, &reservation->contact);
     reservation->has_contact_ms = reservation->has_contact;
     reservation->contact_ms = call->time_ms;
-    reservation->has_accepted_terms = request->has_accepted_terms;
-    reservation->accepted_terms = request->accepted_terms;
-    reservation->accepted_terms_count = request->accepted_terms_count;
+    keep_terms (call, request->accepted_terms, request->accepted_terms_count, reservation);
     return legal_check_accepted (call, request->accepted_terms, request->accepted_terms_count);
 }
 
@@ -59,9 +75,12 @@ bool contact_begin_order (struct service_call *call, const struct order_place_re
         return false;
     order->has_contact =
         complete (call, &order->customer, &given, &request->contact_defaults, order->note, &order->contact);
-    order->has_accepted_terms = request->has_accepted_terms;
-    order->accepted_terms = request->accepted_terms;
-    order->accepted_terms_count = request->accepted_terms_count;
+    for (size_t i = 0; i < request->accepted_terms_count; i++)
+        if (id_equal (&request->accepted_terms[i].provider, &request->provider)) {
+            order->has_accepted_terms = true;
+            order->accepted_terms = &request->accepted_terms[i];
+            order->accepted_terms_count = 1;
+        }
     return legal_check_accepted (call, request->accepted_terms, request->accepted_terms_count);
 }
 
@@ -195,13 +214,10 @@ void contact_put_news (const struct reservation *whole, struct txn_news *news)
     news->accepted_terms_count = whole->accepted_terms_count;
 }
 
-bool contact_take_news (const struct txn_news *news, struct reservation *part)
+bool contact_take_news (struct service_call *call, const struct txn_news *news, struct reservation *part)
 {
-    if (news->has_accepted_terms) {
-        part->has_accepted_terms = news->has_accepted_terms;
-        part->accepted_terms = news->accepted_terms;
-        part->accepted_terms_count = news->accepted_terms_count;
-    }
+    if (news->has_accepted_terms && !part->has_accepted_terms)
+        keep_terms (call, news->accepted_terms, news->accepted_terms_count, part);
     if (!news->has_contact_ms || news->contact_ms <= part->contact_ms)
         return false;
     struct contact usable = contact_usable (&news->contact);

@@ -68,7 +68,7 @@ void contact_show_receipt (struct service_call *call, struct receipt *receipt);
 void contact_put_news (const struct reservation *whole, struct txn_news *news);
 
 /* Gives a part the contact in the news, if that is newer than its own. Returns whether it was. */
-bool contact_take_news (const struct txn_news *news, struct reservation *part);
+bool contact_take_news (struct service_call *call, const struct txn_news *news, struct reservation *part);
 
 /* Removes all that identifies the customer, the customer's metadata and the desks' notes. The caller stores the record.
  * Returns whether there was anything. */

@@ -102,7 +102,7 @@ static struct folded fold_as (struct service_call *call, struct bytes text, bool
             decompose (point, found);
         for (int32_t i = 0; i < found->count; i++)
             append (&folded, found->points[i]);
-        if (spells_umlauts && is_umlaut (point))
+        if (spells_umlauts && is_umlaut (point) && folded.count > 0)
             append (&folded, 'e');
     }
     if (folded.count > 0 && folded.at[folded.count - 1] == ' ')

@@ -23,7 +23,7 @@
 #define OUTCOMES_ROWS_MAX 1000          /* rows that leave by one entry */
 #define OUTCOMES_DROP_EVERY_MS 60000    /* records that have come of age leave together, about once a minute */
 #define OUTCOMES_FENCED "FENCED"
-#define OUTCOMES_REPLY_BYTES_MAX 49152
+#define OUTCOMES_REPLY_BYTES_MAX 51200
 
 /* Reads the bookkeeping row; an empty shard has zeros. False when it is damaged. */
 bool outcomes_meta_load (struct state *state, struct service_meta *meta);

@@ -11,7 +11,7 @@
 #define ROW_BYTES 96 /* as encoded, at most, without the name */
 #define ENTRY_BYTES_MAX (FOLIO_ENTRY_LINES_COUNT_MAX * (ROW_BYTES + INVOICE_LINE_NAME_LEN_MAX))
 #define PAGE_BYTES ((REPORT_LINES_REPLY_LINES_COUNT_MAX - FOLIO_ENTRY_LINES_COUNT_MAX) * (size_t) ROW_BYTES)
-#define OPENING_STEPS 6 /* composing an entry costs as much as reading this many */
+#define OPENING_STEPS 10 /* composing an entry costs as much as reading this many */
 #define INDEX_KEY_BYTES (1 + 2 * ID_SIZE + 8)
 
 _Static_assert(

@@ -55,7 +55,7 @@ static void become (struct service_call *call, const struct txn_prepared *prepar
         part.has_contact = present.has_contact;
         part.contact = present.contact;
     }
-    (void) contact_take_news (news, &part);
+    (void) contact_take_news (call, news, &part);
     part.has_alone = part.alone = news->alone;
     if (news->state == (uint64_t) state) /* cluster version 2 prepared a part without the fee for its move */
         stay_cancel_part (call, &part, news->fee_minor);
@@ -122,7 +122,7 @@ static void follow (struct service_call *call, struct reservation *part, const s
 /* A correction reaches a part whatever its state. */
 static void follow_contact (struct service_call *call, struct reservation *part, const struct txn_news *news)
 {
-    if (contact_take_news (news, part))
+    if (contact_take_news (call, news, part))
         reserve_store_update (call, part);
 }
 

@@ -99,7 +99,7 @@ void txn_remake (struct service_call *call, const struct txn_news *news, const s
         return;
     counter_plan_commit (plan);
     part.state = 0;
-    (void) contact_take_news (news, &part);
+    (void) contact_take_news (call, news, &part);
     part.has_terms = true;
     stay_sell (call, &part);
     stay_cancel_part (call, &part, news->fee_minor);
