@@ -65,12 +65,12 @@ enum table {
     TABLE_SERIES,              /* series                        series-record */
     TABLE_CHANGE_REQUEST,      /* booking, reservation          empty: reserve_change_request.h */
 
-    TABLE_GUEST_LIST = 192,     /* reservation, provider        guest-list */
-    TABLE_CHANGE = 245, /* provider, time u64, number u32   change-record: changes.h */
-    TABLE_CHANGE_ACTOR, /* provider, actor                  member, as they were at their last change */
-    TABLE_SUSPENDED,    /* provider                         empty */
-    TABLE_DELETION,     /* (nothing)                        deletion-record: deleted.h */
-    TABLE_DELETED,      /* id                               empty; of a deleted provider, or of one of its objects */
+    TABLE_GUEST_LIST = 192, /* reservation, provider        guest-list */
+    TABLE_CHANGE = 245,     /* provider, time u64, number u32   change-record: changes.h */
+    TABLE_CHANGE_ACTOR,     /* provider, actor                  member, as they were at their last change */
+    TABLE_SUSPENDED,        /* provider                         empty */
+    TABLE_DELETION,         /* (nothing)                        deletion-record: deleted.h */
+    TABLE_DELETED, /* id                               empty; of a deleted provider, or of one of its objects */
 
     TABLE_METADATA = 200,       /* object, party                metadata-record */
     TABLE_CONTACT_DAYS,         /* provider                     its contact_days, u32 */
