@@ -117,6 +117,16 @@ static void clear_obstacle (struct calls_world *world, const struct id *provider
     calls_settle (world);
 }
 
+/* An operator may name any id as the customer of another provider's order. */
+static bool buys_elsewhere (struct calls_shard *shard, const struct id *customer)
+{
+    struct key at = {.len = 0};
+    if (!rows_next (&shard->rows, key_entity (TABLE_CUSTOMER_ORDER, customer), &at))
+        return false;
+    const struct id order = rows_last_id (&at);
+    return calls_load (shard->world, TABLE_ORDER, &order) != NULL;
+}
+
 struct remains {
     struct id ids[CALLS_KNOWN_MAX], provider;
     size_t count;
@@ -148,8 +158,10 @@ static void check_nothing_remains (struct calls_shard *shard, const struct id *p
     struct remains *gone = calls_zero (&shard->world->step_arena, sizeof *gone);
     struct key at = {.len = 0}, first = key_table (TABLE_PROVIDER);
     gone->provider = *provider;
-    while (rows_next (&shard->rows, key_table (TABLE_DELETED), &at))
-        gone->ids[gone->count++] = rows_last_id (&at);
+    while (rows_next (&shard->rows, key_table (TABLE_DELETED), &at)) {
+        gone->ids[gone->count] = rows_last_id (&at);
+        gone->count += !buys_elsewhere (shard, &gone->ids[gone->count]);
+    }
     state_scan (&shard->rows, key_of (&first), (struct bytes){0}, false, check_row, gone);
 }
 

@@ -329,7 +329,7 @@ static void fill (const struct codec_type *type, uint8_t *record, bool personal)
         if (field->only == CODEC_REPLY_ONLY || strcmp (field->name, "currency") == 0)
             continue;
         if (value != NULL && field->array)
-            memcpy (&value, value, sizeof value);
+            memcpy (&value, record + field->offset, sizeof (void *));
         if (value != NULL && marked && field->optional && (is_text || field->kind == CODEC_MAP))
             record[field->has_offset] = 1;
         snprintf (name, sizeof name, " %s.%s ", type->name, field->name);

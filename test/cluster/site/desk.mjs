@@ -45,7 +45,7 @@ task ("H1: today's arrivals, guests in the house and departures fit one screen, 
   await link (page, "Room plan").click ();
   await page.getByRole ("link", { name: /^Guest 600,/ }).waitFor ();
   assert.equal (await page.getByRole ("group", { name: /^Room / }).count (), 151);
-  assert.equal (await page.getByRole ("region", { name: "Plan" }).getByRole ("link").count (), 600);
+  assert.equal (await page.getByRole ("region", { name: "Plan" }).getByRole ("link").count (), 601, "with the overdue guest");
   await link (page, "Bookings").click ();
   await button (page, "Show more").click ();
   await page.getByRole ("rowheader").nth (99).waitFor ();

@@ -57,7 +57,7 @@ task ("D6: a city tax in percent with a cap, an exempt guest, their report, and 
   const payment = await api ("POST", "/v1/payments", { about: booking.id, way: "desk" });
   await button (page, "Refund").waitFor ();
   await api ("POST", `/v1/payments/${payment.id}/refund`, { amount_minor: 3000 });
-  const { taxes } = await api ("POST", "/v1/invoices", { about: booking.id });
+  const { taxes } = await api ("POST", "/v1/invoices/preview", { about: booking.id });
   assert.equal (taxes.find (tax => tax.tax_rate === 0).amount_minor, 600, "goodwill leaves the city tax alone");
   await update (booking, { guests: [{ name: "Ann Daly", country: "IE" }, { name: "Luc Roy", country: "FR" }] });
   await link (page, "Reports").click ();
