@@ -53,7 +53,8 @@ static void stop_at (uint64_t bound, uint64_t night, uint64_t *end)
     *end = bound > night ? amount_min (*end, bound) : *end;
 }
 
-/* A room of item line `at`, with the extras that it includes. */
+/* A room of item line `at`, with the extras that it includes. A percentage is part of its price, since unlike a
+ * fixed discount it never passes to other rooms. */
 static struct night_room price_room (const struct stay *stay, size_t at, uint64_t night, uint64_t *end)
 {
     const struct stay_list *list = stay->all;
@@ -74,7 +75,13 @@ static struct night_room price_room (const struct stay *stay, size_t at, uint64_
         room.net_micro += amount_share (run.net_minor, NIGHT_MICRO, (run.end - run.first) * line->quantity);
         stop_at (run.end, night, end);
     }
-    room.most_micro = list->reservation->promotion.discount.has_percent ? room.net_micro : price * NIGHT_MICRO;
+    room.most_micro = price * NIGHT_MICRO;
+    if (list->reservation->promotion.discount.has_percent && room.net_micro < room.most_micro) {
+        uint64_t percent = list->reservation->promotion.discount.percent;
+        room.own.price_minor -= amount_share (price, percent, 100);
+        room.own.base_minor -= amount_share (room.own.base_minor, percent, 100);
+        room.most_micro = room.net_micro;
+    }
     return room;
 }
 
