@@ -1,6 +1,7 @@
 /* pay.Statement and pay.Enter: accounts as their owners see them, and money that comes in or leaves by hand. */
 #include "node/services/billing/pay_calls/pay.h"
 
+#include "node/services/base/deleted/deleted.h"
 #include "node/services/base/ids.h"
 #include "node/services/base/rights.h"
 #include "schemas/runtime/assert.h"
@@ -34,7 +35,8 @@ void pay_enter_apply (struct service_call *call)
     if (!bill_check_id (call, &request->owner, "owner"))
         return;
     /* What an earlier cluster version has put into such a wallet can still be paid out. */
-    if (side.kind == ACCOUNT_KIND_WALLET && amount > 0 && !ids_is_free (call, &request->owner, ID_KIND_USER)) {
+    if (side.kind == ACCOUNT_KIND_WALLET && amount > 0 &&
+        (!ids_is_free (call, &request->owner, ID_KIND_USER) || deleted_has (call->state, &request->owner))) {
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_ID",
             "only users and providers have an account; name one of them, or pay for a booking with pay.Create",
             "owner");
