@@ -327,6 +327,20 @@ is_whole() {
   mjs in_flight
 }
 
+# bats test_tags=long
+@test "restores to drawn moments, among failing nodes, workers and mail servers, lose no money and no mail" {
+  local seed
+  for seed in ${SEEDS:-1 2}; do
+    rm -rf "$ARCHIVE" backup.token
+    cluster_new 3
+    archiver_start
+    until_true 30 listed '.periods[0]'
+    SEED=$seed mjs drawn
+    gone "$archiver_pid" || kill -KILL "$archiver_pid"
+    cluster_end
+  done
+}
+
 @test "neither a restore nor a worker without a mail server drops mails or webhooks" {
   cluster_new 1
   mjs mail

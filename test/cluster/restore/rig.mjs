@@ -18,10 +18,11 @@ export async function next_second () {
   return time.toISOString ();
 }
 
-export async function restore (backup) {
+export async function restore (backup, nodes = 1) {
   await script ("down", "--purge");
-  await run (`${bin}/maitred`, "create-cluster", "--dir", cluster, "--nodes", "1", "--port", port, "--shards", "8");
-  await snapshot ("restore", backup, "--config", `${cluster}/node-1.conf`);
-  await script ("up", "--nodes", "1");
+  await run (`${bin}/maitred`, "create-cluster", "--dir", cluster, "--nodes", String (nodes), "--port", port, "--shards", "8");
+  for (let node = 1; node <= nodes; node++)
+    await snapshot ("restore", backup, "--config", `${cluster}/node-${node}.conf`);
+  await script ("up", "--nodes", String (nodes));
   process.env.MAITRE_TOKEN = readFileSync (`${cluster}/admin.token`, "utf8").trim ();
 }
