@@ -56,7 +56,10 @@ refused() { # PATTERN COMMAND...
 
 @test "a suspended business sells nothing and is not found, and its waiting list goes on when it resumes" {
   hotel Harbour
-  found() { MAITRE_TOKEN='' maitre "$@" --json | grep -c Harbour || true; }
+  found() { # prints nothing if the call fails
+    local answer
+    answer=$(MAITRE_TOKEN='' maitre "$@" --json) && awk '/Harbour/ { n++ } END { print n + 0 }' <<<"$answer"
+  }
   seen() { echo "$(found avail search --from "$year-05-09") $(found catalog list --what providers)"; }
   booking=$(book 01 Ann)
   waiting=$(maitre reserve create "$offer:$year-05-01:1" --mode waitlist --json | jq -r .reservation)
