@@ -63,11 +63,16 @@ static const struct codec_field folio_line_fields[] = {
      .offset = offsetof (struct folio_line, number), .element_size = sizeof (uint64_t),
      .optional = true, .has_offset = offsetof (struct folio_line, has_number),
      .min = UINT64_C (1), .max = UINT64_C (65535)},
+    {.name = "tax_minor", .key = 12, .kind = CODEC_INT,
+     .expected = "must be an integer",
+     .offset = offsetof (struct folio_line, tax_minor), .element_size = sizeof (int64_t),
+     .optional = true, .has_offset = offsetof (struct folio_line, has_tax_minor),
+     .min = UINT64_C (0x8000000000000000), .max = UINT64_C (0x7fffffffffffffff)},
 };
 const struct codec_type folio_line_type = {
     .name = "folio_line",
     .fields = folio_line_fields,
-    .field_count = 11,
+    .field_count = 12,
     .size = sizeof (struct folio_line),
     .depth = 1,
     .required = UINT64_C (0x7f),

@@ -38,8 +38,10 @@ struct folio_line {
     struct id payment; /* of a payment or refund */
     bool has_number;
     uint64_t number; /* of a charge: names it in reserve.VoidCharge */
+    bool has_tax_minor;
+    int64_t tax_minor; /* with tax_rate: the VAT in it. As on an invoice, the booking's sum for that rate is rounded, not the line */
 };
-#define FOLIO_LINE_ENCODED_MAX 311
+#define FOLIO_LINE_ENCODED_MAX 321
 #define FOLIO_LINE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type folio_line_type;
 
@@ -93,7 +95,7 @@ struct folio_entry {
     struct bytes actor_login; /* in replies only: for the desk, while the actor is a member of the provider */
 };
 #define FOLIO_ENTRY_LINES_COUNT_MAX 400
-#define FOLIO_ENTRY_ENCODED_MAX 135696
+#define FOLIO_ENTRY_ENCODED_MAX 139696
 #define FOLIO_ENTRY_ARENA_MAX (UINT64_C (0) \
     + 1 * FOLIO_VALUES_ARENA_MAX \
     + 1 * FOLIO_VALUES_ARENA_MAX \
@@ -138,7 +140,7 @@ struct pay_folio_reply {
     struct bytes page_token;
 };
 #define PAY_FOLIO_REPLY_ENTRIES_COUNT_MAX 1000
-#define PAY_FOLIO_REPLY_ENCODED_MAX 135696609
+#define PAY_FOLIO_REPLY_ENCODED_MAX 139696609
 #define PAY_FOLIO_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct folio_entry) + ARENA_ALIGNMENT \
     + 1000 * FOLIO_ENTRY_ARENA_MAX)

@@ -905,6 +905,31 @@ const struct codec_type guest_list_type = {
     .arena_max = GUEST_LIST_ARENA_MAX,
 };
 
+static const struct codec_field check_out_preview_fields[] = {
+    {.name = "saved_tax_minor", .key = 1, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct check_out_preview, saved_tax_minor), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "total_minor", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct check_out_preview, total_minor), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "due_minor", .key = 3, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct check_out_preview, due_minor), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+};
+const struct codec_type check_out_preview_type = {
+    .name = "check_out_preview",
+    .fields = check_out_preview_fields,
+    .field_count = 3,
+    .size = sizeof (struct check_out_preview),
+    .depth = 1,
+    .required = UINT64_C (0x7),
+    .encoded_max = CHECK_OUT_PREVIEW_ENCODED_MAX,
+    .arena_max = CHECK_OUT_PREVIEW_ARENA_MAX,
+};
+
 static const struct codec_field reservation_fields[] = {
     {.name = "reservation", .key = 1, .kind = CODEC_ID,
      .expected = "must be an id of 16 bytes",
@@ -1353,10 +1378,17 @@ static const struct codec_field reservation_fields[] = {
      .rules = 4,
      .only = CODEC_REPLY_ONLY,
      .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
-    {.name = "coming_tax_minor", .key = 482, .kind = CODEC_UINT,
+    {.name = "check_out", .key = 482, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct reservation, check_out), .element_size = sizeof (struct check_out_preview),
+     .optional = true, .has_offset = offsetof (struct reservation, has_check_out),
+     .rules = 4,
+     .only = CODEC_REPLY_ONLY,
+     .type = &check_out_preview_type},
+    {.name = "owed_total_minor", .key = 483, .kind = CODEC_UINT,
      .expected = "must be an unsigned integer",
-     .offset = offsetof (struct reservation, coming_tax_minor), .element_size = sizeof (uint64_t),
-     .optional = true, .has_offset = offsetof (struct reservation, has_coming_tax_minor),
+     .offset = offsetof (struct reservation, owed_total_minor), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct reservation, has_owed_total_minor),
      .rules = 4,
      .only = CODEC_REPLY_ONLY,
      .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
@@ -1364,7 +1396,7 @@ static const struct codec_field reservation_fields[] = {
 const struct codec_type reservation_type = {
     .name = "reservation",
     .fields = reservation_fields,
-    .field_count = 63,
+    .field_count = 64,
     .size = sizeof (struct reservation),
     .depth = 4,
     .rules = 4,

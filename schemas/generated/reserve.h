@@ -294,8 +294,8 @@ struct commitment {
     uint64_t first;
     uint64_t end; /* the bucket after the last one */
     uint64_t quantity;
-    uint64_t night_minor; /* the most that all rooms of such a night have cost, before a discount */
-    uint64_t price_minor; /* of one room for one night, before a discount */
+    uint64_t night_minor; /* the most that all rooms of such a night have cost, before a fixed discount */
+    uint64_t price_minor; /* of one room for one night, before a fixed discount */
     uint64_t base_minor; /* the same before the rate plan and the guests are counted */
     uint64_t charge_micro; /* for giving it up, in millionths of a minor unit */
     uint64_t discount_micro; /* by which a discount has lowered that charge */
@@ -490,6 +490,16 @@ struct guest_list {
     + 60 * sizeof (struct registered_guest) + ARENA_ALIGNMENT)
 extern const struct codec_type guest_list_type;
 
+/* The amounts after a check-out now. */
+struct check_out_preview {
+    uint64_t saved_tax_minor; /* the city tax of the coming nights */
+    uint64_t total_minor; /* without the city tax of any unused night */
+    uint64_t due_minor; /* at the caller's providers */
+};
+#define CHECK_OUT_PREVIEW_ENCODED_MAX 31
+#define CHECK_OUT_PREVIEW_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type check_out_preview_type;
+
 /* A period in which cancelling costs the customer one fee. It begins when the previous period ends; the first begins now. */
 struct reserve_cancel_period {
     uint64_t fee_minor;
@@ -637,8 +647,10 @@ struct reservation {
     size_t guests_count;
     bool has_unowed_tax_minor;
     uint64_t unowed_tax_minor; /* in replies only: the city tax in the total for nights after a check-out, which is not owed */
-    bool has_coming_tax_minor;
-    uint64_t coming_tax_minor; /* in replies only: for the desk: the city tax that a check-out now would add to that */
+    bool has_check_out;
+    struct check_out_preview check_out; /* in replies only: for the desk, if a check-out now would lower the bill */
+    bool has_owed_total_minor;
+    uint64_t owed_total_minor; /* in replies only: with unowed_tax_minor: the total without that tax */
 };
 #define RESERVATION_ITEMS_COUNT_MAX 16
 #define RESERVATION_HISTORY_COUNT_MAX 16
@@ -663,7 +675,7 @@ struct reservation {
 #define RESERVATION_COMMITMENTS_COUNT_MAX 256
 #define RESERVATION_ACCEPTED_TERMS_COUNT_MAX 16
 #define RESERVATION_GUESTS_COUNT_MAX 60
-#define RESERVATION_ENCODED_MAX 471446
+#define RESERVATION_ENCODED_MAX 471480
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -1007,7 +1019,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 471448
+#define RESERVE_GET_REPLY_ENCODED_MAX 471482
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -1087,7 +1099,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 471463693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 471497693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \
@@ -1129,7 +1141,7 @@ struct reserve_list_day_reply {
     uint64_t portions; /* with `extra`: its quantity in all bookings of the list */
 };
 #define RESERVE_LIST_DAY_REPLY_RESERVATIONS_COUNT_MAX 1000
-#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 471446679
+#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 471480679
 #define RESERVE_LIST_DAY_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX)

@@ -2023,6 +2023,7 @@ const char schema_text[] =
     "  ? &(reversal: 9) => bool,\n"
     "  ? &(payment: 10) => entity-id,\n"
     "  ? &(number: 11) => 1..65535,\n"
+    "  ? &(tax_minor: 12) => int,\n"
     "}\n"
     "folio-values = {\n"
     "  ? &(stages: 1) => [0*16 reserve-stage],\n"
@@ -4382,6 +4383,11 @@ const char schema_text[] =
     "guest-list = {\n"
     "  &(guests: 1) => [1*60 registered-guest],\n"
     "}\n"
+    "check-out-preview = {\n"
+    "  &(saved_tax_minor: 1) => uint,\n"
+    "  &(total_minor: 2) => uint,\n"
+    "  &(due_minor: 3) => uint,\n"
+    "}\n"
     "reservation = {\n"
     "  &(reservation: 1) => own-id,\n"
     "  &(state: 2) => reserve-state,\n"
@@ -4445,7 +4451,8 @@ const char schema_text[] =
     "  ? &(accepted_terms: 471) => [1*16 accepted-terms] .feature \"rules-4\",\n"
     "  ? &(guests: 480) => [1*60 registered-guest] .feature [\"rules-4\", \"reply-only\"],\n"
     "  ? &(unowed_tax_minor: 481) => uint .feature [\"rules-4\", \"reply-only\"],\n"
-    "  ? &(coming_tax_minor: 482) => uint .feature [\"rules-4\", \"reply-only\"],\n"
+    "  ? &(check_out: 482) => check-out-preview .feature [\"rules-4\", \"reply-only\"],\n"
+    "  ? &(owed_total_minor: 483) => uint .feature [\"rules-4\", \"reply-only\"],\n"
     "}\n"
     "reserve-create-request = {\n"
     "  &(reservation: 1) => own-id,\n"
@@ -5731,6 +5738,7 @@ const struct codec_type *const codec_types[] = {
     &changes_reply_type,
     &check_link_reply_type,
     &check_link_request_type,
+    &check_out_preview_type,
     &check_password_request_type,
     &child_band_type,
     &city_tax_rule_type,
@@ -6332,7 +6340,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 688;
+const size_t codec_types_count = 689;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

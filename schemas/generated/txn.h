@@ -108,7 +108,7 @@ struct txn_prepared {
     bool reinstates; /* the present part is cancelled, and has no units */
 };
 #define TXN_PREPARED_TAKEN_COUNT_MAX 64
-#define TXN_PREPARED_ENCODED_MAX 490693
+#define TXN_PREPARED_ENCODED_MAX 490727
 #define TXN_PREPARED_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX \
     + 64 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \

@@ -1831,6 +1831,7 @@ static const struct web_field folio_line_fields[] = {
     {.name = "reversal", .doc = "it takes back an earlier line of this kind", .form = WEB_PLAIN},
     {.name = "payment", .doc = "of a payment or refund", .form = WEB_PLAIN},
     {.name = "number", .doc = "of a charge: names it in reserve.VoidCharge", .form = WEB_PLAIN},
+    {.name = "tax_minor", .doc = "with tax_rate: the VAT in it. As on an invoice, the booking's sum for that rate is rounded, not the line", .form = WEB_PLAIN},
 };
 static const struct web_type folio_line_web = {&folio_line_type, folio_line_fields, ""};
 
@@ -3231,8 +3232,8 @@ static const struct web_field commitment_fields[] = {
     {.name = "first", .doc = "", .form = WEB_PLAIN},
     {.name = "end", .doc = "the bucket after the last one", .form = WEB_PLAIN},
     {.name = "quantity", .doc = "", .form = WEB_PLAIN},
-    {.name = "night_minor", .doc = "the most that all rooms of such a night have cost, before a discount", .form = WEB_PLAIN},
-    {.name = "price_minor", .doc = "of one room for one night, before a discount", .form = WEB_PLAIN},
+    {.name = "night_minor", .doc = "the most that all rooms of such a night have cost, before a fixed discount", .form = WEB_PLAIN},
+    {.name = "price_minor", .doc = "of one room for one night, before a fixed discount", .form = WEB_PLAIN},
     {.name = "base_minor", .doc = "the same before the rate plan and the guests are counted", .form = WEB_PLAIN},
     {.name = "charge_micro", .doc = "for giving it up, in millionths of a minor unit", .form = WEB_PLAIN},
     {.name = "discount_micro", .doc = "by which a discount has lowered that charge", .form = WEB_PLAIN},
@@ -3253,6 +3254,13 @@ static const struct web_field registered_guest_fields[] = {
     {.name = "note", .doc = "what the desk wants to remember for the next stay", .form = WEB_PLAIN},
 };
 static const struct web_type registered_guest_web = {&registered_guest_type, registered_guest_fields, "A person who stays, as the provider's desk has registered them."};
+
+static const struct web_field check_out_preview_fields[] = {
+    {.name = "saved_tax_minor", .doc = "the city tax of the coming nights", .form = WEB_PLAIN},
+    {.name = "total_minor", .doc = "without the city tax of any unused night", .form = WEB_PLAIN},
+    {.name = "due_minor", .doc = "at the caller's providers", .form = WEB_PLAIN},
+};
+static const struct web_type check_out_preview_web = {&check_out_preview_type, check_out_preview_fields, "The amounts after a check-out now."};
 
 static const struct web_field reservation_fields[] = {
     {.name = "id", .doc = "", .form = WEB_PLAIN},
@@ -3317,7 +3325,8 @@ static const struct web_field reservation_fields[] = {
     {.name = "accepted_terms", .doc = "the providers' legal texts that the customer accepted", .form = WEB_PLAIN, .type = &accepted_terms_web},
     {.name = "guests", .doc = "in replies only: for the provider's desk: who stays, the lead guest first", .form = WEB_PLAIN, .type = &registered_guest_web},
     {.name = "unowed_tax_minor", .doc = "in replies only: the city tax in the total for nights after a check-out, which is not owed", .form = WEB_PLAIN},
-    {.name = "coming_tax_minor", .doc = "in replies only: for the desk: the city tax that a check-out now would add to that", .form = WEB_PLAIN},
+    {.name = "check_out", .doc = "in replies only: for the desk, if a check-out now would lower the bill", .form = WEB_PLAIN, .type = &check_out_preview_web},
+    {.name = "owed_total_minor", .doc = "in replies only: with unowed_tax_minor: the total without that tax", .form = WEB_PLAIN},
 };
 static const struct web_type reservation_web = {&reservation_type, reservation_fields, ""};
 

@@ -354,6 +354,52 @@ static void test_lines__have_each_sale_and_payment_once_with_its_account (void *
     assert_accounts (today, today + 999, (int64_t[]){2100, 31900, -9900, 2100});
 }
 
+static struct report_line sum_of_sales (uint64_t first_day, uint64_t last_day)
+{
+    struct report_lines_reply reply;
+    struct report_line sum = {0};
+    ask (METHOD_NUMBER_REPORT_LINES,
+        &(struct report_lines_request){.provider = hotel, .first_day = first_day, .last_day = last_day}, &reply);
+    for (size_t i = 0; i < reply.lines_count; i++) {
+        sum.amount_minor += reply.lines[i].amount_minor;
+        sum.tax_minor += reply.lines[i].tax_minor;
+    }
+    return sum;
+}
+
+static void test_lines__have_the_vat_of_the_invoice (void **state)
+{
+    (void) state;
+    struct id stay = book (&alice, &twin, today, 2);
+    struct reserve_post_charge_request charge = {.reservation = stay,
+        .has_name = true,
+        .name = BYTES_LITERAL ("Water"),
+        .has_price_minor = true,
+        .price_minor = 115,
+        .has_tax_rate = true,
+        .tax_rate = 1000};
+    for (size_t i = 0; i < 9; i++)
+        assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_POST_CHARGE, &desk, &charge), STATUS_OK);
+    struct reserve_void_charge_request first = {.reservation = stay, .number = 1};
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_VOID_CHARGE, &desk, &first), STATUS_OK);
+    assert_int_equal (create (all_of (&stay)), STATUS_OK);
+    assert_int_equal (get (1).tax_minor, 2084);
+    assert_int_equal (sum_of_sales (today, today + 9).tax_minor, 2084);
+}
+
+static void test_lines__count_an_early_departure_on_its_day (void **state)
+{
+    (void) state;
+    struct id stay = book (&alice, &twin, today, 5);
+    assert_int_equal (attend (METHOD_NUMBER_RESERVE_CHECK_IN, &desk, &stay), STATUS_OK);
+    assert_int_equal (attend (METHOD_NUMBER_RESERVE_CHECK_OUT, &desk, &stay), STATUS_OK);
+    assert_int_equal (sum_of_sales (today, today).amount_minor, 55000);
+    assert_int_equal (sum_of_sales (today + 1, today + 9).amount_minor, 0);
+    assert_int_equal (attend (METHOD_NUMBER_RESERVE_UNDO, &desk, &stay), STATUS_OK);
+    assert_int_equal (sum_of_sales (today, today).amount_minor, 0);
+    assert_int_equal (sum_of_sales (today + 4, today + 4).amount_minor, 55000);
+}
+
 static void test_lines__of_one_day_fill_several_pages (void **state)
 {
     (void) state;
@@ -390,6 +436,8 @@ int main (void)
         TEST (test_invoices__refuse_wrong_lines_and_bookings),
         TEST (test_invoices__have_numbers_that_name_one_document),
         TEST (test_invoices__say_what_they_lack),
+        TEST (test_lines__have_the_vat_of_the_invoice),
+        TEST (test_lines__count_an_early_departure_on_its_day),
         TEST (test_lines__of_one_day_fill_several_pages),
         TEST (test_lines__have_each_sale_and_payment_once_with_its_account),
     };

@@ -5,6 +5,7 @@
 #include "node/services/base/ids.h"
 #include "node/services/billing/billing.h"
 #include "node/services/inventory/stock/days.h"
+#include "node/services/inventory/stock/price.h"
 #include "schemas/zone/zone.h"
 
 #define POSTING_WORK 2
@@ -80,10 +81,11 @@ static void post (struct folio_entry *entry, const struct folio_posting *posting
 {
     const struct invoice_line *line = &posting->line;
     uint64_t number = posting->sold != NULL ? posting->sold->number : 0;
+    uint64_t last_day = posting->last_used_day > 0 ? posting->last_used_day : line->last_day;
     entry->lines[entry->lines_count++] = (struct folio_line){.kind = line->kind,
         .name = line->name,
-        .first_day = line->first_day,
-        .last_day = line->last_day,
+        .first_day = amount_min (line->first_day, last_day),
+        .last_day = last_day,
         .quantity = line->quantity,
         .amount_minor = amount_minor,
         .currency = currency,
@@ -109,7 +111,24 @@ static bool continues (const struct folio_posting *old, const struct folio_posti
 {
     if (folio_is_sum (&old->line))
         return old->line.kind == posting->line.kind && old->line.tax_rate == posting->line.tax_rate;
-    return old->print == posting->print;
+    return old->print == posting->print && old->last_used_day == posting->last_used_day;
+}
+
+/* A line's VAT is what it adds to that of the booking's sum at its rate, which is how an invoice rounds. */
+static void set_taxes (struct folio_entry *entry, const struct folio *before)
+{
+    meter_charge (entry->lines_count * (before->count + entry->lines_count));
+    for (struct folio_line *line = entry->lines; line < entry->lines + entry->lines_count; line++) {
+        int64_t sum = 0;
+        for (size_t i = bytes_equal (before->bill.currency, line->currency) ? before->count : 0; i-- > 0;)
+            sum += before->postings[i].line.tax_rate == line->tax_rate ? before->postings[i].line.amount_minor : 0;
+        for (const struct folio_line *earlier = entry->lines; earlier < line; earlier++)
+            if (earlier->tax_rate == line->tax_rate && bytes_equal (earlier->currency, line->currency))
+                sum += earlier->amount_minor;
+        line->has_tax_minor = true;
+        line->tax_minor =
+            price_tax_signed (sum + line->amount_minor, line->tax_rate) - price_tax_signed (sum, line->tax_rate);
+    }
 }
 
 /* Reverses the lines that are gone, and posts the new ones. A sum changes by its difference. */
@@ -134,10 +153,12 @@ static void post_difference (struct folio_entry *entry, const struct folio *befo
             post (entry, reversal && was[i] != NULL ? was[i] : &after->postings[i], after->bill.currency, amount,
                 reversal);
     }
+    set_taxes (entry, before);
 }
 
 /* The folio lists each charge, also where the reservation has only their sum. */
-static void reverse_charge (struct service_call *call, struct folio_entry *entry, const struct reserve_line *charge)
+static void reverse_charge (
+    struct service_call *call, struct folio_entry *entry, const struct folio *before, const struct reserve_line *charge)
 {
     struct offer_head head = offer_head_of (call, &charge->offer);
     uint64_t day =
@@ -152,6 +173,7 @@ static void reverse_charge (struct service_call *call, struct folio_entry *entry
             .tax_rate = charge->tax_rate}};
     if (id_equal (&head.provider, &entry->provider))
         post (entry, &posting, entry->currency, -amount, true);
+    set_taxes (entry, before);
 }
 
 static struct folio_values values_of (struct service_call *call, struct folio_booking booking, const struct bill *bill)
@@ -354,7 +376,7 @@ void journal_change (struct service_call *call, struct folio_booking before, str
         entry.has_contact_changed = entry.contact_changed =
             contact_changed && (after.order != NULL || entry.after.items_count > 0);
         if (call->charge != NULL)
-            reverse_charge (call, &entry, call->charge);
+            reverse_charge (call, &entry, &was, call->charge);
         else
             post_difference (&entry, &was, &now);
         if (keep_differences (call, &entry.before, &entry.after) || entry.lines_count > 0 || entry.contact_changed)

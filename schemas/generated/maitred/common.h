@@ -512,8 +512,8 @@ struct maitred_commitment {
     uint64_t first;
     uint64_t end; /* the bucket after the last one */
     uint64_t quantity;
-    uint64_t night_minor; /* the most that all rooms of such a night have cost, before a discount */
-    uint64_t price_minor; /* of one room for one night, before a discount */
+    uint64_t night_minor; /* the most that all rooms of such a night have cost, before a fixed discount */
+    uint64_t price_minor; /* of one room for one night, before a fixed discount */
     uint64_t base_minor; /* the same before the rate plan and the guests are counted */
     uint64_t charge_micro; /* for giving it up, in millionths of a minor unit */
     uint64_t discount_micro; /* by which a discount has lowered that charge */
@@ -537,6 +537,13 @@ struct maitred_registered_guest {
     const char *born; /* optional; the date of birth, such as "1965-03-27" */
     const char *document; /* optional; the number of a passport or identity card */
     const char *note; /* optional; what the desk wants to remember for the next stay */
+};
+
+/* The amounts after a check-out now. */
+struct maitred_check_out_preview {
+    uint64_t saved_tax_minor; /* the city tax of the coming nights */
+    uint64_t total_minor; /* without the city tax of any unused night */
+    uint64_t due_minor; /* at the caller's providers */
 };
 
 struct maitred_reservation {
@@ -643,8 +650,9 @@ struct maitred_reservation {
     size_t guests_count;
     bool has_unowed_tax_minor;
     uint64_t unowed_tax_minor; /* in replies only: the city tax in the total for nights after a check-out, which is not owed */
-    bool has_coming_tax_minor;
-    uint64_t coming_tax_minor; /* in replies only: for the desk: the city tax that a check-out now would add to that */
+    const struct maitred_check_out_preview *check_out; /* optional; in replies only: for the desk, if a check-out now would lower the bill */
+    bool has_owed_total_minor;
+    uint64_t owed_total_minor; /* in replies only: with unowed_tax_minor: the total without that tax */
 };
 
 #define MAITRED_ORDER_STATE_PLACED MAITRE_ENUM (maitre_order_state, 1)
@@ -1983,6 +1991,12 @@ MAITRE_FIELDS maitred_registered_guest_fields[] = {
     {8, sizeof (const char *), offsetof (struct maitred_registered_guest, note), MAITRE_ALONE, NULL},
 };
 MAITRE_LAYOUT maitred_registered_guest_layout = {sizeof (struct maitred_registered_guest), 8, maitred_registered_guest_fields};
+MAITRE_FIELDS maitred_check_out_preview_fields[] = {
+    {1, sizeof (uint64_t), offsetof (struct maitred_check_out_preview, saved_tax_minor), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_check_out_preview, total_minor), MAITRE_ALONE, NULL},
+    {3, sizeof (uint64_t), offsetof (struct maitred_check_out_preview, due_minor), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_check_out_preview_layout = {sizeof (struct maitred_check_out_preview), 3, maitred_check_out_preview_fields};
 MAITRE_FIELDS maitred_reservation_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (enum maitre_reserve_state), offsetof (struct maitred_reservation, state), MAITRE_ALONE, NULL},
@@ -2046,9 +2060,10 @@ MAITRE_FIELDS maitred_reservation_fields[] = {
     {471, sizeof (struct maitred_accepted_terms), offsetof (struct maitred_reservation, accepted_terms), offsetof (struct maitred_reservation, accepted_terms_count), &maitred_accepted_terms_layout},
     {480, sizeof (struct maitred_registered_guest), offsetof (struct maitred_reservation, guests), offsetof (struct maitred_reservation, guests_count), &maitred_registered_guest_layout},
     {481, sizeof (uint64_t), offsetof (struct maitred_reservation, unowed_tax_minor), offsetof (struct maitred_reservation, has_unowed_tax_minor), NULL},
-    {482, sizeof (uint64_t), offsetof (struct maitred_reservation, coming_tax_minor), offsetof (struct maitred_reservation, has_coming_tax_minor), NULL},
+    {482, sizeof (struct maitred_check_out_preview), offsetof (struct maitred_reservation, check_out), MAITRE_POINTER, &maitred_check_out_preview_layout},
+    {483, sizeof (uint64_t), offsetof (struct maitred_reservation, owed_total_minor), offsetof (struct maitred_reservation, has_owed_total_minor), NULL},
 };
-MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 63, maitred_reservation_fields};
+MAITRE_LAYOUT maitred_reservation_layout = {sizeof (struct maitred_reservation), 64, maitred_reservation_fields};
 MAITRE_FIELDS maitred_order_line_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_order_line, offer), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_order_line, quantity), MAITRE_ALONE, NULL},

@@ -352,6 +352,8 @@ struct maitred_folio_line {
     bool reversal; /* it takes back an earlier line of this kind */
     struct maitre_id payment; /* optional; of a payment or refund */
     uint32_t number; /* optional; of a charge: names it in reserve.VoidCharge */
+    bool has_tax_minor;
+    int64_t tax_minor; /* with tax_rate: the VAT in it. As on an invoice, the booking's sum for that rate is rounded, not the line */
 };
 
 /* One change to what a customer has at one provider. It is never changed. */
@@ -645,8 +647,9 @@ MAITRE_FIELDS maitred_folio_line_fields[] = {
     {9, sizeof (bool), offsetof (struct maitred_folio_line, reversal), offsetof (struct maitred_folio_line, has_reversal), NULL},
     {10, sizeof (struct maitre_id), offsetof (struct maitred_folio_line, payment), MAITRE_ALONE, NULL},
     {11, sizeof (uint32_t), offsetof (struct maitred_folio_line, number), MAITRE_ALONE, NULL},
+    {12, sizeof (int64_t), offsetof (struct maitred_folio_line, tax_minor), offsetof (struct maitred_folio_line, has_tax_minor), NULL},
 };
-MAITRE_LAYOUT maitred_folio_line_layout = {sizeof (struct maitred_folio_line), 11, maitred_folio_line_fields};
+MAITRE_LAYOUT maitred_folio_line_layout = {sizeof (struct maitred_folio_line), 12, maitred_folio_line_fields};
 MAITRE_FIELDS maitred_folio_entry_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_folio_entry, number), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_folio_entry, provider), MAITRE_ALONE, NULL},

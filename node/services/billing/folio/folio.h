@@ -29,6 +29,7 @@ struct folio_posting {
     uint64_t discount_minor;         /* its share of the discount lines */
     const struct id *offer;          /* NULL for a fee, and for all of an order but its dishes */
     const struct reserve_line *sold; /* the line of a reservation that it comes from, or NULL */
+    uint64_t last_used_day;          /* if the guest has left before line.last_day; otherwise 0 */
 };
 
 struct folio {

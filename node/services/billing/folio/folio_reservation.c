@@ -80,12 +80,24 @@ uint64_t folio_charge_print (const struct reserve_line *charge)
     return folio_print_line (posting.print, &posting.line);
 }
 
+static uint64_t last_used_day (
+    const struct reservation *reservation, const struct offer_head *head, const struct reserve_line *sold)
+{
+    if (!sold->has_item || head->bucket_kind != BUCKET_KIND_NIGHT ||
+        reserve_item_stage (reservation, sold->item) != RESERVE_STAGE_COMPLETED)
+        return 0;
+    const struct reserve_item *item = &reservation->items[sold->item];
+    uint64_t end = item->first + amount_max (reserve_item_taken (reservation, item), 1);
+    return end < sold->first + sold->count ? end - 1 : 0;
+}
+
 static void add_sold (struct folio_draft *draft, const struct reservation *reservation, const struct offer_head *head,
     const struct reserve_line *stored, const struct reserve_line *sold)
 {
     struct folio_posting posting = posting_of (stored, sold);
     if (draft->folio->postings != NULL) {
         set_days (draft->zone, head, sold, reservation->created_ms, &posting.line);
+        posting.last_used_day = last_used_day (reservation, head, sold);
         if (sold->has_sum)
             posting.line.last_day = amount_max (posting.line.last_day, folio_day (draft->zone, sold->posted_ms / 1000));
         uint64_t print = checksum64 (checksum64 (0, id_bytes (&sold->offer)), sold->code);

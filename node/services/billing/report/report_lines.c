@@ -56,7 +56,6 @@ static void add_row (struct listing *list, struct report_line row)
         }
     }
     row.has_net_minor = row.has_tax_minor = row.has_tax_rate;
-    row.tax_minor = price_tax_signed (row.amount_minor, row.tax_rate);
     row.net_minor = row.amount_minor - row.tax_minor;
     if (row.amount_minor != 0)
         list->reply.lines[list->reply.lines_count++] = row;
@@ -92,6 +91,7 @@ static void add_goodwill (struct listing *list, const struct id *about, struct r
         row.has_tax_rate = true;
         row.tax_rate = rates.taxes[i].tax_rate;
         row.amount_minor = receipt_split_next (&split, rates.taxes[i].amount_minor);
+        row.tax_minor = price_tax_signed (row.amount_minor, row.tax_rate);
         add_row (list, row);
     }
     list->steps += 10;
@@ -128,6 +128,7 @@ static void add_entry (struct listing *list, const struct id *about, const struc
             .amount_minor = line->amount_minor,
             .has_tax_rate = line->has_tax_rate,
             .tax_rate = line->tax_rate,
+            .tax_minor = line->tax_minor,
             .currency = keep (list, line->currency),
             .decimals = offer_decimals (line->currency)};
         if (line->kind == FOLIO_LINE_KIND_GOODWILL)

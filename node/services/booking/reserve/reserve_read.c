@@ -29,9 +29,21 @@ static uint64_t amount_from (const struct reserve_line *line, uint64_t night)
            line->unit_price_minor;
 }
 
+static uint64_t due_at_desk (struct service_call *call, const struct id *id)
+{
+    size_t mark = call->arena->used;
+    struct reservation stored;
+    uint64_t due_minor = 0;
+    if (reserve_load (call, id, &stored))
+        (void) reserve_due (call, &stored, false, &due_minor);
+    call->arena->used = mark;
+    return due_minor;
+}
+
 /* The items of other shards come last, and have no lines here. */
 static void show_city_tax (struct service_call *call, struct reservation *shown)
 {
+    uint64_t coming_minor = 0;
     for (size_t i = 0; shown->state == RESERVE_STATE_CONFIRMED && i < shown->lines_count; i++) {
         const struct reserve_line *tax = &shown->lines[i];
         if (!tax->city_tax || tax->included)
@@ -41,10 +53,15 @@ static void show_city_tax (struct service_call *call, struct reservation *shown)
         shown->unowed_tax_minor += amount_from (tax, item->first + reserve_item_taken (shown, item));
         if (reserve_item_stage (shown, tax->item) == RESERVE_STAGE_CHECKED_IN &&
             head.bucket_kind == BUCKET_KIND_NIGHT && pricing_is_desk (call, &item->offer))
-            shown->coming_tax_minor += amount_from (tax, calendar_bucket (call, &head, call->time_ms));
+            coming_minor += amount_from (tax, calendar_bucket (call, &head, call->time_ms));
     }
-    shown->has_unowed_tax_minor = shown->unowed_tax_minor > 0;
-    shown->has_coming_tax_minor = shown->coming_tax_minor > 0;
+    shown->has_unowed_tax_minor = shown->has_owed_total_minor = shown->unowed_tax_minor > 0;
+    shown->owed_total_minor = amount_less (shown->total_minor, shown->unowed_tax_minor);
+    shown->has_check_out = coming_minor > 0;
+    if (shown->has_check_out)
+        shown->check_out = (struct check_out_preview){.saved_tax_minor = coming_minor,
+            .total_minor = amount_less (shown->owed_total_minor, coming_minor),
+            .due_minor = amount_less (due_at_desk (call, &shown->reservation), coming_minor)};
 }
 
 void reserve_show_row (struct service_call *call, struct reservation *reservation)

@@ -61,9 +61,9 @@ export function CheckOut({ booking, onClose }: TaskProps) {
   const { id, name, version, from, to, currency } = booking;
   const [paying, setPaying] = useState(false);
   const folio = useQuery(() => readBill(id, provider.id), [id]);
-  const { coming_tax_minor: dropped = 0 } = booking;
-  const due = Math.max((folio.data?.bill.due_minor ?? booking.due_minor ?? 0) - dropped, 0);
-  const total = owedTotal(booking) - dropped;
+  const dropped = booking.check_out?.saved_tax_minor ?? 0;
+  const due = booking.check_out?.due_minor ?? folio.data?.bill.due_minor ?? booking.due_minor ?? 0;
+  const total = booking.check_out?.total_minor ?? owedTotal(booking);
   const day = today(provider.zone);
   const end = isDay(from) && from >= day ? addDays(from, 1) : day; // a stay has at least one night
   const checkOut = async () => {

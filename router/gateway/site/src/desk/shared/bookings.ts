@@ -186,4 +186,4 @@ export const isAwaited = (booking: Booking, zone?: string) =>
   );
 
 /** The total without the city tax of nights after a check-out. */
-export const owedTotal = ({ total_minor, unowed_tax_minor = 0 }: Reservation) => total_minor - unowed_tax_minor;
+export const owedTotal = ({ total_minor, owed_total_minor }: Reservation) => owed_total_minor ?? total_minor;
