@@ -1,4 +1,4 @@
-# Micro benchmarks: built with the rest, run by hand.
+# Micro benchmarks: built with the rest, run by hand unless they are tests too.
 add_executable(bench_codec bench_codec.c)
 target_link_libraries(bench_codec PRIVATE generated runtime)
 add_executable(bench_services bench_services.c)
@@ -13,6 +13,9 @@ add_executable(bench_raft bench_raft.c)
 target_link_libraries(bench_raft PRIVATE raft generated runtime)
 add_executable(bench_shard bench_shard.c)
 target_link_libraries(bench_shard PRIVATE shard services raft tree generated runtime)
+add_executable(bench_counts bench_counts.c)
+target_link_libraries(bench_counts PRIVATE shard services raft tree generated runtime)
+add_test(NAME bench_counts COMMAND bench_counts)
 add_executable(bench_bare bench_bare.c ${PROJECT_SOURCE_DIR}/node/daemon/process_id.c)
 target_link_libraries(bench_bare PRIVATE runtime zmq)
 add_executable(bench_redis bench_redis.c)
