@@ -205,6 +205,28 @@ static void test_invoices__keep_a_companys_money_for_the_corrected_invoice (void
     assert_string_equal (unpaid (), "2");
 }
 
+static void test_invoices__keep_the_companys_lines_off_the_guests_receipt (void **state)
+{
+    (void) state;
+    struct id stay = split_stay (), cash = take_payment (&stay, PAY_WAY_DESK, 600);
+    struct pay_receipts_reply reply;
+    ask (METHOD_NUMBER_PAY_RECEIPTS, &(struct pay_receipts_request){.about = cash}, &reply);
+    assert_int_equal (reply.receipts[0].lines_count, 1);
+    assert_text (reply.receipts[0].lines[0].name, "Minibar");
+}
+
+static void test_invoices__refund_both_parties_when_both_are_reversed (void **state)
+{
+    (void) state;
+    struct id stay = book_with_breakfast_and_code (today + 10);
+    assert_int_equal (create (room_only (&stay)), STATUS_OK);
+    assert_int_equal (create (all_of (&stay)), STATUS_OK);
+    struct id guests = settle (2, 0), companys = settle (1, 0);
+    assert_int_equal (move_to (&stay, today + 10), STATUS_OK);
+    assert_int_equal (payment_of (&companys).step.amount_minor, 9900);
+    assert_int_equal (payment_of (&guests).step.amount_minor, 1080);
+}
+
 static void test_invoices__stay_paid_when_more_is_sold (void **state)
 {
     (void) state;
@@ -430,6 +452,8 @@ int main (void)
     const struct CMUnitTest tests[] = {
         TEST (test_invoices__give_the_room_to_a_company_and_the_extras_to_the_guest),
         TEST (test_invoices__keep_a_companys_money_for_the_corrected_invoice),
+        TEST (test_invoices__keep_the_companys_lines_off_the_guests_receipt),
+        TEST (test_invoices__refund_both_parties_when_both_are_reversed),
         TEST (test_invoices__stay_paid_when_more_is_sold),
         TEST (test_invoices__refund_whoever_paid_for_what_is_given_up),
         TEST (test_invoices__combine_bookings_and_are_reversed_with_any_of_them),

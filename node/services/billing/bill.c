@@ -3,6 +3,7 @@
 
 #include "node/services/base/amount.h"
 #include "node/services/base/ids.h"
+#include "node/services/base/rows.h"
 #include "schemas/runtime/assert.h"
 
 #define AUTHORISATION_ENDS_MS                                                                                          \
@@ -149,7 +150,7 @@ static int64_t take (struct service_call *call, const struct bill *bill, struct 
     return 0;
 }
 
-static int64_t give_back (struct service_call *call, struct payment *payment, int64_t excess)
+int64_t bill_give_back (struct service_call *call, struct payment *payment, int64_t excess)
 {
     int64_t kept = (int64_t) (payment->captured_minor - payment->refunded_minor), part = excess < kept ? excess : kept;
     if (payment->has_step || part <= 0)
@@ -159,13 +160,19 @@ static int64_t give_back (struct service_call *call, struct payment *payment, in
     return part;
 }
 
+/* Reversed ones count too. */
+static bool has_invoices (struct service_call *call, const struct bill *bill)
+{
+    struct key at = key_entity (TABLE_INVOICE_OF, &bill->about);
+    return rows_next (call->state, at, &at);
+}
+
 /* A refund that the desk has not handed over yet shrinks when more is owed again. With invoices, somebody else may owe that. Returns by how much. */
 static int64_t keep_back (struct service_call *call, const struct bill *bill, struct payment *payment, int64_t missing)
 {
     const struct pay_step was = payment->step;
-    const struct key invoices = key_entity (TABLE_INVOICE_COVERAGE, &bill->about);
     if (missing <= 0 || bill->given_minor > 0 || payment->way != PAY_WAY_DESK || !counts (bill, payment) ||
-        !payment_is_stuck (payment) || was.kind != PAY_STEP_KIND_REFUND || service_exists (call, &invoices))
+        !payment_is_stuck (payment) || was.kind != PAY_STEP_KIND_REFUND || has_invoices (call, bill))
         return 0;
     uint64_t part = amount_min ((uint64_t) missing, was.amount_minor);
     payment_end (call, payment, PAY_RESULT_REFUSED, 0, BYTES_LITERAL ("the bill has changed"));
@@ -204,7 +211,7 @@ void bill_settle (struct service_call *call, const struct bill *bill, uint64_t r
             if (rank_of (call, &payments[i]) != rank)
                 continue;
             bool counted = counts (bill, &payments[i]);
-            int64_t part = give_back (call, &payments[i], counted ? excess : INT64_MAX);
+            int64_t part = bill_give_back (call, &payments[i], counted ? excess : INT64_MAX);
             excess -= counted ? part : 0;
         }
     }

@@ -85,6 +85,9 @@ void bill_follow (struct service_call *call, struct bill *bill, const struct bil
 /* Starts the steps that are missing, and stores the bills. */
 void bills_settle (struct service_call *call, struct bills *bills);
 
+/* Refunds as much of the excess as the payment can now, and returns that amount. */
+int64_t bill_give_back (struct service_call *call, struct payment *payment, int64_t excess);
+
 /* Starts the steps of one bill, and refunds `returned_minor` more, which is then due again. */
 void bill_settle (struct service_call *call, const struct bill *bill, uint64_t returned_minor);
 

@@ -110,6 +110,10 @@ struct key invoice_due_key (const struct invoice_ref *ref, const struct id *abou
 /* Keeps invariant 8 and stores each kept_minor, after the booking's money or invoices have changed. */
 void invoice_due_follow (struct service_call *call, const struct id *about);
 
+/* invoice_surplus.c. `before` and `unpaid_minor` are from before the change. It uses the changed folio up. */
+void invoice_surplus_refund (struct service_call *call, struct folio *folio, const struct invoice_coverage *before,
+    const uint64_t *unpaid_minor);
+
 /* ---- what is invoiced: invoice_coverage.c */
 
 /* Issues the credit note for an open invoice, and takes the invoice out of its bookings' coverage. */

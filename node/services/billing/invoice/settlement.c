@@ -93,8 +93,16 @@ static void find_shares (struct service_call *call, const struct bills *bills, s
 }
 
 /* What one party has paid too much after a change is refunded, and does not pay the other party's invoice. */
-static void keep_shares (struct service_call *call, const struct bills *bills, const struct shares *before)
+static void keep_shares (
+    struct service_call *call, struct folio_booking booking, const struct bills *bills, const struct shares *before)
 {
+    for (size_t k = 0, mark = call->arena->used; k < bills->bills_count; k++, call->arena->used = mark) {
+        struct folio folio;
+        if ((before->split_bills >> k & 1) == 0)
+            continue;
+        folio_open (call, booking, &bills->bills[k].provider, &folio);
+        invoice_surplus_refund (call, &folio, &before->coverage, before->unpaid_minor);
+    }
     struct shares now = {.split_bills = before->split_bills};
     find_shares (call, bills, &now);
     for (const struct bill *bill = bills->bills; bill < bills->bills + bills->bills_count; bill++) {
@@ -128,7 +136,7 @@ void settlement_follow (struct service_call *call, struct folio_booking before, 
     if (has_documents) /* first, because a refund goes to whoever paid a reversed invoice */
         invoice_follow (call, about);
     if (shares.split_bills != 0)
-        keep_shares (call, &bills, &shares);
+        keep_shares (call, after, &bills, &shares);
     if (is_paid_for)
         bills_settle (call, &bills);
     call->arena->used = mark;
@@ -146,15 +154,34 @@ static const char *name_of (const struct payment *payment, bool is_refund)
     return names[payment->way][is_refund];
 }
 
+/* On a split bill, money that names no invoice is for the lines that are not paid separately. */
+static struct receipt_invoices guests_lines (
+    struct service_call *call, const struct payment *payment, const struct invoice_coverage *coverage)
+{
+    struct folio_booking booking;
+    struct folio rest = {0};
+    for (size_t i = 0; i < coverage->invoices_count && !payment->has_invoice; i++) {
+        if (!coverage->invoices[i].separate || !id_equal (&coverage->invoices[i].provider, &payment->provider))
+            continue;
+        if (rest.postings == NULL && folio_load (call, &payment->about, payment->kind, &booking))
+            folio_open (call, booking, &payment->provider, &rest);
+        (void) invoice_coverage_match (call, &rest, &coverage->invoices[i]);
+    }
+    struct invoice_line *lines = service_alloc (call, rest.count * sizeof *lines);
+    for (size_t i = 0; i < rest.count; i++)
+        lines[i] = rest.postings[i].line;
+    return (struct receipt_invoices){.lines = lines, .lines_count = rest.count};
+}
+
 /* The open invoice that the payment names. Without one, a refund concerns all of them. */
 static struct receipt_invoices invoices_of (
     struct service_call *call, const struct payment *payment, const struct pay_step *step)
 {
-    struct receipt_invoices found = {0};
     struct invoice_coverage coverage;
+    invoice_coverage_load (call, &payment->about, &coverage);
+    struct receipt_invoices found = guests_lines (call, payment, &coverage);
     if (!payment->has_invoice && (step->kind != PAY_STEP_KIND_REFUND || payment->has_reversed_ms))
         return found;
-    invoice_coverage_load (call, &payment->about, &coverage);
     found.labels = service_alloc (call, coverage.invoices_count * sizeof *found.labels);
     for (size_t i = 0; i < coverage.invoices_count; i++) {
         const struct invoice_ref ref = {coverage.invoices[i].provider, coverage.invoices[i].number};
