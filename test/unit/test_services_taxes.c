@@ -57,6 +57,8 @@ static void test_city_tax__is_waived_by_the_desk_alone (void **state)
     set_city_tax (EXTRA_BASIS_PERSON_NIGHT, 200, (struct city_tax_rule){0});
     struct reserve_item item = couple (10, 2);
     struct id id = book (&alice, item);
+    struct reserve_post_charge_request by_hand = {.reservation = id, .has_extra = true, .extra = extras[1].code};
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_POST_CHARGE, &staff, &by_hand), STATUS_INVALID_ARGUMENT);
     item.has_tax_exempt = true;
     item.tax_exempt = 3;
     assert_int_equal (move (&staff, &id, item), STATUS_INVALID_ARGUMENT);

@@ -67,6 +67,11 @@ static bool describe (struct service_call *call, struct reserve_line *line)
                 "the offer has no extra with this code; check it, or give a name and a price", "extra");
             return false;
         }
+        if (extra->city_tax) {
+            service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_CHARGE",
+                "a city tax follows from the nights and guests of a booking; change those instead", "extra");
+            return false;
+        }
         uint64_t today = zone_day (days_zone (call, &offer.provider), (int64_t) (call->time_ms / 1000));
         given.tax_rate = pricing_tax_rate_on (&offer, extra->code, today, extra->tax_rate);
     } else if (!request->has_name || !request->has_price_minor) {

@@ -21,7 +21,7 @@ type Draft = { extra: string; name: string; price?: number; quantity?: number; v
 
 function PostCharge({ booking: { id, own, offers, currency }, onClose }: TaskProps) {
   const offer = offers[own[0]?.offer ?? ""];
-  const extras = offer?.extras ?? [];
+  const extras = offer?.extras?.filter(extra => !extra.city_tax) ?? [];
   const { draft, bind, change } = useDraft<Draft>({
     extra: "",
     name: "",
