@@ -8,7 +8,7 @@ import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { TextField, useDraft } from "@/ui/fields";
-import type { Booking } from "../shared/bookings";
+import { hasBand, type Booking } from "../shared/bookings";
 import type { TaskProps } from "./check-out";
 import { useEditGuard } from "./edit-guard";
 
@@ -78,7 +78,7 @@ export function Guest({ booking }: { booking: Booking }) {
     [t("Telephone"), telephone && <a href={`tel:${telephone.replace(/[^\d+]/g, "")}`}>{telephone}</a>],
     [t("E-mail"), email && <a href={`mailto:${encodeURIComponent(email).replace("%40", "@")}`}>{email}</a>],
     [t("Venue"), booking.contact?.venue],
-    [t("Start time"), booking.contact?.start_time],
+    [t("Start time"), hasBand(booking) ? booking.contact?.start_time : undefined],
     [t("Note"), note],
     [t("Desk note"), metadata?.desk_note],
   ] as const;

@@ -9,6 +9,7 @@ import { Badge, Table } from "@/ui/page";
 import {
   bookedLengthText,
   guestCount,
+  hasBand,
   isByDay,
   momentText,
   stages,
@@ -90,7 +91,7 @@ export function BookingTable({ label, bookings, remark, actions }: Props) {
               <td class={startClass}>
                 {[
                   momentText(booking.from, provider.zone),
-                  !nightly && isDay(booking.from) && booking.contact?.start_time,
+                  hasBand(booking) && isDay(booking.from) && booking.contact?.start_time,
                 ]
                   .filter(Boolean)
                   .join(", ")}

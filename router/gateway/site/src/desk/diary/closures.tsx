@@ -16,6 +16,7 @@ import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { periodText } from "../shared/bookings";
 import { DayField } from "../shared/days";
+import { businessDay } from "./business-day";
 
 type Affected = Schemas["ClosureReply"];
 
@@ -88,8 +89,8 @@ export function CloseDialog({ offers, day, onClose }: { offers: Offer[]; day: st
     offers: offers.filter(offer => offer.kind !== "room").map(({ id }) => id),
   });
   const closure = {
-    starts_at: timeAt(draft.first, draft.start || "00:00", zone),
-    ends_at: draft.end ? timeAt(draft.last, draft.end, zone) : timeAt(addDays(draft.last, 1), "00:00", zone),
+    starts_at: draft.start ? timeAt(draft.first, draft.start, zone) : businessDay(provider, draft.first).from,
+    ends_at: draft.end ? timeAt(draft.last, draft.end, zone) : businessDay(provider, draft.last).to,
     offers: draft.offers,
   };
   const preview = useQuery(async () => {

@@ -1,7 +1,7 @@
 // What a diary shows: bookings, the sessions of classes, and blocks.
 import { staffUrl, useProvider } from "@/api/provider";
 import type { Offer, Provider } from "@/api/types";
-import { countedName, dotted, hasSessions, unitText } from "@/guest/shared/items";
+import { countedName, dayHoursText, dotted, hasSessions, unitText } from "@/guest/shared/items";
 import { withQuery } from "@/lib/address";
 import { addDays, daysFrom, formatClock, isDay, timeAtMinute } from "@/lib/dates";
 import { t } from "@/lib/i18n";
@@ -102,7 +102,9 @@ export const entriesOn = (entries: Entry[], day: string, provider: Provider) => 
 export function EntryCard({ entry: { offer, from, to, title, details, booking } }: { entry: Entry }) {
   const provider = useProvider();
   const time = isDay(from)
-    ? booking?.contact?.start_time
+    ? offer.kind === "band"
+      ? booking?.contact?.start_time
+      : dayHoursText(offer)
     : `${formatClock(from, provider.zone)}–${formatClock(to, provider.zone)}`;
   const content = (
     <>

@@ -174,6 +174,9 @@ export const itemOfGuest = ({ own }: Booking, guest: Schemas["RegisteredGuest"])
 export const guestCount = ({ own, from }: Booking) =>
   own.filter(item => item.from === from).reduce((sum, item) => sum + (item.people ?? 0), 0) || undefined;
 
+/** A booking's start time is the band's, also where a hall shares the booking. */
+export const hasBand = ({ own, offers }: Booking) => own.some(item => offers[item.offer]?.kind === "band");
+
 export const byText = new Intl.Collator("en", { numeric: true }).compare;
 
 /** Whether some of its items should have begun by today, and are not checked in. */
