@@ -194,6 +194,10 @@ teardown() {
   on 2 'maitred setup --start-over --yes --restore rewound; test -d /var/lib/maitred/data/log'
   run -2 on 2 'maitred setup --start-over --yes --restore rewound'
   matches '*has restored that backup already*' "$output"
+  run ! on 2 'echo abcd | maitre auth register weak --password-stdin --json'
+  matches '*BAD_PASSWORD*' "$output"
+  [[ $(on 2 'maitred setup --invite') != *--short-passwords* ]]
+  matches '*--short-passwords*' "$(on 2 'sed -i /^strong_passwords/d /etc/maitred/node-1.conf; maitred setup --invite')"
   trust 2
   post https://10.77.0.12/v1/login '{"login": "admin", "password": "walnut ferry lantern"}' --fail
   same '["Bellevue"]' "$(web https://10.77.0.12/v1/providers | jq -c '.providers | map(.name)')" providers

@@ -210,6 +210,13 @@ stage_install() {
   note_remove stage-origin
 }
 
+has_strong_passwords() { grep -qsE '^strong_passwords *= *"?1' "$1"/node-*.conf; }
+
+# A restored cluster may have programs that register short passwords, unless this machine's former node refused them.
+wants_strong_passwords() {
+  [ -z "${given[short-passwords]:-}" ] && { [ -z "${given[restore]:-}" ] || has_strong_passwords "$CONFIG_DIR"; }
+}
+
 node_create() {
   local was_running=0
   node_is_wanted || return 0
@@ -223,8 +230,7 @@ node_create() {
       [ $was_running = 0 ] || systemctl start "maitred@$node"
       fail "no node was created; the message above says why.${given[join]:+ If you need a new invitation, run maitred setup --invite on a machine of the cluster.}"
     fi
-    # A restored cluster may have programs that register short passwords.
-    [ -n "${given[restore]:-}" ] || grep -q '^strong_passwords' "$STAGE_DIR"/node-*.conf ||
+    ! wants_strong_passwords || grep -q '^strong_passwords' "$STAGE_DIR"/node-*.conf ||
       sed -i '$ a strong_passwords = 1' "$STAGE_DIR"/node-*.conf
     note_set stage-complete
   fi

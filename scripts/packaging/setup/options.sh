@@ -22,6 +22,7 @@ A new node
                             its first address, port 7401)
   --zone NAME               its failure zone, such as a rack
   --shards N                the shards of a new cluster (default: 64)
+  --short-passwords         let the API accept short and common passwords
   --restore BACKUP          begin the new cluster with the data of a backup
   --restore-key FILE        the secret key of that backup, if it is encrypted
   --start-over              put this machine's present node aside, and create a
@@ -75,7 +76,7 @@ SHARED_SETTINGS=(name proxy cors "${WORKER_SETTINGS[@]}") # the same on every ma
 # These apply to one run.
 declare -A ACTION_KIND=([invite]=flag [join]=value [address]=value [zone]=value [shards]=value [restore]=value
   [restore-key]=value [replaces]=value [start-over]=flag [yes]=flag [admin]=value [new-keys]=flag [unset]=list
-  [revoke-keys]=value)
+  [revoke-keys]=value [short-passwords]=flag)
 FILE_BYTES_MAX=400000 # systemd allows a service 1 MiB of credentials
 
 declare -A given=() settings=()
