@@ -133,12 +133,12 @@ static void describe_node_down (
             advice, size, "Put the right folder back. If it is lost, run \"maitre node replace %u\".", node->node);
     else
         snprintf (advice, size,
-            "Run \"systemctl start maitred@%u\" on that machine. If the node is running, check the network. If %s in "
-            "client/manual/operators/trouble.md.",
+            "Run \"systemctl start maitred@%u\" on that machine. If the node is running, check the network. If %s.",
             node->node,
             facts->leaderless == 0 || is_majority_alive (facts)
-                ? "the machine is gone, see \"One node is down\""
-                : "the machines are gone, salvage and restore the data: see \"The whole cluster is lost\"");
+                ? "the machine is gone, see \"One node is down\" in client/manual/operators/trouble.md"
+                : "the machines are gone, salvage and restore the data: see \"When most nodes are lost\" in "
+                  "client/manual/operators/backups.md");
 }
 
 static void describe_of_node (const struct health_facts *facts, const struct health_problem *problem,

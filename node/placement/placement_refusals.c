@@ -22,7 +22,7 @@ static const struct placement_objection objections[] = {
         "the cluster has no such node: maitre node list has them"},
     [PLACEMENT_TOO_FEW_NODES] = {STATUS_FAILED_PRECONDITION, "TOO_FEW_NODES",
         "the nodes that are left could not hold as many copies as there are; add one first: maitre node invite "
-        "(with --replaces N if the node is lost)"},
+        "(with --replaces N if the node is lost), or go from five copies to three"},
     [PLACEMENT_HAS_LEFT] = {STATUS_FAILED_PRECONDITION, "HAS_LEFT",
         "the removal is over, and the others have all that the node had: to have its machine again, let it join anew "
         "(maitre node invite)"},

@@ -102,7 +102,7 @@ static void test_health__the_advice_for_a_missing_node_is_the_next_step (void **
     assert_non_null (strstr (text.advice, "One node is down"));
     facts.nodes[2].presence = HEALTH_UNREACHABLE;
     health_describe (&facts, &down, &text);
-    assert_non_null (strstr (text.advice, "The whole cluster is lost"));
+    assert_non_null (strstr (text.advice, "When most nodes are lost"));
 }
 
 static uint64_t disk_faults (uint64_t slow_count, uint64_t slow_ms, uint64_t idle_ms, uint64_t pending_ms)

@@ -20,7 +20,7 @@ static bool has_right (struct service_call *call, const struct id *provider, enu
         return unit_calls_plan_is_whole (call, provider);
     service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
         right == RIGHT_MANAGE
-            ? "only the provider's owner and operators add, change and remove units; ask one of them"
+            ? "only the provider's owner and operators may do this; ask one of them"
             : "only the provider's owner and staff, and operators work with its units; ask at the desk",
         field);
     return false;
