@@ -174,14 +174,14 @@ new_hook() {
 }
 
 # bats test_tags=long
-@test "one folder of five lacks shards, and salvage says which" {
-  cluster_new 5
+@test "one folder of six lacks shards, and salvage says which" {
+  cluster_new 6 # shard 0 has five replicas
   cluster down
   run -6 maitre snapshot salvage "$CLUSTER/data-1" --to some
   matches '*shards are not in these folders*' "$output"
   [ -z "$(find . -maxdepth 1 -name 'some*')" ]
-  call snapshot salvage "$CLUSTER"/data-{1,2,3} --to all | expect '.missing_shards == 0'
-  for n in 1 2 3 4 5; do # until one lacks the system shard
+  call snapshot salvage "$CLUSTER"/data-{1,2,3,4} --to all | expect '.missing_shards == 0'
+  for n in 1 2 3 4 5 6; do # until one lacks the system shard
     maitre snapshot salvage "$CLUSTER/data-$n" --to "some-$n" --partial >said
     ! grep 'ALL of shard 0,' said || break
   done

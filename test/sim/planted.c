@@ -216,7 +216,8 @@ static const struct planted_entry entries[PLANTED_COUNT] = {
     ENTRY (CODE_NEVER_ENDS, "auth", UNIT ("test_services_person"), "a link for a forgotten password works for ever"),
     ENTRY (
         ERASE_KEEPS_NOTES, "auth", UNIT ("test_services_person"), "who was erased is named in the notes of bookings"),
-    ENTRY (CONFIRM_WITHOUT_ITEMS, "calls", CALLS, "confirming a hold that has no items left in its shard asserts"),
+    ENTRY (CONFIRM_WITHOUT_ITEMS, "calls", UNIT ("test_services_txn"),
+        "confirming a hold that has no items left in its shard asserts"),
     ENTRY (LAW_1_QUOTE_WITHOUT_FEE, "calls", LAWS, "a quote leaves the fee out"),
     ENTRY (LAW_2_CHARGES_FORGOTTEN, "calls", LAWS, "moving a stay with extras makes cancelling it cheaper"),
     ENTRY (LAW_3_GAP_PAYS_AGAIN, "calls", LAWS, "giving up a middle night costs a second cleaning"),

@@ -273,6 +273,25 @@ static void test_services_txn__one_side_is_confirmed__and_the_other_given_back (
     assert_int_equal (taken (o, &music), 1);
 }
 
+static void test_services_txn__a_hold_without_items_in_its_shard_is_confirmed (void **state)
+{
+    (void) state;
+    struct id part, whole = make (RESERVE_MODE_HOLD, &part), id = world_id (w);
+    struct reserve_item item = {.offer = music, .first = 1};
+    struct reserve_move_request move = {.reservation = whole, .items = &item, .items_count = 1};
+    struct reserve_confirm_request request = {.reservation = whole};
+    uint64_t version;
+    tell (w, o);
+    struct txn_ask ask = ask_for (METHOD_NUMBER_RESERVE_MOVE, &move, &id, 2, &version);
+    assert_int_equal (deliver (o, &ask), STATUS_OK);
+    assert_int_equal (world_call_as (w, METHOD_NUMBER_RESERVE_MOVE, &alice, &id, &move, vote_on (version)), STATUS_OK);
+    tell (w, o);
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CONFIRM, &alice, &request), STATUS_OK);
+    tell (w, o);
+    assert_int_equal (taken (w, &hall), 0);
+    assert_int_equal (world_bucket (o, &music, 1).confirmed, 1);
+}
+
 static void test_services_txn__what_is_not_held_is_not_confirmed (void **state)
 {
     (void) state;
@@ -433,6 +452,7 @@ int main (void)
         TEST (a_move_that_is_given_up_leaves_what_there_was),
         TEST (a_move_of_what_has_changed_meanwhile_is_in_doubt),
         TEST (one_side_is_confirmed__and_the_other_given_back),
+        TEST (a_hold_without_items_in_its_shard_is_confirmed),
         TEST (what_is_not_held_is_not_confirmed),
         TEST (a_provider_moves_his_part__and_the_whole_hears_of_the_newest),
         TEST (who_has_come_to_one_of_them_does_not_cancel),
