@@ -25,6 +25,8 @@ void list_where (
     static const char *const people[] = {"customer", "courier"};
     const struct codec_field *field;
     const struct id *provider = value_of (method, request, "provider", &field);
+    if (provider == NULL)
+        provider = value_of (method, request, "in_shard_of", &field);
     *where = (struct list_where){.kind = LIST_EVERYWHERE, .id = principal->id};
     if (provider != NULL) {
         *where = (struct list_where){.kind = LIST_AT_PROVIDER, .id = *provider};

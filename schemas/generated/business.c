@@ -176,11 +176,16 @@ static const struct codec_field change_record_fields[] = {
      .offset = offsetof (struct change_record, old_currency), .element_size = sizeof (struct bytes),
      .optional = true, .has_offset = offsetof (struct change_record, has_old_currency),
      .min = UINT64_C (3), .max = UINT64_C (3)},
+    {.name = "is_undo", .key = 11, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct change_record, is_undo), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct change_record, has_is_undo),
+     .min = UINT64_C (0), .max = UINT64_C (1)},
 };
 const struct codec_type change_record_type = {
     .name = "change_record",
     .fields = change_record_fields,
-    .field_count = 10,
+    .field_count = 11,
     .size = sizeof (struct change_record),
     .depth = 5,
     .rules = 4,

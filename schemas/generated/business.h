@@ -111,9 +111,11 @@ struct change_record {
     uint64_t undone_ms;
     bool has_old_currency;
     struct bytes old_currency; /* of `before`, if it is another one */
+    bool has_is_undo;
+    bool is_undo; /* catalog.UndoChanges made it, and does not undo it */
 };
 #define CHANGE_RECORD_DAYS_COUNT_MAX 3660
-#define CHANGE_RECORD_ENCODED_MAX 212347
+#define CHANGE_RECORD_ENCODED_MAX 212349
 #define CHANGE_RECORD_ARENA_MAX (UINT64_C (0) \
     + 1 * OFFER_PRICES_ARENA_MAX \
     + 1 * OFFER_PRICES_ARENA_MAX \

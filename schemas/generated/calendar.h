@@ -223,8 +223,10 @@ struct calendar_list_request {
     uint64_t page_size;
     bool has_page_token;
     struct bytes page_token;
+    bool has_partial;
+    bool partial; /* leave out shards that have lost their majority, instead of failing */
 };
-#define CALENDAR_LIST_REQUEST_ENCODED_MAX 633
+#define CALENDAR_LIST_REQUEST_ENCODED_MAX 637
 #define CALENDAR_LIST_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type calendar_list_request_type;
 
@@ -233,9 +235,11 @@ struct calendar_list_reply {
     size_t calendars_count;
     bool has_page_token;
     struct bytes page_token;
+    bool has_missing_shards;
+    uint64_t missing_shards; /* with `partial`: the number of shards that this page leaves out */
 };
 #define CALENDAR_LIST_REPLY_CALENDARS_COUNT_MAX 1000
-#define CALENDAR_LIST_REPLY_ENCODED_MAX 1584609
+#define CALENDAR_LIST_REPLY_ENCODED_MAX 1584615
 #define CALENDAR_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct calendar) + ARENA_ALIGNMENT)
 extern const struct codec_type calendar_list_reply_type;

@@ -734,12 +734,14 @@ static const struct web_field calendar_list_request_fields[] = {
     {.name = "due_seconds", .doc = "only imports that were requested, or not fetched for this long", .form = WEB_PLAIN},
     {.name = "page_size", .doc = "", .form = WEB_PLAIN},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+    {.name = "partial", .doc = "leave out shards that have lost their majority, instead of failing", .form = WEB_PLAIN},
 };
 static const struct web_type calendar_list_request_web = {&calendar_list_request_type, calendar_list_request_fields, ""};
 
 static const struct web_field calendar_list_reply_fields[] = {
     {.name = "calendars", .doc = "", .form = WEB_PLAIN, .type = &calendar_web},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+    {.name = "missing_shards", .doc = "with `partial`: the number of shards that this page leaves out", .form = WEB_PLAIN},
 };
 static const struct web_type calendar_list_reply_web = {&calendar_list_reply_type, calendar_list_reply_fields, ""};
 
@@ -4529,6 +4531,7 @@ static const struct web_field list_hooks_request_fields[] = {
     {.name = "provider", .doc = "default: all providers (for operators)", .form = WEB_PLAIN},
     {.name = "page_size", .doc = "", .form = WEB_PLAIN},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+    {.name = "in_shard_of", .doc = "without provider: only those in the shard of this id", .form = WEB_PLAIN},
 };
 static const struct web_type list_hooks_request_web = {&list_hooks_request_type, list_hooks_request_fields, ""};
 

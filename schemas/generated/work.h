@@ -301,8 +301,10 @@ struct list_hooks_request {
     uint64_t page_size;
     bool has_page_token;
     struct bytes page_token;
+    bool has_in_shard_of;
+    struct id in_shard_of; /* without provider: only those in the shard of this id */
 };
-#define LIST_HOOKS_REQUEST_ENCODED_MAX 627
+#define LIST_HOOKS_REQUEST_ENCODED_MAX 645
 #define LIST_HOOKS_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type list_hooks_request_type;
 

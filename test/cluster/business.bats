@@ -50,6 +50,11 @@ refused() { # PATTERN COMMAND...
   maitre catalog days "$offer" "$year-06-01" "$year-06-03" --json | jq -e '[.days[].effective.price_minor] == [9000, 12000, 9000]'
   matches '*confirmed*' "$(maitre reserve get "$ann" | head -n 3)"
   maitre catalog undo Seaview 2020-01-01 --by bob --yes --json | jq -e '[.changes[].outcome] == ["conflict", "conflict"]'
+  as_bob patch '"price_minor": 600'
+  for _ in 1 2; do # one's own undo is no change to undo
+    as_bob maitre catalog undo Seaview 2020-01-01 --by bob --yes
+    maitre catalog get "$offer" --json | jq -e '.offer.price_minor == 9000'
+  done
   maitre auth erase bob --yes
   maitre catalog changes Seaview --json | jq -e 'all(.changes[]; .actor_login == null)'
 }

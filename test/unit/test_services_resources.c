@@ -123,6 +123,18 @@ static void test_resources__a_class_keeps_its_court (void **state)
     assert_refused (block (&courts, "1", half_at (TUESDAY, 0), 48), REFUSED, "UNIT_TAKEN");
     assert_ok (block (&courts, "1", half_at (TUESDAY + 7, 0), 48));
     assert_refused (try_book (&lesson, hour_at (TUESDAY + 7, 18), 2, &id), REFUSED, "SOLD_OUT");
+    struct closure_request evening_off = {.provider = hotel,
+        .has_offers = true,
+        .offers = &lesson,
+        .offers_count = 1,
+        .starts_ms = second_at (TUESDAY + 14, 18) * 1000,
+        .ends_ms = second_at (TUESDAY + 14, 20) * 1000};
+    assert_ok (world_call (w, METHOD_NUMBER_CATALOG_CLOSE, &desk, &evening_off));
+    player = book (&bob, &courts, half_at (TUESDAY + 14, 18), 1);
+    evening_off.has_reopen = evening_off.reopen = true;
+    assert_refused (world_call (w, METHOD_NUMBER_CATALOG_CLOSE, &desk, &evening_off), REFUSED, "RESOURCE_CLASH");
+    assert_ok (move (&bob, &player, &courts, half_at (TUESDAY + 14, 10), 1));
+    assert_ok (world_call (w, METHOD_NUMBER_CATALOG_CLOSE, &desk, &evening_off));
 }
 
 static void test_resources__bad_settings_are_refused (void **state)

@@ -110,6 +110,20 @@ static void undo_days (struct service_call *call, const struct change_record *ch
         set_result (shown, draft_run (call, METHOD_NUMBER_CATALOG_SET_DAYS, catalog_restore_days_apply, &fitting));
 }
 
+/* Restores the prices, and marks the change that this records. */
+static void undo_offer (struct service_call *call, const struct change_record *change, const struct offer *offer,
+    struct provider_change *shown)
+{
+    struct key key = changes_key (&offer->provider, call->time_ms);
+    struct change_record made;
+    key_u32 (&key, (uint32_t) service_last_number (call, key) + 1);
+    (change->kind == CHANGE_KIND_PRICES ? undo_prices : undo_days) (call, change, offer, shown);
+    if (!service_load (call, &key, &change_record_type, &made))
+        return;
+    made.has_is_undo = made.is_undo = true;
+    service_store (call, &key, &change_record_type, &made);
+}
+
 static void undo (
     struct service_call *call, const struct key *key, struct change_record *change, struct provider_change *shown)
 {
@@ -124,7 +138,7 @@ static void undo (
         set_problem (shown, UNDO_OUTCOME_CONFLICT, "CURRENCY_MIXED",
             "the offer has another currency now; enter its prices again");
     else
-        (change->kind == CHANGE_KIND_PRICES ? undo_prices : undo_days) (call, change, &offer, shown);
+        undo_offer (call, change, &offer, shown);
     change->has_undone_ms = true;
     change->undone_ms = call->time_ms;
     if (shown->outcome != UNDO_OUTCOME_CONFLICT)
@@ -174,7 +188,7 @@ static void visit (struct service_call *call, struct walk *walk)
     struct provider_change shown = {0};
     bool wanted = service_load (call, &walk->at, &change_record_type, &change) &&
                   (!walk->request.has_actor || id_equal (&change.actor, &walk->request.actor)) &&
-                  (walk->undoer == NULL || !change.has_undone_ms);
+                  (walk->undoer == NULL || (!change.has_undone_ms && !change.is_undo));
     walk->scanned_bytes += is_listed ? call->arena->used - mark : 0;
     if (wanted)
         (void) merge_fields (&provider_change_type, &shown, &change_record_type, &change);

@@ -93,12 +93,15 @@ struct maitred_calendar_list_request {
     bool has_page_size;
     uint32_t page_size;
     struct maitre_bytes page_token; /* optional */
+    bool has_partial;
+    bool partial; /* leave out shards that have lost their majority, instead of failing */
 };
 
 struct maitred_calendar_list_reply {
     const struct maitred_calendar *calendars;
     size_t calendars_count;
     struct maitre_bytes page_token; /* optional */
+    uint32_t missing_shards; /* optional; with `partial`: the number of shards that this page leaves out */
 };
 
 struct maitred_calendar_fetch_request {
@@ -297,13 +300,15 @@ MAITRE_FIELDS maitred_calendar_list_request_fields[] = {
     {2, sizeof (uint32_t), offsetof (struct maitred_calendar_list_request, due_seconds), MAITRE_ALONE, NULL},
     {3, sizeof (uint32_t), offsetof (struct maitred_calendar_list_request, page_size), offsetof (struct maitred_calendar_list_request, has_page_size), NULL},
     {4, sizeof (struct maitre_bytes), offsetof (struct maitred_calendar_list_request, page_token), MAITRE_ALONE, NULL},
+    {480, sizeof (bool), offsetof (struct maitred_calendar_list_request, partial), offsetof (struct maitred_calendar_list_request, has_partial), NULL},
 };
-MAITRE_LAYOUT maitred_calendar_list_request_layout = {sizeof (struct maitred_calendar_list_request), 4, maitred_calendar_list_request_fields};
+MAITRE_LAYOUT maitred_calendar_list_request_layout = {sizeof (struct maitred_calendar_list_request), 5, maitred_calendar_list_request_fields};
 MAITRE_FIELDS maitred_calendar_list_reply_fields[] = {
     {1, sizeof (struct maitred_calendar), offsetof (struct maitred_calendar_list_reply, calendars), offsetof (struct maitred_calendar_list_reply, calendars_count), &maitred_calendar_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_calendar_list_reply, page_token), MAITRE_ALONE, NULL},
+    {480, sizeof (uint32_t), offsetof (struct maitred_calendar_list_reply, missing_shards), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_calendar_list_reply_layout = {sizeof (struct maitred_calendar_list_reply), 2, maitred_calendar_list_reply_fields};
+MAITRE_LAYOUT maitred_calendar_list_reply_layout = {sizeof (struct maitred_calendar_list_reply), 3, maitred_calendar_list_reply_fields};
 MAITRE_FIELDS maitred_calendar_fetch_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_calendar_fetch_request, calendar), MAITRE_ALONE, NULL},
     {2, sizeof (bool), offsetof (struct maitred_calendar_fetch_request, accept_empty), offsetof (struct maitred_calendar_fetch_request, has_accept_empty), NULL},

@@ -58,6 +58,7 @@ struct maitred_list_hooks_request {
     bool has_page_size;
     uint32_t page_size;
     struct maitre_bytes page_token; /* optional */
+    struct maitre_id in_shard_of; /* optional; without provider: only those in the shard of this id */
 };
 
 struct maitred_list_hooks_reply {
@@ -110,8 +111,9 @@ MAITRE_FIELDS maitred_list_hooks_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_list_hooks_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_list_hooks_request, page_size), offsetof (struct maitred_list_hooks_request, has_page_size), NULL},
     {3, sizeof (struct maitre_bytes), offsetof (struct maitred_list_hooks_request, page_token), MAITRE_ALONE, NULL},
+    {4, sizeof (struct maitre_id), offsetof (struct maitred_list_hooks_request, in_shard_of), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_list_hooks_request_layout = {sizeof (struct maitred_list_hooks_request), 3, maitred_list_hooks_request_fields};
+MAITRE_LAYOUT maitred_list_hooks_request_layout = {sizeof (struct maitred_list_hooks_request), 4, maitred_list_hooks_request_fields};
 MAITRE_FIELDS maitred_list_hooks_reply_fields[] = {
     {1, sizeof (struct maitred_hook), offsetof (struct maitred_list_hooks_reply, hooks), offsetof (struct maitred_list_hooks_reply, hooks_count), &maitred_hook_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_list_hooks_reply, page_token), MAITRE_ALONE, NULL},
