@@ -44,6 +44,7 @@ static void listed (struct maitre *client, uint64_t call, const struct maitre_re
     round->asking = false;
     round->page_len = 0;
     if (reply->status != MAITRE_OK || maitred_calendar_list_result (reply, &result) != MAITRE_OK) {
+        round->partial = reply->status != MAITRE_INVALID_ARGUMENT;
         round->next_ms = reply->retryable ? now_ms () + AGAIN_MS : round->next_ms;
         return;
     }
@@ -63,6 +64,8 @@ void calendars_tick (struct worker *worker, uint64_t now)
     if (round->asking || (round->page_len == 0 && now < round->next_ms))
         return;
     const struct maitred_calendar_list_request request = {.due_seconds = interval_s,
+        .has_partial = round->partial,
+        .partial = round->partial,
         .has_page_size = true,
         .page_size = PAGE_SIZE,
         .page_token = {round->page_len > 0 ? round->page : NULL, round->page_len}};

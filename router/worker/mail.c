@@ -62,7 +62,10 @@ static bool find_reader (struct run *run, const struct maitre_id *customer, cons
     take_address (reader, given);
     if (maitred_auth_get_user (run->client, &who, NULL, &user) != MAITRE_OK) {
         reader->has_account = false;
-        return maitre_error (run->client)->status == MAITRE_NOT_FOUND;
+        /* A booking's own address does not wait for a lost shard, in which most guests have no account anyway. */
+        const char *reason = maitre_error (run->client)->reason;
+        return maitre_error (run->client)->status == MAITRE_NOT_FOUND ||
+               (reader->to[0] != '\0' && reason != NULL && strcmp (reason, "NO_LEADER") == 0);
     }
     struct maitred_get_profile_request request = {.login = user->login};
     bool good = maitred_auth_get_profile (run->client, &request, NULL, &found) == MAITRE_OK;

@@ -345,7 +345,8 @@ static void tick (struct worker *worker)
 {
     bool led = worker->leads, leads = lead_tick (worker, now_ms ());
     if (leads && !led) { /* another one may have heard of more */
-        hooks_changed (worker);
+        for (uint32_t i = 0; i < worker->shards_count; i++)
+            hooks_changed (&worker->shards[i]);
         payments_missed (worker);
     }
     if (leads) {

@@ -260,7 +260,7 @@ static bool hear (struct shard *shard, const struct maitred_feed_event *event)
         shard->stale = shard->stale || !hooks;
         if (!hooks || event->seq <= shard->hooks_seq)
             return true;
-        hooks_changed (worker);
+        hooks_changed (shard);
         return false;
     }
     for (size_t i = 0; i < task_types_count; i++)
@@ -556,7 +556,7 @@ void shard_tick (struct shard *shard, uint64_t now)
         if (may_read && payments_are_on (&worker->options) && shard->cursor_len > 0 &&
             shard->jobs_count < AHEAD_JOBS_MAX && now >= shard->ahead_ms)
             read_start (shard, true);
-    } else if (worker->hooks_known) {
+    } else if (shard->hooks_known) {
         sweep_tick (shard, now);
         if (may_read)
             read_start (shard, false);

@@ -170,6 +170,7 @@ struct shard {
     size_t ahead_len; /* how far such reads have come; 0: no further than the cursor */
     uint8_t ahead[SHARD_CURSOR_MAX];
     uint64_t ahead_seq, ahead_ms; /* the last event that they have read; no such read before */
+    bool hooks_known;             /* the worker has its present webhooks */
     uint64_t hooks_seq;           /* the webhooks are loaded again after this event, so earlier changes need no load */
     struct maitre_id opened;      /* the last task of the page before */
     struct job **jobs;            /* in order */
@@ -222,7 +223,7 @@ struct hook {
 /* For job.destination; 0: there is no such webhook. */
 uint64_t hooks_destination (const struct worker *worker, const struct maitre_id *hook);
 void hooks_load (struct worker *worker);
-void hooks_changed (struct worker *worker);
+void hooks_changed (struct shard *shard);
 
 /* ---- lead.c */
 
@@ -251,8 +252,10 @@ struct worker {
     /* hooks.c */
     struct hook *hooks, *hooks_new;
     size_t hooks_count, hooks_new_count;
-    bool hooks_known, hooks_asking, hooks_again; /* again: they have changed while they were asked for */
+    struct shard *hooks_shard;                      /* whose webhooks were asked for last; NULL: those of all shards */
+    bool hooks_by_shard, hooks_asking, hooks_again; /* again: they have changed while they were asked for */
     uint64_t hooks_next_ms;
+    uint32_t hooks_turn; /* the index of the shard that is next */
     /* payments_round.c: when it looks again, and whether it does just now */
     uint64_t waiting_ms;
     bool waiting_asking;
@@ -260,6 +263,7 @@ struct worker {
     struct calendar_round { /* calendars.c */
         uint64_t next_ms;
         struct json_t *fetching; /* by the id of each calendar that has a job: whether it was requested meanwhile */
+        bool partial;            /* a shard has been unavailable. Nodes before release 0.4.0 refuse this field */
         bool asking;
         size_t page_len; /* of the token of the round's next page; 0: the round is over */
         uint8_t page[600];

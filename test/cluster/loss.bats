@@ -69,6 +69,8 @@ zoned() {
   until_true 20 fails_with NODE_NOT_REACHED node remove "$(jq '.[0]' <<<"$down")" --dry-run
   until_true 20 status_has "[.gateways[].address | endswith(\":$((PORT + 20))\")] == [true]"
   MAITRE_TOKEN="" status_has '.gateways == null'
+  OFFER=$(call catalog get "$name/Double" | jq -r .offer.offer) LOST=$lost DAY=$day BIN=$BIN \
+    node --test --test-reporter=tap "$BATS_TEST_DIRNAME/worker/lost_shard.mjs" 3>&-
 }
 
 # bats test_tags=long
