@@ -88,9 +88,14 @@ export function CloseDialog({ offers, day, onClose }: { offers: Offer[]; day: st
     reason: "",
     offers: offers.filter(offer => offer.kind !== "room").map(({ id }) => id),
   });
+  // A hire without hours takes its calendar date, so a business day would reach into the next one's booking.
+  const byDate = offers.some(
+    one => draft.offers.includes(one.id) && one.bucket_kind === "night" && !one.use?.day_period,
+  );
+  const startOf = (date: string) => (byDate ? timeAt(date, "00:00", zone) : businessDay(provider, date).from);
   const closure = {
-    starts_at: draft.start ? timeAt(draft.first, draft.start, zone) : businessDay(provider, draft.first).from,
-    ends_at: draft.end ? timeAt(draft.last, draft.end, zone) : businessDay(provider, draft.last).to,
+    starts_at: draft.start ? timeAt(draft.first, draft.start, zone) : startOf(draft.first),
+    ends_at: draft.end ? timeAt(draft.last, draft.end, zone) : startOf(addDays(draft.last, 1)),
     offers: draft.offers,
   };
   const preview = useQuery(async () => {
