@@ -1,7 +1,7 @@
 /* Experiments at the desk: the laws L4, L8, L9 and L10. */
 #include "test/calls/laws.h"
 
-#include "schemas/generated/invoice.h"
+#include "node/services/billing/invoice/invoice.h"
 #include "schemas/generated/report.h"
 
 static void *desk_call (const struct laws_booking *booking, uint32_t method, void *request)
@@ -150,7 +150,8 @@ void laws_try_invoice (const struct laws_booking *booking)
     const struct invoice_list_reply *list =
         calls_read (calls_shard_of (world, &booking->id), METHOD_NUMBER_INVOICE_LIST, &all);
     for (size_t i = 0; i < list->invoices_count; i++) {
-        const struct invoice *invoice = &list->invoices[i];
+        struct invoice *invoice = &list->invoices[i];
+        invoice_narrow (invoice, &booking->id); /* it may have other bookings too */
         for (size_t k = 0; k < invoice->lines_count && id_equal (&invoice->provider, &offer->provider); k++)
             if (!bytes_equal (invoice->lines[k].name, BYTES_LITERAL ("Goodwill refund")))
                 laws_sums_add (&sums, invoice->lines[k].tax_rate, invoice->lines[k].amount_minor);
