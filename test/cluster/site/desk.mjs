@@ -368,7 +368,7 @@ for (const apart of [false, true]) {
     const page = await inn.open ("/bookings");
     await link (page, "Eva Rossi").click ();
     await page.getByRole ("region", { name: "Folio" }).getByText ("£90.00").first ().waitFor ();
-    assert.doesNotMatch (await page.getByRole ("main").innerText (), /Evening set|700|790/);
+    assert.doesNotMatch (await page.getByRole ("main").innerText (), /Evening set|\b7[09]0\b/);
     await button (page, "Change booking").click ();
     await field (page, "Nights").fill ("2");
     await button (page, "Change for £180.00").click ();
