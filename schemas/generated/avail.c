@@ -366,6 +366,78 @@ const struct codec_type avail_find_table_reply_type = {
     .arena_max = AVAIL_FIND_TABLE_REPLY_ARENA_MAX,
 };
 
+static const struct codec_field avail_sessions_request_fields[] = {
+    {.name = "offer", .key = 1, .kind = CODEC_ID,
+     .expected = "must be an id of 16 bytes",
+     .offset = offsetof (struct avail_sessions_request, offer), .element_size = sizeof (struct id),
+     .min = UINT64_C (16), .max = UINT64_C (16)},
+    {.name = "day", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be 0..3652058",
+     .offset = offsetof (struct avail_sessions_request, day), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (3652058)},
+    {.name = "days", .key = 3, .kind = CODEC_UINT,
+     .expected = "must be 1..45",
+     .offset = offsetof (struct avail_sessions_request, days), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct avail_sessions_request, has_days),
+     .min = UINT64_C (1), .max = UINT64_C (45)},
+};
+const struct codec_type avail_sessions_request_type = {
+    .name = "avail_sessions_request",
+    .fields = avail_sessions_request_fields,
+    .field_count = 3,
+    .size = sizeof (struct avail_sessions_request),
+    .depth = 1,
+    .required = UINT64_C (0x3),
+    .encoded_max = AVAIL_SESSIONS_REQUEST_ENCODED_MAX,
+    .arena_max = AVAIL_SESSIONS_REQUEST_ARENA_MAX,
+};
+
+static const struct codec_field dated_session_fields[] = {
+    {.name = "starts_ms", .key = 1, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct dated_session, starts_ms), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "ends_ms", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be an unsigned integer",
+     .offset = offsetof (struct dated_session, ends_ms), .element_size = sizeof (uint64_t),
+     .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "displaced", .key = 3, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct dated_session, displaced), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct dated_session, has_displaced),
+     .min = UINT64_C (0), .max = UINT64_C (1)},
+};
+const struct codec_type dated_session_type = {
+    .name = "dated_session",
+    .fields = dated_session_fields,
+    .field_count = 3,
+    .size = sizeof (struct dated_session),
+    .depth = 1,
+    .required = UINT64_C (0x3),
+    .encoded_max = DATED_SESSION_ENCODED_MAX,
+    .arena_max = DATED_SESSION_ARENA_MAX,
+};
+
+static const struct codec_field avail_sessions_reply_fields[] = {
+    {.name = "sessions", .key = 1, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct avail_sessions_reply, sessions), .element_size = sizeof (struct dated_session),
+     .array = true, .count_offset = offsetof (struct avail_sessions_reply, sessions_count),
+     .count_min = 0, .count_max = 945,
+     .count_expected = "must have 0..945 elements",
+     .type = &dated_session_type},
+};
+const struct codec_type avail_sessions_reply_type = {
+    .name = "avail_sessions_reply",
+    .fields = avail_sessions_reply_fields,
+    .field_count = 1,
+    .size = sizeof (struct avail_sessions_reply),
+    .depth = 2,
+    .required = UINT64_C (0x1),
+    .encoded_max = AVAIL_SESSIONS_REPLY_ENCODED_MAX,
+    .arena_max = AVAIL_SESSIONS_REPLY_ARENA_MAX,
+};
+
 static const struct codec_field avail_grid_request_fields[] = {
     {.name = "offer", .key = 1, .kind = CODEC_ID,
      .expected = "must be an id of 16 bytes",

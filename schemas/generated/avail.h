@@ -162,6 +162,36 @@ struct avail_find_table_reply {
     + 4 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type avail_find_table_reply_type;
 
+struct avail_sessions_request {
+    struct id offer;
+    uint64_t day; /* the first day on which a session may begin */
+    bool has_days;
+    uint64_t days; /* default 1 */
+};
+#define AVAIL_SESSIONS_REQUEST_ENCODED_MAX 28
+#define AVAIL_SESSIONS_REQUEST_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type avail_sessions_request_type;
+
+struct dated_session {
+    uint64_t starts_ms;
+    uint64_t ends_ms;
+    bool has_displaced;
+    bool displaced; /* it does not take place, because what it needs is blocked or booked */
+};
+#define DATED_SESSION_ENCODED_MAX 23
+#define DATED_SESSION_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type dated_session_type;
+
+struct avail_sessions_reply {
+    struct dated_session *sessions; /* 0..945; by day, without the closed ones */
+    size_t sessions_count;
+};
+#define AVAIL_SESSIONS_REPLY_SESSIONS_COUNT_MAX 945
+#define AVAIL_SESSIONS_REPLY_ENCODED_MAX 21740
+#define AVAIL_SESSIONS_REPLY_ARENA_MAX (UINT64_C (0) \
+    + 945 * sizeof (struct dated_session) + ARENA_ALIGNMENT)
+extern const struct codec_type avail_sessions_reply_type;
+
 struct avail_grid_request {
     struct id offer; /* sold by the hour or in timed slots */
     bool has_day;

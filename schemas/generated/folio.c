@@ -80,6 +80,56 @@ const struct codec_type folio_line_type = {
     .arena_max = FOLIO_LINE_ARENA_MAX,
 };
 
+static const struct codec_field goodwill_share_fields[] = {
+    {.name = "tax_rate", .key = 1, .kind = CODEC_UINT,
+     .expected = "must be 0..10000",
+     .offset = offsetof (struct goodwill_share, tax_rate), .element_size = sizeof (uint64_t),
+     .optional = true, .has_offset = offsetof (struct goodwill_share, has_tax_rate),
+     .min = UINT64_C (0), .max = UINT64_C (10000)},
+    {.name = "amount_minor", .key = 2, .kind = CODEC_INT,
+     .expected = "must be an integer",
+     .offset = offsetof (struct goodwill_share, amount_minor), .element_size = sizeof (int64_t),
+     .min = UINT64_C (0x8000000000000000), .max = UINT64_C (0x7fffffffffffffff)},
+    {.name = "tax_minor", .key = 3, .kind = CODEC_INT,
+     .expected = "must be an integer",
+     .offset = offsetof (struct goodwill_share, tax_minor), .element_size = sizeof (int64_t),
+     .min = UINT64_C (0x8000000000000000), .max = UINT64_C (0x7fffffffffffffff)},
+};
+const struct codec_type goodwill_share_type = {
+    .name = "goodwill_share",
+    .fields = goodwill_share_fields,
+    .field_count = 3,
+    .size = sizeof (struct goodwill_share),
+    .depth = 1,
+    .required = UINT64_C (0x6),
+    .encoded_max = GOODWILL_SHARE_ENCODED_MAX,
+    .arena_max = GOODWILL_SHARE_ARENA_MAX,
+};
+
+static const struct codec_field posted_goodwill_fields[] = {
+    {.name = "currency", .key = 1, .kind = CODEC_TEXT,
+     .expected = "must be a text of 3 bytes",
+     .offset = offsetof (struct posted_goodwill, currency), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (3), .max = UINT64_C (3)},
+    {.name = "shares", .key = 2, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct posted_goodwill, shares), .element_size = sizeof (struct goodwill_share),
+     .array = true, .count_offset = offsetof (struct posted_goodwill, shares_count),
+     .count_min = 0, .count_max = 200,
+     .count_expected = "must have 0..200 elements",
+     .type = &goodwill_share_type},
+};
+const struct codec_type posted_goodwill_type = {
+    .name = "posted_goodwill",
+    .fields = posted_goodwill_fields,
+    .field_count = 2,
+    .size = sizeof (struct posted_goodwill),
+    .depth = 2,
+    .required = UINT64_C (0x3),
+    .encoded_max = POSTED_GOODWILL_ENCODED_MAX,
+    .arena_max = POSTED_GOODWILL_ARENA_MAX,
+};
+
 static const struct codec_field folio_values_fields[] = {
     {.name = "stages", .key = 1, .kind = CODEC_ENUM,
      .expected = "must be one of held, confirmed, released, expired, cancelled, requested, declined, checked_in, completed, no_show, waiting, left",

@@ -31,7 +31,7 @@ struct folio_line {
     int64_t amount_minor; /* including VAT; negative if it lowers what is due */
     struct bytes currency;
     bool has_tax_rate;
-    uint64_t tax_rate; /* absent for goodwill, payments and refunds: their receipts have the rates */
+    uint64_t tax_rate; /* absent for payments, refunds and the goodwill of earlier releases: their receipts have the rates */
     bool has_reversal;
     bool reversal; /* it takes back an earlier line of this kind */
     bool has_payment;
@@ -44,6 +44,28 @@ struct folio_line {
 #define FOLIO_LINE_ENCODED_MAX 321
 #define FOLIO_LINE_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type folio_line_type;
+
+/* Stored only: the sums of the goodwill lines in one provider's entries. */
+struct goodwill_share {
+    bool has_tax_rate;
+    uint64_t tax_rate; /* absent for that of an opening entry, which comes first */
+    int64_t amount_minor; /* negative */
+    int64_t tax_minor;
+};
+#define GOODWILL_SHARE_ENCODED_MAX 25
+#define GOODWILL_SHARE_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type goodwill_share_type;
+
+struct posted_goodwill {
+    struct bytes currency;
+    struct goodwill_share *shares; /* 0..200 */
+    size_t shares_count;
+};
+#define POSTED_GOODWILL_SHARES_COUNT_MAX 200
+#define POSTED_GOODWILL_ENCODED_MAX 5009
+#define POSTED_GOODWILL_ARENA_MAX (UINT64_C (0) \
+    + 200 * sizeof (struct goodwill_share) + ARENA_ALIGNMENT)
+extern const struct codec_type posted_goodwill_type;
 
 /* What a change has replaced, or has put in its place. Fields that stayed the same are absent. */
 struct folio_values {

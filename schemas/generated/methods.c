@@ -742,6 +742,9 @@ const struct method methods[METHOD_COUNT] = {
     {.name = "groups.List", .number = 330, .class = METHOD_READ,
      .request = &groups_list_request_type, .reply = &groups_list_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
+    {.name = "avail.Sessions", .number = 331, .class = METHOD_READ,
+     .request = &avail_sessions_request_type, .reply = &avail_sessions_reply_type,
+     .route = ROUTE_ID, .route_path = "offer", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
     {.name = "catalog.ListChanges", .number = 340, .class = METHOD_READ,
      .request = &list_changes_request_type, .reply = &changes_reply_type,
      .route = ROUTE_ID, .route_path = "provider", .route_steps_count = 1, .route_steps = {0}, .rules = 4},
@@ -852,13 +855,13 @@ static const uint16_t by_name[METHOD_COUNT] = {
     165, /* address.Validate */
     0, /* auth.AllowReset */
     17, /* auth.ChangePassword */
-    252, /* auth.CheckPassword */
-    259, /* auth.CloseAccount */
-    258, /* auth.ConfirmEmail */
+    253, /* auth.CheckPassword */
+    260, /* auth.CloseAccount */
+    259, /* auth.ConfirmEmail */
     12, /* auth.CreateApiKey */
     22, /* auth.DeleteUser */
-    254, /* auth.DisableFactor */
-    253, /* auth.EnableFactor */
+    255, /* auth.DisableFactor */
+    254, /* auth.EnableFactor */
     23, /* auth.EndTokens */
     5, /* auth.Erase */
     4, /* auth.Export */
@@ -867,7 +870,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     194, /* auth.GetContact */
     2, /* auth.GetProfile */
     18, /* auth.GetUser */
-    257, /* auth.IssueConfirmation */
+    258, /* auth.IssueConfirmation */
     37, /* auth.IssueReset */
     14, /* auth.ListApiKeys */
     7, /* auth.ListEndedTokens */
@@ -877,8 +880,8 @@ static const uint16_t by_name[METHOD_COUNT] = {
     1, /* auth.RedeemReset */
     15, /* auth.Refresh */
     8, /* auth.Register */
-    256, /* auth.RequestConfirmation */
-    255, /* auth.ResetFactor */
+    257, /* auth.RequestConfirmation */
+    256, /* auth.ResetFactor */
     21, /* auth.ResetPassword */
     16, /* auth.Revoke */
     13, /* auth.RevokeApiKey */
@@ -892,6 +895,7 @@ static const uint16_t by_name[METHOD_COUNT] = {
     231, /* avail.Grid */
     39, /* avail.ListFree */
     41, /* avail.Search */
+    242, /* avail.Sessions */
     172, /* calendar.Add */
     179, /* calendar.Conflicts */
     180, /* calendar.Dismiss */
@@ -904,31 +908,31 @@ static const uint16_t by_name[METHOD_COUNT] = {
     173, /* calendar.Update */
     92, /* call.Outcome */
     93, /* call.TakeKey */
-    264, /* catalog.AcceptInvitation */
+    265, /* catalog.AcceptInvitation */
     32, /* catalog.AddMembers */
     27, /* catalog.AdjustCapacity */
     81, /* catalog.Apply */
     220, /* catalog.ArchiveOffer */
-    274, /* catalog.ChangeTax */
+    275, /* catalog.ChangeTax */
     225, /* catalog.CheckLink */
     89, /* catalog.ClaimOpening */
     219, /* catalog.ClaimShortName */
     232, /* catalog.Close */
-    273, /* catalog.CopyToAll */
+    274, /* catalog.CopyToAll */
     82, /* catalog.DecideApplication */
     168, /* catalog.DeletePromotion */
-    246, /* catalog.DeleteProvider */
-    245, /* catalog.ExportProvider */
+    247, /* catalog.DeleteProvider */
+    246, /* catalog.ExportProvider */
     216, /* catalog.FindShortName */
     28, /* catalog.Get */
     204, /* catalog.GetDays */
-    266, /* catalog.GetLegal */
+    267, /* catalog.GetLegal */
     79, /* catalog.GetSignup */
-    261, /* catalog.InviteMember */
-    263, /* catalog.IssueInvitation */
+    262, /* catalog.InviteMember */
+    264, /* catalog.IssueInvitation */
     29, /* catalog.List */
     83, /* catalog.ListApplications */
-    242, /* catalog.ListChanges */
+    243, /* catalog.ListChanges */
     34, /* catalog.ListMembers */
     35, /* catalog.ListMissingMembers */
     169, /* catalog.ListPromotions */
@@ -943,17 +947,17 @@ static const uint16_t by_name[METHOD_COUNT] = {
     24, /* catalog.PutProvider */
     215, /* catalog.ReleaseShortName */
     33, /* catalog.RemoveMember */
-    260, /* catalog.RequireFactor */
+    261, /* catalog.RequireFactor */
     221, /* catalog.RestoreOffer */
     203, /* catalog.SetDays */
     43, /* catalog.SetHours */
-    265, /* catalog.SetLegal */
+    266, /* catalog.SetLegal */
     26, /* catalog.SetOfferState */
     214, /* catalog.SetShortName */
     80, /* catalog.SetSignup */
-    244, /* catalog.Suspend */
-    243, /* catalog.UndoChanges */
-    262, /* catalog.WithdrawInvitation */
+    245, /* catalog.Suspend */
+    244, /* catalog.UndoChanges */
+    263, /* catalog.WithdrawInvitation */
     90, /* cluster.Activity */
     112, /* cluster.BindFolder */
     128, /* cluster.ChangeKeyring */
@@ -1001,12 +1005,12 @@ static const uint16_t by_name[METHOD_COUNT] = {
     145, /* invoice.Create */
     147, /* invoice.Credit */
     148, /* invoice.Get */
-    250, /* invoice.GetSettings */
+    251, /* invoice.GetSettings */
     149, /* invoice.List */
-    247, /* invoice.Pay */
+    248, /* invoice.Pay */
     146, /* invoice.Preview */
-    248, /* invoice.Send */
-    249, /* invoice.SetSettings */
+    249, /* invoice.Send */
+    250, /* invoice.SetSettings */
     70, /* menu.Get */
     73, /* menu.Pause */
     71, /* menu.SetSoldOut */
@@ -1054,14 +1058,14 @@ static const uint16_t by_name[METHOD_COUNT] = {
     213, /* photo.Read */
     211, /* photo.Update */
     210, /* photo.Write */
-    268, /* privacy.Erase */
-    267, /* privacy.Export */
-    270, /* privacy.Log */
-    269, /* privacy.Record */
+    269, /* privacy.Erase */
+    268, /* privacy.Export */
+    271, /* privacy.Log */
+    270, /* privacy.Record */
     122, /* reflect.Schema */
     162, /* report.Covers */
-    275, /* report.Guests */
-    251, /* report.Lines */
+    276, /* report.Guests */
+    252, /* report.Lines */
     161, /* report.Occupancy */
     163, /* report.Sales */
     164, /* report.Takings */
@@ -1098,8 +1102,8 @@ static const uint16_t by_name[METHOD_COUNT] = {
     48, /* tables.Covers */
     47, /* tables.Seat */
     45, /* tables.Separate */
-    271, /* till.Close */
-    272, /* till.List */
+    272, /* till.Close */
+    273, /* till.List */
     228, /* txn.Bills */
     85, /* txn.Follow */
     87, /* txn.Look */
@@ -1370,40 +1374,41 @@ static const uint16_t by_number[METHOD_NUMBER_MAX + 1] = {
     [328] = 240,
     [329] = 241,
     [330] = 242,
-    [340] = 243,
-    [341] = 244,
-    [342] = 245,
-    [343] = 246,
-    [344] = 247,
-    [360] = 248,
-    [361] = 249,
-    [362] = 250,
-    [363] = 251,
-    [364] = 252,
-    [370] = 253,
-    [371] = 254,
-    [372] = 255,
-    [373] = 256,
-    [374] = 257,
-    [375] = 258,
-    [376] = 259,
-    [377] = 260,
-    [378] = 261,
-    [379] = 262,
-    [380] = 263,
-    [381] = 264,
-    [382] = 265,
-    [383] = 266,
-    [384] = 267,
-    [385] = 268,
-    [386] = 269,
-    [387] = 270,
-    [388] = 271,
-    [390] = 272,
-    [391] = 273,
-    [392] = 274,
-    [400] = 275,
-    [401] = 276,
+    [331] = 243,
+    [340] = 244,
+    [341] = 245,
+    [342] = 246,
+    [343] = 247,
+    [344] = 248,
+    [360] = 249,
+    [361] = 250,
+    [362] = 251,
+    [363] = 252,
+    [364] = 253,
+    [370] = 254,
+    [371] = 255,
+    [372] = 256,
+    [373] = 257,
+    [374] = 258,
+    [375] = 259,
+    [376] = 260,
+    [377] = 261,
+    [378] = 262,
+    [379] = 263,
+    [380] = 264,
+    [381] = 265,
+    [382] = 266,
+    [383] = 267,
+    [384] = 268,
+    [385] = 269,
+    [386] = 270,
+    [387] = 271,
+    [388] = 272,
+    [390] = 273,
+    [391] = 274,
+    [392] = 275,
+    [400] = 276,
+    [401] = 277,
 };
 
 const struct method *method_by_name (struct bytes name)

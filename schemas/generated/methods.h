@@ -285,6 +285,7 @@ enum method_number {
     METHOD_NUMBER_GROUPS_ADD = 328,
     METHOD_NUMBER_GROUPS_REMOVE = 329,
     METHOD_NUMBER_GROUPS_LIST = 330,
+    METHOD_NUMBER_AVAIL_SESSIONS = 331,
     METHOD_NUMBER_CATALOG_LIST_CHANGES = 340,
     METHOD_NUMBER_CATALOG_UNDO_CHANGES = 341,
     METHOD_NUMBER_CATALOG_SUSPEND = 342,
@@ -324,7 +325,7 @@ enum method_number {
 #define METHOD_NUMBER_MAX 401
 
 /* Every method, ascending numbers. */
-#define METHOD_COUNT 276
+#define METHOD_COUNT 277
 extern const struct method methods[METHOD_COUNT];
 
 /* The method of that name ("reserve.Create", exact case), or NULL. */

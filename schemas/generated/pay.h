@@ -175,12 +175,14 @@ struct payment {
     uint64_t given_minor; /* stored only: its voluntary refunds */
     bool has_from_till_minor;
     uint64_t from_till_minor; /* stored only: card refunds that the desk paid out of its till */
+    bool has_queued_minor;
+    uint64_t queued_minor; /* stored only: a further refund, which begins when the pending one is done */
     bool has_invoice;
     uint64_t invoice; /* the number of the invoice that it is for */
 };
 #define PAYMENT_STEPS_COUNT_MAX 64
 #define PAYMENT_REVERSALS_COUNT_MAX 32
-#define PAYMENT_ENCODED_MAX 25289
+#define PAYMENT_ENCODED_MAX 25301
 #define PAYMENT_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct pay_step) + ARENA_ALIGNMENT \
     + 32 * sizeof (struct pay_reversal) + ARENA_ALIGNMENT)
@@ -412,7 +414,7 @@ extern const struct codec_type pay_get_request_type;
 struct pay_get_reply {
     struct payment payment;
 };
-#define PAY_GET_REPLY_ENCODED_MAX 25291
+#define PAY_GET_REPLY_ENCODED_MAX 25303
 #define PAY_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PAYMENT_ARENA_MAX)
 extern const struct codec_type pay_get_reply_type;
@@ -440,7 +442,7 @@ struct pay_bill_reply {
 #define PAY_BILL_REPLY_PAYMENTS_COUNT_MAX 32
 #define PAY_BILL_REPLY_BILLS_COUNT_MAX 64
 #define PAY_BILL_REPLY_PARTS_COUNT_MAX 32
-#define PAY_BILL_REPLY_ENCODED_MAX 821828
+#define PAY_BILL_REPLY_ENCODED_MAX 822212
 #define PAY_BILL_REPLY_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 32 * PAYMENT_ARENA_MAX \
@@ -461,8 +463,10 @@ struct pay_list_request {
     struct bytes page_token;
     bool has_cards;
     bool cards; /* only payments that are waiting for the card processor, however briefly */
+    bool has_partial;
+    bool partial; /* leave out shards that have lost their majority, instead of failing */
 };
-#define PAY_LIST_REQUEST_ENCODED_MAX 649
+#define PAY_LIST_REQUEST_ENCODED_MAX 653
 #define PAY_LIST_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type pay_list_request_type;
 
@@ -471,9 +475,11 @@ struct pay_list_reply {
     size_t payments_count;
     bool has_page_token;
     struct bytes page_token;
+    bool has_missing_shards;
+    uint64_t missing_shards; /* with `partial`: the number of shards that this page leaves out */
 };
 #define PAY_LIST_REPLY_PAYMENTS_COUNT_MAX 1000
-#define PAY_LIST_REPLY_ENCODED_MAX 25289609
+#define PAY_LIST_REPLY_ENCODED_MAX 25301615
 #define PAY_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 1000 * PAYMENT_ARENA_MAX)

@@ -554,6 +554,19 @@ const char schema_text[] =
     "  &(times: 4) => [0*1400 avail-option],\n"
     "  &(nearest_ms: 5) => [0*4 time-ms],\n"
     "}\n"
+    "avail-sessions-request = {\n"
+    "  &(offer: 1) => own-id,\n"
+    "  &(day: 2) => day-number,\n"
+    "  ? &(days: 3) => 1..45,\n"
+    "}\n"
+    "dated-session = {\n"
+    "  &(starts_ms: 1) => time-ms,\n"
+    "  &(ends_ms: 2) => time-ms,\n"
+    "  ? &(displaced: 3) => bool,\n"
+    "}\n"
+    "avail-sessions-reply = {\n"
+    "  &(sessions: 1) => [0*945 dated-session],\n"
+    "}\n"
     "avail-grid-request = {\n"
     "  &(offer: 1) => own-id,\n"
     "  ? &(day: 2) => day-number,\n"
@@ -575,12 +588,14 @@ const char schema_text[] =
     "  &(units: 2) => [0*100 unit-name],\n"
     "  &(starts: 3) => [0*720 grid-start],\n"
     "}\n"
+    "method-avail-sessions = [ \"avail.Sessions\", 331, avail-sessions-request, avail-sessions-reply, \"read\", \"id:offer\" ] .feature \"rules-4\"\n"
     "method-avail-grid = [ \"avail.Grid\", 320, avail-grid-request, avail-grid-reply, \"read\", \"id:offer\" ] .feature \"rules-4\"\n"
     "method-avail-search = [ \"avail.Search\", 51, avail-search-request, avail-search-reply, \"fanout\", \"none\" ] .feature \"rules-3\"\n"
     "method-avail-find-table = [ \"avail.FindTable\", 52, avail-find-table-request, avail-find-table-reply, \"read\", \"id:provider\" ] .feature \"rules-3\"\n"
     "web-search = [ \"GET /v1/search\", \"avail.Search\", \"\", \"results\" ]\n"
     "web-find-table = [ \"GET /v1/providers/{id}/tables\", \"avail.FindTable\", \"\", \"\" ]\n"
     "web-get-grid = [ \"GET /v1/offers/{id}/grid\", \"avail.Grid\", \"\", \"\" ]\n"
+    "web-get-class-sessions = [ \"GET /v1/offers/{id}/sessions\", \"avail.Sessions\", \"\", \"\" ]\n"
     "; ---- backup.cddl\n"
     "snapshot-open-request = {\n"
     "  &(save: 1) => bstr .size 16,\n"
@@ -2028,6 +2043,15 @@ const char schema_text[] =
     "  ? &(number: 11) => 1..65535,\n"
     "  ? &(tax_minor: 12) => int,\n"
     "}\n"
+    "goodwill-share = {\n"
+    "  ? &(tax_rate: 1) => tax-rate,\n"
+    "  &(amount_minor: 2) => int,\n"
+    "  &(tax_minor: 3) => int,\n"
+    "}\n"
+    "posted-goodwill = {\n"
+    "  &(currency: 1) => currency-text,\n"
+    "  &(shares: 2) => [0*200 goodwill-share],\n"
+    "}\n"
     "folio-values = {\n"
     "  ? &(stages: 1) => [0*16 reserve-stage],\n"
     "  ? &(order_state: 2) => order-state,\n"
@@ -3177,6 +3201,7 @@ const char schema_text[] =
     "  ? &(reversed_ms: 400) => time-ms .feature \"rules-4\",\n"
     "  ? &(given_minor: 401) => minor-units .feature [\"rules-4\", \"stored-only\"],\n"
     "  ? &(from_till_minor: 402) => minor-units .feature [\"rules-4\", \"stored-only\"],\n"
+    "  ? &(queued_minor: 403) => minor-units .feature [\"rules-4\", \"stored-only\"],\n"
     "  ? &(invoice: 460) => uint .feature \"rules-4\",\n"
     "}\n"
     "bill = {\n"
@@ -3315,10 +3340,12 @@ const char schema_text[] =
     "  ? &(page_size: 4) => page-size,\n"
     "  ? &(page_token: 5) => page-token,\n"
     "  ? &(cards: 6) => bool,\n"
+    "  ? &(partial: 480) => bool .feature \"rules-4\",\n"
     "}\n"
     "pay-list-reply = {\n"
     "  &(payments: 1) => [0*1000 payment],\n"
     "  ? &(page_token: 2) => page-token,\n"
+    "  ? &(missing_shards: 480) => 1..4096 .feature \"rules-4\",\n"
     "}\n"
     "pay-receipts-request = {\n"
     "  &(about: 1) => entity-id,\n"
@@ -5692,6 +5719,8 @@ const struct codec_type *const codec_types[] = {
     &avail_row_type,
     &avail_search_reply_type,
     &avail_search_request_type,
+    &avail_sessions_reply_type,
+    &avail_sessions_request_type,
     &backup_image_type,
     &backup_manifest_type,
     &backup_note_type,
@@ -5774,6 +5803,7 @@ const struct codec_type *const codec_types[] = {
     &covers_quarter_type,
     &create_api_key_reply_type,
     &create_api_key_request_type,
+    &dated_session_type,
     &day_price_change_type,
     &day_span_type,
     &decide_application_reply_type,
@@ -5845,6 +5875,7 @@ const struct codec_type *const codec_types[] = {
     &get_profile_request_type,
     &get_user_reply_type,
     &get_user_request_type,
+    &goodwill_share_type,
     &gossip_message_type,
     &gossip_record_type,
     &grid_start_type,
@@ -6074,6 +6105,7 @@ const struct codec_type *const codec_types[] = {
     &policy_type,
     &portal_event_type,
     &postcode_record_type,
+    &posted_goodwill_type,
     &prepare_short_name_request_type,
     &privacy_entry_type,
     &privacy_erase_reply_type,
@@ -6344,7 +6376,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 689;
+const size_t codec_types_count = 694;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

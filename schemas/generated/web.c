@@ -586,6 +586,25 @@ static const struct web_field avail_grid_reply_fields[] = {
 };
 static const struct web_type avail_grid_reply_web = {&avail_grid_reply_type, avail_grid_reply_fields, ""};
 
+static const struct web_field avail_sessions_request_fields[] = {
+    {.name = "id", .doc = "", .form = WEB_PLAIN},
+    {.name = "day", .doc = "the first day on which a session may begin", .form = WEB_DAY},
+    {.name = "days", .doc = "default 1", .form = WEB_PLAIN},
+};
+static const struct web_type avail_sessions_request_web = {&avail_sessions_request_type, avail_sessions_request_fields, ""};
+
+static const struct web_field dated_session_fields[] = {
+    {.name = "starts_at", .doc = "", .form = WEB_TIME},
+    {.name = "ends_at", .doc = "", .form = WEB_TIME},
+    {.name = "displaced", .doc = "it does not take place, because what it needs is blocked or booked", .form = WEB_PLAIN},
+};
+static const struct web_type dated_session_web = {&dated_session_type, dated_session_fields, ""};
+
+static const struct web_field avail_sessions_reply_fields[] = {
+    {.name = "sessions", .doc = "by day, without the closed ones", .form = WEB_PLAIN, .type = &dated_session_web},
+};
+static const struct web_type avail_sessions_reply_web = {&avail_sessions_reply_type, avail_sessions_reply_fields, ""};
+
 static const struct web_field backup_note_fields[] = {
     {.name = "ended_at", .doc = "", .form = WEB_TIME},
     {.name = "bytes", .doc = "", .form = WEB_PLAIN},
@@ -1829,7 +1848,7 @@ static const struct web_field folio_line_fields[] = {
     {.name = "quantity", .doc = "two rooms for three nights are 6", .form = WEB_PLAIN},
     {.name = "amount_minor", .doc = "including VAT; negative if it lowers what is due", .form = WEB_PLAIN},
     {.name = "currency", .doc = "", .form = WEB_PLAIN},
-    {.name = "tax_rate", .doc = "absent for goodwill, payments and refunds: their receipts have the rates", .form = WEB_PLAIN},
+    {.name = "tax_rate", .doc = "absent for payments, refunds and the goodwill of earlier releases: their receipts have the rates", .form = WEB_PLAIN},
     {.name = "reversal", .doc = "it takes back an earlier line of this kind", .form = WEB_PLAIN},
     {.name = "payment", .doc = "of a payment or refund", .form = WEB_PLAIN},
     {.name = "number", .doc = "of a charge: names it in reserve.VoidCharge", .form = WEB_PLAIN},
@@ -2787,6 +2806,7 @@ static const struct web_field pay_list_request_fields[] = {
     {.name = "page_size", .doc = "", .form = WEB_PLAIN},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
     {.name = "cards", .doc = "only payments that are waiting for the card processor, however briefly", .form = WEB_PLAIN},
+    {.name = "partial", .doc = "leave out shards that have lost their majority, instead of failing", .form = WEB_PLAIN},
 };
 static const struct web_type pay_list_request_web = {&pay_list_request_type, pay_list_request_fields, ""};
 
@@ -2845,6 +2865,7 @@ static const struct web_field payment_fields[] = {
     {.name = "reversed_at", .doc = "when the desk took it back as a mistake", .form = WEB_TIME},
     {.name = "given_minor", .doc = "stored only: its voluntary refunds", .form = WEB_PLAIN},
     {.name = "from_till_minor", .doc = "stored only: card refunds that the desk paid out of its till", .form = WEB_PLAIN},
+    {.name = "queued_minor", .doc = "stored only: a further refund, which begins when the pending one is done", .form = WEB_PLAIN},
     {.name = "invoice", .doc = "the number of the invoice that it is for", .form = WEB_PLAIN},
 };
 static const struct web_type payment_web = {&payment_type, payment_fields, ""};
@@ -2852,6 +2873,7 @@ static const struct web_type payment_web = {&payment_type, payment_fields, ""};
 static const struct web_field pay_list_reply_fields[] = {
     {.name = "payments", .doc = "", .form = WEB_PLAIN, .type = &payment_web},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+    {.name = "missing_shards", .doc = "with `partial`: the number of shards that this page leaves out", .form = WEB_PLAIN},
 };
 static const struct web_type pay_list_reply_web = {&pay_list_reply_type, pay_list_reply_fields, ""};
 
@@ -4684,6 +4706,10 @@ const struct web_route web_routes[WEB_ROUTE_COUNT] = {
     {.name = "get_grid", .verb = "GET", .path = "/v1/offers/{id}/grid",
      .doc = "Returns the times of a day or a week at which the caller can book an offer, with their prices and free courts.",
      .method = METHOD_NUMBER_AVAIL_GRID, .request = &avail_grid_request_web, .reply = &avail_grid_reply_web,
+     .result = ""},
+    {.name = "get_class_sessions", .verb = "GET", .path = "/v1/offers/{id}/sessions",
+     .doc = "Lists the sessions of a class on some days.",
+     .method = METHOD_NUMBER_AVAIL_SESSIONS, .request = &avail_sessions_request_web, .reply = &avail_sessions_reply_web,
      .result = ""},
     {.name = "cluster_activity", .verb = "GET", .path = "/v1/cluster/activity",
      .doc = "Returns whether a worker is active, and when the last backup ended. For operators.",

@@ -4,7 +4,7 @@
 
 #include "schemas/runtime/web.h"
 
-#define WEB_ROUTE_COUNT 219
+#define WEB_ROUTE_COUNT 220
 extern const struct web_route web_routes[WEB_ROUTE_COUNT];
 
 /* The body of what was refused. */

@@ -125,7 +125,7 @@ void laws_sums_add_folio (
         for (size_t i = 0; i < page->entries_count; i++) {
             const struct folio_entry *entry = &page->entries[i];
             for (size_t k = 0; k < entry->lines_count && id_equal (&entry->provider, provider); k++)
-                if (entry->lines[k].has_tax_rate)
+                if (entry->lines[k].kind < FOLIO_LINE_KIND_GOODWILL)
                     laws_sums_add (sums, entry->lines[k].tax_rate, sign * entry->lines[k].amount_minor);
         }
         request.has_page_token = page->has_page_token;

@@ -118,13 +118,18 @@ static struct id settle (uint64_t number, uint64_t amount_minor)
     return ids[0];
 }
 
+static void hand_back (const struct id *payment)
+{
+    struct pay_resolve_request handed = {
+        .payment = *payment, .step = payment_of (payment).step.number, .has_by_hand = true, .by_hand = true};
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_RESOLVE, &desk, &handed), STATUS_OK);
+}
+
 static void refund (const struct id *payment, uint64_t amount_minor)
 {
     struct pay_refund_request request = {.payment = *payment, .has_amount_minor = true, .amount_minor = amount_minor};
     assert_int_equal (world_call (w, METHOD_NUMBER_PAY_REFUND, &desk, &request), STATUS_OK);
-    struct pay_resolve_request handed = {
-        .payment = *payment, .step = payment_of (payment).step.number, .has_by_hand = true, .by_hand = true};
-    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_RESOLVE, &desk, &handed), STATUS_OK);
+    hand_back (payment);
 }
 
 /* One invoice has the room, and the next a charge of 6.00. */
@@ -422,6 +427,58 @@ static void test_lines__count_an_early_departure_on_its_day (void **state)
     assert_int_equal (sum_of_sales (today + 4, today + 4).amount_minor, 55000);
 }
 
+static struct report_line sum_of_goodwill (uint64_t tax_rate)
+{
+    struct report_lines_reply reply;
+    struct report_line sum = {0};
+    ask (METHOD_NUMBER_REPORT_LINES,
+        &(struct report_lines_request){.provider = hotel, .first_day = today, .last_day = today}, &reply);
+    for (const struct report_line *line = reply.lines; line < reply.lines + reply.lines_count; line++)
+        if (line->kind == POSTING_KIND_GOODWILL && line->tax_rate == tax_rate) {
+            sum.amount_minor += line->amount_minor;
+            sum.tax_minor += line->tax_minor;
+        }
+    return sum;
+}
+
+static void test_lines__take_goodwill_back_with_the_sale (void **state)
+{
+    (void) state;
+    struct id stay = book (&alice, &twin, today + 20, 1), payment = take_payment (&stay, PAY_WAY_DESK, 11000);
+    struct reserve_cancel_request request = {.reservation = stay, .has_waive_fee = true, .waive_fee = true};
+    refund (&payment, 1100);
+    assert_int_equal (sum_of_goodwill (1000).tax_minor, -100);
+    assert_int_equal (world_call (w, METHOD_NUMBER_RESERVE_CANCEL, &desk, &request), STATUS_OK);
+    hand_back (&payment);
+    assert_int_equal (sum_of_sales (today, today + 30).amount_minor, 0);
+    assert_int_equal (sum_of_sales (today, today + 30).tax_minor, 0);
+}
+
+static void test_invoices__keep_pending_goodwill_with_its_party (void **state)
+{
+    (void) state;
+    struct id stay = book_with_breakfast_and_code (today + 10);
+    assert_int_equal (create (room_only (&stay)), STATUS_OK);
+    assert_int_equal (create (all_of (&stay)), STATUS_OK);
+    const uint64_t rate = get (2).lines[0].tax_rate;
+    struct id guests = settle (2, 0);
+    (void) settle (1, 5000);
+    struct pay_refund_request request = {.payment = guests, .has_amount_minor = true, .amount_minor = 500};
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_REFUND, &desk, &request), STATUS_OK);
+    assert_int_equal (sum_of_goodwill (rate).amount_minor, -500);
+    assert_int_equal (move_to (&stay, today + 10), STATUS_OK);
+    assert_int_equal (create (room_only (&stay)), STATUS_OK);
+    assert_int_equal (create (all_of (&stay)), STATUS_OK);
+    assert_int_equal (get (5).total_minor, 9900);
+    assert_int_equal (get (6).total_minor, 580);
+    hand_back (&guests);
+    assert_int_equal (payment_of (&guests).step.amount_minor, 1080);
+    hand_back (&guests);
+    assert_int_equal (get (5).unpaid_minor, 4900);
+    assert_int_equal (get (6).unpaid_minor, 0);
+    assert_int_equal (sum_of_goodwill (rate).amount_minor, -500);
+}
+
 static void test_lines__of_one_day_fill_several_pages (void **state)
 {
     (void) state;
@@ -460,6 +517,8 @@ int main (void)
         TEST (test_invoices__refuse_wrong_lines_and_bookings),
         TEST (test_invoices__have_numbers_that_name_one_document),
         TEST (test_invoices__say_what_they_lack),
+        TEST (test_invoices__keep_pending_goodwill_with_its_party),
+        TEST (test_lines__take_goodwill_back_with_the_sale),
         TEST (test_lines__have_the_vat_of_the_invoice),
         TEST (test_lines__count_an_early_departure_on_its_day),
         TEST (test_lines__of_one_day_fill_several_pages),

@@ -161,6 +161,8 @@ enum table {
     TABLE_OFFER_SUPPLY,          /* offer, day u32               what it had before that day: supply.c */
     TABLE_PAST_BLOCKS,           /* offer, day u32               rooms u32: supply.h */
     TABLE_CHARGE,                /* reservation, number u32      reserve-line: reserve_charges.h */
+    TABLE_FOLIO_GOODWILL,        /* booking, provider            posted-goodwill */
+    TABLE_UNIT_CANCELLED,        /* reservation                  unit-booking: what it had, if a stay was locked */
 };
 
 _Static_assert(TABLE_PAID_PART < UINT8_MAX, "a tag is a byte that key_after_prefix can count up");

@@ -115,9 +115,7 @@ static int64_t kept_of (const struct payment *payment)
     int64_t kept = (int64_t) (payment->captured_minor - payment->refunded_minor);
     if (payment->has_step && payment->step.kind == PAY_STEP_KIND_CAPTURE && !payment_is_stuck (payment))
         kept += (int64_t) payment->step.amount_minor;
-    if (payment->has_step && payment->step.kind == PAY_STEP_KIND_REFUND)
-        kept -= (int64_t) payment->step.amount_minor;
-    return kept;
+    return kept - (int64_t) payment_refunding (payment);
 }
 
 /* Nobody needs it any more, and nothing is under way but what a customer may still do, or what was refused. */
@@ -150,7 +148,8 @@ static int64_t take (struct service_call *call, const struct bill *bill, struct 
     return 0;
 }
 
-int64_t bill_give_back (struct service_call *call, struct payment *payment, int64_t excess)
+/* Refunds as much of the excess as the payment can now, and returns that amount. */
+static int64_t give_back (struct service_call *call, struct payment *payment, int64_t excess)
 {
     int64_t kept = (int64_t) (payment->captured_minor - payment->refunded_minor), part = excess < kept ? excess : kept;
     if (payment->has_step || part <= 0)
@@ -158,6 +157,30 @@ int64_t bill_give_back (struct service_call *call, struct payment *payment, int6
     payment_begin (call, payment, PAY_STEP_KIND_REFUND, (uint64_t) part);
     payment_store (call, payment, NULL);
     return part;
+}
+
+uint64_t bill_return (struct service_call *call, struct payment *payment, uint64_t amount_minor)
+{
+    if (payment_refunding (payment) == 0)
+        return (uint64_t) give_back (call, payment, (int64_t) amount_minor);
+    uint64_t part = kept_of (payment) > 0 ? amount_min (amount_minor, (uint64_t) kept_of (payment)) : 0;
+    if (part > 0) {
+        payment->has_queued_minor = true;
+        payment->queued_minor += part;
+        payment_store (call, payment, &payment->step);
+    }
+    return part;
+}
+
+static void begin_queued (struct service_call *call, struct payment *payment)
+{
+    int64_t queued = (int64_t) payment->queued_minor;
+    if (queued == 0 || payment->has_step)
+        return;
+    payment->has_queued_minor = false;
+    payment->queued_minor = 0;
+    if (give_back (call, payment, queued) == 0)
+        payment_store (call, payment, NULL);
 }
 
 /* Reversed ones count too. */
@@ -199,6 +222,8 @@ void bill_settle (struct service_call *call, const struct bill *bill, uint64_t r
     size_t count = payments_to (call, bill, &payments);
     int64_t kept = 0, owed = (int64_t) bill->owed_minor, given = (int64_t) bill->given_minor;
     for (size_t i = 0; i < count; i++)
+        begin_queued (call, &payments[i]);
+    for (size_t i = 0; i < count; i++)
         kept += counts (bill, &payments[i]) ? kept_of (&payments[i]) : 0;
     int64_t missing = owed - given - kept;
     int64_t excess = (missing < 0 ? -missing : 0) + (int64_t) returned_minor;
@@ -211,7 +236,7 @@ void bill_settle (struct service_call *call, const struct bill *bill, uint64_t r
             if (rank_of (call, &payments[i]) != rank)
                 continue;
             bool counted = counts (bill, &payments[i]);
-            int64_t part = bill_give_back (call, &payments[i], counted ? excess : INT64_MAX);
+            int64_t part = give_back (call, &payments[i], counted ? excess : INT64_MAX);
             excess -= counted ? part : 0;
         }
     }
@@ -280,8 +305,7 @@ static uint64_t being_refunded (struct service_call *call, const struct bill *bi
     size_t count = payments_to (call, bill, &payments);
     uint64_t sum = 0;
     for (size_t i = 0; i < count; i++)
-        if (counts (bill, &payments[i]) && payments[i].has_step && payments[i].step.kind == PAY_STEP_KIND_REFUND)
-            sum += payments[i].step.amount_minor;
+        sum += counts (bill, &payments[i]) ? payment_refunding (&payments[i]) : 0;
     return sum;
 }
 

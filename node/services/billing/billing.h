@@ -64,6 +64,9 @@ void payment_end (
 /* True when a person has to look at the step: it was refused, or is to be done by hand. */
 bool payment_is_stuck (const struct payment *payment);
 
+/* Its pending refund, and the one that is queued behind it. */
+uint64_t payment_refunding (const struct payment *payment);
+
 /* True when the person made the payment, or it was made for their booking. */
 bool payment_is_of_person (const struct payment *payment, const struct id *person);
 
@@ -85,8 +88,8 @@ void bill_follow (struct service_call *call, struct bill *bill, const struct bil
 /* Starts the steps that are missing, and stores the bills. */
 void bills_settle (struct service_call *call, struct bills *bills);
 
-/* Refunds as much of the excess as the payment can now, and returns that amount. */
-int64_t bill_give_back (struct service_call *call, struct payment *payment, int64_t excess);
+/* Refunds as much of the amount as the payment has left, after its pending refund if need be. Returns how much. */
+uint64_t bill_return (struct service_call *call, struct payment *payment, uint64_t amount_minor);
 
 /* Starts the steps of one bill, and refunds `returned_minor` more, which is then due again. */
 void bill_settle (struct service_call *call, const struct bill *bill, uint64_t returned_minor);

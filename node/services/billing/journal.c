@@ -101,7 +101,7 @@ static void post_money (struct folio_entry *entry, struct folio_line line)
 {
     line.first_day = line.last_day = entry->day;
     line.quantity = 1;
-    line.currency = entry->currency;
+    line.currency = line.currency.len > 0 ? line.currency : entry->currency;
     line.has_reversal = line.reversal;
     if (line.amount_minor != 0)
         entry->lines[entry->lines_count++] = line;
@@ -255,7 +255,7 @@ static bool compose_opening (
                            .amount_minor = -(int64_t) paid->paid_minor});
     post_money (entry, (struct folio_line){.kind = FOLIO_LINE_KIND_GOODWILL,
                            .name = BYTES_LITERAL ("Goodwill"),
-                           .amount_minor = -(int64_t) paid->given_minor});
+                           .amount_minor = -(int64_t) amount_min (paid->given_minor, folio.bill.owed_minor)});
     return true;
 }
 
@@ -300,6 +300,17 @@ static void store (struct service_call *call, const struct id *booking, const st
     }
 }
 
+/* For invoice/goodwill.c, which goes on from there. */
+static void note_goodwill (struct service_call *call, const struct id *booking, const struct folio_entry *opening)
+{
+    if (opening->lines_count == 0 || opening->lines[opening->lines_count - 1].kind != FOLIO_LINE_KIND_GOODWILL)
+        return;
+    struct key key = key_pair (TABLE_FOLIO_GOODWILL, booking, &opening->provider);
+    struct goodwill_share share = {.amount_minor = opening->lines[opening->lines_count - 1].amount_minor};
+    service_store (call, &key, &posted_goodwill_type,
+        &(struct posted_goodwill){.currency = opening->currency, .shares = &share, .shares_count = 1});
+}
+
 /* Stores the opening entries of a booking that has none yet. Returns the number of its last entry. */
 static uint64_t open_journal (struct service_call *call, struct folio_booking booking)
 {
@@ -311,9 +322,16 @@ static uint64_t open_journal (struct service_call *call, struct folio_booking bo
     for (size_t mark = call->arena->used; compose_opening (call, booking, last + 1, &opening) && !call->damaged;
          call->arena->used = mark) {
         store (call, &id, &opening);
+        note_goodwill (call, &id, &opening);
         last++;
     }
     return last;
+}
+
+void journal_open (struct service_call *call, struct folio_booking booking)
+{
+    if (!call->is_trial)
+        (void) open_journal (call, booking);
 }
 
 static void append (struct service_call *call, struct folio_booking before, struct folio_entry *entry)
@@ -331,8 +349,8 @@ void journal_begin (struct service_call *call, struct folio_booking booking)
     for (size_t i = 0; booking.order == NULL && booked->state == RESERVE_STATE_CONFIRMED && i < booked->items_count;
          i++)
         is_undated = is_undated || offer_head_of (call, &booked->items[i].offer).bucket_kind == BUCKET_KIND_POOL;
-    if (is_undated && !call->is_trial)
-        (void) open_journal (call, booking);
+    if (is_undated)
+        journal_open (call, booking);
 }
 
 static void keep_contacts (struct service_call *call, const struct summary *before, const struct summary *after)
@@ -385,18 +403,21 @@ void journal_change (struct service_call *call, struct folio_booking before, str
     call->arena->used = mark;
 }
 
-void journal_money (struct service_call *call, const struct bill *bill, struct folio_line line, const struct id *actor)
+void journal_money (struct service_call *call, const struct bill *bill, const struct folio_line *lines, size_t count,
+    const struct id *actor)
 {
     size_t mark = call->arena->used;
     struct folio_booking booking;
-    if (line.amount_minor == 0 || call->is_trial || !folio_load (call, &bill->about, bill->kind, &booking))
+    if (call->is_trial || !folio_load (call, &bill->about, bill->kind, &booking))
         return;
     struct summary change = {.version = summary_of (booking).version, .at_ms = call->time_ms};
     if (actor != NULL)
         change.actor = *actor;
     struct folio_entry entry = begin_entry (call, bill, &change);
-    post_money (&entry, line);
-    append (call, booking, &entry);
+    for (size_t i = 0; i < count; i++)
+        post_money (&entry, lines[i]);
+    if (entry.lines_count > 0)
+        append (call, booking, &entry);
     call->arena->used = mark;
 }
 
@@ -428,7 +449,7 @@ bool journal_read (struct service_call *call, struct folio_booking booking, uint
            (!has_entries (call, &id) && compose_opening (call, booking, number, entry));
 }
 
-/* Invariant 2, for the lines of the sale. */
+/* Invariant 2, for the lines of the sale and the goodwill. */
 static void recount_booking (struct service_call *call, struct recount *recount, const struct id *id)
 {
     struct folio_booking booking;
@@ -443,7 +464,7 @@ static void recount_booking (struct service_call *call, struct recount *recount,
             struct key key = index_key (id, &entry, i);
             if (!service_exists (call, &key))
                 recount_drift (recount, "a line of a folio is not listed under its day", id);
-            sum += entry.lines[i].has_tax_rate ? (uint64_t) entry.lines[i].amount_minor : 0;
+            sum += entry.lines[i].kind <= FOLIO_LINE_KIND_GOODWILL ? (uint64_t) entry.lines[i].amount_minor : 0;
         }
     for (size_t i = add_providers (call, booking, providers, 0); i-- > 0;) {
         struct bill bill;
@@ -452,6 +473,10 @@ static void recount_booking (struct service_call *call, struct recount *recount,
             return;
         sum -= bill.owed_minor;
     }
+    struct bills bills;
+    (void) bills_load (call, id, &bills);
+    for (size_t i = 0; i < bills.bills_count; i++)
+        sum += amount_min (bills.bills[i].given_minor, bills.bills[i].owed_minor);
     if (sum != 0)
         recount_drift (recount, "the lines of a folio differ from what is owed", id);
 }

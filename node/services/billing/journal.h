@@ -4,7 +4,7 @@
  *
  * Invariants
  *   1. Entries are only added, and are numbered from 1 without gaps. What one costs does not depend on their number.
- *   2. A provider's lines add up to what it is owed, less its payments and goodwill.
+ *   2. A provider's lines add up to what it is owed, less its payments and goodwill. Goodwill counts up to what is owed.
  *   3. A booking that has never changed stores no entry: its opening entries follow from its record.
  *      The exceptions are sales that the index of reservations by their days would not find.
  *   4. No entry has a contact. Those are in one row of their own, which erasure removes.
@@ -22,11 +22,15 @@
 /* After a new booking has been stored. */
 void journal_begin (struct service_call *call, struct folio_booking booking);
 
+/* Stores the opening entries, unless that is done. It comes before any change to what they follow from. */
+void journal_open (struct service_call *call, struct folio_booking booking);
+
 /* Records a change of a stored booking. Its bills have not followed yet. */
 void journal_change (struct service_call *call, struct folio_booking before, struct folio_booking after);
 
 /* Records money, before the stored payment or bill shows it. `actor` is NULL if the cluster acts by itself. */
-void journal_money (struct service_call *call, const struct bill *bill, struct folio_line line, const struct id *actor);
+void journal_money (struct service_call *call, const struct bill *bill, const struct folio_line *lines, size_t count,
+    const struct id *actor);
 
 /* Sets the VAT rate of the provider's fees, and records that. */
 void journal_set_fee_tax_rate (

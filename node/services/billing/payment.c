@@ -1,6 +1,7 @@
 /* One payment, and its one step at a time. */
 #include "node/services/billing/billing.h"
 
+#include "node/services/base/amount.h"
 #include "node/services/messaging/events/events.h"
 #include "schemas/runtime/assert.h"
 
@@ -182,4 +183,12 @@ size_t payments_of (struct service_call *call, const struct id *about, enum bill
     struct gathering gathering = {.about = about, .kind = kind, .payments = *payments};
     (void) service_list (call, &page, &prefix, false, gather_row, &gathering);
     return call->damaged ? 0 : gathering.count;
+}
+
+uint64_t payment_refunding (const struct payment *payment)
+{
+    if (!payment->has_step || payment->step.kind != PAY_STEP_KIND_REFUND)
+        return 0;
+    uint64_t left_minor = amount_less (payment->captured_minor - payment->refunded_minor, payment->step.amount_minor);
+    return payment->step.amount_minor + amount_min (payment->queued_minor, left_minor);
 }

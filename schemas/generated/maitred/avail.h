@@ -217,6 +217,24 @@ struct maitred_avail_grid_reply {
     size_t starts_count;
 };
 
+struct maitred_avail_sessions_request {
+    struct maitre_id offer;
+    uint32_t day; /* the first day on which a session may begin */
+    uint32_t days; /* optional; default 1 */
+};
+
+struct maitred_dated_session {
+    uint64_t starts_ms;
+    uint64_t ends_ms;
+    bool has_displaced;
+    bool displaced; /* it does not take place, because what it needs is blocked or booked */
+};
+
+struct maitred_avail_sessions_reply {
+    const struct maitred_dated_session *sessions; /* by day, without the closed ones */
+    size_t sessions_count;
+};
+
 /* ---- where the library finds the fields: nothing to read */
 
 MAITRE_FIELDS maitred_avail_query_fields[] = {
@@ -374,6 +392,22 @@ MAITRE_FIELDS maitred_avail_grid_reply_fields[] = {
     {3, sizeof (struct maitred_grid_start), offsetof (struct maitred_avail_grid_reply, starts), offsetof (struct maitred_avail_grid_reply, starts_count), &maitred_grid_start_layout},
 };
 MAITRE_LAYOUT maitred_avail_grid_reply_layout = {sizeof (struct maitred_avail_grid_reply), 3, maitred_avail_grid_reply_fields};
+MAITRE_FIELDS maitred_avail_sessions_request_fields[] = {
+    {1, sizeof (struct maitre_id), offsetof (struct maitred_avail_sessions_request, offer), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_avail_sessions_request, day), MAITRE_ALONE, NULL},
+    {3, sizeof (uint32_t), offsetof (struct maitred_avail_sessions_request, days), MAITRE_ALONE, NULL},
+};
+MAITRE_LAYOUT maitred_avail_sessions_request_layout = {sizeof (struct maitred_avail_sessions_request), 3, maitred_avail_sessions_request_fields};
+MAITRE_FIELDS maitred_dated_session_fields[] = {
+    {1, sizeof (uint64_t), offsetof (struct maitred_dated_session, starts_ms), MAITRE_ALONE, NULL},
+    {2, sizeof (uint64_t), offsetof (struct maitred_dated_session, ends_ms), MAITRE_ALONE, NULL},
+    {3, sizeof (bool), offsetof (struct maitred_dated_session, displaced), offsetof (struct maitred_dated_session, has_displaced), NULL},
+};
+MAITRE_LAYOUT maitred_dated_session_layout = {sizeof (struct maitred_dated_session), 3, maitred_dated_session_fields};
+MAITRE_FIELDS maitred_avail_sessions_reply_fields[] = {
+    {1, sizeof (struct maitred_dated_session), offsetof (struct maitred_avail_sessions_reply, sessions), offsetof (struct maitred_avail_sessions_reply, sessions_count), &maitred_dated_session_layout},
+};
+MAITRE_LAYOUT maitred_avail_sessions_reply_layout = {sizeof (struct maitred_avail_sessions_reply), 1, maitred_avail_sessions_reply_fields};
 
 /* ---- calls */
 
@@ -403,6 +437,10 @@ MAITRED_CALL (maitred_avail_find_table, "avail.FindTable", maitred_avail_find_ta
 /* Returns the times of a day or a week at which the caller can book an offer, with their prices and free courts.
  * who: anybody; touches: reads an offer's counts, units and prices */
 MAITRED_CALL (maitred_avail_grid, "avail.Grid", maitred_avail_grid_request, maitred_avail_grid_reply)
+
+/* Lists the sessions of a class on some days.
+ * who: anybody; touches: reads an offer's sessions and what its resources are used for */
+MAITRED_CALL (maitred_avail_sessions, "avail.Sessions", maitred_avail_sessions_request, maitred_avail_sessions_reply)
 
 #ifdef __cplusplus
 }

@@ -149,12 +149,15 @@ struct maitred_pay_list_request {
     struct maitre_bytes page_token; /* optional */
     bool has_cards;
     bool cards; /* only payments that are waiting for the card processor, however briefly */
+    bool has_partial;
+    bool partial; /* leave out shards that have lost their majority, instead of failing */
 };
 
 struct maitred_pay_list_reply {
     const struct maitred_payment *payments;
     size_t payments_count;
     struct maitre_bytes page_token; /* optional */
+    uint32_t missing_shards; /* optional; with `partial`: the number of shards that this page leaves out */
 };
 
 struct maitred_pay_receipts_request {
@@ -347,7 +350,7 @@ struct maitred_folio_line {
     int64_t amount_minor; /* including VAT; negative if it lowers what is due */
     const char *currency;
     bool has_tax_rate;
-    uint32_t tax_rate; /* absent for goodwill, payments and refunds: their receipts have the rates */
+    uint32_t tax_rate; /* absent for payments, refunds and the goodwill of earlier releases: their receipts have the rates */
     bool has_reversal;
     bool reversal; /* it takes back an earlier line of this kind */
     struct maitre_id payment; /* optional; of a payment or refund */
@@ -498,13 +501,15 @@ MAITRE_FIELDS maitred_pay_list_request_fields[] = {
     {4, sizeof (uint32_t), offsetof (struct maitred_pay_list_request, page_size), offsetof (struct maitred_pay_list_request, has_page_size), NULL},
     {5, sizeof (struct maitre_bytes), offsetof (struct maitred_pay_list_request, page_token), MAITRE_ALONE, NULL},
     {6, sizeof (bool), offsetof (struct maitred_pay_list_request, cards), offsetof (struct maitred_pay_list_request, has_cards), NULL},
+    {480, sizeof (bool), offsetof (struct maitred_pay_list_request, partial), offsetof (struct maitred_pay_list_request, has_partial), NULL},
 };
-MAITRE_LAYOUT maitred_pay_list_request_layout = {sizeof (struct maitred_pay_list_request), 6, maitred_pay_list_request_fields};
+MAITRE_LAYOUT maitred_pay_list_request_layout = {sizeof (struct maitred_pay_list_request), 7, maitred_pay_list_request_fields};
 MAITRE_FIELDS maitred_pay_list_reply_fields[] = {
     {1, sizeof (struct maitred_payment), offsetof (struct maitred_pay_list_reply, payments), offsetof (struct maitred_pay_list_reply, payments_count), &maitred_payment_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_pay_list_reply, page_token), MAITRE_ALONE, NULL},
+    {480, sizeof (uint32_t), offsetof (struct maitred_pay_list_reply, missing_shards), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_pay_list_reply_layout = {sizeof (struct maitred_pay_list_reply), 2, maitred_pay_list_reply_fields};
+MAITRE_LAYOUT maitred_pay_list_reply_layout = {sizeof (struct maitred_pay_list_reply), 3, maitred_pay_list_reply_fields};
 MAITRE_FIELDS maitred_pay_receipts_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_pay_receipts_request, about), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_pay_receipts_request, page_size), offsetof (struct maitred_pay_receipts_request, has_page_size), NULL},

@@ -10,10 +10,9 @@
 /* What the payment has settled: with its goodwill refunds, and once its step is done. */
 static uint64_t settled_by (const struct payment *payment)
 {
-    bool refunds = payment->has_step && payment->step.kind == PAY_STEP_KIND_REFUND,
-         captures = payment->has_step && payment->step.kind == PAY_STEP_KIND_CAPTURE;
+    bool captures = payment->has_step && payment->step.kind == PAY_STEP_KIND_CAPTURE;
     return amount_less (captures ? payment->step.amount_minor : payment->captured_minor + payment->given_minor,
-        payment->refunded_minor + (refunds ? payment->step.amount_minor : 0));
+        payment->refunded_minor + payment_refunding (payment));
 }
 
 static bool names_invoice (const struct bill *bill, const struct payment *payment)

@@ -41,7 +41,7 @@ static void refund (
         struct payment *payment = &payments[k];
         if (id_equal (&payment->provider, &bill->provider) && bytes_equal (payment->currency, bill->currency) &&
             (payment->has_invoice ? payment->invoice == covered->number : !covered->separate))
-            amount_minor -= (uint64_t) bill_give_back (call, payment, (int64_t) amount_minor);
+            amount_minor -= bill_return (call, payment, amount_minor);
     }
     call->arena->used = mark;
 }

@@ -1,25 +1,14 @@
 #include "node/services/billing/invoice/settlement.h"
 
 #include "node/services/billing/billing.h"
+#include "node/services/billing/invoice/goodwill.h"
 #include "node/services/billing/invoice/invoice.h"
 #include "node/services/billing/journal.h"
 #include "node/services/billing/receipt/receipt.h"
 #include "node/services/billing/till/till.h"
 
-static void record_goodwill (
-    struct service_call *call, const struct bill *bill, int64_t amount_minor, const struct id *actor)
-{
-    journal_money (call, bill,
-        (struct folio_line){.kind = FOLIO_LINE_KIND_GOODWILL,
-            .name = BYTES_LITERAL ("Goodwill"),
-            .amount_minor = -amount_minor,
-            .reversal = amount_minor < 0},
-        actor);
-}
-
 static void set_fees_given (struct bill *bill, uint64_t fees_minor, uint64_t given_minor)
 {
-
     bill->fees_given_minor = amount_min (given_minor, amount_min (fees_minor, bill->given_minor));
     bill->has_fees_given_minor = bill->fees_given_minor > 0;
 }
@@ -39,7 +28,7 @@ bool settlement_give (struct service_call *call, struct payment *payment, int64_
     if (!bytes_equal (bill->currency, payment->currency))
         return true;
     amount_minor = amount_minor > -(int64_t) bill->given_minor ? amount_minor : -(int64_t) bill->given_minor;
-    record_goodwill (call, bill, amount_minor, &call->principal.id);
+    journal_open (call, booking);
     folio_bill (call, booking, &bill->provider, &now);
     bill->given_minor += (uint64_t) amount_minor;
     set_fees_given (bill, now.fees_minor,
@@ -58,7 +47,6 @@ static void follow_bills (struct service_call *call, struct bills *bills, struct
         struct bill now;
         folio_bill (call, booking, &bill->provider, &now);
         uint64_t lapsed = amount_min (amount_less (bill->fees_given_minor, now.fees_minor), bill->given_minor);
-        record_goodwill (call, bill, -(int64_t) lapsed, NULL);
         bill->given_minor -= lapsed;
         set_fees_given (bill, now.fees_minor, bill->fees_given_minor - lapsed);
         bill_follow (call, bill, &now);
@@ -143,6 +131,7 @@ void settlement_follow (struct service_call *call, struct folio_booking before, 
     if (is_paid_for && has_documents) {
         invoice_due_follow (call, about);
         receipt_follow (call, about);
+        goodwill_follow (call, about, NULL);
     }
 }
 
@@ -160,7 +149,7 @@ static struct receipt_invoices guests_lines (
 {
     struct folio_booking booking;
     struct folio rest = {0};
-    for (size_t i = 0; i < coverage->invoices_count && !payment->has_invoice; i++) {
+    for (size_t i = 0; i < coverage->invoices_count; i++) {
         if (!coverage->invoices[i].separate || !id_equal (&coverage->invoices[i].provider, &payment->provider))
             continue;
         if (rest.postings == NULL && folio_load (call, &payment->about, payment->kind, &booking))
@@ -173,13 +162,25 @@ static struct receipt_invoices guests_lines (
     return (struct receipt_invoices){.lines = lines, .lines_count = rest.count};
 }
 
+/* The lines of the invoice that the payment names. Once that is reversed, they still say whose money it is. */
+static struct receipt_invoices payers_lines (
+    struct service_call *call, const struct payment *payment, const struct invoice_coverage *coverage)
+{
+    struct invoice invoice;
+    if (!payment->has_invoice ||
+        !invoice_load (call, &(struct invoice_ref){payment->provider, payment->invoice}, &invoice))
+        return guests_lines (call, payment, coverage);
+    invoice_narrow (&invoice, &payment->about);
+    return (struct receipt_invoices){.lines = invoice.lines, .lines_count = invoice.lines_count};
+}
+
 /* The open invoice that the payment names. Without one, a refund concerns all of them. */
 static struct receipt_invoices invoices_of (
     struct service_call *call, const struct payment *payment, const struct pay_step *step)
 {
     struct invoice_coverage coverage;
     invoice_coverage_load (call, &payment->about, &coverage);
-    struct receipt_invoices found = guests_lines (call, payment, &coverage);
+    struct receipt_invoices found = payers_lines (call, payment, &coverage);
     if (!payment->has_invoice && (step->kind != PAY_STEP_KIND_REFUND || payment->has_reversed_ms))
         return found;
     found.labels = service_alloc (call, coverage.invoices_count * sizeof *found.labels);
@@ -193,23 +194,39 @@ static struct receipt_invoices invoices_of (
             continue;
         struct bytes label = invoice_label (call, &invoice);
         found.labels[found.count++] = bytes_of (memcpy (text, label.data, label.len), label.len);
-        if (payment->has_invoice) {
-            invoice_narrow (&invoice, &payment->about);
-            found.lines = invoice.lines;
-            found.lines_count = invoice.lines_count;
-            break;
-        }
         call->arena->used = mark;
     }
     return found;
+}
+
+static struct bill bill_for (const struct payment *payment)
+{
+    return (struct bill){
+        .about = payment->about, .kind = payment->kind, .provider = payment->provider, .currency = payment->currency};
+}
+
+bool settlement_refund (struct service_call *call, struct payment *payment, uint64_t amount_minor)
+{
+    if (!settlement_give (call, payment, (int64_t) amount_minor))
+        return false;
+    payment_begin (call, payment, PAY_STEP_KIND_REFUND, amount_minor);
+    payment_store (call, payment, NULL);
+    if (!payment->has_provider)
+        return true;
+    size_t mark = call->arena->used;
+    const struct bill bill = bill_for (payment);
+    const struct receipt_invoices invoices = invoices_of (call, payment, &payment->step);
+    receipt_waive (call, &bill, payment, &invoices);
+    call->arena->used = mark;
+    goodwill_follow (call, &payment->about, &call->principal.id);
+    return !call->damaged;
 }
 
 uint64_t settlement_money_moved (struct service_call *call, const struct payment *payment, const struct pay_step *step)
 {
     if (!payment->has_provider)
         return 0;
-    const struct bill bill = {
-        .about = payment->about, .kind = payment->kind, .provider = payment->provider, .currency = payment->currency};
+    const struct bill bill = bill_for (payment);
     bool leaves = step->kind == PAY_STEP_KIND_REFUND && !step->has_receipt,
          reversal = step->has_receipt || payment->has_reversed_ms;
     bool is_refund = leaves != reversal,
@@ -221,7 +238,7 @@ uint64_t settlement_money_moved (struct service_call *call, const struct payment
         .has_payment = true,
         .payment = payment->payment};
     till_count_step (call, payment, step);
-    journal_money (call, &bill, line, by_desk ? &call->principal.id : is_refund ? NULL : &payment->payer);
+    journal_money (call, &bill, &line, 1, by_desk ? &call->principal.id : is_refund ? NULL : &payment->payer);
     size_t mark = call->arena->used;
     const struct receipt_invoices invoices = invoices_of (call, payment, step);
     uint64_t number = receipt_for_step (call, payment, step, &invoices);

@@ -15,7 +15,10 @@ void settlement_follow (struct service_call *call, struct folio_booking before, 
 uint64_t settlement_money_moved (struct service_call *call, const struct payment *payment, const struct pay_step *step);
 
 /* Counts a voluntary refund in the payment's bill, so that the amount is not due again. A negative amount takes one back.
- * The caller stores the payment. False on corruption. */
+ * The caller stores the payment, and then calls goodwill_follow. False on corruption. */
 bool settlement_give (struct service_call *call, struct payment *payment, int64_t amount_minor);
+
+/* Begins a voluntary refund, and stores the payment. False on corruption. */
+bool settlement_refund (struct service_call *call, struct payment *payment, uint64_t amount_minor);
 
 #endif

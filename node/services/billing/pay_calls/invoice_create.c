@@ -2,6 +2,7 @@
 #include "node/services/billing/invoice/invoice.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/billing/invoice/goodwill.h"
 #include "node/services/billing/journal.h"
 #include "node/services/billing/pay_calls/pay.h"
 #include "schemas/runtime/assert.h"
@@ -86,21 +87,47 @@ static int64_t least (int64_t a, int64_t b)
     return a < b ? a : b;
 }
 
-/* One line for each VAT rate. Refunds, also pending ones, count for what is invoiced already first. */
-static void add_goodwill (
-    struct service_call *call, const struct folio *all, const struct folio *rest, struct invoice *invoice)
+static bool has_line (const struct folio *folio, const struct receipt_balance_line *line)
 {
-    struct key key = receipt_balance_key (&all->bill);
-    struct receipt_balance balance;
-    if (!receipt_balance_after_refunds (call, &all->bill, &balance) &&
-        !service_load (call, &key, &receipt_balance_type, &balance))
+    meter_charge (folio->count);
+    for (const struct folio_posting *sold = folio->postings; sold < folio->postings + folio->count; sold++)
+        if (sold->line.tax_rate == line->tax_rate && bytes_equal (sold->line.name, line->name))
+            return true;
+    return false;
+}
+
+/* One line for each VAT rate. The buyer has the goodwill on the chosen lines and on their own open invoices, and it counts
+ * for those invoices first. */
+static void add_goodwill (struct service_call *call, const struct folio *all, const struct folio *chosen,
+    const struct invoice_coverage *coverage, struct invoice *invoice)
+{
+    const struct invoice_create_request *request = call->request;
+    struct receipt_balance balance = receipt_goodwill (call, &all->bill);
+    struct folio rest = *all;
+    int64_t left_minor = 0; /* that no invoice deducts */
+    if (balance.lines_count == 0)
         return;
+    rest.postings = service_clone (call, all->postings, all->count, 0, sizeof *all->postings);
+    for (size_t i = 0; i < coverage->invoices_count; i++) {
+        const struct invoice_covered *open = &coverage->invoices[i];
+        if (!id_equal (&open->provider, &all->bill.provider))
+            continue;
+        left_minor -= (int64_t) open->goodwill_minor;
+        if (open->separate == request->separate)
+            (void) invoice_coverage_match (call, &rest, open);
+    }
+    for (struct receipt_balance_line *line = balance.lines; line < balance.lines + balance.lines_count; line++) {
+        left_minor += (int64_t) line->waived_minor;
+        if (has_line (&rest, line) && !has_line (chosen, line))
+            line->waived_minor = 0;
+    }
     for (const struct invoice_tax *tax = invoice->taxes; tax < invoice->taxes + invoice->taxes_count; tax++) {
-        int64_t invoiced = sum_at (call->request, all, tax->tax_rate) - sum_at (call->request, rest, tax->tax_rate);
-        int64_t refunded = refunded_at (call->request, all, &balance, tax->tax_rate) - (invoiced > 0 ? invoiced : 0);
-        int64_t amount_minor = least (refunded, least (tax->amount_minor, invoice->total_minor));
+        int64_t invoiced = sum_at (request, all, tax->tax_rate) - sum_at (request, &rest, tax->tax_rate);
+        int64_t refunded = refunded_at (request, all, &balance, tax->tax_rate) - (invoiced > 0 ? invoiced : 0);
+        int64_t amount_minor = least (least (refunded, left_minor), least (tax->amount_minor, invoice->total_minor));
         if (amount_minor <= 0)
             continue;
+        left_minor -= amount_minor;
         invoice->total_minor -= amount_minor;
         invoice->lines[invoice->lines_count++] = (struct invoice_line){.kind = INVOICE_LINE_KIND_DISCOUNT,
             .name = BYTES_LITERAL ("Goodwill refund"),
@@ -269,7 +296,7 @@ static bool add_booking (
     if (chosen.count == 0 || share->covered.total_minor > rest.bill.owed_minor) /* or it is negative */
         return invoice_refuse_detail (
             call, "lines", "each booking needs a line, and its discount must not exceed its lines; choose more lines");
-    add_goodwill (call, &all, &rest, &part);
+    add_goodwill (call, &all, &chosen, &coverage, &part);
     draft->bookings[invoice->bookings_count] = (struct invoice_booking){
         .about = about->id, .has_whole = about->reservation.has_whole, .whole = about->reservation.whole};
     invoice->customer = invoice->bookings_count == 0 || id_equal (&invoice->customer, &all.bill.customer)
@@ -381,6 +408,7 @@ static void cover (struct service_call *call, const struct share *share)
         /* The booking's fees keep the rate, and their receipts are corrected. */
         journal_set_fee_tax_rate (call, booking, &bill->provider, request->fee_tax_rate);
         receipt_follow (call, &bill->about);
+        goodwill_follow (call, &bill->about, &call->principal.id);
     }
 }
 

@@ -2,6 +2,7 @@
 #include "node/services/billing/pay_calls/pay.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/billing/invoice/goodwill.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/booking/reserve/reserve_deposit.h"
 #include "node/services/messaging/events/events.h"
@@ -196,6 +197,7 @@ void pay_settle (struct service_call *call, struct payment *payment)
         }
         bills_settle (call, &bills);
         invoice_due_follow (call, &payment->about);
+        goodwill_follow (call, &payment->about, payment->has_reversed_ms ? &call->principal.id : NULL);
     } else if (payment->state == PAY_STATE_AUTHORIZED && !payment->has_step) {
         payment_begin (call, payment, PAY_STEP_KIND_CAPTURE, payment->amount_minor);
         payment_store (call, payment, NULL);

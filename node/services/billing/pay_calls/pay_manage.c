@@ -117,11 +117,8 @@ void pay_refund_apply (struct service_call *call)
             "no more can be given back than is left of the payment; refund less", &refusal);
         return;
     }
-    if (!settlement_give (call, &payment, (int64_t) amount_minor))
-        return;
-    payment_begin (call, &payment, PAY_STEP_KIND_REFUND, amount_minor);
-    payment_store (call, &payment, NULL);
-    pay_answer (call, &payment);
+    if (settlement_refund (call, &payment, amount_minor))
+        pay_answer (call, &payment);
 }
 
 /* No money has moved, so nothing waits to be handed back. The event names the document that takes the receipt back. */

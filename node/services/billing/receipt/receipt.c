@@ -45,21 +45,32 @@ uint64_t receipt_for_step (struct service_call *call, const struct payment *paym
     return number;
 }
 
-bool receipt_balance_after_refunds (struct service_call *call, const struct bill *bill, struct receipt_balance *balance)
+void receipt_waive (struct service_call *call, const struct bill *bill, const struct payment *payment,
+    const struct receipt_invoices *invoices)
 {
     struct receipt_book book;
-    uint64_t refunding_minor = bill_refunding (call, bill);
-    if (refunding_minor == 0 || !receipt_book_open (call, bill, NULL, &book))
-        return false;
-    receipt_share_refund (&book, (int64_t) refunding_minor);
+    if (!receipt_book_open (call, bill, NULL, &book))
+        return;
+    receipt_book_set_invoices (&book, invoices);
+    receipt_share_waiver (&book, (int64_t) payment->step.amount_minor);
+    receipt_book_store (&book);
+}
+
+struct receipt_balance receipt_goodwill (struct service_call *call, const struct bill *bill)
+{
+    struct receipt_book book;
+    struct bills bills;
+    const struct bill *stored = bills_load (call, &bill->about, &bills) ? bill_of (&bills, &bill->provider) : NULL;
+    if (stored == NULL || stored->given_minor == 0 || !receipt_book_open (call, bill, NULL, &book))
+        return (struct receipt_balance){0};
+    receipt_share_refund (&book, (int64_t) bill_refunding (call, bill));
     book.refunding_minor = 0;
     receipt_share_goodwill (&book);
-    *balance = (struct receipt_balance){.lines = service_alloc (call, book.count * sizeof *balance->lines)};
-    for (size_t i = 0; i < book.count; i++) {
-        book.lines[i].stored.paid_minor += book.lines[i].moved_minor;
-        balance->lines[balance->lines_count++] = book.lines[i].stored;
-    }
-    return true;
+    struct receipt_balance balance = {.lines = service_alloc (call, book.count * sizeof *balance.lines)};
+    for (size_t i = 0; i < book.count; i++)
+        if (book.lines[i].stored.waived_minor > 0)
+            balance.lines[balance.lines_count++] = book.lines[i].stored;
+    return balance;
 }
 
 static void move_to_sums (struct receipt_book *book, struct bytes name)

@@ -38,9 +38,12 @@ void receipt_follow (struct service_call *call, const struct id *about);
 /* Lines of the booking have been summed under this name. What was paid for them follows, without a document. */
 void receipt_follow_sums (struct service_call *call, const struct id *about, struct bytes name);
 
-/* The balance once the pending refunds are done. It writes nothing, and only sets the lines. False if no refund is pending. */
-bool receipt_balance_after_refunds (
-    struct service_call *call, const struct bill *bill, struct receipt_balance *balance);
+/* Decides which lines the goodwill refund that the payment has just begun is for. */
+void receipt_waive (struct service_call *call, const struct bill *bill, const struct payment *payment,
+    const struct receipt_invoices *invoices);
+
+/* The lines that have goodwill, as they will be once the pending refunds are done. It writes nothing. */
+struct receipt_balance receipt_goodwill (struct service_call *call, const struct bill *bill);
 
 service_recount receipt_recount;
 
@@ -113,6 +116,9 @@ int64_t receipt_split_next (struct receipt_split *split, int64_t weight);
 /* These two set moved_minor. */
 void receipt_share_payment (struct receipt_book *book, int64_t amount_minor);
 void receipt_share_refund (struct receipt_book *book, int64_t amount_minor);
+
+/* Adds new goodwill to the waived_minor of the paid lines. No document may follow from this book. */
+void receipt_share_waiver (struct receipt_book *book, int64_t amount_minor);
 
 /* Gives each line its share of the voluntary refunds, which is not to be paid again. */
 void receipt_share_goodwill (struct receipt_book *book);

@@ -271,8 +271,9 @@ static bool read_money (struct receipt_book *book, const struct payment *moving)
         if (!is_counted (&book->bill, payment))
             continue;
         captured = true;
-        if (payment->has_step && (moving == NULL || !id_equal (&payment->payment, &moving->payment)))
-            book->refunding_minor += payment->step.amount_minor; /* nothing else follows a capture */
+        book->refunding_minor += payment_refunding (payment);
+        if (moving != NULL && id_equal (&payment->payment, &moving->payment) && payment_refunding (payment) > 0)
+            book->refunding_minor -= payment->step.amount_minor;
     }
     book->call->arena->used = mark;
     return captured;

@@ -45,10 +45,15 @@ static int64_t waived (const struct receipt_book_line *line)
     return least ((int64_t) line->stored.waived_minor, unpaid (line));
 }
 
-/* A line's share of the voluntary refunds that does not show as unpaid, because its price has fallen since. */
+/* A line's share of the voluntary refunds that does not show as unpaid: the refund is pending, or its price has fallen. */
 static int64_t lapsed (const struct receipt_book_line *line)
 {
     return positive (least ((int64_t) line->stored.waived_minor, line->price_minor) - waived (line));
+}
+
+static int64_t returnable_on_invoice (const struct receipt_book_line *line)
+{
+    return least (surplus (line) + lapsed (line), line->invoiced_minor);
 }
 
 static int64_t due (const struct receipt_book_line *line)
@@ -137,14 +142,34 @@ static int64_t waive_in_proportion (struct receipt_book *book, line_measure *mea
     return amount_minor - split.amount;
 }
 
-void receipt_share_refund (struct receipt_book *book, int64_t amount_minor)
+/* Returns what is left of the amount. */
+static int64_t waive (struct receipt_book *book, int64_t amount_minor)
 {
-    amount_minor = refund_in_order (book, lapsed, refund_in_order (book, surplus, amount_minor));
     line_measure *const order[] = {earned_on_invoice, tax_on_invoice, earned, paid};
     for (size_t i = 0; i < sizeof order / sizeof *order; i++)
         amount_minor = waive_in_proportion (book, order[i], amount_minor);
-    if (amount_minor > 0)
+    return amount_minor;
+}
+
+/* Refunds what the lines no longer need. Returns what is left of the amount. */
+static int64_t refund_unneeded (struct receipt_book *book, int64_t amount_minor)
+{
+    line_measure *const order[] = {returnable_on_invoice, surplus, lapsed};
+    for (size_t i = 0; i < sizeof order / sizeof *order; i++)
+        amount_minor = refund_in_order (book, order[i], amount_minor);
+    return amount_minor;
+}
+
+void receipt_share_refund (struct receipt_book *book, int64_t amount_minor)
+{
+    if (waive (book, refund_unneeded (book, amount_minor)) > 0)
         service_damage (book->call); /* invariant 2 */
+}
+
+void receipt_share_waiver (struct receipt_book *book, int64_t amount_minor)
+{
+    (void) refund_unneeded (book, INT64_MAX);
+    (void) waive (book, amount_minor);
 }
 
 void receipt_share_goodwill (struct receipt_book *book)

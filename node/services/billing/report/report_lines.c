@@ -4,7 +4,6 @@
 
 #include "node/services/billing/invoice/invoice.h"
 #include "node/services/billing/journal.h"
-#include "node/services/billing/receipt/receipt.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/inventory/stock/price.h"
 
@@ -61,42 +60,6 @@ static void add_row (struct listing *list, struct report_line row)
         list->reply.lines[list->reply.lines_count++] = row;
 }
 
-/* It has the VAT rates of the booking's refund receipts. If all goodwill was taken back, it has those of the sale. */
-static void add_goodwill (struct listing *list, const struct id *about, struct report_line row)
-{
-    struct service_call *call = list->call;
-    struct folio_booking booking;
-    struct folio folio;
-    struct receipt_balance balance = {0};
-    if (!folio_load (call, about, 0, &booking))
-        return;
-    folio_open (call, booking, &list->settings.provider, &folio);
-    struct key key = receipt_balance_key (&folio.bill);
-    if (!receipt_balance_after_refunds (call, &folio.bill, &balance))
-        (void) service_load (call, &key, &receipt_balance_type, &balance);
-    struct invoice rates = {
-        .lines = service_alloc (call, (balance.lines_count + folio.count + 1) * sizeof *rates.lines)};
-    for (size_t i = 0; i < balance.lines_count; i++)
-        if (balance.lines[i].waived_minor > 0)
-            rates.lines[rates.lines_count++] = (struct invoice_line){
-                .tax_rate = balance.lines[i].tax_rate, .amount_minor = (int64_t) balance.lines[i].waived_minor};
-    for (size_t i = rates.lines_count == 0 ? folio.count : 0; i-- > 0;)
-        if (folio.postings[i].line.amount_minor > 0)
-            rates.lines[rates.lines_count++] = folio.postings[i].line;
-    if (rates.lines_count == 0)
-        rates.lines[rates.lines_count++] = (struct invoice_line){.amount_minor = 1};
-    invoice_add_up (call, &rates);
-    struct receipt_split split = {.amount = row.amount_minor, .total = rates.total_minor};
-    for (size_t i = 0; i < rates.taxes_count; i++) {
-        row.has_tax_rate = true;
-        row.tax_rate = rates.taxes[i].tax_rate;
-        row.amount_minor = receipt_split_next (&split, rates.taxes[i].amount_minor);
-        row.tax_minor = price_tax_signed (row.amount_minor, row.tax_rate);
-        add_row (list, row);
-    }
-    list->steps += 10;
-}
-
 /* The desk pays a refund out of its till if the card's refund has failed, or the payment was imported. */
 static uint64_t method_of (struct service_call *call, const struct folio_line *line)
 {
@@ -131,10 +94,7 @@ static void add_entry (struct listing *list, const struct id *about, const struc
             .tax_minor = line->tax_minor,
             .currency = keep (list, line->currency),
             .decimals = offer_decimals (line->currency)};
-        if (line->kind == FOLIO_LINE_KIND_GOODWILL)
-            add_goodwill (list, about, row);
-        else
-            add_row (list, row);
+        add_row (list, row);
     }
 }
 
