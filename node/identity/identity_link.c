@@ -49,6 +49,7 @@ static const struct id *find_booking (const struct method *method, const void *r
     case METHOD_NUMBER_AVAIL_FIND_TABLE:
         return &((const struct avail_find_table_request *) request)->reservation;
     case METHOD_NUMBER_AVAIL_GRID:
+    case METHOD_NUMBER_AVAIL_SESSIONS:
         return &((const struct avail_grid_request *) request)->reservation;
     case METHOD_NUMBER_ORDER_GET:
         return &((const struct order_get_request *) request)->order;

@@ -100,6 +100,21 @@ static void test_resources__a_hire_of_days_has_only_their_hours (void **state)
     assert_int_equal (minutes_used (OFFER_KIND_HALL), 2 * 8 * 60);
 }
 
+/* A plus for each session that takes place, and a minus for each that is displaced. */
+static const char *three_weeks_of (const struct id *lesson)
+{
+    static char signs[22];
+    struct avail_sessions_reply reply;
+    assert_ok (world_read (w, METHOD_NUMBER_AVAIL_SESSIONS, &alice,
+        &(struct avail_sessions_request){.offer = *lesson, .day = TUESDAY, .has_days = true, .days = 21}));
+    world_reply (w, &avail_sessions_reply_type, &reply);
+    assert_int_equal (reply.sessions[0].ends_ms, second_at (TUESDAY, 20) * 1000);
+    memset (signs, 0, sizeof signs);
+    for (size_t i = 0; i < reply.sessions_count; i++)
+        signs[i] = reply.sessions[i].displaced ? '-' : '+';
+    return signs;
+}
+
 static void test_resources__a_class_keeps_its_court (void **state)
 {
     (void) state;
@@ -132,9 +147,29 @@ static void test_resources__a_class_keeps_its_court (void **state)
     assert_ok (world_call (w, METHOD_NUMBER_CATALOG_CLOSE, &desk, &evening_off));
     player = book (&bob, &courts, half_at (TUESDAY + 14, 18), 1);
     evening_off.has_reopen = evening_off.reopen = true;
-    assert_refused (world_call (w, METHOD_NUMBER_CATALOG_CLOSE, &desk, &evening_off), REFUSED, "RESOURCE_CLASH");
-    assert_ok (move (&bob, &player, &courts, half_at (TUESDAY + 14, 10), 1));
+    assert_string_equal (three_weeks_of (&lesson), "+-");
     assert_ok (world_call (w, METHOD_NUMBER_CATALOG_CLOSE, &desk, &evening_off));
+    assert_string_equal (three_weeks_of (&lesson), "+--");
+    assert_refused (try_book (&lesson, hour_at (TUESDAY + 14, 18), 2, &id), REFUSED, "SOLD_OUT");
+    assert_ok (move (&bob, &player, &courts, half_at (TUESDAY + 14, 10), 1));
+    assert_string_equal (three_weeks_of (&lesson), "+-+");
+}
+
+static void test_resources__reinstating_restores_a_chosen_court_if_it_is_free (void **state)
+{
+    (void) state;
+    struct id id = book (&alice, &courts, half_at (TUESDAY, 10), 2);
+    const struct reserve_cancel_request cancel = {.reservation = id};
+    const struct reserve_attend_request reinstate = {.reservation = id};
+    assert_ok (assign (&id, "2"));
+    assert_ok (world_call (w, METHOD_NUMBER_RESERVE_CANCEL, &desk, &cancel));
+    assert_ok (world_call (w, METHOD_NUMBER_RESERVE_REINSTATE, &desk, &reinstate));
+    assert_int_equal (unit_of (&id), '2');
+    assert_ok (world_call (w, METHOD_NUMBER_RESERVE_CANCEL, &desk, &cancel));
+    struct id rival = book (&bob, &courts, half_at (TUESDAY, 10), 2);
+    assert_ok (assign (&rival, "2"));
+    assert_ok (world_call (w, METHOD_NUMBER_RESERVE_REINSTATE, &desk, &reinstate));
+    assert_int_equal (unit_of (&id), '1');
 }
 
 static void test_resources__bad_settings_are_refused (void **state)
@@ -300,6 +335,7 @@ int main (void)
         TEST (a_band_with_two_packages_is_available_once),
         TEST (a_hire_of_days_has_only_their_hours),
         TEST (a_class_keeps_its_court),
+        TEST (reinstating_restores_a_chosen_court_if_it_is_free),
         TEST (bad_settings_are_refused),
         TEST (an_overdue_guest_keeps_the_room),
         TEST (the_grid_and_the_search_offer_exactly_what_can_be_booked),

@@ -213,6 +213,8 @@ const struct verb verbs[] = {
         "maitre avail tables 'The Copper Pot' 2027-01-15 --people 3"},
     {"avail", "grid", METHOD_NUMBER_AVAIL_GRID, "offer day", NULL,
         "list a day's times with their prices and free courts", "maitre avail grid Tennis 2027-06-01 --minutes 60"},
+    {"avail", "sessions", METHOD_NUMBER_AVAIL_SESSIONS, "offer day", NULL, "list the dates of a class",
+        "maitre avail sessions Yoga 2027-06-01 --days 7"},
     {"avail", "check", METHOD_NUMBER_AVAIL_CHECK, "queries...", NULL,
         "show availability: OFFER:FIRST:COUNT ..., or PROVIDER:FIRST:COUNT for all of a provider's offers",
         "maitre avail check Seaview:2026-07-01:7"},

@@ -33,7 +33,9 @@ static void set_problem (struct provider_change *shown, uint64_t outcome, const 
 static void set_result (struct provider_change *shown, struct services_reply reply)
 {
     if (reply.status != STATUS_OK)
-        set_problem (shown, UNDO_OUTCOME_CONFLICT, reply.reason, reply.message);
+        set_problem (shown, UNDO_OUTCOME_CONFLICT, reply.reason,
+            strcmp (reply.reason, "SOLD_OUT") == 0 ? "its place has been taken since; offer the guest another one"
+                                                   : reply.message);
 }
 
 static void undo_cancellation (

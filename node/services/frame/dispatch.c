@@ -164,6 +164,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_AVAIL_SEARCH] = {.read = avail_search_read, .anonymous = true},
     [METHOD_NUMBER_AVAIL_FIND_TABLE] = {.read = avail_find_table_read, .anonymous = true},
 
+    [METHOD_NUMBER_AVAIL_SESSIONS] = {.read = avail_sessions_read, .anonymous = true},
     [METHOD_NUMBER_AVAIL_GRID] = {.read = avail_grid_read, .anonymous = true},
     [METHOD_NUMBER_CATALOG_CLOSE] = {.apply = closure_close},
     [METHOD_NUMBER_CATALOG_PREVIEW_CLOSE] = {.read = closure_close},

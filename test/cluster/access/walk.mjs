@@ -231,6 +231,7 @@ const walk = [
   ["avail.FindTable", everybody, () => ({ provider: hotel, people: 2, day: 22000 })],
   ["avail.ListFree", everybody, () => ({ offer: room })],
   ["avail.FindCommon", everybody, () => ({ offers: [room] })],
+  ["avail.Sessions", everybody, () => ({ offer: court, day: 40000 })],
   ["avail.Grid", everybody, () => ({ offer: court, day: 40000 })],
   ["avail.Grid", "cmoa", async () => ({ offer: court, day: 40000, reservation: (await seriesEnd ()).reservation })],
   ["catalog.PreviewClose", "moa", closure],

@@ -102,29 +102,6 @@ static void change_closures (struct service_call *call, const struct closure_req
     offer->closures_count = count;
 }
 
-/* False after refusing to open a session again whose resource has been taken meanwhile. */
-static bool check_sessions (struct service_call *call, const struct closing *closing, const struct offer *offer)
-{
-    const struct offer_head head = offer_head_of (call, &offer->offer);
-    const struct resources *resources = offer->use.sessions_count > 0 ? resources_open (call, &head, NULL) : NULL;
-    const uint64_t from_ms = amount_max (closing->request->starts_ms, call->time_ms), to_ms = closing->request->ends_ms;
-    const struct range opened = {calendar_bucket (call, &head, from_ms), calendar_bucket (call, &head, to_ms - 1) + 1};
-    for (uint64_t day = amount_less (from_ms / DAY_MS, 2); resources != NULL && day <= to_ms / DAY_MS + 1; day++)
-        for (size_t i = 0; i < offer->use.sessions_count; i++) {
-            struct range session = resource_session (call, offer, resources->zone, i, day);
-            if (!range_overlaps (session, opened) ||
-                resources_first_taken (resources, RESOURCE_WHOLE, session) == session.end)
-                continue;
-            service_refuse (call, STATUS_FAILED_PRECONDITION, "RESOURCE_CLASH",
-                "a session in this period needs what has been booked or blocked since; free that first, or leave the "
-                "session closed",
-                &(struct refusal){
-                    .has_offer = true, .offer = offer->offer, .has_bucket = true, .bucket = session.begin});
-            return false;
-        }
-    return true;
-}
-
 /* False after refusing. */
 static bool change_offers (struct service_call *call, const struct closing *closing, bool writes)
 {
@@ -138,8 +115,6 @@ static bool change_offers (struct service_call *call, const struct closing *clos
                 "an offer has at most 32 coming closures; open one again first", "offers");
             return false;
         }
-        if (!writes && closing->request->reopen && !check_sessions (call, closing, &offer))
-            return false;
         catalog_offer_touch (call, &offer);
         if (writes)
             catalog_offer_store (call, &offer);

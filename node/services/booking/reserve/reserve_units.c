@@ -205,11 +205,27 @@ bool reserve_units_demand (
            (may_have_lost_items (call, reservation) && (service_exists (call, &key) || service_exists (call, &uses)));
 }
 
+static void keep_locked (struct service_call *call, const struct id *reservation)
+{
+    size_t mark = call->arena->used;
+    struct key key = key_entity (TABLE_UNIT_CANCELLED, reservation);
+    struct unit_booking booking;
+    bool is_locked = false;
+    units_booking_load (call, reservation, &booking);
+    for (size_t i = 0; i < booking.stays_count; i++)
+        is_locked = is_locked || booking.stays[i].locked;
+    if (is_locked)
+        service_store (call, &key, &unit_booking_type, &booking);
+    call->arena->used = mark;
+}
+
 void reserve_units_follow (struct service_call *call, const struct reservation *reservation)
 {
     struct units_demand demand;
     if (!reserve_units_demand (call, reservation, &demand))
         return;
+    if (reservation->state == RESERVE_STATE_CANCELLED && !reservation->has_whole)
+        keep_locked (call, &reservation->reservation);
     /* First, so that no overbooked stay gets a unit that these items take. */
     resource_items_follow (call, &demand, true);
     units_follow (call, &demand);
@@ -286,6 +302,32 @@ static void describe (struct service_call *call, const struct unit_booking *book
             add_names (call, booking->stays[i].places, assignment);
     assignment->missing_seats = stay->left ? 0 : units_seats_missing (call, booking, stay);
     assignment->has_missing_seats = assignment->missing_seats > 0;
+}
+
+size_t reserve_units_take_locked (
+    struct service_call *call, const struct id *reservation, struct unit_assignment **assignments)
+{
+    struct key key = key_entity (TABLE_UNIT_CANCELLED, reservation);
+    struct unit_booking former, present;
+    bool has_match[UNIT_BOOKING_STAYS_COUNT_MAX] = {false};
+    size_t count = 0;
+    if (!service_load (call, &key, &unit_booking_type, &former))
+        return 0;
+    service_remove (call, &key);
+    units_booking_load (call, reservation, &present);
+    *assignments = service_zero (call, former.stays_count * sizeof **assignments);
+    for (const struct unit_stay *old = former.stays; old < former.stays + former.stays_count; old++)
+        for (size_t i = 0; i < present.stays_count && old->locked && !old->companion; i++) {
+            const struct unit_stay *stay = &present.stays[i];
+            if (has_match[i] || stay->companion || (old->has_item && stay->item != old->item) ||
+                stay->begin != old->begin || !id_equal (&stay->offer, &old->offer))
+                continue;
+            has_match[i] = true;
+            (*assignments)[count].stay = i + 1;
+            describe (call, &former, old, &(*assignments)[count++]);
+            break;
+        }
+    return count;
 }
 
 size_t reserve_units_assignments (

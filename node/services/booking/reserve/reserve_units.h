@@ -65,4 +65,8 @@ struct bytes reserve_units_chosen_name (const struct service_call *call, const s
 /* False after refusing (BAD_UNIT) the `unit` of the call's request. */
 bool reserve_units_check_choice (struct service_call *call, const struct reservation *reservation);
 
+/* The units to which the stays of a reinstated reservation were locked when it was cancelled. It forgets them. */
+size_t reserve_units_take_locked (
+    struct service_call *call, const struct id *reservation, struct unit_assignment **assignments);
+
 #endif

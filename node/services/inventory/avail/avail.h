@@ -11,5 +11,6 @@ service_apply avail_find_common_read;
 service_apply avail_search_read;
 service_apply avail_find_table_read;
 service_apply avail_grid_read;
+service_apply avail_sessions_read;
 
 #endif

@@ -1,11 +1,11 @@
 // What a diary shows: bookings, the sessions of classes, and blocks.
+import { read } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import type { Offer, Provider } from "@/api/types";
 import { countedName, dayHoursText, dotted, hasSessions, unitText } from "@/guest/shared/items";
 import { withQuery } from "@/lib/address";
-import { addDays, daysFrom, formatClock, isDay, timeAtMinute } from "@/lib/dates";
+import { addDays, daysFrom, formatClock, isDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
-import { appliesOn } from "@/lib/weekly";
 import { counted, nouns } from "@/owner/parts/nouns";
 import { hasDates } from "@/owner/parts/words";
 import { ms, overlaps, readPlan } from "../plan/model";
@@ -22,6 +22,7 @@ export interface Entry {
   units: string[];
   /** Absent for a session or a block. */
   booking?: Booking;
+  displaced?: boolean;
 }
 
 function entriesOf(booking: Booking): Entry[] {
@@ -43,24 +44,17 @@ function entriesOf(booking: Booking): Entry[] {
   });
 }
 
-function sessionsOn(day: string, offer: Offer, zone?: string): Entry[] {
-  if (offer.state !== "open") return [];
-  const at = (minute: number) => timeAtMinute(day, minute, zone);
-  return (offer.use?.sessions ?? [])
-    .filter(session => appliesOn(session, day))
-    .map(session => ({
-      offer,
-      from: at(session.from_minute),
-      to: at(session.to_minute),
-      title: offer.name,
-      details: counted(offer.capacity, nouns.place()),
-      units: [],
-    }))
-    .filter(
-      entry =>
-        overlaps(entry, offer) &&
-        !offer.closures?.some(closure => overlaps(entry, { from: closure.starts_at, to: closure.ends_at })),
-    );
+async function readSessions(offer: Offer, days: string[]): Promise<Entry[]> {
+  const { sessions } = await read("/v1/offers/{id}/sessions", { id: offer.id, day: days[0] ?? "", days: days.length });
+  return sessions.map(({ starts_at, ends_at, displaced }) => ({
+    offer,
+    from: starts_at,
+    to: ends_at,
+    title: offer.name,
+    details: displaced ? t("Not taking place: its space is booked or blocked") : counted(offer.capacity, nouns.place()),
+    units: [],
+    displaced,
+  }));
 }
 
 /** The entries in order of time. A single day also has its units and their blocks. */
@@ -69,10 +63,11 @@ export async function readDiary({ id, zone }: Provider, offers: Offer[], days: s
   // A hire by the day or a session can take hours of the business day before or after its date.
   const nearby = daysFrom(addDays(first_day, -1), days.length + 2);
   const range = { first_day: nearby[0], last_day: nearby.at(-1) };
-  const [confirmed, held, plan] = await Promise.all([
+  const [confirmed, held, plan, ...sessions] = await Promise.all([
     readBookings(id, { ...range, state: "confirmed" }),
     readBookings(id, { ...range, state: "held" }),
     days.length === 1 ? readPlan({ id, zone }, first_day, 1) : undefined,
+    ...offers.filter(hasSessions).map(offer => readSessions(offer, nearby)),
   ]);
   const blocks = offers.flatMap(offer =>
     (plan?.blocks ?? [])
@@ -86,8 +81,7 @@ export async function readDiary({ id, zone }: Provider, offers: Offer[], days: s
         units: [unit],
       })),
   );
-  const sessions = nearby.flatMap(day => offers.flatMap(offer => sessionsOn(day, offer, zone)));
-  const entries = [...blocks, ...sessions, ...[...confirmed, ...held].flatMap(entriesOf)];
+  const entries = [...blocks, ...sessions.flat(), ...[...confirmed, ...held].flatMap(entriesOf)];
   return {
     entries: entries.sort((a, b) => Number(isDay(b.from)) - Number(isDay(a.from)) || ms(a.from) - ms(b.from)),
     units: plan?.units ?? [],
@@ -99,7 +93,7 @@ export const entriesOn = (entries: Entry[], day: string, provider: Provider) => 
   return entries.filter(entry => (isDay(entry.from) ? entry.from <= day && day < entry.to : overlaps(entry, whole)));
 };
 
-export function EntryCard({ entry: { offer, from, to, title, details, booking } }: { entry: Entry }) {
+export function EntryCard({ entry: { offer, from, to, title, details, booking, displaced } }: { entry: Entry }) {
   const provider = useProvider();
   const time = isDay(from)
     ? offer.kind === "band"
@@ -111,7 +105,7 @@ export function EntryCard({ entry: { offer, from, to, title, details, booking } 
       {time} <strong>{title}</strong> <span>{details}</span>
     </>
   );
-  if (!booking && hasSessions(offer))
+  if (!booking && !displaced && hasSessions(offer))
     return (
       <a class="notice diary-entry" href={withQuery(staffUrl(provider, "/new"), { offer: offer.id, from })}>
         {content} {t("Add a participant")}
