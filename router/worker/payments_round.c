@@ -27,6 +27,9 @@ static void answered (struct maitre *client, uint64_t call, const struct maitre_
         uint32_t shard = maitre_id_hash (&payment->payment) % worker->shards_count;
         taken = shard_take_up (&worker->shards[shard], &task) && taken; /* else it does not hear yet what comes next */
     }
+    if (!good) /* a lost shard must hold up no other, but cluster version 3 refuses `partial` */
+        worker->waiting_partial = reply->status != MAITRE_INVALID_ARGUMENT;
+    taken = taken && good && result->missing_shards == 0;
     if (good && result->page_token.len > 0)
         good = ask (worker, result->page_token);
     if (!good || !taken)
@@ -40,6 +43,8 @@ static bool ask (struct worker *worker, struct maitre_bytes page)
         .stuck = true,
         .has_cards = true,
         .cards = true,
+        .has_partial = worker->waiting_partial,
+        .partial = worker->waiting_partial,
         .has_page_size = true,
         .page_size = 200,
         .page_token = page};

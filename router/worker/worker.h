@@ -258,7 +258,7 @@ struct worker {
     uint32_t hooks_turn; /* the index of the shard that is next */
     /* payments_round.c: when it looks again, and whether it does just now */
     uint64_t waiting_ms;
-    bool waiting_asking;
+    bool waiting_asking, waiting_partial;
     struct payment_events *payment_events;
     struct calendar_round { /* calendars.c */
         uint64_t next_ms;
