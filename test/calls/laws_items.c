@@ -15,6 +15,7 @@ struct laws_items laws_items_of (const struct reservation *shown)
         item->quantity = item->has_quantity ? item->quantity : 1;
         item->has_count = item->has_quantity = item->has_rate_plan = item->has_extras = true;
         item->has_people = item->has_people && !item->has_adults;
+        item->has_children = item->has_children || item->has_adults; /* or a copy could inherit those of another item */
         item->has_agreed_price_minor = false;
     }
     return items;

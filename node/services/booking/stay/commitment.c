@@ -16,6 +16,9 @@ struct budget {
     wide rest;    /* of its price beyond both */
     wide price;
     wide open; /* what cancelling costs beyond `covered` */
+    struct {
+        wide covered, wanted, price;
+    } listed; /* the same for its rooms without an agreed price */
 };
 
 struct draft {
@@ -93,6 +96,11 @@ static void measure (struct walk *walk, const struct night_pair *pairs, size_t c
         budget->wanted += amount_less (own, covered) * room_nights (walk, pair);
         budget->rest += amount_less (pair->room->net_micro, amount_max (own, covered)) * room_nights (walk, pair);
         budget->price += pair->room->net_micro * room_nights (walk, pair);
+        if (pair->room->agreed)
+            continue;
+        budget->listed.covered += covered * room_nights (walk, pair);
+        budget->listed.wanted += amount_less (own, covered) * room_nights (walk, pair);
+        budget->listed.price += pair->room->net_micro * room_nights (walk, pair);
     }
 }
 
@@ -117,12 +125,27 @@ static void open_budgets (struct walk *walk)
         walk->budgets[s].open = open > excess ? walk->budgets[s].open * (open - excess) / open : 0;
 }
 
+/* Divides what is open by what the rooms' terms want. Rooms with an agreed price bear what would lift the charges of the
+ * others above their price, because that would lower a fixed discount. */
+static uint64_t share_of_open (const struct budget *budget, bool agreed, uint64_t wanted)
+{
+    const wide others = budget->wanted - budget->listed.wanted,
+               spare =
+                   budget->listed.price > budget->listed.covered ? budget->listed.price - budget->listed.covered : 0;
+    if (wanted == 0)
+        return 0;
+    if (spare >= budget->listed.wanted || budget->open > spare + others)
+        return (uint64_t) (wanted * budget->open / budget->wanted);
+    const wide weight = agreed ? wanted : wanted * spare / budget->listed.wanted;
+    return weight > 0 ? (uint64_t) (weight * budget->open / (spare + others)) : 0;
+}
+
 /* The room's share of what is open. That goes first where the terms put it, and then to the rest of the price. */
 static uint64_t raise_of (const struct budget *budget, const struct night_pair *pair)
 {
     uint64_t covered = pair->covered_micro, wanted = amount_less (pair->room->own.charge_micro, covered);
     if (budget->open <= budget->wanted)
-        return budget->wanted > 0 ? (uint64_t) (wanted * budget->open / budget->wanted) : 0;
+        return share_of_open (budget, pair->room->agreed, wanted);
     wide more = budget->open - budget->wanted;
     if (more < ROUNDING_MICRO || budget->price == 0)
         return wanted;
@@ -332,6 +355,20 @@ static void keep (struct walk *walk, struct commitments *all, uint64_t night_min
             add_draft (walk, (struct draft){all->list[i], follows_from_terms});
 }
 
+/* As in add_fees, the fees use up a discount only as far as the provider's loss exceeds them. With more, the next change
+ * would find a lower fee than the one that was charged. */
+static void limit_discounts (struct commitments *all, uint64_t lost_micro)
+{
+    uint64_t discount = 0;
+    for (const struct commitment *fee = all->list; fee < all->list + all->count; fee++) {
+        discount += fee->detached ? fee->discount_micro * fee->quantity : 0;
+        lost_micro = amount_less (lost_micro, fee->detached ? fee->charge_micro * fee->quantity : 0);
+    }
+    for (struct commitment *fee = all->list; fee < all->list + all->count && discount > lost_micro; fee++)
+        if (fee->detached)
+            fee->discount_micro = amount_share (fee->discount_micro, lost_micro, discount);
+}
+
 /* Where the desk has forgiven something, the commitments begin again from the present rooms and fees. So do those of a
  * no-show, whose rooms are free of that charge after an undo. */
 static void settle (struct walk *walk, struct commitments *all, uint64_t night_minor, uint64_t was_micro)
@@ -367,6 +404,7 @@ static void settle (struct walk *walk, struct commitments *all, uint64_t night_m
     for (size_t i = 0; restarts && i < anew.count;
          i++) /* a remaining room must not take the place of one that is paid for */
         anew.list[i].detached = anew.fees_micro[i] > 0 && (anew.list[i].detached || walk->after->count > 0);
+    limit_discounts (&anew, amount_less (night_minor, walk->after->price_minor) * NIGHT_MICRO);
     if (restarts)
         keep (walk, &anew, is_free ? walk->after->price_minor : night_minor, is_free);
     else
