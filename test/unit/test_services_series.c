@@ -53,6 +53,8 @@ static void test_series__it_is_booked_whole_at_one_local_time (void **state)
     assert_int_equal (reply_of (world_read (w, METHOD_NUMBER_SERIES_GET, &desk, &get)).dates_count, 52);
     assert_refused (world_read (w, METHOD_NUMBER_SERIES_GET, &bob, &get), STATUS_NOT_FOUND, "NO_SERIES");
     assert_refused (world_call (w, METHOD_NUMBER_SERIES_CREATE, &alice, &request), STATUS_ALREADY_EXISTS, "EXISTS");
+    request.series = hotel;
+    assert_refused (world_call (w, METHOD_NUMBER_SERIES_CREATE, &alice, &request), STATUS_ALREADY_EXISTS, "EXISTS");
 }
 
 static void test_series__later_dates_follow_a_change (void **state)

@@ -94,6 +94,7 @@ static void copy_tax_changes (struct service_call *draft, const struct offer *so
     other.has_tax_changes = count > 0;
     other.tax_changes = changes;
     other.tax_changes_count = count;
+    catalog_offer_touch (draft, &other);
     catalog_offer_store (draft, &other);
     draft->arena->used = mark;
 }

@@ -1,5 +1,6 @@
 #include "node/services/booking/series/series.h"
 
+#include "node/services/base/ids.h"
 #include "node/services/base/rights.h"
 #include "node/services/base/trial/draft.h"
 #include "node/services/booking/reserve/reserve.h"
@@ -226,9 +227,9 @@ static bool plan_dates (struct service_call *call, struct run *run)
     else if ((run->is_quote ? run->reply.dates_count : record->entries_count) == 0)
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
             "the series has no date; choose a later last day, or skip fewer", "last_day");
-    else if (service_exists (call, &key))
+    else if (service_exists (call, &key) || ids_kinds (call, &request->series) != 0)
         service_refuse_field (call, STATUS_ALREADY_EXISTS, "EXISTS",
-            "a series with this id exists already; read it, or make a new id", "series");
+            "this id is in use already; read that series, or make a new id", "series");
     return !call->answered;
 }
 
