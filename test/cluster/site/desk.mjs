@@ -44,6 +44,7 @@ task ("H1: today's arrivals, guests in the house and departures fit one screen, 
 
   await link (page, "Room plan").click ();
   await page.getByRole ("link", { name: /^Guest 600,/ }).waitFor ();
+  await page.getByRole ("group", { name: /^Room / }).nth (150).waitFor ();
   assert.equal (await page.getByRole ("group", { name: /^Room / }).count (), 151);
   assert.equal (await page.getByRole ("region", { name: "Plan" }).getByRole ("link").count (), 601, "with the overdue guest");
   await link (page, "Bookings").click ();
@@ -214,6 +215,26 @@ task ("H5: shortening an invoiced stay warns first, and the new invoice has the 
   await told (page, "Invoice 3 is issued.");
   const { buyer_name, buyer_address, buyer_tax_number } = await api ("GET", `/v1/invoices/${inn.id}/3`);
   assert.deepEqual ({ buyer_name, buyer_address, buyer_tax_number }, buyer);
+});
+
+task ("a guest who comes a day late owes no city tax for the missed night", async () => {
+  const inn = await hotel ({ terms: { extras: [{ code: "tax", name: "Tax", price_minor: 300, per: "night", mandatory: true, city_tax: true }] } });
+  const [ann, ben] = [await inn.book ("Ann Daly", -1, 2), await inn.book ("Ben Okri", -1, 2)];
+  await act (ann, "no-show");
+  const page = await inn.open (`/bookings/${ann.id}`);
+  await button (page, "Came after all").click ();
+  await page.getByText ("The rest costs £186.00.").waitFor ();
+  await checkPage (page, "desk-late-arrival");
+  await button (page, "Arrived today").click ();
+  await told (page, "Ann Daly is checked in");
+  await link (page, "Today").click ();
+  await button (page, "Check in: Ben Okri").click ();
+  await button (page, "Arrived as booked").click ();
+  await told (page, "Ben Okri is checked in");
+  assert.deepEqual ([(await stored (ann)).due_minor, (await stored (ben)).due_minor], [18600, 27900]);
+  assert.deepEqual ((await stored (ben)).check_out, { saved_tax_minor: 600, total_minor: 27300, due_minor: 27300 });
+  await act (ben, "check-out");
+  assert.equal ((await stored (ben)).owed_total_minor, 27300);
 });
 
 task ("H6: a stay is lengthened and shortened, a no-show frees its room, and requests are answered", async () => {

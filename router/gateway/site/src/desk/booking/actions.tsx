@@ -10,12 +10,15 @@ import { ActionButton } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { Loaded } from "@/ui/page";
 import { toast } from "@/ui/toast";
-import { isAwaited, readBooking, unitsText, unitWord, type Booking } from "../shared/bookings";
+import { isAwaited, readBooking, unitWord, type Booking } from "../shared/bookings";
 import { Cancel, ExtendHold, NoShow } from "./endings";
 import { Change } from "./change";
+import { checkIn } from "./check-in";
 import { CheckOut } from "./check-out";
+import { isLate, LateArrival } from "./late-arrival";
 
 const dialogs = () => ({
+  lateArrival: { title: t("Check in"), Body: LateArrival },
   checkOut: { title: t("Check out"), Body: CheckOut },
   noShow: { title: t("No-show:"), Body: NoShow },
   cancel: { title: t("Cancel the booking of"), Body: Cancel },
@@ -67,18 +70,12 @@ export function StageButtons({ booking, onTask, inRow = false }: Props) {
   const task = (text: string, kind: Task["kind"], classes?: string) =>
     button(text, () => onTask({ kind, booking }), classes);
   const undo = (version: number) => write("post", "/v1/reservations/{id}/undo", { id }, { version });
-  const checkIn = async () => {
+  const arrive = async () => {
     // The button is about to go, and the keyboard should stay in its row.
     document.activeElement?.closest("tr")?.querySelector("a")?.focus();
-    const now = await write("post", "/v1/reservations/{id}/check-in", { id }, { version });
-    const units = unitsText(now);
-    const dirty = now.assignments?.some(one => one.dirty) ? ` ${t("It is not clean yet.")}` : "";
-    toast(
-      (units
-        ? t("{name} is checked in: {noun} {units}.", { ...word, name, units })
-        : t("{name} is checked in.", { name })) + dirty,
-      { undo: () => undo(now.version) },
-    );
+    if (!isLate(booking, today(provider.zone))) return checkIn(provider, booking);
+    if (stage === "no_show") await undo(version); // so that the missed nights can be given up
+    onTask({ kind: "lateArrival", booking });
   };
   const decide = async (decision: "approve" | "decline") => {
     const question = {
@@ -113,7 +110,7 @@ export function StageButtons({ booking, onTask, inRow = false }: Props) {
     confirmed: [
       hasBegun
         ? [
-            button(t("Check in"), checkIn, "primary"),
+            button(t("Check in"), arrive, "primary"),
             !booking.stages?.includes("completed") && task(t("No-show"), "noShow"),
           ]
         : [],
@@ -122,13 +119,13 @@ export function StageButtons({ booking, onTask, inRow = false }: Props) {
     checked_in: [
       [
         task(t("Check out"), "checkOut", "primary"),
-        isAwaited(booking, provider.zone) && button(t("Check in the others"), checkIn),
+        isAwaited(booking, provider.zone) && button(t("Check in the others"), arrive),
       ],
       [change, button(t("Undo check-in"), () => undo(version))],
     ],
     completed: [[button(t("Undo check-out"), () => undo(version))], []],
     no_show: [
-      [button(t("Came after all"), checkIn)],
+      [button(t("Came after all"), arrive)],
       [button(t("Undo no-show"), () => undo(version)), change, task(t("Free the {noun}", word), "cancel")],
     ],
     requested: [
