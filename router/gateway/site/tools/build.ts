@@ -1,12 +1,14 @@
 // Bundles the site. scripts/site runs it with three folders: the sources, the npm packages and the output.
 import { createHash } from "node:crypto";
-import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { build, type Metafile } from "esbuild";
+import { build, type BuildOptions, type Metafile } from "esbuild";
+import { sharedCode } from "./shared-code.ts";
 import { guestMessages, languages, readTranslations, translationFaults } from "./translations.ts";
 
 const [source = "", packages = "", output = "", option] = process.argv.slice(2);
 const assets = "/assets/immutable"; // the gateway lets browsers keep these files for a year
+const main = "src/main.tsx";
 const translations = Object.entries(readTranslations(join(source, "src")));
 
 const forGuests = guestMessages(join(source, "src"));
@@ -21,24 +23,30 @@ const catalogues = languages.flatMap(language =>
   }),
 );
 
-/** The tags that load the entry point, with its styles and everything that it imports at once. */
-function assetTags({ outputs }: Metafile): string {
-  const entry = Object.entries(outputs).find(([, file]) => file.entryPoint === "src/main.tsx");
+function entryOf({ outputs }: Metafile) {
+  const entry = Object.entries(outputs).find(([, file]) => file.entryPoint === main);
   if (!entry) throw new Error("the bundle has no entry point");
-  const [script, { cssBundle = "", imports }] = entry;
+  return entry;
+}
+
+/** The tags that load the entry point, with its styles and the code that all pages share. */
+function assetTags(metafile: Metafile, styles: string): string {
+  const [script] = entryOf(metafile);
+  const pages = Object.values(metafile.outputs).filter(({ entryPoint }) => entryPoint?.startsWith("page:"));
+  const shared = Object.keys(metafile.outputs).filter(file =>
+    pages.every(({ imports }) => imports.some(({ path }) => basename(path) === basename(file))),
+  );
   const url = (path: string) => `${assets}/${basename(path)}`;
   return [
-    `<link rel="stylesheet" href="${url(cssBundle)}" />`,
-    ...imports
-      .filter(({ kind }) => kind === "import-statement")
-      .map(({ path }) => `<link rel="modulepreload" href="${url(path)}" />`),
+    `<link rel="stylesheet" href="${url(styles)}" />`,
+    ...shared.map(path => `<link rel="modulepreload" href="${url(path)}" />`),
     `<script type="module" src="${url(script)}"></script>`,
   ].join("");
 }
 
-const { metafile } = await build({
+const options = {
   absWorkingDir: source,
-  entryPoints: ["src/main.tsx"],
+  entryPoints: [main],
   nodePaths: [packages],
   outdir: output + assets,
   publicPath: assets,
@@ -52,12 +60,23 @@ const { metafile } = await build({
   format: "esm",
   target: "es2022",
   logLevel: "warning",
-}).catch(() => process.exit(1)); // esbuild has printed the errors
+} satisfies BuildOptions;
+const fail = () => process.exit(1); // esbuild has printed the errors
+
+// The first build shows what the pages share. It also gives the styles, whose order the second one would change.
+const plain = await build({ ...options, write: false }).catch(fail);
+const styles = basename(entryOf(plain.metafile)[1].cssBundle ?? "");
+const { metafile } = await build({
+  ...options,
+  loader: { ...options.loader, ".css": "empty" },
+  plugins: [sharedCode(plain.metafile, realpathSync(source), main)],
+}).catch(fail);
+for (const { path, contents } of plain.outputFiles) if (basename(path) === styles) writeFileSync(path, contents);
 
 for (const { url, text } of catalogues) writeFileSync(output + url, text);
 cpSync(join(source, "public"), output, { recursive: true });
 const index = readFileSync(join(source, "index.html"), "utf8");
-writeFileSync(join(output, "index.html"), index.replace("<!--assets-->", assetTags(metafile)));
+writeFileSync(join(output, "index.html"), index.replace("<!--assets-->", assetTags(metafile, styles)));
 
 if (option === "--check") {
   const faults = translationFaults(join(source, "src"));

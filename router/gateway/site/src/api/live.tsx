@@ -1,6 +1,6 @@
 // Follows the event feed of one provider, booking, order or conversation, and refreshes the page's queries.
 import type { ComponentChildren } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { t } from "@/lib/i18n";
 import { apiEvents, isRefusal, pause, read } from "./client";
 
@@ -45,7 +45,7 @@ interface Props {
 /** The children appear once the feed's position is known, so that no change falls between it and their first read. */
 export function Live({ about, background = false, children }: Props) {
   const [status, setStatus] = useState<Status>("starting");
-  useEffect(() => {
+  useLayoutEffect(() => {
     let controller = new AbortController();
     void follow(about, controller.signal, setStatus);
     const onVisibility = () => {

@@ -1,5 +1,5 @@
 // Hooks that read for a component. They read again after every write and every event of a <Live> around them.
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { apiEvents } from "./client";
 
 export interface Query<T> {
@@ -24,7 +24,8 @@ export function useQuery<T>(load: () => Promise<T>, inputs: unknown[], options: 
   const latest = useRef({ load, reload: () => {} });
   latest.current.load = load;
 
-  useEffect(() => {
+  // An ordinary effect would wait for the next frame, in each layer of a page that reads something.
+  useLayoutEffect(() => {
     let active = true;
     let running = false;
     let outdated = false;

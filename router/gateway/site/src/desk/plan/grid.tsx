@@ -1,6 +1,6 @@
 // The plan's rows. Only the row under a carried stay is drawn again while it moves.
 import { Fragment } from "preact";
-import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useNavigate, withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
@@ -11,6 +11,7 @@ import { isMovable, ms, placeOn, shifted, stayKey, stepMs } from "./model";
 import type { Axis, Block, Move, PlanOffer, PlanStay, Row } from "./model";
 import "./plan.css";
 
+const ROWS_PER_FRAME = 40; // more than fit a screen
 const STEP_WIDTH_PX = { night: 58, hour: 44, slot: 22 };
 
 const Padlock = () => (
@@ -190,6 +191,10 @@ export function Grid({ rows, axis, onDrop, onBlock }: Props) {
     () => grid.current?.querySelector(".plan-current")?.scrollIntoView({ block: "nearest", inline: "nearest" }),
     [],
   );
+  const [drawn, setDrawn] = useState(ROWS_PER_FRAME);
+  useEffect(() => {
+    if (drawn < rows.length) setDrawn(drawn + ROWS_PER_FRAME);
+  }, [drawn, rows.length]);
   const step = Math.min(...rows.map(row => stepMs(row.offer)));
   const stepPx = STEP_WIDTH_PX[step >= 86_400_000 ? "night" : step >= 3_600_000 ? "hour" : "slot"];
   const widthPx = Math.max(((axis.end - axis.start) / step) * stepPx, axis.columns.length * STEP_WIDTH_PX.hour);
@@ -217,7 +222,7 @@ export function Grid({ rows, axis, onDrop, onBlock }: Props) {
               ))}
             </div>
           </div>
-          {rows.map((row, index) => (
+          {rows.slice(0, drawn).map((row, index) => (
             <Fragment key={row.unit ? `${row.offer.offer} ${row.unit.name}` : index}>
               {rows[index - 1]?.offer !== row.offer && <FreeRow offer={row.offer} axis={axis} />}
               <UnitRow
