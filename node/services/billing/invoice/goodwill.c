@@ -41,17 +41,32 @@ static void set_taxes (struct posted_goodwill *all, const struct folio *folio)
     }
 }
 
-/* The goodwill as it is now. As much as the opening entry has stays without a rate. */
-static struct posted_goodwill divide (struct service_call *call, const struct folio *folio, int64_t opening_minor)
+/* Goodwill that has passed to a new part of the booking has no receipts there yet, and is for all that is sold. */
+static struct receipt_balance weights_of (struct service_call *call, const struct folio *folio)
 {
-    const struct receipt_balance waived = receipt_goodwill (call, &folio->bill);
+    struct receipt_balance weights = receipt_goodwill (call, &folio->bill);
+    if (weights.lines_count > 0)
+        return weights;
+    weights.lines = service_alloc (call, folio->count * sizeof *weights.lines);
+    for (const struct folio_posting *sold = folio->postings; sold < folio->postings + folio->count; sold++)
+        if (sold->line.amount_minor > 0)
+            weights.lines[weights.lines_count++] = (struct receipt_balance_line){.tax_rate = sold->line.tax_rate,
+                .waived_minor = amount_less ((uint64_t) sold->line.amount_minor, sold->discount_minor)};
+    return weights;
+}
+
+/* The goodwill as it is now. As much as the opening entry has stays without a rate. */
+static struct posted_goodwill divide (
+    struct service_call *call, const struct folio *folio, int64_t given_minor, int64_t opening_minor)
+{
+    const struct receipt_balance waived = weights_of (call, folio);
     struct posted_goodwill all = {.currency = folio->bill.currency,
         .shares = service_alloc (call, POSTED_GOODWILL_SHARES_COUNT_MAX * sizeof *all.shares)};
     struct receipt_split rated = {0};
     for (size_t i = 0; i < waived.lines_count; i++)
         rated.total += (int64_t) waived.lines[i].waived_minor;
-    rated.amount = rated.total > opening_minor ? rated.total - opening_minor : 0;
-    add (&all, (struct goodwill_share){.amount_minor = rated.amount - rated.total});
+    rated.amount = given_minor > opening_minor ? given_minor - opening_minor : 0;
+    add (&all, (struct goodwill_share){.amount_minor = rated.amount - given_minor});
     for (size_t i = 0; i < waived.lines_count; i++)
         add (&all, (struct goodwill_share){.has_tax_rate = true,
                        .tax_rate = waived.lines[i].tax_rate,
@@ -88,7 +103,8 @@ static void follow_bill (struct service_call *call, const struct bill *bill, con
     folio_open (call, booking, &bill->provider, &folio);
     const bool continues = bytes_equal (was.currency, folio.bill.currency);
     const struct goodwill_share *opening = continues ? find (&was, &none) : NULL;
-    struct posted_goodwill now = divide (call, &folio, opening != NULL ? -opening->amount_minor : 0);
+    struct posted_goodwill now = divide (call, &folio, (int64_t) amount_min (bill->given_minor, bill->owed_minor),
+        opening != NULL ? -opening->amount_minor : 0);
     struct folio_line *lines = service_alloc (call, (was.shares_count + now.shares_count) * sizeof *lines);
     size_t count = 0;
     for (size_t i = 0; i < was.shares_count; i++)

@@ -2,6 +2,8 @@
 #include "node/services/billing/pay_calls/pay.h"
 
 #include "node/services/base/ids.h"
+#include "node/services/billing/invoice/goodwill.h"
+#include "node/services/billing/journal.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "schemas/runtime/assert.h"
 
@@ -225,14 +227,18 @@ static void keep_bill (struct service_call *call, const struct pay_about *about,
     if (stored == NULL) {
         maitre_assert (bills.bills_count < BILLS_BILLS_COUNT_MAX);
         stored = &bills.bills[bills.bills_count++];
-        if (bill->given_minor > 0)
+        if (bill->given_minor > 0) {
+            journal_open (call, pay_about_booking (about));
             pay_goodwill_take (call, &about->reservation, bill);
+        }
     }
     uint64_t fees_given_minor = stored->fees_given_minor;
     *stored = *bill;
     stored->has_fees_given_minor = fees_given_minor > 0;
     stored->fees_given_minor = fees_given_minor;
     bills_store (call, &bills);
+    if (bill->given_minor > 0)
+        goodwill_follow (call, &bill->about, NULL);
 }
 
 void pay_create_apply (struct service_call *call)
