@@ -289,6 +289,14 @@ static void test_invoice__has_the_no_show_fee_in_place_of_the_stay (void **state
     assert_int_equal (invoice.lines[1].amount_minor, 11000);
     assert_int_equal (attend (CHECK_IN, &desk, &stay), STATUS_OK);
     assert_int_equal (issue (&stay).total_minor, 33600);
+
+    stay = book (&alice, &twin, today, 3);
+    assert_int_equal (attend (NO_SHOW, &desk, &stay), STATUS_OK);
+    assert_int_equal (
+        world_call (w, METHOD_NUMBER_RESERVE_CANCEL, &desk, &(struct reserve_cancel_request){.reservation = stay}),
+        STATUS_OK);
+    invoice = issue (&stay);
+    assert_text (invoice.lines[0].name, "No-show fee");
 }
 
 static void test_invoice__of_an_order_has_a_subtotal_for_each_rate (void **state)

@@ -77,12 +77,12 @@ static void test_resources__a_band_with_two_packages_is_available_once (void **s
     assert_int_equal (report.totals->occupancy, 10000);
 }
 
-static uint64_t minutes_used (uint64_t kind)
+static uint64_t minutes_used (uint64_t kind, uint64_t day)
 {
     struct report_covers_reply report;
     assert_ok (world_read (w, METHOD_NUMBER_REPORT_COVERS, &desk,
         &(struct report_bookings_request){
-            .provider = hotel, .first_day = TUESDAY, .last_day = TUESDAY, .has_kind = true, .kind = kind}));
+            .provider = hotel, .first_day = day, .last_day = day, .has_kind = true, .kind = kind}));
     world_reply (w, &report_covers_reply_type, &report);
     return report.totals->minutes;
 }
@@ -97,7 +97,8 @@ static void test_resources__a_hire_of_days_has_only_their_hours (void **state)
         .provider = hotel, .starts_ms = second_at (TUESDAY, 18) * 1000, .ends_ms = second_at (TUESDAY, 22) * 1000};
     assert_ok (world_call (w, METHOD_NUMBER_CATALOG_CLOSE, &desk, &late));
     assert_int_equal (world_reservation (w, &id).state, RESERVE_STATE_CONFIRMED);
-    assert_int_equal (minutes_used (OFFER_KIND_HALL), 2 * 8 * 60);
+    assert_int_equal (minutes_used (OFFER_KIND_HALL, TUESDAY), 8 * 60);
+    assert_int_equal (minutes_used (OFFER_KIND_HALL, TUESDAY + 1), 8 * 60);
 }
 
 /* A plus for each session that takes place, and a minus for each that is displaced. */
@@ -134,7 +135,7 @@ static void test_resources__a_class_keeps_its_court (void **state)
     assert_refused (move (&alice, &id, &lesson, hour_at (TUESDAY, 18), 1), REFUSED, "NO_SESSION");
     assert_refused (try_book (&lesson, hour_at (TUESDAY, 18), 2, &id), REFUSED, "SOLD_OUT");
     assert_int_equal (w->refusal.next_free, hour_at (TUESDAY + 7, 18));
-    assert_int_equal (minutes_used (OFFER_KIND_SPORT), 60 + 120);
+    assert_int_equal (minutes_used (OFFER_KIND_SPORT, TUESDAY), 60 + 120);
     assert_refused (block (&courts, "1", half_at (TUESDAY, 0), 48), REFUSED, "UNIT_TAKEN");
     assert_ok (block (&courts, "1", half_at (TUESDAY + 7, 0), 48));
     assert_refused (try_book (&lesson, hour_at (TUESDAY + 7, 18), 2, &id), REFUSED, "SOLD_OUT");

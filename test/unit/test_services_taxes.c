@@ -161,6 +161,7 @@ static void test_guest_list__is_the_desks_and_is_erased (void **state)
                           &(struct erase_request){.about = room.offer, .person = alice.id}),
         STATUS_OK);
     assert_int_equal (get (&staff, &created).guests_count, 0);
+    assert_true (bytes_equal (report (true).totals[0].country, guest.country));
 }
 
 int main (void)

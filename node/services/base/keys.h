@@ -163,6 +163,7 @@ enum table {
     TABLE_CHARGE,                /* reservation, number u32      reserve-line: reserve_charges.h */
     TABLE_FOLIO_GOODWILL,        /* booking, provider            posted-goodwill */
     TABLE_UNIT_CANCELLED,        /* reservation                  unit-booking: what it had, if a stay was locked */
+    TABLE_GUEST_COUNTRIES,       /* reservation, provider        guest-list: the countries of an erased one */
 };
 
 _Static_assert(TABLE_PAID_PART < UINT8_MAX, "a tag is a byte that key_after_prefix can count up");

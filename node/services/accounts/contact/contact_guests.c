@@ -109,10 +109,39 @@ size_t contact_guests_item (const struct reservation *reservation, uint32_t item
     return (size_t) __builtin_ctz (items);
 }
 
+struct guest_list contact_guests_countries (
+    struct service_call *call, const struct id *reservation, const struct id *provider)
+{
+    struct key key = key_pair (TABLE_GUEST_COUNTRIES, reservation, provider);
+    struct guest_list list = contact_guests_load (call, reservation, provider);
+    return list.guests_count > 0 || service_load (call, &key, &guest_list_type, &list) ? list : (struct guest_list){0};
+}
+
+static void keep_countries (struct service_call *call, const struct id *reservation, const struct id *provider)
+{
+    size_t mark = call->arena->used;
+    struct key key = key_pair (TABLE_GUEST_COUNTRIES, reservation, provider);
+    struct guest_list list = contact_guests_load (call, reservation, provider);
+    list.guests = service_clone (call, list.guests, list.guests_count, 0, sizeof *list.guests);
+    for (size_t i = 0; i < list.guests_count; i++) {
+        const struct registered_guest guest = list.guests[i];
+        list.guests[i] = (struct registered_guest){.name = BYTES_LITERAL ("Erased"),
+            .has_item = guest.has_item,
+            .item = guest.item,
+            .has_country = guest.has_country,
+            .country = guest.country};
+    }
+    if (list.guests_count > 0)
+        service_store (call, &key, &guest_list_type, &list);
+    call->arena->used = mark;
+}
+
 bool contact_guests_forget (struct service_call *call, const struct id *reservation)
 {
     const struct keepers keepers = keepers_of (call, reservation);
-    for (size_t i = 0; i < keepers.count; i++)
+    for (size_t i = 0; i < keepers.count; i++) {
+        keep_countries (call, reservation, &keepers.providers[i]);
         contact_guests_store (call, reservation, &keepers.providers[i], &(struct guest_list){0});
+    }
     return keepers.count > 0;
 }

@@ -30,4 +30,8 @@ size_t contact_guests_item (
 /* Removes all lists. Returns whether there was one. */
 bool contact_guests_forget (struct service_call *call, const struct id *reservation);
 
+/* For the statistics: the list, or after its erasure only its items and countries of residence. */
+struct guest_list contact_guests_countries (
+    struct service_call *call, const struct id *reservation, const struct id *provider);
+
 #endif

@@ -97,6 +97,7 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_GUEST_ORDER] = {1 + 2 * ID_SIZE},
     [TABLE_DISH_DAY] = {1 + ID_SIZE + 4},
     [TABLE_DISH_POSITION] = {1 + ID_SIZE},
+    [TABLE_GUEST_COUNTRIES] = {1 + 2 * ID_SIZE, &guest_list_type, .owners = {FIRST, SECOND}},
     [TABLE_GUEST_LIST] = {1 + 2 * ID_SIZE, &guest_list_type, .owners = {FIRST, SECOND}},
     [TABLE_METADATA] = {1 + 2 * ID_SIZE, &metadata_record_type, .owners = {FIRST, SECOND}},
     [TABLE_CONTACT_DAYS] = {1 + ID_SIZE},

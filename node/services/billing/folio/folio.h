@@ -82,6 +82,9 @@ size_t reserve_payees (struct service_call *call, const struct reservation *rese
 /* The part of the total in this shard that would not be owed if no guest came. */
 uint64_t folio_saved_by_no_show (struct service_call *call, const struct reservation *reservation);
 
+/* The desk frees the room of a no-show by cancelling the booking. */
+bool folio_is_cancelled_no_show (const struct reservation *reservation);
+
 /* ---- orders */
 
 /* Whether it was declined or cancelled, or has expired. */

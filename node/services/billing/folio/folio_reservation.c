@@ -243,6 +243,22 @@ static bool is_open (const struct reservation *reservation, uint32_t items)
     return false;
 }
 
+bool folio_is_cancelled_no_show (const struct reservation *reservation)
+{
+    size_t at = reservation->history_count;
+    while (at > 0 && reservation->history[at - 1].state == RESERVE_STATE_CANCELLED)
+        at--;
+    return reservation->state == RESERVE_STATE_CANCELLED && at > 0 &&
+           reservation->history[at - 1].stage == RESERVE_STAGE_NO_SHOW;
+}
+
+static const char *fee_name (const struct reservation *reservation, bool stands, bool replaced)
+{
+    if (stands ? replaced : folio_is_cancelled_no_show (reservation))
+        return "No-show fee";
+    return stands ? "Fee for a late change" : "Cancellation fee";
+}
+
 void folio_draft_reservation (
     struct folio_draft *draft, const struct reservation *reservation, const struct id *provider)
 {
@@ -257,9 +273,7 @@ void folio_draft_reservation (
                        ? folio_day (draft->zone, reservation->history[reservation->history_count - 1].at_ms / 1000)
                        : 0;
     struct invoice_line fee = {.kind = INVOICE_LINE_KIND_FEE,
-        .name = bytes_text (!stands    ? "Cancellation fee"
-                            : replaced ? "No-show fee"
-                                       : "Fee for a late change"),
+        .name = bytes_text (fee_name (reservation, stands, replaced)),
         .first_day = day,
         .last_day = day,
         .quantity = 1};

@@ -1,6 +1,7 @@
 /* The reservations of a window, from the index of reserve_lookup.h. */
 #include "node/services/billing/report/report.h"
 
+#include "node/services/billing/folio/folio.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 
 struct walking {
@@ -25,11 +26,7 @@ bool report_check_index (struct service_call *call, bool complete)
 
 bool report_is_cancelled_no_show (const struct report *report, const struct reservation *booking)
 {
-    size_t at = booking->history_count;
-    while (at > 0 && booking->history[at - 1].state == RESERVE_STATE_CANCELLED)
-        at--;
-    bool own =
-        booking->state == RESERVE_STATE_CANCELLED && at > 0 && booking->history[at - 1].stage == RESERVE_STAGE_NO_SHOW;
+    bool own = folio_is_cancelled_no_show (booking);
     for (size_t i = 0; own && i < booking->items_count; i++) {
         struct offer_head head;
         own = offer_head_load (report->call, &booking->items[i].offer, &head) &&

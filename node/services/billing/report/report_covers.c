@@ -12,7 +12,8 @@ enum { PARTIES, COVERS, WITHOUT_SIZE, NO_SHOWS, NO_SHOW_COVERS, MINUTES };
 /* An item of a booking that the report is about. */
 struct sitting {
     const struct reserve_item *item;
-    uint64_t begin_s, end_s, day, minutes;
+    uint64_t begin_s, end_s, day;
+    uint64_t days, minutes; /* a hire by the day has these minutes on each of its days */
     bool no_show;
 };
 
@@ -52,12 +53,15 @@ static size_t find_sittings (struct report *report, const struct resource_users 
         if (!offer_head_load (report->call, &item->offer, &head) || !is_reported (report, &head))
             continue;
         uint32_t bucket_s = calendar_bucket_s (&head);
-        uint64_t begin_s = calendar_start_s (&head, item->first);
+        uint64_t begin_s = calendar_start_s (&head, item->first),
+                 days = zone_on_clock (bucket_s) ? 1 : reserve_item_count (item);
         sittings[count++] = (struct sitting){.item = item,
             .begin_s = begin_s,
             .end_s = begin_s + (uint64_t) reserve_item_count (item) * bucket_s,
             .day = zone_on_clock (bucket_s) ? hours_business_day (&report->provider, begin_s * 1000) : item->first,
-            .minutes = bucket_minutes (users, &head) * reserve_item_count (item) * reserve_item_quantity (item),
+            .days = days,
+            .minutes =
+                bucket_minutes (users, &head) * (reserve_item_count (item) / days) * reserve_item_quantity (item),
             .no_show = cancelled || reserve_item_stage (booking, i) == RESERVE_STAGE_NO_SHOW};
     }
     return count;
@@ -93,6 +97,9 @@ static void add_booking (struct report *report, void *argument, const struct res
             first = first && k >= i;
             guests += guests_of (sittings[k].item);
         }
+        for (uint64_t day = amount_max (sitting->day + 1, report->first_day);
+             !sitting->no_show && day < sitting->day + sitting->days && day <= report->last_day; day++)
+            add (report, day, &sitting->item->offer, (int64_t[REPORT_SUMS]){[MINUTES] = (int64_t) sitting->minutes});
         if (sitting->day < report->first_day || sitting->day > report->last_day)
             continue;
         sums[sitting->no_show ? NO_SHOWS : PARTIES] = first;

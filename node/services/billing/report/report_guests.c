@@ -114,7 +114,7 @@ static void add_booking (struct report *report, void *argument, const struct res
     }
     if (visit.rooms == 0)
         return;
-    visit.list = contact_guests_load (report->call, &booking->reservation, provider);
+    visit.list = contact_guests_countries (report->call, &booking->reservation, provider);
     folio_open_in (report->call, (struct folio_booking){.reservation = booking}, provider, report->zone, &visit.folio);
     for (uint64_t night = report->first_day; night <= report->last_day; night++)
         add_night (&visit, night);
