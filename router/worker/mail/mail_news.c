@@ -46,8 +46,9 @@ enum mail_news mail_reservation_news (const struct maitred_feed_event *event)
     case MAITRED_RESERVE_STAGE_REQUESTED:
         return is_new || (previous != 0 && previous != MAITRED_RESERVE_STAGE_REQUESTED) ? MAIL_REQUESTED : MAIL_NONE;
     case MAITRED_RESERVE_STAGE_HELD:
-        if (previous == MAITRED_RESERVE_STAGE_REQUESTED)
-            return MAIL_APPROVED;
+        if (previous == MAITRED_RESERVE_STAGE_REQUESTED ||
+            (previous == MAITRED_RESERVE_STAGE_HELD && !by_guest && !by_nobody))
+            return MAIL_APPROVED; /* or the desk has changed what it approved */
         return previous == MAITRED_RESERVE_STAGE_WAITING || (previous == 0 && event->version > 1 && !by_guest)
                    ? MAIL_PLACE
                    : MAIL_NONE;

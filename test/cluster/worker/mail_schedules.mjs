@@ -84,6 +84,8 @@ test ("an approved request says what to do by when, and a move takes its hold ov
   }
   const { reservation, email, text } = await approved (50, { pay_later: true });
   assert.match (text, /Deposit: EUR 3.00[^]*pay the deposit by \w+ \d+/);
+  await ask ("reserve.Move", { reservation, items: [{ ...items (50)[0], agreed_price_minor: 2000 }] });
+  await until (() => mails.some (one => one.to === email && one.text.includes ("Deposit: EUR 6.00")), "the new price");
   await ask ("pay.Create", { payment: beside (id), about: reservation, way: "desk" });
   await mail (email, "your booking");
 

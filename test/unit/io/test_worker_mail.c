@@ -290,7 +290,9 @@ static void test_worker_mail__guests_hear_of_what_changes_for_them (void **state
     assert_int_equal (NEWS (CONFIRMED, CONFIRMED), MAIL_CHANGED);
     assert_int_equal (NEWS (CHECKED_IN, CONFIRMED), MAIL_NONE);
     assert_int_equal (NEWS (WAITING, HELD), MAIL_PLACE);
-    assert_int_equal (NEWS (HELD, HELD), MAIL_NONE);
+    assert_int_equal (NEWS (HELD, HELD), MAIL_APPROVED);
+    assert_false (mail_is_current (
+        MAIL_APPROVED, &(struct maitred_reservation){.state = MAITRE_HELD, .stage = MAITRED_RESERVE_STAGE_HELD}));
     assert_int_equal (NEWS (HELD, EXPIRED), MAIL_NONE);
     assert_int_equal (NEWS (REQUESTED, EXPIRED), MAIL_UNANSWERED);
 }
