@@ -4849,6 +4849,7 @@ const char schema_text[] =
     "  ? &(waive_fee: 6) => bool,\n"
     "  ? &(expected_total_minor: 7) => uint,\n"
     "  ? &(expected_fee_minor: 8) => uint,\n"
+    "  ? &(usual_terms: 9) => bool,\n"
     "}\n"
     "series-get-request = {\n"
     "  &(series: 1) => own-id,\n"

@@ -167,11 +167,16 @@ static const struct codec_field series_change_request_fields[] = {
      .offset = offsetof (struct series_change_request, expected_fee_minor), .element_size = sizeof (uint64_t),
      .optional = true, .has_offset = offsetof (struct series_change_request, has_expected_fee_minor),
      .min = UINT64_C (0), .max = UINT64_C (18446744073709551615)},
+    {.name = "usual_terms", .key = 9, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct series_change_request, usual_terms), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct series_change_request, has_usual_terms),
+     .min = UINT64_C (0), .max = UINT64_C (1)},
 };
 const struct codec_type series_change_request_type = {
     .name = "series_change_request",
     .fields = series_change_request_fields,
-    .field_count = 8,
+    .field_count = 9,
     .size = sizeof (struct series_change_request),
     .depth = 3,
     .rules = 4,

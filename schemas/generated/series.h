@@ -80,9 +80,11 @@ struct series_change_request {
     uint64_t expected_total_minor; /* the total that was shown; refuse (PRICE_CHANGED) if it is different now */
     bool has_expected_fee_minor;
     uint64_t expected_fee_minor; /* the same for the fees */
+    bool has_usual_terms;
+    bool usual_terms; /* for the desk, as in a move: the new dates get their usual deadlines and charges */
 };
 #define SERIES_CHANGE_REQUEST_SKIP_COUNT_MAX 53
-#define SERIES_CHANGE_REQUEST_ENCODED_MAX 655
+#define SERIES_CHANGE_REQUEST_ENCODED_MAX 657
 #define SERIES_CHANGE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVE_ITEM_ARENA_MAX \
     + 53 * sizeof (uint64_t) + ARENA_ALIGNMENT)

@@ -4070,6 +4070,7 @@ static const struct web_field series_change_request_fields[] = {
     {.name = "waive_fee", .doc = "only members of the provider may waive the fees", .form = WEB_PLAIN},
     {.name = "expected_total_minor", .doc = "the total that was shown; refuse (PRICE_CHANGED) if it is different now", .form = WEB_PLAIN},
     {.name = "expected_fee_minor", .doc = "the same for the fees", .form = WEB_PLAIN},
+    {.name = "usual_terms", .doc = "for the desk, as in a move: the new dates get their usual deadlines and charges", .form = WEB_PLAIN},
 };
 static const struct web_type series_change_request_web = {&series_change_request_type, series_change_request_fields, "Give either item or cancel."};
 

@@ -76,6 +76,26 @@ static void test_series__later_dates_follow_a_change (void **state)
     assert_int_equal (world_reservation (w, &first).version, 1);
 }
 
+static void test_series__the_desk_moves_it_with_the_usual_terms (void **state)
+{
+    (void) state;
+    struct cancel_step step = {
+        .has_hours_before = true, .hours_before = 24, .kind = TERMS_CHARGE_KIND_PERCENT, .value = 50};
+    struct patch_offer_request patch = {.offer = courts,
+        .has_terms = true,
+        .terms = {.has_cancellation = true, .cancellation = &step, .cancellation_count = 1}};
+    struct series_create_request request = tuesdays (3);
+    assert_ok (world_call (w, METHOD_NUMBER_CATALOG_PATCH_OFFER, &admin, &patch));
+    struct id id = reply_of (world_call (w, METHOD_NUMBER_SERIES_CREATE, &alice, &request)).dates[2].reservation;
+    struct series_change_request change = {.reservation = id,
+        .has_item = true,
+        .item = world_item (&courts, half_at (TUESDAY + 11, 19), 2, 1),
+        .has_usual_terms = true,
+        .usual_terms = true};
+    assert_ok (world_call (w, METHOD_NUMBER_SERIES_CHANGE, &desk, &change));
+    assert_int_equal (world_reservation (w, &id).cancellation[0].ends_ms, second_at (TUESDAY + 10, 19) * 1000);
+}
+
 static void test_series__members_have_their_price_and_limits (void **state)
 {
     (void) state;
@@ -274,6 +294,7 @@ int main (void)
     const struct CMUnitTest tests[] = {
         TEST (it_is_booked_whole_at_one_local_time),
         TEST (later_dates_follow_a_change),
+        TEST (the_desk_moves_it_with_the_usual_terms),
         TEST (members_have_their_price_and_limits),
         TEST (played_hours_do_not_count_against_the_limit),
         TEST (rain_cancels_without_a_fee),

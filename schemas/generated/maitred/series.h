@@ -70,6 +70,8 @@ struct maitred_series_change_request {
     uint64_t expected_total_minor; /* the total that was shown; refuse (PRICE_CHANGED) if it is different now */
     bool has_expected_fee_minor;
     uint64_t expected_fee_minor; /* the same for the fees */
+    bool has_usual_terms;
+    bool usual_terms; /* for the desk, as in a move: the new dates get their usual deadlines and charges */
 };
 
 struct maitred_series_get_request {
@@ -125,8 +127,9 @@ MAITRE_FIELDS maitred_series_change_request_fields[] = {
     {6, sizeof (bool), offsetof (struct maitred_series_change_request, waive_fee), offsetof (struct maitred_series_change_request, has_waive_fee), NULL},
     {7, sizeof (uint64_t), offsetof (struct maitred_series_change_request, expected_total_minor), offsetof (struct maitred_series_change_request, has_expected_total_minor), NULL},
     {8, sizeof (uint64_t), offsetof (struct maitred_series_change_request, expected_fee_minor), offsetof (struct maitred_series_change_request, has_expected_fee_minor), NULL},
+    {9, sizeof (bool), offsetof (struct maitred_series_change_request, usual_terms), offsetof (struct maitred_series_change_request, has_usual_terms), NULL},
 };
-MAITRE_LAYOUT maitred_series_change_request_layout = {sizeof (struct maitred_series_change_request), 8, maitred_series_change_request_fields};
+MAITRE_LAYOUT maitred_series_change_request_layout = {sizeof (struct maitred_series_change_request), 9, maitred_series_change_request_fields};
 MAITRE_FIELDS maitred_series_get_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_series_get_request, series), MAITRE_ALONE, NULL},
 };

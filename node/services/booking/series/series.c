@@ -282,6 +282,8 @@ static struct services_reply change_date (struct run *run, struct series_date *d
             .items_count = 1,
             .has_unit = unit.len > 0,
             .unit = unit,
+            .has_usual_terms = request->usual_terms,
+            .usual_terms = request->usual_terms,
             .has_waive_fee = request->waive_fee,
             .waive_fee = request->waive_fee});
 }

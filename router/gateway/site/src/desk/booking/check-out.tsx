@@ -14,7 +14,15 @@ import { InvoiceWarning } from "../money/invoices";
 import { needsAttention } from "../money/methods";
 import { PaymentRow } from "../money/payment-row";
 import { TakePayment } from "../money/take-payment";
-import { momentText, owedTotal, periodText, typesText, unitsText, type Booking, type Item } from "../shared/bookings";
+import {
+  bookedPeriodText,
+  momentText,
+  owedTotal,
+  typesText,
+  unitsText,
+  type Booking,
+  type Item,
+} from "../shared/bookings";
 import { currentQuote } from "../shared/quote";
 
 export interface TaskProps {
@@ -51,6 +59,11 @@ function Shorten({ booking, end }: { booking: Booking; end: string }) {
           {t("Charge only the nights used: {amount}", { amount: money(quote.total_minor, quote.currency) })}
         </ActionButton>
       </p>
+      {booking.fee_minor ? (
+        <p>
+          {t("Fees for changes, cancellation or no-show")}: {money(booking.fee_minor, quote.currency)}
+        </p>
+      ) : null}
       <InvoiceWarning about={id} />
     </>
   );
@@ -74,7 +87,9 @@ export function CheckOut({ booking, onClose }: TaskProps) {
   };
   return (
     <>
-      <p>{[unitsText(booking), typesText(booking), periodText(booking, provider.zone)].filter(Boolean).join(" · ")}</p>
+      <p>
+        {[unitsText(booking), typesText(booking), bookedPeriodText(booking, provider.zone)].filter(Boolean).join(" · ")}
+      </p>
       {isDay(to) && to > day && to <= end && (
         <p class="notice info">
           {t("The guest leaves without staying the night. One night is charged, and the total is {amount}.", {

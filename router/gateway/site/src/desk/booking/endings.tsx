@@ -8,7 +8,8 @@ import { money } from "@/lib/money";
 import { ErrorMessage, Form } from "@/ui/action";
 import { Checkbox, SelectField } from "@/ui/fields";
 import { toast } from "@/ui/toast";
-import { momentText, periodText, typesText, unitWord } from "../shared/bookings";
+import { InvoiceWarning } from "../money/invoices";
+import { bookedPeriodText, momentText, typesText, unitWord } from "../shared/bookings";
 import { currentQuote } from "../shared/quote";
 import type { TaskProps } from "./check-out";
 
@@ -29,7 +30,7 @@ export function Cancel({ booking, onClose }: TaskProps) {
   return (
     <Form onSubmit={cancel} submit={submit} danger disabled={!quote}>
       <p>
-        {typesText(booking)} · {periodText(booking, zone)}
+        {typesText(booking)} · {bookedPeriodText(booking, zone)}
       </p>
       <ErrorMessage error={query.error} />
       {quote && (
@@ -39,6 +40,7 @@ export function Cancel({ booking, onClose }: TaskProps) {
           {t("Anything paid beyond what is owed is refunded.")}
         </p>
       )}
+      <InvoiceWarning about={id} />
       {(fee > 0 || waive) && <Checkbox label={t("Waive the fee")} value={waive} onChange={setWaive} />}
     </Form>
   );
@@ -82,6 +84,7 @@ export function NoShow({ booking, onClose }: TaskProps) {
           onChange={setFree}
         />
       )}
+      <InvoiceWarning about={id} />
       {(owed > 0 || waive) && <Checkbox label={t("Waive the fee")} value={waive} onChange={setWaive} />}
     </Form>
   );

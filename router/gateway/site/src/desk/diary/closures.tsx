@@ -67,7 +67,7 @@ function AffectedList({ affected: { bookings, remaining, kept }, offers }: { aff
       )}
       <p class="notice warning">
         {t(
-          "Nobody pays a fee. Online payments are refunded, and the diary lists what you have to hand back. Guests who gave an e-mail address are notified.",
+          "Nobody pays a fee for this. Online payments are refunded, and the diary lists what you have to hand back. Guests who gave an e-mail address are notified.",
         )}
       </p>
     </>

@@ -22,7 +22,7 @@ import { percent } from "./methods";
 type Invoice = Schemas["Invoice"];
 type Further = { id: string; text: string };
 
-const MATCHES_MAX = 8;
+const MATCHES_MAX = 53; // all dates of a series
 
 function FurtherBookings({
   about,
@@ -43,6 +43,7 @@ function FurtherBookings({
   );
   const found = (query.data ?? [])
     .filter(({ id }) => id !== about && !value.some(one => one.id === id))
+    .toSorted((a, b) => (a.from ?? "").localeCompare(b.from ?? ""))
     .map(({ id, name, reference, from }) => ({
       id,
       text: dotted(name, from && formatShortDay(from, zone), reference),

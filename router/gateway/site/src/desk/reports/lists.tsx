@@ -77,7 +77,7 @@ async function saveInvoices(span: Span) {
     [t("Buyer's VAT number"), row => row.buyer_tax_number],
     [t("VAT rate"), row => percent(row.tax_rate)],
     [t("Net"), row => csvAmount(row.net_minor, row.currency)],
-    ["VAT", row => csvAmount(row.tax_minor, row.currency)],
+    [t("VAT"), row => csvAmount(row.tax_minor, row.currency)],
     [t("Gross"), row => csvAmount(row.amount_minor, row.currency)],
     [t("Currency"), row => row.currency],
   ];

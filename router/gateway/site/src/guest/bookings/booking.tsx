@@ -53,6 +53,14 @@ function Payment({ booking, expanded, bills }: Props) {
     <section class="card stack">
       <h2>{t("Price and payment")}</h2>
       {!isOver && <PriceLines zone={providers[0]?.zone} lines={lines} total={total} currency={currency} />}
+      {isOver &&
+        lines
+          .filter(line => line.kind === "charge" && !line.voided_at)
+          .map((line, index) => (
+            <dl key={index} class="user-text">
+              <Amount label={line.name} amount={money(line.amount_minor, currency)} />
+            </dl>
+          ))}
       {fee > 0 && (
         <dl>
           <Amount label={t("Fees for cancelling or changing")} amount={money(fee, currency)} />

@@ -41,7 +41,11 @@ function ChangeDialog({
     unit: lockedUnit(booking, offers),
     skip: [],
   });
-  const request = cancel ? { ...draft, item: undefined, unit: undefined, cancel } : draft;
+  const [keepTerms, setKeepTerms] = useState(false);
+  const mayKeepTerms = mayWaive && !cancel && (draft.item.from !== present.from || draft.item.to !== present.to);
+  const request = cancel
+    ? { ...draft, item: undefined, unit: undefined, cancel }
+    : { ...draft, usual_terms: (mayKeepTerms && !keepTerms) || undefined };
   const query = useQuery(() => ask("/v1/reservations/{id}/series/quote", { id }, request), [id, request], {
     keepPrevious: true,
   });
@@ -90,6 +94,14 @@ function ChangeDialog({
                   amount={money(series.fee_minor, series.currency)}
                 />
               </dl>
+              {mayKeepTerms && (
+                <Checkbox
+                  label={t("The guest did not ask for this")}
+                  hint={t("Cancelling then costs no more than before, and stays free for as long.")}
+                  value={keepTerms}
+                  onChange={setKeepTerms}
+                />
+              )}
               {mayWaive && (draft.waive_fee || series.fee_minor > 0) && (
                 <Checkbox label={t("Waive the fee")} {...bind("waive_fee")} />
               )}

@@ -7,7 +7,7 @@ import type { Order } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Badge, Empty, Loaded, Page } from "@/ui/page";
-import { lineName } from "../order/lines";
+import { lineName, RefundedBadge } from "../order/lines";
 import { fullAddress, nearTime, orderHandover } from "../order/words";
 import { numberOf, readDueOrders, StateBadge } from "../orders/describe";
 import { OrderSteps } from "../orders/steps";
@@ -34,7 +34,15 @@ function Delivery({ order }: { order: Order }) {
         </a>
       )}
       {note && <p class="notice user-text">{note}</p>}
-      <p class="muted">{order.lines.map(line => `${line.quantity} × ${lineName(line)}`).join(", ")}</p>
+      <p class="muted">
+        {order.lines.map((line, index) => (
+          <span key={index}>
+            {index > 0 && ", "}
+            {line.quantity} × {lineName(line)}
+            <RefundedBadge line={line} />
+          </span>
+        ))}
+      </p>
       <p class="delivery-money">
         {due_minor ? (
           <Badge tone="warning">{t("Collect {amount}", { amount: money(due_minor, order.currency) })}</Badge>

@@ -7,7 +7,7 @@ import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Form } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
-import { NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
+import { Checkbox, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
 import { toast } from "@/ui/toast";
 import { readArrival, readOtherArrival } from "../table/times";
 import type { Party, Service } from "./service";
@@ -76,6 +76,7 @@ export function ChangeParty({ party, service: { types, covers }, onDone }: Props
     minutes: ((Date.parse(party.to) - Date.parse(party.from)) / 60_000) as number | undefined,
     people: item.people,
     offer: item.offer,
+    waive_fee: false,
   });
   const type = types.find(({ id }) => id === draft.offer);
   const resize = (people: number | undefined) => {
@@ -89,7 +90,12 @@ export function ChangeParty({ party, service: { types, covers }, onDone }: Props
       ? readOtherArrival(provider, party.from, draft.time)
       : readArrival(provider, draft.day, draft.time));
     const moved = { ...item, offer: draft.offer, from, to: addMinutes(from, draft.minutes ?? 0), people: draft.people };
-    const request = { items: reservation.items.map(one => (one === item ? moved : one)), version: reservation.version };
+    const request = {
+      items: reservation.items.map(one => (one === item ? moved : one)),
+      version: reservation.version,
+      waive_fee: draft.waive_fee || undefined,
+      usual_terms: Date.parse(from) !== Date.parse(party.from) || undefined,
+    };
     const { total_minor, fee_minor, currency } = await ask("/v1/reservations/{id}/move/quote", { id }, request);
     const fee =
       fee_minor > 0 ? ` ${t("The change costs a fee of {amount}.", { amount: money(fee_minor, currency) })}` : "";
@@ -112,6 +118,7 @@ export function ChangeParty({ party, service: { types, covers }, onDone }: Props
         <NumberField label={t("Guests")} min={1} value={draft.people} onChange={resize} />
         <SelectField label={t("Size of table")} options={types.map(({ id, name }) => [id, name])} {...bind("offer")} />
       </div>
+      {reservation.total_minor > 0 && <Checkbox label={t("Waive the fee")} {...bind("waive_fee")} />}
     </Form>
   );
 }

@@ -12,9 +12,10 @@ interface Props {
   onOpen: (party: Party) => void;
 }
 
-const Deposit = ({ reservation: { total_minor, due_minor, currency } }: { reservation: Reservation }) => (
+const Deposit = ({ reservation: { total_minor, fee_minor, due_minor, currency } }: { reservation: Reservation }) => (
   <Badge tone={due_minor ? "warning" : "success"}>
     {t("Deposit {amount}", { amount: money(total_minor, currency) })}
+    {fee_minor ? ` + ${t("Fee")} ${money(fee_minor, currency)}` : ""}
     {due_minor ? `, ${t("{amount} unpaid", { amount: money(due_minor, currency) })}` : ""}
   </Badge>
 );
