@@ -130,6 +130,14 @@ static void test_pause__binds_customers_and_ends_by_itself (void **state)
     assert_int_equal (pause_for (&cook, 20), STATUS_OK);
     assert_refused (place (&ann, soup, 1, 0), STATUS_FAILED_PRECONDITION, "SHUT");
     assert_int_equal (w->refusal.opens_ms, at (0, 12, 20));
+    struct order_quote_request asked = {
+        .provider = provider, .lines = &(struct order_line){.offer = soup, .quantity = 1}, .lines_count = 1};
+    for (int by_desk = 0; by_desk < 2; by_desk++) {
+        struct order_quote_reply quoted;
+        assert_int_equal (world_read (w, METHOD_NUMBER_ORDER_QUOTE, by_desk ? &cook : &ann, &asked), STATUS_OK);
+        world_reply (w, &order_quote_reply_type, &quoted);
+        assert_int_equal (quoted.orderable, by_desk);
+    }
     assert_int_equal (get_menu ((struct menu_get_request){0}).times[0], at (0, 12, 30));
     order_for (soup, 1, at (0, 12, 20));
     assert_int_equal (place (&cook, soup, 1, 0), STATUS_OK);

@@ -62,6 +62,14 @@ export const scheduleRoutes = {
       assert.deepEqual ([option.item.from, option.total_minor, units.map (i => json.units[i])], [at (19)[2], 1500, ["Court 1"]]);
     } };
   },
+  get_class_sessions: async () => {
+    const { id } = await post ("/v1/offers", { provider: (await club ()).provider, kind: "sport", name: "Beginners", capacity: 8,
+      currency: "EUR", bucket_kind: "hour", from: `${year}-01-01T00:00Z`, to: `${year}-12-01T00:00Z`,
+      use: { resources: ["Court 1"], sessions: [{ days: ["tuesday"], from_minute: 18 * 60, to_minute: 19 * 60 }] } });
+    const path = `/v1/offers/${id}/sessions?day=${days[0]}`;
+    return { path: `${path}&days=15`, wrong: { path: `${path}&days=46`, field: "days" },
+      check: json => assert.deepEqual (json.sessions.map (one => Date.parse (one.starts_at)), at (18).map (Date.parse)) };
+  },
   create_series: newSeries ("/v1/series"),
   quote_series: async () => ({ ...await newSeries ("/v1/series/quote") (), repeats: false }),
   get_series: async () => ({ path: `/v1/series/${(await bookedClub ()).series.id}`, token: admin,

@@ -224,7 +224,6 @@ static void quote (struct service_call *call)
     if (!request->has_order && !timing.chosen) {
         reply.opens_ms = order_kitchen_opens (&kitchen, call->time_ms);
         reply.has_opens_ms = reply.opens_ms > call->time_ms;
-        reply.orderable = reply.orderable && !reply.has_opens_ms;
     }
     reply.has_decimals = true;
     reply.decimals = offer_decimals (reply.currency);

@@ -157,7 +157,7 @@ export function CloseDialog({ offers, day, onClose }: { offers: Offer[]; day: st
           />
           <TextField label={t("From")} hint={t("Empty: the start of the day.")} type="time" {...bind("start")} />
           <DayField label={t("Last day")} min={draft.first} {...bind("last")} />
-          <TextField label={t("Until")} hint={t("Empty: midnight.")} type="time" {...bind("end")} />
+          <TextField label={t("Until")} hint={t("Empty: the end of the day.")} type="time" {...bind("end")} />
         </div>
         {offers.length > 1 && (
           <fieldset>

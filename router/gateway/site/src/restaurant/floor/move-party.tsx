@@ -94,7 +94,7 @@ export function ChangeParty({ party, service: { types, covers }, onDone }: Props
       items: reservation.items.map(one => (one === item ? moved : one)),
       version: reservation.version,
       waive_fee: draft.waive_fee || undefined,
-      usual_terms: Date.parse(from) !== Date.parse(party.from) || undefined,
+      usual_terms: Date.parse(from) !== Date.parse(party.from) || draft.people !== item.people || undefined,
     };
     const { total_minor, fee_minor, currency } = await ask("/v1/reservations/{id}/move/quote", { id }, request);
     const fee =
