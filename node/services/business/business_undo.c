@@ -50,7 +50,7 @@ static void undo_cancellation (
         set_problem (shown, UNDO_OUTCOME_CONFLICT, "SEVERAL_SHARDS",
             "the booking includes other providers; reinstate it by itself, or book your items again");
     else
-        set_result (shown, draft_run (call, METHOD_NUMBER_RESERVE_REINSTATE, reserve_reinstate_apply,
+        set_result (shown, draft_run (call, METHOD_NUMBER_RESERVE_REINSTATE, units_reinstate_apply,
                                &(struct reserve_attend_request){.reservation = change->subject}));
 }
 

@@ -195,7 +195,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_RESERVE_CHECK_OUT] = {.apply = reserve_check_out_apply},
     [METHOD_NUMBER_RESERVE_NO_SHOW] = {.apply = reserve_no_show_apply},
     [METHOD_NUMBER_RESERVE_UNDO] = {.apply = reserve_undo_apply},
-    [METHOD_NUMBER_RESERVE_REINSTATE] = {.apply = reserve_reinstate_apply, .prepare = reserve_reinstate_prepare},
+    [METHOD_NUMBER_RESERVE_REINSTATE] = {.apply = units_reinstate_apply, .prepare = reserve_reinstate_prepare},
     [METHOD_NUMBER_RESERVE_GET] = {.read = reserve_get_read},
     [METHOD_NUMBER_RESERVE_GUEST_KEY] = {.read = reserve_guest_key_read},
     [METHOD_NUMBER_RESERVE_LIST] = {.read = reserve_list_read},

@@ -63,7 +63,7 @@ export const scheduleRoutes = {
     } };
   },
   get_class_sessions: async () => {
-    const { id } = await post ("/v1/offers", { provider: (await club ()).provider, kind: "sport", name: "Beginners", capacity: 8,
+    const { id } = await post ("/v1/offers", { provider: (await club ()).provider, kind: "sport", name: "Beginners", capacity: 8, price_minor: 500,
       currency: "EUR", bucket_kind: "hour", from: `${year}-01-01T00:00Z`, to: `${year}-12-01T00:00Z`,
       use: { resources: ["Court 1"], sessions: [{ days: ["tuesday"], from_minute: 18 * 60, to_minute: 19 * 60 }] } });
     const path = `/v1/offers/${id}/sessions?day=${days[0]}`;

@@ -72,7 +72,6 @@ service_apply reserve_check_out_apply;
 service_apply reserve_no_show_apply;
 service_apply reserve_undo_apply;
 service_prepare reserve_reinstate_prepare;
-service_apply reserve_reinstate_apply;
 service_apply reserve_get_read;
 service_apply reserve_guest_key_read;
 service_apply reserve_list_read;

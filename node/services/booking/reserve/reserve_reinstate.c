@@ -3,15 +3,11 @@
 #include "node/services/booking/reserve/reserve_reinstate.h"
 
 #include "node/services/base/rights.h"
-#include "node/services/base/trial/draft.h"
 #include "node/services/booking/reserve/reserve_deposit.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/booking/reserve/reserve_units.h"
-#include "node/services/inventory/unit_calls/unit_calls.h"
 #include "node/services/pricing/promotion.h"
-
-#define RESTORED_UNITS_MAX 16 /* each may need a search of the plan */
 
 /* False after refusing. */
 static bool may_reinstate (struct service_call *call, const struct reservation *cancelled)
@@ -93,38 +89,21 @@ static bool take_parts (struct service_call *call, struct reservation *booked)
            reserve_parts_add (call, &shares, booked);
 }
 
-/* A stay whose unit has been taken meanwhile keeps the one that it has just been given. */
-static void restore_units (struct service_call *call, const struct id *reservation)
-{
-    struct unit_assignment *locked = NULL;
-    size_t count = reserve_units_take_locked (call, reservation, &locked), mark = call->arena->used;
-    for (size_t i = 0; i < count && i < RESTORED_UNITS_MAX && !call->damaged; i++, call->arena->used = mark)
-        if (locked[i].units_count > 0)
-            (void) draft_run (call, METHOD_NUMBER_UNITS_ASSIGN, units_assign_apply,
-                &(struct units_assign_request){.reservation = *reservation,
-                    .units = locked[i].units,
-                    .units_count = locked[i].units_count,
-                    .has_stay = true,
-                    .stay = locked[i].stay});
-}
-
-void reserve_reinstate_apply (struct service_call *call)
+bool reserve_reinstate (struct service_call *call, struct reservation *booked)
 {
     const struct reserve_attend_request *request = call->request;
-    struct reservation booked;
     struct reserve_part part;
-    if (!reserve_check_attend (call) || !reserve_open_part (call, &request->reservation, &booked, &part) ||
-        !reserve_has_version (call, &booked, request->has_version, request->version) ||
-        !may_reinstate (call, &booked) || !take_parts (call, &booked))
-        return;
-    struct counter_plan *plan = counter_plan_new (call, &booked.customer);
-    if (reserve_reinstate_open (call, &booked, plan) == NULL || !reserve_units_check (call, &booked))
-        return;
+    if (!reserve_check_attend (call) || !reserve_open_part (call, &request->reservation, booked, &part) ||
+        !reserve_has_version (call, booked, request->has_version, request->version) || !may_reinstate (call, booked) ||
+        !take_parts (call, booked))
+        return false;
+    struct counter_plan *plan = counter_plan_new (call, &booked->customer);
+    if (reserve_reinstate_open (call, booked, plan) == NULL || !reserve_units_check (call, booked))
+        return false;
     counter_plan_commit (plan);
-    stay_reinstate (call, &booked);
-    reserve_enter (call, &booked, RESERVE_STATE_CONFIRMED, &call->principal.id);
-    reserve_price_follow_tax (call, &booked);
-    reserve_store (call, &booked);
-    restore_units (call, &booked.reservation);
-    reserve_answer (call, &booked);
+    stay_reinstate (call, booked);
+    reserve_enter (call, booked, RESERVE_STATE_CONFIRMED, &call->principal.id);
+    reserve_price_follow_tax (call, booked);
+    reserve_store (call, booked);
+    return true;
 }

@@ -11,4 +11,7 @@
 struct reserve_basket *reserve_reinstate_open (
     struct service_call *call, const struct reservation *cancelled, struct counter_plan *plan);
 
+/* Does the work of reserve.Reinstate, and leaves the answer to the caller. False after refusing. */
+bool reserve_reinstate (struct service_call *call, struct reservation *booked);
+
 #endif

@@ -69,4 +69,6 @@ size_t units_adoption_commit (
 bool units_adoption_is_due (struct state *state);
 void units_adoption_step (struct service_call *call);
 
+service_apply units_reinstate_apply;
+
 #endif
