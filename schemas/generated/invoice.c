@@ -1068,11 +1068,17 @@ static const struct codec_field invoice_list_request_fields[] = {
      .optional = true, .has_offset = offsetof (struct invoice_list_request, has_with_logo),
      .rules = 4,
      .min = UINT64_C (0), .max = UINT64_C (1)},
+    {.name = "to_replace", .key = 402, .kind = CODEC_BOOL,
+     .expected = "must be true or false",
+     .offset = offsetof (struct invoice_list_request, to_replace), .element_size = sizeof (bool),
+     .optional = true, .has_offset = offsetof (struct invoice_list_request, has_to_replace),
+     .rules = 4,
+     .min = UINT64_C (0), .max = UINT64_C (1)},
 };
 const struct codec_type invoice_list_request_type = {
     .name = "invoice_list_request",
     .fields = invoice_list_request_fields,
-    .field_count = 10,
+    .field_count = 11,
     .size = sizeof (struct invoice_list_request),
     .depth = 1,
     .rules = 4,

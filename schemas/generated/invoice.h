@@ -455,8 +455,10 @@ struct invoice_list_request {
     bool unpaid; /* only invoices of which something is left to pay */
     bool has_with_logo;
     bool with_logo; /* a provider's first document on each page has its logo */
+    bool has_to_replace;
+    bool to_replace; /* only reversed invoices for which no new one is issued yet, although something is left to invoice */
 };
-#define INVOICE_LIST_REQUEST_ENCODED_MAX 693
+#define INVOICE_LIST_REQUEST_ENCODED_MAX 697
 #define INVOICE_LIST_REQUEST_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type invoice_list_request_type;
 

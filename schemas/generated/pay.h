@@ -177,12 +177,14 @@ struct payment {
     uint64_t from_till_minor; /* stored only: card refunds that the desk paid out of its till */
     bool has_queued_minor;
     uint64_t queued_minor; /* stored only: a further refund, which begins when the pending one is done */
+    bool has_taken_minor;
+    uint64_t taken_minor; /* stored only: of a desk payment: what was due then, so it is no change */
     bool has_invoice;
     uint64_t invoice; /* the number of the invoice that it is for */
 };
 #define PAYMENT_STEPS_COUNT_MAX 64
 #define PAYMENT_REVERSALS_COUNT_MAX 32
-#define PAYMENT_ENCODED_MAX 25301
+#define PAYMENT_ENCODED_MAX 25313
 #define PAYMENT_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct pay_step) + ARENA_ALIGNMENT \
     + 32 * sizeof (struct pay_reversal) + ARENA_ALIGNMENT)
@@ -414,7 +416,7 @@ extern const struct codec_type pay_get_request_type;
 struct pay_get_reply {
     struct payment payment;
 };
-#define PAY_GET_REPLY_ENCODED_MAX 25303
+#define PAY_GET_REPLY_ENCODED_MAX 25315
 #define PAY_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * PAYMENT_ARENA_MAX)
 extern const struct codec_type pay_get_reply_type;
@@ -442,7 +444,7 @@ struct pay_bill_reply {
 #define PAY_BILL_REPLY_PAYMENTS_COUNT_MAX 32
 #define PAY_BILL_REPLY_BILLS_COUNT_MAX 64
 #define PAY_BILL_REPLY_PARTS_COUNT_MAX 32
-#define PAY_BILL_REPLY_ENCODED_MAX 822212
+#define PAY_BILL_REPLY_ENCODED_MAX 822596
 #define PAY_BILL_REPLY_ARENA_MAX (UINT64_C (0) \
     + 32 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 32 * PAYMENT_ARENA_MAX \
@@ -479,7 +481,7 @@ struct pay_list_reply {
     uint64_t missing_shards; /* with `partial`: the number of shards that this page leaves out */
 };
 #define PAY_LIST_REPLY_PAYMENTS_COUNT_MAX 1000
-#define PAY_LIST_REPLY_ENCODED_MAX 25301615
+#define PAY_LIST_REPLY_ENCODED_MAX 25313615
 #define PAY_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct payment) + ARENA_ALIGNMENT \
     + 1000 * PAYMENT_ARENA_MAX)

@@ -2413,6 +2413,7 @@ const char schema_text[] =
     "  ? &(page_token: 8) => page-token,\n"
     "  ? &(unpaid: 400) => bool .feature \"rules-4\",\n"
     "  ? &(with_logo: 401) => bool .feature \"rules-4\",\n"
+    "  ? &(to_replace: 402) => bool .feature \"rules-4\",\n"
     "}\n"
     "invoice-list-reply = {\n"
     "  &(invoices: 1) => [0*1000 invoice],\n"
@@ -3202,6 +3203,7 @@ const char schema_text[] =
     "  ? &(given_minor: 401) => minor-units .feature [\"rules-4\", \"stored-only\"],\n"
     "  ? &(from_till_minor: 402) => minor-units .feature [\"rules-4\", \"stored-only\"],\n"
     "  ? &(queued_minor: 403) => minor-units .feature [\"rules-4\", \"stored-only\"],\n"
+    "  ? &(taken_minor: 404) => minor-units .feature [\"rules-4\", \"stored-only\"],\n"
     "  ? &(invoice: 460) => uint .feature \"rules-4\",\n"
     "}\n"
     "bill = {\n"
@@ -5468,6 +5470,10 @@ const char schema_text[] =
     "  &(version: 16) => uint,\n"
     "  ? &(overdue: 480) => bool .feature \"rules-4\",\n"
     "}\n"
+    "plan-unavailable = {\n"
+    "  &(unit: 1) => unit-name,\n"
+    "  &(positions: 2) => [1*4096 0..4095],\n"
+    "}\n"
     "units-plan-reply = {\n"
     "  &(day: 1) => day-number,\n"
     "  &(days: 2) => 1..62,\n"
@@ -5476,6 +5482,7 @@ const char schema_text[] =
     "  &(stays: 5) => [0*1000 plan-stay],\n"
     "  &(blocks: 6) => [0*1000 unit-block],\n"
     "  ? &(page_token: 7) => page-token,\n"
+    "  ? &(unavailable: 480) => [1*1000 plan-unavailable] .feature \"rules-4\",\n"
     "}\n"
     "method-units-add = [ \"units.Add\", 114, units-add-request, units-change-reply, \"write\", \"id:offer\" ] .feature \"rules-3\"\n"
     "method-units-update = [ \"units.Update\", 115, units-update-request, units-update-reply, \"write\", \"id:provider\" ] .feature \"rules-3\"\n"
@@ -6103,6 +6110,7 @@ const struct codec_type *const codec_types[] = {
     &placement_request_type,
     &plan_offer_type,
     &plan_stay_type,
+    &plan_unavailable_type,
     &policy_type,
     &portal_event_type,
     &postcode_record_type,
@@ -6377,7 +6385,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 694;
+const size_t codec_types_count = 695;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

@@ -862,6 +862,30 @@ const struct codec_type plan_stay_type = {
     .arena_max = PLAN_STAY_ARENA_MAX,
 };
 
+static const struct codec_field plan_unavailable_fields[] = {
+    {.name = "unit", .key = 1, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..40 bytes",
+     .offset = offsetof (struct plan_unavailable, unit), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (1), .max = UINT64_C (40)},
+    {.name = "positions", .key = 2, .kind = CODEC_UINT,
+     .expected = "must be 0..4095",
+     .offset = offsetof (struct plan_unavailable, positions), .element_size = sizeof (uint64_t),
+     .array = true, .count_offset = offsetof (struct plan_unavailable, positions_count),
+     .count_min = 1, .count_max = 4096,
+     .count_expected = "must have 1..4096 elements",
+     .min = UINT64_C (0), .max = UINT64_C (4095)},
+};
+const struct codec_type plan_unavailable_type = {
+    .name = "plan_unavailable",
+    .fields = plan_unavailable_fields,
+    .field_count = 2,
+    .size = sizeof (struct plan_unavailable),
+    .depth = 1,
+    .required = UINT64_C (0x3),
+    .encoded_max = PLAN_UNAVAILABLE_ENCODED_MAX,
+    .arena_max = PLAN_UNAVAILABLE_ARENA_MAX,
+};
+
 static const struct codec_field units_plan_reply_fields[] = {
     {.name = "day", .key = 1, .kind = CODEC_UINT,
      .expected = "must be 0..3652058",
@@ -904,11 +928,20 @@ static const struct codec_field units_plan_reply_fields[] = {
      .offset = offsetof (struct units_plan_reply, page_token), .element_size = sizeof (struct bytes),
      .optional = true, .has_offset = offsetof (struct units_plan_reply, has_page_token),
      .min = UINT64_C (0), .max = UINT64_C (600)},
+    {.name = "unavailable", .key = 480, .kind = CODEC_MAP,
+     .expected = "must be a map",
+     .offset = offsetof (struct units_plan_reply, unavailable), .element_size = sizeof (struct plan_unavailable),
+     .optional = true, .has_offset = offsetof (struct units_plan_reply, has_unavailable),
+     .array = true, .count_offset = offsetof (struct units_plan_reply, unavailable_count),
+     .count_min = 1, .count_max = 1000,
+     .count_expected = "must have 1..1000 elements",
+     .rules = 4,
+     .type = &plan_unavailable_type},
 };
 const struct codec_type units_plan_reply_type = {
     .name = "units_plan_reply",
     .fields = units_plan_reply_fields,
-    .field_count = 7,
+    .field_count = 8,
     .size = sizeof (struct units_plan_reply),
     .depth = 2,
     .rules = 4,

@@ -353,6 +353,18 @@ struct plan_stay {
 #define PLAN_STAY_ARENA_MAX (UINT64_C (0))
 extern const struct codec_type plan_stay_type;
 
+/* When a unit cannot be sold because of a closure, a buffer, or another offer that takes it. */
+struct plan_unavailable {
+    struct bytes unit;
+    uint64_t *positions; /* 1..4096; in its offer's `free` */
+    size_t positions_count;
+};
+#define PLAN_UNAVAILABLE_POSITIONS_COUNT_MAX 4096
+#define PLAN_UNAVAILABLE_ENCODED_MAX 12336
+#define PLAN_UNAVAILABLE_ARENA_MAX (UINT64_C (0) \
+    + 4096 * sizeof (uint64_t) + ARENA_ALIGNMENT)
+extern const struct codec_type plan_unavailable_type;
+
 /* Each offer comes before its units, and each unit before its stays and blocks: on the same page or an earlier one. */
 struct units_plan_reply {
     uint64_t day;
@@ -367,18 +379,24 @@ struct units_plan_reply {
     size_t blocks_count;
     bool has_page_token;
     struct bytes page_token;
+    bool has_unavailable;
+    struct plan_unavailable *unavailable; /* 1..1000 */
+    size_t unavailable_count;
 };
 #define UNITS_PLAN_REPLY_OFFERS_COUNT_MAX 16
 #define UNITS_PLAN_REPLY_UNITS_COUNT_MAX 1000
 #define UNITS_PLAN_REPLY_STAYS_COUNT_MAX 1000
 #define UNITS_PLAN_REPLY_BLOCKS_COUNT_MAX 1000
-#define UNITS_PLAN_REPLY_ENCODED_MAX 1027804
+#define UNITS_PLAN_REPLY_UNAVAILABLE_COUNT_MAX 1000
+#define UNITS_PLAN_REPLY_ENCODED_MAX 13363810
 #define UNITS_PLAN_REPLY_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct plan_offer) + ARENA_ALIGNMENT \
     + 16 * PLAN_OFFER_ARENA_MAX \
     + 1000 * sizeof (struct unit) + ARENA_ALIGNMENT \
     + 1000 * sizeof (struct plan_stay) + ARENA_ALIGNMENT \
-    + 1000 * sizeof (struct unit_block) + ARENA_ALIGNMENT)
+    + 1000 * sizeof (struct unit_block) + ARENA_ALIGNMENT \
+    + 1000 * sizeof (struct plan_unavailable) + ARENA_ALIGNMENT \
+    + 1000 * PLAN_UNAVAILABLE_ARENA_MAX)
 extern const struct codec_type units_plan_reply_type;
 
 #endif

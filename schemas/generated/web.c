@@ -2086,6 +2086,7 @@ static const struct web_field invoice_list_request_fields[] = {
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
     {.name = "unpaid", .doc = "only invoices of which something is left to pay", .form = WEB_PLAIN},
     {.name = "with_logo", .doc = "a provider's first document on each page has its logo", .form = WEB_PLAIN},
+    {.name = "to_replace", .doc = "only reversed invoices for which no new one is issued yet, although something is left to invoice", .form = WEB_PLAIN},
 };
 static const struct web_type invoice_list_request_web = {&invoice_list_request_type, invoice_list_request_fields, ""};
 
@@ -2866,6 +2867,7 @@ static const struct web_field payment_fields[] = {
     {.name = "given_minor", .doc = "stored only: its voluntary refunds", .form = WEB_PLAIN},
     {.name = "from_till_minor", .doc = "stored only: card refunds that the desk paid out of its till", .form = WEB_PLAIN},
     {.name = "queued_minor", .doc = "stored only: a further refund, which begins when the pending one is done", .form = WEB_PLAIN},
+    {.name = "taken_minor", .doc = "stored only: of a desk payment: what was due then, so it is no change", .form = WEB_PLAIN},
     {.name = "invoice", .doc = "the number of the invoice that it is for", .form = WEB_PLAIN},
 };
 static const struct web_type payment_web = {&payment_type, payment_fields, ""};
@@ -4470,6 +4472,12 @@ static const struct web_field plan_stay_fields[] = {
 };
 static const struct web_type plan_stay_web = {&plan_stay_type, plan_stay_fields, "A stay in one unit. A party at several tables has a row for each, and so has a guest who changed rooms."};
 
+static const struct web_field plan_unavailable_fields[] = {
+    {.name = "unit", .doc = "", .form = WEB_PLAIN},
+    {.name = "positions", .doc = "in its offer's `free`", .form = WEB_PLAIN},
+};
+static const struct web_type plan_unavailable_web = {&plan_unavailable_type, plan_unavailable_fields, "When a unit cannot be sold because of a closure, a buffer, or another offer that takes it."};
+
 static const struct web_field units_plan_reply_fields[] = {
     {.name = "day", .doc = "", .form = WEB_DAY},
     {.name = "days", .doc = "", .form = WEB_PLAIN},
@@ -4478,6 +4486,7 @@ static const struct web_field units_plan_reply_fields[] = {
     {.name = "stays", .doc = "", .form = WEB_PLAIN, .type = &plan_stay_web},
     {.name = "blocks", .doc = "", .form = WEB_PLAIN, .type = &unit_block_web},
     {.name = "page_token", .doc = "", .form = WEB_TOKEN},
+    {.name = "unavailable", .doc = "", .form = WEB_PLAIN, .type = &plan_unavailable_web},
 };
 static const struct web_type units_plan_reply_web = {&units_plan_reply_type, units_plan_reply_fields, "Each offer comes before its units, and each unit before its stays and blocks: on the same page or an earlier one."};
 

@@ -146,3 +146,13 @@ says() {
   healthy
   maitre cluster reconcile
 }
+
+@test "the plan shows the courts that a class or a closure takes" {
+  business sports_club Panke
+  sell sport Tennis
+  maitre units add Tennis A B
+  sell sport Drill --resources B --sessions "tue 18:00-19:00"
+  maitre catalog close Panke "$(on 0) 10:00" "$(on 0) 12:00" --yes
+  same '[[2,0,0,2],["A",[10,11]],["B",[10,11,18]]]' "$(call units plan "$(on 0)" --days 1 |
+    jq -c '[.offers[0].free[9:13], (.unavailable[] | [.unit, .positions])]')"
+}

@@ -1088,6 +1088,8 @@ struct maitred_payment {
     uint64_t from_till_minor; /* stored only: card refunds that the desk paid out of its till */
     bool has_queued_minor;
     uint64_t queued_minor; /* stored only: a further refund, which begins when the pending one is done */
+    bool has_taken_minor;
+    uint64_t taken_minor; /* stored only: of a desk payment: what was due then, so it is no change */
     bool has_invoice;
     uint64_t invoice; /* the number of the invoice that it is for */
 };
@@ -2215,9 +2217,10 @@ MAITRE_FIELDS maitred_payment_fields[] = {
     {401, sizeof (uint64_t), offsetof (struct maitred_payment, given_minor), offsetof (struct maitred_payment, has_given_minor), NULL},
     {402, sizeof (uint64_t), offsetof (struct maitred_payment, from_till_minor), offsetof (struct maitred_payment, has_from_till_minor), NULL},
     {403, sizeof (uint64_t), offsetof (struct maitred_payment, queued_minor), offsetof (struct maitred_payment, has_queued_minor), NULL},
+    {404, sizeof (uint64_t), offsetof (struct maitred_payment, taken_minor), offsetof (struct maitred_payment, has_taken_minor), NULL},
     {460, sizeof (uint64_t), offsetof (struct maitred_payment, invoice), offsetof (struct maitred_payment, has_invoice), NULL},
 };
-MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 31, maitred_payment_fields};
+MAITRE_LAYOUT maitred_payment_layout = {sizeof (struct maitred_payment), 32, maitred_payment_fields};
 MAITRE_FIELDS maitred_ledger_entry_fields[] = {
     {1, sizeof (enum maitred_account_kind), offsetof (struct maitred_ledger_entry, kind), MAITRE_ALONE, NULL},
     {2, sizeof (const char *), offsetof (struct maitred_ledger_entry, currency), MAITRE_ALONE, NULL},

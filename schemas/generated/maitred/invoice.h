@@ -76,6 +76,8 @@ struct maitred_invoice_list_request {
     bool unpaid; /* only invoices of which something is left to pay */
     bool has_with_logo;
     bool with_logo; /* a provider's first document on each page has its logo */
+    bool has_to_replace;
+    bool to_replace; /* only reversed invoices for which no new one is issued yet, although something is left to invoice */
 };
 
 struct maitred_invoice_list_reply {
@@ -197,8 +199,9 @@ MAITRE_FIELDS maitred_invoice_list_request_fields[] = {
     {8, sizeof (struct maitre_bytes), offsetof (struct maitred_invoice_list_request, page_token), MAITRE_ALONE, NULL},
     {400, sizeof (bool), offsetof (struct maitred_invoice_list_request, unpaid), offsetof (struct maitred_invoice_list_request, has_unpaid), NULL},
     {401, sizeof (bool), offsetof (struct maitred_invoice_list_request, with_logo), offsetof (struct maitred_invoice_list_request, has_with_logo), NULL},
+    {402, sizeof (bool), offsetof (struct maitred_invoice_list_request, to_replace), offsetof (struct maitred_invoice_list_request, has_to_replace), NULL},
 };
-MAITRE_LAYOUT maitred_invoice_list_request_layout = {sizeof (struct maitred_invoice_list_request), 10, maitred_invoice_list_request_fields};
+MAITRE_LAYOUT maitred_invoice_list_request_layout = {sizeof (struct maitred_invoice_list_request), 11, maitred_invoice_list_request_fields};
 MAITRE_FIELDS maitred_invoice_list_reply_fields[] = {
     {1, sizeof (struct maitred_invoice), offsetof (struct maitred_invoice_list_reply, invoices), offsetof (struct maitred_invoice_list_reply, invoices_count), &maitred_invoice_layout},
     {2, sizeof (struct maitre_bytes), offsetof (struct maitred_invoice_list_reply, page_token), MAITRE_ALONE, NULL},

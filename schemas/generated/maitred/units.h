@@ -206,6 +206,13 @@ struct maitred_plan_stay {
     bool overdue; /* the day of departure is past, and the guest still occupies the room */
 };
 
+/* When a unit cannot be sold because of a closure, a buffer, or another offer that takes it. */
+struct maitred_plan_unavailable {
+    const char *unit;
+    const uint32_t *positions; /* in its offer's `free` */
+    size_t positions_count;
+};
+
 /* Each offer comes before its units, and each unit before its stays and blocks: on the same page or an earlier one. */
 struct maitred_units_plan_reply {
     uint32_t day;
@@ -219,6 +226,8 @@ struct maitred_units_plan_reply {
     const struct maitred_unit_block *blocks;
     size_t blocks_count;
     struct maitre_bytes page_token; /* optional */
+    const struct maitred_plan_unavailable *unavailable; /* optional */
+    size_t unavailable_count;
 };
 
 /* ---- where the library finds the fields: nothing to read */
@@ -385,6 +394,11 @@ MAITRE_FIELDS maitred_plan_stay_fields[] = {
     {480, sizeof (bool), offsetof (struct maitred_plan_stay, overdue), offsetof (struct maitred_plan_stay, has_overdue), NULL},
 };
 MAITRE_LAYOUT maitred_plan_stay_layout = {sizeof (struct maitred_plan_stay), 17, maitred_plan_stay_fields};
+MAITRE_FIELDS maitred_plan_unavailable_fields[] = {
+    {1, sizeof (const char *), offsetof (struct maitred_plan_unavailable, unit), MAITRE_ALONE, NULL},
+    {2, sizeof (uint32_t), offsetof (struct maitred_plan_unavailable, positions), offsetof (struct maitred_plan_unavailable, positions_count), NULL},
+};
+MAITRE_LAYOUT maitred_plan_unavailable_layout = {sizeof (struct maitred_plan_unavailable), 2, maitred_plan_unavailable_fields};
 MAITRE_FIELDS maitred_units_plan_reply_fields[] = {
     {1, sizeof (uint32_t), offsetof (struct maitred_units_plan_reply, day), MAITRE_ALONE, NULL},
     {2, sizeof (uint32_t), offsetof (struct maitred_units_plan_reply, days), MAITRE_ALONE, NULL},
@@ -393,8 +407,9 @@ MAITRE_FIELDS maitred_units_plan_reply_fields[] = {
     {5, sizeof (struct maitred_plan_stay), offsetof (struct maitred_units_plan_reply, stays), offsetof (struct maitred_units_plan_reply, stays_count), &maitred_plan_stay_layout},
     {6, sizeof (struct maitred_unit_block), offsetof (struct maitred_units_plan_reply, blocks), offsetof (struct maitred_units_plan_reply, blocks_count), &maitred_unit_block_layout},
     {7, sizeof (struct maitre_bytes), offsetof (struct maitred_units_plan_reply, page_token), MAITRE_ALONE, NULL},
+    {480, sizeof (struct maitred_plan_unavailable), offsetof (struct maitred_units_plan_reply, unavailable), offsetof (struct maitred_units_plan_reply, unavailable_count), &maitred_plan_unavailable_layout},
 };
-MAITRE_LAYOUT maitred_units_plan_reply_layout = {sizeof (struct maitred_units_plan_reply), 7, maitred_units_plan_reply_fields};
+MAITRE_LAYOUT maitred_units_plan_reply_layout = {sizeof (struct maitred_units_plan_reply), 8, maitred_units_plan_reply_fields};
 
 /* ---- calls */
 
@@ -442,6 +457,7 @@ MAITRED_LIST (maitred_units_plan_offers, "units.Plan", 3, maitred_units_plan_req
 MAITRED_LIST (maitred_units_plan_units, "units.Plan", 4, maitred_units_plan_request, maitred_units_plan_reply, struct maitred_unit)
 MAITRED_LIST (maitred_stays, "units.Plan", 5, maitred_units_plan_request, maitred_units_plan_reply, struct maitred_plan_stay)
 MAITRED_LIST (maitred_blocks, "units.Plan", 6, maitred_units_plan_request, maitred_units_plan_reply, struct maitred_unit_block)
+MAITRED_LIST (maitred_unavailable, "units.Plan", 480, maitred_units_plan_request, maitred_units_plan_reply, struct maitred_plan_unavailable)
 
 #ifdef __cplusplus
 }

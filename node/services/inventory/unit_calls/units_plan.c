@@ -8,10 +8,12 @@
 #include "node/services/inventory/avail/avail_option.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/hours.h"
+#include "node/services/inventory/units/resource.h"
 
 #define STAY_ROW_BYTES 250 /* the most that a row adds to the encoded reply; so are the next two */
 #define UNIT_ROW_BYTES 130
 #define BLOCK_ROW_BYTES 290
+#define OCCUPANTS_BATCH 16 /* a scan that reaches the disk costs far more than a row */
 
 /* Where a list goes on. A page token has these bytes, big-endian. */
 enum step { STEP_OFFER, STEP_UNIT, STEP_OCCUPANTS, STEP_UNASSIGNED };
@@ -169,8 +171,43 @@ struct plan {
     struct units_plan_reply reply;
     const struct provider *record;
     uint64_t today;
-    uint64_t begin, end; /* the buckets of the present offer */
+    uint64_t begin, end;                    /* the buckets of the present offer */
+    bool closed[PLAN_OFFER_FREE_COUNT_MAX]; /* which of them lie in a closure */
 };
+
+static void mark_closures (struct service_call *call, const struct offer_head *head, struct plan *plan)
+{
+    const struct time_zone *zone = plan->record->has_zone ? &plan->record->zone : NULL;
+    size_t mark = call->arena->used;
+    struct offer offer;
+    bool has_some = catalog_offer_load (call, &head->offer, &offer) && offer.closures_count > 0;
+    for (uint64_t at = plan->begin; at < plan->end; at++)
+        plan->closed[at - plan->begin] = has_some && schedule_closure (&offer, schedule_booked (&offer, head, zone,
+                                                                                   (struct range){at, at + 1})) != NULL;
+    call->arena->used = mark;
+}
+
+static struct plan_unavailable find_unavailable (
+    struct service_call *call, const struct offer_head *head, const struct plan *plan, uint32_t number)
+{
+    const struct range buckets = {plan->begin, plan->end};
+    size_t mark = call->arena->used, count = plan->end - plan->begin, marked = 0;
+    const struct resources *resources = resources_open (call, head, NULL);
+    bool taken[PLAN_OFFER_FREE_COUNT_MAX];
+    memcpy (taken, plan->closed, count);
+    if (resources != NULL) {
+        resources_mark (resources, RESOURCE_WHOLE, buckets, taken);
+        resources_mark (resources, number, buckets, taken);
+    }
+    call->arena->used = mark;
+    for (size_t i = 0; i < count; i++)
+        marked += taken[i];
+    struct plan_unavailable row = {.positions = service_alloc (call, marked * sizeof *row.positions)};
+    for (size_t i = 0; i < count; i++)
+        if (taken[i])
+            row.positions[row.positions_count++] = i;
+    return row;
+}
 
 static bool add_offer (
     struct service_call *call, struct listing *list, const struct offer_head *head, struct plan *plan)
@@ -187,7 +224,7 @@ static bool add_offer (
     uint32_t *left = service_alloc (call, count * sizeof *left);
     avail_units_left (call, head, plan->begin, count, left);
     for (size_t i = 0; i < count; i++)
-        row->free[i] = left[i];
+        row->free[i] = plan->closed[i] ? 0 : left[i];
     if (catalog_offer_load (call, &head->offer, &offer))
         row->name = bytes_of (memcpy (name, offer.name.data, offer.name.len), offer.name.len);
     else
@@ -307,6 +344,23 @@ static uint64_t overdue_end (
     return last.is_due && !last.goes_on && last.stay.end < plan->today ? last.stay.end : 0;
 }
 
+static bool add_occupant (struct service_call *call, struct listing *list, const struct offer_head *head,
+    struct plan *plan, const struct unit *unit, const struct units_occupant *occupant, bool is_overdue)
+{
+    bool blocked = (occupant->flags & UNITS_FLAG_BLOCK) != 0;
+    size_t index = 0, row = plan->reply.stays_count;
+    if (!listing_take (list, blocked ? BLOCK_ROW_BYTES : STAY_ROW_BYTES))
+        return false;
+    if (blocked)
+        add_block (call, list, plan, occupant, unit);
+    else if (!add_stay (call, head, plan, occupant, unit, &index))
+        service_damage (call);
+    if (is_overdue && row < plan->reply.stays_count)
+        plan->reply.stays[row].has_overdue = plan->reply.stays[row].overdue = true;
+    list->at.end = amount_max (occupant->end, plan->begin);
+    return true;
+}
+
 static bool add_unit (struct service_call *call, struct listing *list, const struct offer_head *head, struct plan *plan,
     const struct unit *unit)
 {
@@ -317,24 +371,23 @@ static bool add_unit (struct service_call *call, struct listing *list, const str
         if (unit->removed &&
             !(units_occupant_next (call, &at->offer, at->number, plan->begin, &occupant) && occupant.begin < plan->end))
             return true;
-        if (!listing_take (list, UNIT_ROW_BYTES))
+        struct plan_unavailable lost = find_unavailable (call, head, plan, at->number);
+        lost.unit = unit->name;
+        if (!listing_take (
+                list, UNIT_ROW_BYTES + (lost.positions_count > 0 ? UNIT_ROW_BYTES + 8 * lost.positions_count : 0)))
             return false;
         plan->reply.units[plan->reply.units_count++] = *unit;
+        if (lost.positions_count > 0)
+            plan->reply.unavailable[plan->reply.unavailable_count++] = lost;
         at->step = STEP_OCCUPANTS;
         at->end = overdue > 0 ? amount_min (overdue - 1, plan->begin) : plan->begin;
     }
-    for (; units_occupant_next (call, &at->offer, at->number, at->end, &occupant) && occupant.begin < plan->end;
-         at->end = amount_max (occupant.end, plan->begin)) {
-        bool blocked = (occupant.flags & UNITS_FLAG_BLOCK) != 0;
-        size_t index = 0, row = plan->reply.stays_count;
-        if (!listing_take (list, blocked ? BLOCK_ROW_BYTES : STAY_ROW_BYTES))
-            return false;
-        if (blocked)
-            add_block (call, list, plan, &occupant, unit);
-        else if (!add_stay (call, head, plan, &occupant, unit, &index))
-            service_damage (call);
-        if (occupant.end == overdue && row < plan->reply.stays_count)
-            plan->reply.stays[row].has_overdue = plan->reply.stays[row].overdue = true;
+    struct units_occupant batch[OCCUPANTS_BATCH];
+    for (size_t count = OCCUPANTS_BATCH; count == OCCUPANTS_BATCH;) {
+        count = units_occupants_in (call, &at->offer, at->number, at->end, plan->end, batch, OCCUPANTS_BATCH);
+        for (const struct units_occupant *one = batch; one < batch + count; one++)
+            if (one->end > at->end && !add_occupant (call, list, head, plan, unit, one, one->end == overdue))
+                return false;
     }
     at->step = STEP_UNIT;
     return true;
@@ -383,6 +436,7 @@ static bool plan_offer (struct service_call *call, struct listing *list, const s
             "these days have more than 4,096 slots; ask for fewer days, or for one offer", "days");
         return false;
     }
+    mark_closures (call, head, plan);
     if (at->step == STEP_OFFER) {
         if (!add_offer (call, list, head, plan))
             return false;
@@ -415,7 +469,9 @@ void units_plan_read (struct service_call *call)
     reply->units = service_alloc (call, list.page.limit * sizeof *reply->units);
     reply->stays = service_alloc (call, list.page.limit * sizeof *reply->stays);
     reply->blocks = service_alloc (call, list.page.limit * sizeof *reply->blocks);
+    reply->unavailable = service_alloc (call, list.page.limit * sizeof *reply->unavailable);
     reply->has_page_token = list_offers (call, &list, plan_offer, &plan);
+    reply->has_unavailable = reply->unavailable_count > 0;
     if (reply->has_page_token)
         reply->page_token = listing_token (call, &list);
     if (!call->answered && !call->damaged)

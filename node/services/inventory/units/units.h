@@ -115,6 +115,10 @@ uint64_t units_past_before (struct service_call *call, const struct offer_head *
 struct bytes units_occupant_pack (const struct units_occupant *occupant, uint8_t out[UNITS_OCCUPANT_BYTES_MAX]);
 bool units_occupant_parse (struct bytes key, struct bytes value, struct units_occupant *occupant);
 
+/* The unit's first stored occupants in [begin, end), found with one scan. Returns their number. */
+size_t units_occupants_in (struct service_call *call, const struct id *offer, uint32_t number, uint64_t begin,
+    uint64_t end, struct units_occupant *occupants, size_t most);
+
 /* The first stored occupant of the unit that has this bucket or a later one. False when there is none. */
 bool units_occupant_next (struct service_call *call, const struct id *offer, uint32_t number, uint64_t bucket,
     struct units_occupant *occupant);

@@ -227,26 +227,38 @@ struct first_row {
     bool found, corrupt;
 };
 
+struct occupants {
+    struct units_occupant *rows;
+    size_t count, most;
+    uint64_t end;
+    bool corrupt;
+};
+
 static bool occupant_visit (void *argument, struct bytes key, struct bytes value)
 {
-    struct first_row *row = argument;
-    row->found = units_occupant_parse (key, value, row->occupant);
-    row->corrupt = !row->found;
-    return false;
+    struct occupants *list = argument;
+    list->corrupt = !units_occupant_parse (key, value, &list->rows[list->count]);
+    return !list->corrupt && list->rows[list->count].begin < list->end && ++list->count < list->most;
+}
+
+size_t units_occupants_in (struct service_call *call, const struct id *offer, uint32_t number, uint64_t begin,
+    uint64_t end, struct units_occupant *occupants, size_t most)
+{
+    if (begin > UINT32_MAX)
+        return 0;
+    struct occupants list = {.rows = occupants, .most = most, .end = end};
+    struct key from = units_period_key (TABLE_UNIT_OCCUPANT, offer, number, begin);
+    struct key to = units_unit_key (TABLE_UNIT_OCCUPANT, offer, number + 1);
+    state_scan (call->state, key_of (&from), key_of (&to), false, occupant_visit, &list);
+    if (list.corrupt)
+        service_damage (call);
+    return list.count;
 }
 
 bool units_occupant_next (struct service_call *call, const struct id *offer, uint32_t number, uint64_t bucket,
     struct units_occupant *occupant)
 {
-    if (bucket > UINT32_MAX)
-        return false;
-    struct first_row row = {.occupant = occupant};
-    struct key from = units_period_key (TABLE_UNIT_OCCUPANT, offer, number, bucket);
-    struct key to = units_unit_key (TABLE_UNIT_OCCUPANT, offer, number + 1);
-    state_scan (call->state, key_of (&from), key_of (&to), false, occupant_visit, &row);
-    if (row.corrupt)
-        service_damage (call);
-    return row.found;
+    return units_occupants_in (call, offer, number, bucket, UINT64_MAX, occupant, 1) > 0;
 }
 
 static bool unassigned_visit (void *argument, struct bytes key, struct bytes value)

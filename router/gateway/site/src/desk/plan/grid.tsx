@@ -96,6 +96,16 @@ function UnitRow({ row, index, axis, ghost, onBlock }: RowProps) {
   const { unit, offer } = row;
   const bars = useMemo(
     () => [
+      ...(row.unavailable ?? []).map(period => (
+        <div
+          key={`to ${period.to}`}
+          class="plan-unavailable"
+          style={placeOn(axis, period)}
+          role="img"
+          aria-label={`${t("Closed or otherwise in use")}, ${periodText(period, provider.zone)}`}
+          title={t("Closed or otherwise in use")}
+        />
+      )),
       ...row.blocks.map(block => (
         <button
           key={block.from}

@@ -15,6 +15,7 @@ export interface Plan {
   units: Unit[];
   stays: PlanStay[];
   blocks: Block[];
+  unavailable: Schemas["PlanUnavailable"][];
 }
 
 const HOUR_MS = 3_600_000;
@@ -38,7 +39,7 @@ export async function readPlan(
   day: string,
   days: number,
 ): Promise<Plan> {
-  const plan: Plan = { offers: [], units: [], stays: [], blocks: [] };
+  const plan: Plan = { offers: [], units: [], stays: [], blocks: [], unavailable: [] };
   let token: string | undefined;
   do {
     const page = await read("/v1/providers/{provider}/plan", {
@@ -53,6 +54,7 @@ export async function readPlan(
     plan.units.push(...page.units);
     plan.stays.push(...page.stays);
     plan.blocks.push(...page.blocks);
+    plan.unavailable.push(...(page.unavailable ?? []));
     token = page.page_token;
   } while (token);
   // An overdue guest occupies the room until today. Tonight may already be somebody else's.
@@ -109,6 +111,15 @@ export interface Row {
   unit?: Unit;
   stays: PlanStay[];
   blocks: Block[];
+  unavailable?: Period[];
+}
+
+function periodsAt(offer: PlanOffer, positions: number[] = []): Period[] {
+  const at = (position: number) => shifted(offer.from, position * stepMs(offer));
+  const lasts = positions.filter((position, index) => positions[index + 1] !== position + 1);
+  return positions
+    .filter((position, index) => positions[index - 1] !== position - 1)
+    .map((first, index) => ({ from: at(first), to: at((lasts[index] ?? first) + 1) }));
 }
 
 /** A row for each unit, and for each offer as many more as its unassigned stays need. */
@@ -128,6 +139,7 @@ export function rowsOf(plan: Plan, offers: PlanOffer[], axis: Axis): Row[] {
       offer,
       unit,
       stays: own.filter(stay => stay.unit === unit.name),
+      unavailable: periodsAt(offer, plan.unavailable.find(one => one.unit === unit.name)?.positions).filter(isShown),
       blocks: plan.blocks.filter(block => block.unit === unit.name && block.offer === offer.offer && isShown(block)),
     }));
     return [...lanes, ...rows];
