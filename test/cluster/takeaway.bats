@@ -84,3 +84,45 @@ has_paid() { [ "$(call pay bill "$1" | json bill.paid_minor)" = "$2" ]; }
   same "[2394,243]" "$(call report sales Books "$(day -1)" "$(day 1)" |
     jq -c '.totals[0] | [.amount_minor + .delivery_minor + .tips_minor, .tax_minor + .delivery_tax_minor]')"
 }
+
+@test "a refunded dish leaves the VAT of the delivery fee as it was posted" {
+  open_takeaway Pennies --delivery-zones 10:249
+  call order place Pennies Soup:7 --postcode 10115 --for Ann
+  call order advance Ann accept
+  payment=$(call pay create Ann desk | json payment)
+  until_true 10 has_paid Ann 4694
+  for step in 3 4 5 6 7; do
+    call pay refund "$payment" --line soup
+    call pay resolve "$payment" $step --by-hand
+    same "[16,$(call invoice preview Ann | json invoice.tax_minor)]" "$(call report sales Pennies "$(day -1)" "$(day 1)" |
+      jq -c '.totals[0] | [.delivery_tax_minor, .tax_minor + .delivery_tax_minor]')"
+  done
+}
+
+@test "cash for an order that shrinks before it is accepted is handed back, less the change" {
+  open_takeaway Cash
+  call order place Cash Soup:3 --for Ann
+  payment=$(call pay create Ann desk --amount "EUR 20.00" | json payment)
+  call order change Ann Soup:1 --yes
+  call order advance Ann accept
+  until_true 10 has_paid Ann 1905
+  same 1270 "$(call pay bill Ann | json bill.refunding_minor)"
+  call pay resolve "$payment" 3 --by-hand
+  same "[635,42]" "$(call report takings Cash "$(day -1)" "$(day 1)" | jq -c '.totals[0] | [.amount_minor, .tax_minor]')"
+}
+
+@test "a reversed invoice is listed until it is replaced or nothing is owed" {
+  open_takeaway Papers
+  for guest in Ann Ben; do
+    call order place Papers Soup:3 --for $guest
+    call order advance $guest accept
+    call invoice create $guest
+    call order change $guest Soup:1 --yes
+  done
+  waiting() { call invoice list --provider Papers --to-replace | jq -c '[.invoices[].number]'; }
+  same "[1,3]" "$(waiting)"
+  call invoice create Ann
+  same "[3]" "$(waiting)"
+  call order advance Ben cancel
+  same "[]" "$(waiting)"
+}

@@ -133,10 +133,10 @@ static int64_t take (struct service_call *call, const struct bill *bill, struct 
     const struct pay_step was = payment->step;
     bool had = payment->has_step, counted = counts (bill, payment);
     if (payment->state == PAY_STATE_AUTHORIZED && !had && missing > 0 && counted) {
-        int64_t amount = (int64_t) payment->amount_minor, part = missing < amount ? missing : amount;
-        payment_begin (call, payment, PAY_STEP_KIND_CAPTURE, (uint64_t) part);
+        uint64_t part = amount_max (amount_min ((uint64_t) missing, payment->amount_minor), payment->taken_minor);
+        payment_begin (call, payment, PAY_STEP_KIND_CAPTURE, part);
         payment_store (call, payment, NULL);
-        return part;
+        return (int64_t) part;
     }
     if ((missing <= 0 || !counted) && is_left_over (bill, payment)) {
         /* What the customer did in this very moment is voided, too. */

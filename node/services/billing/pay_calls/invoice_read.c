@@ -92,6 +92,39 @@ static bool matches (const struct listing *list, const struct invoice *invoice)
            (!request->has_first_number || invoice->number >= request->first_number);
 }
 
+static bool awaits_invoice (struct service_call *call, const struct invoice *reversed, const struct id *about)
+{
+    struct invoice_ref ref = {reversed->provider, reversed->credited_by};
+    struct invoice_coverage coverage;
+    struct folio_booking booking;
+    struct invoice later;
+    struct bill bill;
+    for (size_t mark = call->arena->used;
+         invoice_next_of (call, about, &ref) && id_equal (&ref.provider, &reversed->provider); call->arena->used = mark)
+        if (invoice_load (call, &ref, &later) && later.kind == INVOICE_KIND_INVOICE &&
+            later.separate == reversed->separate)
+            return false;
+    if (!folio_load (call, about, 0, &booking))
+        return false;
+    folio_bill (call, booking, &reversed->provider, &bill);
+    invoice_coverage_load (call, about, &coverage);
+    for (size_t i = 0; i < coverage.invoices_count; i++)
+        if (id_equal (&coverage.invoices[i].provider, &reversed->provider))
+            bill.owed_minor = amount_less (bill.owed_minor, coverage.invoices[i].total_minor);
+    return bill.owed_minor > 0;
+}
+
+static bool is_to_replace (struct service_call *call, struct listing *list, const struct invoice *invoice)
+{
+    bool awaits = false;
+    for (size_t i = 0, mark = call->arena->used;
+         invoice->has_credited_by && !awaits && i < invoice_bookings_count (invoice); i++, call->arena->used = mark) {
+        awaits = awaits_invoice (call, invoice, invoice_about (invoice, i));
+        list->bookings++;
+    }
+    return awaits;
+}
+
 /* The number of the provider's last document before that day, or 0: a binary search, by invariant 1. */
 static uint64_t last_before (struct service_call *call, const struct listing *list, uint64_t day)
 {
@@ -149,9 +182,9 @@ static bool advance (struct service_call *call, const struct listing *list, stru
     if (ref->number >= list->last_number)
         return false;
     ref->number = numbering_seek (&list->series, ref->number + 1);
-    if (list->by_index) {
-        struct key from = invoice_key (TABLE_INVOICE_UNPAID, ref),
-                   to = key_entity (TABLE_INVOICE_UNPAID, &ref->provider);
+    if (list->by_index || list->request->to_replace) {
+        enum table index = list->request->to_replace ? TABLE_INVOICE_CREDITED : TABLE_INVOICE_UNPAID;
+        struct key from = invoice_key (index, ref), to = key_entity (index, &ref->provider);
         key_after_prefix (&to);
         ref->number = UINT64_MAX;
         state_scan (call->state, key_of (&from), key_of (&to), false, take_number, &ref->number);
@@ -169,7 +202,8 @@ static bool list_row (struct service_call *call, struct listing *list, const str
         return false;
     }
     list->by_index = list->request->unpaid && invoice->has_label;
-    bool wanted = matches (list, invoice) && may_read (call, invoice);
+    bool wanted = matches (list, invoice) && may_read (call, invoice) &&
+                  (!list->request->to_replace || is_to_replace (call, list, invoice));
     if (wanted) {
         show (call, invoice,
             list->request->with_logo && (count == 0 || !id_equal (&invoice[-1].provider, &invoice->provider)));

@@ -125,6 +125,16 @@ static struct under_way under_way (struct service_call *call, const struct bill 
     return all;
 }
 
+/* The desk gives change at once. The rest stays in its till until it is refunded, whatever becomes of the bill. */
+static uint64_t without_change (struct service_call *call, const struct bill *bill, uint64_t amount_minor)
+{
+    size_t mark = call->arena->used;
+    struct under_way begun = under_way (call, bill);
+    uint64_t due = amount_less (bill_unpaid (call, bill), begun.sum_minor - begun.pages_minor);
+    call->arena->used = mark;
+    return amount_min (amount_minor, due);
+}
+
 /* The desk takes money that a customer had begun to pay by card. Closes the pages for more than is left to pay then. */
 static void close_pages (struct service_call *call, const struct bill *bill, uint64_t taken_minor)
 {
@@ -268,6 +278,7 @@ void pay_create_apply (struct service_call *call)
     if (fills ? !open_fill (call, request, &bill)
               : !choose_amount (call, request, about, &bill, replaces, &amount_minor))
         return;
+    const uint64_t taken_minor = request->way == PAY_WAY_DESK ? without_change (call, &bill, amount_minor) : 0;
     if (request->way == PAY_WAY_DESK)
         close_pages (call, &bill, amount_minor);
     if (replaces) { /* it stays in the lists of its customer and provider */
@@ -298,6 +309,8 @@ void pay_create_apply (struct service_call *call)
         .created_ms = call->time_ms,
         .has_return_url = request->has_return_url && request->way == PAY_WAY_CARD,
         .return_url = request->return_url};
+    payment.taken_minor = taken_minor;
+    payment.has_taken_minor = taken_minor > 0;
     pay_card_account_assign (call, &payment);
     if (was_lost)
         pay_lost_enter (call, &lost, &payment);

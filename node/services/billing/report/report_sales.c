@@ -41,6 +41,33 @@ static int64_t tax_of (const struct folio *folio, size_t i)
     return price_tax_signed (before + price_of (&folio->postings[i]), rate) - price_tax_signed (before, rate);
 }
 
+/* The delivery fee keeps the VAT with which it was posted. The rounding of a refund belongs to the refunded dish. */
+static void keep_delivery_tax (struct report *report, const struct order *order, const struct folio *now)
+{
+    const struct report_sales_request *request = report->call->request;
+    struct order whole = *order;
+    struct folio sold;
+    whole.lines = service_clone (report->call, order->lines, order->lines_count, 0, sizeof *order->lines);
+    for (size_t i = 0; i < whole.lines_count; i++)
+        whole.lines[i].refunded = 0;
+    folio_open_in (report->call, (struct folio_booking){.order = &whole}, &order->provider, report->zone, &sold);
+    for (size_t back = 1; back <= now->count; back++) { /* both folios end with the same fees and tip */
+        const struct invoice_line *fee = &now->postings[now->count - back].line;
+        int64_t rounding = fee->kind == INVOICE_LINE_KIND_DELIVERY
+                               ? tax_of (now, now->count - back) - tax_of (&sold, sold.count - back)
+                               : 0;
+        for (size_t i = 0; i < order->lines_count && rounding != 0; i++) {
+            if (order->lines[i].refunded == 0 || sold.postings[i].line.tax_rate != fee->tax_rate)
+                continue;
+            struct report_group group =
+                report_group_of (request->by_offer ? &order->lines[i].offer : NULL, order->currency);
+            report_add (report, report->first_day, &group,
+                (int64_t[REPORT_SUMS]){[TAX] = rounding, [DELIVERY_TAX] = -rounding});
+            break;
+        }
+    }
+}
+
 static void add_order (struct report *report, const struct order *order)
 {
     const struct report_sales_request *request = report->call->request;
@@ -63,6 +90,8 @@ static void add_order (struct report *report, const struct order *order)
         else if (!request->by_offer && line->kind == INVOICE_LINE_KIND_EXTRA)
             report_add (report, report->first_day, &group, (int64_t[REPORT_SUMS]){[TIPS] = line->amount_minor});
     }
+    if (order->refunded_minor > 0 && order->delivery_minor > 0 && !report->too_large)
+        keep_delivery_tax (report, order, &folio);
 }
 
 /* A row of TABLE_ORDER_NUMBER has the order's id as its value, and one of TABLE_ORDER_TIME at the end of its key. */

@@ -68,7 +68,8 @@ function AffectedList({ affected: { bookings, remaining, kept }, offers }: { aff
       <p class="notice warning">
         {t(
           "Nobody pays a fee for this. Online payments are refunded, and the diary lists what you have to hand back. Guests who gave an e-mail address are notified.",
-        )}
+        )}{" "}
+        {t("Invoices for these bookings are reversed. Under Invoices, you see which ones need a replacement.")}
       </p>
     </>
   );

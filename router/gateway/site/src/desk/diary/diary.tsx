@@ -13,7 +13,7 @@ import { Loaded, Page } from "@/ui/page";
 import { readBookings } from "../shared/bookings";
 import { DayPicker, useDay } from "../shared/days";
 import { stepMinutes, useOffers } from "../shared/offers";
-import { Refunds } from "../today/today";
+import { Refunds } from "../money/refunds";
 import { useBusinessToday } from "./business-day";
 import { CloseDialog, closingTitle, Closures } from "./closures";
 import { DiaryDay } from "./day";

@@ -1,13 +1,25 @@
 import "./folio.css";
-import { read } from "@/api/client";
+import { read, readAll } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
-import { usePages } from "@/api/query";
+import { usePages, useQuery } from "@/api/query";
 import { useQueryString } from "@/lib/address";
 import { addDays, isDay, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { TextField } from "@/ui/fields";
 import { Page, PagedList, Tabs } from "@/ui/page";
 import { InvoiceList } from "./invoice-list";
+
+function ToReplace() {
+  const { id: provider, zone } = useProvider();
+  const filter = { provider, to_replace: true, first_day: addDays(today(zone), -366) };
+  const invoices = useQuery(() => readAll("/v1/invoices", filter, page => page.invoices), [filter]).data;
+  return invoices?.length ? (
+    <section class="card stack">
+      <h2>{t("Invoices of the last year that are reversed and not yet replaced")}</h2>
+      <InvoiceList invoices={invoices} />
+    </section>
+  ) : null;
+}
 
 export default function InvoicesPage() {
   const provider = useProvider();
@@ -40,6 +52,7 @@ export default function InvoicesPage() {
         ]}
         current={all ? allUrl : unpaidUrl}
       />
+      {!all && <ToReplace />}
       <PagedList pages={pages} empty={all ? t("No invoice was issued since this day.") : t("No invoice is unpaid.")}>
         {invoices => (
           <div class="card">

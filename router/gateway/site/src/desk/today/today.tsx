@@ -1,17 +1,15 @@
 // The desk's day: arrivals, guests in the house, departures, and what waits for an answer.
 import { useEffect, useState } from "preact/hooks";
-import { readAll } from "@/api/client";
 import { isVenue, staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useQueryString, withQuery } from "@/lib/address";
 import { formatDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
-import { money } from "@/lib/money";
 import { ConflictNotice } from "@/owner/calendars/conflicts";
 import { Badge, Empty, Loaded, Page, Tabs } from "@/ui/page";
 import { StageButtons, TaskDialog, type Task } from "../booking/actions";
 import { BookingTable, saveBookings } from "../bookings/table";
-import { needsAttention } from "../money/methods";
+import { Refunds } from "../money/refunds";
 import { isAwaited, momentText, type Booking } from "../shared/bookings";
 import { DayPicker, useDay, useToday } from "../shared/days";
 import { ExportButton } from "../shared/export";
@@ -53,24 +51,6 @@ function Pager({ page, rows }: { page: number; rows: number }) {
         {t("Next")}
       </button>
     </div>
-  );
-}
-
-/** Money that the desk still has to hand back, also for bookings that are in none of the lists. */
-export function Refunds() {
-  const provider = useProvider();
-  const load = () => readAll("/v1/payments", { provider: provider.id, stuck: true }, page => page.payments);
-  const payments = useQuery(load, [provider.id]).data?.filter(needsAttention);
-  if (!payments?.length) return null;
-  return (
-    <p class="notice warning row no-print">
-      {t("Refunds to hand back:")}
-      {payments.map(({ id, kind, about, step, currency }) => (
-        <a key={id} href={staffUrl(provider, `/${kind === "order" ? "orders" : "bookings"}/${about}`)}>
-          {money(step?.amount_minor ?? 0, currency)}
-        </a>
-      ))}
-    </p>
   );
 }
 

@@ -155,6 +155,12 @@ export function PayBill({ bill, required, confirms, later, name }: Options & { b
 /** The present page outside the booking form's frame. */
 const outsidePath = () => location.pathname.replace(/^\/embed\/[^/]+/, "");
 
+/** The desk has its money already. */
+const authorisedLabel = (payments: Bill["payments"]) =>
+  payments.some(({ state, way }) => state === "authorized" && way !== "desk")
+    ? t("Authorised, not yet charged")
+    : t("Paid in advance");
+
 export function PayBills({ bills, ...options }: Options & { bills: Bill[] }) {
   return (
     <>
@@ -165,7 +171,7 @@ export function PayBills({ bills, ...options }: Options & { bills: Bill[] }) {
         const last = bill.payments.at(-1);
         const rows: [string, number][] = [
           [name ? t("Paid to {name}", { name }) : t("Paid"), paid],
-          [t("Authorised, not yet charged"), authorised],
+          [authorisedLabel(bill.payments), authorised],
           [t("Refund pending"), bill.refunding_minor ?? 0],
           [t("Refunded"), refunded],
         ];
