@@ -217,6 +217,16 @@ task ("H5: shortening an invoiced stay warns first, and the new invoice has the 
   assert.deepEqual ({ buyer_name, buyer_address, buyer_tax_number }, buyer);
 });
 
+task ("one room of a group comes a day late, and the other keeps its nights", async () => {
+  const inn = await hotel (), stay = { from: date (-1), to: date (2) };
+  const group = await inn.book ("Ann Daly", -1, 2, { items: [{ offer: inn.double, ...stay }, { offer: inn.suite, ...stay }] });
+  const page = await inn.open (`/bookings/${group.id}`);
+  await page.getByRole ("button", { name: /^Check in: .*21/ }).click ();
+  await button (page, "Arrived today").click ();
+  await page.getByRole ("button", { name: /^Undo: .*21/ }).waitFor ();
+  assert.deepEqual ((await stored (group)).items.map (({ from }) => from), [date (-1), date (0)]);
+});
+
 task ("a guest who comes a day late owes no city tax for the missed night", async () => {
   const inn = await hotel ({ terms: { extras: [{ code: "tax", name: "Tax", price_minor: 300, per: "night", mandatory: true, city_tax: true }] } });
   const [ann, ben] = [await inn.book ("Ann Daly", -1, 2), await inn.book ("Ben Okri", -1, 2)];

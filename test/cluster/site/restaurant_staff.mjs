@@ -51,6 +51,18 @@ task ("R1: a hotel has the restaurant's tabs for what it sells", async () => {
   await see (page, "0 covers");
 });
 
+task ("T1: a party that the host enlarges gets its new turn time", async () => {
+  const house = await restaurant ({ seating: { turn_times: [{ people: 2, minutes: 90 }, { people: 4, minutes: 120 }] } });
+  const { id } = await bookTable (await tables (house, 4, ["11"]), "Ann Daly", 2, "19:30", "21:00");
+  const page = await visit (`${house.staff}/tables`, { user: await member (house, "staff") });
+  await press (partyRow (page, "Ann Daly"), /^Ann Daly/);
+  await press (page, "Change time or size");
+  await fill (page.getByRole ("dialog"), { Guests: "4" });
+  await press (page, "Save changes");
+  await see (partyRow (page, "Ann Daly"), "Ann Daly (4)");
+  assert.equal (Date.parse ((await api ("GET", `/v1/reservations/${id}`)).items[0].to), Date.parse (at ("21:30")));
+});
+
 task ("R2: seat a walk-in in two taps; take a telephone booking; seat, move, join, lengthen and finish", async () => {
   const house = await restaurant (), user = await member (house, "staff");
   await tables (house, 2, ["1", "2", "3"]);

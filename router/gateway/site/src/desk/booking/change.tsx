@@ -32,7 +32,7 @@ export function useMove(booking: Booking, own: Item[] | undefined) {
   const change = own && {
     items: [...own, ...others],
     waive_fee: waive,
-    usual_terms: (hasNewDates && !keepTerms) || undefined,
+    usual_terms: booking.state === "held" || (hasNewDates && !keepTerms) || undefined,
   };
   const load = async () => change && ask("/v1/reservations/{id}/move/quote", { id }, change);
   const query = useQuery(load, [id, change], { keepPrevious: true });

@@ -12,7 +12,7 @@ import { momentText, stageOf, type Booking, type Item } from "../shared/bookings
 import { checkIn } from "./check-in";
 import type { TaskProps } from "./check-out";
 
-const hasMissed = (booking: Booking, item: Item, day: string) =>
+export const hasMissed = (booking: Booking, item: Item, day: string) =>
   booking.own.includes(item) &&
   booking.offers[item.offer]?.kind === "room" &&
   ["confirmed", "no_show"].includes(stageOf(booking, item)) &&
@@ -22,17 +22,21 @@ const hasMissed = (booking: Booking, item: Item, day: string) =>
 export const isLate = (booking: Booking, day: string) =>
   (booking.to ?? "") > day && booking.own.some(item => hasMissed(booking, item, day));
 
-export function LateArrival({ booking, onClose }: TaskProps) {
+/** With `room`, only that room of a group arrives. */
+export function LateArrival({ booking, room, onClose }: TaskProps & { room?: Item }) {
   const provider = useProvider();
-  const { id, version, from = "" } = booking;
+  const { id, version } = booking;
+  const { from = "" } = room ?? booking;
   const day = today(provider.zone);
   const items = booking.items.flatMap(item => {
-    if (!hasMissed(booking, item, day)) return [item];
+    if (item !== (room ?? item) || !hasMissed(booking, item, day)) return [item];
     return (item.to ?? "") > day ? [{ ...item, from: day }] : [];
   });
   const quote = useQuery(() => ask("/v1/reservations/{id}/move/quote", { id }, { items }), [id, items]);
   const finish = async (now: { version: number }) => {
-    await checkIn(provider, { ...booking, version: now.version });
+    if (room)
+      await write("post", "/v1/reservations/{id}/check-in", { id }, { item: room.number, version: now.version });
+    else await checkIn(provider, { ...booking, version: now.version });
     onClose();
   };
   const arrive = async (expected_total_minor: number, expected_fee_minor: number) => {

@@ -1,13 +1,15 @@
 // The rooms of a group, one by one.
+import { useState } from "preact/hooks";
 import { ask, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ActionButton } from "@/ui/action";
-import { confirm } from "@/ui/dialog";
+import { confirm, Dialog } from "@/ui/dialog";
 import { Badge } from "@/ui/page";
 import { roomText, stageOf, stages, type Booking, type Item } from "../shared/bookings";
+import { hasMissed, LateArrival } from "./late-arrival";
 
 const ITEMS_MAX = 16;
 
@@ -50,7 +52,10 @@ export function RoomButtons({ booking, item }: { booking: Booking; item: Item })
     );
   };
   const { zone } = useProvider();
+  const [isLate, setLate] = useState(false);
   const attend = async (action: "check-in" | "check-out" | "undo") => {
+    if (action === "check-in" && hasMissed(booking, item, today(zone)) && (item.to ?? "") > today(zone))
+      return setLate(true);
     const text = t("The price stays the same. To charge only the nights used, change the booking first.");
     const isEarly = action === "check-out" && (item.to ?? "") > today(zone);
     if (!isEarly || (await confirm({ title: t("Early departure."), text, button: t("Check out") })))
@@ -92,6 +97,11 @@ export function RoomButtons({ booking, item }: { booking: Booking; item: Item })
       )}
       {othersRemain && stage === "checked_in" && button(t("Check out"), "check-out")}
       {isGroup && (stage === "checked_in" || stage === "completed") && button(t("Undo"), "undo")}
+      {isLate && (
+        <Dialog title={`${t("Check in")}: ${roomText(booking, item)}`} onClose={() => setLate(false)}>
+          <LateArrival booking={booking} room={item} onClose={() => setLate(false)} />
+        </Dialog>
+      )}
       {quantity > 1 &&
         items.length + quantity - 1 <= ITEMS_MAX &&
         (stage === "confirmed" || stage === "checked_in") && (

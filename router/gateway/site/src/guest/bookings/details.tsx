@@ -98,7 +98,7 @@ export function Details({ booking, expanded }: { booking: Reservation; expanded:
         {note && <p class="user-text">“{note}”</p>}
       </section>
       <section class="card stack">
-        <h2>{t("Where")}</h2>
+        <h2>{providersOf(items, expanded).some(({ kind }) => kind === "band") ? t("Contact") : t("Where")}</h2>
         {providersOf(items, expanded).map(provider => (
           <Place key={provider.id} provider={provider} booking={booking} />
         ))}

@@ -1,6 +1,6 @@
 // Gives a party other tables, or another time, length or size.
 import { useState } from "preact/hooks";
-import { ask, isRefusal, write } from "@/api/client";
+import { ask, isRefusal, read, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { addMinutes, clockOf } from "@/lib/dates";
 import { t } from "@/lib/i18n";
@@ -82,14 +82,17 @@ export function ChangeParty({ party, service: { types, covers }, onDone }: Props
   const resize = (people: number | undefined) => {
     const seats = (offer = type) => (offer?.people ?? Infinity) >= (people ?? 0);
     const present = types.find(({ id }) => id === item.offer);
-    change({ people, offer: (seats(present) ? present : types.find(seats))?.id ?? item.offer });
+    change({ people, minutes: undefined, offer: (seats(present) ? present : types.find(seats))?.id ?? item.offer });
   };
   const save = async () => {
     const { id, total_minor: before } = reservation;
     const from = await (draft.day === covers.day
       ? readOtherArrival(provider, party.from, draft.time)
       : readArrival(provider, draft.day, draft.time));
-    const moved = { ...item, offer: draft.offer, from, to: addMinutes(from, draft.minutes ?? 0), people: draft.people };
+    const minutes =
+      draft.minutes ??
+      (await read("/v1/providers/{id}/tables", { id: provider.id, people: draft.people ?? 1, at: from })).minutes;
+    const moved = { ...item, offer: draft.offer, from, to: addMinutes(from, minutes), people: draft.people };
     const request = {
       items: reservation.items.map(one => (one === item ? moved : one)),
       version: reservation.version,
@@ -114,7 +117,13 @@ export function ChangeParty({ party, service: { types, covers }, onDone }: Props
       <div class="floor-fields">
         <TextField label={t("Day")} type="date" required {...bind("day")} />
         <TextField label={t("Time")} type="time" required {...bind("time")} />
-        <NumberField label={t("Minutes")} min={step} step={step} required {...bind("minutes")} />
+        <NumberField
+          label={t("Minutes")}
+          hint={t("Default: the turn time")}
+          min={step}
+          step={step}
+          {...bind("minutes")}
+        />
         <NumberField label={t("Guests")} min={1} value={draft.people} onChange={resize} />
         <SelectField label={t("Size of table")} options={types.map(({ id, name }) => [id, name])} {...bind("offer")} />
       </div>
