@@ -156,3 +156,11 @@ says() {
   same '[[2,0,0,2],["A",[10,11]],["B",[10,11,18]]]' "$(call units plan "$(on 0)" --days 1 |
     jq -c '[.offers[0].free[9:13], (.unavailable[] | [.unit, .positions])]')"
 }
+
+@test "the desk is advised of a full class's next session" {
+  business sports_club Wuhle
+  sell sport Drill --resources Gym --sessions "tue 18:00-19:00"
+  maitre reserve create "Drill:$(on 0) 18:00"
+  run -4 maitre reserve create "Drill:$(on 0) 18:00"
+  matches "*$(date -d "$(on 7)" '+%-d %b %Y') 18:00*" "$output"
+}

@@ -400,6 +400,8 @@ void journal_change (struct service_call *call, struct folio_booking before, str
         if (keep_differences (call, &entry.before, &entry.after) || entry.lines_count > 0 || entry.contact_changed)
             append (call, before, &entry);
     }
+    if (!has_entries (call, &old.id)) /* they would follow from the changed record, and name this caller */
+        (void) open_journal (call, before);
     call->arena->used = mark;
 }
 

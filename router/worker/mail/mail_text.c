@@ -206,7 +206,10 @@ static void put_item (struct text *text, const struct mail_about *about, size_t 
     unsigned count = item->count > 0 ? item->count : 1, quantity = item->quantity > 0 ? item->quantity : 1;
     const struct maitred_provider *provider = mail_item_provider (about, i);
     bool elsewhere = provider != about->provider->provider;
-    put (text, "  %s%s%s", elsewhere ? provider->name : "", elsewhere ? ": " : "", item_name (about, i));
+    bool is_joined =
+        offer->kind == MAITRED_OFFER_KIND_TABLE && offer->people > 0 && item->people > offer->people * quantity;
+    put (text, "  %s%s%s", elsewhere ? provider->name : "", elsewhere ? ": " : "",
+        is_joined ? word (text, MAIL_WORD_TABLE) : item_name (about, i));
     put_units (text, about, i);
     if (quantity > 1)
         put (text, " x %u", quantity);

@@ -227,6 +227,16 @@ task ("one room of a group comes a day late, and the other keeps its nights", as
   assert.deepEqual ((await stored (group)).items.map (({ from }) => from), [date (-1), date (0)]);
 });
 
+task ("a payment confirms its hold, whose history still names who made it", async () => {
+  const inn = await hotel (), held = await inn.book ("Ann Daly", 5, 7, { mode: "hold", hold_ttl_ms: 300000 });
+  const opening = async () => (await api ("GET", `/v1/folios/${held.id}`)).entries[0], before = await opening ();
+  const page = await inn.open (`/bookings/${held.id}`);
+  await button (page, "Take payment").click ();
+  await button (page, "Record £180.00 in cash").click ();
+  await button (page, "Cancel booking").waitFor ();
+  assert.deepEqual (await opening (), before);
+});
+
 task ("a guest who comes a day late owes no city tax for the missed night", async () => {
   const inn = await hotel ({ terms: { extras: [{ code: "tax", name: "Tax", price_minor: 300, per: "night", mandatory: true, city_tax: true }] } });
   const [ann, ben] = [await inn.book ("Ann Daly", -1, 2), await inn.book ("Ben Okri", -1, 2)];

@@ -194,7 +194,8 @@ static void find_places (struct service_call *call, const struct reserve_basket 
         .own_count = search->own_count,
         .heads = search->heads,
         .heads_count = search->heads_count,
-        .count = reserve_item_count (first)};
+        .count = reserve_item_count (first),
+        .suggests = true};
     places->has_earliest = restriction_search (call, &query, (uint32_t) from, &places->earliest);
     places->next = places->earliest;
     places->has_next = places->has_earliest && places->earliest >= first->first;

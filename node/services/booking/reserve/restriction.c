@@ -40,12 +40,13 @@ static const struct opening *opening_by_day (struct service_call *call, const st
     return applies ? &provider->opening : NULL;
 }
 
+/* Without a customer: those that hold for all groups, whoever asks. */
 static struct restrictions *open_for (
     struct service_call *call, const struct offer_head *head, const struct id *customer)
 {
     const struct opening *opening = opening_by_day (call, head);
     if (((head->features & OFFER_HAS_RESTRICTIONS) == 0 && opening == NULL) ||
-        rights_may (call, &head->provider, RIGHT_APPROVE))
+        (customer != NULL && rights_may (call, &head->provider, RIGHT_APPROVE)))
         return NULL;
     struct restrictions *restrictions = service_alloc (call, sizeof *restrictions);
     struct key key = key_entity (TABLE_OFFER, &head->offer);
@@ -55,6 +56,8 @@ static struct restrictions *open_for (
         service_damage (call); /* a head stands for an offer, and only one with dates has restrictions */
         return NULL;
     }
+    if (customer == NULL)
+        offer.group_rules_count = 0;
     if (offer.use.sessions_count + offer.closures_count + offer.group_rules_count == 0)
         call->arena->used = mark; /* the offer's texts and lists are not needed */
     *restrictions = (struct restrictions){.head = *head,
@@ -462,6 +465,16 @@ static uint64_t skip_taken (
     return first + begin;
 }
 
+static struct restrictions *open_for_search (
+    struct service_call *call, const struct restriction_query *query, const struct offer_head *head)
+{
+    struct restrictions *own = restriction_open (call, head);
+    if (own != NULL || !query->suggests)
+        return own;
+    own = open_for (call, head, NULL);
+    return own != NULL && own->offer.use.sessions_count + own->offer.closures_count > 0 ? own : NULL;
+}
+
 bool restriction_search (
     struct service_call *call, const struct restriction_query *query, uint32_t from, uint32_t *found)
 {
@@ -470,7 +483,7 @@ bool restriction_search (
     bool agreed = false;
     maitre_assert (query->heads_count <= RESERVATION_ITEMS_COUNT_MAX);
     for (size_t i = 0; i < query->heads_count; i++)
-        all[i] = restriction_open (call, &query->heads[i]);
+        all[i] = open_for_search (call, query, &query->heads[i]);
     size_t mark = call->arena->used;
     uint64_t first = from;
     for (unsigned round = 0; !agreed && round < SEARCH_ROUNDS_MAX && first <= UINT32_MAX; round++) {

@@ -55,6 +55,7 @@ struct restriction_query {
     const struct offer_head *heads;
     size_t demands_count, own_count, heads_count;
     uint32_t count;
+    bool suggests; /* the desk may ignore sessions and closures, but is not advised to */
 };
 
 /* As hours_search, for a run that the caller may book as a new stay. */

@@ -66,7 +66,7 @@ const wordings: Partial<Record<string, (problem: Problem) => string>> = {
   NOT_PAID: () => t("This must be paid for first."),
   NOTHING_DUE: () => t("Nothing is due."),
   USER_LIMIT: () => t("You have reached the limit for one customer. Please contact the business."),
-  NOT_IN_GROUP: () => t("This is for members only. Log in with a member's account, or contact the business."),
+  NOT_IN_GROUP: () => t("This is for members only. It needs an account whose membership covers that day."),
   NO_SESSION: () => t("There is no session at that time."),
   HOLD_LIMIT: () => t("You are holding too much at once. Confirm or give up another booking first."),
   WAITING_FULL: () => t("The waiting list is full."),

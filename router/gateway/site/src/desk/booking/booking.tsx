@@ -18,11 +18,13 @@ import { History } from "./history";
 import { Stay } from "./stay";
 import "../shared/desk.css";
 
+const isJointBooking = ({ whole, own, items }: Booking) => whole !== undefined || own.length < items.length;
+
 function Notices({ booking }: { booking: Booking }) {
   const { zone } = useProvider();
-  const { stage, hold_expires_at, place, whole, own, items } = booking;
+  const { stage, hold_expires_at, place } = booking;
   const until = momentText(hold_expires_at, zone);
-  const isJoint = whole !== undefined || own.length < items.length;
+  const isJoint = isJointBooking(booking);
   const notices = [
     booking.replaces &&
       t(
@@ -102,7 +104,10 @@ export default function BookingPage({ id }: PageProps<"id">) {
               <History booking={booking} />
             </div>
             <div class="stack">
-              <Folio about={id} />
+              <Folio
+                about={id}
+                isHold={booking.stage === "held" && !booking.pay_later && !booking.replaces && !isJointBooking(booking)}
+              />
               <Guest booking={booking} />
               {provider.kind === "hotel" && <GuestList booking={booking} />}
             </div>

@@ -20,7 +20,7 @@ export async function readBill(about: string, provider: string) {
   };
 }
 
-export function Folio({ about }: { about: string }) {
+export function Folio({ about, isHold }: { about: string; isHold?: boolean }) {
   const provider = useProvider();
   const [paying, setPaying] = useState(false);
   const query = useQuery(() => readBill(about, provider.id), [about, provider.id]);
@@ -67,7 +67,7 @@ export function Folio({ about }: { about: string }) {
                 </ul>
               )}
               <Invoices about={about} canIssue={bill.owed_minor > 0} />
-              {paying && <TakePayment bill={bill} onClose={() => setPaying(false)} />}
+              {paying && <TakePayment bill={bill} isHold={isHold} onClose={() => setPaying(false)} />}
             </>
           );
         }}

@@ -5,8 +5,8 @@ import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
-import { MoneyField, RadioGroup, useDraft } from "@/ui/fields";
-import { InputError } from "@/ui/refusals";
+import { Checkbox, MoneyField, RadioGroup, useDraft } from "@/ui/fields";
+import { explain, InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 
 const phrases = {
@@ -15,13 +15,21 @@ const phrases = {
   transfer: (amount: string) => t("Record {amount} by bank transfer", { amount }),
 };
 
-type Draft = { method: keyof typeof phrases; amount: number | undefined };
+type Draft = { method: keyof typeof phrases; amount: number | undefined; confirms: boolean };
 
 /** Records money that the desk has taken. Cash beyond the balance is change, and is not recorded. */
-export function TakePayment({ bill, onClose }: { bill: Schemas["Bill"]; onClose: () => void }) {
+export function TakePayment({
+  bill,
+  isHold = false,
+  onClose,
+}: {
+  bill: Schemas["Bill"];
+  isHold?: boolean;
+  onClose: () => void;
+}) {
   const provider = useProvider();
   const { about, currency, due_minor: due = 0 } = bill;
-  const { draft, bind } = useDraft<Draft>({ method: "cash", amount: bill.deposit_due_minor || due });
+  const { draft, bind } = useDraft<Draft>({ method: "cash", amount: bill.deposit_due_minor || due, confirms: true });
   const isCash = draft.method === "cash";
   const given = draft.amount ?? 0;
   const amount = Math.min(given, due);
@@ -39,6 +47,10 @@ export function TakePayment({ bill, onClose }: { bill: Schemas["Bill"]; onClose:
     await write("post", "/v1/payments", {}, { ...payment, way: "desk" });
     toast(t("{amount} is recorded. {change}", { amount: money(amount, currency), change }));
     onClose();
+    if (isHold && draft.confirms)
+      await write("post", "/v1/reservations/{id}/confirm", { id: about }, {}).catch((error: unknown) =>
+        toast(explain(error), { danger: true }),
+      );
   };
   return (
     <Dialog title={t("Take payment")} onClose={onClose}>
@@ -59,6 +71,9 @@ export function TakePayment({ bill, onClose }: { bill: Schemas["Bill"]; onClose:
           ]}
           {...bind("method")}
         />
+        {isHold && (
+          <Checkbox label={t("Also confirm the booking, so that its hold does not run out")} {...bind("confirms")} />
+        )}
         {change && <p class="notice info">{change}</p>}
       </Form>
     </Dialog>

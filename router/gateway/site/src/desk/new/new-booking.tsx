@@ -1,6 +1,6 @@
 // A booking, a hold or a place on the waiting list, taken at the desk or on the telephone.
 import { useEffect, useRef, useState } from "preact/hooks";
-import { ask, isRefusal, write } from "@/api/client";
+import { ask, isRefusal, readAll, write } from "@/api/client";
 import { newCustomerId } from "@/api/new-customer";
 import { isVenue, staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
@@ -83,7 +83,8 @@ function BookingForm({ offers, first, ...props }: Props) {
   const provider = useProvider();
   const navigate = useNavigate();
   const { user } = useSession();
-  const [{ from, unit }] = useQueryString();
+  const [{ from, unit: clicked = "" }] = useQueryString();
+  const [unit, setUnit] = useState(clicked);
   const start = isUsableDay(from?.slice(0, 10)) && !Number.isNaN(Date.parse(from ?? "")) ? from : undefined;
   const [items, setItems] = useState<Item[]>([{ offer: first.id, ...firstPeriod(first, start, provider.zone) }]);
   const { name = "", telephone = "", email = "", language } = earlier?.contact ?? {};
@@ -118,7 +119,16 @@ function BookingForm({ offers, first, ...props }: Props) {
   });
   const quote = code === draft.code.trim() ? currentQuote(query) : undefined;
   const soldOut = isRefusal(query.error, "SOLD_OUT") ? query.error.problem : undefined;
-  const wantedUnit = items.length === 1 && items[0]?.offer === first.id ? unit : undefined;
+  const only = items.length === 1 ? items[0]?.offer : undefined;
+  const { data: units = [] } = useQuery(
+    async () =>
+      only && isVenue(provider)
+        ? readAll("/v1/providers/{provider}/units", { provider: provider.id, offer: only }, page => page.units)
+        : [],
+    [only],
+  );
+  const wantedUnit =
+    (unit === clicked ? only === first.id : units.some(one => one.name === unit)) && unit ? unit : undefined;
   const word = unitWord(provider);
 
   const contact = {
@@ -233,6 +243,14 @@ function BookingForm({ offers, first, ...props }: Props) {
         )}
         <ItemEditor items={items} offers={offers} onChange={setItems} />
         <div class="columns">
+          {units.length > 1 && (
+            <SelectField
+              label={word.Noun}
+              options={[["", t("Whichever is free")], ...units.map(one => [one.name, one.name] as const)]}
+              value={wantedUnit ?? ""}
+              onChange={setUnit}
+            />
+          )}
           <TextField label={t("Note")} maxLength={1000} autocomplete="off" {...bind("note")} />
           <TextField label={t("Promotion code")} minLength={3} maxLength={24} autocomplete="off" {...bind("code")} />
           <SelectField<number>

@@ -18,13 +18,17 @@ export function ItemSummary({
 }) {
   const photo = offer?.photos?.[0] ?? provider?.photos?.[0];
   const plan = offer?.rate_plans?.find(({ code }) => code === item.rate_plan);
+  const { people = 0, quantity = 1 } = item;
+  const isJoined = offer?.kind === "table" && people > (offer.people ?? Infinity) * quantity;
   return (
     <div class="guest-item">
       {photo && <Photo photo={photo} />}
       <div>
         <h3>
           {dotted(
-            countedName(offer?.name ?? t("No longer offered"), item.quantity),
+            isJoined
+              ? t("Table for {people}", { people })
+              : countedName(offer?.name ?? t("No longer offered"), item.quantity),
             unit && unitText(unit, offer),
             plan?.name,
           )}
