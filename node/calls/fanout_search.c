@@ -2,7 +2,7 @@
  * the page. Shards are read at different moments, and an offer whose price changes between two pages may be on both
  * or on neither.
  *
- * A search for nights first reads the replicas on this node that are up to date (read_barrier.h), all in one ranking.
+ * An indexed search first reads the replicas on this node that are up to date (read_barrier.h), all in one ranking.
  * Only the other shards are asked, and only for results that come before the last one of that ranking. */
 #include <stdlib.h>
 

@@ -136,6 +136,7 @@ struct core {
     uint32_t load_per_ms;                        /* messages a millisecond, of late */
     uint32_t catch_up;                           /* shard_config's, for all replicas */
     struct call_queue *read_queue, *write_queue; /* likewise */
+    struct find_index find_index;                /* likewise */
     uint32_t random_state[4];
     struct counters counters;
 

@@ -34,6 +34,8 @@ struct engine {
 
     uint64_t load_since_us;
     uint64_t slow_tick_ms;
+    uint64_t published_ms;
+    bool published_ready;
     uint64_t traced_ms; /* when a second began, and lines of trace.c since */
     uint32_t traced;
     uint64_t refused_keys, refused_keys_ms; /* as of the last word in the log, and when that was */
@@ -100,6 +102,11 @@ void peer_frames_drain (struct engine *engine);
 
 /* turn_end.c */
 void turn_end_all (struct engine *engine);
+
+/* ---- pulse.c */
+
+void pulse_send (struct core *core);
+void pulse_receive (struct engine *engine, uint32_t node, struct bytes item);
 
 /* trace.c */
 void trace_take (struct call *call, struct bytes traceparent);

@@ -7,8 +7,7 @@
 #include "node/engine/engine_internal.h"
 #include "node/members/introduction.h"
 
-#define POLL_MS_MAX 50
-#define SLOW_TICK_MS 100
+#define SLOW_TICK_MS RAFT_PULSE_MS
 #define GOODBYE_MS_MAX 200
 #define LOAD_WINDOW_US 2000
 #define LEADERLESS_MS_MAX 1000
@@ -24,7 +23,7 @@ static long patience_ms (const struct upkeep *upkeep)
         return 0;
     if (core->at_writer == NULL && !store_turn_empty (core->collecting))
         return 0;
-    uint64_t until_ms = core->now_ms + POLL_MS_MAX;
+    uint64_t until_ms = (core->now_ms / SLOW_TICK_MS + 1) * SLOW_TICK_MS;
     uint64_t shards_ms = replica_deadline_ms (core);
     if (shards_ms < until_ms)
         until_ms = shards_ms;
@@ -99,9 +98,10 @@ static void slow_tick (struct engine *engine)
     struct core *core = &engine->core;
     struct membership *membership = &engine->membership;
     struct upkeep *upkeep = &engine->upkeep;
-    if (core->now_ms < engine->slow_tick_ms + SLOW_TICK_MS)
+    if (core->now_ms / SLOW_TICK_MS == engine->slow_tick_ms / SLOW_TICK_MS)
         return;
     engine->slow_tick_ms = core->now_ms;
+    pulse_send (core);
     front_tick (engine->front);
     transport_tick (core->transport);
     poller_again (&core->poller, WAIT_GOSSIP); /* answers come by links that nobody waits for */

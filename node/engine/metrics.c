@@ -9,6 +9,7 @@
 #include "router/metrics/metrics_server.h"
 
 #define STUCK_MS 5000
+#define IDLE_MS 1000 /* an idle node writes its page this often */
 
 static void metric (struct metrics_page *page, const char *name, const char *kind, const char *help, uint64_t value)
 {
@@ -217,8 +218,12 @@ struct metrics_page metrics_write (struct engine *engine, char *text)
 
 void metrics_publish (struct engine *engine)
 {
-    if (engine->metrics == NULL)
+    const struct core *core = &engine->core;
+    bool is_idle = core->worked_ms < engine->published_ms && drain_serves (engine) == engine->published_ready;
+    if (engine->metrics == NULL || (is_idle && core->now_ms < engine->published_ms + IDLE_MS))
         return;
+    engine->published_ms = core->now_ms;
+    engine->published_ready = drain_serves (engine);
     struct metrics_page page = metrics_write (engine, (char *) engine->core.page);
     metrics_server_publish (engine->metrics, &page, drain_serves (engine));
 }

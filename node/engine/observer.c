@@ -35,6 +35,11 @@ void observer_message (
         shard->contact_ms = now_ms;
 }
 
+void observer_contact (struct observer *observer, const struct replica *replica, uint64_t now_ms)
+{
+    shard_of (observer, replica)->contact_ms = now_ms;
+}
+
 void observer_leader_changed (struct observer *observer, const struct core *core, const struct replica *replica)
 {
     struct observer_shard *shard = shard_of (observer, replica);

@@ -40,6 +40,7 @@ struct observer {
 
 void observer_message (
     struct observer *observer, const struct replica *replica, const struct raft_message *message, uint64_t now_ms);
+void observer_contact (struct observer *observer, const struct replica *replica, uint64_t now_ms);
 void observer_leader_changed (struct observer *observer, const struct core *core, const struct replica *replica);
 void observer_tick (struct observer *observer, const struct core *core);
 

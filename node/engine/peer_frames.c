@@ -76,6 +76,10 @@ static void receive_raft (struct engine *engine, uint32_t node, struct bytes ite
     struct raft_message message;
     if (failpoint (FAILPOINT_RECEIVE_RAFT))
         return;
+    if (raft_codec_is_pulse (item)) {
+        pulse_receive (engine, node, item);
+        return;
+    }
     arena_reset (&core->arena);
     if (codec_decode (&raft_wire_message_type, item, CODEC_STRICT, &core->arena, &wire, NULL) != STATUS_OK ||
         raft_codec_from_wire (&wire, &message, engine->entries) != STATUS_OK) {

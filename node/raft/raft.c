@@ -219,6 +219,7 @@ static void tick (struct raft *raft, struct raft_effects *effects)
         raft_role_follow (raft, raft->term, 0, effects);
         return;
     }
+    raft_rest_tick (raft);
     raft_transfer_tick (raft);
     raft_heartbeat_tick (raft, effects);
     maitre_assert (raft->role == RAFT_LEADER);
@@ -282,6 +283,8 @@ enum status raft_step (struct raft *raft, const struct raft_event *event, struct
 {
     maitre_assert (event->now_ms >= raft->now_ms);
     raft->now_ms = event->now_ms;
+    if (event->type != RAFT_TICK && raft_rests (raft)) /* no heartbeat is overdue if this wakes the group */
+        raft->heartbeat_slot = raft->now_ms / raft->options.heartbeat_ms;
     enum status status = STATUS_OK;
     switch (event->type) {
     case RAFT_TICK:
@@ -354,7 +357,8 @@ uint64_t raft_deadline_ms (const struct raft *raft)
 {
     if (raft->role != RAFT_LEADER)
         return raft->election_deadline_ms;
-    uint64_t deadline = (raft->heartbeat_slot + 1) * raft->options.heartbeat_ms;
+    uint64_t deadline =
+        raft_rests (raft) ? raft->rest_tick_ms : (raft->heartbeat_slot + 1) * raft->options.heartbeat_ms;
     if (raft->check_deadline_ms < deadline)
         deadline = raft->check_deadline_ms;
     if (raft->transfer_target != 0 && raft->transfer_deadline_ms < deadline)

@@ -304,6 +304,18 @@ bool raft_restore_resets (const struct raft *raft, uint64_t index, uint64_t term
 /* When RAFT_TICK next has something to do, if nothing else happens. */
 uint64_t raft_deadline_ms (const struct raft *raft);
 
+/* Every RAFT_PULSE_MS, a node may tell each other node what its replicas are to that node. A follower that has applied
+ * everything then needs no heartbeats. Without pulses, nothing rests. */
+#define RAFT_PULSE_MS 100
+enum raft_pulse { RAFT_PULSE_NONE, RAFT_PULSE_LEADS, RAFT_PULSE_FOLLOWS };
+enum raft_pulse raft_pulse_for (const struct raft *raft, uint32_t node);
+
+/* It has no effects, and so needs no turn, but it moves the deadline. True if it stood in for a heartbeat or its reply. */
+bool raft_pulse_from (struct raft *raft, uint32_t node, enum raft_pulse pulse, uint64_t now_ms);
+
+/* Whether this is a leader that sends no heartbeats at all. */
+bool raft_rests (const struct raft *raft);
+
 struct raft_status {
     enum raft_role role;
     uint64_t replica, leader; /* leader 0: unknown */

@@ -12,6 +12,9 @@ void raft_heartbeat_send (
         struct raft_peer *peer = &raft->peers[i];
         if (PLANTED (G2_BEHIND_DATA) && peer->next > peer->match + 1 && peer->match > 0)
             continue;
+        if (round == 0 && raft_rest_peer (raft, peer))
+            continue;
+        peer->replied = false;
         struct raft_message *message =
             raft_send_now (raft, effects, RAFT_HEARTBEAT, raft->configuration.members[i].replica);
         message->commit = raft->commit < peer->match ? raft->commit : peer->match; /* no further than it has shown */
@@ -77,6 +80,8 @@ void raft_heartbeat_reply (struct raft *raft, const struct raft_message *message
     }
     maitre_assert (peer->match < peer->next);
     peer->applied = message->hint;
+    peer->replied = true;
+    peer->replied_ms = raft->now_ms;
     if (message->round > peer->round_acked) {
         peer->round_acked = message->round;
         raft_read_confirm (raft, effects);

@@ -84,6 +84,9 @@ struct raft_peer {
     uint64_t check_match;  /* match at the begin of the check-quorum window */
     bool check_waiting;    /* entries were outstanding then */
     bool heard;            /* answered within the window */
+    uint64_t replied_ms, pulse_ms;
+    bool replied; /* to a heartbeat, since the last one was sent */
+    bool pulses;  /* its node's last pulse said that it follows */
     bool link_down;
     bool probe_sent;
     bool suspect;  /* it says so */
@@ -145,7 +148,7 @@ struct raft {
 
     /* leader */
     uint64_t noop_index;
-    uint64_t heartbeat_slot, check_deadline_ms;
+    uint64_t heartbeat_slot, check_deadline_ms, rest_tick_ms;
     uint64_t transfer_target, transfer_deadline_ms;
     bool transfer_sent;
     struct raft_read *reads;
@@ -279,6 +282,10 @@ void raft_heartbeat_send (
     struct raft *raft, uint64_t round, const bool to[RAFT_MEMBERS_MAX], struct raft_effects *effects);
 void raft_heartbeat_receive (struct raft *raft, const struct raft_message *message, struct raft_effects *effects);
 void raft_heartbeat_reply (struct raft *raft, const struct raft_message *message, struct raft_effects *effects);
+
+/* ---- raft_rest.c ---- */
+bool raft_rest_peer (const struct raft *raft, const struct raft_peer *peer);
+void raft_rest_tick (struct raft *raft);
 
 /* ---- raft_read.c ---- */
 enum status raft_read_queue (struct raft *raft, uint64_t read_id, bool on_follower) WARN_UNUSED;

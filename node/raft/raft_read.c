@@ -76,7 +76,7 @@ void raft_read_confirm (struct raft *raft, struct raft_effects *effects)
 static bool answers (const struct raft *raft, const struct raft_peer *peer)
 {
     return raft_peer_counts (peer) && !peer->link_down &&
-           raft->now_ms < peer->heard_ms + 2 * (uint64_t) raft->options.heartbeat_ms;
+           raft->now_ms < peer->heard_ms + 2 * (uint64_t) (peer->pulses ? RAFT_PULSE_MS : raft->options.heartbeat_ms);
 }
 
 /* How far its node is behind ours in the ring of nodes. */

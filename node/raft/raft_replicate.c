@@ -289,5 +289,7 @@ bool raft_replicate_check_quorum (struct raft *raft)
     if (raft->now_ms < raft->check_deadline_ms || PLANTED (R10_NO_CHECK_QUORUM))
         return true;
     raft->check_deadline_ms = raft->now_ms + raft->options.election_max_ms;
+    if (raft_rests (raft))
+        raft->check_deadline_ms -= raft->check_deadline_ms % RAFT_PULSE_MS; /* the node is awake then anyway */
     return quorum_active (raft);
 }

@@ -9,6 +9,7 @@
 #ifndef MAITRED_NODE_SERVICES_RULE_SET_H
 #define MAITRED_NODE_SERVICES_RULE_SET_H
 
+#include "node/services/base/find_index.h"
 #include "node/services/state.h"
 #include "schemas/runtime/arena.h"
 #include "schemas/runtime/ids.h"
@@ -152,6 +153,7 @@ struct read_input {
     const struct services_watch *watch; /* of a reader of the feed who has waited; may be NULL */
     const struct services_votes *votes; /* of a quote that other shards have answered; may be NULL */
     uint64_t time_ms;
+    struct find_view find;
 };
 
 #define RULE_SET_TIMER_BYTES_MAX 64

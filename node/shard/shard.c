@@ -100,6 +100,7 @@ enum status shard_new (const struct shard_config *config, uint64_t now_ms, struc
     self->catch_up = config->catch_up;
     self->read_queue = config->read_queue;
     self->write_queue = config->write_queue;
+    self->find_index = config->find_index;
     self->balance = config->balance;
     self->shares = config->shares;
     self->waiting_deadline_ms = self->readers.until_ms = self->txns.again_ms = self->places.next_ms = UINT64_MAX;
@@ -479,6 +480,22 @@ uint64_t shard_deadline_ms (const struct shard *self)
             deadline_ms = earlier (deadline_ms, self->now_ms + 1);
     }
     return deadline_ms;
+}
+
+enum raft_pulse shard_pulse_for (const struct shard *self, uint32_t node)
+{
+    return self->fatal || self->rules < RULES_4 ? RAFT_PULSE_NONE : raft_pulse_for (self->raft, node);
+}
+
+bool shard_pulse_from (
+    struct shard *self, uint32_t node, enum raft_pulse pulse, uint64_t now_ms, uint64_t wall_median_ms)
+{
+    bool is_busy = self->status.role == RAFT_LEADER && /* with work that its heartbeats time */
+                   (self->rules < RULES_4 || !shard_ready (self) ||
+                       (self->target.count > 0 && self->placing != PLACEMENT_PHASE_DONE));
+    self->now_ms = now_ms > self->now_ms ? now_ms : self->now_ms;
+    self->wall_median_ms = wall_median_ms;
+    return !self->fatal && raft_pulse_from (self->raft, node, is_busy ? RAFT_PULSE_NONE : pulse, self->now_ms);
 }
 
 void shard_balance_set (struct shard *self, bool on)

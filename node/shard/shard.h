@@ -123,6 +123,7 @@ struct shard_config {
     uint32_t *catch_up;
     /* For the calls that exceed their budgets; borrowed, and shared by the shards of a thread. NULL: no budgets. */
     struct call_queue *read_queue, *write_queue;
+    struct find_index *find_index; /* shared by the shards of a node; may be NULL */
     bool shares;  /* refuse the writes of a caller who has used up their share: node/services/frame/share/share.h */
     bool balance; /* hand leadership to the replica of rank 0 once it has caught up */
     /* The number of rules of a cluster that is being founded: a shard that nobody has led yet begins with it. 0: the cluster
@@ -310,6 +311,11 @@ void shard_turn_end (struct shard *self, uint64_t now_ms, uint64_t wall_median_m
 /* When SHARD_EVENT_TICK and a turn's end have something to do although nothing else happens (timers): monotonic ms. Always
  * ahead of a turn that has just ended. */
 uint64_t shard_deadline_ms (const struct shard *self);
+
+/* As raft_pulse_for and raft_pulse_from. Nothing rests before cluster version 4, because older nodes know no pulses. */
+enum raft_pulse shard_pulse_for (const struct shard *self, uint32_t node);
+bool shard_pulse_from (
+    struct shard *self, uint32_t node, enum raft_pulse pulse, uint64_t now_ms, uint64_t wall_median_ms);
 
 /* False while the node drains: it then does not ask for leaderships back. */
 void shard_balance_set (struct shard *self, bool balance);

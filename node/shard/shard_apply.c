@@ -169,7 +169,8 @@ static uint64_t stamp_due_ms (struct shard *self, bool wanted)
     uint64_t last_ms = services_log_time (&self->state);
     if (last_ms == 0 || (self->deferred.kinds & (1U << LOG_KIND_EXPIRE)) != 0)
         return UINT64_MAX;
-    return wanted ? 0 : last_ms + STAMP_AFTER_MS;
+    return wanted ? 0
+                  : last_ms + STAMP_AFTER_MS - last_ms % (STAMP_AFTER_MS / 2); /* so that idle shards share a sync */
 }
 
 struct timer {
@@ -248,8 +249,9 @@ void shard_housekeeping (struct shard *self)
     if (due_ms > log_now_ms) { /* log time runs at most a tenth faster than ours */
         self->settled_ms = log_now_ms;
         uint64_t wait_ms = (due_ms - log_now_ms) / 11 * 10;
-        wait_ms = wait_ms < HOUSEKEEPING_IDLE_MS ? wait_ms : HOUSEKEEPING_IDLE_MS;
-        if (wait_ms > HOUSEKEEPING_CHECK_MS)
+        if (wait_ms >= HOUSEKEEPING_IDLE_MS)
+            self->housekeeping_next_ms = shard_next_check_ms (self, HOUSEKEEPING_IDLE_MS);
+        else if (wait_ms > HOUSEKEEPING_CHECK_MS)
             self->housekeeping_next_ms = self->now_ms + wait_ms;
         return;
     }

@@ -84,6 +84,7 @@ static struct read_input input_of (struct shard *self, const struct queued_call 
         .body = call->call.body,
         .watch = call->watch,
         .votes = call->votes,
+        .find = {self->find_index, self->find_index != NULL ? self->find_index->generation : 0},
         .time_ms = call->time_ms};
 }
 

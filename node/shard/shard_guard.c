@@ -19,6 +19,8 @@ static void row_changes (void *context, struct bytes key)
     struct shard *self = context;
     if (self->search_index != NULL && !(PLANTED (ROWS_INDEX_STALE) && self->status.role != RAFT_LEADER))
         avail_index_changed (self->search_index, key);
+    if (self->find_index != NULL)
+        find_index_changed (self->find_index, self->shard, key);
     shard_budget_row_changes (self, key);
     shard_compare_row_changes (self, key);
 }

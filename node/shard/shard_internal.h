@@ -292,6 +292,7 @@ struct shard {
 
     /* budgets */
     struct call_queue *read_queue, *write_queue;
+    struct find_index *find_index;
     struct row_history history;
     bool write_has_turn; /* the write that is being started comes from the queue */
 
@@ -480,6 +481,12 @@ void shard_search_read (
 void shard_search_close (struct shard *self); /* also when the state is replaced */
 
 /* shard_rules.c */
+/* The next multiple of the period, so that the periodic checks of all shards share a wake-up. */
+static inline uint64_t shard_next_check_ms (const struct shard *self, uint64_t period_ms)
+{
+    return (self->now_ms / period_ms + 1) * period_ms;
+}
+
 #define SHARD_NEWER_RELEASE "the cluster was upgraded to a newer release than this one: start that release here"
 void shard_rules_look (struct shard *self); /* the state has changed */
 void shard_rules_step (struct shard *self);

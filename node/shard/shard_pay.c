@@ -45,7 +45,7 @@ void shard_pay_step (struct shard *self)
     size_t free_slots = 0, at = 0;
     if (self->now_ms < pays->next_ms)
         return;
-    pays->next_ms = self->now_ms + (self->rules < RULES_2 || !shard_ready (self) ? AGAIN_MS : LOOK_EVERY_MS);
+    pays->next_ms = shard_next_check_ms (self, self->rules < RULES_2 || !shard_ready (self) ? AGAIN_MS : LOOK_EVERY_MS);
     if (self->rules < RULES_2 || !shard_ready (self) || self->shard == 0)
         return;
     for (size_t i = 0; i < SHARD_PAYS_MAX; i++)

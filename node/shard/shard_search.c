@@ -9,6 +9,8 @@
 void shard_search_close (struct shard *self)
 {
     avail_index_destroy (&self->search_index);
+    if (self->find_index != NULL)
+        find_index_forget (self->find_index, self->shard);
 }
 
 /* A replica that is never searched has no index to maintain. The source's index is NULL without memory. */

@@ -45,7 +45,7 @@ void shard_waiting_step (struct shard *self)
     struct shard_waiting *waits = &self->waits;
     if (self->now_ms < waits->next_ms)
         return;
-    waits->next_ms = self->now_ms + LOOK_EVERY_MS;
+    waits->next_ms = shard_next_check_ms (self, LOOK_EVERY_MS);
     if (self->rules < RULES_2 || !shard_ready (self) || self->shard == 0)
         return;
     for (size_t i = 0; i < SHARD_LOOKS_MAX; i++) {

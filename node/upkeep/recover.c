@@ -395,6 +395,7 @@ static bool open_core (
         .stored = &stored,
         .catch_up = &core->catch_up,
         .read_queue = core->read_queue,
+        .find_index = &core->find_index,
         .write_queue = core->write_queue,
         .state = replica->state,
         .scratch = &upkeep->scratch,

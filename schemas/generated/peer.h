@@ -58,7 +58,7 @@ struct peer_frame {
     struct id cluster;
     uint64_t from; /* must be the node that the connection's key belongs to */
     struct id uuid; /* of its data folder: an emptied folder is another member (R12) */
-    struct bytes *raft; /* 0..1024; raft-wire-message */
+    struct bytes *raft; /* 0..1024; raft-wire-message or raft-wire-pulse */
     size_t raft_count;
     struct bytes *acks; /* 0..256; snapshot-ack */
     size_t acks_count;

@@ -127,6 +127,23 @@ const struct codec_type raft_wire_message_type = {
     .arena_max = RAFT_WIRE_MESSAGE_ARENA_MAX,
 };
 
+static const struct codec_field raft_wire_pulse_fields[] = {
+    {.name = "shards", .key = 1, .kind = CODEC_BYTES,
+     .expected = "must be 1..1025 bytes",
+     .offset = offsetof (struct raft_wire_pulse, shards), .element_size = sizeof (struct bytes),
+     .min = UINT64_C (1), .max = UINT64_C (1025)},
+};
+const struct codec_type raft_wire_pulse_type = {
+    .name = "raft_wire_pulse",
+    .fields = raft_wire_pulse_fields,
+    .field_count = 1,
+    .size = sizeof (struct raft_wire_pulse),
+    .depth = 1,
+    .required = UINT64_C (0x1),
+    .encoded_max = RAFT_WIRE_PULSE_ENCODED_MAX,
+    .arena_max = RAFT_WIRE_PULSE_ARENA_MAX,
+};
+
 static const struct codec_field raft_wire_member_fields[] = {
     {.name = "replica", .key = 1, .kind = CODEC_UINT,
      .expected = "must be an unsigned integer",

@@ -68,6 +68,15 @@ struct raft_wire_message {
     + 256 * sizeof (struct raft_wire_entry) + ARENA_ALIGNMENT)
 extern const struct codec_type raft_wire_message_type;
 
+/* From node to node, in place of the heartbeats of shards that rest. It is sent from cluster version 4 on, among the Raft
+ * messages of a frame, none of which is a map with a single key. */
+struct raft_wire_pulse {
+    struct bytes shards; /* two bits for each, the lowest first: 1 leads the receiver, 2 follows it */
+};
+#define RAFT_WIRE_PULSE_ENCODED_MAX 1030
+#define RAFT_WIRE_PULSE_ARENA_MAX (UINT64_C (0))
+extern const struct codec_type raft_wire_pulse_type;
+
 struct raft_wire_member {
     uint64_t replica;
     uint64_t node;

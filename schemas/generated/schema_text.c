@@ -4109,6 +4109,9 @@ const char schema_text[] =
     "  ? &(life: 12) => 1..18446744073709551615,\n"
     "  ? &(entries: 13) => [1*256 raft-wire-entry],\n"
     "}\n"
+    "raft-wire-pulse = {\n"
+    "  &(shards: 1) => bstr .size (1..1025),\n"
+    "}\n"
     "raft-wire-member = {\n"
     "  &(replica: 1) => raft-replica,\n"
     "  &(node: 2) => 1..4294967295,\n"
@@ -6139,6 +6142,7 @@ const struct codec_type *const codec_types[] = {
     &raft_wire_entry_type,
     &raft_wire_member_type,
     &raft_wire_message_type,
+    &raft_wire_pulse_type,
     &rate_plan_type,
     &read_log_reply_type,
     &read_log_request_type,
@@ -6385,7 +6389,7 @@ const struct codec_type *const codec_types[] = {
     &work_sweep_request_type,
     &zone_change_type,
 };
-const size_t codec_types_count = 695;
+const size_t codec_types_count = 696;
 
 const struct codec_type *codec_type_by_name (struct bytes name)
 {

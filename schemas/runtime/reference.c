@@ -19,18 +19,23 @@ static char as_symbol (char c)
     return c == 'O' ? '0' : c == 'I' || c == 'L' ? '1' : c;
 }
 
-bool reference_is (const struct id *id, struct bytes word)
+bool reference_read (struct bytes word, char out[REFERENCE_LEN])
 {
-    char reference[REFERENCE_LEN + 1];
-    size_t matched = 0;
-    reference_write (id, reference);
+    size_t len = 0;
     for (size_t i = 0; i < word.len; i++) {
         char c = (char) word.data[i];
         if (c == ' ' || c == '-')
             continue;
-        if (matched == REFERENCE_LEN || as_symbol (c) != reference[matched])
+        if (len == REFERENCE_LEN)
             return false;
-        matched++;
+        out[len++] = as_symbol (c);
     }
-    return matched == REFERENCE_LEN;
+    return len == REFERENCE_LEN;
+}
+
+bool reference_is (const struct id *id, struct bytes word)
+{
+    char reference[REFERENCE_LEN + 1], read[REFERENCE_LEN];
+    reference_write (id, reference);
+    return reference_read (word, read) && memcmp (read, reference, REFERENCE_LEN) == 0;
 }

@@ -18,4 +18,7 @@ void reference_write (const struct id *id, char out[REFERENCE_LEN + 1]);
 /* True when the word is the id's reference: capitals, spaces and hyphens do not count, O is read as 0, I and L as 1. */
 bool reference_is (const struct id *id, struct bytes word);
 
+/* The same reading of a word. False if it has another length. */
+bool reference_read (struct bytes word, char out[REFERENCE_LEN]);
+
 #endif

@@ -51,9 +51,23 @@ function drawHotel (number, first) {
   return { number, name: `Hotel ${number}`, season: { from: season, to: season + 30 }, rooms };
 }
 
+const townOf = number => "Salt Ash Elm Oak Red Kings West Stan Mill Brad".split (" ")[number % 10] +
+  ["mouth", "ford", "bury", "wick"][Math.floor (number / 10) % 4];
+
+/** A hall by the hour, with an evening price, which is booked for three hours on each of 14 days. */
+async function putHall ({ id: provider, rooms: [{ price }] }, first) {
+  const at = hour => new Date (first * DAY_MS + hour * 3600000).toISOString ();
+  const { id: offer } = await call ("/v1/offers", { provider, kind: "hall", name: "Hall", capacity: 1, currency: "GBP", bucket_kind: "hour",
+    from: at (0), to: at (24 * NIGHTS), price_minor: price (false, false), prices: [{ from_minute: 1020, to_minute: 1320, price_minor: price (true, true) }] });
+  const starts = Array.from ({ length: 14 }, (_, day) => 24 * day + between (8, 19));
+  await call ("/v1/reservations", { mode: "book", items: starts.map (hour => ({ offer, from: at (hour), to: at (hour + 3) })) });
+}
+
 async function putHotel (hotel, first) {
   const days = ["friday", "saturday"], season = { from: date (hotel.season.from), to: date (hotel.season.to) };
-  hotel.id = (await call ("/v1/providers", { kind: "hotel", name: hotel.name, group: `hotel${hotel.number}` })).id;
+  hotel.id = (await call ("/v1/providers", { kind: "hotel", name: hotel.name, address: `1 Quay Street, ${townOf (hotel.number)}`,
+    group: `hotel${hotel.number}` })).id;
+  await putHall (hotel, first);
   for (const room of hotel.rooms) {
     const { name, people, capacity, price } = room;
     room.id = (await call ("/v1/offers", { provider: hotel.id, kind: "room", name, people, capacity, currency: "GBP",
@@ -86,6 +100,7 @@ async function fill () {
     for (const hotel of queue) await putHotel (hotel, first);
   }));
   writeTables (hotels);
+  writeFileSync (`${folder}/towns`, Array.from ({ length: 40 }, (_, i) => `${townOf (i)}\n`).join (""));
   writeFileSync (`${folder}/arrivals`, `${first} ${first + NIGHTS - 7}\n`);
 }
 

@@ -50,3 +50,5 @@ END $$;
 
 VACUUM (FREEZE, ANALYZE);
 CHECKPOINT;
+
+create table booking (id bigserial primary key, note text);

@@ -96,6 +96,8 @@ static const struct planted_entry entries[PLANTED_COUNT] = {
     ENTRY (G1_NO_COMMIT, "G1", RAFT, "heartbeats carry no commit index"),
     ENTRY (G1_COMMIT_UNVERIFIED, "G1", RAFT, "a heartbeat commits entries that were not compared with the leader's"),
     ENTRY (G2_BEHIND_DATA, "G2", RAFT, "heartbeats wait behind unacknowledged appends"),
+    ENTRY (G5_RESTS_BEHIND, "G5", SHARD, "a follower rests before it has applied everything"),
+    ENTRY (G5_PULSE_IGNORED, "G5", SHARD, "a resting follower does not count its leader's pulses"),
     ENTRY (G4_NO_STAGGER, "G4", RAFT, "at a restart all replicas stand for election at the same moment"),
     ENTRY (S1_INCARNATION_NOT_STORED, "S1", GOSSIP, "an incarnation is told before it is stored"),
     ENTRY (S2_DEAD_FORGOTTEN, "S2", GOSSIP, "the dead are never tried again"),

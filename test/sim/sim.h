@@ -413,6 +413,7 @@ void sim_phase_restart (struct sim *sim);
 /* Everybody lives, nothing is damaged, cut or on its way to other members. */
 bool sim_phase_all_well (const struct sim *sim);
 /* sim_bounds.c: how long a fail-over may take (P6). */
+void sim_bounds_rest (struct sim *sim);
 void sim_bounds_kill (struct sim *sim);
 void sim_bounds_silence (struct sim *sim);
 /* sim_run.c: what happens until then. Without clients they wait. */

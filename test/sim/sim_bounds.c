@@ -9,6 +9,7 @@
 #define NOTICED_US (100 * 1000)
 #define SILENT_US (1000 * 1000)
 #define RESIGNS_US (2100 * 1000) /* two windows of check-quorum, 900 ms each on a clock that is a tenth slow */
+#define RESTS_US (10 * 1000 * 1000)
 #define LOOK_US 1000
 #define AFTERWARDS_US (3 * 1000 * 1000)
 
@@ -78,6 +79,24 @@ static void require_leaders (struct sim *sim, uint64_t led, uint32_t victim, uin
     sim_trace (sim, "node %u %s: led again after %lu us", victim, what, (unsigned long) took_us);
     uint64_t *most = bound_us == NOTICED_US ? &sim->noticed_us_max : &sim->silent_us_max;
     *most = took_us > *most ? took_us : *most;
+}
+
+static bool rests (struct sim *sim, uint32_t shard)
+{
+    const struct sim_replica *leader = sim_find_leader (sim, shard);
+    return leader != NULL && raft_rests (leader->raft);
+}
+
+/* G5. The bounds that follow are then those of resting shards. */
+void sim_bounds_rest (struct sim *sim)
+{
+    for (uint32_t shard = 0;
+         sim->options.services && promises (sim) && sim->rules >= RULES_4 && shard < sim->shards_count;
+         shard++) {
+        for (uint64_t since_us = sim->time_us; !rests (sim, shard); sim_run_until (sim, sim->time_us + LOOK_US, false))
+            if (sim->time_us > since_us + RESTS_US)
+                sim_fail (sim, "shard %u has no clients, and does not rest (G5)", shard);
+    }
 }
 
 /* kill -9: its peers hear of it, but for once in ten times, as when a machine vanishes. */

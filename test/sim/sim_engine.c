@@ -249,6 +249,7 @@ bool sim_engine_turn (struct sim *sim, struct sim_node *node, uint64_t now_ms)
     sim_place_drive (engine, now_ms);
     sim_upgrade_tick (engine, now_ms);
     sim_engine_recall_tick (engine, now_ms);
+    sim_engine_pulse (engine, now_ms);
     for (size_t i = 0; i < node->replicas_count; i++) {
         struct sim_replica *replica = node->replicas[i];
         struct sim_shard *shard = replica->shard_core;
@@ -270,7 +271,8 @@ bool sim_engine_turn (struct sim *sim, struct sim_node *node, uint64_t now_ms)
 
 uint64_t sim_engine_deadline_ms (const struct sim_engine *engine, uint64_t now_ms)
 {
-    uint64_t deadline_ms = engine->gossip_next_ms;
+    uint64_t deadline_ms =
+        engine->gossip_next_ms < engine->pulse_next_ms ? engine->gossip_next_ms : engine->pulse_next_ms;
     if (engine->calls_used > 0 && engine->calls_checked_ms + 20 < deadline_ms)
         deadline_ms = engine->calls_checked_ms + 20;
     bool full = engine->sim->time_us < engine->node->disk_full_until_us;

@@ -82,7 +82,7 @@ struct sim_engine {
     uint64_t calls_checked_ms;
     struct id last_write; /* the request id of the last write that a replica here was given */
     struct gossip *gossip;
-    uint64_t gossip_next_ms;
+    uint64_t gossip_next_ms, pulse_next_ms;
     uint64_t wall_base_ms, wall_checked_ms, wall_median_ms;
     uint64_t suspended_ms, woke_ms, recalled_ms;
     uint64_t missed_ms; /* suspended before this life, or before it heard of any time: what a log says may be so old */
@@ -120,6 +120,7 @@ void sim_engine_put (struct sim_engine *engine, uint32_t peer, enum sim_section 
     const void *value, size_t size);
 /* An item that is encoded already. */
 void sim_engine_put_bytes (struct sim_engine *engine, uint32_t peer, enum sim_section section, struct bytes item);
+void sim_engine_pulse (struct sim_engine *engine, uint64_t now_ms);
 void sim_engine_flush (struct sim_engine *engine);
 void sim_engine_frame (struct sim_engine *engine, struct bytes frame, uint64_t now_ms);
 /* `node` spoke for the folder `uuid`: the first that does is bound to it for good. */

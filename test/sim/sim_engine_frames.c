@@ -38,6 +38,23 @@ void sim_engine_put_bytes (struct sim_engine *engine, uint32_t peer, enum sim_se
     outbox_commit (outbox, item.len);
 }
 
+void sim_engine_pulse (struct sim_engine *engine, uint64_t now_ms)
+{
+    const struct sim_node *node = engine->node;
+    if (now_ms < engine->pulse_next_ms)
+        return;
+    engine->pulse_next_ms = (now_ms / RAFT_PULSE_MS + 1) * RAFT_PULSE_MS;
+    for (uint32_t peer = 1; peer <= engine->sim->nodes_count; peer++) {
+        uint8_t bits[RAFT_WIRE_PULSE_ENCODED_MAX] = {0};
+        struct raft_wire_pulse wire = {0};
+        for (size_t i = 0; i < node->replicas_count && peer != node->index; i++)
+            raft_codec_pulse_put (
+                &wire, bits, node->replicas[i]->shard, shard_pulse_for (node->replicas[i]->shard_core->core, peer));
+        if (wire.shards.len > 0)
+            sim_engine_put (engine, peer, SIM_RAFT, &raft_wire_pulse_type, &wire, RAFT_WIRE_PULSE_ENCODED_MAX);
+    }
+}
+
 #define SENT_BYTES 8 /* before a frame: when it was sent */
 
 static void flush_outbox (struct sim_engine *engine, uint32_t peer, struct outbox *outbox)
@@ -104,6 +121,18 @@ static void receive_raft (struct sim_engine *engine, struct bytes item, uint64_t
     sim_shard_step (replica, (struct shard_event){.type = SHARD_EVENT_RAFT, .raft = &message}, now_ms);
 }
 
+static void receive_pulse (struct sim_engine *engine, uint32_t from, struct bytes item, uint64_t now_ms)
+{
+    struct raft_wire_pulse wire;
+    if (codec_decode (&raft_wire_pulse_type, item, CODEC_STRICT, NULL, &wire, NULL) != STATUS_OK)
+        sim_fail (engine->sim, "a pulse does not decode");
+    for (size_t i = 0; i < engine->node->replicas_count; i++) {
+        struct sim_replica *replica = engine->node->replicas[i];
+        (void) shard_pulse_from (replica->shard_core->core, from, raft_codec_pulse_get (&wire, replica->shard), now_ms,
+            engine->wall_median_ms);
+    }
+}
+
 static void receive_ack (struct sim_engine *engine, struct bytes item, uint64_t now_ms)
 {
     struct snapshot_ack ack;
@@ -152,7 +181,10 @@ void sim_engine_frame (struct sim_engine *engine, struct bytes bytes, uint64_t n
         return;
     sim_engine_recall_hear (engine, &frame, sent_us, now_ms);
     for (size_t i = 0; i < frame.raft_count; i++)
-        receive_raft (engine, frame.raft[i], now_ms);
+        if (raft_codec_is_pulse (frame.raft[i]))
+            receive_pulse (engine, node, frame.raft[i], now_ms);
+        else
+            receive_raft (engine, frame.raft[i], now_ms);
     for (size_t i = 0; i < frame.acks_count; i++)
         receive_ack (engine, frame.acks[i], now_ms);
     for (size_t i = 0; i < frame.replies_count; i++)

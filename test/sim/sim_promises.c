@@ -344,7 +344,8 @@ static bool heard_by_all (
     const struct raft_configuration *members = raft_configuration (replica->raft);
     for (uint32_t i = 0; i < members->count; i++) {
         uint64_t member = members->members[i].replica;
-        bool heard = member == replica->replica;
+        bool heard =
+            member == replica->replica || raft_pulse_for (replica->raft, members->members[i].node) == RAFT_PULSE_LEADS;
         for (size_t j = 0; j < count && !heard; j++)
             heard = sent[j].type == RAFT_HEARTBEAT && sent[j].to == member;
         *missing = member;
@@ -363,6 +364,12 @@ void sim_promise_turn (
     uint64_t missing = 0, term = status.role == RAFT_LEADER ? status.term : 0;
     bool stood_still = now_ms > replica->turn_ms + HEARTBEAT_MS + HEARTBEAT_LATE_MS;
     replica->turn_ms = now_ms;
+    const struct raft_configuration *members = raft_configuration (replica->raft);
+    struct raft_peer_status peer;
+    for (uint32_t i = 0; i < members->count && raft_rests (replica->raft); i++)
+        if (members->members[i].replica != replica->replica &&
+            raft_peer_status (replica->raft, members->members[i].replica, &peer) && peer.applied < status.commit)
+            sim_fail (sim, "shard %u rests while a follower is behind (G5)", replica->shard);
     if (term == 0 || term != replica->beat_term || stood_still || heard_by_all (replica, sent, count, &missing)) {
         replica->beat_term = term;
         replica->beat_ms = now_ms;

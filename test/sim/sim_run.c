@@ -279,7 +279,9 @@ static void later_phases (struct sim *sim)
     require_calm (sim);
     sim_roster_second_gone (sim);
     sim_phase_deaf (sim);
+    sim_bounds_rest (sim);
     sim_bounds_silence (sim);
+    sim_bounds_rest (sim);
     sim_bounds_kill (sim);
     sim_phase_forget (sim);
     sim_phase_restart (sim);

@@ -13,6 +13,7 @@
 
 #define TODAY (WORLD_START_MS / UINT64_C (86400000))
 #define DAYS 70
+#define HOURLY_DAYS UINT64_C (12)
 #define OFFERS_MAX 48
 #define ROOMY ((size_t) 1024 * 1024)
 
@@ -24,6 +25,7 @@ static struct id provider, offers[OFFERS_MAX], bookings[8];
 static struct principal admin, callers[4];
 static size_t offers_count, accesses;
 static uint64_t random_state;
+static bool is_hourly;
 
 static uint64_t below (uint64_t limit)
 {
@@ -95,6 +97,18 @@ static uint64_t random_price (void)
     return one_in (25) ? UINT32_MAX - 1 + below (3) * 1000 : 1000 + 250 * below (8);
 }
 
+static struct bytes random_words (void)
+{
+    static const char *const words[] = {
+        "Sea view", "Caf\xc3\xa9 Ro\xc3\x9f", "garden", "VIEW of gardens", "cafe", "ross sea", "of"};
+    return bytes_text (words[below (sizeof words / sizeof *words)]);
+}
+
+static uint64_t slots_an_hour (size_t at)
+{
+    return at % 3 == 0 ? 4 : 1;
+}
+
 static void put_random_offer (size_t at)
 {
     struct put_offer_request request = room (random_price ());
@@ -141,6 +155,20 @@ static void put_random_offer (size_t at)
         .overbooking = 1,
         .has_guests = one_in (2),
         .guests = true};
+    request.name = random_words ();
+    if (is_hourly) {
+        request.kind = at % 6 == 3 ? OFFER_KIND_TABLE : OFFER_KIND_HALL;
+        request.has_slot_minutes = slots_an_hour (at) > 1;
+        request.slot_minutes = 15;
+        request.bucket_kind = request.has_slot_minutes ? BUCKET_KIND_SLOT : BUCKET_KIND_HOUR;
+        request.first_bucket *= 24 * slots_an_hour (at);
+        request.last_bucket *= 24 * slots_an_hour (at);
+        prices[1] = (struct offer_price){.price_minor = random_price (),
+            .has_from_minute = true,
+            .from_minute = below (600),
+            .has_to_minute = true,
+            .to_minute = 600 + below (800)};
+    }
     if (world_call (w, METHOD_NUMBER_CATALOG_PUT_OFFER, &admin, &request) == STATUS_OK && at == offers_count)
         offers[offers_count++] = request.offer;
 }
@@ -178,12 +206,35 @@ static enum status change_units (const struct id *offer)
     return world_call (w, METHOD_NUMBER_UNITS_BLOCK, &admin, &block);
 }
 
-enum change { BOOK, CANCEL, DAYS_SET, CAPACITY, STATE, ARCHIVE, UNITS, PUT, CHANGES };
+enum change { BOOK, CANCEL, DAYS_SET, CAPACITY, STATE, ARCHIVE, UNITS, PROVIDER, PUT, CHANGES };
+
+/* The clocks go back on the third day, and forward on the tenth. */
+static enum status change_provider (void)
+{
+    int64_t offset_s = 3600 * ((int64_t) below (20) - 9);
+    struct zone_change changes[] = {{.at_s = (TODAY + 3) * 86400, .offset_s = offset_s - 3600},
+        {.at_s = (TODAY + 10) * 86400, .offset_s = offset_s}};
+    struct patch_provider_request request = {.provider = provider,
+        .has_name = true,
+        .name = random_words (),
+        .has_zone = is_hourly,
+        .has_bookings_keep = is_hourly,
+        .bookings_keep = ZONE_KEEP_INSTANT,
+        .zone = {.name = BYTES_LITERAL ("Some/Where"),
+            .offset_s = offset_s,
+            .has_changes = true,
+            .changes = changes,
+            .changes_count = 2}};
+    return world_call (w, METHOD_NUMBER_CATALOG_PATCH_PROVIDER, &admin, &request);
+}
 
 static enum status make_change (enum change change)
 {
     const struct id *offer = &offers[below (offers_count)];
     uint64_t first = TODAY + below (DAYS), count = 1 + below (25);
+    if (is_hourly)
+        first = TODAY * 24 * slots_an_hour ((size_t) (offer - offers)) +
+                below (HOURLY_DAYS * 24 * slots_an_hour ((size_t) (offer - offers)));
     struct reserve_item item = world_item (offer, first, count, 1);
     struct adjust_capacity_request adjust = {
         .offer = *offer, .capacity = below (5), .has_first = true, .first = first, .has_count = true, .count = count};
@@ -204,6 +255,8 @@ static enum status make_change (enum change change)
     case ARCHIVE:
         return world_call (w, one_in (3) ? METHOD_NUMBER_CATALOG_ARCHIVE_OFFER : METHOD_NUMBER_CATALOG_RESTORE_OFFER,
             &admin, &archive);
+    case PROVIDER:
+        return change_provider ();
     case UNITS:
         return change_units (offer);
     default:
@@ -266,6 +319,16 @@ static struct avail_search_request random_search (void)
     request.has_children = request.has_adults && one_in (2);
     request.children = ages;
     request.children_count = request.has_children;
+    request.has_text = one_in (3);
+    request.text = random_words ();
+    if (is_hourly) {
+        request.has_to = false;
+        request.from = TODAY + below (HOURLY_DAYS);
+        request.has_from_minute = true;
+        request.from_minute = 10 * below (144);
+        request.has_minutes = !one_in (4);
+        request.minutes = 10 + 10 * below (one_in (4) ? 144 : 18);
+    }
     return request;
 }
 
@@ -311,9 +374,10 @@ static size_t index_bytes (void)
 static void test_services_search_index__answers_as_the_plain_scan_through_changes (void **state)
 {
     (void) state;
-    const size_t limits[] = {ROOMY, ROOMY, 22000, 4000}; /* the last two have room for few pages, and for none */
+    const size_t limits[] = {ROOMY, ROOMY, 36000, 4000}; /* the last two have room for few pages, and for none */
     size_t found = 0, made[CHANGES] = {0};
-    for (uint64_t seed = 0; seed < 12; seed++) {
+    for (uint64_t seed = 0; seed < 24; seed++) {
+        is_hourly = seed >= 12;
         random_state = seed;
         open_world (limits[seed % 4]);
         while (offers_count < OFFERS_MAX / 2)
@@ -329,7 +393,7 @@ static void test_services_search_index__answers_as_the_plain_scan_through_change
         }
         close_world ();
     }
-    assert_true (found > 10000);
+    assert_true (found > 20000);
     for (size_t i = 0; i < CHANGES; i++)
         assert_true (made[i] > 20);
 }
@@ -349,6 +413,11 @@ static void test_services_search_index__is_built_in_steps_and_then_spares_most_o
     accesses = 0;
     assert_int_equal (search_indexed (&callers[0], &request).results[0].option.total_minor, 3801);
     assert_in_range (accesses, 5, 300);
+    struct avail_search_request worded = request;
+    worded.has_text = true;
+    worded.text = BYTES_LITERAL ("lighthouse");
+    assert_true (search_both (&callers[0], &worded).has_page_token);
+    assert_false (search_indexed (&callers[0], &worded).has_page_token);
     struct avail_search_request past = request;
     past.from = TODAY - 1; /* the index rules none out, and every one is refused */
     assert_true (search_both (&callers[0], &past).has_page_token);

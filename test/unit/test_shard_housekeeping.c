@@ -222,7 +222,8 @@ static void test_shard_housekeeping__an_idle_shard_logs_the_time_once_a_minute (
     uint32_t leader = shard_world_leader (w);
     uint64_t last = shard_world_status (w, leader).last_index;
     w->step_ms = 10;
-    shard_world_run (w, 59000);
+    uint64_t late_ms = (w->wall_ms + w->now_ms) % 30000; /* all shards do it at a full or half minute */
+    shard_world_run (w, 59000 - late_ms);
     assert_int_equal (shard_world_status (w, leader).last_index, last);
     shard_world_run (w, 2000);
     assert_int_equal (shard_world_status (w, leader).last_index, last + 1);

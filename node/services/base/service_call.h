@@ -59,15 +59,16 @@ struct service_call {
     uint64_t rules;        /* the number in force (rules.h): of the entry's place in the log, or of the state read */
     const struct services_watch *watch; /* of a read that has waited; NULL: it begins */
     const struct services_votes *votes; /* of a quote for which other shards have been asked; otherwise NULL */
-    struct service_meta *meta;          /* the frame's; NULL in a read */
-    const struct id *order;             /* of a transaction over several shards: the lower one goes first; NULL: none */
-    const struct units_wish *wish;      /* the tables that the host has named for a walk-in; otherwise NULL */
-    const struct reserve_line *charge;  /* that the call has voided within a sum of charges; or NULL */
-    struct offer_head *recent_head;     /* the last one loaded, shared by copies of the call; NULL: none is kept */
-    struct freed_offers *freed;         /* shared by copies of the call; NULL in a read */
-    struct usage *usage;                /* the last one summed, in a read that asks many times; otherwise NULL */
-    const struct id *series;            /* that the call makes or changes; or NULL */
-    const struct id *follower;          /* a booking that changes together with an earlier one of its series; or NULL */
+    struct find_view find;
+    struct service_meta *meta;         /* the frame's; NULL in a read */
+    const struct id *order;            /* of a transaction over several shards: the lower one goes first; NULL: none */
+    const struct units_wish *wish;     /* the tables that the host has named for a walk-in; otherwise NULL */
+    const struct reserve_line *charge; /* that the call has voided within a sum of charges; or NULL */
+    struct offer_head *recent_head;    /* the last one loaded, shared by copies of the call; NULL: none is kept */
+    struct freed_offers *freed;        /* shared by copies of the call; NULL in a read */
+    struct usage *usage;               /* the last one summed, in a read that asks many times; otherwise NULL */
+    const struct id *series;           /* that the call makes or changes; or NULL */
+    const struct id *follower;         /* a booking that changes together with an earlier one of its series; or NULL */
     const struct reservation
         *approved; /* the request, with its lines, in which the providers approved what this move adds; or NULL */
     struct sale_overrides

@@ -57,6 +57,7 @@ static void run_read (const struct read_input *input, struct state *state, struc
         .body = input->body,
         .watch = input->watch,
         .votes = input->votes,
+        .find = input->find,
         .rules = services_rules (state),
     };
     const struct service_method *handlers = dispatch_find (method->number);

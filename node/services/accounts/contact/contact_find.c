@@ -269,3 +269,90 @@ void contact_find_sort_key (struct service_call *call, struct bytes text, uint8_
     }
     call->arena->used = mark;
 }
+
+/* ---- trigrams */
+
+/* False if it spans two words. */
+static bool hash_trigram (const int32_t *at, uint16_t *hash)
+{
+    uint64_t mixed =
+        ((uint64_t) at[0] << 42 | (uint64_t) at[1] << 21 | (uint64_t) at[2]) * UINT64_C (0x9e3779b97f4a7c15);
+    *hash = (uint16_t) (((mixed ^ mixed >> 32) * UINT64_C (0xbf58476d1ce4e5b9) >> 48) % TRIGRAM_HASHES);
+    return at[0] != ' ' && at[1] != ' ' && at[2] != ' ';
+}
+
+static void add_trigrams (struct folded text, struct trigram_set *set)
+{
+    uint16_t hash;
+    meter_charge (3 * text.count);
+    for (size_t i = 0; i + 3 <= text.count; i++)
+        if (hash_trigram (text.at + i, &hash))
+            set->bits[hash / 64] |= UINT64_C (1) << hash % 64;
+}
+
+static struct trigram_query query_of (struct folded text)
+{
+    struct trigram_query query = {0};
+    for (size_t i = 0; i + 3 <= text.count && query.count < TRIGRAM_QUERY_MAX; i++)
+        query.count += hash_trigram (text.at + i, &query.hashes[query.count]);
+    return query;
+}
+
+void contact_find_add_text (struct service_call *call, struct bytes text, struct trigram_set *set)
+{
+    size_t mark = call->arena->used;
+    add_trigrams (fold (call, text), set);
+    add_trigrams (fold_as (call, text, true), set);
+    call->arena->used = mark;
+}
+
+struct trigram_query contact_find_trigrams (struct service_call *call, struct bytes words)
+{
+    return query_of (fold (call, words));
+}
+
+void contact_find_add_reservation (struct service_call *call, const struct reservation *stored, struct trigram_set *set)
+{
+    char reference[REFERENCE_LEN + 1];
+    bool letters;
+    reference_write (&stored->reservation, reference);
+    const struct bytes texts[] = {
+        bytes_text (reference), stored->contact.name, stored->contact.email, stored->email, stored->note};
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
+        contact_find_add_text (call, texts[i], set);
+    add_trigrams (digits_of (call, stored->contact.telephone, &letters), set);
+}
+
+static bool add_reading (struct find_query *query, struct folded text)
+{
+    struct trigram_query reading = query_of (text);
+    if (reading.count == 0 || query->count == FIND_READINGS_MAX)
+        return false;
+    if (query->count == 0 || memcmp (&reading, &query->readings[0], sizeof reading) != 0)
+        query->readings[query->count++] = reading;
+    return true;
+}
+
+/* Of two long numbers either may contain the other, so they share at least one run of the shortest length. */
+static bool add_number (struct find_query *query, struct folded digits)
+{
+    struct folded number = without_prefix (digits);
+    if (number.count < NUMBER_DIGITS_MIN)
+        return add_reading (query, digits);
+    for (size_t i = 0; i + NUMBER_DIGITS_MIN <= number.count; i++)
+        if (!add_reading (query, (struct folded){number.at + i, NUMBER_DIGITS_MIN}))
+            return false;
+    return true;
+}
+
+bool contact_find_readings (struct service_call *call, struct bytes query, struct find_query *out)
+{
+    char reference[REFERENCE_LEN];
+    bool letters;
+    struct folded digits = digits_of (call, query, &letters);
+    out->count = 0;
+    return add_reading (out, fold (call, query)) && add_reading (out, fold_as (call, query, true)) &&
+           (letters || digits.count < QUERY_DIGITS_MIN || add_number (out, digits)) &&
+           (!reference_read (query, reference) ||
+               add_reading (out, fold (call, bytes_of (reference, sizeof reference))));
+}

@@ -23,6 +23,15 @@ bool contact_find_matches_order (struct service_call *call, const struct order *
 /* Whether every word of `query` is a part of one of the texts. */
 bool contact_find_words (struct service_call *call, struct bytes query, const struct bytes *texts, size_t count);
 
+/* What contact_find_words matches has the trigrams of its words among those of its texts. */
+void contact_find_add_text (struct service_call *call, struct bytes text, struct trigram_set *set);
+struct trigram_query contact_find_trigrams (struct service_call *call, struct bytes words);
+
+/* The same for contact_find_matches and a stored reservation, apart from its guests. False if the query rules out none. */
+void contact_find_add_reservation (
+    struct service_call *call, const struct reservation *stored, struct trigram_set *set);
+bool contact_find_readings (struct service_call *call, struct bytes query, struct find_query *out);
+
 /* Writes a key by whose bytes names and room numbers sort as people expect: without case and accents, and "9" before "10".
  * It is cut to `size` bytes, or filled up with zeros. */
 void contact_find_sort_key (struct service_call *call, struct bytes text, uint8_t *key, size_t size);

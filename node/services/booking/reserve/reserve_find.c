@@ -138,13 +138,18 @@ static bool fits_days (struct service_call *call, const struct reserve_find *fin
     return false;
 }
 
-static bool is_in_room (struct service_call *call, const struct reservation *row, struct bytes name)
+bool reserve_find_is_in_house (const struct reservation *row)
 {
-    struct reservation shown = *row;
     bool checked_in = row->stage == RESERVE_STAGE_CHECKED_IN;
     for (size_t i = 0; row->has_stages && i < row->stages_count; i++)
         checked_in = checked_in || row->stages[i] == RESERVE_STAGE_CHECKED_IN;
-    if (checked_in)
+    return checked_in;
+}
+
+static bool is_in_room (struct service_call *call, const struct reservation *row, struct bytes name)
+{
+    struct reservation shown = *row;
+    if (reserve_find_is_in_house (row))
         reserve_units_show (call, &shown);
     for (size_t i = 0; i < shown.assignments_count; i++)
         for (size_t k = 0; k < shown.assignments[i].units_count; k++)

@@ -24,4 +24,12 @@ bool reserve_find_open (
 /* Whether the row, as the caller may see it, is one of those. */
 bool reserve_find_fits (struct service_call *call, const struct reserve_find *find, const struct reservation *row);
 
+bool reserve_find_is_in_house (const struct reservation *row);
+
+/* Visits those of the provider's reservations that the word may match. Order and cursor are those of service_list. False,
+ * with nothing visited, if no index helps. */
+struct reserve_walk;
+bool reserve_find_walk (
+    struct service_call *call, struct reserve_walk *walk, const struct id *provider, struct bytes word);
+
 #endif

@@ -284,7 +284,7 @@ static struct bytes read_page (struct service_call *call, struct listing *list, 
         reserve_walk_days (call, &walk, provider, list->find.first_day, list->find.last_day);
     else if (indexed && of_many && request->has_changed_since)
         reserve_walk_changed (call, &walk, provider, request->changed_since);
-    else
+    else if (provider == NULL || !request->has_find || !reserve_find_walk (call, &walk, provider, request->find))
         walk.token = service_list (call, list->page, prefix, true, list_row, list);
     if (walk.token.len == 0 && provider != NULL && request->has_changed_since) {
         list->reply.removed = service_alloc (call, list->page->limit * sizeof *list->reply.removed);

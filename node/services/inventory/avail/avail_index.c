@@ -2,13 +2,11 @@
 
 #include <stdlib.h>
 
+#include "node/services/accounts/contact/contact_find.h"
 #include "node/services/catalog/catalog.h"
-#include "node/services/inventory/avail/avail_option.h"
+#include "node/services/inventory/avail/avail_bounds.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/counter_page.h"
-#include "node/services/inventory/stock/price.h"
-#include "node/services/inventory/units/units_join.h"
-#include "node/services/pricing/pricing_guests.h"
 
 #define HEADS_PER_BUDGET 8 /* listing so many offers is as much work as pricing one */
 #define CACHE_LINE_BYTES 64
@@ -34,15 +32,31 @@ static void drop_pages (struct avail_index *self, uint64_t first, uint64_t end)
     }
 }
 
-void avail_index_destroy (struct avail_index **self_p)
+static void free_index (struct avail_index *self)
 {
-    struct avail_index *self = *self_p;
     if (self == NULL)
         return;
     drop_pages (self, 0, 0);
+    free (self->words);
     free (self->offers);
     free (self);
+}
+
+void avail_index_destroy (struct avail_index **self_p)
+{
+    if (*self_p != NULL)
+        free_index ((*self_p)->hourly);
+    free_index (*self_p);
     *self_p = NULL;
+}
+
+struct avail_index *avail_index_hourly (struct avail_index *self)
+{
+    if (self->hourly == NULL)
+        self->hourly = avail_index_new (self->bytes_max);
+    if (self->hourly != NULL)
+        self->hourly->is_hourly = true;
+    return self->hourly;
 }
 
 /* ---- changes */
@@ -57,25 +71,47 @@ static int compare_id (const void *id, const void *offer)
     return id_compare (id, &((const struct avail_index_offer *) offer)->head.offer);
 }
 
-void avail_index_changed (struct avail_index *self, struct bytes key)
+static void mark_stale (struct avail_index *self, struct avail_index_offer *offer, struct bytes key)
 {
-    uint8_t table = key.data[0];
-    struct id offer;
-    if (table == TABLE_OFFER_HEAD || table == TABLE_SUSPENDED)
-        self->listed = false;
-    if (table != TABLE_COUNTER && table != TABLE_OFFER && table != TABLE_OFFER_HEAD && table != TABLE_OFFER_DAYS)
-        return;
-    if (self->count == 0 || !key_read_id (key, 1, &offer))
-        return;
-    const struct avail_index_offer *found = bsearch (&offer, self->offers, self->count, sizeof *found, compare_id);
-    for (size_t i = 0; found != NULL && i < AVAIL_INDEX_PAGES; i++) {
-        struct avail_index_page *page = self->pages[i];
-        if (page == NULL || (table == TABLE_COUNTER && page->number != counter_page_number (key)))
+    struct range pages = {0, UINT64_MAX};
+    if (key.data[0] == TABLE_COUNTER)
+        pages = avail_bounds_pages (&offer->head, counter_page_number (key));
+    if (key.data[0] == TABLE_OFFER || key.data[0] == TABLE_PROVIDER)
+        self->has_words = offer->has_words = false;
+    for (uint64_t number = pages.begin; number < pages.end && number < pages.begin + AVAIL_INDEX_PAGES; number++) {
+        struct avail_index_page *page = self->pages[number % AVAIL_INDEX_PAGES];
+        if (page == NULL)
             continue;
-        bool *stale = stale_at (page, found->position);
+        bool *stale = stale_at (page, offer->position);
         page->stale_count += !*stale;
         *stale = true;
     }
+}
+
+static void note_change (struct avail_index *self, struct bytes key)
+{
+    uint8_t table = key.data[0];
+    struct id id;
+    if (table == TABLE_OFFER_HEAD || table == TABLE_SUSPENDED)
+        self->listed = false;
+    if (table != TABLE_COUNTER && table != TABLE_OFFER && table != TABLE_OFFER_HEAD && table != TABLE_OFFER_DAYS &&
+        table != TABLE_PROVIDER)
+        return;
+    if (self->count == 0 || !key_read_id (key, 1, &id))
+        return;
+    for (size_t i = 0; table == TABLE_PROVIDER && i < self->count; i++)
+        if (id_equal (&self->offers[i].head.provider, &id))
+            mark_stale (self, &self->offers[i], key);
+    struct avail_index_offer *found = bsearch (&id, self->offers, self->count, sizeof *found, compare_id);
+    if (found != NULL)
+        mark_stale (self, found, key);
+}
+
+void avail_index_changed (struct avail_index *self, struct bytes key)
+{
+    note_change (self, key);
+    if (self->hourly != NULL)
+        note_change (self->hourly, key);
 }
 
 /* ---- offers */
@@ -90,6 +126,9 @@ static void cut_offers (struct avail_index *self, size_t count)
 {
     drop_pages (self, 0, 0);
     self->count = count;
+    free (self->words);
+    self->words = NULL;
+    self->arranged = self->has_words = false;
 }
 
 static bool make_room (struct avail_index *self)
@@ -116,7 +155,8 @@ static enum service_row list_offer (struct service_call *call, void *argument, c
         service_damage (call);
         return SERVICE_ROW_SKIPPED;
     }
-    if (head.state != OFFER_STATE_OPEN || calendar_bucket_s (&head) != ZONE_DAY_S ||
+    if (head.state != OFFER_STATE_OPEN ||
+        (self->is_hourly ? !zone_on_clock (calendar_bucket_s (&head)) : calendar_bucket_s (&head) != ZONE_DAY_S) ||
         offer_is_suspended (call, &head.provider))
         return SERVICE_ROW_SKIPPED;
     if (listing->count == self->count || !id_equal (&self->offers[listing->count].head.offer, id)) {
@@ -170,8 +210,11 @@ static void arrange_offers (struct avail_index *self, struct service_call *call)
         keys[i] = (struct sort_key){avail_index_currency (head->currency), head->price_minor, i};
     }
     qsort (keys, self->count, sizeof *keys, compare_prices);
-    for (size_t i = 0; i < self->count; i++)
+    for (size_t i = 0; i < self->count; i++) {
         self->offers[keys[i].offer].position = i;
+        self->offers[i].has_words = false;
+    }
+    self->arranged = true;
     call->arena->used = mark;
 }
 
@@ -189,7 +232,8 @@ static size_t page_bytes (const struct avail_index *self)
 
 static size_t pages_max (const struct avail_index *self)
 {
-    return (self->bytes_max - self->capacity * sizeof *self->offers) / page_bytes (self);
+    size_t others = self->capacity * sizeof *self->offers + avail_index_blocks (self) * sizeof *self->words;
+    return amount_less (self->bytes_max, others) / page_bytes (self);
 }
 
 /* The page with this number, which is one of those in [first, end). NULL without memory. */
@@ -202,7 +246,7 @@ static struct avail_index_page *open_page (
     size_t kept = 0;
     for (size_t i = 0; i < AVAIL_INDEX_PAGES; i++)
         kept += self->pages[i] != NULL;
-    if (kept == 0)
+    if (!self->arranged)
         arrange_offers (self, call);
     if (*slot == NULL && kept >= pages_max (self))
         drop_pages (self, first, end);
@@ -228,27 +272,20 @@ static void read_nights (
     struct service_call *call, const struct offer_head *head, struct avail_index_page *page, size_t position)
 {
     size_t mark = call->arena->used;
-    uint64_t first = page->number * AVAIL_INDEX_NIGHTS;
-    uint32_t left[AVAIL_INDEX_NIGHTS];
-    struct offer offer = {0};
-    struct price_list prices;
-    memset (left, 0xff, sizeof left);
-    if (!units_are_tables (head)) /* parties at joined tables may make room: avail_option_make */
-        avail_limit_by_counter (call, head, first, AVAIL_INDEX_NIGHTS, left);
-    if ((head->features & OFFER_HAS_PRICING) != 0 && !catalog_offer_load (call, &head->offer, &offer))
-        service_damage (call);
-    price_list_open (call, head, &prices);
+    struct avail_bound bounds[AVAIL_INDEX_NIGHTS];
+    avail_bounds_read (call, head, page->number, bounds);
     struct avail_index_block *block = &page->blocks[position / AVAIL_INDEX_LANES];
     size_t lane = position % AVAIL_INDEX_LANES;
     block->currency[lane] = avail_index_currency (head->currency);
     block->people[lane] = head->people;
     block->kind[lane] = head->kind;
+    bool by_slots = zone_on_clock (calendar_bucket_s (head)) && head->kind != OFFER_KIND_TABLE;
+    block->slot_minutes[lane] = by_slots ? (uint8_t) (calendar_bucket_s (head) / 60) : 0;
     for (size_t i = 0; i < AVAIL_INDEX_NIGHTS && !call->damaged; i++) {
-        uint64_t price_minor = pricing_guests_least (&offer, price_list_at (&prices, first + i));
-        block->price_minor[i][lane] = price_minor < UINT32_MAX ? (uint32_t) price_minor : UINT32_MAX;
-        block->left[i][lane] = left[i] < UINT8_MAX ? (uint8_t) left[i] : UINT8_MAX;
+        block->price_minor[i][lane] = (uint32_t) amount_min (bounds[i].price_minor, UINT32_MAX);
+        block->left[i][lane] = (uint8_t) amount_min (bounds[i].left, UINT8_MAX);
         uint64_t price = (uint64_t) block->currency[lane] << 32 | block->price_minor[i][lane];
-        if (left[i] > 0 && price < page->floors[position / AVAIL_INDEX_LANES])
+        if (bounds[i].left > 0 && price < page->floors[position / AVAIL_INDEX_LANES])
             page->floors[position / AVAIL_INDEX_LANES] = price;
     }
     call->arena->used = mark;
@@ -286,5 +323,46 @@ bool avail_index_prepare (
         if (page == NULL || !refresh_page (self, call, page, budget))
             return false;
     }
+    return true;
+}
+
+/* ---- words */
+
+static void read_words (struct avail_index *self, struct service_call *call, struct avail_index_offer *listed)
+{
+    size_t mark = call->arena->used;
+    struct trigram_set set = {{0}};
+    struct offer offer = {0};
+    struct provider provider = {0};
+    if (catalog_offer_load (call, &listed->head.offer, &offer))
+        (void) catalog_provider_load (call, &offer.provider, &provider);
+    const struct bytes texts[] = AVAIL_SEARCHED_TEXTS (&offer, &provider);
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
+        contact_find_add_text (call, texts[i], &set);
+    call->arena->used = mark;
+    uint16_t *lanes = self->words[listed->position / AVAIL_INDEX_LANES].lanes;
+    const uint16_t own = (uint16_t) (1U << listed->position % AVAIL_INDEX_LANES);
+    for (size_t hash = 0; hash < TRIGRAM_HASHES; hash++)
+        lanes[hash] &= (uint16_t) ~own;
+    for (unsigned hash = 0; (hash = trigram_set_take (&set, hash)) < TRIGRAM_HASHES;)
+        lanes[hash] |= own;
+    listed->has_words = !call->damaged;
+}
+
+bool avail_index_prepare_words (struct avail_index *self, struct service_call *call, size_t *budget)
+{
+    if (self->has_words || self->count == 0)
+        return true;
+    if (self->words == NULL)
+        self->words = calloc (avail_index_blocks (self), sizeof *self->words);
+    for (size_t i = 0; i < self->count; i++) {
+        if (!self->offers[i].has_words && self->words != NULL && *budget > 0) {
+            read_words (self, call, &self->offers[i]);
+            (*budget)--;
+        }
+        if (!self->offers[i].has_words)
+            return false;
+    }
+    self->has_words = true;
     return true;
 }

@@ -1,5 +1,6 @@
 /* A cache of one replica's offers by the night: for each night, a price that no booking undercuts and a number of units
  * that no booking exceeds. A search uses it to decide which offers are worth pricing. It never supplies a result.
+ * A second one has the offers by the hour or slot: its "nights" are the hours of each provider's own clock.
  *
  * Module: node/services/inventory/avail, pure. One thread at a time. The index owns its heap memory at every moment, so a failed
  * check may abandon any of these functions.
@@ -8,7 +9,7 @@
  *   1. The owner reports every row that is written to the state, and destroys the index when the state is replaced.
  *   2. After avail_index_prepare, the offers and the pages of those nights agree with the state.
  *   3. Prices and units come from the functions that bookings use, and depend neither on the caller nor on the time.
- *   4. Offers and pages take at most bytes_max.
+ *   4. Offers, words and pages take at most bytes_max in each of the two.
  */
 #ifndef MAITRED_NODE_SERVICES_AVAIL_AVAIL_INDEX_H
 #define MAITRED_NODE_SERVICES_AVAIL_AVAIL_INDEX_H
@@ -16,7 +17,7 @@
 #include "node/services/inventory/stock/counter.h"
 
 #define AVAIL_INDEX_NIGHTS COUNTER_PAGE_BUCKETS /* of a page */
-#define AVAIL_INDEX_PAGES 16
+#define AVAIL_INDEX_PAGES 64
 #define AVAIL_INDEX_LANES 16 /* offers in a block */
 
 /* A page's nights for offers of similar price, arranged so that a search adds up their prices side by side. The largest
@@ -25,6 +26,7 @@ struct avail_index_block {
     uint32_t currency[AVAIL_INDEX_LANES]; /* avail_index_currency */
     uint16_t people[AVAIL_INDEX_LANES];
     uint8_t kind[AVAIL_INDEX_LANES];
+    uint8_t slot_minutes[AVAIL_INDEX_LANES]; /* 0 for nights, and for tables, whose turn times set the length */
     bool stale[AVAIL_INDEX_LANES];
     uint32_t offer[AVAIL_INDEX_LANES]; /* in `offers` */
     /* Of one unit; exact unless the offer has OFFER_HAS_PRICING. */
@@ -42,13 +44,24 @@ struct avail_index_page {
 struct avail_index_offer {
     struct offer_head head;
     size_t position; /* its block and lane in all pages */
+    bool has_words;
+};
+
+/* For each trigram: a bit for each lane of a block whose offer or provider has it in a text. */
+struct avail_index_words {
+    uint16_t lanes[TRIGRAM_HASHES];
 };
 
 struct avail_index {
     size_t bytes_max;
+    bool is_hourly;
+    struct avail_index *hourly;      /* NULL until a search needs it; so are the words */
+    struct avail_index_words *words; /* of each block */
+    bool has_words;                  /* of all offers */
+    bool arranged;
     bool listed;                      /* no head was written since `offers` was filled */
     bool too_large;                   /* the shard has more offers than can be listed or kept */
-    struct avail_index_offer *offers; /* the open ones by the night, in the order of their ids */
+    struct avail_index_offer *offers; /* the open ones, in the order of their ids */
     size_t count, capacity;
     struct avail_index_page *pages[AVAIL_INDEX_PAGES]; /* by number, modulo their count */
 };
@@ -65,6 +78,12 @@ void avail_index_changed (struct avail_index *self, struct bytes key);
  * Precondition: 1 <= count <= COUNTER_RUN_BUCKETS_MAX. */
 bool avail_index_prepare (
     struct avail_index *self, struct service_call *call, uint64_t first, uint64_t count, size_t *budget);
+
+/* The same for the words, after avail_index_prepare. */
+bool avail_index_prepare_words (struct avail_index *self, struct service_call *call, size_t *budget);
+
+/* NULL without memory. */
+struct avail_index *avail_index_hourly (struct avail_index *self);
 
 static inline size_t avail_index_blocks (const struct avail_index *self)
 {

@@ -4,12 +4,11 @@
 #include "node/services/accounts/contact/contact_find.h"
 #include "node/services/catalog/catalog.h"
 #include "node/services/catalog/gallery/gallery.h"
+#include "node/services/inventory/avail/avail_bounds.h"
 #include "node/services/inventory/avail/avail_option.h"
 #include "node/services/inventory/avail/avail_search.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "schemas/runtime/assert.h"
-
-#define MINUTES_DEFAULT 60
 
 static bool is_in_capitals (struct bytes text)
 {
@@ -66,8 +65,7 @@ static bool total_matches (const struct avail_search_request *request, uint64_t 
 static bool text_matches (
     struct service_call *call, struct bytes words, const struct offer *offer, const struct provider *provider)
 {
-    const struct bytes texts[] = {
-        offer->name, provider->name, provider->address, offer->description, provider->description};
+    const struct bytes texts[] = AVAIL_SEARCHED_TEXTS (offer, provider);
     return contact_find_words (call, words, texts, sizeof texts / sizeof *texts);
 }
 
@@ -116,8 +114,7 @@ static bool make_item (const struct avail_search_request *request, const struct 
     int64_t local_s = (int64_t) (request->from * ZONE_DAY_S + request->from_minute * 60);
     if (zone_times (provider->has_zone ? &provider->zone : NULL, local_s, starts_s) == 0 || starts_s[0] < 0)
         return false;
-    uint64_t start_ms = (uint64_t) starts_s[0] * 1000,
-             minutes = request->has_minutes ? request->minutes : MINUTES_DEFAULT;
+    uint64_t start_ms = (uint64_t) starts_s[0] * 1000, minutes = avail_search_minutes (request);
     if (!seating_is_table (head)) {
         avail_item_cover (head, start_ms, minutes, item);
         return true;

@@ -37,9 +37,14 @@ struct avail_search {
     size_t offers_seen;
 };
 
+static inline uint64_t avail_search_minutes (const struct avail_search_request *request)
+{
+    return request->has_minutes ? request->minutes : 60;
+}
+
 /* ---- avail_search_indexed.c */
 
-/* Whether indexes help with this request: a valid one for nights, without a provider or a text. */
+/* Whether indexes help with this request: a valid one without a provider, and not for the dearest hours. */
 bool avail_search_is_indexed (const struct avail_search_request *request);
 
 uint64_t avail_search_rank (const struct avail_ranking *ranking, const uint8_t key[AVAIL_KEY_BYTES]);

@@ -2,6 +2,7 @@
  * one cannot come before the last result of a full ranking. */
 #include "node/services/inventory/avail/avail_search.h"
 
+#include "node/services/accounts/contact/contact_find.h"
 #include "node/services/base/record_cache.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/inventory/avail/avail_index.h"
@@ -26,7 +27,9 @@ struct candidate {
 /* The first candidates of one pass over the indexes, in order. */
 struct shortlist {
     const struct avail_search *search;
-    uint64_t first, nights;
+    uint64_t first, nights; /* or hours */
+    uint64_t minutes;       /* 0 in a search for nights */
+    struct trigram_query words;
     struct candidate cursor; /* the last result of the previous page */
     struct candidate done;   /* the last one of the previous pass */
     uint64_t rank_max;
@@ -37,7 +40,7 @@ struct shortlist {
 bool avail_search_is_indexed (const struct avail_search_request *request)
 {
     const char *field;
-    return !request->has_from_minute && !request->has_provider && !request->has_text &&
+    return !request->has_provider && !(request->has_from_minute && request->sort == AVAIL_SORT_PRICE_DESCENDING) &&
            avail_search_fault (request, &field) == NULL;
 }
 
@@ -118,7 +121,7 @@ static void consider (
 {
     const struct avail_search_request *request = list->search->request;
     bool descending = list->search->ranking->descending;
-    bool exact = total_minor < UINT32_MAX && (head->features & OFFER_HAS_PRICING) == 0;
+    bool exact = list->minutes == 0 && total_minor < UINT32_MAX && (head->features & OFFER_HAS_PRICING) == 0;
     struct candidate candidate = {.rank = rank_of (avail_index_currency (head->currency),
                                       descending && !exact ? TOTAL_MAX : total_minor, descending),
         .offer = head->offer,
@@ -137,6 +140,29 @@ static void consider (
     shortlist_add (list, &candidate);
 }
 
+/* Each slot of a booking overlaps one of its hours, and so costs at least as much as the cheapest of them. */
+static void price_slots (
+    const struct shortlist *list, const struct avail_index *index, size_t number, struct stay_bounds *bounds)
+{
+    const struct avail_index_block *block = &avail_index_page (index, list->first)->blocks[number];
+    for (uint64_t hour = list->first; hour < list->first + list->nights; hour++) {
+        const uint32_t *prices = avail_index_page (index, hour)->blocks[number].price_minor[hour % AVAIL_INDEX_NIGHTS];
+        for (size_t lane = 0; lane < AVAIL_INDEX_LANES; lane++)
+            bounds->price_minor[lane] = amount_min (bounds->price_minor[lane], prices[lane]);
+    }
+    for (size_t lane = 0; lane < AVAIL_INDEX_LANES; lane++)
+        if (block->slot_minutes[lane] > 0)
+            bounds->price_minor[lane] *= (uint32_t) (list->minutes - 1) / block->slot_minutes[lane] + 1;
+}
+
+static unsigned lanes_with_words (const struct shortlist *list, const struct avail_index *index, size_t number)
+{
+    unsigned lanes = UINT16_MAX;
+    for (size_t i = 0; i < list->words.count && lanes != 0; i++)
+        lanes &= index->words[number].lanes[list->words.hashes[i]];
+    return lanes;
+}
+
 /* Most offers cost too much, and are ruled out without a look at their heads. */
 static void collect_block (struct shortlist *list, const struct avail_source *source, size_t number)
 {
@@ -147,10 +173,13 @@ static void collect_block (struct shortlist *list, const struct avail_source *so
     memset (bounds.left, UINT8_MAX, sizeof bounds.left);
     for (uint64_t night = list->first; night < list->first + list->nights; night++)
         add_night (&bounds, &avail_index_page (index, night)->blocks[number], night % AVAIL_INDEX_NIGHTS);
+    if (list->minutes > 0)
+        price_slots (list, index, number, &bounds);
+    unsigned lanes = lanes_with_words (list, index, number);
     for (size_t lane = 0; lane < AVAIL_INDEX_LANES; lane++) {
         uint64_t price_minor = bounds.price_minor[lane];
         if ((!descending && rank_of (block->currency[lane], price_minor, false) > list->rank_max) ||
-            bounds.left[lane] == 0)
+            bounds.left[lane] == 0 || (lanes >> lane & 1) == 0)
             continue;
         uint64_t quantity = avail_search_quantity (list->search->request, block->kind[lane], block->people[lane]);
         uint64_t total_minor = price_minor * quantity; /* below 2^32 * 2^9 * 2^20 */
@@ -169,7 +198,8 @@ static bool may_have_candidates (const struct shortlist *list, const struct avai
             return false; /* nothing is free */
         least = price < least ? price : least;
     }
-    uint64_t total_minor = list->search->ranking->descending ? TOTAL_MAX : (least & UINT32_MAX) * list->nights;
+    uint64_t total_minor =
+        list->search->ranking->descending ? TOTAL_MAX : (least & UINT32_MAX) * (list->minutes > 0 ? 1 : list->nights);
     return rank_of ((uint32_t) (least >> 32), total_minor, list->search->ranking->descending) <= list->rank_max;
 }
 
@@ -181,7 +211,8 @@ static void collect (struct shortlist *list, const struct avail_source *sources,
         for (const struct avail_source *source = sources; source < sources + count; source++) {
             size_t own = source->searched ? avail_index_blocks (source->index) : 0;
             blocks = own > blocks ? own : blocks;
-            if (number >= own || !may_have_candidates (list, source->index, number))
+            if (number >= own || !may_have_candidates (list, source->index, number) ||
+                lanes_with_words (list, source->index, number) == 0)
                 continue;
             prefetch (list, source->index, number);
             if (fetched != NULL)
@@ -262,12 +293,32 @@ static void add_terms (struct reader *reader, struct avail_ranked *ranked)
     reader->call.arena->used = mark;
 }
 
+static void prepare_sources (struct reader *reader, struct shortlist *list)
+{
+    const struct avail_search_request *request = list->search->request;
+    size_t budget = AVAIL_OFFERS_PER_READ_MAX;
+    if (request->has_text)
+        list->words = contact_find_trigrams (&reader->call, request->text);
+    if (request->has_from_minute) {
+        list->minutes = avail_search_minutes (request);
+        list->first = request->from * 24 + request->from_minute / 60;
+        list->nights = (request->from_minute % 60 + list->minutes - 1) / 60 + 1;
+    }
+    for (struct avail_source *source = reader->sources; source < reader->sources + reader->count; source++) {
+        struct service_call *call = read_from (reader, source);
+        source->index = list->minutes > 0 ? avail_index_hourly (source->index) : source->index;
+        source->searched = source->index != NULL &&
+                           avail_index_prepare (source->index, call, list->first, list->nights, &budget) &&
+                           (list->words.count == 0 || avail_index_prepare_words (source->index, call, &budget));
+    }
+}
+
 bool avail_search_sources (struct avail_search *search, const struct principal *principal, struct avail_source *sources,
     size_t count, size_t terms_count, struct arena *arena)
 {
     const struct avail_search_request *request = search->request;
     struct avail_ranking *ranking = search->ranking;
-    size_t mark = arena->used, budget = AVAIL_OFFERS_PER_READ_MAX;
+    size_t mark = arena->used;
     struct services_reply unused;
     struct reader reader = {.sources = sources, .count = count};
     reader.call = (struct service_call){.arena = arena,
@@ -281,9 +332,7 @@ bool avail_search_sources (struct avail_search *search, const struct principal *
         .nights = request->has_to ? request->to - request->from : 1,
         .cursor = candidate_of (ranking, search->cursor),
         .candidates = service_alloc (&reader.call, AVAIL_OFFERS_PER_READ_MAX * sizeof *list.candidates)};
-    for (size_t i = 0; i < count; i++)
-        sources[i].searched =
-            avail_index_prepare (sources[i].index, read_from (&reader, &sources[i]), list.first, list.nights, &budget);
+    prepare_sources (&reader, &list);
     reader.records = record_cache_new (&reader.call);
     bool complete = !reader.call.damaged && rank_candidates (&reader, search, &list);
     for (size_t i = 0; complete && i < terms_count && i < ranking->count; i++)
