@@ -494,8 +494,11 @@ bool restriction_search (
         first = *found;
         uint64_t span = amount_min (query->count + (uint64_t) round * round, COUNTER_RUN_BUCKETS_MAX);
         for (size_t i = 0; i < query->heads_count; i++)
-            first =
-                skip_taken (call, &query->heads[i], skip_restricted (all[i], first, query->count), query->count, span);
+            first = skip_restricted (all[i], first, query->count);
+        const uint64_t allowed = first;
+        for (size_t i = 0; i < query->heads_count && first == allowed;
+             i++) /* the costly part: one obstacle is enough */
+            first = skip_taken (call, &query->heads[i], first, query->count, span);
         agreed = first == *found;
     }
     call->arena->used = begin;
