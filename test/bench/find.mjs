@@ -1,17 +1,10 @@
 // What it costs to find a guest by name, at a business with 30,000 bookings and at one with 300,000, in turns.
 // `scripts/bench find` runs it. Each guest has one booking, so a search has to cover the whole history.
 import assert from "node:assert/strict";
+import { call } from "./call.mjs";
 
-const { MAITRE_URL: url, MAITRE_TOKEN: token } = process.env;
 const SIZES = [30000, 300000], CLIENTS = 64, ROUND_MS = 1000, rounds = Number (process.argv[2]);
 const SYLLABLES = "an ber cal dor el fin gar hol is jen kov lam mor nek os pal qui ros sten tal ul van wil yar zim".split (" ");
-
-async function call (path, body) {
-  const headers = { authorization: `Bearer ${token}`, "content-type": "application/json", prefer: "return=minimal" };
-  const answer = await fetch (url + path, { method: body ? "POST" : "GET", headers, body: JSON.stringify (body) });
-  if (!answer.ok) throw new Error (`${path}: ${await answer.text ()}`);
-  return answer.json ();
-}
 
 const surname = number => [...(number * 7919 % 25 ** 4).toString (25).padStart (4, "0")].map (digit => SYLLABLES[parseInt (digit, 25)]).join ("");
 

@@ -2,17 +2,12 @@
 // with 300,000 bookings, and a menu of 300 dishes. `scripts/bench site` runs it; each page is a line of JSON.
 import { execFileSync } from "node:child_process";
 import { createRequire } from "node:module";
+import { call as post } from "./call.mjs";
 
 const { MAITRE_URL: url, MAITRE_TOKEN: token, BIN } = process.env;
 const BUSINESSES = 200, ROOM_TYPES = 10, ROOMS_A_TYPE = 30, BOOKINGS = 300000, DISHES = 300, LOADS = 3;
+const WINDOW_MS = 1200; // Chromium keeps both cores busy for a while after it has opened a window
 const owner = { login: "bench-owner", password: "correct horse battery" };
-
-async function post (path, body) {
-  const headers = { authorization: `Bearer ${token}`, "content-type": "application/json", prefer: "return=minimal" };
-  const answer = await fetch (url + path, { method: "POST", headers, body: JSON.stringify (body) });
-  if (!answer.ok) throw new Error (`${path}: ${await answer.text ()}`);
-  return answer.json ();
-}
 
 const day = days => new Date (Date.now () + days * 86400000).toISOString ().slice (0, 10);
 const times = (count, work) => Promise.all (Array.from ({ length: count }, (_, i) => work (i)));
@@ -71,6 +66,7 @@ async function load (browser, storageState, path) {
     const { document } = globalThis, ready = document.querySelector ("h1") && !document.querySelector ("[aria-busy=true]");
     globalThis.usableAt = ready ? globalThis.usableAt ?? performance.now () : undefined;
   }).observe (globalThis.document, { subtree: true, childList: true, attributes: true }));
+  await page.waitForTimeout (WINDOW_MS);
   await page.goto (url + path);
   await page.waitForFunction (() => performance.now () > globalThis.usableAt + 500);
   const result = await page.evaluate (() => {

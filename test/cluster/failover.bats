@@ -31,6 +31,16 @@ led_until_link_down() {
     awk -v node="$2" '$1 == "leader" {leads[$2] = $3} $1 == "down" && $2 == node {count = 0; for (s in leads) count += leads[s] == node} END {print count + 0}'
 }
 
+# A frame with the heartbeats of three shards has more than 160 bytes.
+sends_only_pulses() {
+  local bytes frames
+  bytes=$(metric 1 peer_bytes_sent_total) frames=$(metric 1 peer_frames_sent_total)
+  sleep 2
+  [ $(($(metric 1 peer_bytes_sent_total) - bytes)) -lt $((130 * ($(metric 1 peer_frames_sent_total) - frames))) ]
+}
+
+@test "idle shards rest" { until_true 60 sends_only_pulses; }
+
 @test "kill -9 of the leader: bookings go on, and what was acknowledged is there" {
   offer=$(new_offer "$(new_provider)")
   for slot in 1 2 3 4 5; do ids+=("$(ask reservation reserve create "$offer:$slot" --mode book)"); done
