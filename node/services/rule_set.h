@@ -9,7 +9,6 @@
 #ifndef MAITRED_NODE_SERVICES_RULE_SET_H
 #define MAITRED_NODE_SERVICES_RULE_SET_H
 
-#include "node/services/base/find_index.h"
 #include "node/services/state.h"
 #include "schemas/runtime/arena.h"
 #include "schemas/runtime/ids.h"
@@ -142,6 +141,12 @@ struct services_deferred {
     unsigned kinds;            /* one bit for each log-kind that is left out altogether */
     uint64_t singly_before_ms; /* what is due before this expires one deadline at a time, to find the one that fails */
     uint64_t expire_from_ms;   /* what is due before this does not expire */
+};
+
+/* The index of base/find_index.h, or NULL, and its generation when a read began. */
+struct find_view {
+    struct find_index *index;
+    uint64_t generation;
 };
 
 /* Everything that a read depends on besides the state. All of it is borrowed. */

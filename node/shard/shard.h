@@ -37,6 +37,7 @@
 
 #include "node/machine/machine.h"
 #include "node/raft/raft.h"
+#include "node/services/base/find_index.h"
 #include "schemas/generated/compare.h"
 #include "schemas/generated/placement.h"
 #include "schemas/runtime/arena.h"

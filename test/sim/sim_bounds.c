@@ -91,8 +91,7 @@ static bool rests (struct sim *sim, uint32_t shard)
 void sim_bounds_rest (struct sim *sim)
 {
     for (uint32_t shard = 0;
-         sim->options.services && promises (sim) && sim->rules >= RULES_4 && shard < sim->shards_count;
-         shard++) {
+         sim->options.services && promises (sim) && sim->rules >= RULES_4 && shard < sim->shards_count; shard++) {
         for (uint64_t since_us = sim->time_us; !rests (sim, shard); sim_run_until (sim, sim->time_us + LOOK_US, false))
             if (sim->time_us > since_us + RESTS_US)
                 sim_fail (sim, "shard %u has no clients, and does not rest (G5)", shard);

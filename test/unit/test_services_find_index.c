@@ -5,6 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include "node/services/base/find_index.h"
 #include "node/services/base/keys.h"
 #include "schemas/runtime/reference.h"
 #include "test/support/services_world.h"

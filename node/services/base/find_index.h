@@ -13,6 +13,7 @@
 #define MAITRED_NODE_SERVICES_BASE_FIND_INDEX_H
 
 #include "node/services/base/trigrams.h"
+#include "node/services/rule_set.h"
 #include "schemas/runtime/bytes.h"
 #include "schemas/runtime/ids.h"
 
@@ -28,12 +29,6 @@ struct find_index {
     uint64_t uses;
     size_t blocks, count;
     struct find_provider *providers[FIND_INDEX_PROVIDERS];
-};
-
-/* The index, or NULL, and its generation when a read began. */
-struct find_view {
-    struct find_index *index;
-    uint64_t generation;
 };
 
 /* The ways in which a search can be meant: as a name, a telephone number, a reference. One has to match. */

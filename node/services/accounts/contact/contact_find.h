@@ -8,6 +8,7 @@
 #ifndef MAITRED_NODE_SERVICES_CONTACT_CONTACT_FIND_H
 #define MAITRED_NODE_SERVICES_CONTACT_CONTACT_FIND_H
 
+#include "node/services/base/find_index.h"
 #include "node/services/base/service_call.h"
 #include "schemas/generated/order.h"
 #include "schemas/generated/reserve.h"

@@ -14,6 +14,7 @@
 #ifndef MAITRED_NODE_SERVICES_AVAIL_AVAIL_INDEX_H
 #define MAITRED_NODE_SERVICES_AVAIL_AVAIL_INDEX_H
 
+#include "node/services/base/trigrams.h"
 #include "node/services/inventory/stock/counter.h"
 
 #define AVAIL_INDEX_NIGHTS COUNTER_PAGE_BUCKETS /* of a page */
