@@ -1,8 +1,5 @@
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 add_library(services STATIC ${sources})
-if(CMAKE_BUILD_TYPE STREQUAL "Quick")
-  target_precompile_headers(services PRIVATE base/service_call.h ${PROJECT_SOURCE_DIR}/schemas/generated/reserve.h)
-endif()
 pkg_check_modules(UTF8PROC REQUIRED IMPORTED_TARGET GLOBAL libutf8proc)
 pkg_check_modules(CODES REQUIRED IMPORTED_TARGET GLOBAL liboath>=2.6 libsodium)
 target_link_libraries(services PUBLIC placement keyring zone formats generated runtime PkgConfig::UTF8PROC PkgConfig::CODES)
