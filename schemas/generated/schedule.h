@@ -140,11 +140,16 @@ struct closure_reply {
     size_t bookings_count;
     uint64_t remaining; /* further bookings to cancel or shorten: send the call again until it is 0 */
     uint64_t kept; /* all bookings in the period that are kept, also those that are not listed */
+    bool has_dependents;
+    struct id *dependents; /* 1..64; the offers that are closed too, because they need one of those named */
+    size_t dependents_count;
 };
 #define CLOSURE_REPLY_BOOKINGS_COUNT_MAX 250
-#define CLOSURE_REPLY_ENCODED_MAX 45024
+#define CLOSURE_REPLY_DEPENDENTS_COUNT_MAX 64
+#define CLOSURE_REPLY_ENCODED_MAX 46115
 #define CLOSURE_REPLY_ARENA_MAX (UINT64_C (0) \
-    + 250 * sizeof (struct closure_booking) + ARENA_ALIGNMENT)
+    + 250 * sizeof (struct closure_booking) + ARENA_ALIGNMENT \
+    + 64 * sizeof (struct id) + ARENA_ALIGNMENT)
 extern const struct codec_type closure_reply_type;
 
 #endif

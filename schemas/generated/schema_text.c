@@ -4817,6 +4817,7 @@ const char schema_text[] =
     "  &(bookings: 1) => [0*250 closure-booking],\n"
     "  &(remaining: 2) => uint,\n"
     "  &(kept: 3) => uint,\n"
+    "  ? &(dependents: 4) => [1*64 entity-id],\n"
     "}\n"
     "method-catalog-close = [ \"catalog.Close\", 321, closure-request, closure-reply, \"write\", \"id:provider\" ] .feature \"rules-4\"\n"
     "method-catalog-preview-close = [ \"catalog.PreviewClose\", 322, closure-request, closure-reply, \"read\", \"id:provider\" ] .feature \"rules-4\"\n"

@@ -4014,6 +4014,7 @@ static const struct web_field closure_reply_fields[] = {
     {.name = "bookings", .doc = "earliest first", .form = WEB_PLAIN, .type = &closure_booking_web},
     {.name = "remaining", .doc = "further bookings to cancel or shorten: send the call again until it is 0", .form = WEB_PLAIN},
     {.name = "kept", .doc = "all bookings in the period that are kept, also those that are not listed", .form = WEB_PLAIN},
+    {.name = "dependents", .doc = "the offers that are closed too, because they need one of those named", .form = WEB_PLAIN},
 };
 static const struct web_type closure_reply_web = {&closure_reply_type, closure_reply_fields, ""};
 

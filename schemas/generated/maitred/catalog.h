@@ -1110,6 +1110,8 @@ struct maitred_closure_reply {
     size_t bookings_count;
     uint64_t remaining; /* further bookings to cancel or shorten: send the call again until it is 0 */
     uint64_t kept; /* all bookings in the period that are kept, also those that are not listed */
+    const struct maitre_id *dependents; /* optional; the offers that are closed too, because they need one of those named */
+    size_t dependents_count;
 };
 
 struct maitred_list_changes_request {
@@ -2129,8 +2131,9 @@ MAITRE_FIELDS maitred_closure_reply_fields[] = {
     {1, sizeof (struct maitred_closure_booking), offsetof (struct maitred_closure_reply, bookings), offsetof (struct maitred_closure_reply, bookings_count), &maitred_closure_booking_layout},
     {2, sizeof (uint64_t), offsetof (struct maitred_closure_reply, remaining), MAITRE_ALONE, NULL},
     {3, sizeof (uint64_t), offsetof (struct maitred_closure_reply, kept), MAITRE_ALONE, NULL},
+    {4, sizeof (struct maitre_id), offsetof (struct maitred_closure_reply, dependents), offsetof (struct maitred_closure_reply, dependents_count), NULL},
 };
-MAITRE_LAYOUT maitred_closure_reply_layout = {sizeof (struct maitred_closure_reply), 3, maitred_closure_reply_fields};
+MAITRE_LAYOUT maitred_closure_reply_layout = {sizeof (struct maitred_closure_reply), 4, maitred_closure_reply_fields};
 MAITRE_FIELDS maitred_list_changes_request_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_list_changes_request, provider), MAITRE_ALONE, NULL},
     {2, sizeof (struct maitre_id), offsetof (struct maitred_list_changes_request, actor), MAITRE_ALONE, NULL},

@@ -71,6 +71,11 @@ task ("V7: a whole hall that is added after its halves takes both", async () => 
   for (const item of [stay (East, 4), stay (West, 4), stay (Whole, 5)]) await book ([item]);
   const page = await hall.guest (`?from=${inDays (5)}`);
   for (const half of ["East", "West"]) await see (card (page, half), "Sold out");
+  const desk = await hall.staff ();
+  await press (desk, "Close for a time");
+  for (const name of ["West", "Whole"]) await desk.getByRole ("checkbox", { name }).uncheck ();
+  await see (desk, "This also closes Whole, which");
+  await checkPage (desk, "venue-close-part");
 });
 
 task ("V7: the wizard puts a band's two packages on one calendar", async () => {

@@ -73,6 +73,9 @@ static bool add_dependents (struct service_call *call, struct closing *closing)
             if (closing->offers_count == OFFERS_MAX)
                 return false;
             closing->offers[closing->offers_count++] = user->offer;
+            closing->reply.has_dependents = true;
+            closing->reply.dependents = closing->offers + named;
+            closing->reply.dependents_count++;
         }
     }
     return true;

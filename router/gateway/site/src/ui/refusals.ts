@@ -65,7 +65,10 @@ const wordings: Partial<Record<string, (problem: Problem) => string>> = {
   WINDOW: () => t("It is too late to cancel or change this online. Please contact the business."),
   NOT_PAID: () => t("This must be paid for first."),
   NOTHING_DUE: () => t("Nothing is due."),
-  USER_LIMIT: () => t("You have reached the limit for one customer. Please contact the business."),
+  USER_LIMIT: problem =>
+    problem.limit
+      ? t("The limit for one customer is {limit}. Cancel another booking, or contact the business.", limit(problem))
+      : t("You have reached the limit for one customer. Please contact the business."),
   NOT_IN_GROUP: () => t("This is for members only. It needs an account whose membership covers that day."),
   NO_SESSION: () => t("There is no session at that time."),
   HOLD_LIMIT: () => t("You are holding too much at once. Confirm or give up another booking first."),

@@ -124,6 +124,7 @@ export function CloseDialog({ offers, day, onClose }: { offers: Offer[]; day: st
     );
     onClose();
   };
+  const dependents = offers.filter(({ id }) => preview.data?.dependents?.includes(id)).map(({ name }) => name);
   const ending = preview.data ? endedCount(preview.data) + preview.data.remaining : 0;
   return (
     <Dialog title={closingTitle(provider)} wide onClose={onClose}>
@@ -175,8 +176,10 @@ export function CloseDialog({ offers, day, onClose }: { offers: Offer[]; day: st
                 />
               ))}
             </div>
-            {offers.some(offer => offer.use?.resources?.length) && (
-              <small>{t("Closing a part also closes the offers that contain it, such as the whole hall.")}</small>
+            {dependents.length > 0 && (
+              <p class="notice warning">
+                {t("This also closes {names}, which cannot take place without it.", { names: dependents.join(", ") })}
+              </p>
             )}
           </fieldset>
         )}
