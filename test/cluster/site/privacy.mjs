@@ -185,6 +185,19 @@ task ("P3: guests export and erase their own data, with or without an account", 
   assert.equal ((await call ("POST", "/v1/login", { body: { login: user.login, password } })).code, 401);
 });
 
+task ("P3: a guest who owes a fee cannot erase their contact until it is paid", async () => {
+  const { room } = await hotel (), user = await account ();
+  await api ("PATCH", `/v1/offers/${room}`, { terms: { cancellation: [{ kind: "percent", value: 100 }] } });
+  const id = await cancelled (room, "Bob Moor", user.token);
+  const erase = () => api ("POST", "/v1/erasures", { about: id, person: user.id }, user.token);
+  assert.equal ((await erase ()).kept, 1);
+  assert.equal ((await call ("DELETE", `/v1/personal-data/${id}`, { token: user.token })).code, 409);
+  assert.equal (await nameIn (id), "Bob Moor");
+  await api ("POST", "/v1/payments", { about: id, way: "desk" });
+  await erase ();
+  assert.equal (await nameIn (id), undefined);
+}, { sample: true });
+
 task ("P3: the owner exports and erases one guest, and sees who exported guests' data", async () => {
   const { id, room, settings } = await hotel (), clerk = await account (), ids = [];
   await api ("POST", `/v1/providers/${id}/members`, { members: [{ login: clerk.login, role: "staff" }] });

@@ -10,6 +10,7 @@
 #define MAITRED_NODE_SERVICES_PERSON_PERSON_H
 
 #include "node/services/base/service_call.h"
+#include "node/services/billing/folio/folio.h"
 
 #define PERSON_STEP_ROWS_MAX 200   /* bookings, orders or conversations that one entry empties */
 #define PERSON_STEP_TEXTS_MAX 1000 /* messages or events */
@@ -34,7 +35,11 @@ service_apply person_get_contact_read; /* person_contact.c, as the two below */
 service_apply person_update_reservation_apply;
 service_apply person_update_order_apply;
 
-/* person_booking.c */
+/* ---- person_booking.c */
+
+/* Whether a provider needs the booking's contact to collect what is due, so that the customer cannot erase it. */
+bool person_is_debtor (struct service_call *call, struct folio_booking booking);
+
 service_apply person_export_booking_read, person_erase_booking_apply, person_record_apply, person_log_read;
 
 #endif

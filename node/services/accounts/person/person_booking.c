@@ -6,6 +6,7 @@
 #include "node/services/accounts/contact/contact_guests.h"
 #include "node/services/accounts/contact/contact_retention.h"
 #include "node/services/accounts/members/members.h"
+#include "node/services/billing/billing.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/ordering/order/order.h"
@@ -122,6 +123,23 @@ void person_export_booking_read (struct service_call *call)
     service_reply_ok (call, &privacy_export_reply_type, data);
 }
 
+bool person_is_debtor (struct service_call *call, struct folio_booking booking)
+{
+    struct id payees[RESERVE_PAYEES_MAX];
+    size_t mark = call->arena->used, count = 0;
+    bool owes = false;
+    if (booking.order != NULL && booking.order->has_contact)
+        payees[count++] = booking.order->provider;
+    else if (booking.order == NULL && booking.reservation->has_contact)
+        count = reserve_payees (call, booking.reservation, payees);
+    for (size_t i = 0; i < count && !owes; i++, call->arena->used = mark) {
+        struct bill bill;
+        folio_bill (call, booking, &payees[i], &bill);
+        owes = bill_left_to_pay (call, &bill) > 0;
+    }
+    return owes;
+}
+
 void person_erase_booking_apply (struct service_call *call)
 {
     const struct privacy_request *request = call->request;
@@ -137,6 +155,12 @@ void person_erase_booking_apply (struct service_call *call)
         call->time_ms) {
         service_refuse (call, STATUS_FAILED_PRECONDITION, "NOT_ENDED",
             "the provider needs these details until the booking has ended; cancel it, or erase them afterwards", NULL);
+        return;
+    }
+    if (booking->providers_count == 0 && !service_is_operator (call) &&
+        person_is_debtor (call, (struct folio_booking){order == NULL ? reservation : NULL, order})) {
+        service_refuse (call, STATUS_FAILED_PRECONDITION, "NOT_ENDED",
+            "the provider needs these details while an amount is due; pay it, or ask the provider to erase them", NULL);
         return;
     }
     if (order != NULL && contact_forget_order (call, order))

@@ -23,9 +23,9 @@ struct erasing {
     size_t count;
 };
 
-static bool keeps (const struct service_call *call, struct erasing *erasing, uint64_t end_ms)
+static bool keeps (struct service_call *call, struct erasing *erasing, struct folio_booking booking, uint64_t end_ms)
 {
-    bool is_needed = erasing->own && end_ms > call->time_ms;
+    bool is_needed = erasing->own && (end_ms > call->time_ms || person_is_debtor (call, booking));
     erasing->kept += is_needed;
     return is_needed;
 }
@@ -38,7 +38,8 @@ static void empty_reservation (struct service_call *call, struct erasing *erasin
         service_damage (call);
         return;
     }
-    if (keeps (call, erasing, contact_retention_reservation_end (call, &row)) ||
+    if (keeps (call, erasing, (struct folio_booking){.reservation = &row},
+            contact_retention_reservation_end (call, &row)) ||
         !contact_forget_reservation (call, &row))
         return;
     erasing->emptied++;
@@ -53,7 +54,7 @@ static void empty_order (struct service_call *call, struct erasing *erasing, con
         service_damage (call);
         return;
     }
-    if (keeps (call, erasing, contact_retention_order_end (&row)))
+    if (keeps (call, erasing, (struct folio_booking){.order = &row}, contact_retention_order_end (&row)))
         return;
     erasing->emptied += contact_forget_order (call, &row);
     service_store (call, &key, &order_type, &row);

@@ -36,7 +36,7 @@ const wordings: Partial<Record<string, (problem: Problem) => string>> = {
   MAIL_ON_ITS_WAY: () => t("Too many attempts. Wait a moment and try again."),
   NO_INVITATION: () => t("This link has expired or was already used. Ask for a new one."),
   WALLET_NOT_EMPTY: () => t("Your wallet still has money. Spend it, or ask the administrator of this site."),
-  NOT_ENDED: () => t("These details can be erased once the booking or order has ended or is cancelled."),
+  NOT_ENDED: () => t("These details can be erased once the booking or order has ended or is cancelled. While an amount is due, only the business can erase them."),
   TERMS_CHANGED: () => t("The terms have just changed. Read and accept the new ones."),
   LOCKED: () => t("This account is locked. Ask the administrator of this site."),
   TOO_MANY_ATTEMPTS: () => t("Too many attempts. Wait a moment and try again."),
