@@ -152,6 +152,7 @@ says() {
   sell sport Tennis
   maitre units add Tennis A B
   sell sport Drill --resources B --sessions "tue 18:00-19:00"
+  says 'the closure includes: Drill' catalog close Panke "$(on 0)" --offers Tennis --dry-run
   maitre catalog close Panke "$(on 0) 10:00" "$(on 0) 12:00" --yes
   same '[[2,0,0,2],["A",[10,11]],["B",[10,11,18]]]' "$(call units plan "$(on 0)" --days 1 |
     jq -c '[.offers[0].free[9:13], (.unavailable[] | [.unit, .positions])]')"

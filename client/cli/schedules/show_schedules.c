@@ -213,6 +213,15 @@ bool show_schedules (
     show_table (&grid, reply, layout->list);
     if (method->reply == &series_reply_type)
         print_series_summary (method, reply);
+    const json_t *dependents = json_object_get (reply, "dependents");
+    for (size_t i = 0; i < json_array_size (dependents); i++) {
+        char digits[ID_TEXT_LEN + 1];
+        struct id offer;
+        if (id_parse (bytes_text (json_string_value (json_array_get (dependents, i))), &offer) != STATUS_OK)
+            continue;
+        fputs ("the closure includes: ", stdout);
+        text_print_line (stdout, directory_name (directory, &offer, digits));
+    }
     if (number_of (reply, "remaining") > 0)
         printf ("further bookings to cancel or shorten: %llu\n", (unsigned long long) number_of (reply, "remaining"));
     if (number_of (reply, "kept") > 0)
