@@ -927,11 +927,17 @@ static const struct codec_field order_update_request_fields[] = {
      .count_min = 0, .count_max = 20,
      .count_expected = "must have 0..20 elements",
      .type = &metadata_entry_type},
+    {.name = "address", .key = 400, .kind = CODEC_TEXT,
+     .expected = "must be a text of 1..300 bytes",
+     .offset = offsetof (struct order_update_request, address), .element_size = sizeof (struct bytes),
+     .optional = true, .has_offset = offsetof (struct order_update_request, has_address),
+     .rules = 4,
+     .min = UINT64_C (1), .max = UINT64_C (300)},
 };
 const struct codec_type order_update_request_type = {
     .name = "order_update_request",
     .fields = order_update_request_fields,
-    .field_count = 4,
+    .field_count = 5,
     .size = sizeof (struct order_update_request),
     .depth = 2,
     .rules = 4,

@@ -372,9 +372,11 @@ struct order_update_request {
     bool has_metadata;
     struct metadata_entry *metadata; /* 0..20; the keys to change; an empty value removes one */
     size_t metadata_count;
+    bool has_address;
+    struct bytes address; /* corrects the address of a delivery. Its postcode and fee stay */
 };
 #define ORDER_UPDATE_REQUEST_METADATA_COUNT_MAX 20
-#define ORDER_UPDATE_REQUEST_ENCODED_MAX 11704
+#define ORDER_UPDATE_REQUEST_ENCODED_MAX 12010
 #define ORDER_UPDATE_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 20 * sizeof (struct metadata_entry) + ARENA_ALIGNMENT)
 extern const struct codec_type order_update_request_type;

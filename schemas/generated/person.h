@@ -74,7 +74,7 @@ struct export_row {
     size_t guest_lists_count;
 };
 #define EXPORT_ROW_GUEST_LISTS_COUNT_MAX 4
-#define EXPORT_ROW_ENCODED_MAX 877247
+#define EXPORT_ROW_ENCODED_MAX 882239
 #define EXPORT_ROW_ARENA_MAX (UINT64_C (0) \
     + 1 * EXPORT_ACCOUNT_ARENA_MAX \
     + 1 * RESERVATION_ARENA_MAX \
@@ -116,7 +116,7 @@ struct export_reply {
 #define EXPORT_REPLY_INVOICES_COUNT_MAX 200
 #define EXPORT_REPLY_APPLICATIONS_COUNT_MAX 1
 #define EXPORT_REPLY_GROUPS_COUNT_MAX 200
-#define EXPORT_REPLY_ENCODED_MAX 198933395
+#define EXPORT_REPLY_ENCODED_MAX 199931795
 #define EXPORT_REPLY_ARENA_MAX (UINT64_C (0) \
     + 200 * sizeof (struct export_row) + ARENA_ALIGNMENT \
     + 200 * EXPORT_ROW_ARENA_MAX \
@@ -142,7 +142,7 @@ struct erase_reply {
     bool has_cursor;
     struct bytes cursor; /* absent: nothing is left in this shard */
     bool has_kept;
-    uint64_t kept; /* in one's own erasure: the bookings and orders that have not ended, and the businesses that one owns */
+    uint64_t kept; /* in one's own erasure: the bookings and orders that have not ended or are unpaid, and the businesses that one owns */
     bool has_next;
     struct id next; /* without a cursor: `about` for the next shard; absent in the last one */
 };

@@ -383,11 +383,13 @@ struct reserve_line {
     uint64_t sum; /* of a sum of earlier charges, and of each of these: the number of the first */
     bool has_party_minor;
     uint64_t party_minor; /* of an item: the part of unit_price_minor that is the offer's party_price */
+    bool has_agreed_for_minor;
+    uint64_t agreed_for_minor; /* of an item whose price was agreed for other guests: the list price for those */
     bool has_rule;
     struct city_tax_rule rule; /* of a city tax that is not simply its list price, which is then in base_price_minor */
 };
 #define RESERVE_LINE_CHILDREN_COUNT_MAX 16
-#define RESERVE_LINE_ENCODED_MAX 324
+#define RESERVE_LINE_ENCODED_MAX 336
 #define RESERVE_LINE_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (uint64_t) + ARENA_ALIGNMENT)
 extern const struct codec_type reserve_line_type;
@@ -442,7 +444,7 @@ struct reservation_part {
 #define RESERVATION_PART_STAGES_COUNT_MAX 16
 #define RESERVATION_PART_FREED_COUNT_MAX 16
 #define RESERVATION_PART_LINES_COUNT_MAX 32
-#define RESERVATION_PART_ENCODED_MAX 23683
+#define RESERVATION_PART_ENCODED_MAX 24067
 #define RESERVATION_PART_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -675,7 +677,7 @@ struct reservation {
 #define RESERVATION_COMMITMENTS_COUNT_MAX 256
 #define RESERVATION_ACCEPTED_TERMS_COUNT_MAX 16
 #define RESERVATION_GUESTS_COUNT_MAX 60
-#define RESERVATION_ENCODED_MAX 471480
+#define RESERVATION_ENCODED_MAX 476472
 #define RESERVATION_ARENA_MAX (UINT64_C (0) \
     + 16 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
     + 16 * RESERVE_ITEM_ARENA_MAX \
@@ -977,7 +979,7 @@ struct reserve_quote_reply {
 #define RESERVE_QUOTE_REPLY_TAXES_COUNT_MAX 192
 #define RESERVE_QUOTE_REPLY_CANCELLATION_COUNT_MAX 265
 #define RESERVE_QUOTE_REPLY_OVERRIDES_COUNT_MAX 3
-#define RESERVE_QUOTE_REPLY_ENCODED_MAX 72795
+#define RESERVE_QUOTE_REPLY_ENCODED_MAX 75099
 #define RESERVE_QUOTE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 192 * sizeof (struct reserve_line) + ARENA_ALIGNMENT \
     + 192 * RESERVE_LINE_ARENA_MAX \
@@ -1019,7 +1021,7 @@ extern const struct codec_type reserve_get_request_type;
 struct reserve_get_reply {
     struct reservation reservation;
 };
-#define RESERVE_GET_REPLY_ENCODED_MAX 471482
+#define RESERVE_GET_REPLY_ENCODED_MAX 476474
 #define RESERVE_GET_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX)
 extern const struct codec_type reserve_get_reply_type;
@@ -1099,7 +1101,7 @@ struct reserve_list_reply {
 };
 #define RESERVE_LIST_REPLY_RESERVATIONS_COUNT_MAX 1000
 #define RESERVE_LIST_REPLY_REMOVED_COUNT_MAX 1000
-#define RESERVE_LIST_REPLY_ENCODED_MAX 471497693
+#define RESERVE_LIST_REPLY_ENCODED_MAX 476489693
 #define RESERVE_LIST_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX \
@@ -1141,7 +1143,7 @@ struct reserve_list_day_reply {
     uint64_t portions; /* with `extra`: its quantity in all bookings of the list */
 };
 #define RESERVE_LIST_DAY_REPLY_RESERVATIONS_COUNT_MAX 1000
-#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 471480679
+#define RESERVE_LIST_DAY_REPLY_ENCODED_MAX 476472679
 #define RESERVE_LIST_DAY_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1000 * sizeof (struct reservation) + ARENA_ALIGNMENT \
     + 1000 * RESERVATION_ARENA_MAX)

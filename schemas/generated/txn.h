@@ -90,7 +90,7 @@ extern const struct codec_type txn_prepare_request_type;
 struct txn_prepare_reply {
     struct reservation_part part;
 };
-#define TXN_PREPARE_REPLY_ENCODED_MAX 23685
+#define TXN_PREPARE_REPLY_ENCODED_MAX 24069
 #define TXN_PREPARE_REPLY_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_PART_ARENA_MAX)
 extern const struct codec_type txn_prepare_reply_type;
@@ -108,7 +108,7 @@ struct txn_prepared {
     bool reinstates; /* the present part is cancelled, and has no units */
 };
 #define TXN_PREPARED_TAKEN_COUNT_MAX 64
-#define TXN_PREPARED_ENCODED_MAX 490727
+#define TXN_PREPARED_ENCODED_MAX 495719
 #define TXN_PREPARED_ARENA_MAX (UINT64_C (0) \
     + 1 * RESERVATION_ARENA_MAX \
     + 64 * sizeof (struct reserve_item) + ARENA_ALIGNMENT \
@@ -135,7 +135,7 @@ struct txn_votes {
     uint64_t version; /* of the whole that is changed, when they were asked */
 };
 #define TXN_VOTES_PARTS_COUNT_MAX 7
-#define TXN_VOTES_ENCODED_MAX 170445
+#define TXN_VOTES_ENCODED_MAX 173133
 #define TXN_VOTES_ARENA_MAX (UINT64_C (0) \
     + 7 * sizeof (struct reservation_part) + ARENA_ALIGNMENT \
     + 7 * RESERVATION_PART_ARENA_MAX)
@@ -148,7 +148,7 @@ struct txn_follow_request {
     struct reservation_part part; /* what the only news is about, as who tells it has it */
 };
 #define TXN_FOLLOW_REQUEST_NEWS_COUNT_MAX 64
-#define TXN_FOLLOW_REQUEST_ENCODED_MAX 102984
+#define TXN_FOLLOW_REQUEST_ENCODED_MAX 103368
 #define TXN_FOLLOW_REQUEST_ARENA_MAX (UINT64_C (0) \
     + 64 * sizeof (struct txn_news) + ARENA_ALIGNMENT \
     + 64 * TXN_NEWS_ARENA_MAX \

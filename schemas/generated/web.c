@@ -2756,6 +2756,7 @@ static const struct web_field order_update_request_fields[] = {
     {.name = "version", .doc = "refuse (ABORTED) unless this is the current version", .form = WEB_PLAIN},
     {.name = "contact", .doc = "the fields to change; an empty text removes one", .form = WEB_PLAIN, .type = &contact_web},
     {.name = "metadata", .doc = "the keys to change; an empty value removes one", .form = WEB_METADATA, .type = &metadata_entry_web},
+    {.name = "address", .doc = "corrects the address of a delivery. Its postcode and fee stay", .form = WEB_PLAIN},
 };
 static const struct web_type order_update_request_web = {&order_update_request_type, order_update_request_fields, ""};
 
@@ -3135,6 +3136,7 @@ static const struct web_field reserve_line_fields[] = {
     {.name = "city_tax", .doc = "of an extra: it is not owed for nights that are not slept", .form = WEB_PLAIN},
     {.name = "sum", .doc = "of a sum of earlier charges, and of each of these: the number of the first", .form = WEB_PLAIN},
     {.name = "party_minor", .doc = "of an item: the part of unit_price_minor that is the offer's party_price", .form = WEB_PLAIN},
+    {.name = "agreed_for_minor", .doc = "of an item whose price was agreed for other guests: the list price for those", .form = WEB_PLAIN},
     {.name = "rule", .doc = "of a city tax that is not simply its list price, which is then in base_price_minor", .form = WEB_PLAIN, .type = &city_tax_rule_web},
 };
 static const struct web_type reserve_line_web = {&reserve_line_type, reserve_line_fields, "One priced line. An item has several lines if its nights, hours, slots or units have different prices. Except for a discount and a voided charge, the amount is count x quantity x unit_price_minor. A line that is not charged by the night has the count 1 and the date of the arrival, or of the charge."};
@@ -3420,7 +3422,7 @@ static const struct web_type erase_request_web = {&erase_request_type, erase_req
 static const struct web_field erase_reply_fields[] = {
     {.name = "emptied", .doc = "records in this step", .form = WEB_PLAIN},
     {.name = "cursor", .doc = "absent: nothing is left in this shard", .form = WEB_PLAIN},
-    {.name = "kept", .doc = "in one's own erasure: the bookings and orders that have not ended, and the businesses that one owns", .form = WEB_PLAIN},
+    {.name = "kept", .doc = "in one's own erasure: the bookings and orders that have not ended or are unpaid, and the businesses that one owns", .form = WEB_PLAIN},
     {.name = "next", .doc = "without a cursor: `about` for the next shard; absent in the last one", .form = WEB_PLAIN},
 };
 static const struct web_type erase_reply_web = {&erase_reply_type, erase_reply_fields, ""};

@@ -351,6 +351,21 @@ static void test_services_pricing__a_customer_cannot_spread_an_agreed_price (voi
     assert_false (get (&alice, &id).items[0].has_agreed_price_minor);
 }
 
+static void test_services_pricing__further_guests_add_their_surcharge_to_an_agreed_price (void **state)
+{
+    (void) state;
+    const uint64_t night_minor[] = {[1] = 6000, 6000, 8500, 11000}, parties[] = {3, 4, 3, 1, 2, 1, 4, 2};
+    struct reserve_item item = stay (10, 2);
+    with_guests (&item, 2, NULL, 0);
+    struct id id = book (&alice, item);
+    assert_int_equal (move (&staff, &id, agreed (item, 6000)), STATUS_OK);
+    for (size_t i = 0; i < sizeof parties / sizeof *parties; i++) {
+        with_guests (&item, parties[i], NULL, 0);
+        assert_int_equal (move (&alice, &id, item), STATUS_OK);
+        assert_int_equal (sum_of (&id, RESERVE_LINE_KIND_ITEM), 2 * night_minor[parties[i]]);
+    }
+}
+
 /* ---- other shards */
 
 static void test_services_pricing__a_part_in_another_shard_has_its_own_lines (void **state)
@@ -457,6 +472,7 @@ int main (void)
         PRICING_TEST (test_services_pricing__a_part_of_a_hold_keeps_its_prices_and_gains_nothing),
         PRICING_TEST (test_services_pricing__only_the_providers_desk_agrees_a_price),
         PRICING_TEST (test_services_pricing__an_imported_booking_has_its_agreed_total_to_the_penny),
+        PRICING_TEST (test_services_pricing__further_guests_add_their_surcharge_to_an_agreed_price),
         PRICING_TEST (test_services_pricing__a_customer_cannot_spread_an_agreed_price),
         PRICING_TEST (test_services_pricing__a_part_in_another_shard_has_its_own_lines),
         PRICING_TEST (test_services_pricing__the_largest_booking_can_be_paid_quoted_and_moved),

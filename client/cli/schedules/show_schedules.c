@@ -4,6 +4,7 @@
 
 #include "client/cli/requests/booking_find.h"
 #include "client/cli/schedules/schedules.h"
+#include "client/formats/text.h"
 #include "schemas/formats/money.h"
 
 struct table {

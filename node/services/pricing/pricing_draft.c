@@ -15,8 +15,8 @@ static bool same_price (const struct reserve_line *a, const struct reserve_line 
            a->has_base_price_minor == b->has_base_price_minor && a->base_price_minor == b->base_price_minor &&
            a->agreed == b->agreed && a->included == b->included && a->mandatory == b->mandatory &&
            a->city_tax == b->city_tax && a->rule.rate == b->rule.rate && a->rule.max_nights == b->rule.max_nights &&
-           a->party_minor == b->party_minor && a->per == b->per && a->has_adults == b->has_adults &&
-           a->adults == b->adults && a->children_count == b->children_count &&
+           a->party_minor == b->party_minor && a->agreed_for_minor == b->agreed_for_minor && a->per == b->per &&
+           a->has_adults == b->has_adults && a->adults == b->adults && a->children_count == b->children_count &&
            (a->children_count == 0 ||
                memcmp (a->children, b->children, a->children_count * sizeof *a->children) == 0) &&
            bytes_equal (a->code, b->code) && bytes_equal (a->name, b->name);

@@ -172,6 +172,17 @@ static bool gains_nothing (const struct reserve_line *old, const struct reserve_
            line->adults <= old->adults && line->children_count <= old->children_count;
 }
 
+/* What the line's guests pay at this base price. */
+static uint64_t list_price (
+    const struct pricing_stay *stay, const struct tariff *tariff, const struct reserve_line *line, uint64_t base_minor)
+{
+    struct pricing_group guests = {
+        .known = line->has_adults, .adults = line->adults, .children_count = line->children_count};
+    for (size_t i = 0; i < line->children_count; i++)
+        guests.children[i] = line->children[i];
+    return pricing_guests_price (&stay->offer, tariff->plan, &guests, base_minor);
+}
+
 /* The base price of kept units. An agreed price above the list price is not shed by changing the guests. */
 static uint64_t kept_base (const struct pricing_work *work, const struct pricing_stay *stay,
     const struct tariff *tariff, const struct reserve_line *old)
@@ -180,37 +191,48 @@ static uint64_t kept_base (const struct pricing_work *work, const struct pricing
     uint64_t base = old->has_base_price_minor ? old->base_price_minor : old->unit_price_minor;
     if (!old->agreed || stay->item->has_agreed_price_minor || !bytes_equal (old->code, stay->item->rate_plan))
         return base;
-    struct pricing_group guests = {
-        .known = old->has_adults, .adults = old->adults, .children_count = old->children_count};
-    for (size_t i = 0; i < old->children_count; i++)
-        guests.children[i] = old->children[i];
     uint64_t above =
         amount_less (pricing_package_minor (input->old_lines, input->old_count, (size_t) (old - input->old_lines)),
-            pricing_guests_price (&stay->offer, tariff->plan, &guests, base));
+            list_price (stay, tariff, old, base));
     uint64_t percent = (uint64_t) (100 + (tariff->plan != NULL ? tariff->plan->percent : 0));
     return amount_min (base + amount_share (above, 100, percent), MINOR_UNITS_MAX);
 }
 
-/* A smaller party keeps the agreed price, unless the list price is lower. */
-static void keep_agreed (const struct pricing_input *input, const struct reserve_line *old, struct reserve_line *line)
+/* Gives `line`, which has its list price, the agreed one of lines[at]. Guests beyond those for whom that was agreed add
+ * what they add to the list price. */
+static struct reserve_line at_agreed_price (const struct pricing_stay *stay, const struct tariff *tariff,
+    const struct reserve_line *lines, size_t count, size_t at, struct reserve_line line)
 {
-    uint64_t agreed_minor =
-        pricing_package_minor (input->old_lines, input->old_count, (size_t) (old - input->old_lines));
-    line->has_agreed = line->agreed = agreed_minor < line->unit_price_minor;
-    line->unit_price_minor = amount_min (line->unit_price_minor, agreed_minor);
+    uint64_t before = list_price (stay, tariff, &lines[at], line.base_price_minor);
+    uint64_t covered = lines[at].has_agreed_for_minor ? lines[at].agreed_for_minor : before;
+    uint64_t agreed = amount_less (pricing_package_minor (lines, count, at), amount_less (before, covered));
+    line.has_agreed = line.agreed = true;
+    line.has_agreed_for_minor = covered != line.unit_price_minor;
+    line.agreed_for_minor = line.has_agreed_for_minor ? amount_min (covered, MINOR_UNITS_MAX) : 0;
+    line.unit_price_minor = agreed + amount_less (line.unit_price_minor, covered);
+    return line;
+}
+
+/* Another party keeps the agreed price, unless the list price is lower. */
+static void keep_agreed (const struct pricing_input *input, const struct pricing_stay *stay,
+    const struct tariff *tariff, const struct reserve_line *old, struct reserve_line *line)
+{
+    const struct reserve_line agreed =
+        at_agreed_price (stay, tariff, input->old_lines, input->old_count, (size_t) (old - input->old_lines), *line);
+    if (agreed.unit_price_minor < line->unit_price_minor)
+        *line = agreed;
 }
 
 /* A move that takes over an approved request gets the price that was agreed in it. */
-static void take_approved (
-    const struct reservation *approved, const struct reserve_item *item, uint64_t bucket, struct reserve_line *line)
+static void take_approved (const struct reservation *approved, const struct pricing_stay *stay,
+    const struct tariff *tariff, uint64_t bucket, struct reserve_line *line)
 {
+    const struct reserve_line listed = *line;
     for (size_t i = 0; approved != NULL && i < approved->lines_count; i++) {
         const struct reserve_line *asked = &approved->lines[i];
         if (asked->kind == RESERVE_LINE_KIND_ITEM && asked->agreed && pricing_covers (asked, bucket) &&
-            id_equal (&asked->offer, &item->offer) && bytes_equal (asked->code, line->code) &&
-            line->adults <= asked->adults && line->children_count <= asked->children_count) {
-            line->has_agreed = line->agreed = true;
-            line->unit_price_minor = pricing_package_minor (approved->lines, approved->lines_count, i);
+            id_equal (&asked->offer, &stay->item->offer) && bytes_equal (asked->code, line->code)) {
+            *line = at_agreed_price (stay, tariff, approved->lines, approved->lines_count, i, listed);
         }
     }
 }
@@ -242,10 +264,10 @@ static void draft_priced (struct pricing_work *work, struct pricing_stay *stay, 
     line.unit_price_minor = line.agreed
                                 ? item->agreed_price_minor
                                 : pricing_guests_price (&stay->offer, tariff->plan, group, line.base_price_minor);
-    if (!line.agreed && gains_nothing (old, &line) && old->agreed)
-        keep_agreed (work->input, old, &line);
+    if (!line.agreed && old != NULL && old->agreed && bytes_equal (old->code, line.code))
+        keep_agreed (work->input, stay, tariff, old, &line);
     if (!line.agreed && old == NULL)
-        take_approved (work->call->approved, item, bucket, &line);
+        take_approved (work->call->approved, stay, tariff, bucket, &line);
     stay->unchanged[bucket - item->first] = false;
     draft_package (work, stay, tariff->plan, group, &line, units);
     if (!gains_nothing (old, &line) ||

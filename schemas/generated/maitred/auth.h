@@ -146,7 +146,7 @@ struct maitred_erase_reply {
     uint64_t emptied; /* records in this step */
     struct maitre_bytes cursor; /* optional; absent: nothing is left in this shard */
     bool has_kept;
-    uint64_t kept; /* in one's own erasure: the bookings and orders that have not ended, and the businesses that one owns */
+    uint64_t kept; /* in one's own erasure: the bookings and orders that have not ended or are unpaid, and the businesses that one owns */
     struct maitre_id next; /* optional; without a cursor: `about` for the next shard; absent in the last one */
 };
 

@@ -243,6 +243,8 @@ struct maitred_reserve_line {
     uint32_t sum; /* optional; of a sum of earlier charges, and of each of these: the number of the first */
     bool has_party_minor;
     uint64_t party_minor; /* of an item: the part of unit_price_minor that is the offer's party_price */
+    bool has_agreed_for_minor;
+    uint64_t agreed_for_minor; /* of an item whose price was agreed for other guests: the list price for those */
     const struct maitred_city_tax_rule *rule; /* optional; of a city tax that is not simply its list price, which is then in base_price_minor */
 };
 
@@ -1797,9 +1799,10 @@ MAITRE_FIELDS maitred_reserve_line_fields[] = {
     {400, sizeof (bool), offsetof (struct maitred_reserve_line, city_tax), offsetof (struct maitred_reserve_line, has_city_tax), NULL},
     {401, sizeof (uint32_t), offsetof (struct maitred_reserve_line, sum), MAITRE_ALONE, NULL},
     {410, sizeof (uint64_t), offsetof (struct maitred_reserve_line, party_minor), offsetof (struct maitred_reserve_line, has_party_minor), NULL},
+    {411, sizeof (uint64_t), offsetof (struct maitred_reserve_line, agreed_for_minor), offsetof (struct maitred_reserve_line, has_agreed_for_minor), NULL},
     {480, sizeof (struct maitred_city_tax_rule), offsetof (struct maitred_reserve_line, rule), MAITRE_POINTER, &maitred_city_tax_rule_layout},
 };
-MAITRE_LAYOUT maitred_reserve_line_layout = {sizeof (struct maitred_reserve_line), 26, maitred_reserve_line_fields};
+MAITRE_LAYOUT maitred_reserve_line_layout = {sizeof (struct maitred_reserve_line), 27, maitred_reserve_line_fields};
 MAITRE_FIELDS maitred_reservation_part_fields[] = {
     {1, sizeof (struct maitre_id), offsetof (struct maitred_reservation_part, reservation), MAITRE_ALONE, NULL},
     {2, sizeof (uint64_t), offsetof (struct maitred_reservation_part, attempt), MAITRE_ALONE, NULL},

@@ -222,6 +222,7 @@ struct maitred_order_update_request {
     const struct maitred_contact *contact; /* optional; the fields to change; an empty text removes one */
     const struct maitred_metadata_entry *metadata; /* optional; the keys to change; an empty value removes one */
     size_t metadata_count;
+    const char *address; /* optional; corrects the address of a delivery. Its postcode and fee stay */
 };
 
 /* ---- where the library finds the fields: nothing to read */
@@ -368,8 +369,9 @@ MAITRE_FIELDS maitred_order_update_request_fields[] = {
     {2, sizeof (uint64_t), offsetof (struct maitred_order_update_request, version), offsetof (struct maitred_order_update_request, has_version), NULL},
     {3, sizeof (struct maitred_contact), offsetof (struct maitred_order_update_request, contact), MAITRE_POINTER, &maitred_contact_layout},
     {4, sizeof (struct maitred_metadata_entry), offsetof (struct maitred_order_update_request, metadata), offsetof (struct maitred_order_update_request, metadata_count), &maitred_metadata_entry_layout},
+    {400, sizeof (const char *), offsetof (struct maitred_order_update_request, address), MAITRE_ALONE, NULL},
 };
-MAITRE_LAYOUT maitred_order_update_request_layout = {sizeof (struct maitred_order_update_request), 4, maitred_order_update_request_fields};
+MAITRE_LAYOUT maitred_order_update_request_layout = {sizeof (struct maitred_order_update_request), 5, maitred_order_update_request_fields};
 
 /* ---- calls */
 
