@@ -76,6 +76,8 @@ foreach(source ${unit_io})
 endforeach()
 maitred_label(heavy test_client_retry test_engine_cluster test_two_lives)
 maitred_label(long test_money_laws test_engine_replace test_services_events_million test_services_lookup_large test_store_damage test_table_warm)
+math(EXPR timeout "1200 * ${MAITRED_TEST_PATIENCE}")
+set_tests_properties(test_money_laws PROPERTIES TIMEOUT ${timeout}) # five minutes beside the other long tests
 
 get_property(folders GLOBAL PROPERTY MAITRED_FOLDERS) # of the command line and the gateway
 # Each room of the node links by itself, all of it: what it calls lies in the rooms that it names, below it.
