@@ -58,6 +58,11 @@ task ("T4: deliver by postcode prefixes with fees and minimum orders, and limit 
   await save (page, {}, "Use this time");
   await press (page, "Order for €14.50");
   await see (page, "Invalidenstraße 1, 10115");
+  await owner.goto (house.staff + new URL (page.url ()).pathname);
+  await press (owner, "Edit guest");
+  await checkPage (owner, "order-edit-guest");
+  await save (owner, { "Street and number": "Invalidenstraße 11" }, "Save");
+  await see (page, "Invalidenstraße 11, 10115");
 });
 
 task ("T5: a tip and a promotion code, other VAT for eating in, and the refund of one dish at its own rate", async () => {

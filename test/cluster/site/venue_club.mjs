@@ -288,3 +288,20 @@ task ("opening hours appear in order of time", async () => {
   await see (await club.guest (), /^10:00 – 14:00\s18:00 – 22:00$/);
   assert.equal (await (await club.staff ("/settings/hours")).getByLabel ("Opens").first ().inputValue (), "10:00");
 });
+
+task ("V1: a player whose court is taken meanwhile gets another, and two rackets", async () => {
+  const club = await tennisClub ();
+  await api ("PATCH", `/v1/offers/${club.courts}`, { extras: [{ code: "racket", name: "Racket", price_minor: 300, per: "stay" }] });
+  const page = await club.guest (on (2));
+  await press (page, "18:00, Court 1, £16.00");
+  await press (page, "Continue");
+  await club.play ("Ben Okri", "1", 2, "18:00", "19:00");
+  await page.getByRole ("checkbox", { name: "Racket" }).check ();
+  await enter (page, { "Quantity: Racket": "2" });
+  await see (page, "Court 1 is taken at that time.");
+  await checkPage (page, "venue-court-taken");
+  await press (page, "Take any that is free");
+  await fillContact (page);
+  await press (page, "Book for £22.00");
+  await seeHeading (page, CONFIRMED);
+});

@@ -164,6 +164,10 @@ task ("V8: a guest without an account requests another date", async () => {
   await press (page, "Change booking");
   await date (page, 20).click ();
   await press (page, "Request this date");
+  await seeHeading (page, "Your request has been sent");
+  await desk.goto (`/staff/${band.id}/bookings/${(await storedBooking (page)).id}`);
+  await see (desk, /Booked so far: .* 10 .*£500.00/);
+  await checkPage (desk, "venue-replaced");
   await approve (desk);
   await press (page, "Move my booking to this date");
   await press (page, "Confirm the change");
@@ -238,4 +242,13 @@ task ("a hall for any time of day is sold at night, and a search for whole days 
   await checkPage (page, "venue-search");
   await follow (page, `${hall.name} · Studio`);
   await button (page, "23:00 £40.00").waitFor ();
+});
+
+task ("V9: the diary names the days of an hourly booking that lasts several", async () => {
+  const hall = await venue ("conference_hall"), friday = daysTo (5);
+  const hours = await gig (hall, "Barn", { kind: "hall", ...inSlots (30) });
+  await book ([{ offer: hours, from: at (friday, "18:00"), to: at (friday + 2, "11:00") }]);
+  const desk = await hall.staff (`/diary?view=week&day=${inDays (friday)}`);
+  for (const time of [/^18:00–Sun .*11:00/, /^Fri .*18:00–Sun .*11:00/, /^Fri .*18:00–11:00/]) await see (desk, time);
+  await checkPage (desk, "venue-long-hire");
 });

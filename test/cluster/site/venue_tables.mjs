@@ -1,6 +1,6 @@
 // Tables: other party sizes, shifts, nights that go past midnight, and deposits.
 import assert from "node:assert/strict";
-import { checkPage, task } from "./browser.mjs";
+import { api, checkPage, task } from "./browser.mjs";
 import { book, fillContact, inDays, offer, press, see, seeHeading, storedBooking } from "./guest_town.mjs";
 import { dialog, enter } from "./owner_helpers.mjs";
 import { CONFIRMED, daysTo, group, inSlots, local, nameUnits, payFromWallet, slot, venue, withWallet } from "./venue.mjs";
@@ -123,4 +123,14 @@ task ("T3: parties of six or more pay a deposit for each person, at tables that 
   await checkPage (owner, "venue-deposit-off");
   await page.goto (`${house.path}/table?day=${inDays (5)}&people=7`);
   await bookTable (page);
+});
+
+task ("T1: a party that outgrows the table that the host chose is not told that all are sold out", async () => {
+  const house = await bistro (), page = await house.guest (`/table?day=${inDays (3)}&people=3`);
+  await bookTable (page);
+  await api ("POST", `/v1/reservations/${(await storedBooking (page)).id}/assign`, { units: ["T2"] });
+  await page.reload ();
+  await press (page, "Change booking");
+  await enter (page, { Guests: "4" });
+  await see (dialog (page), "that is set for your booking");
 });

@@ -86,6 +86,11 @@ static bool may_update (struct service_call *call, const struct order *order, un
             "only the customer and the provider change an order's contact and metadata; ask one of them", "order");
         return false;
     }
+    if (request->has_address && order->address.len == 0) {
+        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
+            "this order has no address to correct; place a new order for a delivery", "address");
+        return false;
+    }
     if (!request->has_version || request->version == order->version)
         return true;
     struct refusal refusal = {.has_state = true, .state = order->state, .has_version = true, .version = order->version};
@@ -108,7 +113,10 @@ void person_update_order_apply (struct service_call *call)
     if (!contact_metadata_plan (
             call, &order.order, &party, request->metadata, request->metadata_count, false, &metadata))
         return;
-    if (contact_correct_order (call, &change, &order) || metadata.changed) {
+    bool has_new_address = request->has_address && !bytes_equal (request->address, order.address);
+    if (has_new_address)
+        order.address = request->address;
+    if (contact_correct_order (call, &change, &order) || has_new_address || metadata.changed) {
         contact_metadata_commit (call, &metadata);
         order.has_updates = true;
         order.updates++;

@@ -460,6 +460,10 @@ void units_refuse (struct service_call *call, const struct units_problem *proble
             break;
         refusal.has_bucket = true;
         refusal.bucket = problem->bucket;
+        refusal.has_field = problem->verdict == UNITS_CHOICE_TAKEN ||
+                            (problem->verdict == UNITS_FIXED_IS_USED && call->method != NULL &&
+                                call->method->request == &reserve_move_request_type);
+        refusal.field = BYTES_LITERAL ("unit"); /* other units may be free */
         service_refuse (call, STATUS_FAILED_PRECONDITION, "SOLD_OUT",
             problem->verdict == UNITS_RESOURCE_TAKEN
                 ? "that time is taken, or too close to another booking; choose another time"

@@ -177,7 +177,8 @@ static bool is_agreed (
             "this costs something else by now; quote it again, and show the new total");
     else if (changed->total_minor > order->total_minor && (parts & ORDER_PART_CUSTOMER) == 0)
         refuse (call, order, STATUS_PERMISSION_DENIED, "DEARER",
-            "only the customer makes his order dearer; ask him to change it, or to place another one");
+            "only the customer can raise the total, until the order is accepted; place another order for further "
+            "dishes");
     return !call->answered;
 }
 

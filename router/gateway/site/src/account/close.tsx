@@ -35,7 +35,9 @@ export function CloseAccount() {
     await ask("/v1/users/{login}/close", { login }, { password, check_only: true });
     if ((await erase(user)) > 0)
       throw new InputError(
-        t("Your past data is erased. Your account stays while you have open bookings, orders or bills, or own a business."),
+        t(
+          "Your past data is erased. Your account stays while you have open bookings, orders or bills, or own a business.",
+        ),
       );
     await write("post", "/v1/users/{login}/close", { login }, { password });
     await logOut();

@@ -14,6 +14,12 @@ const limit = (problem: Problem) => ({ limit: problem.limit ?? 0 });
 
 function soldOut(problem: Problem): string {
   const date = day(problem);
+  if (problem.field === "unit")
+    return isStaffPage()
+      ? t("The chosen room, table or court is not free then.")
+      : t(
+          "This is not possible with the room, table or court that is set for your booking. Try another time, or contact the business.",
+        );
   if (problem.available) return t("Only {count} left.", { count: problem.available });
   return date ? t("Sold out on {date}.", { date }) : t("Sold out.");
 }
@@ -36,12 +42,19 @@ const wordings: Partial<Record<string, (problem: Problem) => string>> = {
   MAIL_ON_ITS_WAY: () => t("Too many attempts. Wait a moment and try again."),
   NO_INVITATION: () => t("This link has expired or was already used. Ask for a new one."),
   WALLET_NOT_EMPTY: () => t("Your wallet still has money. Spend it, or ask the administrator of this site."),
-  NOT_ENDED: () => t("These details can be erased once the booking or order has ended or is cancelled. While an amount is due, only the business can erase them."),
+  NOT_ENDED: () =>
+    t(
+      "These details can be erased once the booking or order has ended or is cancelled. While an amount is due, only the business can erase them.",
+    ),
   TERMS_CHANGED: () => t("The terms have just changed. Read and accept the new ones."),
   LOCKED: () => t("This account is locked. Ask the administrator of this site."),
   TOO_MANY_ATTEMPTS: () => t("Too many attempts. Wait a moment and try again."),
   STALE_VERSION: () => t("Somebody else has just changed this. Check it and try again."),
   SOLD_OUT: soldOut,
+  RESOURCE_CLASH: ({ at = "" }) =>
+    t("Two bookings or sessions would overlap on {date}. Move or cancel one first.", {
+      date: formatDay(at.slice(0, 10)),
+    }),
   TOO_SHORT: problem => t("The minimum length of a booking is {limit}. Choose a longer one.", limit(problem)),
   STAY_TOO_LONG: problem => t("The maximum length of a booking is {limit}. Choose a shorter one.", limit(problem)),
   DAY_CLOSED: problem =>

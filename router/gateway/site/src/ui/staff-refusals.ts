@@ -12,7 +12,6 @@ const wordings = (): Partial<Record<string, string>> => ({
   BLOCK_OVERLAPS: t("A part of that time is already blocked."),
   BELOW_COMMITTED: t("More than that is already booked."),
   ABOVE_UNITS: t("That is more than you have named. Add names first."),
-  RESOURCE_CLASH: t("Coming bookings would overlap. Move them first."),
   ARCHIVED: t("The offer is archived. Restore it first."),
   BAD_TERMS: t("Check the deposit, the fees and the order of the steps."),
   BAD_RATE_PLAN: t("Check the rate plans. They can include only the offer's nightly extras."),

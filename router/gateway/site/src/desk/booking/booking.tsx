@@ -6,6 +6,7 @@ import { useQuery } from "@/api/query";
 import type { PageProps } from "@/app/routing";
 import { SeriesCard } from "@/guest/series/series";
 import { t } from "@/lib/i18n";
+import { money } from "@/lib/money";
 import { Loaded, Page } from "@/ui/page";
 import { StageBadge } from "../bookings/table";
 import { Folio } from "../money/folio";
@@ -19,6 +20,25 @@ import { Stay } from "./stay";
 import "../shared/desk.css";
 
 const isJointBooking = ({ whole, own, items }: Booking) => whole !== undefined || own.length < items.length;
+
+/** The booking for which a request asks another date. A joint one may be stored with another business. */
+function Replaced({ id }: { id: string }) {
+  const provider = useProvider();
+  const { data: old } = useQuery(() => readBooking(id, provider.id), [id]);
+  if (!old) return null;
+  return (
+    <p class="notice warning">
+      <a href={staffUrl(provider, `/bookings/${id}`)}>
+        {t("Booked so far: {period}, {price}.", {
+          period: bookedPeriodText(old, provider.zone),
+          price: money(old.total_minor, old.currency),
+        })}
+      </a>{" "}
+      {old.lines?.some(line => line.agreed) &&
+        t("Its agreed price does not move with it. To keep it, approve, and then change this request's price.")}
+    </p>
+  );
+}
 
 function Notices({ booking }: { booking: Booking }) {
   const { zone } = useProvider();
@@ -54,6 +74,7 @@ function Notices({ booking }: { booking: Booking }) {
           {text}
         </p>
       ))}
+      {booking.replaces && booking.state === "held" && <Replaced id={booking.replaces} />}
     </>
   );
 }

@@ -3,14 +3,14 @@ import { staffUrl, useProvider } from "@/api/provider";
 import type { Offer, Provider } from "@/api/types";
 import { hasSessions, minutesBetween, timesOf, unitText } from "@/guest/shared/items";
 import { withQuery } from "@/lib/address";
-import { addMinutes, clockOf, formatClock, isDay, timeAtMinute } from "@/lib/dates";
+import { addMinutes, clockOf, isDay, timeAtMinute } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { resourcesOf } from "@/owner/resources/sharing";
 import { Empty, Table } from "@/ui/page";
 import { ms, overlaps, type Unit } from "../plan/model";
 import { stepMinutes } from "../shared/offers";
 import { businessDay, openingOn } from "./business-day";
-import { entriesOn, EntryCard, type Entry } from "./entries";
+import { entriesOn, EntryCard, timeOn, type Entry } from "./entries";
 
 interface Column {
   offer: Offer;
@@ -77,11 +77,11 @@ export function DiaryDay({
     if (here.length > 0)
       return here.map((entry, index) =>
         isIn(entry, column) && (ms(entry.from) >= ms(hour.from) || hour === hours[0]) ? (
-          <EntryCard key={index} entry={entry} />
+          <EntryCard key={index} entry={entry} day={day} />
         ) : (
           <p key={index} class="notice diary-entry">
             {entry.title}
-            {!isDay(entry.to) && `, ${t("until {time}", { time: formatClock(entry.to, provider.zone) })}`}
+            {!isDay(entry.to) && `, ${t("until {time}", { time: timeOn(day, entry.to, provider) })}`}
           </p>
         ),
       );
@@ -101,7 +101,7 @@ export function DiaryDay({
   return (
     <>
       {apart.map((entry, index) => (
-        <EntryCard key={index} entry={entry} />
+        <EntryCard key={index} entry={entry} day={day} />
       ))}
       {hours.length + apart.length === 0 && (
         <Empty>{columns.length > 0 ? t("You are closed on this day.") : t("Nothing is booked on this day.")}</Empty>

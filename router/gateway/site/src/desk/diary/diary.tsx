@@ -40,7 +40,7 @@ function Days({ days, entries }: { days: string[]; entries: Entry[] }) {
               {formatShortDay(day)}
             </a>
             {own.slice(0, most).map((entry, index) => (
-              <EntryCard key={index} entry={entry} />
+              <EntryCard key={index} entry={entry} day={day} />
             ))}
             {own.length > most && <a href={url}>{t("{count} more", { count: own.length - most })}</a>}
           </li>

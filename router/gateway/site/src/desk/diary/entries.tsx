@@ -4,7 +4,7 @@ import { staffUrl, useProvider } from "@/api/provider";
 import type { Offer, Provider } from "@/api/types";
 import { countedName, dayHoursText, dotted, hasSessions, unitText } from "@/guest/shared/items";
 import { withQuery } from "@/lib/address";
-import { addDays, daysFrom, formatClock, isDay } from "@/lib/dates";
+import { addDays, daysFrom, formatClock, formatShortDay, isDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { counted, nouns } from "@/owner/parts/nouns";
 import { hasDates } from "@/owner/parts/words";
@@ -93,13 +93,21 @@ export const entriesOn = (entries: Entry[], day: string, provider: Provider) => 
   return entries.filter(entry => (isDay(entry.from) ? entry.from <= day && day < entry.to : overlaps(entry, whole)));
 };
 
-export function EntryCard({ entry: { offer, from, to, title, details, booking, displaced } }: { entry: Entry }) {
+/** A time as the diary of `day` shows it: with its date, unless it is on that business day. */
+export function timeOn(day: string, time: string, provider: Provider) {
+  const { from, to } = businessDay(provider, day);
+  const clock = formatClock(time, provider.zone);
+  return ms(from) <= ms(time) && ms(time) <= ms(to) ? clock : `${formatShortDay(time, provider.zone)}, ${clock}`;
+}
+
+export function EntryCard({ entry, day }: { entry: Entry; day: string }) {
+  const { offer, from, to, title, details, booking, displaced } = entry;
   const provider = useProvider();
   const time = isDay(from)
     ? offer.kind === "band"
       ? booking?.contact?.start_time
       : dayHoursText(offer)
-    : `${formatClock(from, provider.zone)}–${formatClock(to, provider.zone)}`;
+    : `${timeOn(day, from, provider)}–${timeOn(day, to, provider)}`;
   const content = (
     <>
       {time} <strong>{title}</strong> <span>{details}</span>

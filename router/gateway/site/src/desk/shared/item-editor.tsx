@@ -5,6 +5,7 @@ import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
 import { hasSessions, sessionMinutes } from "@/guest/shared/items";
 import { addDays, addMinutes, clockOf, dayOf, daysFrom, isDay, timeAt, timeAtMinute, today } from "@/lib/dates";
+import { ExtraCounts } from "@/guest/shared/item-fields";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { appliesOn } from "@/lib/weekly";
@@ -215,6 +216,7 @@ function ItemFields({ item, offers, legend, onChange, onRemove }: FieldsProps) {
       </div>
       <div class="row">
         <Extras item={item} offer={offer} onChange={change} />
+        <ExtraCounts item={item} offer={offer} onChange={change} />
         {onRemove && (
           <button type="button" class="quiet small" onClick={onRemove}>
             {t("Remove")}

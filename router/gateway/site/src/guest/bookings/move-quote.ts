@@ -54,14 +54,18 @@ export async function quoteMove(
     }
   }
   const move = await answerOf(ask("/v1/reservations/{id}/move/quote", { id }, { items, unit }));
+  const byBusiness = {
+    items,
+    refusal: new InputError(t("Only the business can make this change. Please contact it.")),
+  };
+  if (isRefusal(move.refusal, "UPGRADED")) return byBusiness;
   if (!isRefusal(move.refusal, "NEEDS_APPROVAL")) return { ...move, items };
   // A request holds its items, so it leaves out the offers whose times stay.
   const moved = items.filter(item => !booking.items.some(old => isSameTime(old, item)));
   const asked = items.filter(item => moved.some(({ offer }) => offer === item.offer));
   const overlapsBooking = ({ offer, from = "", to = "" }: Item) =>
     booking.items.some(old => old.offer === offer && (old.from ?? "") < to && from < (old.to ?? ""));
-  if (isMailLink() || asked.length === 0 || asked.some(overlapsBooking))
-    return { items, refusal: new InputError(t("Only the business can make this change. Please contact it.")) };
+  if (isMailLink() || asked.length === 0 || asked.some(overlapsBooking)) return byBusiness;
   return {
     ...(await answerOf(ask("/v1/reservations/quote", {}, requestFor(booking, asked)))),
     items: asked,

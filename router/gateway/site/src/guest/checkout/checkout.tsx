@@ -1,5 +1,5 @@
 // The last step before booking: the basket, who is coming, the price and the terms.
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { isRefusal, read, write } from "@/api/client";
 import { newGuestKey } from "@/api/guest-key";
 import { businessUrl, useProvider } from "@/api/provider";
@@ -14,7 +14,7 @@ import { TextField } from "@/ui/fields";
 import { Empty, Loaded, Page } from "@/ui/page";
 import { useAcceptance } from "../privacy/accept";
 import { useBasket, type Basket } from "../shared/basket";
-import { isForEvents, providersOf, type Expanded, type Item } from "../shared/items";
+import { isForEvents, providersOf, unitText, type Expanded, type Item } from "../shared/items";
 import { answerOf, quoteItems, type Quote } from "../shared/quote";
 import { bookingUrl, rememberCheckout, Unfinished } from "../shared/unfinished";
 import { BasketItems } from "./basket-items";
@@ -67,7 +67,8 @@ function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded
     { keepPrevious: true },
   );
   const { quote, refusal } = answer.data ?? {};
-  const { busy, error, run } = useAction();
+  const { busy, error, run, clearError } = useAction();
+  useEffect(clearError, [JSON.stringify(items), mode, unit]);
   const terms = useAcceptance(providersOf(items, expanded));
 
   async function book({ mode, pay_later, total_minor }: Quote) {
@@ -92,6 +93,8 @@ function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded
     event.preventDefault();
     if (quote && !answer.loading) void run(() => book(quote));
   };
+  const [first] = items;
+  const isUnitTaken = isRefusal(refusal, "SOLD_OUT") && refusal.problem.field === "unit";
   const needsAccount = isRefusal(refusal, "NO_GUESTS", "GUEST_LIMIT");
   return (
     <form class="with-side" onSubmit={submit}>
@@ -114,16 +117,24 @@ function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded
         </Loaded>
         <PromotionCode />
         {terms.fields}
-        {unit && isRefusal(refusal, "SOLD_OUT") ? (
-          <p class="notice danger" role="alert">
-            {t("{unit} is taken at that time. Choose another one, or another time.", { unit })}
-          </p>
+        {unit && first && isUnitTaken ? (
+          <>
+            <p class="notice danger" role="alert">
+              {t("{unit} is taken at that time. Choose another one, or another time.", {
+                unit: unitText(unit, expanded.offers?.[first.offer]),
+              })}
+            </p>
+            <button type="button" class="primary" onClick={() => basket.add(first)}>
+              {t("Take any that is free")}
+            </button>
+          </>
         ) : (
           <ErrorMessage error={refusal ?? error} />
         )}
         {needsAccount && <AccountLinks />}
-        {dependsOnDay(refusal) && <FirstFree basket={basket} expanded={expanded} />}
+        {dependsOnDay(refusal) && !isUnitTaken && <FirstFree basket={basket} expanded={expanded} />}
         {isRefusal(refusal, "SOLD_OUT") &&
+          !isUnitTaken &&
           mode !== "waitlist" &&
           !items.some(item => expanded.offers?.[item.offer]?.policy?.approval) && (
             <button type="button" onClick={() => change({ wait: true }, true)}>

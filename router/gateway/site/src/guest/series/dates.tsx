@@ -17,7 +17,8 @@ export const seriesDateText = ({ day, item }: Schemas["SeriesDate"], zone?: stri
   item ? whenText(item, undefined, zone) : formatDay(day);
 
 /** Whoever books a series is logged in, so the usual advice to log in would not help. */
-function clashText({ item, obstacle }: Schemas["SeriesDate"]) {
+function clashText({ item, obstacle }: Schemas["SeriesDate"], unit?: string) {
+  if (unit && obstacle?.reason === "SOLD_OUT") return t("The chosen court or room is taken.");
   if (obstacle?.reason !== "NOT_IN_GROUP") return obstacle && explainObstacle(obstacle);
   return item?.rate_plan
     ? t("The members' price does not apply on this date.")
@@ -27,11 +28,12 @@ function clashText({ item, obstacle }: Schemas["SeriesDate"]) {
 interface Props {
   series: Series;
   zone: string | undefined;
+  unit: string | undefined;
   skip: string[];
   onSkip: (days: string[]) => void;
 }
 
-export function SeriesDates({ series: { dates, currency }, zone, skip, onSkip }: Props) {
+export function SeriesDates({ series: { dates, currency }, zone, unit, skip, onSkip }: Props) {
   const clashes = dates.filter(date => date.obstacle);
   // A season always reaches further than a customer may book.
   const doubtful = dates
@@ -51,7 +53,7 @@ export function SeriesDates({ series: { dates, currency }, zone, skip, onSkip }:
             )}
           </strong>
           {clashes.map(date => (
-            <p key={date.day}>{dotted(formatDay(date.day), clashText(date))}</p>
+            <p key={date.day}>{dotted(formatDay(date.day), clashText(date, unit))}</p>
           ))}
         </div>
       )}

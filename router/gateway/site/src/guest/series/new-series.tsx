@@ -80,7 +80,15 @@ export function NewSeries({ wanted, details, zone, onBooked, children }: Props) 
         />
       </div>
       <Loaded query={query}>
-        {series => <SeriesDates series={series} zone={zone} skip={draft.skip} onSkip={skip => change({ skip })} />}
+        {series => (
+          <SeriesDates
+            series={series}
+            zone={zone}
+            unit={wanted.unit}
+            skip={draft.skip}
+            onSkip={skip => change({ skip })}
+          />
+        )}
       </Loaded>
       {children}
       {terms.fields}

@@ -85,7 +85,13 @@ function ChangeDialog({
         <Loaded query={query}>
           {series => (
             <>
-              <SeriesDates series={series} zone={zone} skip={draft.skip} onSkip={skip => change({ skip })} />
+              <SeriesDates
+                series={series}
+                zone={zone}
+                unit={draft.unit}
+                skip={draft.skip}
+                onSkip={skip => change({ skip })}
+              />
               {count < series.dates.length && <p>{t("Dates that are left out stay booked as they are.")}</p>}
               <dl class="notice stack tight">
                 {!cancel && <Amount label={t("New total")} amount={money(series.total_minor, series.currency)} />}

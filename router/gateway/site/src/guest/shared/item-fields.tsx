@@ -120,6 +120,31 @@ function extraPrice({ price_minor, per }: Schemas["Extra"], offer: Offer): strin
   return offer.kind === "room" ? t("{price} per night", { price: each }) : t("{price} per day", { price: each });
 }
 
+/** How many of a chosen extra, such as rackets, unless it is counted by the guests. */
+export function ExtraCounts({ item, offer, onChange }: Omit<Props, "zone">) {
+  const chosen = item.extras ?? [];
+  return (
+    <>
+      {chosen.map(({ code, quantity = item.quantity ?? 1 }, index) => {
+        const extra = offer.extras?.find(one => one.code === code);
+        return (
+          extra &&
+          !extra.mandatory &&
+          !extra.per.startsWith("person") && (
+            <CountField
+              key={code}
+              label={`${t("Quantity")}: ${extra.name}`}
+              value={quantity}
+              max={30}
+              onChange={next => onChange({ ...item, extras: chosen.with(index, { code, quantity: next }) })}
+            />
+          )
+        );
+      })}
+    </>
+  );
+}
+
 /** The optional extras that the item's rate plan does not include. */
 export function ExtraFields({ item, offer, onChange }: Omit<Props, "zone">) {
   const included = offer.rate_plans?.find(plan => plan.code === item.rate_plan)?.includes ?? [];
@@ -140,6 +165,7 @@ export function ExtraFields({ item, offer, onChange }: Omit<Props, "zone">) {
           onChange={wanted => choose(extra.code, wanted)}
         />
       ))}
+      <ExtraCounts item={item} offer={offer} onChange={onChange} />
     </fieldset>
   );
 }

@@ -54,7 +54,7 @@ interface Draft {
 }
 
 interface Props {
-  /** The other offers of the business. The first gives the currency and the VAT rate. */
+  /** The other offers of the business. The first gives the currency and the defaults. */
   others: Offer[];
   /** Runs before the offer goes on sale. */
   prepare?: () => Promise<void>;
@@ -69,14 +69,14 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
   const hasTerms = !isTable && kind !== "room";
   const { draft, bind } = useDraft<Draft>({
     name: "",
-    period: usual.period,
+    period: usual.period === "slot" && !isTable && like?.bucket_kind === "hour" ? "hour" : usual.period,
     currency: likelyCurrency(provider.zone),
     tax_rate: like?.tax_rate,
     people: kind === "room" ? 2 : undefined,
     capacity: 1,
     units: "",
     lateFee: hasTerms,
-    approval: kind === "band",
+    approval: like?.kind === kind && !isTable ? Boolean(like.policy?.approval) : kind === "band",
     after_minutes: kind === "hall" ? like?.use?.after_minutes : undefined,
     day_period: { from_minute: 8 * 60, to_minute: 23 * 60 },
   });

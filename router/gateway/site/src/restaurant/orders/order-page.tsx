@@ -16,6 +16,7 @@ import { OrderLines } from "../order/lines";
 import { Progress } from "../order/progress";
 import { fullAddress, nearTime } from "../order/words";
 import { destinationOf, numberOf, PaidBadge, StateBadge } from "./describe";
+import { EditDetails } from "./edit-details";
 import { isRefundable, RefundDish } from "./refund-dish";
 import { OrderSteps } from "./steps";
 
@@ -24,6 +25,7 @@ function StaffOrder({ order }: { order: Order }) {
   const role = useRole();
   const [{ change }, setQuery] = useQueryString();
   const [refunding, setRefunding] = useState(false);
+  const [editing, setEditing] = useState(false);
   const isDesk = role === "owner" || role === "staff";
   const { contact, note, state } = order;
   const url = staffUrl(provider, `/orders/${order.id}`);
@@ -43,6 +45,11 @@ function StaffOrder({ order }: { order: Order }) {
         <a class="button" href={withQuery(url, { change: 1 })}>
           {t("Change dishes")}
         </a>
+      )}
+      {isDesk && (
+        <button type="button" onClick={() => setEditing(true)}>
+          {t("Edit guest")}
+        </button>
       )}
       {isDesk && isRefundable(order) && (
         <button type="button" onClick={() => setRefunding(true)}>
@@ -85,6 +92,7 @@ function StaffOrder({ order }: { order: Order }) {
           </section>
         </div>
       </div>
+      {editing && <EditDetails order={order} onClose={() => setEditing(false)} />}
       {refunding && <RefundDish order={order} onClose={() => setRefunding(false)} />}
     </Page>
   );
