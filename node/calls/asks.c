@@ -1,5 +1,6 @@
 /* Asks of the shards that are led here, each a call of the node's own (shard.h, duty 8). They are sent when all shards have ended their turn,
  * since an answer may come at once, and steps the shard that asked. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,6 +12,7 @@ struct ask {
     uint64_t token, patience_ms;
     const struct method *method; /* NULL: it is an answer, which waits until its shard has ended its turn */
     enum status status;
+    char reason[ROUTE_REASON_SIZE];
     size_t len;
     uint8_t body[];
 };
@@ -63,6 +65,7 @@ static void tell (struct calls *calls, uint32_t shard, uint64_t token, const str
 static void answered (void *asker, struct call *call, const struct route_answer *answer)
 {
     struct ask later = {.from = call->part, .token = call->remote_call, .status = answer->status};
+    snprintf (later.reason, sizeof later.reason, "%s", answer->reason != NULL ? answer->reason : "");
     if (call->shard == call->part) /* it asked itself, and its effects are being carried out */
         append (asker, &later, answer->body);
     else
@@ -89,7 +92,8 @@ void asks_send (struct calls *calls)
 {
     while (calls->asks_first != NULL) { /* an answer may come at once, and joins them */
         struct ask *ask = calls->asks_first;
-        struct route_answer answer = {.status = ask->status, .body = bytes_of (ask->body, ask->len)};
+        struct route_answer answer = {
+            .status = ask->status, .reason = ask->reason, .body = bytes_of (ask->body, ask->len)};
         calls->asks_first = ask->next;
         if (calls->asks_first == NULL)
             calls->asks_last = NULL;

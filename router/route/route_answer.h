@@ -15,6 +15,8 @@
 #include "schemas/generated/peer.h"
 #include "schemas/runtime/bytes.h"
 
+#define ROUTE_REASON_SIZE 48
+
 struct route_answer {
     enum status status;
     const char *reason, *message; /* NULL: none */
@@ -26,7 +28,7 @@ struct route_answer {
 
 /* Room for the texts of an answer that was heard. */
 struct route_answer_texts {
-    char reason[48], message[512];
+    char reason[ROUTE_REASON_SIZE], message[512];
 };
 
 /* The answer to `call` of the node that forwarded it. */

@@ -43,6 +43,7 @@ struct sim_ask {
     uint32_t from;
     struct shard_ask ask; /* body owned; without a method an answer that waits, as in node/calls/asks.c */
     enum status status;
+    char reason[ROUTE_REASON_SIZE];
 };
 
 struct sim_call {

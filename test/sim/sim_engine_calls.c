@@ -94,6 +94,7 @@ static void answer_later (struct sim_engine *engine, const struct sim_call *call
 {
     struct sim_ask later = {
         .from = call->asker, .ask = {.token = call->remote_call, .body = answer->body}, .status = answer->status};
+    snprintf (later.reason, sizeof later.reason, "%s", answer->reason != NULL ? answer->reason : "");
     keep_ask (engine, &later);
 }
 
@@ -326,7 +327,7 @@ void sim_engine_asks_send (struct sim_engine *engine, uint64_t now_ms)
 {
     for (size_t i = 0; i < engine->asks_count; i++) { /* an answer may come at once, and joins them */
         const struct sim_ask ask = engine->asks[i];
-        struct route_answer answer = {.status = ask.status, .body = ask.ask.body};
+        struct route_answer answer = {.status = ask.status, .reason = ask.reason, .body = ask.ask.body};
         if (ask.ask.method == NULL)
             answer_shard (engine, ask.from, ask.ask.token, &answer);
         else
