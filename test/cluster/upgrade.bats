@@ -25,7 +25,9 @@ upgrade() {
   cluster up
   until_true 10 grep -q 'this worker works' "$CLUSTER/worker.log"
   healthy
-  same 2 "$(ask cluster_version cluster status)"
+  # The exit code is 1 again while a shard hands its leadership to its preferred node.
+  run --separate-stderr maitre cluster status --json
+  same 2 "$(printf '%s' "$output" | json cluster_version)"
 }
 
 # A node of the previous release would stop at such an entry, even though the request was refused.
