@@ -373,7 +373,7 @@ struct order_update_request {
     struct metadata_entry *metadata; /* 0..20; the keys to change; an empty value removes one */
     size_t metadata_count;
     bool has_address;
-    struct bytes address; /* corrects the address of a delivery. Its postcode and fee stay */
+    struct bytes address; /* corrects the address of a delivery. Its postcode and fee stay. The customer can do so only while the order is `placed` */
 };
 #define ORDER_UPDATE_REQUEST_METADATA_COUNT_MAX 20
 #define ORDER_UPDATE_REQUEST_ENCODED_MAX 12010

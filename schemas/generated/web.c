@@ -2756,7 +2756,7 @@ static const struct web_field order_update_request_fields[] = {
     {.name = "version", .doc = "refuse (ABORTED) unless this is the current version", .form = WEB_PLAIN},
     {.name = "contact", .doc = "the fields to change; an empty text removes one", .form = WEB_PLAIN, .type = &contact_web},
     {.name = "metadata", .doc = "the keys to change; an empty value removes one", .form = WEB_METADATA, .type = &metadata_entry_web},
-    {.name = "address", .doc = "corrects the address of a delivery. Its postcode and fee stay", .form = WEB_PLAIN},
+    {.name = "address", .doc = "corrects the address of a delivery. Its postcode and fee stay. The customer can do so only while the order is `placed`", .form = WEB_PLAIN},
 };
 static const struct web_type order_update_request_web = {&order_update_request_type, order_update_request_fields, ""};
 

@@ -161,6 +161,21 @@ static void test_services_contact__a_courier_sees_it_after_claiming_the_order (v
         world_call (w, METHOD_NUMBER_ORDER_UPDATE, &courier, &update), STATUS_PERMISSION_DENIED, "NOT_YOURS");
 }
 
+static void test_services_contact__an_accepted_delivery_is_redirected_only_by_its_provider (void **state)
+{
+    (void) state;
+    struct id id = place (&ann, (struct order_place_request){TEXT (address, "1 Mill Lane")});
+    struct order_update_request update = {.order = id, TEXT (address, "2 Mill Lane")};
+    assert_int_equal (world_call (w, METHOD_NUMBER_ORDER_UPDATE, &ann, &update), STATUS_OK);
+    advance (&desk, &id, ORDER_EVENT_KIND_ACCEPT);
+    update.address = BYTES_LITERAL ("9 Hill Road");
+    assert_refused (
+        world_call (w, METHOD_NUMBER_ORDER_UPDATE, &ann, &update), STATUS_FAILED_PRECONDITION, "WRONG_STATE");
+    assert_text (order_seen_by (&desk, &id).address, "2 Mill Lane");
+    assert_int_equal (world_call (w, METHOD_NUMBER_ORDER_UPDATE, &desk, &update), STATUS_OK);
+    assert_text (order_seen_by (&desk, &id).address, "9 Hill Road");
+}
+
 static size_t count_found (const struct principal *who, const struct id *provider, const char *word)
 {
     struct reserve_list_request request = {.has_provider = true, .provider = *provider, TEXT (find, word)};
@@ -222,6 +237,7 @@ int main (void)
         TEST (test_services_contact__a_correction_is_a_version_without_history),
         TEST (test_services_contact__each_provider_sees_it_and_none_redirects_a_joint_booking),
         TEST (test_services_contact__a_courier_sees_it_after_claiming_the_order),
+        TEST (test_services_contact__an_accepted_delivery_is_redirected_only_by_its_provider),
         TEST (test_services_contact__is_found_without_case_and_accents),
         TEST (test_services_contact__is_found_by_its_number_however_written),
     };

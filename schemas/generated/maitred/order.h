@@ -222,7 +222,7 @@ struct maitred_order_update_request {
     const struct maitred_contact *contact; /* optional; the fields to change; an empty text removes one */
     const struct maitred_metadata_entry *metadata; /* optional; the keys to change; an empty value removes one */
     size_t metadata_count;
-    const char *address; /* optional; corrects the address of a delivery. Its postcode and fee stay */
+    const char *address; /* optional; corrects the address of a delivery. Its postcode and fee stay. The customer can do so only while the order is `placed` */
 };
 
 /* ---- where the library finds the fields: nothing to read */

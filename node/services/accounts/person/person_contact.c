@@ -91,6 +91,12 @@ static bool may_update (struct service_call *call, const struct order *order, un
             "this order has no address to correct; place a new order for a delivery", "address");
         return false;
     }
+    if (request->has_address && order->state != ORDER_STATE_PLACED &&
+        (parts & (ORDER_PART_PROVIDER | ORDER_PART_OPERATOR)) == 0) {
+        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
+            "only the provider corrects the address once it has answered the order; ask the provider", "address");
+        return false;
+    }
     if (!request->has_version || request->version == order->version)
         return true;
     struct refusal refusal = {.has_state = true, .state = order->state, .has_version = true, .version = order->version};
