@@ -33,15 +33,15 @@ task ("T4: deliver by postcode prefixes with fees and minimum orders, and limit 
   const page = await visit (`${house.path}/menu`, { user: await account () });
   await press (page, "Add Soup");
   await press (page, "Delivery");
-  for (const [postcode, answer] of [["20095", "does not deliver that far"], ["10999", "costs €4.90. The minimum order is €30.00."],
-    ["10115", "costs €2.50. The minimum order is €12.00."]]) {
+  for (const [postcode, answer] of [["20095", "does not deliver that far"], ["10999", "costs €4.90. The minimum order is €30.00, without delivery and tip."],
+    ["10115", "costs €2.50. The minimum order is €12.00, without delivery and tip."]]) {
     await fill (page, { Postcode: postcode });
     await press (page, "Check postcode");
     await see (page, answer);
   }
   await follow (page, "Go to checkout");
   await fill (page, { ...ann, "Street and number": "Invalidenstraße 1" });
-  await see (page.getByRole ("alert"), "The minimum order is €12.00.");
+  await see (page.getByRole ("alert"), "The minimum order is €12.00, without delivery and tip.");
   assert.ok (await button (page, "Order for €8.50").isDisabled ());
   await press (page, "One more: Soup");
   const time = page.getByLabel ("Time", { exact: true });

@@ -252,3 +252,37 @@ task ("V9: the diary names the days of an hourly booking that lasts several", as
   for (const time of [/^18:00–Sun .*11:00/, /^Fri .*18:00–Sun .*11:00/, /^Fri .*18:00–11:00/]) await see (desk, time);
   await checkPage (desk, "venue-long-hire");
 });
+
+task ("V7: a package that only the booking itself blocks is not called taken", async () => {
+  const band = await venue ("band"), use = { resources: ["Band"] };
+  const evening = await gig (band, "Evening", { use });
+  await gig (band, "Full day", { use, price_minor: 90000 });
+  const desk = await band.staff (`/bookings/${(await book ([stay (evening, 20)])).id}`);
+  await press (desk, "Change booking");
+  await desk.getByRole ("dialog").getByRole ("combobox").selectOption ({ index: 1 });
+  await button (desk, "Change for £900.00").waitFor ();
+  await settled (desk);
+  assert.deepEqual (await desk.getByRole ("dialog").getByRole ("option").allTextContents (), ["Evening", "Full day"]);
+});
+
+task ("V5: a closure that takes one day of two says that it shortens the booking", async () => {
+  const band = await venue ("band"), evening = await gig (band, "Evening");
+  await book ([stay (evening, 20), stay (evening, 22)]);
+  const desk = await band.staff (`/diary?view=day&day=${inDays (20)}`);
+  await press (desk, "Take time off");
+  await press (desk, "Close, and shorten or cancel 1 booking");
+  await see (desk, "Closed. 1 booking shortened or cancelled.");
+});
+
+task ("V8: cancelling names the fee of an earlier change", async () => {
+  const hall = await venue ("conference_hall"), user = await withWallet (100);
+  const barn = await gig (hall, "Barn", { kind: "hall", terms: { cancellation: [{ kind: "percent", value: 20 }] } });
+  const yard = await gig (hall, "Yard", { kind: "hall" });
+  const { id } = await book ([stay (barn, 20), stay (yard, 22)], user.token);
+  await api ("POST", `/v1/reservations/${id}/move`, { items: [stay (yard, 22)] }, user.token);
+  const page = await visit (`/bookings/${id}`, { user });
+  await press (page, "Cancel booking");
+  await see (page.getByRole ("dialog"), /Fees for earlier changes\s*£100.00/);
+  await button (page, "Cancel at no further charge").waitFor ();
+  await checkPage (page, "venue-cancel-after-fee");
+});

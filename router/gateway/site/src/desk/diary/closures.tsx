@@ -104,6 +104,7 @@ export function CloseDialog({ offers, day, onClose }: { offers: Offer[]; day: st
     if (closure.ends_at <= closure.starts_at) throw new InputError(t("The end must be after the start."));
     return ask("/v1/providers/{provider}/closures/preview", params, closure);
   }, [closure]);
+  const shortens = preview.data?.bookings.some(({ outcome }) => outcome === "shortened");
   const close = async () => {
     let ended = 0;
     let done: Affected;
@@ -117,7 +118,9 @@ export function CloseDialog({ offers, day, onClose }: { offers: Offer[]; day: st
     const left = done.kept + done.remaining;
     toast(
       sentences(
-        t("Closed. {count, plural, one {# booking} other {# bookings}} cancelled.", { count: ended }),
+        shortens
+          ? t("Closed. {count, plural, one {# booking} other {# bookings}} shortened or cancelled.", { count: ended })
+          : t("Closed. {count, plural, one {# booking} other {# bookings}} cancelled.", { count: ended }),
         left && t("{count, plural, one {# booking} other {# bookings}} left for you to decide.", { count: left }),
       ),
       { danger: left > 0 },
@@ -126,17 +129,16 @@ export function CloseDialog({ offers, day, onClose }: { offers: Offer[]; day: st
   };
   const dependents = offers.filter(({ id }) => preview.data?.dependents?.includes(id)).map(({ name }) => name);
   const ending = preview.data ? endedCount(preview.data) + preview.data.remaining : 0;
+  const endingText = shortens
+    ? t("Close, and shorten or cancel {count, plural, one {# booking} other {# bookings}}", { count: ending })
+    : t("Close and cancel {count, plural, one {# booking} other {# bookings}}", { count: ending });
   return (
     <Dialog title={closingTitle(provider)} wide onClose={onClose}>
       <Form
         danger
         onSubmit={close}
         disabled={!preview.data}
-        submit={
-          ending > 0
-            ? t("Close and cancel {count, plural, one {# booking} other {# bookings}}", { count: ending })
-            : t("Close for this time")
-        }
+        submit={ending > 0 ? endingText : t("Close for this time")}
       >
         <TextField
           label={t("Reason")}

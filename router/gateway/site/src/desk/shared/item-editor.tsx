@@ -138,11 +138,12 @@ interface FieldsProps {
   item: Item;
   offers: Offer[];
   legend: string | undefined;
+  isBooked: boolean;
   onChange: (item: Item) => void;
   onRemove?: () => void;
 }
 
-function ItemFields({ item, offers, legend, onChange, onRemove }: FieldsProps) {
+function ItemFields({ item, offers, legend, isBooked, onChange, onRemove }: FieldsProps) {
   const provider = useProvider();
   const free = useFree(item);
   const offer = offers.find(({ id }) => id === item.offer);
@@ -167,12 +168,13 @@ function ItemFields({ item, offers, legend, onChange, onRemove }: FieldsProps) {
     const included = offer.rate_plans?.find(plan => plan.code === rate_plan)?.includes ?? [];
     change({ rate_plan, extras: item.extras?.filter(({ code }) => !included.includes(code)) });
   };
-  const offerText = (other: Offer) =>
-    free && isAlike(other)
-      ? free.has(other.id)
-        ? t("{name} ({count} free)", { name: other.name, count: free.get(other.id) })
-        : t("{name} (none free)", { name: other.name })
-      : other.name;
+  const offerText = (other: Offer) => {
+    const { id, name } = other;
+    if (!free || !isAlike(other)) return name;
+    if (free.has(id)) return t("{name} ({count} free)", { name, count: free.get(id) });
+    // The search counts the booking itself as taken, so only the quote can tell.
+    return isBooked ? name : t("{name} (none free)", { name });
+  };
 
   return (
     <fieldset class="desk-item">
@@ -227,8 +229,13 @@ function ItemFields({ item, offers, legend, onChange, onRemove }: FieldsProps) {
   );
 }
 
-export function ItemEditor(props: { items: Item[]; offers: Offer[]; onChange: (items: Item[]) => void }) {
-  const { items, offers, onChange } = props;
+export function ItemEditor(props: {
+  items: Item[];
+  offers: Offer[];
+  isBooked?: boolean;
+  onChange: (items: Item[]) => void;
+}) {
+  const { items, offers, isBooked = false, onChange } = props;
   const word = unitWord(useProvider());
   const last = items.at(-1);
   return (
@@ -238,6 +245,7 @@ export function ItemEditor(props: { items: Item[]; offers: Offer[]; onChange: (i
           key={`${index} of ${items.length}`}
           item={item}
           offers={offers}
+          isBooked={isBooked}
           legend={items.length > 1 ? t("Item {number}", { number: index + 1 }) : undefined}
           onChange={next => onChange(items.with(index, next))}
           onRemove={items.length > 1 ? () => onChange(items.filter(other => other !== item)) : undefined}

@@ -12,7 +12,9 @@ import { Amount } from "../shared/price-lines";
 import { answerOf } from "../shared/quote";
 import { stageOf } from "./stage";
 
-function CancelDialog({ booking: { id }, onClose }: { booking: Reservation; onClose: () => void }) {
+function CancelDialog({ booking, onClose }: { booking: Reservation; onClose: () => void }) {
+  const { id, fee_minor: earlier = 0 } = booking;
+  const withoutFee = earlier > 0 ? t("Cancel at no further charge") : t("Cancel free of charge");
   const answer = useQuery(() => answerOf(ask("/v1/reservations/{id}/cancel/quote", { id }, {})), [id]);
   const cancel = async (expected_fee_minor: number) => {
     await write("post", "/v1/reservations/{id}/cancel", { id }, { expected_fee_minor });
@@ -28,9 +30,7 @@ function CancelDialog({ booking: { id }, onClose }: { booking: Reservation; onCl
             <Form
               danger
               onSubmit={() => cancel(fee)}
-              submit={
-                fee > 0 ? t("Cancel for a fee of {fee}", { fee: money(fee, currency) }) : t("Cancel free of charge")
-              }
+              submit={fee > 0 ? t("Cancel for a fee of {fee}", { fee: money(fee, currency) }) : withoutFee}
               buttons={
                 <button type="button" onClick={onClose}>
                   {t("Keep the booking")}
@@ -39,6 +39,7 @@ function CancelDialog({ booking: { id }, onClose }: { booking: Reservation; onCl
             >
               <dl class="stack tight">
                 <Amount label={t("Cancellation fee")} amount={money(fee, currency)} />
+                {earlier > 0 && <Amount label={t("Fees for earlier changes")} amount={money(earlier, currency)} />}
                 {due > 0 && <Amount label={t("Left to pay afterwards")} amount={money(due, currency)} />}
               </dl>
               <p class="muted">{t("Anything that you have paid beyond what you owe is refunded.")}</p>

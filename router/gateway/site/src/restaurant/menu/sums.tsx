@@ -10,7 +10,7 @@ type Priced = Pick<
 >;
 
 export const minimumText = (minor: number, currency: string | undefined) =>
-  t("The minimum order is {amount}.", { amount: money(minor, currency) });
+  t("The minimum order is {amount}, without delivery and tip.", { amount: money(minor, currency) });
 
 export function Sums({ of, lacksPostcode }: { of: Priced; lacksPostcode?: boolean }) {
   const amount = (minor: number | undefined) => (minor === undefined ? undefined : money(minor, of.currency));
