@@ -36,7 +36,7 @@ add_compile_options(-Wall -Wextra $<$<BOOL:${MAITRED_WERROR}>:-Werror> -Wpedanti
 add_compile_definitions(_GNU_SOURCE)
 # The build type of scripts/quickstart. At this level of optimisation, gcc only guesses at lengths and initial values.
 if(CMAKE_BUILD_TYPE STREQUAL "Quick")
-  add_compile_options(-Og -DNDEBUG -pipe -w)
+  add_compile_options(-Og -DNDEBUG -pipe -w $<$<C_COMPILER_ID:GNU>:-ftrack-macro-expansion=0>)
 endif()
 # For testing the tests: one guard at a time can be taken away at run time (schemas/runtime/planted.h).
 option(MAITRED_PLANTED "compile planted bugs in, for the simulators' --plant" OFF)

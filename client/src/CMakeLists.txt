@@ -11,6 +11,12 @@ file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 file(GLOB schema_sources CONFIGURE_DEPENDS ${root}/schemas/runtime/*.c ${root}/schemas/generated/*.c
   ${root}/schemas/formats/*.c)
 list(FILTER schema_sources EXCLUDE REGEX "/web\\.c$") # the gateway's table
+set(object_targets maitre_objects)
+if(COMMAND maitred_room AND CMAKE_BUILD_TYPE STREQUAL "Quick" AND NOT MAITRED_TESTS) # compile them only once
+  list(FILTER schema_sources EXCLUDE REGEX "/schemas/(runtime|generated)/[^/]*$")
+  list(APPEND object_targets runtime generated)
+endif()
+list(TRANSFORM object_targets REPLACE ".+" "$<TARGET_OBJECTS:\\0>" OUTPUT_VARIABLE objects)
 
 add_library(maitre_objects OBJECT ${sources} ${schema_sources})
 target_link_libraries(maitre_objects PRIVATE PkgConfig::LIBZMQ PkgConfig::LIBCBOR)
@@ -28,7 +34,7 @@ foreach(header maitred.h ${parts})
   configure_file(${root}/schemas/generated/${header} ${CMAKE_CURRENT_BINARY_DIR}/include/${header} COPYONLY)
 endforeach()
 
-add_library(maitre SHARED $<TARGET_OBJECTS:maitre_objects>)
+add_library(maitre SHARED ${objects})
 add_library(maitre::maitre ALIAS maitre)
 set_target_properties(maitre PROPERTIES VERSION ${PROJECT_VERSION} SOVERSION 0 LINKER_LANGUAGE C
   LINK_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/maitre.map)
@@ -49,9 +55,9 @@ if(NOT MAITRED_SANITIZE)
     set(machine_code -flto=auto -flinker-output=nolto-rel) # others link it with another compiler, or none of its plugins
   endif()
   add_custom_command(OUTPUT ${whole}
-    COMMAND ${CMAKE_C_COMPILER} -nostdlib -r ${machine_code} -o ${whole} $<TARGET_OBJECTS:maitre_objects>
+    COMMAND ${CMAKE_C_COMPILER} -nostdlib -r ${machine_code} -o ${whole} ${objects}
     COMMAND ${CMAKE_OBJCOPY} --localize-hidden ${whole}
-    DEPENDS maitre_objects $<TARGET_OBJECTS:maitre_objects> COMMAND_EXPAND_LISTS VERBATIM)
+    DEPENDS ${object_targets} ${objects} COMMAND_EXPAND_LISTS VERBATIM)
   add_library(maitre_static STATIC ${whole})
   set_source_files_properties(${whole} PROPERTIES EXTERNAL_OBJECT TRUE GENERATED TRUE)
   set_target_properties(maitre_static PROPERTIES OUTPUT_NAME maitre LINKER_LANGUAGE C)

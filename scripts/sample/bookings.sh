@@ -26,12 +26,18 @@ stays() {
   done
 }
 
-step units block 112 "$(day 2)" --count 3 --reason Painting --provider "$hotel"
-for at in -14 -13 -12 -11 -9 -6 0; do stays "$double" 2 "$at"; done
-for at in -14 -5; do stays "$family" 3 "$at"; done
-for at in -13 0; do stays "$single" 1 "$at"; done
-step units clean {101..109} 112 201 202 {205..208} --provider "$hotel"
-step units clean 110 204 --dirty --provider "$hotel"
+hotel_stays() {
+  step units block 112 "$(day 2)" --count 3 --reason Painting --provider "$hotel"
+  for at in -14 -13 -12 -11 -9 -6 0; do stays "$double" 2 "$at"; done
+  for at in -14 -5; do stays "$family" 3 "$at"; done
+  for at in -13 0; do stays "$single" 1 "$at"; done
+  step units clean {101..109} 112 201 202 {205..208} --provider "$hotel"
+  step units clean 110 204 --dirty --provider "$hotel"
+}
+
+# The hotel is filled beside the other businesses, whose guests take the names that follow its own.
+log=$log.hotel hotel_stays &
+hotel_job=$! guests=67
 
 for at in -3 -2 -1 0 1 2; do
   for party in 2@18:00 4@18:30 2@19:00 3@19:30 2@20:30; do
@@ -55,6 +61,7 @@ for events in "accept prepare ready collect" "accept prepare ready collect" "acc
   for event in $events; do step order advance "$id" "$event"; done
 done
 
+wait "$hotel_job" || exit 1
 step auth set-profile guest --name "Robin Hale" --telephone "01632 960199"
 step pay enter guest --amount "GBP 1500.00" --note "A welcome to the sample town"
 step reserve create "$double:$(day 24):2" --adults 2 --rate-plan bb --customer guest --name "Robin Hale"
