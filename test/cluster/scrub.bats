@@ -19,7 +19,7 @@ flip() {
   local at byte
   at=$(($(data_bytes "$1") / 2))
   byte=$(od -An -tu1 -j "$at" -N 1 "$1" | tr -d ' ')
-  printf '%b' "\\0$(printf '%03o' $((byte ^ 4)))" | dd of="$1" bs=1 seek="$at" conv=notrunc status=none
+  printf '%b' "\\0$(printf '%03o' $((byte ^ 4)))" | dd of="$1" bs=1 seek="$at" conv=notrunc,nocreat status=none
 }
 largest() { find "$1" -name '*.sst' -printf '%s %p\n' | sort -n | tail -n 1 | cut -d' ' -f2; }
 said() { grep -q "$2" "$CLUSTER/node-$1.log"; }
