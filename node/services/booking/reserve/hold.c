@@ -2,6 +2,7 @@
 
 #include "node/services/base/outcomes/outcomes.h"
 #include "node/services/inventory/stock/counter.h"
+#include "node/services/inventory/stock/taken.h"
 #include "schemas/runtime/assert.h"
 
 static struct key due_key (uint64_t expires_ms, const struct id *reservation)
@@ -56,16 +57,13 @@ static void each_row (struct service_call *call, const struct reservation *reser
             service_damage (call);
             return;
         }
-        key = counter_key (table, &head.offer, time_ms, &reservation->reservation);
-        if (waits (reservation))
-            wants = counter_waiting_wants (call, reservation, &head.offer);
-        row (call, argument, &key, wants);
-        if (id_is_zero (&head.quota))
-            continue;
-        key = counter_key (table, &head.quota, time_ms, &reservation->reservation);
-        if (waits (reservation))
-            wants = counter_waiting_wants (call, reservation, &head.quota);
-        row (call, argument, &key, wants);
+        const struct taken_stocks stocks = taken_stocks (call, &head);
+        for (size_t k = 0; k < stocks.count; k++) {
+            key = counter_key (table, &stocks.heads[k].offer, time_ms, &reservation->reservation);
+            if (waits (reservation))
+                wants = counter_waiting_wants (call, reservation, &stocks.heads[k].offer);
+            row (call, argument, &key, wants);
+        }
     }
 }
 

@@ -5,6 +5,7 @@
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/booking/reserve/waiting.h"
 #include "node/services/inventory/stock/counter.h"
+#include "node/services/inventory/stock/taken.h"
 #include "schemas/runtime/assert.h"
 
 _Static_assert(
@@ -116,12 +117,12 @@ bool hold_open_offer (struct service_call *call, const struct id *offer, struct 
     maitre_assert (call->index > 0);
     /* What an approved request has held goes to its move, and not to the waiting list. */
     if (call->meta->next_deadline_ms <= call->time_ms && call->approved == NULL) {
-        hold_expire_counter (call, offer);
-        if (!id_is_zero (&head->quota))
-            hold_expire_counter (call, &head->quota);
+        const struct taken_stocks stocks = taken_stocks (call, head);
+        for (size_t k = 0; k < stocks.count; k++)
+            hold_expire_counter (call, &stocks.heads[k].offer);
         /* Whoever waits comes before this call. */
-        waiting_serve_counter (call, offer);
-        waiting_serve_counter (call, &head->quota);
+        for (size_t k = 0; k < stocks.count; k++)
+            waiting_serve_counter (call, &stocks.heads[k].offer);
     }
     return !call->damaged;
 }

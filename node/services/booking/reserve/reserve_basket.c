@@ -10,6 +10,7 @@
 #include "node/services/inventory/stock/calendar.h"
 
 #include "node/services/inventory/stock/sale_window.h"
+#include "node/services/inventory/stock/taken.h"
 #include "schemas/runtime/assert.h"
 
 _Static_assert(2 * RESERVATION_ITEMS_COUNT_MAX <= COUNTER_DEMANDS_MAX, "each item may draw on a quota");
@@ -116,15 +117,10 @@ static void demand (struct search *search, const struct offer_head *head, uint32
 static bool demand_item (
     struct service_call *call, struct search *search, const struct offer_head *head, uint32_t quantity)
 {
-    struct offer_head quota;
-    demand (search, head, quantity);
-    if (id_is_zero (&head->quota))
-        return true;
-    if (!offer_head_load (call, &head->quota, &quota))
-        return false;
-    maitre_assert (search->demands_count >= 1);
-    demand (search, &quota, quantity);
-    return true;
+    const struct taken_stocks stocks = taken_stocks (call, head);
+    for (size_t k = 0; k < stocks.count; k++)
+        demand (search, &stocks.heads[k], quantity);
+    return !call->damaged;
 }
 
 /* A reservation that is being moved may stay where it is. */
@@ -135,13 +131,11 @@ static bool add_own (struct service_call *call, struct search *search, const str
         struct offer_head head;
         if (!offer_head_load (call, &item->offer, &head))
             return false;
-        maitre_assert (search->own_count + 2 <= COUNTER_DEMANDS_MAX);
-        struct counter_own units = {
-            head.offer, (uint32_t) item->first, reserve_item_count (item), reserve_item_quantity (item)};
-        search->own[search->own_count++] = units;
-        units.offer = head.quota;
-        if (!id_is_zero (&head.quota))
-            search->own[search->own_count++] = units;
+        maitre_assert (search->own_count + TAKEN_STOCKS_MAX <= COUNTER_DEMANDS_MAX);
+        const struct taken_stocks stocks = taken_stocks (call, &head);
+        for (size_t k = 0; k < stocks.count; k++)
+            search->own[search->own_count++] = (struct counter_own){
+                stocks.heads[k].offer, (uint32_t) item->first, reserve_item_count (item), reserve_item_quantity (item)};
     }
     return true;
 }
@@ -155,8 +149,8 @@ static bool touches (
     const struct offer_head *head, const struct reserve_item *item, const struct counter_shortage *shortage)
 {
     maitre_assert (shortage->verdict == COUNTER_SOLD_OUT);
-    return (id_equal (&head->offer, &shortage->offer) || id_equal (&head->quota, &shortage->offer)) &&
-           shortage->bucket >= item->first && shortage->bucket - item->first < reserve_item_count (item);
+    return taken_from (head, &shortage->offer) && shortage->bucket >= item->first &&
+           shortage->bucket - item->first < reserve_item_count (item);
 }
 
 /* Items that all ask for the same buckets (the hotel and the band) move together; otherwise those that ask for the

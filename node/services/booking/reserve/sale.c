@@ -13,6 +13,7 @@
 #include "node/services/inventory/stock/dish.h"
 #include "node/services/inventory/stock/hours.h"
 #include "node/services/inventory/stock/sale_window.h"
+#include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/units/units.h"
 #include "node/services/inventory/units/units_join.h"
 #include "schemas/runtime/assert.h"
@@ -71,14 +72,6 @@ static bool needs_booking (const struct offer_head *head)
            (calendar_bucket_s (head) > 0 || head->prepaid ||
                (head->features & (OFFER_HAS_PRICING | OFFER_HAS_TERMS)) != 0 || head->cancel_window_buckets > 0 ||
                head->cancel_window_ms > 0 || head->cancel_hour > 0);
-}
-
-static uint8_t quota_state (struct service_call *call, const struct offer_head *head)
-{
-    struct offer_head quota = {.state = OFFER_STATE_OPEN};
-    if (!id_is_zero (&head->quota) && !offer_head_load (call, &head->quota, &quota))
-        service_damage (call); /* offers are never deleted */
-    return quota.state;
 }
 
 static bool adds_units_in (const struct sale *sale, uint64_t bucket)
@@ -148,7 +141,7 @@ static enum rule broken_by_adding (struct service_call *call, const struct sale 
     if (head->approval && sale->kind != SALE_REQUEST && call->approved == NULL &&
         (sale->kind == SALE_WAITED || !is_seller (call, sale)))
         return RULE_APPROVAL;
-    if (quota_state (call, head) != OFFER_STATE_OPEN)
+    if (taken_state (call, head) != OFFER_STATE_OPEN)
         return RULE_QUOTA_CLOSED;
     if (head->sale_days > 0 && added_beyond_window (call, sale) != SALE_ADDS_NOTHING)
         return RULE_NOT_YET_ON_SALE;
@@ -397,7 +390,7 @@ static void refuse (struct service_call *call, const struct sale *sale, enum rul
     case RULE_CLOSED:
     case RULE_QUOTA_CLOSED:
         refusal.has_state = true;
-        refusal.state = rule == RULE_CLOSED ? sale->head->state : quota_state (call, sale->head);
+        refusal.state = taken_state (call, sale->head);
         service_refuse (call, status, "CLOSED",
             rule == RULE_CLOSED
                 ? "the offer is not open for booking now; choose another, or wait until it opens"

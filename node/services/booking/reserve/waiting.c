@@ -6,6 +6,7 @@
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/booking/reserve/reserve_units.h"
 #include "node/services/booking/reserve/sale.h"
+#include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/units/resource.h"
 #include "node/services/inventory/seating/seating.h"
 #include "node/services/inventory/stock/calendar.h"
@@ -60,8 +61,10 @@ bool waiting_begin (struct service_call *call, const struct reserve_basket *bask
     reservation->waits_until_ms = UINT64_MAX;
     for (size_t i = 0; i < basket->count; i++) {
         const struct offer_head *head = &basket->heads[i];
-        if (!has_place (call, &head->offer) || (!id_is_zero (&head->quota) && !has_place (call, &head->quota)))
-            return false;
+        const struct taken_stocks stocks = taken_stocks (call, head);
+        for (size_t k = 0; k < stocks.count; k++)
+            if (!has_place (call, &stocks.heads[k].offer))
+                return false;
         uint64_t end_ms = ends_ms (head, basket->items[i].first, call->time_ms);
         if (end_ms < reservation->waits_until_ms)
             reservation->waits_until_ms = end_ms;

@@ -7,6 +7,7 @@
 #include "node/services/inventory/stock/price.h"
 #include "node/services/inventory/stock/sale_window.h"
 #include "node/services/inventory/stock/schedule.h"
+#include "node/services/inventory/stock/taken.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/runtime/assert.h"
 
@@ -29,15 +30,6 @@ static bool open_offer (struct service_call *call, const struct id *offer, const
         return true;
     struct refusal refusal = {.has_field = true, .field = bytes_text (field), .has_offer = true, .offer = *offer};
     service_refuse (call, STATUS_NOT_FOUND, "NO_OFFER", "there is no such offer; check the id", &refusal);
-    return false;
-}
-
-static bool load_quota (struct service_call *call, const struct offer_head *head, struct offer_head *quota)
-{
-    maitre_assert (!id_is_zero (&head->quota));
-    if (offer_head_load (call, &head->quota, quota))
-        return true;
-    service_damage (call);
     return false;
 }
 
@@ -137,24 +129,7 @@ void avail_check_read (struct service_call *call)
 
 /* ---- ListFree */
 
-/* Leaves out the buckets in which the quota has too little left. */
-static size_t filter_by_quota (
-    struct service_call *call, const struct offer_head *quota, uint32_t quantity, uint32_t *buckets, size_t count)
-{
-    size_t kept = 0;
-    for (size_t i = 0; i < count; i++) {
-        struct counter_bucket units;
-        if (!offer_has_range (quota, buckets[i], 1))
-            continue;
-        counter_read (call, quota, buckets[i], 1, &units);
-        if ((uint64_t) units.held + units.confirmed + quantity <= units.total)
-            buckets[kept++] = buckets[i];
-    }
-    maitre_assert (kept <= count);
-    return kept;
-}
-
-/* Leaves out those in which no customer's booking may begin. */
+/* Leaves out the buckets in which no customer's booking may begin. */
 static size_t filter_by_hours (
     struct service_call *call, const struct offer_head *head, uint32_t *buckets, size_t count)
 {
@@ -172,7 +147,7 @@ void avail_list_free_read (struct service_call *call)
 {
     const struct avail_list_free_request *request = call->request;
     struct avail_list_free_reply reply = {0};
-    struct offer_head head, quota;
+    struct offer_head head;
     if (!open_offer (call, &request->offer, "offer", &head))
         return;
     size_t limit = request->has_limit ? request->limit : LIST_FREE_DEFAULT;
@@ -182,9 +157,6 @@ void avail_list_free_read (struct service_call *call)
     uint32_t *found = service_alloc (call, limit * sizeof *found);
     uint64_t next = UINT64_MAX;
     size_t count = 0;
-    bool has_quota = !id_is_zero (&head.quota);
-    if (has_quota && !load_quota (call, &head, &quota))
-        return;
     uint64_t first = calendar_first_open (call, &head, request->has_first ? request->first : head.first);
     uint64_t sale_end = sale_window_end (call, &head);
     if (sale_end <= head.last)
@@ -193,8 +165,6 @@ void avail_list_free_read (struct service_call *call)
     if (avail_is_open (call, &head))
         count = counter_list_free (call, &head, (uint32_t) first,
             request->has_last ? (uint32_t) request->last : head.last, quantity, found, limit, &next);
-    if (has_quota)
-        count = filter_by_quota (call, &quota, quantity, found, count);
     count = filter_by_hours (call, &head, found, count);
     maitre_assert (count <= limit);
     maitre_assert (count < 2 || found[0] < found[count - 1]);
@@ -205,8 +175,7 @@ void avail_list_free_read (struct service_call *call)
     for (size_t i = 0; i < count; i++) {
         reply.buckets[reply.buckets_count] = found[i];
         reply.free[reply.buckets_count] = avail_units_throughout (call, &head, found[i], 1);
-        reply.buckets_count +=
-            reply.free[reply.buckets_count] >= quantity; /* tables may be joined, or kept for walk-ins */
+        reply.buckets_count += reply.free[reply.buckets_count] >= quantity; /* its resources may be taken */
     }
     reply.free_count = reply.has_free ? reply.buckets_count : 0;
     reply.has_next = next != UINT64_MAX;
@@ -306,19 +275,16 @@ void avail_find_common_read (struct service_call *call)
     uint32_t count = request->has_count ? (uint32_t) request->count : 1;
     uint64_t from = request->has_first ? request->first : 0, end = SALE_WINDOW_ENDLESS;
     for (size_t i = 0; i < request->offers_count; i++) {
-        struct offer_head head, quota;
+        struct offer_head head;
         if (!open_offer (call, &request->offers[i], "offers", &head))
             return;
-        demand (&demands, &head, quantity);
+        const struct taken_stocks stocks = taken_stocks (call, &head);
+        for (size_t k = 0; k < stocks.count; k++)
+            demand (&demands, &stocks.heads[k], quantity);
         demands.open = demands.open && !offer_is_suspended (call, &head.provider);
         demands.heads[demands.heads_count++] = head;
         from = calendar_first_open (call, &head, from);
         end = sale_window_narrow (call, &head, end);
-        if (id_is_zero (&head.quota))
-            continue;
-        if (!load_quota (call, &head, &quota))
-            return;
-        demand (&demands, &quota, quantity);
     }
     if (request->has_within_days && (!request->has_first || calendar_bucket_s (&demands.heads[0]) == 0)) {
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",

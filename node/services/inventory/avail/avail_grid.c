@@ -9,6 +9,7 @@
 #include "node/services/inventory/stock/days.h"
 #include "node/services/inventory/stock/hours.h"
 #include "node/services/inventory/stock/schedule.h"
+#include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/units/units_board.h"
 
 struct grid {
@@ -148,9 +149,11 @@ static bool list_starts (struct service_call *call, struct grid *grid)
     grid->first = first_of_day (grid, reply->day);
     uint64_t count = first_of_day (grid, end_day) - grid->first + COUNTER_RUN_BUCKETS_MAX;
     grid->left = service_alloc (call, count * sizeof *grid->left);
-    if (grid->board != NULL && id_is_zero (&grid->head.quota)) { /* the board knows the rivals */
+    if (grid->board != NULL) { /* the board knows the rivals */
         memset (grid->left, UINT8_MAX, count * sizeof *grid->left);
-        avail_limit_by_counter (call, &grid->head, grid->first, count, grid->left);
+        const struct taken_stocks stocks = taken_stocks (call, &grid->head);
+        for (size_t k = 0; k < stocks.count; k++)
+            avail_limit_by_counter (call, &stocks.heads[k], grid->first, count, grid->left);
     } else {
         avail_units_left (call, &grid->head, grid->first, count, grid->left);
     }

@@ -12,28 +12,16 @@
 #include "node/services/inventory/seating/seating.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/dish.h"
+#include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/stock/usage.h"
 #include "node/services/inventory/units/units_join.h"
 #include "schemas/runtime/assert.h"
 
 #define MINUTE_MS 60000
 
-/* False when the offer has no quota. */
-static bool load_quota (struct service_call *call, const struct offer_head *head, struct offer_head *quota)
-{
-    if (id_is_zero (&head->quota))
-        return false;
-    if (offer_head_load (call, &head->quota, quota))
-        return true;
-    service_damage (call); /* offers are never deleted */
-    return false;
-}
-
 bool avail_is_open (struct service_call *call, const struct offer_head *head)
 {
-    struct offer_head quota;
-    return head->state == OFFER_STATE_OPEN && !offer_is_suspended (call, &head->provider) &&
-           (!load_quota (call, head, &quota) || quota.state == OFFER_STATE_OPEN);
+    return taken_state (call, head) == OFFER_STATE_OPEN && !offer_is_suspended (call, &head->provider);
 }
 
 void avail_limit_by_counter (
@@ -57,11 +45,10 @@ void avail_limit_by_counter (
 void avail_units_left (
     struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, uint32_t *left)
 {
-    struct offer_head quota;
     dish_left_in (call, head, first, count, left);
-    avail_limit_by_counter (call, head, first, count, left);
-    if (load_quota (call, head, &quota))
-        avail_limit_by_counter (call, &quota, first, count, left);
+    const struct taken_stocks stocks = taken_stocks (call, head);
+    for (size_t k = 0; k < stocks.count; k++)
+        avail_limit_by_counter (call, &stocks.heads[k], first, count, left);
     if (units_are_tables (head))
         units_tables_left (call, head, first, count, left);
     units_limit_by_rivals (call, head, first, count, left);

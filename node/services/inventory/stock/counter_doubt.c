@@ -1,6 +1,7 @@
 /* Is something sold out, or only as long as another shard has not decided? */
 #include "node/services/inventory/stock/counter.h"
 
+#include "node/services/inventory/stock/taken.h"
 #include "schemas/generated/txn.h"
 #include "schemas/runtime/assert.h"
 
@@ -26,8 +27,7 @@ static bool has_units (
     for (size_t i = 0; i < part->items_count; i++) {
         const struct reserve_item *item = &part->items[i];
         struct offer_head head;
-        if (!offer_head_load (call, &item->offer, &head) ||
-            (!id_equal (&head.offer, &shortage->offer) && !id_equal (&head.quota, &shortage->offer)))
+        if (!offer_head_load (call, &item->offer, &head) || !taken_from (&head, &shortage->offer))
             continue;
         if (shortage->verdict == COUNTER_USER_LIMIT
                 ? id_equal (&part->customer, &shortage->customer)

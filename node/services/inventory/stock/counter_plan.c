@@ -2,6 +2,7 @@
 
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/counter_page.h"
+#include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/stock/usage.h"
 #include "schemas/runtime/assert.h"
 
@@ -46,16 +47,11 @@ struct counter_plan *counter_plan_new (struct service_call *call, const struct i
     return plan;
 }
 
-static struct plan_counter *find_counter (struct counter_plan *plan, const struct id *offer)
+static struct plan_counter *counter_of (struct counter_plan *plan, const struct offer_head *head)
 {
-    struct plan_counter *counter = plan->counters;
-    while (counter != NULL && !id_equal (&counter->head.offer, offer))
-        counter = counter->next;
-    return counter;
-}
-
-static struct plan_counter *new_counter (struct counter_plan *plan, const struct offer_head *head)
-{
+    for (struct plan_counter *known = plan->counters; known != NULL; known = known->next)
+        if (id_equal (&known->head.offer, &head->offer))
+            return known;
     maitre_assert ((plan->last == NULL) == (plan->counters == NULL));
     struct plan_counter *counter = service_zero (plan->call, sizeof *counter);
     counter->head = *head;
@@ -143,29 +139,17 @@ void counter_plan_add (struct counter_plan *plan, const struct offer_head *head,
     maitre_assert (count <= COUNTER_RUN_BUCKETS_MAX);
     plan->additions++;
     plan->takes = plan->takes || held + confirmed > 0;
-    struct plan_counter *counter = find_counter (plan, &head->offer);
-    add_to (plan, counter != NULL ? counter : new_counter (plan, head), first, count, held, confirmed);
     bool returns = held + confirmed < 0;
-    if (id_is_zero (&head->quota) || (returns ? PLANTED (QUOTA_NOT_RETURNED) : PLANTED (QUOTA_NOT_ASKED)))
-        return;
-    counter = find_counter (plan, &head->quota);
-    if (counter == NULL) {
-        struct offer_head quota;
-        if (!offer_head_load (plan->call, &head->quota, &quota)) {
-            service_damage (plan->call); /* offers are never deleted */
-            return;
-        }
-        counter = new_counter (plan, &quota);
-    }
-    add_to (plan, counter, first, count, held, confirmed);
+    const struct taken_stocks stocks = taken_stocks (plan->call, head);
+    for (size_t k = 0; k < stocks.count; k++)
+        if (k == 0 || !(returns ? PLANTED (QUOTA_NOT_RETURNED) : PLANTED (QUOTA_NOT_ASKED)))
+            add_to (plan, counter_of (plan, &stocks.heads[k]), first, count, held, confirmed);
 }
 
 static void upgrade_in (
     struct counter_plan *plan, const struct offer_head *head, uint64_t first, uint64_t count, int stays)
 {
-    struct plan_counter *counter = find_counter (plan, &head->offer);
-    if (counter == NULL)
-        counter = new_counter (plan, head);
+    struct plan_counter *counter = counter_of (plan, head);
     if (!offer_has_range (head, first, count)) {
         note_range (plan, head, first);
         return;
@@ -180,10 +164,9 @@ static void upgrade_in (
 void counter_plan_upgrade (
     struct counter_plan *plan, const struct offer_head *head, uint64_t first, uint64_t count, int stays)
 {
-    struct offer_head quota;
-    upgrade_in (plan, head, first, count, stays);
-    if (!id_is_zero (&head->quota) && offer_head_load (plan->call, &head->quota, &quota))
-        upgrade_in (plan, &quota, first, count, stays);
+    const struct taken_stocks stocks = taken_stocks (plan->call, head);
+    for (size_t k = 0; k < stocks.count; k++)
+        upgrade_in (plan, &stocks.heads[k], first, count, stays);
 }
 
 static uint64_t usage_load (struct counter_plan *plan, const struct plan_counter *counter)

@@ -2,6 +2,7 @@
 #include "node/services/inventory/stock/counter.h"
 
 #include "node/services/inventory/stock/counter_page.h"
+#include "node/services/inventory/stock/taken.h"
 #include "schemas/runtime/assert.h"
 
 static void adjust (
@@ -32,9 +33,9 @@ void counter_add_blocked (struct service_call *call, const struct id *offer, uin
 void counter_add_upgrades (
     struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, int stays)
 {
-    adjust (call, &head->offer, first, count, 0, stays);
-    if (!id_is_zero (&head->quota))
-        adjust (call, &head->quota, first, count, 0, stays);
+    const struct taken_stocks stocks = taken_stocks (call, head);
+    for (size_t k = 0; k < stocks.count; k++)
+        adjust (call, &stocks.heads[k].offer, first, count, 0, stays);
 }
 
 static bool bucket_fits (

@@ -1,7 +1,9 @@
 #include "node/services/inventory/stock/dish.h"
 
+#include "node/services/base/amount.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/hours.h"
+#include "node/services/inventory/stock/taken.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/checksum.h"
 
@@ -66,11 +68,6 @@ struct dish_day dish_day_read (struct service_call *call, const struct offer_hea
     return limits;
 }
 
-bool dish_load_quota (struct service_call *call, const struct offer_head *head, struct offer_head *quota)
-{
-    return !id_is_zero (&head->quota) && offer_head_load (call, &head->quota, quota);
-}
-
 static uint32_t own_left (struct service_call *call, const struct offer_head *head, uint64_t day)
 {
     struct dish_day limits = dish_day_read (call, head, day);
@@ -81,17 +78,20 @@ static uint32_t own_left (struct service_call *call, const struct offer_head *he
 
 uint32_t dish_day_left (struct service_call *call, const struct offer_head *head, uint64_t day)
 {
-    struct offer_head quota;
-    uint32_t own = own_left (call, head, day);
-    uint32_t shared = dish_load_quota (call, head, &quota) ? own_left (call, &quota, day) : UINT32_MAX;
-    return own < shared ? own : shared;
+    uint32_t left = UINT32_MAX;
+    const struct taken_stocks stocks = taken_stocks (call, head);
+    for (size_t k = 0; k < stocks.count; k++)
+        left = (uint32_t) amount_min (left, own_left (call, &stocks.heads[k], day));
+    return left;
 }
 
 static bool has_feature (struct service_call *call, const struct offer_head *head, unsigned features)
 {
-    struct offer_head quota;
-    return (head->features & features) != 0 ||
-           (dish_load_quota (call, head, &quota) && (quota.features & features) != 0);
+    const struct taken_stocks stocks = taken_stocks (call, head);
+    for (size_t k = 0; k < stocks.count; k++)
+        if ((stocks.heads[k].features & features) != 0)
+            return true;
+    return false;
 }
 
 bool dish_has_day_limits (struct service_call *call, const struct offer_head *head)
@@ -120,15 +120,17 @@ void dish_left_in (
     struct provider provider;
     load_provider (call, &head->provider, &provider);
     uint32_t bucket_s = calendar_bucket_s (head);
-    struct offer_head quota;
-    uint32_t undated = bucket_s == 0 ? dish_day_left (call, head, hours_business_day (&provider, call->time_ms)) : 0;
-    uint64_t own_day = sold_out_day (call, head);
-    uint64_t quota_day = dish_load_quota (call, head, &quota) ? sold_out_day (call, &quota) : UINT64_MAX;
-    for (uint64_t i = 0; i < count; i++) {
-        uint64_t day = first + i;
-        if (zone_on_clock (bucket_s))
-            day = hours_business_day (&provider, calendar_start_s (head, first + i) * 1000);
-        left[i] = bucket_s == 0 ? undated : day == own_day || day == quota_day ? 0 : UINT32_MAX;
+    const struct taken_stocks stocks = taken_stocks (call, head);
+    for (size_t k = 0; k < stocks.count; k++) {
+        uint64_t sold_out = sold_out_day (call, &stocks.heads[k]);
+        uint32_t most = bucket_s == 0 ? own_left (call, &stocks.heads[k], hours_business_day (&provider, call->time_ms))
+                                      : UINT32_MAX;
+        for (uint64_t i = 0; i < count; i++) {
+            uint64_t day = first + i;
+            if (zone_on_clock (bucket_s))
+                day = hours_business_day (&provider, calendar_start_s (head, first + i) * 1000);
+            left[i] = bucket_s > 0 && day == sold_out ? 0 : (uint32_t) amount_min (left[i], most);
+        }
     }
     call->arena->used = mark;
 }
@@ -149,9 +151,11 @@ static bool has_no_limit (struct service_call *call, const struct offer_head *he
 
 bool dish_is_unlimited (struct service_call *call, const struct offer_head *head, uint64_t bucket)
 {
-    struct offer_head quota;
-    return has_no_limit (call, head, bucket) &&
-           (!dish_load_quota (call, head, &quota) || has_no_limit (call, &quota, bucket));
+    const struct taken_stocks stocks = taken_stocks (call, head);
+    for (size_t k = 0; k < stocks.count; k++)
+        if (!has_no_limit (call, &stocks.heads[k], bucket))
+            return false;
+    return true;
 }
 
 void dish_day_add (struct service_call *call, const struct id *offer, uint64_t day, int64_t portions)

@@ -40,9 +40,6 @@ uint32_t dish_day_left (struct service_call *call, const struct offer_head *head
 void dish_left_in (
     struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, uint32_t *left);
 
-/* False if the offer has no quota. */
-bool dish_load_quota (struct service_call *call, const struct offer_head *head, struct offer_head *quota);
-
 /* True when the offer or its quota has daily stock, or a day on which it is sold out. */
 bool dish_has_day_limits (struct service_call *call, const struct offer_head *head);
 

@@ -5,7 +5,6 @@
  * Invariants
  *   1. The head of an offer is a function of its stored offer record (offer_head_make); the catalogue writes both in one
  *      command.
- *   2. A quota is one level deep: what draws on an offer through its quota does not draw on that quota's own.
  */
 #ifndef MAITRED_NODE_SERVICES_STOCK_OFFER_H
 #define MAITRED_NODE_SERVICES_STOCK_OFFER_H

@@ -2,6 +2,7 @@
 
 #include "node/services/base/item.h"
 #include "node/services/inventory/stock/calendar.h"
+#include "node/services/inventory/stock/taken.h"
 #include "schemas/generated/txn.h"
 
 struct sum {
@@ -36,7 +37,7 @@ static enum service_row add_reservation (struct service_call *call, void *argume
     for (size_t i = 0; i < row.items_count; i++) {
         const struct reserve_item *item = &row.items[i];
         struct offer_head head = offer_head_of (call, &item->offer);
-        if (!id_equal (&head.offer, &sum->counter->offer) && !id_equal (&head.quota, &sum->counter->offer))
+        if (!taken_from (&head, &sum->counter->offer))
             continue;
         uint64_t taken = reserve_item_taken (&row, item),
                  past = amount_min (taken, amount_less (sum->now, item->first));

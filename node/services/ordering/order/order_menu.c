@@ -6,6 +6,7 @@
 #include "node/services/booking/reserve/waiting.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/price.h"
+#include "node/services/inventory/stock/taken.h"
 #include "schemas/runtime/assert.h"
 
 #define CHOICE_WORK 5
@@ -237,19 +238,6 @@ struct order_line *order_copy_lines (struct service_call *call, const struct ord
     return copy;
 }
 
-/* The state of the offer, or of the quota that it draws on when that one is not open. */
-static uint64_t menu_state (struct service_call *call, const struct offer_head *head)
-{
-    struct offer_head quota;
-    if (head->state != OFFER_STATE_OPEN || id_is_zero (&head->quota))
-        return head->state;
-    if (offer_head_load (call, &head->quota, &quota))
-        return quota.state;
-    service_damage (call); /* offers are never deleted */
-    maitre_assert (call->damaged);
-    return OFFER_STATE_CLOSED;
-}
-
 static void refuse_closed (struct service_call *call, const struct id *offer, size_t line, uint64_t state)
 {
     maitre_assert (state != OFFER_STATE_OPEN);
@@ -292,7 +280,7 @@ bool order_check_menu (
     maitre_assert (count >= 1);
     struct reserve_item *items = service_zero (call, count * sizeof *items);
     for (size_t i = 0; i < count; i++) {
-        uint64_t state = menu_state (call, &heads[i]);
+        uint64_t state = taken_state (call, &heads[i]);
         if (state != OFFER_STATE_OPEN) {
             refuse_closed (call, &lines[i].offer, i, state);
             return false;

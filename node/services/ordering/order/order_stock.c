@@ -1,6 +1,7 @@
 /* The stock that order lines take and give back: the counters of their offers, and the limits of a business day. */
 #include "node/services/ordering/order/order.h"
 
+#include "node/services/inventory/stock/taken.h"
 #include "schemas/runtime/assert.h"
 
 uint32_t order_counter_left (struct service_call *call, const struct offer_head *head, uint64_t bucket)
@@ -20,9 +21,7 @@ static uint32_t least (uint32_t a, uint32_t b)
 
 uint32_t order_stock_left (struct service_call *call, const struct offer_head *head, uint64_t bucket, uint64_t day)
 {
-    struct offer_head quota;
-    uint32_t left = least (order_counter_left (call, head, bucket), dish_day_left (call, head, day));
-    return dish_load_quota (call, head, &quota) ? least (left, order_counter_left (call, &quota, bucket)) : left;
+    return order_stock_left_after (call, (struct order_portions){0}, head, bucket, day);
 }
 
 /* ---- the limits of a day */
@@ -31,7 +30,7 @@ static int64_t portions_wanted (struct order_portions taken, const struct id *of
 {
     int64_t portions = 0;
     for (size_t i = 0; i < taken.count; i++)
-        if (id_equal (&taken.heads[i].offer, offer) || id_equal (&taken.heads[i].quota, offer))
+        if (taken_from (&taken.heads[i], offer))
             portions += (int64_t) taken.lines[i].quantity;
     return portions;
 }
@@ -63,10 +62,11 @@ static bool offer_fits_day (struct service_call *call, const struct offer_head *
 static bool line_fits_day (struct service_call *call, struct order_portions returned, struct order_portions taken,
     size_t i, uint64_t day, uint32_t *available)
 {
-    struct offer_head quota;
-    return offer_fits_day (call, &taken.heads[i], returned, taken, day, available) &&
-           (!dish_load_quota (call, &taken.heads[i], &quota) ||
-               offer_fits_day (call, &quota, returned, taken, day, available));
+    const struct taken_stocks stocks = taken_stocks (call, &taken.heads[i]);
+    for (size_t k = 0; k < stocks.count; k++)
+        if (!offer_fits_day (call, &stocks.heads[k], returned, taken, day, available))
+            return false;
+    return true;
 }
 
 static bool check_day (
@@ -88,10 +88,9 @@ static void note_days (struct service_call *call, struct order_portions taken, u
 {
     for (size_t i = 0; i < taken.count; i++) {
         struct order_line *line = &taken.lines[i];
-        struct offer_head quota;
+        const struct taken_stocks stocks = taken_stocks (call, &taken.heads[i]);
         line->has_stock_day = (taken.heads[i].features & OFFER_HAS_DAILY_STOCK) != 0;
-        line->has_quota_day =
-            dish_load_quota (call, &taken.heads[i], &quota) && (quota.features & OFFER_HAS_DAILY_STOCK) != 0;
+        line->has_quota_day = stocks.count > 1 && (stocks.heads[1].features & OFFER_HAS_DAILY_STOCK) != 0;
         line->stock_day = line->quota_day = day;
     }
 }
@@ -114,8 +113,7 @@ static uint64_t portions_in (struct order_portions portions, const struct id *of
 {
     uint64_t units = 0;
     for (size_t i = 0; i < portions.count; i++)
-        if (portions.lines[i].bucket == bucket &&
-            (id_equal (&portions.heads[i].offer, offer) || id_equal (&portions.heads[i].quota, offer)))
+        if (portions.lines[i].bucket == bucket && taken_from (&portions.heads[i], offer))
             units += portions.lines[i].quantity;
     return units;
 }
@@ -138,12 +136,11 @@ static uint32_t own_left_after (struct service_call *call, struct order_portions
 uint32_t order_stock_left_after (struct service_call *call, struct order_portions returned,
     const struct offer_head *head, uint64_t bucket, uint64_t day)
 {
-    struct offer_head quota;
-    if (returned.count == 0)
-        return order_stock_left (call, head, bucket, day);
-    uint32_t left = own_left_after (call, returned, head, bucket, day);
-    return dish_load_quota (call, head, &quota) ? least (left, own_left_after (call, returned, &quota, bucket, day))
-                                                : left;
+    uint32_t left = UINT32_MAX;
+    const struct taken_stocks stocks = taken_stocks (call, head);
+    for (size_t k = 0; k < stocks.count; k++)
+        left = least (left, own_left_after (call, returned, &stocks.heads[k], bucket, day));
+    return left;
 }
 
 static bool counter_fits (struct service_call *call, struct order_portions returned, struct order_portions taken,
@@ -155,12 +152,12 @@ static bool counter_fits (struct service_call *call, struct order_portions retur
 bool order_fits_stock (
     struct service_call *call, struct order_portions returned, struct order_portions taken, size_t i, uint64_t day)
 {
-    struct offer_head quota;
     uint32_t available = 0;
-    uint64_t bucket = taken.lines[i].bucket;
-    return counter_fits (call, returned, taken, &taken.heads[i], bucket) &&
-           (!dish_load_quota (call, &taken.heads[i], &quota) || counter_fits (call, returned, taken, &quota, bucket)) &&
-           line_fits_day (call, returned, taken, i, day, &available);
+    const struct taken_stocks stocks = taken_stocks (call, &taken.heads[i]);
+    for (size_t k = 0; k < stocks.count; k++)
+        if (!counter_fits (call, returned, taken, &stocks.heads[k], taken.lines[i].bucket))
+            return false;
+    return line_fits_day (call, returned, taken, i, day, &available);
 }
 
 bool order_move_stock (struct service_call *call, const struct id *customer, struct order_portions returned,
