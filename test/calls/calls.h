@@ -54,7 +54,7 @@
 
 #define CALLS_SHARDS 3 /* user shards; shard 0 is the system shard */
 #define CALLS_PEOPLE 16
-#define CALLS_VENUES 5
+#define CALLS_VENUES 6
 #define CALLS_KNOWN_MAX 2048
 #define CALLS_CHANGES_MAX 8192
 #define CALLS_FAVOURS_MAX 4096

@@ -41,7 +41,7 @@ void calls_add_venues (struct calls_world *world, const struct calls_person *cal
     static const struct {
         uint64_t bucket_kind, slot_minutes, capacity;
     } kinds[CALLS_VENUES] = {{BUCKET_KIND_SLOT, 30, 3}, {BUCKET_KIND_HOUR, 0, 1}, {BUCKET_KIND_SLOT, 30, 1},
-        {BUCKET_KIND_NIGHT, 0, 1}, {BUCKET_KIND_HOUR, 0, 8}};
+        {BUCKET_KIND_NIGHT, 0, 1}, {BUCKET_KIND_HOUR, 0, 8}, {BUCKET_KIND_HOUR, 0, 2}};
     struct new_unit courts[] = {{.name = names[2]}, {.name = names[3]}, {.name = names[4]}};
     const struct calls_known *provider = world->known;
     while (provider->table != TABLE_PROVIDER)
@@ -61,6 +61,9 @@ void calls_add_venues (struct calls_world *world, const struct calls_person *cal
             .first_bucket = now - 10,
             .last_bucket = now + 9000,
             .capacity = kinds[i].capacity};
+        put.has_quota = i == CALLS_VENUES - 1; /* another way to sell the hall, or the class */
+        if (put.has_quota)
+            put.quota = world->venues[calls_chance (world, 70) ? 1 : 4];
         world->venues[i] = put.offer;
         send (world, caller, METHOD_NUMBER_CATALOG_PUT_OFFER, &put);
         if (i == 0)
@@ -216,6 +219,8 @@ static void add_reservation (struct uses *uses, struct calls_shard *shard, const
         world, &unit_booking_type, calls_row (shard, key_entity (TABLE_UNIT_BOOKING, &booking->reservation)));
     for (const struct reserve_item *item = booking->items; item < booking->items + booking->items_count; item++) {
         const struct offer *offer = calls_load (world, TABLE_OFFER, &item->offer);
+        if (offer->has_quota)
+            offer = calls_load (world, TABLE_OFFER, &offer->quota);
         for (size_t i = 0; i < offer->use.resources_count; i++)
             add_uses (uses, (struct use){offer->use.resources[i], &booking->reservation, offer}, item->first,
                 item->first + reserve_item_taken (booking, item));

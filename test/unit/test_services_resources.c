@@ -173,6 +173,101 @@ static void test_resources__reinstating_restores_a_chosen_court_if_it_is_free (v
     assert_int_equal (unit_of (&id), '1');
 }
 
+static struct id drawing_on (const struct id *quota, uint64_t minutes)
+{
+    struct id offer = venue (OFFER_KIND_HALL, minutes, 5);
+    assert_ok (PATCH (offer, .has_quota = true, .quota = *quota));
+    return offer;
+}
+
+static void test_resources__a_booking_through_a_quota_takes_its_resources_and_buffers (void **state)
+{
+    (void) state;
+    const struct resource_use cleaning = {.after_minutes = 30};
+    struct id hall = venue (OFFER_KIND_HALL, 60, 1), half = venue (OFFER_KIND_HALL, 30, 1), id, waiting;
+    struct id party = drawing_on (&hall, 60), talk = drawing_on (&hall, 60);
+    struct id first = book (&alice, &party, hour_at (TUESDAY, 10), 1),
+              second = book (&bob, &talk, hour_at (TUESDAY, 11), 1);
+    assert_ok (take (&half, "E"));
+    id = book (&bob, &half, half_at (TUESDAY, 10), 1);
+    assert_refused (take (&hall, "EW"), REFUSED, "RESOURCE_CLASH");
+    assert_ok (world_resolve (w, CANCEL, &desk, &id));
+    assert_refused (take_with (&hall, "EW", cleaning), REFUSED, "RESOURCE_CLASH");
+    assert_ok (move (&bob, &second, &talk, hour_at (TUESDAY, 14), 1));
+    assert_ok (take_with (&hall, "EW", cleaning));
+    assert_refused (take (&talk, "E"), INVALID, "BAD_RESOURCE");
+    assert_refused (try_book (&half, half_at (TUESDAY, 11), 1, &id), REFUSED, "SOLD_OUT");
+    assert_refused (try_book (&talk, hour_at (TUESDAY, 11), 1, &id), REFUSED, "SOLD_OUT");
+    struct id newer = drawing_on (&hall, 60);
+    struct reserve_item item = world_item (&newer, hour_at (TUESDAY, 11), 1, 1);
+    assert_ok (world_reserve (w, &bob, RESERVE_MODE_WAITLIST, &item, 1, &waiting));
+    assert_int_equal (world_reservation (w, &waiting).stage, RESERVE_STAGE_WAITING);
+    assert_ok (world_resolve (w, CANCEL, &desk, &first));
+    assert_int_equal (world_reservation (w, &waiting).stage, RESERVE_STAGE_HELD);
+    assert_ok (PATCH (hall, .has_clear = true, .clear = &BYTES_LITERAL ("use"), .clear_count = 1));
+    assert_ok (try_book (&half, half_at (TUESDAY, 14), 1, &id));
+}
+
+static void test_resources__two_tickets_fill_one_class (void **state)
+{
+    (void) state;
+    struct weekly_period session = {.has_days = true, .days = WEEKDAY_TUESDAY, .from_minute = 1080, .to_minute = 1140};
+    struct id places = venue (OFFER_KIND_QUOTA, 60, 2), adult = drawing_on (&places, 60),
+              child = drawing_on (&places, 60), id;
+    assert_ok (take_with (&places, "1", (struct resource_use){.sessions = &session, .sessions_count = 1}));
+    assert_refused (try_book (&child, hour_at (TUESDAY, 17), 1, &id), REFUSED, "NO_SESSION");
+    struct id parent = book (&alice, &adult, hour_at (TUESDAY, 18), 1);
+    assert_ok (try_book (&child, hour_at (TUESDAY, 18), 1, &id));
+    assert_refused (try_book (&child, hour_at (TUESDAY, 18), 1, &id), REFUSED, "SOLD_OUT");
+    assert_int_equal (world_bucket (w, &courts, half_at (TUESDAY, 18)).free, 1);
+    assert_int_equal (minutes_used (OFFER_KIND_HALL, TUESDAY), 60);
+    assert_ok (world_call (w, METHOD_NUMBER_CATALOG_CLOSE, &desk,
+        &(struct closure_request){.provider = hotel,
+            .has_offers = true,
+            .offers = &places,
+            .offers_count = 1,
+            .starts_ms = second_at (TUESDAY, 18) * 1000,
+            .ends_ms = second_at (TUESDAY, 19) * 1000}));
+    assert_int_equal (world_reservation (w, &parent).state, RESERVE_STATE_CANCELLED);
+    assert_int_equal (world_bucket (w, &courts, half_at (TUESDAY, 18)).free, 2);
+}
+
+static void test_resources__no_quota_gets_round_a_resource (void **state)
+{
+    (void) state;
+    struct id lesson = venue (OFFER_KIND_SPORT, 30, 1), stock = venue (OFFER_KIND_SPORT, 30, 1);
+    struct id cheap = drawing_on (&courts, 30), middle = drawing_on (&stock, 30);
+    assert_refused (take (&lesson, "1"), INVALID, "BAD_RESOURCE");
+    assert_refused (take_with (&courts, "", (struct resource_use){.after_minutes = 30}), INVALID, "BAD_RESOURCE");
+    assert_ok (take (&lesson, "3"));
+    assert_refused (add_units (&courts, "3"), INVALID, "BAD_UNIT");
+    assert_ok (PATCH (cheap, .has_quota = true, .quota = middle));
+    assert_refused (take (&stock, "S"), INVALID, "BAD_RESOURCE");
+    assert_ok (take (&lesson, "1"));
+    assert_refused (PATCH (cheap, .has_quota = true, .quota = courts), INVALID, "BAD_RESOURCE");
+}
+
+static void test_resources__joined_tables_are_resources (void **state)
+{
+    (void) state;
+    struct id inside = venue (OFFER_KIND_TABLE, 30, 1), window = venue (OFFER_KIND_TABLE, 30, 1),
+              corner = venue (OFFER_KIND_HALL, 60, 1), id;
+    struct bytes tables[] = {BYTES_LITERAL ("A"), BYTES_LITERAL ("B")};
+    assert_ok (PATCH (inside, .has_people = true, .people = 2));
+    assert_ok (PATCH (window, .has_people = true, .people = 2));
+    assert_ok (add_units (&inside, "A"));
+    assert_ok (add_units (&window, "B"));
+    assert_ok (world_call (w, METHOD_NUMBER_TABLES_COMBINE, &admin,
+        &(struct tables_combine_request){.provider = hotel, .tables = tables, .tables_count = 2}));
+    assert_ok (take_with (&corner, "B", (struct resource_use){.after_minutes = 30}));
+    struct reserve_item four = {.offer = inside, .first = half_at (TUESDAY, 13), .has_people = true, .people = 4};
+    (void) book (&bob, &corner, hour_at (TUESDAY, 12), 1);
+    assert_refused (world_reserve (w, &alice, RESERVE_MODE_BOOK, &four, 1, &id), REFUSED, "SOLD_OUT");
+    four.first = half_at (TUESDAY, 18);
+    assert_ok (world_reserve (w, &alice, RESERVE_MODE_BOOK, &four, 1, &id));
+    assert_refused (try_book (&corner, hour_at (TUESDAY, 17), 1, &id), REFUSED, "SOLD_OUT");
+}
+
 static void test_resources__bad_settings_are_refused (void **state)
 {
     (void) state;
@@ -337,6 +432,10 @@ int main (void)
         TEST (a_hire_of_days_has_only_their_hours),
         TEST (a_class_keeps_its_court),
         TEST (reinstating_restores_a_chosen_court_if_it_is_free),
+        TEST (a_booking_through_a_quota_takes_its_resources_and_buffers),
+        TEST (two_tickets_fill_one_class),
+        TEST (no_quota_gets_round_a_resource),
+        TEST (joined_tables_are_resources),
         TEST (bad_settings_are_refused),
         TEST (an_overdue_guest_keeps_the_room),
         TEST (the_grid_and_the_search_offer_exactly_what_can_be_booked),

@@ -49,7 +49,7 @@ struct booked_time {
 struct check {
     struct resources *resources;
     uint64_t now, clash;       /* buckets; the earliest clash so far, or UINT64_MAX */
-    struct booked_time *times; /* of the offer's items, if they have to be compared with each other */
+    struct booked_time *times; /* of the items in the offer's stock, if they have to be compared with each other */
     size_t count;
 };
 
@@ -85,9 +85,11 @@ static void check_reservation (struct service_call *call, struct check *check, c
     for (size_t i = 0; i < demand.count + demand.prepared_count; i++) {
         const struct units_item *item = i < demand.count ? &demand.items[i] : &demand.prepared[i - demand.count];
         struct range buckets = {item->begin, item->begin + item->taken};
-        if (!id_equal (&item->offer, &check->resources->own.head.offer) || item->taken == 0)
+        const struct offer_head head = offer_head_of (call, &item->offer);
+        if (!taken_from (&head, &check->resources->own.head.offer) || item->taken == 0)
             continue;
-        check_buckets (check, RESOURCE_WHOLE, buckets);
+        if (id_equal (&item->offer, &check->resources->own.head.offer))
+            check_buckets (check, RESOURCE_WHOLE, buckets);
         if (check->times != NULL && check->count++ < TIMES_MAX)
             check->times[check->count - 1] = (struct booked_time){buckets, id};
     }
@@ -126,15 +128,22 @@ static void check_sessions (struct service_call *call, struct check *check, cons
                 resource_session (call, offer, zone, i, amount_max (today, offer->use.sessions[i].first_day) + day));
 }
 
-bool catalog_clash_check (
-    struct service_call *call, const struct offer *offer, const struct reserve_ids *coming, bool with_sessions)
+bool catalog_clash_check (struct service_call *call, const struct offer *offer, const struct quota_link *links,
+    const struct reserve_ids *coming, bool with_sessions)
 {
     size_t mark = call->arena->used;
     struct offer_head head;
     offer_head_make (offer, &head);
-    struct service_call *draft = draft_begin (call); /* in which the offer has its new head */
+    struct service_call *draft = draft_begin (call); /* in which the offers have their new heads */
     draft->recent_head = NULL;
     offer_head_store (draft, &head);
+    for (; links != NULL && offer->has_use; links = links->next) {
+        if (!id_equal (&links->quota, &offer->offer))
+            continue;
+        struct offer_head heir = offer_head_of (draft, &links->offer);
+        heir.features |= OFFER_HAS_USE;
+        offer_head_store (draft, &heir);
+    }
     struct check check = {
         .resources = resources_open (draft, &head, offer->has_use ? &offer->use : &(struct resource_use){0}),
         .clash = UINT64_MAX};

@@ -1,6 +1,7 @@
 #include "node/services/catalog/catalog_use.h"
 
 #include "node/services/base/amount.h"
+#include "node/services/catalog/catalog.h"
 #include "node/services/inventory/stock/days.h"
 
 static bool sessions_overlap (const struct weekly_period *a, const struct weekly_period *b)
@@ -61,12 +62,12 @@ static const char *use_problem (struct service_call *call, const struct offer *o
     struct id owner;
     uint32_t number;
     offer_head_make (offer, &side.head);
-    if (calendar_bucket_s (&side.head) == 0 || offer->kind == OFFER_KIND_DISH || offer->kind == OFFER_KIND_QUOTA)
+    if (calendar_bucket_s (&side.head) == 0 || offer->kind == OFFER_KIND_DISH)
         return "only what is booked by the night, hour or timed slot has resources and buffers; leave them out, or "
                "clear them";
     if (side.head.overbooking > 0)
         return "an offer with resources or buffers cannot be overbooked; remove the overbooking";
-    if (resource_use_separates (&offer->use) && offer->capacity > 1 && offer->units == 0)
+    if (resource_use_separates (&offer->use) && offer->capacity > 1 && offer->units == 0 && !offer->has_quota)
         return "a buffer keeps one court or room free; name the offer's units first, or give it the capacity 1 or "
                "sessions";
     for (size_t i = 0; i < offer->use.resources_count; i++)
@@ -78,18 +79,119 @@ static const char *use_problem (struct service_call *call, const struct offer *o
     return problem != NULL ? problem : sessions_problem (call, &side.head, &offer->use);
 }
 
-/* False after refusing. */
-static bool plan_users (struct service_call *call, const struct offer *offer, struct resource_users *users)
+static bool refuse (struct service_call *call, const char *problem)
 {
-    struct resource_users old;
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RESOURCE", problem, "use");
+    return false;
+}
+
+static bool has_same_use (struct service_call *call, const struct offer *a, const struct offer *b)
+{
+    return a->has_use == b->has_use && (!a->has_use || bytes_equal (service_encode (call, &resource_use_type, &a->use),
+                                                           service_encode (call, &resource_use_type, &b->use)));
+}
+
+/* ---- quotas */
+
+/* Gives an offer the use of its quota. False after refusing. */
+static bool inherit (struct service_call *call, struct offer *offer)
+{
+    struct offer quota;
+    struct offer_head head;
+    if (!offer->has_quota || !catalog_offer_load (call, &offer->quota, &quota))
+        return true;
+    if (offer->has_use && !has_same_use (call, offer, &quota))
+        return refuse (
+            call, "an offer has the resources, buffers and sessions of its quota; set them there, and clear them here");
+    offer_head_make (&quota, &head);
+    if (resources_need_units (resources_open (call, &head, NULL)))
+        return refuse (call, RESOURCE_QUOTA_UNITS_PROBLEM);
+    offer->has_use = quota.has_use;
+    offer->use = quota.use;
+    return true;
+}
+
+/* What the provider's quotas have against the offer's new use; NULL: nothing. */
+static const char *quota_problem (struct service_call *call, const struct offer *offer, const struct quota_link *links)
+{
+    struct offer_head head;
+    struct id owner;
+    uint32_t number;
+    offer_head_make (offer, &head);
+    bool is_quota = taken_as_quota (links, &offer->offer);
+    if (offer->has_use && offer->has_quota) {
+        const struct offer_head quota = offer_head_of (call, &offer->quota);
+        if (is_quota || !id_is_zero (&quota.quota))
+            return "resources do not pass through two quotas; let all these offers draw on the same one";
+    }
+    for (size_t i = 0; i < offer->use.resources_count; i++)
+        if (units_locate (call, &offer->provider, offer->use.resources[i], &owner, &number) &&
+            taken_as_quota (links, &owner))
+            return RESOURCE_QUOTA_UNITS_PROBLEM;
+    return is_quota && resources_need_units (resources_open (call, &head, &offer->use)) ? RESOURCE_QUOTA_UNITS_PROBLEM
+                                                                                        : NULL;
+}
+
+/* Loads an offer with the new use of its quota. False if it has another quota, or that use already. */
+static bool load_heir (
+    struct service_call *call, const struct offer *quota, const struct quota_link *link, struct offer *heir)
+{
+    if (!id_equal (&link->quota, &quota->offer) || !catalog_offer_load (call, &link->offer, heir))
+        return false;
+    bool changes = !has_same_use (call, heir, quota);
+    heir->has_use = quota->has_use;
+    heir->use = quota->use;
+    return changes;
+}
+
+/* False after refusing. */
+static bool check_heirs (struct service_call *call, const struct offer *offer, const struct catalog_use *plan)
+{
+    size_t mark = call->arena->used;
+    for (const struct quota_link *link = plan->links; link != NULL; link = link->next, call->arena->used = mark) {
+        struct offer heir;
+        if (!load_heir (call, offer, link, &heir))
+            continue;
+        const char *problem = heir.has_use ? use_problem (call, &heir) : NULL;
+        problem = problem != NULL ? problem : quota_problem (call, &heir, plan->links);
+        if (problem != NULL) {
+            service_refuse (call, STATUS_INVALID_ARGUMENT, "BAD_RESOURCE",
+                service_text (call, "in an offer that draws on this quota: ", problem, NULL, NULL, NULL, NULL),
+                &(struct refusal){
+                    .has_field = true, .field = BYTES_LITERAL ("use"), .has_offer = true, .offer = heir.offer});
+            return false;
+        }
+        if (!catalog_clash_check (call, &heir, NULL, &plan->coming, true))
+            return false;
+    }
+    return true;
+}
+
+/* ---- the change */
+
+static void add_user (struct resource_users *users, const struct id *offer, const struct resource_use *use)
+{
+    if (users->users_count <= RESOURCE_USERS_USERS_COUNT_MAX) /* one too many is enough to refuse */
+        users->users[users->users_count++] = (struct resource_user){.offer = *offer, .use = *use};
+}
+
+/* False after refusing. */
+static bool plan_users (struct service_call *call, const struct offer *offer, struct catalog_use *plan)
+{
+    struct resource_users old, *users = &plan->users;
     size_t names = 0;
     resource_users_load (call, &offer->provider, &old);
-    *users = (struct resource_users){.users = service_alloc (call, (old.users_count + 1) * sizeof *users->users)};
-    for (size_t i = 0; i < old.users_count; i++)
-        if (!id_equal (&old.users[i].offer, &offer->offer))
-            users->users[users->users_count++] = old.users[i];
+    users->users = service_alloc (call, (RESOURCE_USERS_USERS_COUNT_MAX + 1) * sizeof *users->users);
+    for (size_t i = 0; i < old.users_count; i++) {
+        const struct offer_head head = offer_head_of (call, &old.users[i].offer);
+        if (!taken_from (&head, &offer->offer))
+            add_user (users, &head.offer, &old.users[i].use);
+    }
     if (offer->has_use)
-        users->users[users->users_count++] = (struct resource_user){.offer = offer->offer, .use = offer->use};
+        add_user (users, &offer->offer, &offer->use);
+    for (const struct quota_link *link = plan->links; link != NULL && offer->has_use; link = link->next)
+        if (id_equal (&link->quota, &offer->offer))
+            add_user (users, &link->offer, &offer->use);
     for (size_t i = 0; i < users->users_count; i++)
         names += users->users[i].use.resources_count;
     if (users->users_count <= RESOURCE_USERS_USERS_COUNT_MAX && names <= RESOURCE_NAMES_MAX)
@@ -100,26 +202,31 @@ static bool plan_users (struct service_call *call, const struct offer *offer, st
 }
 
 bool catalog_use_plan (
-    struct service_call *call, const struct offer *offer, const struct offer *present, struct catalog_use *plan)
+    struct service_call *call, struct offer *offer, const struct offer *present, struct catalog_use *plan)
 {
-    const char *problem = offer->has_use ? use_problem (call, offer) : NULL;
-    if (problem != NULL) {
-        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RESOURCE", problem, "use");
+    if (!inherit (call, offer))
         return false;
-    }
+    const char *problem = offer->has_use ? use_problem (call, offer) : NULL;
+    if (problem != NULL)
+        return refuse (call, problem);
     plan->changes = offer->has_use;
     if (present != NULL) {
         struct offer_head head;
         offer_head_make (present, &head);
         plan->before = resources_open (call, &head, NULL);
-        plan->changes = offer->has_use != present->has_use || (plan->before != NULL && offer->kind != present->kind) ||
-                        (offer->has_use && !bytes_equal (service_encode (call, &resource_use_type, &offer->use),
-                                               service_encode (call, &resource_use_type, &present->use)));
+        plan->changes = !has_same_use (call, offer, present) ||
+                        (plan->before != NULL && offer->kind != present->kind) ||
+                        (offer->has_use && !id_equal (&offer->quota, &present->quota));
     }
-    return !plan->changes ||
-           (plan_users (call, offer, &plan->users) &&
-               (present == NULL || catalog_clash_list (call, &offer->provider, "use", &plan->coming)) &&
-               catalog_clash_check (call, offer, &plan->coming, true));
+    if (!plan->changes)
+        return true;
+    plan->links = taken_quota_links (call, &offer->provider);
+    problem = quota_problem (call, offer, plan->links);
+    if (problem != NULL)
+        return refuse (call, problem);
+    return plan_users (call, offer, plan) &&
+           (present == NULL || catalog_clash_list (call, &offer->provider, "use", &plan->coming)) &&
+           catalog_clash_check (call, offer, plan->links, &plan->coming, true) && check_heirs (call, offer, plan);
 }
 
 void catalog_use_commit (struct service_call *call, const struct offer *offer, const struct catalog_use *plan)
@@ -127,6 +234,14 @@ void catalog_use_commit (struct service_call *call, const struct offer *offer, c
     struct key key = key_entity (TABLE_RESOURCE_USERS, &offer->provider);
     if (!plan->changes)
         return;
+    size_t mark = call->arena->used;
+    for (const struct quota_link *link = plan->links; link != NULL; link = link->next, call->arena->used = mark) {
+        struct offer heir;
+        if (!load_heir (call, offer, link, &heir))
+            continue;
+        catalog_offer_touch (call, &heir);
+        catalog_offer_store (call, &heir);
+    }
     if (plan->users.users_count > 0)
         service_store (call, &key, &resource_users_type, &plan->users);
     else

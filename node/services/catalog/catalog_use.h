@@ -14,12 +14,13 @@ struct catalog_use {
     bool changes;
     struct resource_users users; /* as they will be */
     struct reserve_ids coming;
+    const struct quota_link *links;
     const struct resources *before; /* the rivals that it had, or NULL */
 };
 
-/* `present` is NULL for a new offer. False after refusing: BAD_RESOURCE, RESOURCE_CLASH or TOO_MANY. */
+/* Gives the offer the use of its quota, if it has one. `present` is NULL for a new offer. False after refusing: BAD_RESOURCE, RESOURCE_CLASH or TOO_MANY. */
 bool catalog_use_plan (
-    struct service_call *call, const struct offer *offer, const struct offer *present, struct catalog_use *plan);
+    struct service_call *call, struct offer *offer, const struct offer *present, struct catalog_use *plan);
 
 /* After the offer has been stored. */
 void catalog_use_commit (struct service_call *call, const struct offer *offer, const struct catalog_use *plan);
@@ -33,8 +34,8 @@ bool catalog_clash_list (
 /* What one of these needs. */
 void catalog_clash_demand (struct service_call *call, const struct id *reservation, struct units_demand *demand);
 
-/* False after refusing (RESOURCE_CLASH) an offer whose coming bookings or sessions overlap what its rivals use. */
-bool catalog_clash_check (
-    struct service_call *call, const struct offer *offer, const struct reserve_ids *coming, bool with_sessions);
+/* False after refusing (RESOURCE_CLASH) an offer whose coming bookings or sessions overlap what its rivals use. `links` is needed where the offers that draw on it have no use yet. */
+bool catalog_clash_check (struct service_call *call, const struct offer *offer, const struct quota_link *links,
+    const struct reserve_ids *coming, bool with_sessions);
 
 #endif

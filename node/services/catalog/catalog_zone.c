@@ -107,7 +107,7 @@ static void check_resources (struct service_call *draft, const struct id *provid
     for (size_t i = 0, mark = draft->arena->used; i < users.users_count; i++, draft->arena->used = mark) {
         struct offer offer;
         if (catalog_offer_load (draft, &users.users[i].offer, &offer) &&
-            (!draft_has_room (draft) || !catalog_clash_check (draft, &offer, &coming, false)))
+            (!draft_has_room (draft) || !catalog_clash_check (draft, &offer, NULL, &coming, false)))
             return;
     }
 }

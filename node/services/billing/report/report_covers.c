@@ -130,6 +130,17 @@ static void add_sessions (struct report *report, const struct offer_head *head)
     }
 }
 
+/* A class with several tickets counts once, under its quota. */
+static bool is_reported_class (struct report *report, const struct resource_users *users, const struct offer_head *head)
+{
+    for (size_t i = 0; i < users->users_count && id_is_zero (&head->quota); i++) {
+        const struct offer_head ticket = offer_head_of (report->call, &users->users[i].offer);
+        if (taken_from (&ticket, &head->offer) && is_reported (report, &ticket))
+            return true;
+    }
+    return false;
+}
+
 static bool add_window (struct report *report, void *argument)
 {
     const struct resource_users *users = argument;
@@ -137,7 +148,7 @@ static bool add_window (struct report *report, void *argument)
         return false;
     for (size_t i = 0; i < users->users_count; i++) {
         struct offer_head head = offer_head_of (report->call, &users->users[i].offer);
-        if (users->users[i].use.sessions_count > 0 && is_reported (report, &head))
+        if (users->users[i].use.sessions_count > 0 && is_reported_class (report, users, &head))
             add_sessions (report, &head);
     }
     return true;

@@ -53,7 +53,7 @@ static enum service_row gather_type (struct service_call *call, void *argument, 
     struct room_type *type = &hotel->types[hotel->count++];
     *type = (struct room_type){
         head, supply_closed_day (call, &head), hotel->request->by_offer ? 0 : rooms_taken (call, &head)};
-    if (!hotel->request->by_offer && type->takes == 0 && head.kind != OFFER_KIND_ROOM && id_is_zero (&head.quota))
+    if (!hotel->request->by_offer && type->takes == 0 && head.kind != OFFER_KIND_ROOM)
         type->use = resource_use_of (&hotel->users, id);
     return SERVICE_ROW_SKIPPED; /* the list takes its memory back */
 }
@@ -142,19 +142,33 @@ static void add_sharing (const struct hotel *hotel, size_t i, bool *done, struct
     }
 }
 
+/* What type i can sell. In a total, that includes the later types of its quota. */
+static struct rooms rooms_of (const struct hotel *hotel, size_t i, bool *done)
+{
+    const struct offer_head *head = &hotel->types[i].head;
+    struct rooms rooms = read_rooms (hotel->report, head, hotel->types[i].closed_day);
+    if (id_is_zero (&head->quota))
+        return rooms;
+    if (!hotel->request->by_offer)
+        add_sharing (hotel, i, done, &rooms);
+    limit_to_quota (hotel->report, &head->quota, &rooms);
+    return rooms;
+}
+
 /* Each resource is available once, on the days on which any offer sells it. */
 static void add_resources (const struct hotel *hotel)
 {
     struct report *report = hotel->report;
     size_t mark = report->call->arena->used, count = 0;
+    bool done[REPORT_CELLS_MAX] = {false};
     struct {
         struct bytes name;
         struct rooms counted;
     } *seen = service_zero (report->call, hotel->users.users_count > 0 ? RESOURCE_NAMES_MAX * sizeof *seen : 0);
     for (const struct room_type *type = hotel->types; type < hotel->types + hotel->count; type++) {
-        if (type->use.resources_count == 0)
+        if (type->use.resources_count == 0 || done[type - hotel->types])
             continue;
-        const struct rooms rooms = read_rooms (report, &type->head, type->closed_day);
+        const struct rooms rooms = rooms_of (hotel, (size_t) (type - hotel->types), done);
         for (size_t i = 0; i < type->use.resources_count; i++, report->steps++) {
             size_t at = 0;
             while (at < count && !bytes_equal (seen[at].name, type->use.resources[i]))
@@ -186,11 +200,7 @@ static void add_available (const struct hotel *hotel)
         if (done[i] || hotel->types[i].takes > 0 || hotel->types[i].use.resources_count > 0 ||
             (shares && !by_offer && find_type (hotel, &head->quota) != NULL))
             continue;
-        struct rooms rooms = read_rooms (report, head, hotel->types[i].closed_day);
-        if (shares && !by_offer)
-            add_sharing (hotel, i, done, &rooms);
-        if (shares)
-            limit_to_quota (report, &head->quota, &rooms);
+        struct rooms rooms = rooms_of (hotel, i, done);
         for (uint64_t day = report->first_day; day <= report->last_day; day++) {
             int64_t sums[REPORT_SUMS] = {[AVAILABLE] = rooms.of[day - report->first_day]};
             if (sums[AVAILABLE] >= 0)

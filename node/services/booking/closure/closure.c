@@ -57,26 +57,42 @@ static enum service_row add_offer (struct service_call *call, void *argument, co
     return SERVICE_ROW_SKIPPED;
 }
 
+/* False if there are too many. */
+static bool add_dependent (struct closing *closing, const struct id *offer)
+{
+    if (is_among (closing->offers, closing->offers_count, offer))
+        return true;
+    if (closing->offers_count == OFFERS_MAX)
+        return false;
+    closing->offers[closing->offers_count++] = *offer;
+    closing->reply.has_dependents = true;
+    closing->reply.dependents_count++;
+    return true;
+}
+
 /* Adds the offers that cannot take place without a named one. False if they are too many. */
 static bool add_dependents (struct service_call *call, struct closing *closing)
 {
+    size_t named = closing->offers_count;
     struct resource_users users;
+    if (!closing->request->has_offers)
+        return true;
     resource_users_load (call, &closing->request->provider, &users);
-    for (size_t i = 0, named = closing->request->has_offers ? closing->offers_count : 0; i < named; i++) {
+    closing->reply.dependents = closing->offers + named;
+    for (size_t i = 0; i < named; i++) {
         struct resource_side closed = {
             offer_head_of (call, &closing->offers[i]), resource_use_of (&users, &closing->offers[i])};
-        for (size_t k = 0; k < users.users_count && closed.use.sessions_count == 0; k++) {
-            const struct resource_user *user = &users.users[k];
-            if (is_among (closing->offers, closing->offers_count, &user->offer) ||
-                !resource_use_needs (call, &user->use, &closed))
-                continue;
-            if (closing->offers_count == OFFERS_MAX)
+        for (size_t k = 0; k < users.users_count && closed.use.sessions_count == 0; k++)
+            if (resource_use_needs (call, &users.users[k].use, &closed) &&
+                !add_dependent (closing, &users.users[k].offer))
                 return false;
-            closing->offers[closing->offers_count++] = user->offer;
-            closing->reply.has_dependents = true;
-            closing->reply.dependents = closing->offers + named;
-            closing->reply.dependents_count++;
-        }
+    }
+    for (const struct quota_link *link = taken_quota_links (call, &closing->request->provider); link != NULL;
+         link = link->next) {
+        const struct offer_head head = offer_head_of (call, &link->offer);
+        if (is_among (closing->offers, named, &link->quota) && calendar_bucket_s (&head) > 0 &&
+            !add_dependent (closing, &link->offer))
+            return false;
     }
     return true;
 }

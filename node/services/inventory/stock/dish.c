@@ -76,15 +76,6 @@ static uint32_t own_left (struct service_call *call, const struct offer_head *he
     return limits.counted ? (uint32_t) limits.left : UINT32_MAX;
 }
 
-uint32_t dish_day_left (struct service_call *call, const struct offer_head *head, uint64_t day)
-{
-    uint32_t left = UINT32_MAX;
-    const struct taken_stocks stocks = taken_stocks (call, head);
-    for (size_t k = 0; k < stocks.count; k++)
-        left = (uint32_t) amount_min (left, own_left (call, &stocks.heads[k], day));
-    return left;
-}
-
 static bool has_feature (struct service_call *call, const struct offer_head *head, unsigned features)
 {
     const struct taken_stocks stocks = taken_stocks (call, head);

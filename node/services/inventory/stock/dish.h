@@ -32,9 +32,6 @@ struct dish_day {
 /* The offer's own limits on that day, without those of its quota. */
 struct dish_day dish_day_read (struct service_call *call, const struct offer_head *head, uint64_t day);
 
-/* The most portions that the limits of the offer and its quota allow on that day; UINT32_MAX if they have none. */
-uint32_t dish_day_left (struct service_call *call, const struct offer_head *head, uint64_t day);
-
 /* What the limits of a day leave for reservations in each of `count` buckets; UINT32_MAX where they set none. An offer
  * without dates has today's limits. One with dates has nothing in the buckets of the day on which it is sold out. */
 void dish_left_in (

@@ -37,9 +37,7 @@ static bool add_link (void *argument, struct bytes key, struct bytes value)
     struct quota_link link = {.next = scan->links};
     (void) value;
     memcpy (link.offer.b, key.data + key.len - ID_SIZE, ID_SIZE);
-    link.quota = offer_head_of (scan->call, &link.offer).quota;
-    if (!id_is_zero (&link.quota))
-        scan->links = service_clone (scan->call, &link, 1, 0, sizeof link);
+    scan->links = service_clone (scan->call, &link, 1, 0, sizeof link);
     return true;
 }
 
@@ -49,6 +47,13 @@ const struct quota_link *taken_quota_links (struct service_call *call, const str
     struct key from = key_entity (TABLE_PROVIDER_OFFER, provider), to = from;
     key_after_prefix (&to);
     state_scan (call->state, key_of (&from), key_of (&to), false, add_link, &scan);
+    for (struct quota_link **at = &scan.links; *at != NULL;) {
+        (*at)->quota = offer_head_of (call, &(*at)->offer).quota;
+        if (id_is_zero (&(*at)->quota))
+            *at = (*at)->next;
+        else
+            at = &(*at)->next;
+    }
     return scan.links;
 }
 

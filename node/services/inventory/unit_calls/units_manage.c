@@ -148,6 +148,23 @@ static struct unit make_unit (const struct id *offer, const struct new_unit *giv
     return unit;
 }
 
+/* False after refusing; see resources_need_units. */
+static bool check_not_quota (struct service_call *call, const struct offer_head *head)
+{
+    const struct units_add_request *request = call->request;
+    struct resource_users users;
+    resource_users_load (call, &head->provider, &users);
+    const struct resource_use own = resource_use_of (&users, &head->offer);
+    bool needed = resource_use_separates (&own);
+    for (size_t i = 0; i < request->units_count; i++)
+        for (size_t k = 0; k < users.users_count && !needed; k++)
+            needed = resource_use_names (&users.users[k].use, request->units[i].name);
+    if (!needed || !taken_as_quota (taken_quota_links (call, &head->provider), &head->offer))
+        return true;
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_UNIT", RESOURCE_QUOTA_UNITS_PROBLEM, "units");
+    return false;
+}
+
 static bool check_new_units (
     struct service_call *call, const struct offer_head *head, const struct units_layout *layout)
 {
@@ -186,7 +203,7 @@ void units_add_apply (struct service_call *call)
     if (!unit_calls_open_offer (call, &request->offer, RIGHT_MANAGE, &head))
         return;
     units_layout_load (call, &head.offer, request->units_count, &layout);
-    if (!check_new_units (call, &head, &layout) ||
+    if (!check_new_units (call, &head, &layout) || !check_not_quota (call, &head) ||
         !plan_resize (call, &head.offer, (int64_t) request->units_count, &resizing))
         return;
     if (layout.since_ms == UINT64_MAX) {

@@ -11,16 +11,22 @@
  *   2. Each held, confirmed or prepared item of such an offer has a row in TABLE_RESOURCE_ITEM, unless it was past when
  *      the offer got its `use`.
  *   3. No sale adds a bucket that overlaps a rival's booking, block or session, buffers included.
+ *   4. An offer with a quota has that quota's `use`. They share its resources as the bookings of one offer do.
  */
 #ifndef MAITRED_NODE_SERVICES_INVENTORY_UNITS_RESOURCE_H
 #define MAITRED_NODE_SERVICES_INVENTORY_UNITS_RESOURCE_H
 
 #include "node/services/inventory/stock/schedule.h"
+#include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/units/units.h"
 
 #define RESOURCE_NAMES_MAX 512         /* over all offers of a provider */
 #define RESOURCE_WHOLE UINT32_MAX      /* in place of a unit's number: the offer as a whole */
 #define RESOURCE_EACH (UINT32_MAX - 1) /* each unit is its own rival, because it has buffers */
+
+#define RESOURCE_QUOTA_UNITS_PROBLEM                                                                                   \
+    "a booking through a quota has no named unit, so the units of a quota can have no buffers and cannot be taken by " \
+    "name; give the whole quota a resource instead"
 
 struct resource_side {
     struct offer_head head;
@@ -60,6 +66,9 @@ bool resource_use_needs (struct service_call *call, const struct resource_use *u
 /* NULL if the offer has no rival. `use` replaces its stored one, unless it is NULL. */
 struct resources *resources_open (
     struct service_call *call, const struct offer_head *head, const struct resource_use *use);
+
+/* Whether it matters which unit a booking has. A booking through a quota has none. `self` may be NULL. */
+bool resources_need_units (const struct resources *self);
 
 /* Whether the offer's own bookings keep a distance from each other. */
 static inline bool resource_use_separates (const struct resource_use *use)

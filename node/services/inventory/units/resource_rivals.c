@@ -63,12 +63,22 @@ static void add_rival (struct resources *self, const struct resource_users *user
 {
     struct resource_rival rival = {
         self->rivals, self->rivals != NULL ? self->rivals->side : &self->own, unit, own_unit};
-    if (!id_equal (&rival.side->head.offer, offer))
-        rival.side = service_clone (self->call,
-            &(struct resource_side){offer_head_of (self->call, offer), resource_use_of (users, offer)}, 1, 0,
-            sizeof *rival.side);
+    if (!id_equal (&rival.side->head.offer, offer)) {
+        struct resource_side side = {offer_head_of (self->call, offer), self->own.use};
+        if (taken_by_both (&self->own.head, &side.head) == NULL)
+            side.use = resource_use_of (users, offer);
+        rival.side = service_clone (self->call, &side, 1, 0, sizeof side);
+    }
     if (calendar_bucket_s (&rival.side->head) > 0)
         self->rivals = service_clone (self->call, &rival, 1, 0, sizeof rival);
+}
+
+/* Whether the two offers fill one quota side by side, as the adults and children of a class do. */
+static bool are_partners (const struct resources *self, const struct id *quota)
+{
+    const struct resource_use *use = &self->own.use;
+    return !resource_use_separates (use) &&
+           (use->sessions_count > 0 || offer_head_of (self->call, quota).capacity != 1);
 }
 
 static void add_user (struct resources *self, const struct resource_users *users, const struct resource_user *user)
@@ -76,11 +86,18 @@ static void add_user (struct resources *self, const struct resource_users *users
     const struct offer_head *head = &self->own.head;
     struct id offer;
     uint32_t number;
-    for (size_t i = 0; i < user->use.resources_count; i++)
-        if (resource_use_names (&self->own.use, user->use.resources[i])) {
-            add_rival (self, users, &user->offer, RESOURCE_WHOLE, RESOURCE_WHOLE);
-            return;
-        }
+    bool shares = false;
+    for (size_t i = 0; i < user->use.resources_count && !shares; i++)
+        shares = resource_use_names (&self->own.use, user->use.resources[i]);
+    if (shares || resource_use_separates (&self->own.use)) {
+        const struct offer_head other = offer_head_of (self->call, &user->offer);
+        const struct id *quota = taken_by_both (head, &other);
+        shares = quota != NULL ? !are_partners (self, quota) : shares;
+    }
+    if (shares) {
+        add_rival (self, users, &user->offer, RESOURCE_WHOLE, RESOURCE_WHOLE);
+        return;
+    }
     for (size_t i = 0; i < user->use.resources_count && (head->features & OFFER_HAS_UNITS) != 0; i++)
         if (units_locate (self->call, &head->provider, user->use.resources[i], &offer, &number) &&
             id_equal (&offer, &head->offer))
@@ -117,4 +134,12 @@ struct resources *resources_open (
     }
     self->zone = days_zone (call, &head->provider);
     return self;
+}
+
+bool resources_need_units (const struct resources *self)
+{
+    for (const struct resource_rival *rival = self != NULL ? self->rivals : NULL; rival != NULL; rival = rival->next)
+        if (rival->own_unit != RESOURCE_WHOLE)
+            return true;
+    return false;
 }

@@ -42,7 +42,12 @@ function tabsOf(offer: Offer): Tab[] {
   const tabs: Tab[] = [
     ["basics", t("Basics"), Basics],
     ["units", unitNoun(offer).Nouns, Units, offer.kind !== "table" && offer.kind !== "band"],
-    ["calendar", hasSessions(offer) ? t("Sessions") : t("Shared calendar"), CalendarTab, booked && hasDates(offer)],
+    [
+      "calendar",
+      hasSessions(offer) ? t("Sessions") : t("Shared calendar"),
+      CalendarTab,
+      offer.kind !== "dish" && hasDates(offer),
+    ],
     ["photos", t("Photos"), Photos],
     ["prices", t("Prices"), Prices, booked],
     ["plans", t("Rate plans"), RatePlans, booked],

@@ -1,13 +1,16 @@
 // An offer's resources, buffers and sessions.
 import { useState } from "preact/hooks";
+import { read } from "@/api/client";
+import { staffUrl, useProvider } from "@/api/provider";
+import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { NumberField, TextField, useDraft } from "@/ui/fields";
 import { pick, saveOffer } from "../parts/patch";
-import { FormSection } from "../parts/section";
+import { FormSection, Section } from "../parts/section";
 import { DayPeriodField, ResourcesField, SessionsField } from "./fields";
 
-export function CalendarTab({ offer }: { offer: Offer }) {
+function OwnCalendar({ offer }: { offer: Offer }) {
   const { draft, change, bind } = useDraft(
     pick(offer.use, "resources", "before_minutes", "after_minutes", "day_period", "sessions"),
   );
@@ -67,3 +70,20 @@ export function CalendarTab({ offer }: { offer: Offer }) {
     </FormSection>
   );
 }
+
+function QuotaCalendar({ id }: { id: string }) {
+  const provider = useProvider();
+  const { data: quota } = useQuery(() => read("/v1/offers/{id}", { id }), [id]);
+  return (
+    <Section title={t("Shared calendar")} help={t("This offer shares the stock of another, and so its calendar too.")}>
+      {quota && (
+        <a href={staffUrl(provider, `/settings/offers/${id}?tab=calendar`)}>
+          {t("Calendar of {name}", { name: quota.name })}
+        </a>
+      )}
+    </Section>
+  );
+}
+
+export const CalendarTab = ({ offer }: { offer: Offer }) =>
+  offer.quota ? <QuotaCalendar id={offer.quota} /> : <OwnCalendar offer={offer} />;

@@ -39,9 +39,10 @@ export async function shareCalendar(provider: Provider, id: string, name: string
   const { offers, names } = await readResources(provider);
   const setResources = (offer: string, resources: string[]) => saveOffer(offer, { use: { resources } });
   const nameFor = (offerName: string) => newResourceName(provider.kind === "band" ? provider.name : offerName, names);
-  const others = offers.filter(offer =>
+  const chosen = offers.filter(offer =>
     sharing === "all" ? offer.id !== id && isForEvents(offer) && hasDates(offer) : sharing.endsWith(offer.id),
   );
+  const others = offers.filter(offer => chosen.some(other => (other.quota ?? other.id) === offer.id));
   if (others.length === 0) return setResources(id, [nameFor(name)]);
   for (const other of others.filter(offer => resourcesOf(offer).length === 0)) {
     other.use = { resources: [nameFor(other.name)] };
@@ -52,7 +53,7 @@ export async function shareCalendar(provider: Provider, id: string, name: string
   if (!sharing.startsWith("part")) return setResources(id, whole);
   const part = newResourceName(name, names);
   for (const offer of offers) {
-    if (whole.every(resource => resourcesOf(offer).includes(resource)))
+    if (!offer.quota && whole.every(resource => resourcesOf(offer).includes(resource)))
       await setResources(offer.id, [...resourcesOf(offer), part]);
   }
   return setResources(id, [part]);
