@@ -35,7 +35,8 @@ static long patience_ms (const struct upkeep *upkeep)
         until_ms = upkeep->warm_us / 1000 + 1;
     if (membership->gossip_next_ms < until_ms)
         until_ms = membership->gossip_next_ms;
-    if (calls->used > 0 && calls->checked_ms + 20 < until_ms)
+    /* The slow tick is enough for readers of the feed, of which a worker always has some waiting. */
+    if ((calls->used > calls->readers || calls->held > 0) && calls->checked_ms + 20 < until_ms)
         until_ms = calls->checked_ms + 20;
     return until_ms > core->now_ms ? (long) (until_ms - core->now_ms) : 0;
 }
