@@ -41,8 +41,10 @@ void node_config_defaults (struct node_config *config)
         limits->call_ms = 5000;
     if (limits->drain_ms == 0)
         limits->drain_ms = 8000;
-    if (limits->flush_ms == 0)
+    if (limits->flush_ms == 0) {
         limits->flush_ms = 30000;
+        limits->quiet_flush_ms = 600000;
+    }
     if (limits->flush_bytes == 0)
         limits->flush_bytes = within (limits->memory_mib / 4, 4, 64) * MIB;
     if (limits->scrub_bytes_per_s == 0)

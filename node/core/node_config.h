@@ -48,6 +48,7 @@ struct node_limits {
     uint32_t drain_ms;            /* default 8000 */
     uint32_t flush_ms;            /* changed state is written back at least this often; default 30000 */
     uint64_t flush_bytes;         /* ... or after this much log; default: a quarter of memory_mib, 4 to 64 MiB */
+    uint32_t quiet_flush_ms;      /* replaces the default of flush_ms while little has changed; 0 if that is set */
     uint64_t scrub_bytes_per_s;   /* of what is at rest is read and checked; default 4 MiB */
     uint64_t scrub_ms;            /* between the starts of two passes at least; default an hour */
     uint64_t purge_ms;            /* between two rewrites of all files; default a week */

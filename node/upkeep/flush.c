@@ -15,6 +15,7 @@
 #define SWEEP_MS 1000   /* from one sweep to the next: a node that comes back takes in snapshots of many shards */
 #define LAGGING_MS 3000 /* from one round to the next while merging lags */
 #define ENTRIES_A_TURN 1024
+#define QUIET_BYTES (UINT64_C (256) * 1024)
 #define ROUNDS 4                          /* until all shards were written back */
 #define BYTES_A_ROUND (64 * 1024 * 1024)  /* of changes; a row that changed twice is copied once */
 #define LOG_BYTES_HOT (8 * 1024 * 1024)   /* of one replica, not written back yet: that is done at once */
@@ -189,19 +190,32 @@ static void cut_behind (struct upkeep *upkeep, struct replica *replica, bool clo
                     core->config.limits.flush_ms, core->now_ms));
 }
 
-/* Only what was written back can leave memory. */
-static bool memory_presses (const struct upkeep *upkeep)
+static uint64_t changed_bytes (const struct core *core)
 {
-    const struct core *core = upkeep->core;
     uint64_t changed = 0;
     for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
         if (core->replicas[shard] != NULL)
             changed += table_dirty_bytes (core->replicas[shard]->table);
     }
-    return core->memory_full || changed > upkeep->budget.max_bytes / CHANGED_SHARE;
+    return changed;
 }
 
-/* Every replica has its turn once in flush_ms, or in so much log as flush_bytes, and the turns are spread over that time: who
+/* Only what was written back can leave memory. */
+static bool memory_presses (const struct upkeep *upkeep)
+{
+    return upkeep->core->memory_full || changed_bytes (upkeep->core) > upkeep->budget.max_bytes / CHANGED_SHARE;
+}
+
+/* A round writes about 200 KB however few rows it has, while a start replays so few in no time. */
+static uint32_t period_ms (const struct upkeep *upkeep)
+{
+    const struct core *core = upkeep->core;
+    bool is_quiet = core->config.limits.quiet_flush_ms > 0 && upkeep->purge.step == PURGE_IDLE &&
+                    !upkeep->log_damaged && changed_bytes (core) < QUIET_BYTES;
+    return is_quiet ? core->config.limits.quiet_flush_ms : core->config.limits.flush_ms;
+}
+
+/* Every replica has its turn once in period_ms, or in so much log as flush_bytes, and the turns are spread over that time: who
  * writes everything at once keeps the disk from syncing the log meanwhile. Returns how many are due by now. */
 static uint32_t replicas_due (struct upkeep *upkeep, uint32_t count)
 {
@@ -209,7 +223,7 @@ static uint32_t replicas_due (struct upkeep *upkeep, uint32_t count)
     struct store_stats stats;
     store_stats (core->store, &stats);
     uint64_t since_ms = upkeep->flush_checked_ms == 0 ? 0 : core->now_ms - upkeep->flush_checked_ms;
-    double by_time = (double) since_ms / core->config.limits.flush_ms;
+    double by_time = (double) since_ms / period_ms (upkeep);
     double by_log = (double) (stats.turn_bytes - upkeep->flush_seen_bytes) / (double) core->config.limits.flush_bytes;
     upkeep->flush_seen_bytes = stats.turn_bytes;
     upkeep->flush_due += (by_time > by_log ? by_time : by_log) * count;

@@ -45,3 +45,22 @@ calls_above() { [ "$(page | awk '$1 == "maitred_calls_total" {sum += $2} END {pr
   echo "rounds $rounds, at most $most, $grown bytes of log" >&2
   [ "$rounds" -le "$most" ]
 }
+
+@test "a few changes wait in the log, and survive a kill there" {
+  cluster stop 1
+  sed -i '/flush_m/d' "$CLUSTER/node-1.conf"
+  cluster start 1
+  healthy
+  sleep 35 # what the start has replayed is written back
+  offer=$(new_offer "$(new_provider)")
+  before=$(metric flushes_total)
+  for slot in $(seq 70); do
+    call reserve create "$offer:$slot" --mode book >/dev/null
+    sleep 1
+  done
+  [ "$(metric flushes_total)" -le $((before + 1)) ]
+  cluster kill 1
+  cluster start 1
+  healthy
+  [ "$(call avail check "$offer:70" | jq '.. | .confirmed? // empty')" = 1 ]
+}

@@ -132,6 +132,7 @@ static inline void fixture_init (struct fixture *fixture, uint32_t nodes_count, 
         snprintf (config->data, sizeof config->data, "%s/data-%u", fixture->dir, node);
         snprintf (config->secret_path, sizeof config->secret_path, "%s/cluster.secret", files);
         node_config_defaults (config);
+        config->limits.quiet_flush_ms = 0; /* tests set flush_ms */
         fixture->clients[node] = zsock_new (ZMQ_DEALER);
         zsock_set_linger (fixture->clients[node], 0);
         zsock_set_reconnect_ivl (fixture->clients[node], 10);
