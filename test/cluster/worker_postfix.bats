@@ -4,7 +4,9 @@
 load helpers
 
 @test "a default Debian Postfix on the same machine takes the worker's mail" {
-  [ -f /usr/share/postfix/main.cf.debian ] || skip "Debian's package postfix is not installed"
   unshare --net --pid --fork true || skip "no network namespaces here"
-  BIN=$BIN unshare --net --pid --fork --kill-child --mount-proc "$BATS_TEST_DIRNAME/worker/postfix.sh" 3>&-
+  mkdir -p "$BATS_TEST_TMPDIR/partial"
+  apt-get install -y -q --download-only --no-install-recommends -o Debug::NoLocking=1 \
+    -o Dir::Cache::archives="$BATS_TEST_TMPDIR" postfix
+  DEBS=$BATS_TEST_TMPDIR BIN=$BIN unshare --net --pid --fork --kill-child --mount-proc "$BATS_TEST_DIRNAME/worker/postfix.sh" 3>&-
 }

@@ -4,6 +4,16 @@ set -euo pipefail
 here=$(dirname "$0")
 ip link set lo up
 mount -t tmpfs -o mode=755 none /mnt # Postfix's user must be able to reach its folders
+if [ ! -f /usr/share/postfix/main.cf.debian ]; then # installed in overlays, so that the machine gets no mail server
+  mount -t tmpfs none /run
+  for folder in etc usr var; do
+    mkdir -p "/mnt/overlay/$folder"/{upper,work}
+    mount -t overlay -o "lowerdir=/$folder,upperdir=/mnt/overlay/$folder/upper,workdir=/mnt/overlay/$folder/work" none "/$folder"
+  done
+  debconf-set-selections <<<'postfix postfix/main_mailer_type select No configuration'
+  DEBIAN_FRONTEND=noninteractive dpkg --install --force-conflicts --force-overwrite "${DEBS:?}"/*.deb
+  make-ssl-cert generate-default-snakeoil --force-overwrite
+fi
 export MAIL_CONFIG=/mnt/etc
 mkdir "$MAIL_CONFIG" /mnt/queue
 cat /usr/share/postfix/main.cf.debian /usr/share/postfix/main.cf.tls >"$MAIL_CONFIG/main.cf"
