@@ -224,27 +224,42 @@ static void test_resources__two_tickets_fill_one_class (void **state)
     assert_ok (world_call (w, METHOD_NUMBER_CATALOG_CLOSE, &desk,
         &(struct closure_request){.provider = hotel,
             .has_offers = true,
-            .offers = &places,
+            .offers = &child,
             .offers_count = 1,
             .starts_ms = second_at (TUESDAY, 18) * 1000,
             .ends_ms = second_at (TUESDAY, 19) * 1000}));
     assert_int_equal (world_reservation (w, &parent).state, RESERVE_STATE_CANCELLED);
     assert_int_equal (world_bucket (w, &courts, half_at (TUESDAY, 18)).free, 2);
+    assert_ok (book_unit (&bob, world_item (&courts, half_at (TUESDAY, 18), 1, 1), BYTES_LITERAL ("1"), &id));
+    struct id senior = drawing_on (&places, 60);
+    assert_refused (try_book (&senior, hour_at (TUESDAY, 18), 1, &id), REFUSED, "DAY_CLOSED");
+    assert_ok (PATCH (places, .has_state = true, .state = OFFER_STATE_PAUSED));
+    assert_int_equal (world_bucket (w, &courts, half_at (TUESDAY + 7, 18)).free, 2);
 }
 
 static void test_resources__no_quota_gets_round_a_resource (void **state)
 {
     (void) state;
-    struct id lesson = venue (OFFER_KIND_SPORT, 30, 1), stock = venue (OFFER_KIND_SPORT, 30, 1);
-    struct id cheap = drawing_on (&courts, 30), middle = drawing_on (&stock, 30);
-    assert_refused (take (&lesson, "1"), INVALID, "BAD_RESOURCE");
-    assert_refused (take_with (&courts, "", (struct resource_use){.after_minutes = 30}), INVALID, "BAD_RESOURCE");
-    assert_ok (take (&lesson, "3"));
-    assert_refused (add_units (&courts, "3"), INVALID, "BAD_UNIT");
-    assert_ok (PATCH (cheap, .has_quota = true, .quota = middle));
-    assert_refused (take (&stock, "S"), INVALID, "BAD_RESOURCE");
-    assert_ok (take (&lesson, "1"));
-    assert_refused (PATCH (cheap, .has_quota = true, .quota = courts), INVALID, "BAD_RESOURCE");
+    struct id lesson = venue (OFFER_KIND_SPORT, 30, 1), stock = venue (OFFER_KIND_SPORT, 30, 1),
+              middle = drawing_on (&stock, 30);
+    struct id rooms = venue (OFFER_KIND_ROOM, 1440, 1), house = venue (OFFER_KIND_ROOM, 1440, 1);
+    assert_refused (PATCH (lesson, .has_quota = true, .quota = courts), INVALID, "BAD_QUOTA");
+    assert_refused (PATCH (lesson, .has_quota = true, .quota = middle), INVALID, "BAD_QUOTA");
+    assert_refused (PATCH (stock, .has_quota = true, .quota = lesson), INVALID, "BAD_QUOTA");
+    assert_refused (PATCH (house, .has_quota = true, .quota = stock), INVALID, "BAD_QUOTA");
+    assert_refused (PATCH (stock, .has_slot_minutes = true, .slot_minutes = 15, .has_first_bucket = true,
+                        .has_last_bucket = true, .last_bucket = 9),
+        INVALID, "BAD_QUOTA");
+    assert_refused (add_units (&stock, "3"), INVALID, "BAD_UNIT");
+    assert_ok (take_with (&stock, "S", (struct resource_use){.after_minutes = 30}));
+    assert_refused (world_call (w, METHOD_NUMBER_CATALOG_ADJUST_CAPACITY, &admin,
+                        &(struct adjust_capacity_request){.offer = stock, .capacity = 2}),
+        INVALID, "BAD_RESOURCE");
+    assert_ok (add_units (&rooms, "A"));
+    (void) drawing_on (&rooms, 1440);
+    assert_refused (take (&house, "A"), INVALID, "BAD_RESOURCE");
+    assert_ok (take (&house, "B"));
+    assert_refused (add_units (&rooms, "B"), INVALID, "BAD_UNIT");
 }
 
 static void test_resources__joined_tables_are_resources (void **state)
@@ -266,6 +281,18 @@ static void test_resources__joined_tables_are_resources (void **state)
     four.first = half_at (TUESDAY, 18);
     assert_ok (world_reserve (w, &alice, RESERVE_MODE_BOOK, &four, 1, &id));
     assert_refused (try_book (&corner, hour_at (TUESDAY, 17), 1, &id), REFUSED, "SOLD_OUT");
+    struct closure_reply closed;
+    assert_ok (world_call (w, METHOD_NUMBER_CATALOG_CLOSE, &desk,
+        &(struct closure_request){.provider = hotel,
+            .has_offers = true,
+            .offers = &window,
+            .offers_count = 1,
+            .starts_ms = second_at (TUESDAY, 18) * 1000,
+            .ends_ms = second_at (TUESDAY, 22) * 1000}));
+    world_reply (w, &closure_reply_type, &closed);
+    assert_int_equal (closed.kept, 1);
+    four.first = half_at (TUESDAY, 20);
+    assert_refused (world_reserve (w, &alice, RESERVE_MODE_BOOK, &four, 1, &id), REFUSED, "SOLD_OUT");
 }
 
 static void test_resources__bad_settings_are_refused (void **state)

@@ -1,6 +1,7 @@
 /* catalog.AdjustCapacity: of all buckets, or of a run of them. */
 #include "node/services/catalog/catalog.h"
 
+#include "node/services/catalog/catalog_use.h"
 #include "schemas/runtime/assert.h"
 
 bool catalog_check_units (struct service_call *call, const struct offer *offer, uint64_t capacity)
@@ -54,7 +55,8 @@ void catalog_adjust_capacity_apply (struct service_call *call)
     const struct adjust_capacity_request *request = call->request;
     struct offer offer;
     if (!catalog_offer_open (call, &request->offer, 0, &offer) ||
-        !catalog_check_units (call, &offer, request->capacity))
+        !catalog_check_units (call, &offer, request->capacity) ||
+        !catalog_use_allows_capacity (call, &offer, request->capacity))
         return;
     if (request->has_count && !request->has_first) {
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",

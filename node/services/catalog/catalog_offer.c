@@ -328,7 +328,8 @@ void catalog_offer_replace (struct service_call *call, const struct put_offer_re
     if (!catalog_seating_plan_offer (call, &offer, exists ? &present : NULL, &seating))
         return;
     struct catalog_use use = {0};
-    if (!catalog_use_plan (call, &offer, exists ? &present : NULL, &use))
+    if (!catalog_quota_plan (call, &offer, exists ? &present : NULL) ||
+        !catalog_use_plan (call, &offer, exists ? &present : NULL, &use))
         return;
     struct contact_metadata metadata = {0};
     if (!plan_metadata (call, request, &metadata))

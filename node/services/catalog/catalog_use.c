@@ -85,6 +85,16 @@ static bool refuse (struct service_call *call, const char *problem)
     return false;
 }
 
+bool catalog_use_allows_capacity (struct service_call *call, const struct offer *offer, uint64_t capacity)
+{
+    struct offer changed = *offer;
+    changed.capacity = capacity;
+    const char *problem = resource_use_separates (&offer->use) ? use_problem (call, &changed) : NULL;
+    if (problem != NULL)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RESOURCE", problem, "capacity");
+    return problem == NULL;
+}
+
 static bool has_same_use (struct service_call *call, const struct offer *a, const struct offer *b)
 {
     return a->has_use == b->has_use && (!a->has_use || bytes_equal (service_encode (call, &resource_use_type, &a->use),
@@ -119,11 +129,8 @@ static const char *quota_problem (struct service_call *call, const struct offer 
     uint32_t number;
     offer_head_make (offer, &head);
     bool is_quota = taken_as_quota (links, &offer->offer);
-    if (offer->has_use && offer->has_quota) {
-        const struct offer_head quota = offer_head_of (call, &offer->quota);
-        if (is_quota || !id_is_zero (&quota.quota))
-            return "resources do not pass through two quotas; let all these offers draw on the same one";
-    }
+    if (offer->has_use && offer->has_quota && is_quota)
+        return "resources do not pass through two quotas; let all these offers draw on the same one";
     for (size_t i = 0; i < offer->use.resources_count; i++)
         if (units_locate (call, &offer->provider, offer->use.resources[i], &owner, &number) &&
             taken_as_quota (links, &owner))

@@ -25,6 +25,18 @@ bool catalog_use_plan (
 /* After the offer has been stored. */
 void catalog_use_commit (struct service_call *call, const struct offer *offer, const struct catalog_use *plan);
 
+/* False after refusing a capacity at which the offer cannot keep its buffers. */
+bool catalog_use_allows_capacity (struct service_call *call, const struct offer *offer, uint64_t capacity);
+
+/* ---- catalog_quota.c */
+
+/* Why that quota would not keep the offer from being sold twice; NULL if it would. */
+const char *catalog_quota_problem (
+    struct service_call *call, const struct offer_head *head, const struct offer_head *quota);
+
+/* Gives the offer the closures of a new quota. False after refusing a change that brings such a problem (BAD_QUOTA). */
+bool catalog_quota_plan (struct service_call *call, struct offer *offer, const struct offer *present);
+
 /* ---- catalog_clash.c */
 
 /* The provider's reservations that may not be past, followed by all prepared parts. False after refusing. */

@@ -2,7 +2,7 @@
 #include "node/services/catalog/catalog.h"
 
 #include "node/services/base/rights.h"
-#include "node/services/inventory/units/resource.h"
+#include "node/services/catalog/catalog_use.h"
 
 static bool charges (const struct sale_terms *terms)
 {
@@ -37,7 +37,8 @@ static bool misses_opening_hours (struct service_call *call, const struct offer 
 {
     struct provider provider;
     return offer->bucket_kind == BUCKET_KIND_HOUR && !offer->policy.has_opening_hours &&
-           catalog_provider_load (call, &offer->provider, &provider) && provider.opening.times_count > 0;
+           offer->use.sessions_count == 0 && catalog_provider_load (call, &offer->provider, &provider) &&
+           provider.opening.times_count > 0;
 }
 
 static bool is_booked_by_time (const struct offer_head *head)
@@ -66,6 +67,14 @@ static bool shares_no_calendar (struct service_call *call, const struct offer *o
            service_list (call, &(struct service_page){.limit = 1}, &siblings, false, find_sibling, &head).len > 0;
 }
 
+static const char *quota_problem (struct service_call *call, const struct offer *offer)
+{
+    if (!offer->has_quota)
+        return NULL;
+    const struct offer_head head = offer_head_of (call, &offer->offer), quota = offer_head_of (call, &offer->quota);
+    return catalog_quota_problem (call, &head, &quota);
+}
+
 static void warn (struct offer *offer, const char *field, const char *message)
 {
     offer->has_warnings = true;
@@ -77,14 +86,18 @@ void catalog_warnings_show (struct service_call *call, struct offer *offer)
 {
     bool idle_terms = has_idle_terms (offer), always_open = misses_opening_hours (call, offer);
     bool apart = shares_no_calendar (call, offer);
-    if ((!idle_terms && !always_open && !apart) || !rights_may (call, &offer->provider, RIGHT_MANAGE))
+    const char *bad_quota = quota_problem (call, offer);
+    if ((!idle_terms && !always_open && !apart && bad_quota == NULL) ||
+        !rights_may (call, &offer->provider, RIGHT_MANAGE))
         return;
     offer->warnings = service_alloc (call, OFFER_WARNINGS_COUNT_MAX * sizeof *offer->warnings);
     if (idle_terms)
         warn (offer, "terms",
             "this offer costs nothing, and a deposit or fee is never more than the price, so guests pay none; give "
             "the offer a price, or remove them");
-    if (apart)
+    if (bad_quota != NULL)
+        warn (offer, "quota", bad_quota);
+    else if (apart)
         warn (offer, "use",
             "this offer shares no calendar with your others, so they can all be booked for the same time; give offers "
             "of the same band or hall the same resource");

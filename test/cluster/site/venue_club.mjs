@@ -211,6 +211,27 @@ task ("V5: close all courts for rain, see who is affected, and refund them witho
   await button (page, "18:00, Court 2, £16.00").waitFor ();
 });
 
+task ("V6: a second kind of ticket shares the places of a class", async () => {
+  const club = await tennisClub (), owner = await club.staff ("/settings/offers"), monday = daysTo (1);
+  await press (owner, "New class");
+  await enter (owner, { Name: "Beginners", Places: "8", "Price per place and hour": "10", "Court 2": true });
+  await press (owner, "Add class");
+  await follow (owner, "Sessions");
+  await enter (owner, { Name: "Child", "Price per place and hour": "5" });
+  await checkPage (owner, "venue-ticket-new");
+  await press (owner, "Add ticket");
+  await see (owner, "Beginners: Child is now among your offers.");
+  const page = await club.guest (on (monday));
+  await button (card (page, "Beginners: Child"), /18:00 8 places left/).click ();
+  await enter (page, { Places: "3" });
+  await bookChoice (page, "£15.00");
+  await page.goto (club.path + on (monday));
+  await page.getByRole ("button", { name: /18:00 5 places left/ }).nth (1).waitFor ();
+  await owner.goto (`/staff/${club.id}/diary?day=${inDays (monday)}`);
+  await see (owner, "Shares the places of Beginners");
+  await checkPage (owner, "venue-diary-tickets");
+});
+
 task ("V6: a class has eight places and takes a court", async () => {
   const club = await tennisClub (), owner = await club.staff ("/settings/offers"), monday = daysTo (1);
   await press (owner, "New class");

@@ -8,6 +8,7 @@
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/catalog/catalog.h"
 #include "node/services/inventory/units/resource.h"
+#include "node/services/inventory/units/units_join.h"
 #include "node/services/inventory/stock/days.h"
 #include "node/services/inventory/stock/schedule.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
@@ -70,27 +71,35 @@ static bool add_dependent (struct closing *closing, const struct id *offer)
     return true;
 }
 
-/* Adds the offers that cannot take place without a named one. False if they are too many. */
+/* Whether the user needs what is closed. The offers of a quota with a use are one thing, and close together. */
+static bool depends_on (
+    struct service_call *call, const struct resource_user *user, const struct resource_side *closed, bool is_named)
+{
+    const struct offer_head head = offer_head_of (call, &user->offer);
+    return taken_by_both (&head, &closed->head) != NULL ||
+           (is_named && closed->use.sessions_count == 0 && resource_use_needs (call, &user->use, closed));
+}
+
+/* Adds the offers that cannot take place without a closed one. False if they are too many. */
 static bool add_dependents (struct service_call *call, struct closing *closing)
 {
-    size_t named = closing->offers_count;
+    const struct closure_request *request = closing->request;
+    size_t count = closing->offers_count;
     struct resource_users users;
-    if (!closing->request->has_offers)
-        return true;
-    resource_users_load (call, &closing->request->provider, &users);
-    closing->reply.dependents = closing->offers + named;
-    for (size_t i = 0; i < named; i++) {
+    resource_users_load (call, &request->provider, &users);
+    closing->reply.dependents = closing->offers + count;
+    for (size_t i = 0; i < count; i++) {
         struct resource_side closed = {
             offer_head_of (call, &closing->offers[i]), resource_use_of (&users, &closing->offers[i])};
-        for (size_t k = 0; k < users.users_count && closed.use.sessions_count == 0; k++)
-            if (resource_use_needs (call, &users.users[k].use, &closed) &&
+        for (size_t k = 0; k < users.users_count; k++)
+            if (depends_on (call, &users.users[k], &closed, request->has_offers) &&
                 !add_dependent (closing, &users.users[k].offer))
                 return false;
     }
-    for (const struct quota_link *link = taken_quota_links (call, &closing->request->provider); link != NULL;
+    for (const struct quota_link *link = taken_quota_links (call, &request->provider); link != NULL;
          link = link->next) {
         const struct offer_head head = offer_head_of (call, &link->offer);
-        if (is_among (closing->offers, named, &link->quota) && calendar_bucket_s (&head) > 0 &&
+        if (is_among (closing->offers, count, &link->quota) && calendar_bucket_s (&head) > 0 &&
             !add_dependent (closing, &link->offer))
             return false;
     }
@@ -165,13 +174,32 @@ static bool open_offers (struct service_call *call, struct closing *closing)
 
 /* ---- the bookings */
 
+/* Whether the item has a unit of a closed offer, by an upgrade or as one of its joined tables. */
+static bool borrows_unit (struct service_call *call, const struct closing *closing, const struct id *reservation,
+    const struct reserve_item *item)
+{
+    size_t mark = call->arena->used;
+    struct unit_booking booking;
+    bool borrows = false;
+    units_booking_load (call, reservation, &booking);
+    for (size_t i = 0; i < booking.stays_count && !borrows; i++) {
+        const struct unit_stay *stay = &booking.stays[i];
+        borrows = id_equal (&units_join_lead (&booking, stay)->offer, &item->offer) &&
+                  stay->begin < reserve_item_end (item) && item->first < stay->end &&
+                  is_among (closing->offers, closing->offers_count, &stay->places[stay->places_count - 1].offer);
+    }
+    call->arena->used = mark;
+    return borrows;
+}
+
 /* When the item begins; UINT64_MAX if the closure does not concern it. */
 static uint64_t start_within (
     struct service_call *call, const struct closing *closing, const struct reservation *booked, size_t i)
 {
     const struct reserve_item *item = &booked->items[i];
     if (booked->state > RESERVE_STATE_CONFIRMED || reserve_stage_is_over (reserve_item_stage (booked, i)) ||
-        !is_among (closing->offers, closing->offers_count, &item->offer))
+        !(is_among (closing->offers, closing->offers_count, &item->offer) ||
+            borrows_unit (call, closing, &booked->reservation, item)))
         return UINT64_MAX;
     struct offer_head head = offer_head_of (call, &item->offer);
     struct offer offer = {0};
@@ -237,7 +265,8 @@ static void plan_booking (struct service_call *call, const struct closing *closi
                 rest->items[rest->items_count++] = reserve_item_copy (booked->items, i);
             continue;
         }
-        kept = kept || reserve_item_stage (booked, i) == RESERVE_STAGE_CHECKED_IN;
+        kept = kept || reserve_item_stage (booked, i) == RESERVE_STAGE_CHECKED_IN ||
+               !is_among (closing->offers, closing->offers_count, &item->offer);
         if (row->count == 0)
             *row = (struct closure_booking){.reservation = booked->reservation,
                 .offer = item->offer,

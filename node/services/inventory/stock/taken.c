@@ -26,35 +26,39 @@ uint8_t taken_state (struct service_call *call, const struct offer_head *head)
     return offer_head_of (call, &head->quota).state;
 }
 
-struct link_scan {
-    struct service_call *call;
-    struct quota_link *links;
+#define BATCH_OFFERS 256
+
+struct batch {
+    size_t count;
+    struct id offers[BATCH_OFFERS];
 };
 
-static bool add_link (void *argument, struct bytes key, struct bytes value)
+static bool add_offer (void *argument, struct bytes key, struct bytes value)
 {
-    struct link_scan *scan = argument;
-    struct quota_link link = {.next = scan->links};
+    struct batch *batch = argument;
     (void) value;
-    memcpy (link.offer.b, key.data + key.len - ID_SIZE, ID_SIZE);
-    scan->links = service_clone (scan->call, &link, 1, 0, sizeof link);
-    return true;
+    batch->count += key_read_id (key, 1 + ID_SIZE, &batch->offers[batch->count]);
+    return batch->count < BATCH_OFFERS;
 }
 
 const struct quota_link *taken_quota_links (struct service_call *call, const struct id *provider)
 {
-    struct link_scan scan = {.call = call};
+    struct quota_link *links = NULL;
     struct key from = key_entity (TABLE_PROVIDER_OFFER, provider), to = from;
     key_after_prefix (&to);
-    state_scan (call->state, key_of (&from), key_of (&to), false, add_link, &scan);
-    for (struct quota_link **at = &scan.links; *at != NULL;) {
-        (*at)->quota = offer_head_of (call, &(*at)->offer).quota;
-        if (id_is_zero (&(*at)->quota))
-            *at = (*at)->next;
-        else
-            at = &(*at)->next;
+    for (struct batch batch;;) {
+        batch.count = 0;
+        state_scan (call->state, key_of (&from), key_of (&to), false, add_offer, &batch);
+        for (size_t i = 0; i < batch.count; i++) {
+            const struct offer_head head = offer_head_of (call, &batch.offers[i]);
+            if (!id_is_zero (&head.quota))
+                links = service_clone (call, &(struct quota_link){links, head.offer, head.quota}, 1, 0, sizeof *links);
+        }
+        if (batch.count < BATCH_OFFERS)
+            return links;
+        from = key_pair (TABLE_PROVIDER_OFFER, provider, &batch.offers[BATCH_OFFERS - 1]);
+        key_after_prefix (&from);
     }
-    return scan.links;
 }
 
 bool taken_as_quota (const struct quota_link *links, const struct id *offer)

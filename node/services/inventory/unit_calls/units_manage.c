@@ -155,7 +155,7 @@ static bool check_not_quota (struct service_call *call, const struct offer_head 
     struct resource_users users;
     resource_users_load (call, &head->provider, &users);
     const struct resource_use own = resource_use_of (&users, &head->offer);
-    bool needed = resource_use_separates (&own);
+    bool needed = resource_use_separates (&own) || (resource_needs_unit (head) && !units_offer_has_some (call, head));
     for (size_t i = 0; i < request->units_count; i++)
         for (size_t k = 0; k < users.users_count && !needed; k++)
             needed = resource_use_names (&users.users[k].use, request->units[i].name);

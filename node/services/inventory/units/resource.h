@@ -25,8 +25,8 @@
 #define RESOURCE_EACH (UINT32_MAX - 1) /* each unit is its own rival, because it has buffers */
 
 #define RESOURCE_QUOTA_UNITS_PROBLEM                                                                                   \
-    "a booking through a quota has no named unit, so the units of a quota can have no buffers and cannot be taken by " \
-    "name; give the whole quota a resource instead"
+    "a booking through a quota gets none of its named units, so one could be sold twice; use a rate plan or a "        \
+    "resource in place of the quota"
 
 struct resource_side {
     struct offer_head head;
@@ -69,6 +69,12 @@ struct resources *resources_open (
 
 /* Whether it matters which unit a booking has. A booking through a quota has none. `self` may be NULL. */
 bool resources_need_units (const struct resources *self);
+
+/* The same by the kind of offer: customers choose courts, and parties join tables, but rooms can just be counted. */
+static inline bool resource_needs_unit (const struct offer_head *head)
+{
+    return head->kind != OFFER_KIND_ROOM && calendar_bucket_s (head) > 0;
+}
 
 /* Whether the offer's own bookings keep a distance from each other. */
 static inline bool resource_use_separates (const struct resource_use *use)

@@ -186,14 +186,14 @@ static void add_unnamed_blocks (const struct survey *survey)
 struct range resource_session (
     struct service_call *call, const struct offer *offer, const struct time_zone *zone, size_t session, uint64_t day)
 {
-    if (offer->state != OFFER_STATE_OPEN || !schedule_begins_on (&offer->use.sessions[session], day))
+    if (offer->kind == OFFER_KIND_QUOTA || !schedule_begins_on (&offer->use.sessions[session], day))
         return (struct range){0};
     size_t mark = call->arena->used;
     struct offer_head head;
     meter_charge (SESSION_WORK);
     offer_head_make (offer, &head);
     struct range buckets = schedule_buckets (&offer->use.sessions[session], &head, zone, day);
-    bool takes_place = buckets.begin < buckets.end &&
+    bool takes_place = buckets.begin < buckets.end && taken_state (call, &head) == OFFER_STATE_OPEN &&
                        offer_has_range (&head, buckets.begin, buckets.end - buckets.begin) &&
                        schedule_closure (offer, schedule_seconds (&head, zone, buckets)) == NULL &&
                        !days_get (days_reader_new (call, offer), day).closed;

@@ -2,6 +2,7 @@
 #include "node/services/inventory/units/units_join.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/inventory/stock/schedule.h"
 #include "schemas/runtime/assert.h"
 
 #define NO_STAY SIZE_MAX
@@ -193,12 +194,25 @@ static void seat_at (struct units_change *change, size_t index, const struct joi
     units_join_set (change, edit, index, tables, edit->after.stays[index].begin);
 }
 
+static bool is_closed (struct service_call *call, const struct offer_head *head, const struct unit_stay *stay)
+{
+    size_t mark = call->arena->used;
+    struct key key = key_entity (TABLE_OFFER, &head->offer);
+    struct offer offer;
+    bool closed = (head->features & OFFER_HAS_RESTRICTIONS) != 0 && service_load (call, &key, &offer_type, &offer) &&
+                  schedule_closure (&offer,
+                      (struct range){calendar_start_s (head, stay->begin), calendar_start_s (head, stay->end)}) != NULL;
+    call->arena->used = mark;
+    return closed;
+}
+
 /* Tables are lent only while their offer has some for sale, so that a capacity of 0 closes them. */
 static bool is_on_sale (struct units_change *change, const struct joined_tables *tables, const struct unit_stay *stay)
 {
     for (size_t i = 0; i < tables->tables_count; i++) {
         const struct offer_head *head = &units_board_of (change, &tables->tables[i].offer)->head;
-        if (!offer_has_range (head, stay->begin, stay->end - stay->begin))
+        if (!offer_has_range (head, stay->begin, stay->end - stay->begin) ||
+            (!id_equal (&head->offer, &stay->offer) && is_closed (change->call, head, stay)))
             return false;
         for (uint64_t at = stay->begin; at < stay->end; at += COUNTER_PAGE_BUCKETS) {
             struct counter_bucket buckets[COUNTER_PAGE_BUCKETS];

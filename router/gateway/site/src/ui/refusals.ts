@@ -52,9 +52,11 @@ const wordings: Partial<Record<string, (problem: Problem) => string>> = {
   STALE_VERSION: () => t("Somebody else has just changed this. Check it and try again."),
   SOLD_OUT: soldOut,
   RESOURCE_CLASH: ({ at = "" }) =>
-    t("Two bookings or sessions would overlap on {date}. Move or cancel one first.", {
-      date: formatDay(at.slice(0, 10)),
-    }),
+    /^\d*$/.test(at) // an offer that was not created has no dates
+      ? t("A booking or another class needs that space at one of these times.")
+      : t("Two bookings or sessions would overlap on {date}. Move or cancel one first.", {
+          date: formatDay(at.slice(0, 10)),
+        }),
   TOO_SHORT: problem => t("The minimum length of a booking is {limit}. Choose a longer one.", limit(problem)),
   STAY_TOO_LONG: problem => t("The maximum length of a booking is {limit}. Choose a shorter one.", limit(problem)),
   DAY_CLOSED: problem =>

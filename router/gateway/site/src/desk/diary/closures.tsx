@@ -5,7 +5,7 @@ import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer, Provider, Schemas } from "@/api/types";
 import { dotted } from "@/guest/shared/items";
-import { addDays, clockOf, daysBetween, timeAt, today } from "@/lib/dates";
+import { addDays, clockOf, timeAt, today } from "@/lib/dates";
 import { sentences, t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
@@ -154,7 +154,7 @@ export function CloseDialog({ offers, day, onClose }: { offers: Offer[]; day: st
             onChange={first =>
               change({
                 first,
-                last: addDays(first, daysBetween(draft.first, draft.last)),
+                last: draft.last === draft.first || draft.last < first ? first : draft.last,
                 start: draft.start === start ? "" : draft.start,
               })
             }

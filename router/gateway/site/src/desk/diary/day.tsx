@@ -31,8 +31,11 @@ function hoursOf(provider: Provider, day: string, entries: Entry[]) {
     .filter(hour => overlaps(hour, whole) && shown.some(period => overlaps(hour, period)));
 }
 
+/** All tickets of a class are in its column. */
+const isTicketOf = (ticket: Offer, offer: Offer) => hasSessions(offer) && ticket.quota === offer.id;
+
 const isIn = (entry: Entry, { offer, unit }: Column) =>
-  unit ? entry.units.includes(unit) : entry.offer.id === offer.id;
+  unit ? entry.units.includes(unit) : entry.offer.id === offer.id || isTicketOf(entry.offer, offer);
 
 /** An entry of another offer that takes the same resource. A class takes it once, however many have booked. */
 const reaches = (entry: Entry, { offer, unit }: Column) =>
@@ -57,7 +60,9 @@ export function DiaryDay({
 }) {
   const provider = useProvider();
   const entries = entriesOn(nearby, day, provider);
+  const isTicket = (ticket: Offer) => offers.some(offer => isTicketOf(ticket, offer));
   const columns = offers
+    .filter(offer => !isTicket(offer))
     .filter(offer => stepMinutes(offer) && (!hasSessions(offer) || entries.some(entry => entry.offer.id === offer.id)))
     .flatMap((offer): Column[] =>
       offer.units
@@ -69,7 +74,8 @@ export function DiaryDay({
   const cell = (column: Column, hour: (typeof hours)[number]) => {
     const here = nearby.filter(
       entry =>
-        (isIn(entry, column) || reaches(entry, column)) && overlaps(timesOf(entry, entry.offer, provider.zone), hour),
+        (isIn(entry, column) || (reaches(entry, column) && !isTicket(entry.offer))) &&
+        overlaps(timesOf(entry, entry.offer, provider.zone), hour),
     );
     const isClosed = column.offer.closures?.some(closure =>
       overlaps(hour, { from: closure.starts_at, to: closure.ends_at }),

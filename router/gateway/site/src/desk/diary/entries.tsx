@@ -46,14 +46,16 @@ function entriesOf(booking: Booking): Entry[] {
 
 async function readSessions(offer: Offer, days: string[]): Promise<Entry[]> {
   const { sessions } = await read("/v1/offers/{id}/sessions", { id: offer.id, day: days[0] ?? "", days: days.length });
-  const quota = offer.quota ? await read("/v1/offers/{id}", { id: offer.quota }) : offer;
-  const places = Math.min(offer.capacity, quota.capacity);
+  const quota = offer.quota ? await read("/v1/offers/{id}", { id: offer.quota }) : undefined;
+  const places = quota
+    ? t("Shares the places of {name}", { name: quota.name })
+    : counted(offer.capacity, nouns.place());
   return sessions.map(({ starts_at, ends_at, displaced }) => ({
     offer,
     from: starts_at,
     to: ends_at,
     title: offer.name,
-    details: displaced ? t("Not taking place: its space is booked or blocked") : counted(places, nouns.place()),
+    details: displaced ? t("Not taking place: its space is booked or blocked") : places,
     units: [],
     displaced,
   }));

@@ -4,11 +4,13 @@ import { read } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
+import { hasSessions } from "@/guest/shared/items";
 import { t } from "@/lib/i18n";
 import { NumberField, TextField, useDraft } from "@/ui/fields";
 import { pick, saveOffer } from "../parts/patch";
 import { FormSection, Section } from "../parts/section";
 import { DayPeriodField, ResourcesField, SessionsField } from "./fields";
+import { NewTicket } from "./new-ticket";
 
 function OwnCalendar({ offer }: { offer: Offer }) {
   const { draft, change, bind } = useDraft(
@@ -86,4 +88,11 @@ function QuotaCalendar({ id }: { id: string }) {
 }
 
 export const CalendarTab = ({ offer }: { offer: Offer }) =>
-  offer.quota ? <QuotaCalendar id={offer.quota} /> : <OwnCalendar offer={offer} />;
+  offer.quota ? (
+    <QuotaCalendar id={offer.quota} />
+  ) : (
+    <>
+      <OwnCalendar offer={offer} />
+      {hasSessions(offer) && offer.kind !== "quota" && <NewTicket offer={offer} />}
+    </>
+  );
