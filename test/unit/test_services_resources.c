@@ -231,6 +231,7 @@ static void test_resources__two_tickets_fill_one_class (void **state)
     assert_int_equal (world_reservation (w, &parent).state, RESERVE_STATE_CANCELLED);
     assert_int_equal (world_bucket (w, &courts, half_at (TUESDAY, 18)).free, 2);
     assert_ok (book_unit (&bob, world_item (&courts, half_at (TUESDAY, 18), 1, 1), BYTES_LITERAL ("1"), &id));
+    assert_ok (block (&courts, "1", half_at (TUESDAY + 14, 0), 48));
     struct id senior = drawing_on (&places, 60);
     assert_refused (try_book (&senior, hour_at (TUESDAY, 18), 1, &id), REFUSED, "DAY_CLOSED");
     assert_ok (PATCH (places, .has_state = true, .state = OFFER_STATE_PAUSED));

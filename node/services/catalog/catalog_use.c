@@ -168,7 +168,7 @@ static bool check_heirs (struct service_call *call, const struct offer *offer, c
                     .has_field = true, .field = BYTES_LITERAL ("use"), .has_offer = true, .offer = heir.offer});
             return false;
         }
-        if (!catalog_clash_check (call, &heir, NULL, &plan->coming, true))
+        if (!catalog_clash_check (call, &heir, NULL, &plan->coming, false))
             return false;
     }
     return true;
@@ -233,7 +233,8 @@ bool catalog_use_plan (
         return refuse (call, problem);
     return plan_users (call, offer, plan) &&
            (present == NULL || catalog_clash_list (call, &offer->provider, "use", &plan->coming)) &&
-           catalog_clash_check (call, offer, plan->links, &plan->coming, true) && check_heirs (call, offer, plan);
+           catalog_clash_check (call, offer, plan->links, &plan->coming, !offer->has_quota) &&
+           check_heirs (call, offer, plan);
 }
 
 void catalog_use_commit (struct service_call *call, const struct offer *offer, const struct catalog_use *plan)

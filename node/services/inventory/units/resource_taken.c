@@ -186,7 +186,7 @@ static void add_unnamed_blocks (const struct survey *survey)
 struct range resource_session (
     struct service_call *call, const struct offer *offer, const struct time_zone *zone, size_t session, uint64_t day)
 {
-    if (offer->kind == OFFER_KIND_QUOTA || !schedule_begins_on (&offer->use.sessions[session], day))
+    if (!schedule_begins_on (&offer->use.sessions[session], day))
         return (struct range){0};
     size_t mark = call->arena->used;
     struct offer_head head;
