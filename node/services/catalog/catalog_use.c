@@ -151,9 +151,47 @@ static bool load_heir (
     return changes;
 }
 
-/* False after refusing. */
+_Static_assert(RESOURCE_USERS_USERS_COUNT_MAX <= 64, "a bit for each user");
+
+static uint64_t user_bit (const struct resource_users *users, const struct id *offer)
+{
+    for (size_t i = 0; i < users->users_count; i++)
+        if (id_equal (&users->users[i].offer, offer))
+            return UINT64_C (1) << i;
+    return 0;
+}
+
+/* The users of which a reservation has an item or a unit. One that is being changed across shards may get any. */
+static uint64_t users_of (struct service_call *call, const struct resource_users *users, const struct id *id)
+{
+    size_t mark = call->arena->used;
+    struct key prepared = key_entity (TABLE_PREPARED, id), stored = key_entity (TABLE_RESERVATION, id);
+    struct reservation booked;
+    struct unit_booking units;
+    uint64_t bits = 0;
+    if (service_exists (call, &prepared) || !service_load (call, &stored, &reservation_type, &booked))
+        return UINT64_MAX;
+    for (size_t i = 0; i < booked.items_count; i++)
+        bits |= user_bit (users, &booked.items[i].offer);
+    units_booking_load (call, id, &units);
+    for (size_t i = 0; i < units.stays_count; i++)
+        for (size_t k = 0; k < units.stays[i].places_count; k++)
+            bits |= user_bit (users, &units.stays[i].places[k].offer);
+    call->arena->used = mark;
+    return bits;
+}
+
+/* False after refusing. Each offer looks only at its own reservations, so that many offers cost no more than one. */
 static bool check_heirs (struct service_call *call, const struct offer *offer, const struct catalog_use *plan)
 {
+    if (!taken_as_quota (plan->links, &offer->offer))
+        return true;
+    struct resource_users users = plan->users;
+    if (!offer->has_use) /* they are leaving the list */
+        resource_users_load (call, &offer->provider, &users);
+    uint64_t *bits = service_alloc (call, plan->coming.count * sizeof *bits);
+    for (size_t i = 0; i < plan->coming.count; i++)
+        bits[i] = users_of (call, &users, &plan->coming.ids[i]);
     size_t mark = call->arena->used;
     for (const struct quota_link *link = plan->links; link != NULL; link = link->next, call->arena->used = mark) {
         struct offer heir;
@@ -168,7 +206,11 @@ static bool check_heirs (struct service_call *call, const struct offer *offer, c
                     .has_field = true, .field = BYTES_LITERAL ("use"), .has_offer = true, .offer = heir.offer});
             return false;
         }
-        if (!catalog_clash_check (call, &heir, NULL, &plan->coming, false))
+        struct reserve_ids own = {.ids = service_alloc (call, plan->coming.count * sizeof *own.ids)};
+        for (uint64_t i = 0, bit = user_bit (&users, &heir.offer); i < plan->coming.count; i++)
+            if ((bits[i] & bit) != 0)
+                own.ids[own.count++] = plan->coming.ids[i];
+        if (!catalog_clash_check (call, &heir, NULL, &own, false))
             return false;
     }
     return true;

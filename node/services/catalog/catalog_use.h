@@ -18,7 +18,8 @@ struct catalog_use {
     const struct resources *before; /* the rivals that it had, or NULL */
 };
 
-/* Gives the offer the use of its quota, if it has one. `present` is NULL for a new offer. False after refusing: BAD_RESOURCE, RESOURCE_CLASH or TOO_MANY. */
+/* Gives the offer the use of its quota, if it has one. `present` is NULL for a new offer.
+ * False after refusing: BAD_RESOURCE, RESOURCE_CLASH or TOO_MANY. */
 bool catalog_use_plan (
     struct service_call *call, struct offer *offer, const struct offer *present, struct catalog_use *plan);
 
@@ -46,7 +47,8 @@ bool catalog_clash_list (
 /* What one of these needs. */
 void catalog_clash_demand (struct service_call *call, const struct id *reservation, struct units_demand *demand);
 
-/* False after refusing (RESOURCE_CLASH) an offer whose coming bookings or sessions overlap what its rivals use. `links` is needed where the offers that draw on it have no use yet. */
+/* False after refusing (RESOURCE_CLASH) an offer whose coming bookings or sessions overlap what its rivals use.
+ * `links` is needed where the offers that draw on it have no use yet. */
 bool catalog_clash_check (struct service_call *call, const struct offer *offer, const struct quota_link *links,
     const struct reserve_ids *coming, bool with_sessions);
 
