@@ -234,6 +234,10 @@ static void test_resources__two_tickets_fill_one_class (void **state)
     assert_ok (block (&courts, "1", half_at (TUESDAY + 14, 0), 48));
     struct id senior = drawing_on (&places, 60);
     assert_refused (try_book (&senior, hour_at (TUESDAY, 18), 1, &id), REFUSED, "DAY_CLOSED");
+    assert_ok (world_call (w, METHOD_NUMBER_CATALOG_SET_DAYS, &admin,
+        &(struct set_days_request){.offer = places, .first_day = TUESDAY + 21, .has_closed = true, .closed = true}));
+    assert_refused (try_book (&child, hour_at (TUESDAY + 21, 18), 1, &id), REFUSED, "DAY_CLOSED");
+    assert_int_equal (world_bucket (w, &courts, half_at (TUESDAY + 21, 18)).free, 2);
     assert_ok (PATCH (places, .has_state = true, .state = OFFER_STATE_PAUSED));
     assert_int_equal (world_bucket (w, &courts, half_at (TUESDAY + 7, 18)).free, 2);
 }

@@ -17,7 +17,7 @@
 #define SKIPPED_DAYS_MAX 32    /* restricted days that one round passes over */
 
 struct restrictions {
-    struct days_reader *days;
+    struct days_reader *days, *class_days;
     struct offer_head head;
     struct offer offer; /* only its policy, sessions, closures and group rules */
     struct group_customer customer;
@@ -68,6 +68,7 @@ static struct restrictions *open_for (
         .now_ms = call->time_ms,
         .last_set_day = offer.set_days.last_day};
     restrictions->days = days_reader_new (call, &offer);
+    restrictions->class_days = days_reader_of_class (call, &offer);
     restrictions->zone = days_zone (call, &head->provider);
     restrictions->today = zone_day (restrictions->zone, (int64_t) (call->time_ms / 1000));
     if (offer.group_rules_count > 0)
@@ -116,6 +117,7 @@ static const struct offer_closure *closure_in (const struct restrictions *restri
 static bool is_closed (struct restrictions *restrictions, uint64_t bucket)
 {
     return days_get (restrictions->days, day_of (restrictions, bucket)).closed ||
+           days_get (restrictions->class_days, day_of (restrictions, bucket)).closed ||
            closure_in (restrictions, bucket, 1) != NULL ||
            (restrictions->opening != NULL && hours_closes_date (restrictions->opening, bucket));
 }

@@ -67,6 +67,14 @@ struct days_reader *days_reader_new (struct service_call *call, const struct off
     return reader;
 }
 
+struct days_reader *days_reader_of_class (struct service_call *call, const struct offer *offer)
+{
+    struct key key = key_entity (TABLE_OFFER, &offer->quota);
+    struct offer quota;
+    bool is_ticket = offer->has_quota && offer->use.sessions_count > 0;
+    return is_ticket && service_load (call, &key, &offer_type, &quota) ? days_reader_new (call, &quota) : NULL;
+}
+
 struct offer_day days_get (struct days_reader *reader, uint64_t day)
 {
     if (reader == NULL || day < reader->span.first_day || day > reader->span.last_day)

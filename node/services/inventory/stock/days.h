@@ -21,6 +21,9 @@ struct days_reader;
 /* NULL when the offer has no day with values. */
 struct days_reader *days_reader_new (struct service_call *call, const struct offer *offer);
 
+/* For a ticket of a class: the days of that class, whose closed ones apply to it too. Otherwise NULL. */
+struct days_reader *days_reader_of_class (struct service_call *call, const struct offer *offer);
+
 /* The values that were set for the day. The reader may be NULL. */
 struct offer_day days_get (struct days_reader *reader, uint64_t day);
 

@@ -196,7 +196,8 @@ struct range resource_session (
     bool takes_place = buckets.begin < buckets.end && taken_state (call, &head) == OFFER_STATE_OPEN &&
                        offer_has_range (&head, buckets.begin, buckets.end - buckets.begin) &&
                        schedule_closure (offer, schedule_seconds (&head, zone, buckets)) == NULL &&
-                       !days_get (days_reader_new (call, offer), day).closed;
+                       !days_get (days_reader_new (call, offer), day).closed &&
+                       !days_get (days_reader_of_class (call, offer), day).closed;
     call->arena->used = mark;
     return takes_place ? buckets : (struct range){0};
 }
