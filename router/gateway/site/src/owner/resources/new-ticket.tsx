@@ -49,7 +49,7 @@ export function NewTicket({ offer }: { offer: Offer }) {
             currency={offer.currency}
             {...bind("price_minor")}
           />
-          <NumberField label={t("Most such tickets per session")} required min={1} {...bind("capacity")} />
+          <NumberField label={t("Maximum per session")} required min={1} {...bind("capacity")} />
         </div>
       </Form>
     </Section>
