@@ -192,6 +192,7 @@ static void turn (struct engine *engine)
     backup_images_step (upkeep);
     compare_step (upkeep);
     warm_step (upkeep);
+    shed_step (upkeep);
     down_step (engine);
     slow_tick (engine);
     turn_end_all (engine);

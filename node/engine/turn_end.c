@@ -243,6 +243,7 @@ static void end_turn (struct engine *engine, struct replica *replica)
     if (effects.leader_changed) {
         leader_changed (&engine->calls, replica, &effects);
         observer_leader_changed (&engine->observer, core, replica);
+        shed_leader_changed (upkeep, replica);
     }
     if (effects.applied_changed && replica->shard == 0)
         placement_record_applied (&engine->membership);

@@ -24,6 +24,10 @@
  * in advance nor keeps what a get has read, and evicts them first. */
 #define STATE_BULK_TAG 186
 
+/* The first bytes of the keys of history: stored outcomes, reservations and events. They take most of the memory, their
+ * keys grow with time, and a follower hardly reads them. */
+#define STATE_HISTORY_TAGS 2, 32, 96
+
 /* Returns false to stop the scan. The visitor must not put or delete. */
 typedef bool state_visit (void *argument, struct bytes key, struct bytes value);
 

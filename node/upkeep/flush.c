@@ -450,6 +450,7 @@ static void finish_replica (struct upkeep *upkeep, struct replica *replica, cons
 {
     struct core *core = upkeep->core;
     table_write_back_done (replica->table);
+    shed_begin (upkeep, replica);
     replica->written = store_batch_applied_index (batch);
     struct store_log_usage usage;
     store_log_usage (core->store, &usage);

@@ -120,6 +120,7 @@ struct upkeep {
 
     bool disk_held;           /* flusher.disk, by the reactor: while it takes a snapshot's chunk */
     uint64_t disk_refused_ms; /* when it last took none, for the flusher had the disk; 0: never */
+    bool shedding;            /* some replica may be */
     bool warming;             /* some replica's table comes into memory */
     uint32_t warm_next;       /* shard that is next ... */
     uint64_t warm_us;         /* ... and when */
@@ -167,6 +168,11 @@ void recounter_stop (struct upkeep *upkeep);
 
 /* warm.c */
 void warm_step (struct upkeep *upkeep);
+
+/* shed.c */
+void shed_begin (struct upkeep *upkeep, struct replica *replica);
+void shed_leader_changed (struct upkeep *upkeep, struct replica *replica);
+void shed_step (struct upkeep *upkeep);
 
 /* flush.c */
 /* So many shards are written back together, and into one file: all of them in four rounds, for whoever reads a range

@@ -34,6 +34,8 @@ void warm_step (struct upkeep *upkeep)
     }
     uint64_t begun_us = clock_us ();
     replica->warming = !replica->dead && !table_warm_step (replica->table, KEYS_A_TURN);
+    if (!replica->warming)
+        shed_begin (upkeep, replica);
     uint64_t ended_us = clock_us ();
     upkeep->warm_us =
         ended_us + (core->now_ms >= core->worked_ms + QUIET_MS ? PAUSE : PAUSE_BUSY) * (ended_us - begun_us);

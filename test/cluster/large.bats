@@ -19,8 +19,9 @@ read_later() { grep -q '"state is in memory"' "$CLUSTER/node-$1.log"; }
   cluster_use
   load_begin 64
   until_true 120 grows_past 35000
+  has_evicted_all() { [ "$(metric 1 evicted_bytes_total)" -gt $((16 * 1024 * 1024)) ]; }
+  until_true 120 has_evicted_all
   load_ends_well
-  [ "$(metric 1 evicted_bytes_total)" -gt $((16 * 1024 * 1024)) ]
   for node in 1 2 3; do cluster kill $node; done
   cluster up
   for node in 1 2 3; do until_true 30 read_later $node; done
@@ -29,6 +30,25 @@ read_later() { grep -q '"state is in memory"' "$CLUSTER/node-$1.log"; }
   goes_on 200
   load_ends_well
   verified 200
+}
+
+@test "followers free their history, and have it again when the leader dies" {
+  cluster_files 3 1
+  for node in 1 2 3; do printf 'limits\n    memory_mib = 64\n    flush_ms = 500\n' >>"$CLUSTER/node-$node.conf"; done
+  cluster up
+  cluster_use
+  load_begin 64
+  until_true 120 grows_past 15000
+  load_ends_well
+  # Sets `leader` to the one of these nodes that holds twice as much as each of the others.
+  one_holds_most() {
+    leader=$(for node in "$@"; do echo "$(metric "$node" state_bytes) $node"; done | sort -rn |
+      awk 'NR == 1 {most = $1; node = $2} NR == 2 && most > 2 * $1 {print node}' | grep .)
+  }
+  until_true 30 one_holds_most 1 2 3
+  cluster kill "$leader"
+  until_true 30 one_holds_most $((leader % 3 + 1)) $(((leader + 1) % 3 + 1))
+  verified 15000
 }
 
 # bats test_tags=long

@@ -170,7 +170,7 @@ static inline void write_back (struct world *world)
         assert_int_equal (table_write_back_begin (world->table, ++world->applied, 1), STATUS_OK);
         memcpy (world->frozen, world->rows, sizeof world->rows);
         world->frozen_applied = world->applied;
-        world->frozen_complete = table_complete (world->table);
+        world->frozen_complete = table_counted (world->table);
     } else if (world->batch == NULL) {
         assert_int_equal (table_write_back_begin (world->table, world->applied, 1), STATUS_FAILED_PRECONDITION);
         table_write_back_step (world->table, 1 + draw (world) % 40, &world->batch);

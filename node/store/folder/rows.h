@@ -2,7 +2,7 @@
  * leaves some out and says that all is well.
  *
  * Room: node/store/folder, private to node/store. Thread safety: any thread; written and saved by the flush thread.
- * A table that holds all of a state knows their number, and each write-back brings it along: what is then found for that very
+ * A table that has held all of a state knows their number, and each write-back brings it along: what is then found for that very
  * applied index is that many, or DATA_LOSS. Not known, and not checked: a state that is larger than the memory it may have,
  * and what an older release wrote back.
  * In files/rows (store.h), for each replica: shard u32 | replica u64 | generation u32 | applied index u64 | rows u64,

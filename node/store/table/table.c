@@ -118,6 +118,7 @@ struct tree_entry *table_remember (struct table *table, struct bytes key, struct
     entry->mark[0] = TABLE_CLEAN;
     entry->mark[1] = there ? TABLE_WARM : TABLE_WARM | TABLE_TOMBSTONE;
     table->rows += there;
+    table->shed_rows -= table->only_shed && there;
     table->changes++;
     table_count_bytes (table);
     return entry;
@@ -177,11 +178,19 @@ static bool get (void *context, struct bytes key, struct bytes *value)
     return true;
 }
 
+/* To keep count of its rows, a table has to know whether the key that it changes is one that it has shed. */
+static void recall (struct table *table, struct bytes key)
+{
+    if (table->only_shed && !table->failed && table_may_lack (table, key) && tree_find (table->tree, key) == NULL)
+        (void) table_ask (table, key);
+}
+
 static void put (void *context, struct bytes key, struct bytes value)
 {
     struct table *table = context;
     maitre_assert (key.len <= STATE_KEY_BYTES_MAX);
     maitre_assert (value.len <= STATE_VALUE_BYTES_MAX);
+    recall (table, key);
     bool made;
     struct tree_entry *entry = tree_insert (table->tree, key, value.len, &made);
     if (entry == NULL) {
@@ -203,6 +212,7 @@ static void discard (void *context, struct bytes key)
 {
     struct table *table = context;
     maitre_assert (key.len <= STATE_KEY_BYTES_MAX);
+    recall (table, key);
     struct tree_entry *entry = tree_find (table->tree, key);
     if (entry == NULL && !table_may_lack (table, key))
         return;
@@ -285,6 +295,11 @@ bool table_complete (const struct table *table)
     return table->complete;
 }
 
+bool table_counted (const struct table *table)
+{
+    return table->complete || table->only_shed;
+}
+
 bool table_failed (const struct table *table)
 {
     return table->failed;
@@ -334,8 +349,6 @@ static void check_entry (const struct table *table, const struct tree_entry *ent
         maitre_assert (entry->epoch < table->epoch);
         maitre_assert (buried || table_entry_there (entry));
     }
-    /* Without a store behind it, a complete table has no use for tombstones that nobody has to be told of. */
-    maitre_assert (table_entry_there (entry) || !table->complete || entry->mark[0] != TABLE_CLEAN);
 }
 
 static void check_lists (const struct table *table, struct listed listed)

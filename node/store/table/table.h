@@ -53,6 +53,7 @@ bool table_warm_step (struct table *table, size_t max);
 struct state *table_state (struct table *table);
 
 bool table_complete (const struct table *table);
+bool table_counted (const struct table *table); /* it knows how many rows the whole state has */
 bool table_failed (const struct table *table);
 bool table_damaged (const struct table *table);   /* failed, and by damage: not for want of memory or files */
 size_t table_entries (const struct table *table); /* entries in memory, tombstones included */
@@ -79,6 +80,13 @@ size_t table_evict (struct table *table, size_t bytes, size_t visit_max);
 
 /* The same for clean bulk rows alone (state.h), however recently they were used. O(1) in a table that has none. */
 size_t table_evict_bulk (struct table *table, size_t bytes, size_t visit_max);
+
+/* Frees the clean rows of history (state.h) in one pass, which looks at no more than `visit_max` entries a call. True when the
+ * pass is over. The table keeps count of its rows. Not during a step. */
+bool table_shed (struct table *table, size_t visit_max);
+
+/* Begins to warm a table that has shed rows. False if it has shed none. */
+bool table_warm_again (struct table *table);
 
 /* One hash over all (key, value) in key order: equal content, equal hash. Reads everything; for tests and audits.
  * *hash is valid unless the table failed. */

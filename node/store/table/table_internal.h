@@ -62,7 +62,12 @@ struct table {
     bool writing;
     uint64_t writing_index, written_index;
     size_t dirty_bytes;
-    uint64_t rows;                     /* keys in the tree that are there: all of the state, while it is complete */
+    uint64_t rows;      /* keys in the tree that are there: all of the state, while it is complete */
+    uint64_t shed_rows; /* the rest of the state, while `only_shed` */
+    bool only_shed;     /* it lacks no rows but those that it shed when it had them all */
+    bool has_shed;      /* since warming last began */
+    uint8_t shed_hand[STATE_KEY_BYTES_MAX]; /* table_shed continues at this key */
+    size_t shed_hand_len;
     uint64_t changes;                  /* entries that came or went: cursors of before are dead */
     size_t counted_bytes;              /* what the budget counts for this table */
     uint8_t hand[STATE_KEY_BYTES_MAX]; /* the eviction looks from this key on */

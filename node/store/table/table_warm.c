@@ -33,6 +33,17 @@ void table_warm_begin (struct table *table)
     go_to (table, UINT8_MAX);
 }
 
+bool table_warm_again (struct table *table)
+{
+    if (!table->has_shed || table->holes == NULL)
+        return false;
+    table->has_shed = false;
+    table->warming = true;
+    table->warm_quota = QUOTA_FIRST;
+    go_to (table, UINT8_MAX);
+    return true;
+}
+
 static bool is_wanted (const struct table *table, unsigned first)
 {
     return table->holes[first].there && !(first == STATE_BULK_TAG && table->bulk_in_store);
