@@ -79,13 +79,14 @@ void survives_write (
     const struct cluster_nodes *nodes = &membership->core->config.nodes;
     const struct placement *record = &membership->placement.record;
     bool alive[CLUSTER_NODES_MAX + 1] = {false};
-    uint32_t gone = 0, handicapped = 0, may = 0, members = 0;
+    uint32_t gone = 0, gone_count = 0, handicapped = 0, may = 0, members = 0;
     int any = tolerance (membership, handicaps, alive);
     for (uint32_t node = 1; node <= nodes->node_count; node++) {
         if (nodes->nodes[node - 1].left)
             continue;
         members++;
         bool counts = placement_member_state (record, node) != STANDING_JOINING;
+        gone_count += counts && !alive[node];
         gone = alive[node] || gone != 0 || !counts ? gone : node;
         handicapped = handicaps[node].until == NULL || handicapped != 0 || !counts ? handicapped : node;
     }
@@ -100,6 +101,8 @@ void survives_write (
         snprintf (text, SURVIVES_BYTES, "the loss of any %s", numbers[any < 3 ? any : 3]);
     else if (any < 0)
         snprintf (text, SURVIVES_BYTES, "nothing more, and some of it waits until node %u %s", gone, until);
+    else if (gone_count > 1)
+        snprintf (text, SURVIVES_BYTES, "no other loss while %u nodes are out of service", gone_count);
     else if (gone != 0)
         snprintf (text, SURVIVES_BYTES, "no other loss until node %u %s", gone, until);
     else if (record->has_running)

@@ -141,6 +141,7 @@ zoned() {
   kill -KILL "$(node_pid 1)" "$(node_pid 2)" "$(node_pid 3)"
   goes_on 200
   for node in 4 5 6 7 8 9; do until_true 30 status_has '.leaderless == 0 and .survives_zone == false' --node $node; done
+  until_true 30 status_has '.survives == "no other loss while 3 nodes are out of service"' --node 4
   maitre catalog list --all --json >/dev/null
   maitre auth api-key create later operator
   load_ends_well
