@@ -270,7 +270,7 @@ enum status store_disk_free (const struct store *store, uint64_t *free_bytes, ui
 uint64_t store_held_bytes (const struct store *store)
 {
     uint64_t bytes = 0;
-    int unknown = rocksdb_property_int (store->state.db, "rocksdb.estimate-live-data-size", &bytes);
+    int unknown = rocksdb_property_int (store->state.db, "rocksdb.live-sst-files-size", &bytes);
     return unknown != 0 ? 0 : bytes;
 }
 

@@ -131,7 +131,7 @@ WARN_UNUSED enum status store_incarnation_set (struct store *store, uint64_t inc
 /* Bytes that this process may still write to the folder's file system, and its size. INTERNAL. Any thread. */
 WARN_UNUSED enum status store_disk_free (const struct store *store, uint64_t *free_bytes, uint64_t *total_bytes);
 
-/* About how much state lies on the disk, without what is dropped and not cleared away yet. Any thread. */
+/* The size of the state's files, with old rows that compaction has not removed yet. Any thread. */
 uint64_t store_held_bytes (const struct store *store);
 
 /* The last turns that the folders of other nodes told of their logs, by node; 0: none. Kept without a sync, so a loss of power may
