@@ -61,6 +61,14 @@ def read(raw):
             "html": contents["text/html"], "links": page.links, "calendar": contents.get("text/calendar"), "files": files}
 
 
-for message in sys.stdin.buffer.read().split(b"\0"):
+def messages():
+    rest = b""
+    while chunk := sys.stdin.buffer.read1():
+        *whole, rest = (rest + chunk).split(b"\0")
+        yield from whole
+    yield rest
+
+
+for message in messages():
     if message:
-        print(json.dumps(read(message)))
+        print(json.dumps(read(message)), flush=True)

@@ -5,6 +5,7 @@ import { execFile } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
+import { jsonCall } from "../tools/coprocess.mjs";
 import { png } from "../gateway/pictures.mjs";
 import { newFactor } from "../gateway/totp.mjs";
 
@@ -16,14 +17,16 @@ const denials = ["NO_TOKEN", "ADMIN_ONLY", "OPERATORS_ONLY", "NOT_ALLOWED", "NOT
   "WRONG_ROLE", "NO_RESERVATION", "NO_ORDER", "NO_CONVERSATION", "NO_TASK", "NO_HOOK", "NO_LINK", "NO_CALENDAR", "NO_BOOKING", "NO_PAYMENT",
   "NO_INVOICE", "NO_SERIES", "NOT_APPROVED"];
 
-/** Calls as `maitre call` does: the answer, or the reason of the refusal. */
-const call = (token, method, request = {}) => new Promise (resolve => {
+const commandCall = (token, method, request) => new Promise (resolve => {
   const words = ["call", method, JSON.stringify (request), "--json", "--timeout", "30000"];
-  execFile (`${bin}/maitre`, words, { env: { ...process.env, MAITRE_TOKEN: token }, maxBuffer: 1 << 24 }, (_, out, errors) => {
-    const answer = JSON.parse (out || "{}");
-    resolve (answer.error ? { reason: answer.error.reason ?? answer.error.status, message: answer.error.message } : out ? { answer } : { reason: errors });
-  });
+  execFile (`${bin}/maitre`, words, { env: { ...process.env, MAITRE_TOKEN: token }, maxBuffer: 1 << 24 }, (_, out, errors) =>
+    resolve (out ? JSON.parse (out) : { error: { reason: errors } }));
 });
+/** The answer, or the reason of the refusal. */
+const call = async (token, method, request = {}, send = jsonCall) => {
+  const answer = await send (token, method, request);
+  return answer.error ? { reason: answer.error.reason ?? answer.error.status, message: answer.error.message } : { answer };
+};
 const good = async (token, method, request) => {
   const { answer, reason, message } = await call (token, method, request);
   assert.ok (answer, `${method} ${JSON.stringify (request)}: ${reason} ${message}`);
@@ -509,7 +512,8 @@ test ("everybody may do what the list says, and nothing else", async () => {
   const wrong = [];
   for (const [name, may, ask, { fine = [], sees = () => true } = {}] of walk)
     await Promise.all ([...everybody].map (async who => {
-      const { answer, reason, message } = await call (tokens[who], name, await ask (who));
+      const send = who === (may.at (-1) ?? "a") ? commandCall : jsonCall; // so that `maitre call` shows every reply too
+      const { answer, reason, message } = await call (tokens[who], name, await ask (who), send);
       const allowed = answer ? sees (answer) : fine.includes (reason);
       if (allowed !== may.includes (who) || (!answer && !fine.includes (reason) && !denials.includes (reason)))
         wrong.push (`${name} by ${who}: ${answer ? "allowed" : `${reason} ${message}`}`);

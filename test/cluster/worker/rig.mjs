@@ -5,22 +5,19 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { after } from "node:test";
+import { jsonCall } from "../tools/coprocess.mjs";
 
 const bin = process.env.BIN ?? "";
 export const admin = process.env.MAITRE_TOKEN ?? "";
 const patience = Number (process.env.MAITRED_PATIENCE ?? 1);
 
 /** @param {string} method @param {object} request @param {string} [token] @returns {Promise<any>} */
-export const ask = (method, request, token = process.env.MAITRE_TOKEN) => new Promise ((resolve, reject) => {
-  const words = ["call", method, JSON.stringify (request), "--json", "--timeout", "30000"];
-  execFile (`${bin}/maitre`, words, { env: { ...process.env, MAITRE_TOKEN: token } }, (_, out, errors) => {
-    const answer = JSON.parse (out || "{}");
-    if (answer.error || !out)
-      reject (new Error (`${method}: ${answer.error?.reason ?? ""} ${answer.error?.message ?? errors}`));
-    else
-      resolve (answer);
-  });
-});
+export async function ask (method, request, token = process.env.MAITRE_TOKEN) {
+  const answer = await jsonCall (token, method, request);
+  if (answer.error)
+    throw new Error (`${method}: ${answer.error.reason} ${answer.error.message}`);
+  return answer;
+}
 
 export const random = (/** @type {number} */ bytes) => randomBytes (bytes).toString ("hex");
 export const beside = (/** @type {string} */ id) => Date.now ().toString (16).padStart (12, "0") + id.slice (12, 20) + random (6);

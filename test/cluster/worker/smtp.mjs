@@ -5,12 +5,13 @@ import { readFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { createSecureContext, TLSSocket } from "node:tls";
 import { fileURLToPath } from "node:url";
+import { coprocess } from "../tools/coprocess.mjs";
 import { listen, random } from "./rig.mjs";
 
 /** @typedef {{name: string, from: string, to: string, reply_to: string | null, subject: string, id: string, text: string,
  *   html: string, links: string[], calendar: string | null, files: Record<string, string>, secure: boolean}} Mail */
 
-const parser = fileURLToPath (new URL ("../../support/mail_strict.py", import.meta.url));
+const parse = coprocess ("python3", fileURLToPath (new URL ("../../support/mail_strict.py", import.meta.url)));
 
 /** A self-signed certificate for 127.0.0.1. */
 export function certificate () {
@@ -33,12 +34,11 @@ export async function mailServer ({ tls, login, refuse, accept } = {}) {
     let to = "", read = "", state = "idle", known = !login;
     const say = (/** @type {string} */ line) => socket.write (`${line}\r\n`);
     /** @param {string} line */
-    function answer (line) {
+    async function answer (line) {
       const verb = line.split (" ")[0].toUpperCase ();
       if (state === "data") {
         state = "idle";
-        const input = `${line.replace (/^\./gm, "")}\r\n`;
-        mails.push ({ ...JSON.parse (execFileSync ("python3", [parser], { input }).toString ()), to, secure });
+        mails.push ({ ...await parse (`${line.replace (/^\./gm, "")}\r\n\0`), to, secure });
         return accept?.(to) ?? "250 2.0.0 kept";
       }
       if (state === "auth") {
@@ -72,7 +72,7 @@ export async function mailServer ({ tls, login, refuse, accept } = {}) {
           serve (new TLSSocket (socket, { isServer: true, secureContext }), true);
           return;
         }
-        Promise.resolve (answer (line)).then (say);
+        answer (line).then (say);
       }
     });
   }
