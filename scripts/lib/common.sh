@@ -11,7 +11,7 @@ CHAOS_PROGRAMS=(maitred maitre test/chaos/chaos_nemesis test/chaos/chaos_load te
   test/chaos/chaos_report)
 # What may be there without being a package.
 command -v npm >/dev/null || TEST_PACKAGES+=(nodejs npm)
-command -v chromium >/dev/null || TEST_PACKAGES+=(chromium)
+[ -n "${CHROMIUM:-}" ] || TEST_PACKAGES+=(chromium-headless-shell)
 TEST_PACKAGES+=(python3-requests python3-pytest)
 
 say() { printf '%s\n' "$*" >&2; }
@@ -37,6 +37,7 @@ package_provided() {
   case $1 in
     libsnappy-dev|libzstd-dev|libbz2-dev|libgflags-dev) ;; # only for linking Debian's static RocksDB
     python3-*) python3 -c "import ${1#python3-}" 2>/dev/null ;;
+    chromium-headless-shell) command -v "$1" || command -v chromium ;;
     pyflakes3) command -v pyflakes3 || command -v pyflakes ;;
     *) if [ -n "${package_header[$1]:-}" ]; then has_header "${package_header[$1]}"; else command -v "${package_program[$1]:-$1}"; fi ;;
   esac >/dev/null
@@ -190,8 +191,11 @@ process_start() { sed -E 's/^.*\) ([^ ]+ ){19}([0-9]+) .*/\2/' "/proc/$1/stat" 2
 # is_gone PID: no such process, or nothing of it but a zombie that nobody has collected yet. While the first thread is one
 # already, others may still be on their way out, and hold files, locks and ports.
 is_gone() {
-  [ "$(sed -E 's/^.*\) (.).*/\1/' "/proc/${1:-none}/stat" 2>/dev/null || echo Z)" = Z ] || return 1
-  [ "$(find "/proc/${1:-none}/task" -mindepth 1 -maxdepth 1 2>/dev/null | wc -l)" -le 1 ]
+  local stat="" threads
+  read -r stat 2>/dev/null <"/proc/${1:-none}/stat" || return 0
+  [[ ${stat##*) } == Z* ]] || return 1
+  threads=("/proc/$1/task"/*)
+  [ ${#threads[@]} -le 1 ]
 }
 
 # data_bytes FILE: its size, of a write-ahead file without the zeros that are written ahead (1 where it has nothing else).
