@@ -10,7 +10,7 @@ const require = createRequire (`${BIN}/npm/`);
 const address = pathToFileURL (process.argv[2]).href;
 const browser = await require ("playwright-core").chromium.launch ({
   executablePath: CHROMIUM ??
-    execFileSync ("sh", ["-c", "command -v chromium || command -v google-chrome"], { encoding: "utf8" }).trim (),
+    execFileSync ("sh", ["-c", "command -v chromium-headless-shell || command -v chromium || command -v google-chrome"], { encoding: "utf8" }).trim (),
   args: ["--disable-gpu", "--no-first-run", "--disable-background-networking", "--disable-component-update"],
 });
 try {

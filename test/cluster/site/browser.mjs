@@ -20,7 +20,7 @@ let launched, visitors = [];
 export function browser () {
   launched ??= require ("playwright-core").chromium.launch ({
     executablePath: process.env.CHROMIUM ??
-      execFileSync ("sh", ["-c", "command -v chromium || command -v google-chrome"], { encoding: "utf8" }).trim (),
+      execFileSync ("sh", ["-c", "command -v chromium-headless-shell || command -v chromium || command -v google-chrome"], { encoding: "utf8" }).trim (),
     args: ["--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
       "--disable-component-update", "--disable-sync"],
   });
