@@ -35,9 +35,9 @@ lint_javascript() {
 }
 
 # lint_types BUILD: the site by its tsconfig.json. Any other TypeScript outside test/, and the worker's JavaScript with
-# its JSDoc types, as programs for Node.js.
+# its JSDoc types, as programs for Node.js. TypeScript 7 is much faster; eslint and the generators still need the API of 5.
 lint_types() {
-  local tsc=$1/npm/node_modules/.bin/tsc status=0
+  local tsc=$1/npm/node_modules/typescript-native/bin/tsc status=0
   site_types "$1" || status=1
   { lint_files '[cm]?ts|tsx' | sed -E '/^(test|router\/gateway\/site)\//d'; lint_files '[cm]?js' | sed '/^router\/worker\//!d'; } |
     xargs -r -d '\n' "$tsc" --noEmit --strict --skipLibCheck --target es2022 --module nodenext --jsx preserve \

@@ -13,17 +13,26 @@ manual_build() {
     node "$2/manual.mjs" "$1" "$2/node_modules" && echo "$sources" >"$2/manual-sources"
 }
 
+# site_bundle PACKAGES [--check]: builds PACKAGES/bundle. Without --check, only if one of its sources has changed.
+site_bundle() {
+  local source=$PWD/router/gateway/site sources
+  sources=$(find -L "$source" client/manual -name node_modules -prune -o -type f -printf '%p %s %T@\n' | cksum)
+  [ $# = 1 ] && [ -d "$1/bundle" ] && [ "$sources" = "$(cat "$1/bundle-sources" 2>/dev/null)" ] && return
+  rm -rf "$1/bundle" "$1/bundle-sources"
+  "$1/node_modules/.bin/esbuild" "$source/tools/build.ts" --bundle --platform=node --format=esm \
+    --packages=external --log-level=warning --outfile="$1/build.mjs" &&
+    node "$1/build.mjs" "$source" "$1/node_modules" "$1/bundle" "${@:2}" && echo "$sources" >"$1/bundle-sources"
+}
+
 # site_build BUILD [--check]: bundles the site into BUILD/site. Gateways that serve that folder may be running.
 site_build() (
   local source=$PWD/router/gateway/site bin packages
   bin=$(realpath "$1") && packages=$bin/npm-site
   npm_install "$source" "$packages" && exec {lock}>"$packages/lock" && flock "$lock" || exit 1
   rm -rf "$bin/site.new"
-  "$packages/node_modules/.bin/esbuild" "$source/tools/build.ts" --bundle --platform=node --format=esm \
-    --packages=external --log-level=warning --outfile="$packages/build.mjs" &&
-    node "$packages/build.mjs" "$source" "$packages/node_modules" "$bin/site.new" "${@:2}"
+  site_bundle "$packages" "${@:2}"
   local status=$?
-  [ -f "$bin/site.new/index.html" ] || exit 1
+  [ -f "$packages/bundle/index.html" ] && cp -r "$packages/bundle" "$bin/site.new" || exit 1
   manual_build "$bin" "$packages" || status=1
   cp -r "$bin/manual" "$bin/site.new/help" || exit 1
   diff -rq "$bin/site.new" "$bin/site" >/dev/null 2>&1 || { rm -rf "$bin/site" && mv "$bin/site.new" "$bin/site"; } || exit 1
@@ -49,7 +58,7 @@ site_types() (
     "$tools/.bin/openapi-typescript" openapi.new --default-non-nullable false -o openapi.d.ts >/dev/null &&
       mv openapi.new openapi.json || exit 1
   fi
-  "$tools/.bin/tsc" -p . &&
-    "$tools/.bin/tsc" --noEmit --strict --skipLibCheck --preserveSymlinks --target es2022 --module nodenext \
+  "$tools/typescript-native/bin/tsc" -p . &&
+    "$tools/typescript-native/bin/tsc" --ignoreConfig --noEmit --strict --skipLibCheck --preserveSymlinks --target es2022 --module nodenext \
       --allowImportingTsExtensions --typeRoots "$tools/@types" --types node tools/*.ts tools/manual/*.ts
 )

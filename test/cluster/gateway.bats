@@ -89,7 +89,7 @@ need_tools() {
   cp "$BATS_TEST_DIRNAME/gateway/generated.ts" "$tools/book/"
   cd "$tools"
   node_modules/.bin/openapi-ts -i "$MAITRE_URL/openapi.json" -o book/client --silent 3>&-
-  node_modules/.bin/tsc --noEmit --strict --skipLibCheck --target es2022 --module esnext --moduleResolution bundler \
+  node_modules/typescript/bin/tsc --noEmit --strict --skipLibCheck --target es2022 --module esnext --moduleResolution bundler \
     --types node book/generated.ts 3>&-
   node_modules/.bin/esbuild book/generated.ts --bundle --platform=node --format=esm --outfile=book/book.mjs --log-level=error 3>&-
   run node book/book.mjs "$provider"
