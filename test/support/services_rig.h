@@ -18,11 +18,7 @@ static inline void rig_init (struct world *rig, uint32_t shard)
 
 static inline void rig_check (struct world *rig)
 {
-    char drift[200];
-    if (!machine_check (&rig->config, &rig->state, drift, sizeof drift)) {
-        fprintf (stderr, "services_check: %s\n", drift);
-        abort ();
-    }
+    world_check_state (&rig->config, &rig->state);
 }
 
 static inline struct id rig_id (struct world *rig, uint32_t hash)

@@ -55,6 +55,19 @@ static inline struct bytes world_group (unsigned shard)
     return BYTES_LITERAL ("");
 }
 
+/* Like machine_check, but it keeps its memory: AddressSanitizer takes longer to allocate that than the check takes. */
+static inline void world_check_state (const struct services_config *config, struct state *state)
+{
+    static uint8_t memory[SERVICES_CHECK_ARENA_BYTES];
+    struct arena arena;
+    char drift[200];
+    arena_init (&arena, memory, sizeof memory);
+    if (!machine_rules (state)->check (config, state, &arena, drift, sizeof drift)) {
+        fprintf (stderr, "services_check: %s\n", drift);
+        abort ();
+    }
+}
+
 /* Under these rules; world_raise goes on to higher ones. */
 static inline void world_init_under (struct world *w, uint64_t rules)
 {
@@ -170,11 +183,7 @@ static inline enum status world_apply_payload (struct world *w, struct bytes pay
         world_apply_twin (w, payload);
     if (w->unchecked || status != STATUS_OK)
         return status;
-    char drift[200];
-    if (!machine_check (&w->config, &w->state, drift, sizeof drift)) {
-        fprintf (stderr, "services_check: %s\n", drift);
-        abort ();
-    }
+    world_check_state (&w->config, &w->state);
     if (!due && (w->reply.status != STATUS_OK || w->reply.replayed))
         maitre_assert (before == world_entities_hash (w));
     return status;
