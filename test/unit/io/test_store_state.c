@@ -456,6 +456,34 @@ static void test_store_state__a_damaged_block_is_never_served (void **state)
     fixture_remove (dir);
 }
 
+static void test_store_state__its_size_counts_files_whose_keys_overlap (void **state)
+{
+    (void) state;
+    char dir[FIXTURE_PATH_MAX], key[32];
+    uint8_t value[1000];
+    uint64_t noise = 1, written = 0;
+    struct fixture_recovered recovered = {0};
+    fixture_dir (dir);
+    struct store *store = open_founded (dir, &recovered);
+    for (unsigned file = 1; file <= 3; file++) {
+        struct store_batch *batch = store_batch_new (1, 7, 0, file, 1);
+        for (unsigned row = 0; row < 500; row++) {
+            for (size_t i = 0; i < sizeof value; i++) {
+                noise = noise * UINT64_C (6364136223846793005) + 1;
+                value[i] = (uint8_t) (noise >> 56);
+            }
+            snprintf (key, sizeof key, "%03u-%u", row, file);
+            assert_int_equal (store_batch_put (batch, bytes_text (key), bytes_of (value, sizeof value)), STATUS_OK);
+            written += sizeof value;
+        }
+        write_one (store, batch);
+    }
+    assert_in_range (store_held_bytes (store), written, written * 11 / 10);
+    store_close (&store);
+    fixture_recovered_close (&recovered);
+    fixture_remove (dir);
+}
+
 int main (int argc, char **argv)
 {
     if (argc == 3 && strcmp (argv[1], "write") == 0) {
@@ -474,6 +502,7 @@ int main (int argc, char **argv)
         cmocka_unit_test (test_store_state__an_interrupted_import_leaves_the_old_state_live),
         cmocka_unit_test (test_store_state__sweep_takes_removed_replicas_alone),
         cmocka_unit_test (test_store_state__a_damaged_block_is_never_served),
+        cmocka_unit_test (test_store_state__its_size_counts_files_whose_keys_overlap),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }
