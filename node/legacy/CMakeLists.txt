@@ -7,6 +7,6 @@ if(CMAKE_C_COMPILER_ID STREQUAL "GNU") # clang drops the renamings of symbols.h 
 else()
   target_compile_options(legacy PRIVATE -include ${CMAKE_CURRENT_SOURCE_DIR}/symbols.h)
 endif()
-target_compile_options(legacy PRIVATE -w $<IF:$<CONFIG:Quick>,-O0,-O1>)
+target_compile_options(legacy PRIVATE -w $<IF:$<OR:$<CONFIG:Quick>,$<BOOL:${MAITRED_SHORT_TESTS}>>,-O0,-O1>)
 set_target_properties(legacy PROPERTIES INTERPROCEDURAL_OPTIMIZATION OFF)
 target_link_libraries(legacy PUBLIC runtime PkgConfig::UTF8PROC)
