@@ -97,7 +97,7 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT MAITRED_SANITIZE)
   endif()
 endif()
 
-include_directories(${PROJECT_SOURCE_DIR})
+include_directories(${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}) # the second has the generated code
 include_directories(SYSTEM ${PROJECT_SOURCE_DIR}/client/include)
 
 # maitred_room(NAME [DEPS room-or-library ...]): every *.c of the current folder becomes the static library NAME.

@@ -8,8 +8,10 @@ pkg_check_modules(LIBCBOR REQUIRED IMPORTED_TARGET GLOBAL libcbor>=0.8)
 
 cmake_path(SET root NORMALIZE ${CMAKE_CURRENT_SOURCE_DIR}/../..)
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
-file(GLOB schema_sources CONFIGURE_DEPENDS ${root}/schemas/runtime/*.c ${root}/schemas/generated/*.c
-  ${root}/schemas/formats/*.c)
+set(generated ${PROJECT_BINARY_DIR}/schemas/generated)
+file(GLOB schema_sources CONFIGURE_DEPENDS ${root}/schemas/runtime/*.c ${root}/schemas/formats/*.c)
+file(GLOB tables ${generated}/*.c)
+list(APPEND schema_sources ${tables})
 list(FILTER schema_sources EXCLUDE REGEX "/web\\.c$") # the gateway's table
 set(object_targets maitre_objects)
 if(COMMAND maitred_room AND CMAKE_BUILD_TYPE STREQUAL "Quick" AND NOT MAITRED_TESTS) # compile them only once
@@ -25,13 +27,14 @@ if(NOT COMMAND maitred_room) # all that it needs, whatever the project around it
     C_VISIBILITY_PRESET hidden UNITY_BUILD OFF)
   target_compile_definitions(maitre_objects PRIVATE _GNU_SOURCE)
   target_compile_options(maitre_objects PRIVATE -fno-strict-aliasing -w) # that project's warnings are for its own code
-  target_include_directories(maitre_objects PRIVATE ${root} ${root}/client/include)
+  target_include_directories(maitre_objects PRIVATE ${root} ${root}/client/include ${PROJECT_BINARY_DIR})
 endif()
 
 # Made with the schemas' other C code, but for users: apart from what is this repository's own.
-file(GLOB parts CONFIGURE_DEPENDS RELATIVE ${root}/schemas/generated ${root}/schemas/generated/maitred/*.h)
+file(GLOB parts RELATIVE ${generated} ${generated}/maitred/*.h)
+file(MAKE_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/include/maitred)
 foreach(header maitred.h ${parts})
-  configure_file(${root}/schemas/generated/${header} ${CMAKE_CURRENT_BINARY_DIR}/include/${header} COPYONLY)
+  file(COPY_FILE ${generated}/${header} ${CMAKE_CURRENT_BINARY_DIR}/include/${header} ONLY_IF_DIFFERENT)
 endforeach()
 
 add_library(maitre SHARED ${objects})
@@ -80,9 +83,9 @@ install(FILES maitre-config.cmake ${CMAKE_CURRENT_BINARY_DIR}/maitre-config-vers
   DESTINATION ${package} COMPONENT development)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/maitre.pc DESTINATION ${CMAKE_INSTALL_LIBDIR}/pkgconfig COMPONENT development)
 file(GLOB headers CONFIGURE_DEPENDS ${root}/client/include/*.h)
-install(FILES ${headers} ${root}/schemas/generated/maitred.h
+install(FILES ${headers} ${generated}/maitred.h
   DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT development)
-install(DIRECTORY ${root}/schemas/generated/maitred DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT development)
+install(DIRECTORY ${generated}/maitred DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT development)
 install(CODE "
   if(CMAKE_INSTALL_COMPONENT) # else everything is installed anyway
     foreach(part library development tools)

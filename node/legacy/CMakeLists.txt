@@ -1,9 +1,17 @@
 # Frozen code: no warnings and no link-time optimisation. It runs only during an upgrade, so it is optimised little.
+file(GLOB schemas ${CMAKE_CURRENT_SOURCE_DIR}/schemas/*.cddl)
+maitred_generate(node/legacy/schemas OPTIONS --frozen legacy_ node/legacy/schemas SCHEMAS ${schemas})
+file(GLOB tables ${CMAKE_CURRENT_BINARY_DIR}/schemas/*.c)
+file(GLOB headers ${CMAKE_CURRENT_BINARY_DIR}/schemas/*.h)
+maitred_digest(digest ${tables} ${headers})
+if(NOT digest STREQUAL "26782ec3d2830cec31b858399cd7729edeb94b7120f79d13a736eac8412c73f6")
+  message(FATAL_ERROR "The frozen tables have changed, and now have the digest ${digest}. See node/legacy/README.md.")
+endif()
+
 file(GLOB_RECURSE sources ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
-add_library(legacy STATIC ${sources})
+add_library(legacy STATIC ${sources} ${tables})
 if(CMAKE_C_COMPILER_ID STREQUAL "GNU") # clang drops the renamings of symbols.h from a precompiled header
-  file(GLOB schemas ${CMAKE_CURRENT_SOURCE_DIR}/schemas/*.h)
-  target_precompile_headers(legacy PRIVATE symbols.h ${schemas})
+  target_precompile_headers(legacy PRIVATE symbols.h ${headers})
 else()
   target_compile_options(legacy PRIVATE -include ${CMAKE_CURRENT_SOURCE_DIR}/symbols.h)
 endif()

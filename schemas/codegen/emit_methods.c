@@ -4,11 +4,6 @@
 
 #include "schemas/codegen/model.h"
 
-static const char *banner (void)
-{
-    return "/* Made by maitred_codegen from all CDDL files. Do not edit: change those files, build codegen_run. */\n";
-}
-
 static unsigned long long wide (uint64_t value)
 {
     return (unsigned long long) value;
@@ -16,14 +11,16 @@ static unsigned long long wide (uint64_t value)
 
 void emit_methods_header (const struct model *model, struct text *out)
 {
-    text_add (out, "%s", banner ());
-    text_add (out, "#ifndef MAITRED_SCHEMAS_GENERATED_METHODS_H\n#define MAITRED_SCHEMAS_GENERATED_METHODS_H\n\n");
+    emit_header_start (model, "methods", out);
+    emit_prefix (model, "methods", out);
+    emit_prefix (model, "method_by_name", out);
+    emit_prefix (model, "method_by_number", out);
     text_add (out, "#include \"schemas/runtime/method.h\"\n");
     for (size_t s = 0; s < model->sources_count; s++) {
         for (size_t i = 0; i < model->methods_count; i++) {
             const struct method_rule *method = &model->methods[i]->method;
             if (method->request->source == &model->sources[s] || method->reply->source == &model->sources[s]) {
-                text_add (out, "#include \"schemas/generated/%s.h\"\n", model->sources[s].stem);
+                text_add (out, "#include \"%s/%s.h\"\n", model->folder, model->sources[s].stem);
                 break;
             }
         }
@@ -80,7 +77,7 @@ static int compare_names (const void *a, const void *b)
 
 void emit_methods_source (const struct model *model, struct text *out)
 {
-    text_add (out, "%s#include \"schemas/generated/methods.h\"\n\n", banner ());
+    text_add (out, GENERATED_BANNER "#include \"%s/methods.h\"\n\n", model->folder);
     if (model->methods_count == 0) {
         text_add (out, "const struct method *method_by_name (struct bytes name)\n{\n    (void) name;\n"
                        "    return NULL;\n}\n\nconst struct method *method_by_number (uint64_t number)\n{\n"
@@ -113,10 +110,8 @@ void emit_methods_source (const struct model *model, struct text *out)
 
 void emit_schema_header (const struct model *model, struct text *out)
 {
-    (void) model;
-    text_add (out, "%s", banner ());
-    text_add (out, "#ifndef MAITRED_SCHEMAS_GENERATED_SCHEMA_TEXT_H\n"
-                   "#define MAITRED_SCHEMAS_GENERATED_SCHEMA_TEXT_H\n\n#include \"schemas/runtime/codec.h\"\n\n"
+    emit_header_start (model, "schema_text", out);
+    text_add (out, "#include \"schemas/runtime/codec.h\"\n\n"
                    "/* Every CDDL file, one after another, without comments. */\nextern const char schema_text[];\n"
                    "extern const size_t schema_text_len;\n\n"
                    "/* Every map, by ascending name. */\nextern const struct codec_type *const codec_types[];\n"
@@ -168,9 +163,9 @@ static int compare_rules (const void *a, const void *b)
 
 void emit_schema_source (const struct model *model, struct text *out)
 {
-    text_add (out, "%s#include \"schemas/generated/schema_text.h\"\n\n", banner ());
+    text_add (out, GENERATED_BANNER "#include \"%s/schema_text.h\"\n\n", model->folder);
     for (size_t i = 0; i < model->sources_count; i++)
-        text_add (out, "#include \"schemas/generated/%s.h\"\n", model->sources[i].stem);
+        text_add (out, "#include \"%s/%s.h\"\n", model->folder, model->sources[i].stem);
     text_add (out, "\n/* C17 promises 4095 characters of literal; gcc and clang have no such limit. */\n"
                    "#pragma GCC diagnostic ignored \"-Woverlength-strings\"\n\nconst char schema_text[] =\n");
     for (size_t i = 0; i < model->sources_count; i++) {

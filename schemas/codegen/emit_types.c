@@ -3,8 +3,6 @@
 
 #include "schemas/codegen/model.h"
 
-#define BANNER "/* Made by maitred_codegen from schemas/%s.cddl. Do not edit: change that file, build codegen_run. */\n"
-
 static unsigned long long wide (uint64_t value)
 {
     return (unsigned long long) value;
@@ -189,21 +187,34 @@ static void add_includes (const struct model *model, const struct source *source
             }
         }
         if (used)
-            text_add (out, "#include \"schemas/generated/%s.h\"\n", other->stem);
+            text_add (out, "#include \"%s/%s.h\"\n", model->folder, other->stem);
     }
+}
+
+void emit_header_start (const struct model *model, const char *stem, struct text *out)
+{
+    const char *guard = name_upper (gen_format ("maitred_%sschemas_%s_h", model->prefix ? model->prefix : "", stem));
+    text_add (out, GENERATED_BANNER "#ifndef %s\n#define %s\n\n", guard, guard);
+}
+
+void emit_prefix (const struct model *model, const char *symbol, struct text *out)
+{
+    if (model->prefix != NULL)
+        text_add (out, "#pragma redefine_extname %s %s%s\n", symbol, model->prefix, symbol);
 }
 
 void emit_types_header (const struct model *model, const struct source *source, struct text *out)
 {
-    text_add (out, BANNER, source->stem);
-    text_add (out, "#ifndef MAITRED_SCHEMAS_GENERATED_%s_H\n", name_upper (source->stem));
-    text_add (out, "#define MAITRED_SCHEMAS_GENERATED_%s_H\n\n", name_upper (source->stem));
+    emit_header_start (model, source->stem, out);
     text_add (out, "#include \"schemas/runtime/codec.h\"\n");
     add_includes (model, source, out);
     text_add (out, "\n");
     for (size_t i = 0; i < model->rules_count; i++) {
-        if (model->rules[i]->source == source && model->rules[i]->kind == RULE_ALIAS)
-            add_bounds (model->rules[i], out);
+        const struct rule *rule = model->rules[i];
+        if (rule->source == source && rule->kind == RULE_ALIAS)
+            add_bounds (rule, out);
+        else if (rule->source == source && (rule->kind == RULE_ENUM || rule->kind == RULE_MAP))
+            emit_prefix (model, gen_format ("%s_%s", rule->name_c, rule->kind == RULE_MAP ? "type" : "enum"), out);
     }
     for (size_t i = 0; i < model->rules_count; i++) {
         if (model->rules[i]->source == source && model->rules[i]->kind == RULE_ENUM)
@@ -292,8 +303,7 @@ static void add_table (const struct rule *rule, struct text *out)
 
 void emit_types_source (const struct model *model, const struct source *source, struct text *out)
 {
-    text_add (out, BANNER, source->stem);
-    text_add (out, "#include \"schemas/generated/%s.h\"\n", source->stem);
+    text_add (out, GENERATED_BANNER "#include \"%s/%s.h\"\n", model->folder, source->stem);
     for (size_t i = 0; i < model->rules_count; i++) {
         const struct rule *rule = model->rules[i];
         if (rule->source != source || rule->kind != RULE_ENUM)

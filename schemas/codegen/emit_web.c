@@ -3,11 +3,6 @@
 
 #include "schemas/codegen/model.h"
 
-static const char *banner (void)
-{
-    return "/* Made by maitred_codegen from all CDDL files. Do not edit: change those files, build codegen_run. */\n";
-}
-
 static size_t count_routes (const struct model *model)
 {
     size_t count = 0;
@@ -18,11 +13,8 @@ static size_t count_routes (const struct model *model)
 
 void emit_web_header (const struct model *model, struct text *out)
 {
-    text_add (out, "%s", banner ());
-    text_add (out,
-        "#ifndef MAITRED_SCHEMAS_GENERATED_WEB_H\n#define MAITRED_SCHEMAS_GENERATED_WEB_H\n\n"
-        "#include \"schemas/runtime/web.h\"\n\n#define WEB_ROUTE_COUNT %zu\n",
-        count_routes (model));
+    emit_header_start (model, "web", out);
+    text_add (out, "#include \"schemas/runtime/web.h\"\n\n#define WEB_ROUTE_COUNT %zu\n", count_routes (model));
     if (count_routes (model) > 0)
         text_add (out, "extern const struct web_route web_routes[WEB_ROUTE_COUNT];\n");
     if (model_find (model, "refusal") != NULL)
@@ -107,12 +99,13 @@ void emit_web_source (const struct model *model, struct text *out)
     const struct rule **done = gen_alloc ((model->rules_count + 1) * sizeof (struct rule *));
     const struct rule *exported[] = {model_find (model, "refusal"), model_find (model, "cluster-overview")};
     size_t count = 0;
-    text_add (out, "%s#include \"schemas/generated/web.h\"\n\n#include \"schemas/generated/methods.h\"\n", banner ());
+    text_add (
+        out, GENERATED_BANNER "#include \"%s/web.h\"\n\n#include \"%s/methods.h\"\n", model->folder, model->folder);
     for (size_t i = 0; i < sizeof exported / sizeof (struct rule *); i++) {
         const struct rule *rule = exported[i];
         if (rule == NULL)
             continue;
-        text_add (out, "#include \"schemas/generated/%s.h\"\n", rule->source->stem);
+        text_add (out, "#include \"%s/%s.h\"\n", model->folder, rule->source->stem);
         add_type (model, rule, done, &count, out);
         text_add (out, "const struct web_type *const web_%s = &%s_web;\n", rule->name_c, rule->name_c);
     }

@@ -1,7 +1,8 @@
-/* maitred_codegen [--check] [--reasons PAGE.md] OUTPUT-FOLDER FILE.cddl...
+/* maitred_codegen [--check] [--reasons PAGE.md | --frozen PREFIX INCLUDE-FOLDER] OUTPUT-FOLDER FILE.cddl...
  *
  * Reads all CDDL files at once and writes C structs and tables, or with --check says whether they are up to date.
- * The page lists the reason codes for which maitred.h gets constants.
+ * The page lists the reason codes for which maitred.h gets constants. --frozen is for the schemas of an earlier release:
+ * it writes only the types and methods, whose symbols get the prefix.
  * Exit status: 0 done; 1 --check found a difference; 2 an error in a file or of the machine.
  */
 #include <errno.h>
@@ -42,7 +43,7 @@ static void write_whole (const char *path, const struct text *text)
         gen_fail (path, 0, "cannot write: %s", strerror (errno));
 }
 
-/* An unchanged file is left alone, so that a build after codegen_run compiles only what changed. */
+/* An unchanged file is left alone, so that the build compiles only what changed. */
 static void put_file (struct output *output, const char *name, const struct text *text)
 {
     const char *path = gen_format ("%s/%s", output->folder, name);
@@ -52,7 +53,7 @@ static void put_file (struct output *output, const char *name, const struct text
     if (same)
         return;
     if (output->check) {
-        fprintf (stderr, "%s: differs from what its sources say: build codegen_run and commit\n", path);
+        fprintf (stderr, "%s: differs from what its sources say\n", path);
         output->differences++;
     } else {
         write_whole (path, text);
@@ -129,7 +130,7 @@ static const char *read_reasons (const char *path)
     return constants.data;
 }
 
-static void write_outputs (struct model *model, const char *reasons, struct output *output)
+static void write_tables (struct model *model, struct output *output)
 {
     for (size_t i = 0; i < model->sources_count; i++) {
         const struct source *source = &model->sources[i];
@@ -141,14 +142,19 @@ static void write_outputs (struct model *model, const char *reasons, struct outp
         put_file (output, gen_format ("%s.h", source->stem), &header);
         put_file (output, gen_format ("%s.c", source->stem), &body);
     }
-    struct text methods_header = {0}, methods_source = {0}, schema_header = {0}, schema_source = {0};
-    struct text web_header = {0}, web_source = {0};
+    struct text methods_header = {0}, methods_source = {0};
     emit_methods_header (model, &methods_header);
     emit_methods_source (model, &methods_source);
-    emit_schema_header (model, &schema_header);
-    emit_schema_source (model, &schema_source);
     put_file (output, "methods.h", &methods_header);
     put_file (output, "methods.c", &methods_source);
+}
+
+/* What clients need beside the tables: the text of the schema, the HTTP routes and the public headers. */
+static void write_interfaces (struct model *model, const char *reasons, struct output *output)
+{
+    struct text schema_header = {0}, schema_source = {0}, web_header = {0}, web_source = {0};
+    emit_schema_header (model, &schema_header);
+    emit_schema_source (model, &schema_source);
     put_file (output, "schema_text.h", &schema_header);
     put_file (output, "schema_text.c", &schema_source);
     emit_web_header (model, &web_header);
@@ -165,7 +171,7 @@ static void write_outputs (struct model *model, const char *reasons, struct outp
 int main (int argc, char **argv)
 {
     struct output output = {0};
-    struct model model = {0};
+    struct model model = {.folder = "schemas/generated"};
     const char *reasons = "";
     int first = 1;
     if (argc > 1 && strcmp (argv[1], "--check") == 0) {
@@ -175,9 +181,14 @@ int main (int argc, char **argv)
     if (argc > first + 1 && strcmp (argv[first], "--reasons") == 0) {
         reasons = read_reasons (argv[first + 1]);
         first += 2;
+    } else if (argc > first + 2 && strcmp (argv[first], "--frozen") == 0) {
+        model.prefix = argv[first + 1];
+        model.folder = argv[first + 2];
+        first += 3;
     }
     if (argc < first + 2) {
-        fprintf (stderr, "usage: maitred_codegen [--check] [--reasons PAGE.md] OUTPUT-FOLDER FILE.cddl...\n");
+        fprintf (stderr, "usage: maitred_codegen [--check] [--reasons PAGE.md | --frozen PREFIX INCLUDE-FOLDER] "
+                         "OUTPUT-FOLDER FILE.cddl...\n");
         return 2;
     }
     output.folder = argv[first];
@@ -187,8 +198,11 @@ int main (int argc, char **argv)
         parser_run (&model, &model.sources[i]);
     }
     resolve_run (&model);
-    web_run (&model);
-    write_outputs (&model, reasons, &output);
+    if (model.prefix == NULL)
+        web_run (&model);
+    write_tables (&model, &output);
+    if (model.prefix == NULL)
+        write_interfaces (&model, reasons, &output);
     gen_release ();
     return output.differences > 0 ? 1 : 0;
 }

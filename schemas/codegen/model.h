@@ -24,9 +24,10 @@
 #include "schemas/codegen/lexer.h"
 #include "schemas/codegen/text.h"
 
-#define MAP_DEPTH_MAX 8   /* CODEC_DEPTH_MAX of schemas/runtime/codec.h */
-#define MAP_FIELDS_MAX 64 /* CODEC_FIELDS_MAX */
-#define ROUTE_STEPS_MAX 4 /* METHOD_ROUTE_STEPS_MAX of schemas/runtime/method.h */
+#define MAP_DEPTH_MAX 8    /* CODEC_DEPTH_MAX of schemas/runtime/codec.h */
+#define MAP_FIELDS_MAX 64  /* CODEC_FIELDS_MAX */
+#define ROUTE_STEPS_MAX 4  /* METHOD_ROUTE_STEPS_MAX of schemas/runtime/method.h */
+#define RULE_BUCKETS 4096
 #define ENCODED_MAX (UINT64_C (1) << 32)
 
 enum shape_kind {
@@ -107,6 +108,7 @@ struct web_rule {
 struct rule {
     enum rule_kind kind;
     const char *name, *name_c, *name_upper;
+    struct rule *next_by_name;
     const struct source *source;
     const char *doc;
     int line;
@@ -127,11 +129,14 @@ struct rule {
 };
 
 struct model {
+    const char *folder; /* where #include finds the generated files */
+    const char *prefix; /* of the symbols of frozen tables, which link beside the current ones; else NULL */
     struct source *sources;
     size_t sources_count;
     struct rule **rules; /* in the order of files and lines */
     size_t rules_count, rules_size;
-    struct rule **methods; /* ascending numbers */
+    struct rule *by_name[RULE_BUCKETS]; /* a hash table, chained by rule.next_by_name */
+    struct rule **methods;              /* ascending numbers */
     size_t methods_count;
 };
 
@@ -156,6 +161,9 @@ const struct rule *web_set (const struct model *model, const struct member *memb
 /* The route of the method that generates an id, or NULL. */
 const struct web_rule *web_creation (const struct model *model, const struct rule *method);
 
+/* The index in model.by_name. Names that are spelt alike in C have the same one. */
+size_t model_bucket (const char *name);
+
 /* The rule of that name, or NULL. */
 struct rule *model_find (const struct model *model, const char *name);
 
@@ -163,6 +171,14 @@ struct generated_file {
     const char *name;
     struct text text;
 };
+
+/* The first line of every generated file. */
+#define GENERATED_BANNER "/* Made by maitred_codegen from the CDDL files. Do not edit: change those files. */\n"
+
+/* The banner and the include guard of the header `stem`.h. */
+void emit_header_start (const struct model *model, const char *stem, struct text *out);
+/* Gives an external symbol the model's prefix, if it has one. Call it before the symbol is declared. */
+void emit_prefix (const struct model *model, const char *symbol, struct text *out);
 
 /* The generated files, whole. */
 void emit_types_header (const struct model *model, const struct source *source, struct text *out);

@@ -320,8 +320,8 @@ static void parse_web (struct parser *parser, struct rule *rule)
 static void add_rule (struct parser *parser, struct rule *rule)
 {
     struct model *model = parser->model;
-    for (size_t i = 0; i < model->rules_count; i++) {
-        const struct rule *other = model->rules[i];
+    struct rule **bucket = &model->by_name[model_bucket (rule->name)];
+    for (const struct rule *other = *bucket; other != NULL; other = other->next_by_name) {
         if (strcmp (other->name_c, rule->name_c) == 0)
             gen_fail (parser->source->path, rule->line, "rule %s is already at %s:%d", rule->name, other->source->path,
                 other->line);
@@ -335,6 +335,8 @@ static void add_rule (struct parser *parser, struct rule *rule)
         model->rules_size = size;
     }
     model->rules[model->rules_count++] = rule;
+    rule->next_by_name = *bucket;
+    *bucket = rule;
 }
 
 static void check_rule_name (const struct parser *parser, const struct rule *rule)

@@ -3,13 +3,20 @@
 
 #include "schemas/codegen/model.h"
 
+size_t model_bucket (const char *name)
+{
+    size_t hash = 0;
+    for (; *name != '\0'; name++)
+        hash = hash * 31 + (unsigned char) (*name == '-' ? '_' : *name);
+    return hash % RULE_BUCKETS;
+}
+
 struct rule *model_find (const struct model *model, const char *name)
 {
-    for (size_t i = 0; i < model->rules_count; i++) {
-        if (strcmp (model->rules[i]->name, name) == 0)
-            return model->rules[i];
-    }
-    return NULL;
+    struct rule *rule = model->by_name[model_bucket (name)];
+    while (rule != NULL && strcmp (rule->name, name) != 0)
+        rule = rule->next_by_name;
+    return rule;
 }
 
 static void resolve_rule (const struct model *model, struct rule *rule);

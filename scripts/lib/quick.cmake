@@ -1,6 +1,7 @@
 # The build type of scripts/quickstart. Most of its time would go into reading the same headers again and again.
 # Other build types do not precompile them, because clang-tidy cannot read what gcc has precompiled.
-target_precompile_headers(services PRIVATE node/services/booking/reserve/reserve.h schemas/generated/methods.h)
+target_precompile_headers(services PRIVATE node/services/booking/reserve/reserve.h
+  ${PROJECT_BINARY_DIR}/schemas/generated/methods.h)
 target_precompile_headers(shard PRIVATE node/shard/shard_internal.h)
 target_precompile_headers(store PRIVATE <rocksdb/c.h> <stdio.h> <stdlib.h> <string.h> <unistd.h>)
 target_precompile_headers(members PRIVATE node/members/membership.h)
@@ -18,4 +19,3 @@ list(FILTER tools INCLUDE REGEX "^(cli_|import_|gateway_docs)")
 foreach(target ${tools} worker sandbox chaos_nemesis chaos_report members identity maitred maitre-cli maitre-wedding)
   target_compile_options(${target} PRIVATE -O0)
 endforeach()
-set_target_properties(maitred_codegen PROPERTIES EXCLUDE_FROM_ALL ON)

@@ -4,8 +4,8 @@
 # manual_build BUILD PACKAGES: builds BUILD/manual and BUILD/man3, unless none of their sources has changed.
 manual_build() {
   local sources
-  sources=$(find client/{manual,include} schemas node/{core,engine} router scripts/{monitoring,packaging} "$1"/maitre* \
-    -type f -not -name '*.8' -printf '%p %s %T@\n' 2>/dev/null | cksum)
+  sources=$(find client/{manual,include} schemas node/{core,engine} router scripts/{monitoring,packaging} \
+    "$1"/maitre* "$1"/schemas/generated -type f -not -name '*.8' -printf '%p %s %T@\n' 2>/dev/null | cksum)
   [ -d "$1/manual" ] && [ "$sources" = "$(cat "$2/manual-sources" 2>/dev/null)" ] && return
   rm -f "$2/manual-sources"
   "$2/node_modules/.bin/esbuild" router/gateway/site/tools/manual/build.ts --bundle --platform=node --format=esm \

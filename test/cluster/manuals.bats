@@ -35,7 +35,7 @@ setup_file() { "$ROOT/scripts/site" --bin "$BIN"; }
   cd "$BATS_TEST_TMPDIR/share/man/man3"
   nm -D --defined-only "$BIN/client/src/libmaitre.so" | sed -nE 's/.* T (maitre_[a-z_0-9]+).*/\1.3/p' >../names
   grep -qx maitre_new.3 ../names
-  sed -nE 's/^MAITRED_CALL \(([a-z_]+),.*/\1_start.3/p' "$ROOT"/schemas/generated/maitred/*.h >>../names
+  sed -nE 's/^MAITRED_CALL \(([a-z_]+),.*/\1_start.3/p' "$BIN"/schemas/generated/maitred/*.h >>../names
   xargs ls <../names >/dev/null
   matches '*struct maitred_reserve_reply \*\*reply*Who may call it*hold_ttl_ms*' "$(cat maitred_reserve_prolong.3)"
 }

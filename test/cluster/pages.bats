@@ -113,7 +113,7 @@ recipe() {
 
 @test "README.md: the C code compiles, and a booking succeeds while a node is dead" {
   block README.md "Ten lines of C" c >book.c
-  cc -fsyntax-only -Wall -Werror -I"$ROOT/client/include" -I"$ROOT/schemas/generated" book.c
+  cc -fsyntax-only -Wall -Werror -I"$ROOT/client/include" -I"$BIN/schemas/generated" book.c
   block README.md "Killing a node" sh >outage
   reader outage >said
   same 1 "$(grep -c '^confirmed: ' said)" "bookings"

@@ -177,6 +177,21 @@ static void test_codegen__makes_constants_from_the_page_of_reasons (void **state
     assert_non_null (strstr (output, "there is no table"));
 }
 
+static void test_codegen__frozen_tables_have_a_prefix_and_no_interfaces (void **state)
+{
+    (void) state;
+    char output[OUTPUT_SIZE], path[256];
+    put ("pet.cddl", "pet = { &(mood: 1) => pet-mood }\npet-mood = &(calm: 1)\n");
+    assert_int_equal (run ("--frozen old_ old/schemas", "pet.cddl", output), 0);
+    get ("pet.h", output);
+    assert_non_null (strstr (output, "#pragma redefine_extname pet_type old_pet_type\n"));
+    assert_non_null (strstr (output, "#pragma redefine_extname pet_mood_enum old_pet_mood_enum\n"));
+    get ("pet.c", output);
+    assert_non_null (strstr (output, "#include \"old/schemas/pet.h\"\n"));
+    path_of (path, sizeof path, "maitred.h");
+    assert_int_equal (access (path, F_OK), -1);
+}
+
 static void test_codegen__check_sees_every_difference (void **state)
 {
     (void) state;
@@ -352,6 +367,8 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_codegen__refuses_misplaced_marks, open_folder, close_folder),
         cmocka_unit_test_setup_teardown (
             test_codegen__makes_constants_from_the_page_of_reasons, open_folder, close_folder),
+        cmocka_unit_test_setup_teardown (
+            test_codegen__frozen_tables_have_a_prefix_and_no_interfaces, open_folder, close_folder),
         cmocka_unit_test_setup_teardown (test_codegen__check_sees_every_difference, open_folder, close_folder),
         cmocka_unit_test_setup_teardown (
             test_codegen__does_not_depend_on_the_order_of_files, open_folder, close_folder),

@@ -1,5 +1,5 @@
 // Builds client/manual into BUILD/manual, and libmaitre's man pages into BUILD/man3. It runs in the repository's root.
-import { copyFileSync } from "node:fs";
+import { copyFileSync, existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build } from "esbuild";
 import Metalsmith from "metalsmith";
@@ -84,4 +84,5 @@ await build({
   logLevel: "warning",
 });
 copyFileSync("router/gateway/site/public/icon.svg", join(output, "icon.svg"));
-writeManPages(join(bin, "man3"));
+const generated = join(bin, "schemas/generated");
+if (existsSync(generated)) writeManPages(join(bin, "man3"), generated);

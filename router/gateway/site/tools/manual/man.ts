@@ -60,11 +60,12 @@ function page({ header, comment, prototypes }: Entry, names: string[], types: Ma
   ].join("\n");
 }
 
-export function writeManPages(folder: string) {
+/** `generated` is the folder of a build that has maitred.h. */
+export function writeManPages(folder: string, generated: string) {
   const read = (folder: string) =>
     readdirSync(folder).map(name => ({ name, source: readFileSync(`${folder}/${name}`, "utf8") }));
-  const parts = read("schemas/generated/maitred").map(({ source }) => source);
-  const whole = readFileSync("schemas/generated/maitred.h", "utf8") + parts.join("");
+  const parts = read(`${generated}/maitred`).map(({ source }) => source);
+  const whole = readFileSync(`${generated}/maitred.h`, "utf8") + parts.join("");
   const headers = [...read("client/include"), { name: "maitred.h", source: whole }];
   const definitions = headers.flatMap(({ source }) => matches(source, /^(((?:struct|enum) \w+) \{\n[^]*?^\};)/gm));
   const types = new Map(definitions.map(([text = "", name = ""]) => [name, text]));

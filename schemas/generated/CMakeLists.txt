@@ -1,1 +1,0 @@
-maitred_room(generated DEPS runtime)
