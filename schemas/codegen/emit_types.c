@@ -278,13 +278,13 @@ static void add_field (const struct rule *rule, const struct member *member, str
 
 static void add_table (const struct rule *rule, struct text *out)
 {
-    uint64_t required = 0;
+    uint64_t required[MAP_FIELDS_MAX / 64] = {0};
     text_add (out, "\n");
     if (rule->members_count > 0) {
         text_add (out, "static const struct codec_field %s_fields[] = {\n", rule->name_c);
         for (size_t i = 0; i < rule->members_count; i++) {
             add_field (rule, &rule->members[i], out);
-            required |= (uint64_t) !rule->members[i].optional << i;
+            required[i / 64] |= (uint64_t) !rule->members[i].optional << i % 64;
         }
         text_add (out, "};\n");
     }
@@ -296,7 +296,10 @@ static void add_table (const struct rule *rule, struct text *out)
         text_add (out, "    .has_secret = true,\n");
     if (rule->rules != 0)
         text_add (out, "    .rules = %llu,\n", wide (rule->rules));
-    text_add (out, "    .required = UINT64_C (0x%llx),\n", wide (required));
+    text_add (out, "    .required = {{UINT64_C (0x%llx)", wide (required[0]));
+    for (size_t word = 1; word * 64 < rule->members_count; word++)
+        text_add (out, ", UINT64_C (0x%llx)", wide (required[word]));
+    text_add (out, "}},\n");
     text_add (out, "    .encoded_max = %s_ENCODED_MAX,\n", rule->name_upper);
     text_add (out, "    .arena_max = %s_ARENA_MAX,\n};\n", rule->name_upper);
 }

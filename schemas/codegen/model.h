@@ -25,7 +25,7 @@
 #include "schemas/codegen/text.h"
 
 #define MAP_DEPTH_MAX 8    /* CODEC_DEPTH_MAX of schemas/runtime/codec.h */
-#define MAP_FIELDS_MAX 64  /* CODEC_FIELDS_MAX */
+#define MAP_FIELDS_MAX 128 /* CODEC_FIELDS_MAX */
 #define ROUTE_STEPS_MAX 4  /* METHOD_ROUTE_STEPS_MAX of schemas/runtime/method.h */
 #define RULE_BUCKETS 4096
 #define ENCODED_MAX (UINT64_C (1) << 32)

@@ -23,7 +23,7 @@
 #include "schemas/runtime/status.h"
 
 #define CODEC_DEPTH_MAX 8         /* maps inside maps, by type; codegen refuses deeper ones */
-#define CODEC_FIELDS_MAX 64       /* fields of one map */
+#define CODEC_FIELDS_MAX 128      /* fields of one map; a multiple of 64, up to 256 */
 #define CODEC_UNKNOWN_KEYS_MAX 16 /* unknown keys skipped in one map before a lenient reader gives up */
 #define CODEC_SKIP_DEPTH_MAX 16   /* nesting inside a skipped value */
 #define CODEC_PATH_SIZE 128
@@ -86,17 +86,32 @@ struct codec_field {
     const struct codec_type *type;        /* CODEC_MAP only */
 };
 
+/* Some of a type's fields, by their index in codec_type.fields. */
+struct codec_field_set {
+    uint64_t words[CODEC_FIELDS_MAX / 64];
+};
+
+static inline bool codec_field_set_has (const struct codec_field_set *set, size_t index)
+{
+    return (set->words[index / 64] >> index % 64 & 1) != 0;
+}
+
+static inline void codec_field_set_add (struct codec_field_set *set, size_t index)
+{
+    set->words[index / 64] |= UINT64_C (1) << index % 64;
+}
+
 struct codec_type {
     const char *name;                 /* "reserve_item" */
     const struct codec_field *fields; /* ascending keys */
     uint32_t field_count;
-    uint32_t size;        /* of the C struct */
-    uint32_t depth;       /* 1 for a map without maps inside */
-    bool has_secret;      /* here or in a map below */
-    uint16_t rules;       /* the highest of its fields', here or in a map below */
-    uint64_t required;    /* bit i: fields[i] is not optional */
-    uint64_t encoded_max; /* most bytes that any value of the type encodes to */
-    uint64_t arena_max;   /* most arena bytes that decoding one takes */
+    uint32_t size;                   /* of the C struct */
+    uint32_t depth;                  /* 1 for a map without maps inside */
+    bool has_secret;                 /* here or in a map below */
+    uint16_t rules;                  /* the highest of its fields', here or in a map below */
+    struct codec_field_set required; /* the fields that are not optional */
+    uint64_t encoded_max;            /* most bytes that any value of the type encodes to */
+    uint64_t arena_max;              /* most arena bytes that decoding one takes */
 };
 
 /* Where and why a message was refused. message has static storage. */

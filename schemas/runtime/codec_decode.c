@@ -187,15 +187,23 @@ CODEC_INLINE size_t find_field (const struct codec_type *type, uint64_t key)
     return field == NULL ? type->field_count : (size_t) (field - type->fields);
 }
 
-/* seen, bit i: fields[i] came before it. */
+/* The fields of a map that have been read. */
+struct seen {
+    struct codec_field_set fields;
+    size_t end; /* the highest index plus one */
+};
+
 CODEC_INLINE const uint8_t *decode_field (struct decoder *decoder, const uint8_t *at, const struct codec_type *type,
-    size_t index, uint64_t seen, uint8_t *value)
+    size_t index, struct seen *seen, uint8_t *value)
 {
     const struct codec_field *field = &type->fields[index];
-    if ((seen >> index & 1) != 0)
+    if (index >= seen->end)
+        seen->end = index + 1;
+    else if (codec_field_set_has (&seen->fields, index))
         return refuse_field (decoder, field, "is there twice");
-    if (seen >> index != 0 && decoder->mode != CODEC_LENIENT)
+    else if (decoder->mode != CODEC_LENIENT)
         return refuse_field (decoder, field, "is not in the order of the keys");
+    codec_field_set_add (&seen->fields, index);
     if (field->secret && decoder->mode == CODEC_REDACTED)
         return refuse_field (decoder, field, "is a secret and must not be here");
     if (field->optional)
@@ -211,7 +219,8 @@ static const uint8_t *decode_map (
     struct decoder *decoder, const uint8_t *at, const struct codec_type *type, uint8_t *value)
 {
     maitre_assert (type->field_count <= CODEC_FIELDS_MAX);
-    uint64_t count, key, seen = 0;
+    uint64_t count, key;
+    struct seen seen = {0};
     struct unknown unknown;
     unknown.count = 0;
     at = expect (decoder, at, CODEC_ITEM_MAP, "must be a map", &count);
@@ -222,17 +231,18 @@ static const uint8_t *decode_map (
         if (at == NULL)
             return NULL;
         size_t index = find_field (type, key);
-        if (index == type->field_count) {
+        if (index == type->field_count)
             at = skip_unknown (decoder, at, &unknown, key);
-        } else {
-            at = decode_field (decoder, at, type, index, seen, value);
-            seen |= UINT64_C (1) << index;
-        }
+        else
+            at = decode_field (decoder, at, type, index, &seen, value);
     }
-    for (uint64_t missing = type->required & ~seen; at != NULL && missing != 0; missing &= missing - 1) {
-        const struct codec_field *field = &type->fields[__builtin_ctzll (missing)];
-        if (decoder->mode != CODEC_REDACTED || !field->secret)
-            return refuse_field (decoder, field, "is missing");
+    for (size_t word = 0; at != NULL && word < CODEC_FIELDS_MAX / 64; word++) {
+        uint64_t missing = type->required.words[word] & ~seen.fields.words[word];
+        for (; missing != 0; missing &= missing - 1) {
+            const struct codec_field *field = &type->fields[word * 64 + (size_t) __builtin_ctzll (missing)];
+            if (decoder->mode != CODEC_REDACTED || !field->secret)
+                return refuse_field (decoder, field, "is missing");
+        }
     }
     maitre_assert (at == NULL || at <= decoder->end);
     return at;

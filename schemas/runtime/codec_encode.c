@@ -18,7 +18,7 @@ struct encoder {
     struct codec_failure failure;
 };
 
-_Static_assert(CODEC_FIELDS_MAX <= 64, "a bit for each field of a map");
+_Static_assert(CODEC_FIELDS_MAX <= UINT8_MAX + 1, "the index of a field fits into a byte");
 _Static_assert(CODEC_EVERYWHERE == 0 && (CODEC_STORED_ONLY & CODEC_REPLY_ONLY) == 0, "they are tested as bits");
 _Static_assert(sizeof (uint64_t) >= sizeof (size_t), "lengths are encoded as numbers");
 
@@ -138,15 +138,15 @@ CODEC_INLINE bool is_written (const struct codec_field *field, const uint8_t *va
 static uint8_t *encode_map (struct encoder *encoder, uint8_t *at, const struct codec_type *type, const uint8_t *value)
 {
     maitre_assert (type->field_count <= CODEC_FIELDS_MAX);
-    uint64_t written = 0, count = 0;
+    uint8_t written[CODEC_FIELDS_MAX]; /* indexes */
+    size_t count = 0;
     for (size_t i = 0; i < type->field_count; i++) {
-        uint64_t there = is_written (&type->fields[i], value, encoder->omit);
-        written |= there << i;
-        count += there;
+        written[count] = (uint8_t) i;
+        count += is_written (&type->fields[i], value, encoder->omit);
     }
     at = put_head (encoder, at, CODEC_ITEM_MAP, count);
-    for (; written != 0 && at != NULL; written &= written - 1) {
-        const struct codec_field *field = &type->fields[__builtin_ctzll (written)];
+    for (size_t i = 0; i < count && at != NULL; i++) {
+        const struct codec_field *field = &type->fields[written[i]];
         at = put_head (encoder, at, CODEC_ITEM_UINT, field->key);
         if (at != NULL)
             at = encode_field (encoder, at, field, value);

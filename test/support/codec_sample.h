@@ -60,7 +60,7 @@ static const struct codec_type sample_point_type = {.name = "sample_point",
     .size = sizeof (struct sample_point),
     .depth = 1,
     .rules = 2,
-    .required = 1,
+    .required = {{1}},
     .encoded_max = 1 + 3 + 7,
     .arena_max = 0};
 
@@ -101,7 +101,7 @@ static const struct codec_type sample_type = {.name = "sample",
     .depth = 2,
     .rules = 2,
     .has_secret = true,
-    .required = 0x577,
+    .required = {{0x577}},
     .encoded_max = 256,
     .arena_max = 3 * sizeof (struct sample_point) + 8 + 4 * 8 + 8};
 

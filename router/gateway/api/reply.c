@@ -153,10 +153,11 @@ static bool is_verbatim (const struct exchange *exchange)
            !resource_is_report (exchange->route);
 }
 
-static uint64_t bit_of (const struct web_type *type, const char *name)
+static void add_named (struct codec_field_set *set, const struct web_type *type, const char *name)
 {
     uint32_t index = fields_named (type, name);
-    return index != UINT32_MAX ? UINT64_C (1) << index : 0;
+    if (index != UINT32_MAX)
+        codec_field_set_add (set, index);
 }
 
 /* Writes the text straight from the decoded reply, which saves building a tree. */
@@ -173,12 +174,16 @@ static void show_verbatim (struct exchange *exchange, const struct maitre_reply 
         value += result->offset;
     else if (result != NULL && result->optional) /* an absent list is shown as an empty one */
         *(bool *) (value + result->has_offset) = true;
-    uint64_t token = bit_of (type, "page_token");
-    json_t *head =
-        fields_write_some (&exchange->context, type, value, token | bit_of (type, "id") | bit_of (type, "version"));
+    struct codec_field_set in_head = {0}, without_token;
+    add_named (&in_head, type, "page_token");
+    for (size_t word = 0; word < CODEC_FIELDS_MAX / 64; word++)
+        without_token.words[word] = ~in_head.words[word];
+    add_named (&in_head, type, "id");
+    add_named (&in_head, type, "version");
+    json_t *head = fields_write_some (&exchange->context, type, value, &in_head);
     bool has_next = json_string_length (json_object_get (head, "page_token")) > 0;
     writer_init (&out, WRITER_TEXT);
-    fields_write_to (&exchange->context, type, value, has_next ? FIELDS_ALL : ~token, &out);
+    fields_write_to (&exchange->context, type, value, has_next ? NULL : &without_token, &out);
     if (head == NULL || out.failed)
         no_memory (exchange);
     else if (exchange->context.wanted_count == 0)

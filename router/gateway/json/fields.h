@@ -16,7 +16,6 @@
 #include "schemas/runtime/web.h"
 
 #define FIELDS_WANTED_MAX 64
-#define FIELDS_ALL UINT64_MAX
 
 struct fields_context {
     const struct kinds *kinds;
@@ -42,13 +41,13 @@ enum status fields_read (struct fields_context *context, const struct web_type *
 /* The struct as a new JSON object; NULL: no memory. */
 json_t *fields_write (struct fields_context *context, const struct web_type *type, const void *value);
 
-/* The same with only those fields whose bit is set: bit i stands for type->fields[i]. */
-json_t *fields_write_some (
-    struct fields_context *context, const struct web_type *type, const void *value, uint64_t fields);
+/* The same with only some of its fields; NULL stands for all. */
+json_t *fields_write_some (struct fields_context *context, const struct web_type *type, const void *value,
+    const struct codec_field_set *fields);
 
 /* The same as the next value of a writer. */
-void fields_write_to (struct fields_context *context, const struct web_type *type, const void *value, uint64_t fields,
-    struct writer *out);
+void fields_write_to (struct fields_context *context, const struct web_type *type, const void *value,
+    const struct codec_field_set *fields, struct writer *out);
 
 /* The offer that a message is about: its own, or that of its first item. Zero: none. */
 struct id fields_offer (const struct codec_type *type, const void *value);

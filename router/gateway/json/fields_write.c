@@ -24,8 +24,8 @@ struct layout {
     const struct codec_field *bucket_kind, *offer, *entity;
 };
 
-static void write_map (struct fields_context *context, const struct layout *layout, const void *value, uint64_t fields,
-    struct writer *out);
+static void write_map (struct fields_context *context, const struct layout *layout, const void *value,
+    const struct codec_field_set *fields, struct writer *out);
 
 static struct layout layout_of (const struct web_type *type)
 {
@@ -149,7 +149,7 @@ static inline void write_plain (struct fields_context *context, const struct cod
     } else if (field->kind == CODEC_BOOL) {
         writer_boolean (out, *(const bool *) value);
     } else if (field->kind == CODEC_MAP) {
-        fields_write_to (context, web->type, value, FIELDS_ALL, out);
+        fields_write_to (context, web->type, value, NULL, out);
     } else {
         memcpy (&number, value, sizeof number);
         const char *name = codec_enum_name (field->enumeration, number);
@@ -235,7 +235,7 @@ static void write_array (struct fields_context *context, const struct codec_fiel
     if (web->form == WEB_PLAIN && field->kind == CODEC_MAP && count > 0) {
         struct layout layout = layout_of (web->type);
         for (size_t i = 0; i < count; i++)
-            write_map (context, &layout, fields_at (elements, i * field->element_size), FIELDS_ALL, out);
+            write_map (context, &layout, fields_at (elements, i * field->element_size), NULL, out);
     } else {
         for (size_t i = 0; i < count; i++)
             write_element (context, field, web, kind, fields_at (elements, i * field->element_size), out);
@@ -253,8 +253,8 @@ static bool is_replaced (const struct web_type *type, uint32_t index, const void
     return false;
 }
 
-static void write_map (
-    struct fields_context *context, const struct layout *layout, const void *value, uint64_t fields, struct writer *out)
+static void write_map (struct fields_context *context, const struct layout *layout, const void *value,
+    const struct codec_field_set *fields, struct writer *out)
 {
     const struct web_type *type = layout->type;
     struct kind kind = {0}; /* looked up when the first bucket comes */
@@ -272,7 +272,7 @@ static void write_map (
         const struct web_field *web = &type->fields[i];
         bool has = fields_has (field, value);
         /* A span says where it ends, also where the contract leaves the usual length of one out. */
-        if ((!has && web->form != WEB_TO_BY_COUNT) || (fields >> i & 1) == 0)
+        if ((!has && web->form != WEB_TO_BY_COUNT) || (fields != NULL && !codec_field_set_has (fields, i)))
             continue;
         if (field->secret && is_replaced (type, i, value))
             continue;
@@ -300,15 +300,15 @@ static void write_map (
     context->around = around;
 }
 
-void fields_write_to (
-    struct fields_context *context, const struct web_type *type, const void *value, uint64_t fields, struct writer *out)
+void fields_write_to (struct fields_context *context, const struct web_type *type, const void *value,
+    const struct codec_field_set *fields, struct writer *out)
 {
     struct layout layout = layout_of (type);
     write_map (context, &layout, value, fields, out);
 }
 
-json_t *fields_write_some (
-    struct fields_context *context, const struct web_type *type, const void *value, uint64_t fields)
+json_t *fields_write_some (struct fields_context *context, const struct web_type *type, const void *value,
+    const struct codec_field_set *fields)
 {
     struct writer out;
     writer_init (&out, WRITER_TREE);
@@ -320,5 +320,5 @@ json_t *fields_write_some (
 
 json_t *fields_write (struct fields_context *context, const struct web_type *type, const void *value)
 {
-    return fields_write_some (context, type, value, FIELDS_ALL);
+    return fields_write_some (context, type, value, NULL);
 }

@@ -177,6 +177,21 @@ static void test_codegen__makes_constants_from_the_page_of_reasons (void **state
     assert_non_null (strstr (output, "there is no table"));
 }
 
+static void test_codegen__a_map_has_up_to_128_fields (void **state)
+{
+    (void) state;
+    char schema[4096], output[OUTPUT_SIZE];
+    int len = sprintf (schema, "a = {\n");
+    for (int key = 1; key <= 128; key++)
+        len += sprintf (schema + len, "%s&(f%d: %d) => bool,\n", key == 2 || key == 128 ? "" : "? ", key, key);
+    strcpy (schema + len, "}\n");
+    put ("wide.cddl", schema);
+    assert_int_equal (run ("", "wide.cddl && grep required wide.c", output), 0);
+    assert_string_equal (output, "    .required = {{UINT64_C (0x2), UINT64_C (0x8000000000000000)}},\n");
+    strcpy (schema + len, "&(more: 129) => bool }\n");
+    refuses (schema, "more than 128 members");
+}
+
 static void test_codegen__frozen_tables_have_a_prefix_and_no_interfaces (void **state)
 {
     (void) state;
@@ -367,6 +382,7 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_codegen__refuses_misplaced_marks, open_folder, close_folder),
         cmocka_unit_test_setup_teardown (
             test_codegen__makes_constants_from_the_page_of_reasons, open_folder, close_folder),
+        cmocka_unit_test_setup_teardown (test_codegen__a_map_has_up_to_128_fields, open_folder, close_folder),
         cmocka_unit_test_setup_teardown (
             test_codegen__frozen_tables_have_a_prefix_and_no_interfaces, open_folder, close_folder),
         cmocka_unit_test_setup_teardown (test_codegen__check_sees_every_difference, open_folder, close_folder),

@@ -131,7 +131,7 @@ static void test_gateway_writer__every_reply_is_the_text_that_jansson_writes (vo
         uint8_t *value = arena_alloc (&arena, type->codec->size);
         fill_map (type->codec, value, &arena, &seed);
         writer_init (&writer, WRITER_TEXT);
-        fields_write_to (&context, type, value, FIELDS_ALL, &writer);
+        fields_write_to (&context, type, value, NULL, &writer);
         assert_as_jansson (&writer, fields_write (&context, type, value));
     }
     kinds_destroy (&kinds);
