@@ -14,7 +14,7 @@
 #define RULES_2 2
 #define RULES_3 3
 
-/* Release 0.4.0:
+/* Release 0.4.0, frozen:
  *   - the log holds the rows that the leader's command wrote (node/machine/entry.h)
  *   - webhooks and calendars store their maker (base/link.h)
  *   - second factors, confirmed addresses, invitations, jobs, legal texts and the privacy log
@@ -28,6 +28,9 @@
  *   - the record of changes, and the suspension and deletion of providers */
 #define RULES_4 4
 
-#define RULES_NEWEST RULES_4
+/* Release 0.5.0, not released yet. */
+#define RULES_5 5
+
+#define RULES_NEWEST RULES_5
 
 #endif

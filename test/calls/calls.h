@@ -141,7 +141,7 @@ extern const struct calls_person calls_node; /* in whose name shards call each o
 
 struct calls_world *calls_world_new (void);
 void calls_world_destroy (struct calls_world **world);
-/* Empties all shards for the world of this seed. Some worlds begin at cluster version 2. */
+/* Empties all shards for the world of this seed. Some worlds begin at an earlier cluster version. */
 void calls_world_reset (struct calls_world *world, uint64_t seed);
 /* Raises the shard to the newest cluster version. */
 void calls_upgrade (struct calls_shard *shard);

@@ -390,7 +390,7 @@ is_whole() {
   until_true 60 grows log_cuts_total $((cuts + 2))
 }
 
-@test "an archive that spans the upgrade to version 4 restores a time before it and a time after it" {
+@test "an archive that spans the upgrade from version 3 restores a time before it and a time after it" {
   cluster_held_at 54544b7
   archiver_start
   room=$(new_offer "$(provider_in 1)") band=$(new_offer "$(provider_in 2)")

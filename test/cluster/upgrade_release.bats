@@ -5,7 +5,7 @@
 # build folder; MAITRED_OLD_BIN names a finished build of it instead.
 load helpers
 
-RELEASE=54544b7
+RELEASE=fe26677
 
 build_release() {
   local source=$BIN/release-$RELEASE

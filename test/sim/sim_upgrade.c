@@ -14,7 +14,7 @@ static bool held (const struct sim_node *node)
 
 static uint64_t older_release (const struct sim *sim)
 {
-    return sim->options.seed % 2 == 0 ? RULES_1 : RULES_3;
+    return sim->options.seed % 2 == 0 ? RULES_1 : sim->options.seed % 4 == 1 ? RULES_3 : RULES_4;
 }
 
 void sim_upgrade_draw (struct sim *sim)
