@@ -4,6 +4,7 @@
 #include "node/engine/engine_internal.h"
 #include "node/upkeep/service_failures.h"
 #include "schemas/runtime/placement_hash.h"
+#include "schemas/runtime/build.h"
 
 #define ROLES_OPERATING (ROLE_OPERATOR | ROLE_ADMIN)
 #define TRANSFER_MS_MAX 1500
@@ -231,6 +232,8 @@ static void answer_status (struct engine *engine, struct call *call, const struc
         .cluster = core->config.nodes.cluster,
         .node = core->config.node,
         .version = bytes_text (core->config.version),
+        .has_unoptimised = BUILD_UNOPTIMISED,
+        .unoptimised = BUILD_UNOPTIMISED,
         .epoch = core->map.epoch,
         .shard_count = core->config.shards,
         .nodes = rows.nodes,

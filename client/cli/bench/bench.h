@@ -36,6 +36,7 @@ struct bench {
     uint32_t clients, connections, value_bytes, groups, readers;
     uint64_t seconds, warmup_s;
     bool blind, across, follow, each_second;
+    bool unoptimised; /* this program or the node that it asked: the figures are not those of a release */
     uint32_t apart
         [BENCH_PAIR_SIDE]; /* across: what makes the name of the bands' group one of another shard than the hotels' */
     FILE *log;             /* NULL: none */

@@ -112,10 +112,18 @@ int bench_report (struct bench *bench, struct bench_lane *lanes, double cpu_s, j
     if (all->first_error[0] != '\0')
         cli_complain (CLI_FAILED, "first error: %s", all->first_error);
     if (bench->cli->json) {
+        if (bench->unoptimised)
+            json_object_set_new (object, "unoptimised", json_true ());
         cli_print_json (object);
     } else {
         cli_print_people (object);
         json_decref (object);
+    }
+    if (bench->unoptimised) {
+        fflush (stdout);
+        fputs ("warning: this measured an unoptimised build, such as the quickstart's. A release\n"
+               "is much faster. To build and measure one, run in the repository: scripts/bench\n",
+            stderr);
     }
     return all->errors == 0 && finished ? CLI_OK : CLI_FAILED;
 }

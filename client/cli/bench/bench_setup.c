@@ -6,6 +6,7 @@
 #include "client/cli/bench/bench.h"
 #include "client/cli/connection/connection.h"
 #include "client/cli/output/output.h"
+#include "schemas/runtime/build.h"
 
 #define SETUP_WINDOW 128
 #define APART_MAX 200                 /* names that are tried for a group on another shard */
@@ -165,8 +166,19 @@ static int make_ids (struct bench *bench, struct maitre *client)
     return code;
 }
 
+static bool node_is_unoptimised (struct maitre *client)
+{
+    struct status_reply *status = NULL;
+    bool answered = cli_ask (client, METHOD_NUMBER_CLUSTER_STATUS, &(struct status_request){0}, NULL,
+                        (void **) &status) == MAITRE_OK;
+    bool unoptimised = answered && status->unoptimised;
+    free (status);
+    return unoptimised;
+}
+
 int bench_setup (struct bench *bench, struct maitre *client)
 {
+    bench->unoptimised = BUILD_UNOPTIMISED || node_is_unoptimised (client);
     uint32_t resources = bench->workload == BENCH_RACE ? 1 : BENCH_RESOURCES;
     int code = make_ids (bench, client);
     if (code == CLI_OK)
