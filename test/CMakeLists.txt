@@ -7,11 +7,17 @@ if(NOT MAITRED_TESTS)
 endif()
 pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka>=1.1.5)
 
+if(MAITRED_SMOKE_TESTS) # the default linker takes three times as long
+  find_program(MOLD mold)
+  add_link_options($<$<BOOL:${MOLD}>:-fuse-ld=mold>)
+endif()
+
 # Labels select the tiers of scripts/test (client/manual/contributors/tests.md, "Test tiers"):
+#   smoke   the tier of scripts/test without options (smoke.cmake)
 #   long    runs only with --all
 #   sample  a short version of a longer test; --all runs the whole test instead
 #   heavy   left out of --fast, like the tests on real nodes (process)
-#   pure    needs only the modules without I/O; the default tier also runs it under sanitizers
+#   pure    needs only the modules without I/O; the standard tier also runs it under sanitizers
 function(maitred_label label)
   set_property(TEST ${ARGN} APPEND PROPERTY LABELS ${label})
 endfunction()
@@ -22,7 +28,8 @@ function(maitred_test source)
   get_filename_component(name ${source} NAME_WE)
   add_executable(${name} ${source})
   # The tests' own code compiles several times faster unoptimised. gcc then guesses about lengths that it knows at -O2.
-  target_compile_options(${name} PRIVATE -O0 $<$<C_COMPILER_ID:GNU>:-Wno-format-truncation>)
+  target_compile_options(${name} PRIVATE -O0 "SHELL:-U _FORTIFY_SOURCE"
+    $<$<C_COMPILER_ID:GNU>:-Wno-format-truncation>)
   target_link_libraries(${name} PRIVATE ${T_LIBS} PkgConfig::CMOCKA)
   add_test(NAME ${name} COMMAND ${name} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   math(EXPR timeout "300 * ${MAITRED_TEST_PATIENCE}")
@@ -43,6 +50,7 @@ foreach(source ${unit})
     get_filename_component(name ${source} NAME_WE)
     maitred_label(pure ${name})
     add_dependencies(pure_tests ${name})
+    list(APPEND pure_units ${name})
   endif()
 endforeach()
 target_link_options(test_shard_rows PRIVATE LINKER:--wrap=services_apply,--wrap=price_list_at,--wrap=service_refuse)
@@ -93,3 +101,4 @@ foreach(sub unit/alloc support sim calls scenario cluster chaos fuzz bench regre
     add_subdirectory(${sub})
   endif()
 endforeach()
+include(smoke.cmake)

@@ -34,7 +34,8 @@ function(maitred_preload name)
   target_link_libraries(${name} PRIVATE ${CMAKE_DL_LIBS})
   set_target_properties(${name} PROPERTIES PREFIX "")
   # A sanitizer's runtime belongs to the program, not to what is loaded in front of it (also of programs without one).
-  target_compile_options(${name} PRIVATE -fno-sanitize=all)
+  # _FORTIFY_SOURCE would define the functions that it replaces.
+  target_compile_options(${name} PRIVATE -fno-sanitize=all "SHELL:-U _FORTIFY_SOURCE")
   target_link_options(${name} PRIVATE -fno-sanitize=all)
 endfunction()
 maitred_preload(preload_chaos preload/preload_chaos.c ${PROJECT_SOURCE_DIR}/router/sandbox/clock/clock_shift.c)

@@ -1,6 +1,6 @@
 # Tests on real nodes: every *.bats file is one test (label "process"); those of SLOW_TESTS are also "slow".
 # A file with the line "# bats file_tags=long" runs only with --all. So does a single test below "# bats test_tags=long": the
-# default tier then runs the rest of its file as cluster_NAME_sample. A file can also shorten that run by asking is_sample.
+# standard tier then runs the rest of its file as cluster_NAME_sample. A file can also shorten that run by asking is_sample.
 pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET jansson)
 pkg_check_modules(TOOLS_ZMQ REQUIRED IMPORTED_TARGET libzmq)
 
@@ -42,7 +42,8 @@ function(cluster_test name file timeout labels)
   set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT ${give_up} ENVIRONMENT "MAITRED_BIN=${CMAKE_BINARY_DIR}")
 endfunction()
 
-set(SLOW_TESTS chaos chaos_commands chaos_run chaos_scenario damage failpoints packages quickstart upgrade site site_guest site_owner)
+set(SLOW_TESTS chaos chaos_commands chaos_run chaos_scenario damage failpoints packages quickstart upgrade
+  upgrade_packages upgrade_release site site_guest site_owner)
 file(GLOB files CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.bats)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${files})
 foreach(file ${files})
@@ -63,3 +64,4 @@ foreach(file ${files})
     set_property(TEST cluster_${name}_sample APPEND PROPERTY ENVIRONMENT MAITRED_TEST_SAMPLE=1)
   endif()
 endforeach()
+maitred_label(smoke cluster_smoke)

@@ -204,7 +204,7 @@ as() {
   "$@"
 }
 
-# Whether this is the default tier's short run of the file (cluster_NAME_sample).
+# Whether this is the standard tier's short run of the file (cluster_NAME_sample).
 is_sample() { [ -n "${MAITRED_TEST_SAMPLE:-}" ]; }
 
 # Whether the nodes are built with a sanitizer: they are slower, and have an allocator of their own.
@@ -281,3 +281,38 @@ block() {
     inside
     END { exit !found }' "$ROOT/$1" || { echo "$1 has no $3 block under \"$2\"" >&2; return 1; }
 }
+
+# hardened FILE...: each program or library has Debian's hardening.
+hardened() {
+  local file about sign
+  for file in "$@"; do
+    about=$(readelf --wide --file-header --program-headers --dynamic --dyn-syms "$file") || return 1
+    for sign in 'Type: +DYN' GNU_RELRO 'FLAGS.*NOW' 'GNU_STACK.* RW ' ' __stack_chk_fail' ' __[a-z]+_chk@'; do
+      grep -qE "$sign" <<<"$about" || { echo "$file is not hardened: readelf shows no '$sign'" >&2; return 1; }
+    done
+  done
+}
+
+# build_last_release: builds it from the git history into $LAST_RELEASE_BIN, where later runs find it.
+build_last_release() {
+  local source=$BIN/release-$LAST_RELEASE
+  LAST_RELEASE_BIN=$source/build
+  git -C "$ROOT" cat-file -e "$LAST_RELEASE^{commit}" 2>/dev/null ||
+    skip "commit $LAST_RELEASE is not in the git history: use a full clone"
+  (
+    flock 9 # tests that run side by side share the build
+    if [ ! -d "$source" ]; then
+      mkdir -p "$source.new" && git -C "$ROOT" archive "$LAST_RELEASE" | tar -x -C "$source.new" &&
+        mv "$source.new" "$source" || exit 1
+    fi
+    cmake -S "$source" -B "$LAST_RELEASE_BIN" -G Ninja -DCMAKE_BUILD_TYPE=None -DCMAKE_C_FLAGS=-w -DMAITRED_TESTS=OFF \
+      >/dev/null && cmake --build "$LAST_RELEASE_BIN" -- --quiet
+  ) 9>"$source.lock"
+}
+
+# packages_make FOLDER: puts the Debian packages of this build there.
+packages_make() (
+  flock 9 && cd "$BIN" && rm -rf packages || exit 1
+  cpack >"$BATS_FILE_TMPDIR/cpack.log" 2>&1 || { tail "$BATS_FILE_TMPDIR/cpack.log"; exit 1; }
+  mkdir -p "$1" && cp packages/*.deb "$1"
+) 9>"$BIN/packages.lock"

@@ -13,3 +13,12 @@ load helpers
     same "$("$BIN/$program" --version)" "$output" "version of $program"
   done
 }
+
+@test "the installed programs and the library are hardened" {
+  ! sanitized || skip "a sanitizer takes the place of the hardening"
+  local component
+  for component in node gateway worker tools library; do
+    DESTDIR=$BATS_TEST_TMPDIR cmake --install "$BIN" --prefix /usr --component "$component"
+  done
+  hardened "$BATS_TEST_TMPDIR"/usr/bin/{maitred,maitre,maitre-gateway,maitre-worker} "$BATS_TEST_TMPDIR"/usr/lib/libmaitre.so.0
+}

@@ -27,9 +27,8 @@ setup_file() {
   grep -q 'MAITRED_SANITIZE:.*=.' "$BIN/CMakeCache.txt" && skip "a bare Debian has no sanitizers"
   packages_need mmdebstrap iproute2 dpkg-dev file python3-yaml
   own_state >"$BATS_FILE_TMPDIR/own"
-  rm -rf "$BIN/packages"
-  (cd "$BIN" && cpack) >"$BATS_FILE_TMPDIR/cpack.log" 2>&1 || { tail "$BATS_FILE_TMPDIR/cpack.log"; return 1; }
-  machines up "$BIN/packages" 1
+  packages_make "$BATS_FILE_TMPDIR/packages"
+  machines up "$BATS_FILE_TMPDIR/packages" 1
 }
 teardown_file() {
   [ -e "$BATS_FILE_TMPDIR/own" ] || return 0
@@ -212,6 +211,16 @@ teardown() {
   ln -s "$BIN/npm-site" npm-site
   cmake -D CPACK_PACKAGE_DIRECTORY="$PWD/packages" -P "$ROOT/scripts/packaging/site.cmake"
   matches '<!doctype html>*' "$(cat site/index.html)"
+}
+
+@test "every program and library in the packages is hardened" {
+  local package files
+  for package in "$BATS_FILE_TMPDIR"/packages/*.deb; do dpkg-deb --extract "$package" "$BATS_TEST_TMPDIR"; done
+  # The libraries that inject faults replace functions of the C library, which _FORTIFY_SOURCE does not allow.
+  mapfile -t files < <(find "$BATS_TEST_TMPDIR" -type f -not -name 'preload_*.so' -exec file --mime-type {} + |
+    sed -nE 's,: +application/x-(.*executable|sharedlib)$,,p')
+  [ ${#files[@]} -ge 12 ]
+  hardened "${files[@]}"
 }
 
 @test "a C program against the development files" {

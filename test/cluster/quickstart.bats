@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
 # scripts/quickstart from nothing and again: a build, three nodes, a demonstration, a kill -9, nothing lost.
-# It builds the programs. Under a sanitizer that would try nothing: there the sanitized build is its build. The default
+# It builds the programs. Under a sanitizer that would try nothing: there the sanitized build is its build. The standard
 # tier also uses the build that it has.
 load helpers
 

@@ -16,4 +16,5 @@ foreach(file ${entries})
   get_filename_component(kind ${file} NAME_WE)
   add_test(NAME compat_${kind}_${release}
     COMMAND bash -c "set -o pipefail; xz -dc '${file}' | '$<TARGET_FILE:replay_entries>'")
+  maitred_label(smoke compat_${kind}_${release})
 endforeach()

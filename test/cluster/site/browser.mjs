@@ -93,7 +93,7 @@ export const cluster = (...words) => promisify (execFile) (`${ROOT}/scripts/clus
 
 /**
  * A test, named after the task that it performs ("G3: ..."). An uncaught error in any of its pages fails it.
- * The default tier runs only those with `sample`. $TASKS is a regular expression that selects tests by name.
+ * The standard tier runs only those with `sample`. $TASKS is a regular expression that selects tests by name.
  */
 export function task (name, body, { sample = false } = {}) {
   if (TASKS ? !new RegExp (TASKS).test (name) : MAITRED_TEST_SAMPLE && !sample) return;
