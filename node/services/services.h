@@ -1,9 +1,7 @@
 /* This release's business rules: every service's commands and reads over `struct state`.
  *
  * Room: node/services, pure. Commands and reads arrive through node/machine. The same code runs in the engine and in test/sim.
- * A folder a service, and each may include only those before it: base (a call as a handler sees it, keys, pages), stock (offers'
- * heads and counters), recount, outcomes (exactly once), events, cluster, auth, members (who may do what for a provider), places (where
- * somebody's things are), work (tasks for maitre-worker), address, message, avail, money, trial, reserve, order, quote, pay, catalog, frame (apply, read, check).
+ * README.md has a map of the folders.
  * Ownership: the caller owns everything passed in; replies borrow from the arena that came with the call.
  * Thread safety: none; one shard is stepped by one thread at a time.
  *
