@@ -5,7 +5,7 @@
 
 # lint_files SUFFIXES [INTERPRETERS]: the files with one of these suffixes or interpreters (a|b), except the exempt ones.
 lint_files() {
-  find . \( -name .git -o -path './build*' -o -name node_modules -o -path ./test/fuzz/corpus \) -prune -o -type f -printf '%P\n' |
+  find . \( -name .git -o -path './build*' -o -name node_modules \) -prune -o -type f -printf '%P\n' |
     grep -vxFf scripts/lib/lint-exempt.txt | sort |
     LC_ALL=C awk -v suffix="[.]($1)\$" -v interpreter="${2:-}" '
       $0 ~ suffix { print; next }

@@ -1,13 +1,19 @@
-# Fuzz targets: fuzz_NAME.c with its corpus in corpus/NAME. With -DMAITRED_FUZZ=ON or PLAIN (clang) libFuzzer drives them, and
-# every room is instrumented; else fuzz_main.c does. Either way ctest replays the corpus and adds a few seconds of mutations.
+# Fuzz targets: fuzz_NAME.c with its corpus in corpus/NAME.tar.xz. With -DMAITRED_FUZZ=ON or PLAIN (clang) libFuzzer drives
+# them, and every room is instrumented; else fuzz_main.c does. Either way ctest replays the corpus and adds a few seconds of mutations.
 # Longer runs: scripts/fuzz.
 
 # maitred_fuzz(NAME LIBS room...): RUNS is what ctest adds to the corpus.
 function(maitred_fuzz name)
   cmake_parse_arguments(F "" "RUNS" "SOURCES;LIBS" ${ARGN})
-  add_executable(fuzz_${name} fuzz_${name}.c ${F_SOURCES})
+  set(pack ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name}.tar.xz)
+  set(corpus ${CMAKE_CURRENT_BINARY_DIR}/corpus/${name})
+  add_custom_command(OUTPUT ${corpus}.unpacked DEPENDS ${pack} VERBATIM
+    COMMAND ${CMAKE_COMMAND} -E rm -rf ${corpus}
+    COMMAND ${CMAKE_COMMAND} -E make_directory ${corpus}
+    COMMAND ${CMAKE_COMMAND} -E chdir ${corpus} ${CMAKE_COMMAND} -E tar xf ${pack}
+    COMMAND ${CMAKE_COMMAND} -E touch ${corpus}.unpacked)
+  add_executable(fuzz_${name} fuzz_${name}.c ${F_SOURCES} ${corpus}.unpacked)
   target_link_libraries(fuzz_${name} PRIVATE ${F_LIBS})
-  set(corpus ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name})
   if(MAITRED_FUZZ)
     target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)
     add_test(NAME fuzz_${name} COMMAND fuzz_${name} -runs=${F_RUNS} -seed=1 -max_total_time=20 ${corpus})

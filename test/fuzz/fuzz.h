@@ -164,6 +164,14 @@ static inline void fuzz_map (struct fuzz *fuzz, const struct codec_type *type, u
     }
 }
 
+/* A message as it travels, after two bytes of length. Real messages enter the corpora in this form. Returns whether it
+ * decodes; *value then borrows from the input and the arena. */
+static inline bool fuzz_message (struct fuzz *fuzz, const struct codec_type *type, void *value)
+{
+    struct bytes message = fuzz_run (fuzz, fuzz_below (fuzz, UINT16_MAX + 1));
+    return codec_decode (type, message, CODEC_STRICT, fuzz->arena, value, NULL) == STATUS_OK;
+}
+
 /* The deterministic form of a value that is within its bounds. */
 static inline struct bytes fuzz_encode (const struct codec_type *type, const void *value, uint8_t *out, size_t size)
 {

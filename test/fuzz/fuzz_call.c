@@ -3,7 +3,7 @@
 #include "router/front/front.h"
 #include "schemas/generated/methods.h"
 #include "schemas/generated/wire.h"
-#include "test/fuzz/fuzz.h"
+#include "test/fuzz/fuzz_schema.h"
 
 #define MEMORY_SIZE (32u << 20)
 #define OUT_SIZE (2u << 20)
@@ -76,7 +76,7 @@ int LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
             check_body (method, fuzz_rest (&fuzz));
         return 0;
     }
-    const struct method *method = &methods[fuzz_below (&fuzz, METHOD_COUNT)];
+    const struct method *method = fuzz_method (&fuzz);
     if (choice % 4 == 1) {
         check_body (method, fuzz_rest (&fuzz));
         return 0;

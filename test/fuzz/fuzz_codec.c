@@ -5,14 +5,11 @@
  */
 #include <stdlib.h>
 
-#include "schemas/generated/schema_text.h"
-#include "schemas/runtime/assert.h"
+#include "test/fuzz/fuzz_schema.h"
 
 #define MEMORY_SIZE (32u << 20)
 #define OUT_SIZE (1u << 20)
 #define VALUE_SIZE 16384
-
-int LLVMFuzzerTestOneInput (const uint8_t *data, size_t size);
 
 static uint8_t *memory, *back_memory, *out, *again;
 static uint64_t value[VALUE_SIZE / 8], back[VALUE_SIZE / 8];
@@ -68,9 +65,10 @@ int LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
     if (size < 2)
         return -1;
     prepare ();
-    const struct codec_type *type = codec_types[bytes_get_u16 (data) % codec_types_count];
+    struct fuzz fuzz = {.at = data, .left = size};
+    const struct codec_type *type = fuzz_type (&fuzz);
     maitre_assert (type->size <= VALUE_SIZE);
-    struct bytes in = bytes_of (data + 2, size - 2);
+    struct bytes in = fuzz_rest (&fuzz);
     check_strict (type, in);
     check_lenient (type, in);
     return 0;

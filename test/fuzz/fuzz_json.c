@@ -7,7 +7,7 @@
 #include "client/formats/json_value.h"
 #include "client/cli/output/output.h"
 #include "schemas/generated/schema_text.h"
-#include "test/fuzz/fuzz.h"
+#include "test/fuzz/fuzz_schema.h"
 
 #define MEMORY_SIZE (8u << 20)
 #define OUT_SIZE (1u << 20)
@@ -173,7 +173,7 @@ int LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
         from_text (fuzz_rest (&fuzz));
         return 0;
     }
-    const struct codec_type *type = codec_types[fuzz_below (&fuzz, codec_types_count)];
+    const struct codec_type *type = fuzz_type (&fuzz);
     if (choice % 8 == 2)
         from_words (type, fuzz_rest (&fuzz));
     else if (choice % 8 < 5)

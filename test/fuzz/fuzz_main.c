@@ -65,8 +65,9 @@ static bool load_file (const char *path)
     }
     size_t len = fread (data, 1, INPUT_BYTES_MAX, file);
     fclose (file);
+    data = realloc (data, len + 1);
     corpus = realloc (corpus, (corpus_count + 1) * sizeof *corpus);
-    maitre_assert (corpus != NULL);
+    maitre_assert (data != NULL && corpus != NULL);
     corpus[corpus_count++] = (struct input){.data = data, .len = len};
     return true;
 }

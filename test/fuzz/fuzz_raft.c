@@ -167,6 +167,28 @@ static void restore (struct rig *rig, struct fuzz *fuzz)
     rig->applied_written = index;
 }
 
+/* A message of any group, addressed to this replica. */
+static void receive_encoded (struct rig *rig, struct fuzz *fuzz)
+{
+    static uint64_t memory[8192];
+    static struct raft_entry entries[RAFT_WIRE_MESSAGE_ENTRIES_COUNT_MAX];
+    struct raft_wire_message wire;
+    struct raft_message message;
+    struct arena arena;
+    arena_init (&arena, memory, sizeof memory);
+    fuzz->arena = &arena;
+    bool decoded = fuzz_message (fuzz, &raft_wire_message_type, &wire);
+    fuzz->arena = NULL;
+    if (!decoded || raft_codec_from_wire (&wire, &message, entries) != STATUS_OK)
+        return;
+    message.shard = SHARD;
+    message.to = SELF;
+    message.from = 2 + message.from % 2;
+    for (uint32_t i = 0; i < message.count; i++)
+        entries[i].checksum = raft_entry_checksum (SHARD, &entries[i]);
+    (void) !step (rig, (struct raft_event){.type = RAFT_RECEIVE, .message = &message});
+}
+
 static void own_step (struct rig *rig, struct fuzz *fuzz, uint8_t kind)
 {
     struct raft_status status;
@@ -241,7 +263,9 @@ int LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
         abort ();
     for (int i = 0; i < STEPS_MAX && fuzz.left > 0; i++) {
         uint8_t kind = fuzz_u8 (&fuzz);
-        if (kind % 2 == 0)
+        if (kind == 254)
+            receive_encoded (&rig, &fuzz);
+        else if (kind % 2 == 0)
             receive (&rig, &fuzz);
         else
             own_step (&rig, &fuzz, kind / 2 % 14);

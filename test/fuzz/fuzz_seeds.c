@@ -11,6 +11,7 @@
 #include "schemas/generated/schema_text.h"
 #include "schemas/generated/shard.h"
 #include "schemas/generated/wire.h"
+#include "test/fuzz/fuzz_schema.h"
 #include "test/support/codec_random.h"
 
 #define MEMORY_SIZE (8u << 20)
@@ -97,10 +98,13 @@ int main (int argc, char **argv)
         return 2;
     }
     for (int seed = 0; seed < SEEDS_PER_TYPE; seed++) {
-        for (size_t i = 0; i < codec_types_count; i++) {
+        for (size_t number = 0; number <= UINT16_MAX; number++) {
+            const struct codec_type *type = fuzz_types_by_number ()[number];
+            if (type == NULL)
+                continue;
             arena_init (&arena, memory, MEMORY_SIZE);
-            bytes_put_u16 (out, (uint16_t) i);
-            write_file (argv[1], "codec", codec_types[i]->name, seed, 2 + put (2, codec_types[i], (uint64_t) seed));
+            bytes_put_u16 (out, (uint16_t) number);
+            write_file (argv[1], "codec", type->name, seed, 2 + put (2, type, (uint64_t) seed));
         }
         for (size_t i = 0; i < METHOD_COUNT; i++) {
             arena_init (&arena, memory, MEMORY_SIZE);

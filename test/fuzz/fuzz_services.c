@@ -4,7 +4,7 @@
  * No call may be refused as damage (that would end every replica of the shard), break the books (services_check), or be
  * answered with a body that its type does not allow.
  */
-#include "test/fuzz/fuzz.h"
+#include "test/fuzz/fuzz_schema.h"
 #include "test/support/services_rig.h"
 
 #define IDS 12
@@ -133,10 +133,10 @@ static void write_call (struct fuzz *fuzz, const struct method *method, const st
     check_reply (method);
 }
 
-static void call (struct fuzz *fuzz)
+static void call (struct fuzz *fuzz, bool encoded)
 {
     struct arena arena;
-    const struct method *method = &methods[fuzz_below (fuzz, METHOD_COUNT)];
+    const struct method *method = fuzz_method (fuzz);
     bool system = method->class == METHOD_SYSTEM_READ || method->class == METHOD_SYSTEM_WRITE;
     if (method->class == METHOD_LOCAL || system != (w.config.shard == 0))
         return; /* never gets to this shard */
@@ -151,7 +151,12 @@ static void call (struct fuzz *fuzz)
                                     : PRINCIPAL_KIND_USER,
         .roles = draw >= 128 ? ROLE_SET_MAX : draw / 32};
     struct id request_id = ids[4 + fuzz_below (fuzz, IDS - 4)];
-    fuzz_map (fuzz, method->request, (uint8_t *) request);
+    if (!encoded)
+        fuzz_map (fuzz, method->request, (uint8_t *) request);
+    else if (fuzz_message (fuzz, method->request, request))
+        request_id = rig_id (&w, 5);
+    else
+        return;
     size_t len = 0;
     if (codec_encode (method->request, request, body, BODY_SIZE, &len) != STATUS_OK)
         return;
@@ -178,7 +183,7 @@ int LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
             w.now_ms += fuzz_below (&fuzz, 8) * (kind & 64 ? 3600000 : 30000);
             rig_housekeep (&w);
         } else {
-            call (&fuzz);
+            call (&fuzz, kind == 254);
         }
         if (kind % 16 == 15)
             check_books ();

@@ -147,6 +147,23 @@ static void receive_chunk (struct rig *rig, struct fuzz *fuzz)
             &(struct shard_event){.type = SHARD_EVENT_SNAPSHOT_CHUNK, .now_ms = rig->now_ms, .chunk = &came});
 }
 
+/* A chunk of any transfer, addressed to this replica. */
+static void receive_encoded (struct rig *rig, struct fuzz *fuzz)
+{
+    struct snapshot_chunk chunk;
+    struct shard_status status;
+    if (!fuzz_message (fuzz, &snapshot_chunk_type, &chunk))
+        return;
+    shard_status_get (rig->shard, &status);
+    chunk.shard = SHARD;
+    chunk.to = SELF;
+    chunk.from = 21;
+    chunk.term = status.term;
+    chunk.checksum = checksum64 (chunk.sequence, chunk.data);
+    shard_step (
+        rig->shard, &(struct shard_event){.type = SHARD_EVENT_SNAPSHOT_CHUNK, .now_ms = rig->now_ms, .chunk = &chunk});
+}
+
 static void receive_ack (struct rig *rig, struct fuzz *fuzz)
 {
     struct snapshot_ack made, came;
@@ -214,7 +231,9 @@ int LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
     for (int i = 0; i < STEPS_MAX && fuzz.left > 0 && !rig.dead; i++) {
         uint8_t kind = fuzz_u8 (&fuzz);
         arena_init (&arena, arena_memory, 1u << 19);
-        if (kind % 8 < 4)
+        if (kind == 254)
+            receive_encoded (&rig, &fuzz);
+        else if (kind % 8 < 4)
             receive_chunk (&rig, &fuzz);
         else if (kind % 8 == 4)
             receive_ack (&rig, &fuzz);
