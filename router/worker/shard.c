@@ -184,7 +184,7 @@ static void opened (struct maitre *client, uint64_t call, const struct maitre_re
     } else if (!result->more) {
         shard->opened = (struct maitre_id){{0}};
         shard->open = true;
-        shard->stale = false;
+        shard->stale = shard->stale_again;
     }
     free (result);
 }
@@ -193,6 +193,8 @@ static void open_start (struct shard *shard)
 {
     struct maitred_work_open_request request = {.about = shard->about, .after = shard->opened};
     struct asked *asked = asked_new (shard);
+    if (maitre_id_is_zero (&shard->opened))
+        shard->stale_again = false;
     shard->opening = asked != NULL &&
                      maitred_work_open_start (shard->worker->client, &request, NULL, opened, asked, NULL) == MAITRE_OK;
     if (!shard->opening)
@@ -258,6 +260,7 @@ static bool hear (struct shard *shard, const struct maitred_feed_event *event)
     } else if (event->kind == MAITRED_FEED_KIND_WORK) {
         bool hooks = event->providers_count > 0 && maitre_id_equal (&event->entity, &event->providers[0]);
         shard->stale = shard->stale || !hooks;
+        shard->stale_again = shard->stale_again || !hooks;
         if (!hooks || event->seq <= shard->hooks_seq)
             return true;
         hooks_changed (shard);

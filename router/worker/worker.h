@@ -152,6 +152,7 @@ struct shard {
     uint32_t number;
     struct maitre_id about;
     bool open, stale;                   /* its tasks are known; something has changed them */
+    bool stale_again;                   /* it has done so since their first page was asked for */
     bool opening, saving, reading;      /* calls under way; never the first two at once */
     bool full;                          /* of tasks: nothing new is saved for a while */
     bool missed;                        /* an event became no task: there was no memory */
