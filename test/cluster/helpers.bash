@@ -316,3 +316,8 @@ packages_make() (
   cpack >"$BATS_FILE_TMPDIR/cpack.log" 2>&1 || { tail "$BATS_FILE_TMPDIR/cpack.log"; exit 1; }
   mkdir -p "$1" && cp packages/*.deb "$1"
 ) 9>"$BIN/packages.lock"
+
+# typing LINES COMMAND...: maitre on a terminal of 80 columns, where somebody types the lines.
+typing() {
+  SHELL=$BASH script -qec "stty cols 80; $(printf '%q ' "$BIN/maitre" --timeout 30000 "${@:2}")" /dev/null <<<"$1"
+}

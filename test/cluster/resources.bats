@@ -56,10 +56,28 @@ says() {
     matches '*is no period; write*' "$output"
   done
   run -2 maitre catalog use Yoga --resources East --resources West
-  run -4 maitre catalog put-provider conference_hall Exchange --provider Exchange --version 1 --zone Europe/London
+  run -4 maitre catalog put-provider conference_hall Exchange --provider Exchange --version 1 --zone Europe/London \
+    --ask-first
   matches '*--bookings-keep local_time*' "$output"
   says 'Europe/London' catalog put-provider conference_hall Exchange --provider Exchange --version 1 --zone Europe/London \
     --bookings-keep local_time
+}
+
+@test "a new time zone is a question on a terminal, and a warning elsewhere" {
+  business sports_club Havel
+  sell sport Squash
+  maitre reserve create "Squash:$(on 7) 18:00" --for Ann
+  local put=(catalog put-provider sports_club Havel --provider Havel)
+  run -1 typing c "${put[@]}" --version 1 --zone Europe/London
+  matches '*1 coming booking would show another local time in this zone.*nothing was changed*' "$output"
+  typing $'what\nl' "${put[@]}" --version 1 --zone Europe/London
+  says 18:00 reserve get Ann
+  typing i "${put[@]}" --version 2 --zone Europe/Berlin
+  says 19:00 reserve get Ann
+  run -0 maitre "${put[@]}" --version 3 --zone Europe/London
+  matches '*warning: 1 coming booking now shows another local time*' "$output"
+  matches '*"shifted_bookings":*1*' "$(typing c "${put[@]}" --version 4 --zone Europe/Athens --json)"
+  says 20:00 reserve get Ann
 }
 
 @test "a series is quoted, booked around a clash, moved and cancelled" {

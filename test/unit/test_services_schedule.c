@@ -6,7 +6,11 @@
 
 #include <cmocka.h>
 
+#include "node/services/booking/lookup/reserve_lookup.h"
+#include "node/services/catalog/catalog_seating.h"
 #include "test/support/venue_rig.h"
+
+static const struct time_zone dubai = {.name = {(const uint8_t *) "Asia/Dubai", 10}, .offset_s = 14400};
 
 static uint64_t total_of (struct id id)
 {
@@ -122,12 +126,13 @@ static void test_schedule__a_large_party_pays_once_for_each_guest (void **state)
 static void test_schedule__bookings_keep_their_local_time_in_a_new_zone (void **state)
 {
     (void) state;
-    const struct time_zone dubai = {.name = BYTES_LITERAL ("Asia/Dubai"), .offset_s = 14400};
     struct id ids[3], id;
     for (unsigned i = 0; i < 3; i++)
         assert_ok (book_unit (
             &alice, world_item (&courts, half_at (TUESDAY, 18 - 2.0 * i), 4, 1), BYTES_LITERAL ("2"), &ids[i]));
-    assert_refused (PATCH_CLUB (.has_zone = true, .zone = dubai), REFUSED, "ZONE_SHIFTS_BOOKINGS");
+    assert_refused (PATCH_CLUB (.has_zone = true, .zone = dubai, .has_ask_first = true, .ask_first = true), REFUSED,
+        "ZONE_SHIFTS_BOOKINGS");
+    assert_non_null (strstr (w->reply.message, "3 coming bookings would"));
     assert_ok (
         PATCH_CLUB (.has_zone = true, .zone = dubai, .has_bookings_keep = true, .bookings_keep = ZONE_KEEP_LOCAL_TIME));
     struct reserve_item six = world_item (&courts, half_at (TUESDAY, 16), 1, 1);
@@ -136,6 +141,79 @@ static void test_schedule__bookings_keep_their_local_time_in_a_new_zone (void **
     assert_ok (
         PATCH_CLUB (.has_zone = true, .zone = berlin, .has_bookings_keep = true, .bookings_keep = ZONE_KEEP_INSTANT));
     assert_int_equal (world_reservation (w, &ids[0]).items->first, six.first);
+}
+
+static struct put_reply put_answer (enum status status)
+{
+    struct put_reply reply;
+    assert_ok (status);
+    world_reply (w, &put_reply_type, &reply);
+    return reply;
+}
+
+static void test_schedule__a_new_zone_without_a_choice_moves_nothing_and_warns (void **state)
+{
+    (void) state;
+    const struct time_zone nepal = {.name = BYTES_LITERAL ("Asia/Kathmandu"), .offset_s = 20700};
+    struct id hall = venue (OFFER_KIND_HALL, 60, 200), id = book (&alice, &hall, hour_at (TUESDAY, 18), 1);
+    struct put_reply reply = put_answer (PATCH_CLUB (.has_zone = true, .zone = nepal)); /* by a part of an hour */
+    assert_int_equal (reply.shifted_bookings, 1);
+    assert_memory_equal (reply.warning.data, "1 coming booking now shows another local time", 45);
+    assert_false (put_answer (PATCH_CLUB (.has_zone = true, .zone = nepal)).has_warning);
+    for (unsigned i = 0; i < 120; i++) /* more than can be moved */
+        book (&alice, &hall, hour_at (TUESDAY, 18), 1);
+    assert_refused (
+        PATCH_CLUB (.has_zone = true, .zone = dubai, .has_bookings_keep = true, .bookings_keep = ZONE_KEEP_LOCAL_TIME),
+        REFUSED, "ZONE_SHIFTS_BOOKINGS");
+    struct put_provider_request put = {.provider = hotel,
+        .kind = PROVIDER_KIND_HOTEL,
+        .name = BYTES_LITERAL ("The Grand"),
+        .has_group = true,
+        .group = world_group (WORLD_SHARD),
+        .has_version = true,
+        .version = reply.version + 1,
+        .has_zone = true,
+        .zone = dubai};
+    assert_int_equal (
+        put_answer (world_call (w, METHOD_NUMBER_CATALOG_PUT_PROVIDER, &admin, &put)).shifted_bookings, 121);
+    assert_int_equal (world_reservation (w, &id).items->first, hour_at (TUESDAY, 18));
+}
+
+static void test_schedule__a_new_zone_is_accepted_with_too_many_bookings_to_count (void **state)
+{
+    (void) state;
+    struct id hall = venue (OFFER_KIND_HALL, 60, 1);
+    book (&alice, &hall, hour_at (TUESDAY, 18), 1);
+    /* Rows of the index without their reservations are enough to end the search. */
+    struct key days = reserve_lookup_days_key (&hotel, RESERVE_LOOKUP_CLASSES - 1, TUESDAY);
+    for (uint64_t i = 0; i < CATALOG_SEATING_RESERVATIONS_MAX; i++) {
+        struct key key = days;
+        struct id absent = id_make (1, id_hash (&hotel), i);
+        key_id (&key, &absent);
+        state_put (&w->state, key_of (&key), BYTES_LITERAL (""));
+    }
+    w->unchecked = true;
+    assert_refused (PATCH_CLUB (.has_zone = true, .zone = dubai, .has_ask_first = true, .ask_first = true), REFUSED,
+        "ZONE_SHIFTS_BOOKINGS");
+    assert_memory_equal (
+        put_answer (PATCH_CLUB (.has_zone = true, .zone = dubai)).warning.data, "at least 1 coming", 17);
+}
+
+static int setup_version_4 (void **state)
+{
+    (void) state;
+    setup_under (RULES_4, 5);
+    return 0;
+}
+
+static void test_schedule__cluster_version_4_accepts_a_new_zone_without_a_choice (void **state)
+{
+    (void) state;
+    struct id hall = venue (OFFER_KIND_HALL, 60, 1), id = book (&alice, &hall, hour_at (TUESDAY, 18), 1);
+    assert_refused (PATCH_CLUB (.has_zone = true, .zone = dubai, .has_ask_first = true, .ask_first = true),
+        STATUS_UNIMPLEMENTED, "UPGRADE_PENDING");
+    assert_false (put_answer (PATCH_CLUB (.has_zone = true, .zone = dubai)).has_warning);
+    assert_int_equal (world_reservation (w, &id).items->first, hour_at (TUESDAY, 18));
 }
 
 static void test_schedule__an_older_program_drops_no_new_field (void **state)
@@ -176,6 +254,10 @@ int main (void)
         TEST (lunch_has_its_rules_and_the_small_hours_belong_to_the_evening),
         TEST (a_large_party_pays_once_for_each_guest),
         TEST (bookings_keep_their_local_time_in_a_new_zone),
+        TEST (a_new_zone_without_a_choice_moves_nothing_and_warns),
+        TEST (a_new_zone_is_accepted_with_too_many_bookings_to_count),
+        cmocka_unit_test_setup_teardown (
+            test_schedule__cluster_version_4_accepts_a_new_zone_without_a_choice, setup_version_4, teardown),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -432,6 +432,17 @@ static bool show_one (struct directory *directory, const json_t *reply)
     return fine;
 }
 
+static void show_warning (const char *warning)
+{
+    struct text_pieces pieces;
+    if (warning == NULL)
+        return;
+    fprintf (text_begin (&pieces), "warning: %s", warning);
+    char *line = text_end (&pieces);
+    text_print_line (stdout, line);
+    free (line);
+}
+
 /* After a write: what there is now. */
 static bool show_put (struct directory *directory, const json_t *reply, const char *id_field)
 {
@@ -445,6 +456,8 @@ static bool show_put (struct directory *directory, const json_t *reply, const ch
     bool fine = show_one (directory, now);
     json_decref (now);
     free (memory);
+    if (fine)
+        show_warning (json_string_value (json_object_get (reply, "warning")));
     return fine;
 }
 

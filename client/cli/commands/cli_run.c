@@ -21,6 +21,7 @@
 #include "client/cli/requests/cli_json.h"
 #include "client/cli/requests/order_words.h"
 #include "client/cli/requests/resolve.h"
+#include "client/cli/requests/zone_question.h"
 #include "client/cli/units/units.h"
 
 static void set_id (json_t *request, const char *field, struct maitre_id id)
@@ -165,7 +166,9 @@ int cli_invoke (struct cli *cli, const struct method *method, json_t *request, c
         if (code == CLI_OK && !paid && verb != NULL && verb->make != NULL)
             make_id (request, verb->make, &seed);
         if (code == CLI_OK && !paid)
-            code = cli_call_json (&directory, method, request, &seed, cli->all, &answer);
+            code = verb != NULL && zone_question_applies (cli, method, request)
+                       ? zone_question_call (&directory, method, request, &seed, &answer)
+                       : cli_call_json (&directory, method, request, &seed, cli->all, &answer);
         if (code == CLI_OK && !paid)
             code = show (&directory, method, request, &answer);
         directory_close (&directory);

@@ -87,9 +87,17 @@ static void add_page (json_t *all, json_t *page)
 
 #define CALL_AGAIN (-1)
 
+static bool is_expected (const char *const *expected, const char *reason)
+{
+    for (; expected != NULL && *expected != NULL; expected++)
+        if (strcmp (*expected, reason) == 0)
+            return true;
+    return false;
+}
+
 /* One call. Returns the exit code, or CALL_AGAIN after rewriting the request for a cluster that has no contacts yet. */
 static int call_once (struct directory *directory, const struct method *method, json_t *request,
-    const struct seed *seed, struct cli_answer *answer)
+    const struct seed *seed, const char *const *expected, struct cli_answer *answer)
 {
     const struct cli *cli = directory->cli;
     size_t len = 0;
@@ -111,6 +119,8 @@ static int call_once (struct directory *directory, const struct method *method, 
     if (status != MAITRE_OK && cli->guest != NULL && guest_contact_is_refused (directory->client) &&
         guest_move_to_note (request))
         code = CALL_AGAIN;
+    else if (status != MAITRE_OK && is_expected (expected, maitre_error (directory->client)->reason))
+        code = CLI_CALL_EXPECTED;
     else if (status != MAITRE_OK)
         code = show_failure (directory, method, request, reply);
     else if ((answer->object = decode (method, reply)) == NULL)
@@ -120,15 +130,21 @@ static int call_once (struct directory *directory, const struct method *method, 
     return code;
 }
 
+int cli_call_json_expecting (struct directory *directory, const struct method *method, json_t *request,
+    const struct seed *seed, const char *const *expected, struct cli_answer *answer)
+{
+    return call_once (directory, method, request, seed, expected, answer);
+}
+
 int cli_call_json (struct directory *directory, const struct method *method, json_t *request, const struct seed *seed,
     bool all, struct cli_answer *answer)
 {
     json_t *pages = NULL;
     int code = CLI_OK;
     for (int page = 1;; page++) {
-        code = call_once (directory, method, request, seed, answer);
+        code = call_once (directory, method, request, seed, NULL, answer);
         if (code == CALL_AGAIN)
-            code = call_once (directory, method, request, seed, answer);
+            code = call_once (directory, method, request, seed, NULL, answer);
         json_t *token = code == CLI_OK && all ? json_object_get (answer->object, "page_token") : NULL;
         if (token == NULL || json_string_length (token) == 0)
             break;

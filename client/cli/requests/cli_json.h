@@ -27,4 +27,10 @@ struct cli_answer {
 int cli_call_json (struct directory *directory, const struct method *method, json_t *request, const struct seed *seed,
     bool all, struct cli_answer *answer);
 
+/* One call of a request without a guest. A refusal with one of the `expected` reasons, a list that ends with NULL, is
+ * not shown and returns CLI_CALL_EXPECTED; maitre_error has it. */
+#define CLI_CALL_EXPECTED (-2)
+int cli_call_json_expecting (struct directory *directory, const struct method *method, json_t *request,
+    const struct seed *seed, const char *const *expected, struct cli_answer *answer);
+
 #endif

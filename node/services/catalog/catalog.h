@@ -50,10 +50,10 @@ void catalog_offer_store (struct service_call *call, const struct offer *offer);
 /* Stores a changed provider as its next version, and publishes that. */
 void catalog_provider_store_next (struct service_call *call, struct provider *provider);
 
-/* Before a provider is stored with another time zone: lets its coming bookings keep what the request says. It writes, so
- * it comes after all other checks. False after refusing. */
-bool catalog_zone_change (
-    struct service_call *call, const struct put_provider_request *request, const struct provider *present);
+/* Before a provider is stored with another time zone: lets its coming bookings keep what the request says, or
+ * else adds a warning to `reply`. It writes, so it comes after all other checks. False after refusing. */
+bool catalog_zone_change (struct service_call *call, const struct put_provider_request *request,
+    const struct provider *present, struct put_reply *reply);
 
 /* False after refusing (BAD_ORIGIN) one of the sites that may frame the booking form. */
 bool catalog_embed_check (struct service_call *call, const struct put_provider_request *request);

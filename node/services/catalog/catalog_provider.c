@@ -82,12 +82,16 @@ void catalog_offer_touch (struct service_call *call, struct offer *offer)
     offer->updated_ms = call->time_ms;
 }
 
-void catalog_answer (struct service_call *call, const struct id *id, uint64_t version)
+static void answer_with_cursor (struct service_call *call, struct put_reply reply)
 {
-    struct put_reply reply = {.id = *id, .version = version};
     reply.has_cursor = true;
     reply.cursor = events_behind (call);
     service_reply_ok (call, &put_reply_type, &reply);
+}
+
+void catalog_answer (struct service_call *call, const struct id *id, uint64_t version)
+{
+    answer_with_cursor (call, (struct put_reply){.id = *id, .version = version});
 }
 
 bool catalog_check_version (struct service_call *call, uint64_t asked, uint64_t present)
@@ -331,7 +335,8 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
         .has_members = exists && present.has_members,
         .members = exists ? present.members : 0,
     };
-    if (!put_mail (call, request, &provider) || (exists && !catalog_zone_change (call, request, &present)))
+    struct put_reply reply = {.id = provider.provider, .version = provider.version};
+    if (!put_mail (call, request, &provider) || (exists && !catalog_zone_change (call, request, &present, &reply)))
         return;
     provider.has_zone = request->has_zone;
     provider.zone = request->zone;
@@ -361,5 +366,5 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
     members_follow_owner (call, &provider, exists ? &present : NULL);
     service_store (call, &key, &provider_type, &provider);
     catalog_seating_commit (call, &seating);
-    catalog_answer (call, &provider.provider, provider.version);
+    answer_with_cursor (call, reply);
 }

@@ -1,6 +1,7 @@
 /* Hours and slots are counted in UTC, so another time zone gives their bookings other local times unless they move. */
 #include "node/services/catalog/catalog.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "node/services/base/trial/draft.h"
@@ -9,6 +10,7 @@
 #include "node/services/catalog/catalog_use.h"
 
 #define SHIFTED_MAX 100
+#define TEXT_BYTES 200
 
 struct shifted {
     struct id reservation;
@@ -19,8 +21,10 @@ struct shifted {
 struct change {
     const struct id *provider;
     const struct time_zone *before, *after;
-    bool is_impossible;
-    size_t count;
+    bool is_impossible; /* the bookings cannot all keep their local time */
+    bool is_partial;    /* not all bookings were looked at */
+    size_t found;       /* bookings that would show another local time */
+    size_t count;       /* the first of them, in the list */
     struct shifted list[SHIFTED_MAX];
 };
 
@@ -49,6 +53,7 @@ static void find_shift (struct service_call *call, struct change *change, const 
     }
     if (!comes)
         return;
+    change->found++;
     change->is_impossible = change->is_impossible || !fits || change->count == SHIFTED_MAX;
     if (change->count < SHIFTED_MAX)
         change->list[change->count++] = shifted;
@@ -63,30 +68,76 @@ static int compare_shifts (const void *left, const void *right)
     return x != y ? (x > y) - (x < y) : id_compare (&a->reservation, &b->reservation);
 }
 
-/* False after refusing. */
-static bool plan_shifts (struct service_call *call, const struct put_provider_request *request, struct change *change)
+static void find_shifts (struct service_call *call, struct change *change)
 {
     size_t begin = call->arena->used;
     struct reserve_ids coming;
-    if (!reserve_lookup_coming (call, change->provider, CATALOG_SEATING_RESERVATIONS_MAX, "zone", &coming))
-        return false;
-    for (size_t i = 0, mark = call->arena->used; i < coming.count && !change->is_impossible;
-         i++, call->arena->used = mark) {
+    change->is_partial =
+        !reserve_lookup_first_coming (call, change->provider, CATALOG_SEATING_RESERVATIONS_MAX, &coming);
+    for (size_t i = 0, mark = call->arena->used; i < coming.count; i++, call->arena->used = mark) {
         struct reservation booked;
         if (reserve_load (call, &coming.ids[i], &booked) &&
             (booked.state <= RESERVE_STATE_CONFIRMED || booked.stage == RESERVE_STAGE_WAITING))
             find_shift (call, change, &booked);
     }
     call->arena->used = begin;
+}
+
+/* "3 coming bookings", "at least 1 coming booking", or for a partial search without a result "some coming bookings". */
+static const char *count_text (struct service_call *call, const struct change *change)
+{
+    char *text = service_alloc (call, TEXT_BYTES);
+    if (change->found == 0)
+        return "some coming bookings";
+    snprintf (text, TEXT_BYTES, "%s%zu coming booking%s", change->is_partial ? "at least " : "", change->found,
+        change->found == 1 ? "" : "s");
+    return text;
+}
+
+static void refuse_shifts (struct service_call *call, const struct change *change)
+{
+    const char *advice = change->is_impossible || change->is_partial
+                             ? ", and not all bookings can be moved for you; let them keep their instant with "
+                               "bookings_keep, then move them"
+                             : "; say with bookings_keep whether bookings keep their local_time or their instant";
+    service_refuse_field (call, STATUS_FAILED_PRECONDITION, "ZONE_SHIFTS_BOOKINGS",
+        service_text (call, count_text (call, change), change->found == 0 ? " may" : " would",
+            " show another local time in this zone", advice, NULL, NULL),
+        "bookings_keep");
+}
+
+static void warn (struct service_call *call, const struct change *change, struct put_reply *reply)
+{
+    const char *verb = change->found == 0 ? " may now show" : change->found == 1 ? " now shows" : " now show";
+    reply->has_shifted_bookings = reply->has_warning = true;
+    reply->shifted_bookings = change->found;
+    reply->warning = bytes_text (service_text (call, count_text (call, change), verb,
+        " another local time, because the time zone has changed and no booking was moved", NULL, NULL, NULL));
+}
+
+/* Leaves the bookings that are to be moved in the list. False after refusing. */
+static bool plan_shifts (struct service_call *call, const struct put_provider_request *request, struct change *change,
+    struct put_reply *reply)
+{
+    bool moves = request->has_bookings_keep && request->bookings_keep == ZONE_KEEP_LOCAL_TIME;
+    struct reserve_ids coming;
+    if (!moves && (request->has_bookings_keep || call->rules < RULES_5))
+        return true;
+    find_shifts (call, change);
+    if (change->found == 0 && !change->is_partial)
+        return true;
+    if (moves && change->is_partial) /* refuses with the cause */
+        return reserve_lookup_coming (call, change->provider, CATALOG_SEATING_RESERVATIONS_MAX, "zone", &coming);
+    if (moves ? change->is_impossible : request->has_ask_first && request->ask_first) {
+        refuse_shifts (call, change);
+        return false;
+    }
+    if (!moves) {
+        change->count = 0;
+        warn (call, change, reply);
+    }
     qsort (change->list, change->count, sizeof *change->list, compare_shifts);
-    if (change->count > 0 && (!request->has_bookings_keep || change->is_impossible))
-        service_refuse_field (call, STATUS_FAILED_PRECONDITION, "ZONE_SHIFTS_BOOKINGS",
-            change->is_impossible ? "coming bookings would show other local times in this zone, and cannot all be "
-                                    "moved for you; let them keep their instant with bookings_keep, then move them"
-                                  : "coming bookings would show other local times in this zone; say with bookings_keep "
-                                    "whether they keep their local_time or their instant",
-            "bookings_keep");
-    return !call->answered;
+    return true;
 }
 
 static enum service_row find_clock_offer (struct service_call *call, void *argument, const struct id *id)
@@ -122,8 +173,8 @@ static bool has_same_offsets (const struct service_call *call, const struct chan
     return true;
 }
 
-bool catalog_zone_change (
-    struct service_call *call, const struct put_provider_request *request, const struct provider *present)
+bool catalog_zone_change (struct service_call *call, const struct put_provider_request *request,
+    const struct provider *present, struct put_reply *reply)
 {
     struct key key = key_entity (TABLE_PROVIDER, &present->provider),
                offers = key_entity (TABLE_PROVIDER_OFFER, &present->provider);
@@ -133,7 +184,7 @@ bool catalog_zone_change (
     if (has_same_offsets (call, &change) ||
         service_list (call, &(struct service_page){.limit = 1}, &offers, false, find_clock_offer, NULL).len == 0)
         return true;
-    if (request->bookings_keep != ZONE_KEEP_INSTANT && !plan_shifts (call, request, &change))
+    if (!plan_shifts (call, request, &change, reply))
         return false;
     struct service_call *draft = draft_begin (call);
     struct provider moved = *present;

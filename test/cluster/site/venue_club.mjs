@@ -295,6 +295,13 @@ task ("V9: a club's diary by day, week and month, and the hours used", async () 
 task ("a new time zone asks what the coming bookings keep", async () => {
   const club = await tennisClub (), { id } = await club.play ("Ben Okri", "1", 2, "18:00", "19:00");
   const owner = await club.staff ("/settings/details");
+  const zoneOf = async () => (await api ("GET", `/v1/providers/${club.id}`)).zone, before = await zoneOf ();
+  await enter (owner, { "Time zone": "Europe/Athens" });
+  await press (section (owner, "Name and contact"), "Save");
+  await press (owner, "Cancel the change of time zone");
+  assert.equal (await owner.getByLabel ("Time zone", { exact: true }).inputValue (), before);
+  assert.equal (await zoneOf (), before);
+  await owner.getByText ("Nothing is saved yet").waitFor ({ state: "hidden" });
   await enter (owner, { "Time zone": "Europe/Athens" });
   await press (section (owner, "Name and contact"), "Save");
   await owner.getByRole ("radio", { name: "18:00 stays 18:00" }).check ();

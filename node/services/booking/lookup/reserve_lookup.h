@@ -93,4 +93,8 @@ struct reserve_ids {
 bool reserve_lookup_coming (struct service_call *call, const struct id *provider, size_t count_max, const char *field,
     struct reserve_ids *coming);
 
+/* The same without refusing: false if the list, of at most count_max + 1 reservations, may not have all of them. */
+bool reserve_lookup_first_coming (
+    struct service_call *call, const struct id *provider, size_t count_max, struct reserve_ids *coming);
+
 #endif

@@ -154,14 +154,9 @@ static bool collect (void *argument, struct bytes key, struct bytes value)
     return list->count <= list->count_max;
 }
 
-bool reserve_lookup_coming (struct service_call *call, const struct id *provider, size_t count_max, const char *field,
-    struct reserve_ids *coming)
+bool reserve_lookup_first_coming (
+    struct service_call *call, const struct id *provider, size_t count_max, struct reserve_ids *coming)
 {
-    if (!reserve_lookup_is_complete (call->state)) {
-        service_refuse_field (call, STATUS_UNIMPLEMENTED, "UPGRADE_PENDING",
-            "the existing reservations are still being indexed after the upgrade; try again in a minute", field);
-        return false;
-    }
     *coming = (struct reserve_ids){service_alloc (call, (count_max + 1) * sizeof *coming->ids), 0, count_max};
     for (unsigned length_class = 0; length_class < RESERVE_LOOKUP_CLASSES && coming->count <= count_max;
          length_class++) {
@@ -170,6 +165,18 @@ bool reserve_lookup_coming (struct service_call *call, const struct id *provider
         struct key to = reserve_lookup_days_key (provider, length_class + 1, 0);
         state_scan (call->state, key_of (&from), key_of (&to), false, collect, coming);
     }
+    return coming->count <= count_max && reserve_lookup_is_complete (call->state);
+}
+
+bool reserve_lookup_coming (struct service_call *call, const struct id *provider, size_t count_max, const char *field,
+    struct reserve_ids *coming)
+{
+    if (!reserve_lookup_is_complete (call->state)) {
+        service_refuse_field (call, STATUS_UNIMPLEMENTED, "UPGRADE_PENDING",
+            "the existing reservations are still being indexed after the upgrade; try again in a minute", field);
+        return false;
+    }
+    (void) reserve_lookup_first_coming (call, provider, count_max, coming);
     if (coming->count > count_max)
         service_refuse (call, STATUS_INVALID_ARGUMENT, "TOO_MANY",
             "the provider has too many future reservations to check them for this change; try again when it has fewer",

@@ -32,14 +32,19 @@ export function Section({ title, help, action, children }: Props) {
   );
 }
 
-/** `onSave` returns false if the user decided against saving. */
-export function FormSection({ onSave, children, ...heading }: Props & { onSave: () => unknown }) {
+/** `onSave` returns false if the user decided against saving. A new `subject` clears the error message. */
+export function FormSection({
+  onSave,
+  subject,
+  children,
+  ...heading
+}: Props & { onSave: () => unknown; subject?: string }) {
   const save = async () => {
     if ((await onSave()) !== false) toast(t("{title}: saved.", { title: heading.title }));
   };
   return (
     <Section {...heading}>
-      <Form onSubmit={save} submit={t("Save")}>
+      <Form onSubmit={save} submit={t("Save")} subject={subject}>
         {children}
       </Form>
     </Section>

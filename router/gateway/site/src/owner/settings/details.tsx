@@ -22,25 +22,36 @@ function About() {
   const [question, setQuestion] = useState<{ zone: string; keep?: "local_time" | "instant" } | undefined>(undefined);
   const asked = question?.zone === zone ? question : undefined;
   const save = async () => {
+    const values = { ...contact.draft, ...draft, zone };
+    const askFirst = !asked && zone !== (provider.zone ?? "UTC");
     try {
       await saveProvider(provider.id, {
-        ...contact.draft,
-        ...draft,
-        zone,
+        ...values,
+        ...(askFirst && { ask_first: true }),
         ...(asked?.keep && { bookings_keep: asked.keep }),
       });
-      setQuestion(undefined);
     } catch (error) {
-      if (asked || !isRefusal(error, "ZONE_SHIFTS_BOOKINGS")) throw error;
-      setQuestion({ zone });
-      throw new InputError(t("Nothing is saved yet. Choose what your coming bookings keep, and save again."));
+      // A cluster whose upgrade is not finished cannot check the bookings, so the owner is asked in any case.
+      const tooEarly = isRefusal(error, "UPGRADE_PENDING");
+      if (!asked && (isRefusal(error, "ZONE_SHIFTS_BOOKINGS") || (askFirst && tooEarly))) {
+        setQuestion({ zone });
+        throw new InputError(t("Nothing is saved yet. Choose what your coming bookings keep, and save again."));
+      }
+      if (!tooEarly || asked?.keep !== "instant") throw error;
+      await saveProvider(provider.id, values); // before cluster version 4, bookings always keep their instant
     }
+    setQuestion(undefined);
+  };
+  const keepZone = () => {
+    bind("zone").onChange(provider.zone);
+    setQuestion(undefined);
   };
   return (
     <FormSection
       title={t("Name and contact")}
       help={t("Guests see this on your page, in mails and on receipts.")}
       onSave={save}
+      subject={zone}
     >
       <div class="columns">
         <TextField label={t("Name")} required maxLength={120} {...bind("name")} />
@@ -62,6 +73,13 @@ function About() {
           value={asked.keep}
           onChange={keep => setQuestion({ zone, keep })}
         />
+      )}
+      {asked && (
+        <div>
+          <button type="button" class="small" onClick={keepZone}>
+            {t("Cancel the change of time zone")}
+          </button>
+        </div>
       )}
     </FormSection>
   );

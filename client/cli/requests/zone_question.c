@@ -1,0 +1,91 @@
+#include "client/cli/requests/zone_question.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <unistd.h>
+
+#include "client/cli/output/output.h"
+#include "client/formats/text.h"
+
+#define SHIFTS "ZONE_SHIFTS_BOOKINGS"
+#define TOO_EARLY "UPGRADE_PENDING"
+
+static bool clears_zone (const json_t *request)
+{
+    const json_t *paths = json_object_get (request, "clear");
+    for (size_t i = 0; i < json_array_size (paths); i++) {
+        const char *path = json_string_value (json_array_get (paths, i));
+        if (path != NULL && strcmp (path, "zone") == 0)
+            return true;
+    }
+    return false;
+}
+
+bool zone_question_applies (const struct cli *cli, const struct method *method, const json_t *request)
+{
+    return method->number == METHOD_NUMBER_CATALOG_PUT_PROVIDER &&
+           json_integer_value (json_object_get (request, "version")) > 0 &&
+           (json_object_get (request, "zone") != NULL || clears_zone (request)) &&
+           json_object_get (request, "bookings_keep") == NULL && json_object_get (request, "ask_first") == NULL &&
+           !cli->json && isatty (STDIN_FILENO) && isatty (STDOUT_FILENO);
+}
+
+/* The value for bookings_keep, or NULL to cancel. */
+static const char *ask_person (const char *finding)
+{
+    char line[64];
+    char sentence[sizeof ((struct maitre_error *) NULL)->message + 1];
+    snprintf (sentence, sizeof sentence, "%.*s.", (int) strcspn (finding, ";"), finding); /* the rest is for programs */
+    sentence[0] = (char) toupper ((unsigned char) sentence[0]);
+    text_print_line (stdout, sentence);
+    puts ("  l  keep the local time: 18:00 stays 18:00. Choose this if the zone was wrong\n"
+          "  i  keep the instant: no booking moves, but they show another local time\n"
+          "  c  cancel");
+    for (;;) {
+        fputs ("What do the bookings keep? [l/i/C] ", stdout);
+        fflush (stdout);
+        int choice = fgets (line, sizeof line, stdin) != NULL ? tolower ((unsigned char) line[0]) : 'c';
+        if (choice == 'l' || choice == 'i')
+            return choice == 'l' ? "local_time" : "instant";
+        if (choice == 'c' || choice == '\n')
+            return NULL;
+    }
+}
+
+/* A refusal is recorded under its request id, so the changed request needs another one. */
+static int call_anew (struct directory *directory, const struct method *method, json_t *request,
+    const char *const *expected, struct cli_answer *answer)
+{
+    const struct cli *given = directory->cli;
+    struct cli cli = *given;
+    cli.has_request_id = false;
+    struct seed seed = cli_seed (&cli, directory->client);
+    directory->cli = &cli;
+    int code = cli_call_json_expecting (directory, method, request, &seed, expected, answer);
+    directory->cli = given;
+    return code;
+}
+
+int zone_question_call (struct directory *directory, const struct method *method, json_t *request,
+    const struct seed *seed, struct cli_answer *answer)
+{
+    json_object_set_new (request, "ask_first", json_true ());
+    int code =
+        cli_call_json_expecting (directory, method, request, seed, (const char *[]){SHIFTS, TOO_EARLY, NULL}, answer);
+    json_object_del (request, "ask_first");
+    if (code != CLI_CALL_EXPECTED)
+        return code;
+    const struct maitre_error *error = maitre_error (directory->client);
+    const char *keep =
+        ask_person (strcmp (error->reason, SHIFTS) == 0 ? error->message
+                                                        : "coming bookings may show another local time in a new zone");
+    if (keep == NULL)
+        return cli_complain (CLI_FAILED, "nothing was changed");
+    /* Before cluster version 4 there is no bookings_keep, and bookings always keep their instant. */
+    json_object_set_new (request, "bookings_keep", json_string (keep));
+    code = call_anew (directory, method, request, (const char *[]){keep[0] == 'i' ? TOO_EARLY : NULL, NULL}, answer);
+    if (code != CLI_CALL_EXPECTED)
+        return code;
+    json_object_del (request, "bookings_keep");
+    return call_anew (directory, method, request, NULL, answer);
+}
