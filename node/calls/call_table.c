@@ -28,13 +28,16 @@ void calls_close (struct calls *calls)
     asks_close (calls);
     commons_close (calls);
     lookups_close (calls);
+    revoked_links_close (calls);
     read_barrier_close (calls);
+    free (calls->linkless.ids);
+    free (calls->linkless_next.ids);
     if (calls->table == NULL)
         return;
     for (uint32_t i = 0; i < calls->core->config.limits.calls; i++) {
         free (calls->table[i].attempt);
         free (calls->table[i].held);
-        if (calls->table[i].source == CALL_CLIENT || calls->table[i].source == CALL_PEER)
+        if (calls->table[i].source != CALL_FREE && calls->table[i].source != CALL_PART)
             fanout_drop (calls, &calls->table[i].fanout);
     }
     free (calls->table);

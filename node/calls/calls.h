@@ -42,6 +42,7 @@ struct fanout;
 struct common;
 struct lookup;
 struct read_barrier;
+struct revocation;
 
 /* Takes the answer to a call, which ends with it. */
 typedef void call_answered (void *asker, struct call *call, const struct route_answer *answer);
@@ -114,6 +115,11 @@ struct password_workers {
     uint32_t waiting_count;
 };
 
+struct key_ids {
+    struct id *ids; /* ascending; heap */
+    size_t count;
+};
+
 struct calls {
     struct core *core;
     struct identity *identity;
@@ -125,6 +131,8 @@ struct calls {
     struct common *commons;             /* so do searches over several shards */
     struct lookup *lookups;             /* writes that wait for what other shards say */
     bool lookups_due;                   /* one of them can go on */
+    struct revocation *revocations;     /* answers that wait for the links of a revoked API key */
+    bool revocations_due;               /* one of them can go on */
     struct read_barrier *barrier;       /* searches that wait for the leaders' positions; NULL before the first one */
     bool barrier_due;                   /* it has something to do */
     struct ask *asks_first, *asks_last; /* of shards led here, from this turn */
@@ -144,7 +152,9 @@ struct calls {
     size_t revoked_token_len;
     struct id *revoked; /* being collected over pages */
     size_t revoked_count;
-    uint64_t revoked_sum; /* of the list in the data folder */
+    uint64_t revoked_sum;         /* of the list in the data folder */
+    struct key_ids linkless;      /* the API keys whose links have ended, as of the last whole list */
+    struct key_ids linkless_next; /* being collected over pages */
     uint64_t ended_checked_ms, ended_since_ms;
     bool ended_asked;
     bool revoked_due, ended_due; /* a new data folder has never had that list: it is asked for without a pause */
@@ -234,6 +244,14 @@ void password_workers_completed (struct calls *calls);
 /* revoked_keys.c: load reads what was known before the start */
 void revoked_keys_load (struct calls *calls);
 void revoked_keys_poll (struct calls *calls);
+
+/* revoked_links.c */
+/* True when the answer is that of a revocation of an API key. The key's links are added, and then `send` is called as
+ * the call's own `answered` would be. */
+bool revoked_links_start (
+    struct calls *calls, const struct call *call, const struct route_answer *answer, call_answered *send, void *asker);
+void revoked_links_pump (struct calls *calls);
+void revoked_links_close (struct calls *calls);
 
 /* ended_tokens.c */
 void ended_tokens_load (struct calls *calls);

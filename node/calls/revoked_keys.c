@@ -1,8 +1,9 @@
 /* Revoked API keys: the system shard's list, asked every few seconds, page by page, into the verifier's set. A copy in the data folder
- * holds from the first moment of the next start. */
+ * holds from the first moment of the next start. The same list tells the cluster's status whose links have ended. */
 #include <stdlib.h>
 
 #include "node/calls/calls.h"
+#include "node/services/base/link.h"
 #include "schemas/generated/auth.h"
 #include "schemas/runtime/checksum.h"
 
@@ -16,6 +17,22 @@ static void restart (struct calls *calls)
     calls->revoked = NULL;
     calls->revoked_count = 0;
     calls->revoked_token_len = 0;
+    free (calls->linkless_next.ids);
+    calls->linkless_next = (struct key_ids){0};
+}
+
+static bool collect_linkless (struct calls *calls, const struct list_api_keys_reply *reply)
+{
+    uint64_t now_ms = calls->core->wall_median_ms != 0 ? calls->core->wall_median_ms : clock_wall_ms ();
+    struct key_ids *list = &calls->linkless_next;
+    struct id *ids = realloc (list->ids, (list->count + reply->keys_count + 1) * sizeof *ids);
+    if (ids == NULL)
+        return false;
+    list->ids = ids;
+    for (const struct api_key *key = reply->keys; key < reply->keys + reply->keys_count; key++)
+        if (!link_key_holds (&(struct link_maker){.who = key->key}, key, now_ms))
+            ids[list->count++] = key->key;
+    return true;
 }
 
 static bool collect (struct calls *calls, const struct list_api_keys_reply *reply)
@@ -65,7 +82,7 @@ static void take_page (void *asker, struct call *call, const struct route_answer
     arena_reset (&core->arena);
     if (answer->status != STATUS_OK ||
         codec_decode (&list_api_keys_reply_type, answer->body, CODEC_STRICT, &core->arena, &reply, NULL) != STATUS_OK ||
-        !collect (calls, &reply)) {
+        !collect (calls, &reply) || !collect_linkless (calls, &reply)) {
         restart (calls); /* the present set stays until the list can be read as a whole */
         return;
     }
@@ -80,6 +97,9 @@ static void take_page (void *asker, struct call *call, const struct route_answer
     else
         keep (calls);
     calls->revoked_due = false;
+    free (calls->linkless.ids);
+    calls->linkless = calls->linkless_next;
+    calls->linkless_next.ids = NULL;
     restart (calls);
 }
 

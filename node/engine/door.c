@@ -117,7 +117,8 @@ static void answer_client (void *asker, struct call *call, const struct route_an
     count_duration (core, call);
     note_attempt (engine, call, answer);
     trace_answered (engine, call, answer);
-    if (ended_tokens_tell (&engine->calls, call, answer, send_late, engine))
+    if (ended_tokens_tell (&engine->calls, call, answer, send_late, engine) ||
+        revoked_links_start (&engine->calls, call, answer, send_late, engine))
         return;
     struct route_answer finished = *answer;
     if (answer->status == STATUS_OK && call->reader)

@@ -156,12 +156,18 @@ static void check_worker (struct health_report *report, const struct health_fact
                      .amount = activity->worker_absent_ms});
 }
 
-/* Without an active worker, that is the cause, or the operator's choice. */
-static void check_tasks (struct health_report *report, const struct health_facts *facts)
+static uint64_t faults_of_running_nodes (const struct health_facts *facts)
 {
     uint64_t faults = 0;
     for (const struct health_node *node = facts->nodes; node < facts->nodes + facts->nodes_count; node++)
         faults |= node->presence == HEALTH_ALIVE ? node->condition.faults : 0;
+    return faults;
+}
+
+/* Without an active worker, that is the cause, or the operator's choice. */
+static void check_tasks (struct health_report *report, const struct health_facts *facts)
+{
+    uint64_t faults = faults_of_running_nodes (facts);
     if (facts->activity.worker_active && (faults & HEALTH_FAULT_TASKS_CROWDED) != 0)
         add (report, (struct health_problem){
                          .kind = HEALTH_TASKS_WAITING, .is_error = (faults & HEALTH_FAULT_TASKS_BLOCKED) != 0});
@@ -205,6 +211,8 @@ void health_diagnose (const struct health_facts *facts, struct health_report *re
     check_clocks (report, facts);
     if (facts->silent_gateways > 0)
         add (report, (struct health_problem){.kind = HEALTH_GATEWAY_DOWN, .amount = facts->silent_gateways});
+    if ((faults_of_running_nodes (facts) & HEALTH_FAULT_LINKS_ENDED) != 0)
+        add (report, (struct health_problem){.kind = HEALTH_LINKS_ENDED});
     if (facts->has_activity) {
         check_worker (report, facts);
         check_tasks (report, facts);

@@ -36,6 +36,7 @@ enum health_fault {
     HEALTH_FAULT_TASKS_BLOCKED = 512,
     HEALTH_FAULT_ARCHIVE_GAP = 32768, /* it has compacted entries that the archiver has not read */
     HEALTH_FAULT_MAIL_FAILING = 4096,
+    HEALTH_FAULT_LINKS_ENDED = 65536, /* in a shard that it leads; from cluster version 5 on */
 };
 
 enum health_presence {
@@ -95,6 +96,7 @@ enum health_kind {
     HEALTH_TASKS_WAITING,
     HEALTH_MAIL_FAILING,
     HEALTH_GATEWAY_DOWN,
+    HEALTH_LINKS_ENDED,
     HEALTH_KINDS,
 };
 

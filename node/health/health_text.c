@@ -69,6 +69,9 @@ static const struct {
     [HEALTH_GATEWAY_DOWN] = {"gateway_down",
         "Run \"systemctl start maitre-gateway\" on that machine, and read \"journalctl -u maitre-gateway\". A gateway "
         "that stays away is forgotten after an hour."},
+    [HEALTH_LINKS_ENDED] = {"links_ended",
+        "\"maitre hook list\" and \"maitre calendar list\" mark them as stopped. Hand them to another key with "
+        "\"maitre auth api-key revoke OLD --hand-over-to NEW\", or remove them."},
 };
 
 const char *health_kind_name (enum health_kind kind)
@@ -229,6 +232,8 @@ void health_describe (const struct health_facts *facts, const struct health_prob
         describe_gateways (facts, text);
     else if (problem->kind == HEALTH_MAIL_FAILING)
         snprintf (message, size, "Some mail has failed three times or more, and has not been sent.");
+    else if (problem->kind == HEALTH_LINKS_ENDED)
+        snprintf (message, size, "Some webhooks or calendar links have ended with a revoked or expired API key.");
     else if (problem->kind == HEALTH_SHARDS_LEADERLESS)
         snprintf (message, size, "%u %s no leader, so requests to %s fail.", (unsigned) problem->amount,
             problem->amount == 1 ? "shard has" : "shards have", problem->amount == 1 ? "it" : "them");

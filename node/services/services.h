@@ -144,6 +144,16 @@ bool services_has_tasks (struct state *state);
 /* Whether a mail has failed three times or more. It reads the oldest 1,000 pending tasks and the abandoned ones. */
 bool services_mail_fails (struct state *state);
 
+/* A search for a webhook or calendar link whose maker is one of some API keys. All zeros is its beginning. */
+struct services_link_search {
+    bool found;
+    bool at_calendars;
+    struct id next;
+};
+/* Continues the search, and subtracts the rows that it reads from *rows_left. True when it is over. `keys` ascend. */
+bool services_search_links (struct state *state, const struct id *keys, size_t keys_count, size_t *rows_left,
+    struct services_link_search *search);
+
 /* The stored record of replaced nodes (schemas/placement.cddl), borrowed as state_get does; false: nothing was ever replaced.
  * The system shard's. */
 bool services_placement (struct state *state, struct bytes *record);

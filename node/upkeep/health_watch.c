@@ -15,6 +15,8 @@
 /* Each is one save below a limit of the worker, around which the number of a shard's tasks varies. */
 #define TASKS_CROWDED 2900
 #define TASKS_BLOCKED 3400
+#define LINK_ROWS_PER_CHECK 200
+#define LINK_SHARDS_PER_CHECK 8
 
 _Static_assert(HEALTH_NODES_MAX == CLUSTER_NODES_MAX, "the facts have room for every node");
 _Static_assert(HEALTH_SYNCS == CORE_RECENT_SYNCS, "the diagnosis reads all recent syncs");
@@ -117,6 +119,26 @@ static void check_mail (struct upkeep *upkeep)
     }
 }
 
+/* Searches the shards in turn, a few rows at each check, for a link whose API key was revoked or has expired. */
+static void check_links (struct upkeep *upkeep)
+{
+    const struct core *core = upkeep->core;
+    const struct key_ids *keys = &upkeep->calls->linkless;
+    struct health_watch *watch = &upkeep->health;
+    size_t rows_left = LINK_ROWS_PER_CHECK;
+    for (uint32_t i = 0, searched = 0; i <= core->config.shards && searched < LINK_SHARDS_PER_CHECK; i++) {
+        struct replica *replica = core->replicas[watch->links_shard];
+        bool leads =
+            replica != NULL && replica->leader_node == core->config.node && !replica->damaged && !replica->dead;
+        if (leads && !services_search_links (&replica->state, keys->ids, keys->count, &rows_left, &watch->link_search))
+            return;
+        searched += leads;
+        watch->links_ended[watch->links_shard] = leads && watch->link_search.found;
+        watch->links_shard = (watch->links_shard + 1) % (core->config.shards + 1);
+        watch->link_search = (struct services_link_search){0};
+    }
+}
+
 static struct node_condition own_condition (const struct upkeep *upkeep)
 {
     const struct core *core = upkeep->core;
@@ -143,6 +165,7 @@ static struct node_condition own_condition (const struct upkeep *upkeep)
         if (leads && replica->archived_term == status.term && replica->archived_index < replica->compacted)
             condition.faults |= core->rules >= RULES_4 ? HEALTH_FAULT_ARCHIVE_GAP : 0;
         condition.faults |= leads && upkeep->health.mail_fails[shard] ? HEALTH_FAULT_MAIL_FAILING : 0;
+        condition.faults |= leads && upkeep->health.links_ended[shard] ? HEALTH_FAULT_LINKS_ENDED : 0;
         /* A follower that applies old entries has an old time; only a leader's time reaches callers. */
         if (status.log_time_off && status.role == RAFT_LEADER && core->wall_median_ms != 0)
             condition.log_time_ahead_ms = (int64_t) (status.log_time_ms - core->wall_median_ms);
@@ -260,6 +283,8 @@ void health_watch_tick (struct upkeep *upkeep)
     watch->checked_ms = core->now_ms;
     note_lagging_nodes (upkeep);
     check_mail (upkeep);
+    if (core->rules >= RULES_5)
+        check_links (upkeep);
     if (core->rules >= RULES_3) {
         struct node_condition condition = own_condition (upkeep);
         gossip_set_condition (upkeep->membership->gossip, &condition);

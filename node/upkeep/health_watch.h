@@ -8,6 +8,7 @@
 
 #include "node/health/gateways.h"
 #include "node/health/health.h"
+#include "node/services/services.h"
 
 #define HEALTH_WATCH_LAG_ENTRIES 256 /* more than what is under way to a follower that keeps up */
 
@@ -30,8 +31,11 @@ struct health_watch {
     struct health_episode episodes[HEALTH_KINDS][HEALTH_NODES_MAX + 1]; /* by node; 0: the whole cluster */
 
     struct gateways gateways;
-    bool mail_fails[STATUS_REPLY_SHARDS_COUNT_MAX]; /* by shard, of those that this node leads */
-    uint32_t mail_shard;                            /* whose tasks were read last */
+    bool mail_fails[STATUS_REPLY_SHARDS_COUNT_MAX];  /* by shard, of those that this node leads */
+    uint32_t mail_shard;                             /* whose tasks were read last */
+    bool links_ended[STATUS_REPLY_SHARDS_COUNT_MAX]; /* by shard, of those that this node leads */
+    uint32_t links_shard;                            /* in which link_search is under way */
+    struct services_link_search link_search;
 
     /* The system shard's last answer to cluster.Activity. `activity` points into `activity_body`. */
     struct activity_reply activity;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "router/worker/worker.h"
+#include "schemas/formats/task_error.h"
 #include "schemas/generated/events.h"
 #include "schemas/generated/order.h"
 #include "schemas/generated/reserve.h"
@@ -245,7 +246,7 @@ static enum task_end deliver (struct run *run, const struct maitred_task *task, 
         run_say (run, "%s", maitre_error (run->client)->message);
         return TASK_AGAIN;
     }
-    run_say (run, "the webhook's maker had lost the right to it");
+    run_say (run, TASK_ERROR_LINK_ENDED);
     return TASK_DEAD;
 }
 

@@ -1,6 +1,8 @@
-/* Likely requests about second factors and invitations. */
+/* Likely requests about second factors, invitations and the hand-over of links. */
 #include <liboath/oath.h>
 
+#include "schemas/generated/calendar.h"
+#include "schemas/generated/work.h"
 #include "test/calls/calls.h"
 
 #define FACTOR_KEY "12345678901234567890"
@@ -31,6 +33,27 @@ static struct id draw_invitation (struct calls_world *world, struct id *provider
     return *provider;
 }
 
+static bool take_first_id (void *argument, struct bytes key, struct bytes value)
+{
+    (void) value;
+    return !key_read_id (key, key.len - ID_SIZE, argument);
+}
+
+/* Names a webhook or a calendar, and its present maker. */
+static void draw_hand_over (struct calls_world *world, struct hand_over_link_request *request)
+{
+    struct key from = key_table (calls_chance (world, 70) ? TABLE_CALENDAR : TABLE_HOOK), to = from;
+    key_after_prefix (&to);
+    for (size_t i = 1; i <= CALLS_SHARDS; i++)
+        state_scan (&world->shards[i].rows, key_of (&from), key_of (&to), false, take_first_id, &request->link);
+    struct calls_shard *shard = calls_shard_of (world, &request->link);
+    const struct hook *hook = calls_load (world, TABLE_HOOK, &request->link);
+    const struct calendar *calendar =
+        calls_decode (world, &calendar_type, calls_row (shard, key_entity (TABLE_CALENDAR, &request->link)));
+    if ((hook != NULL || calendar != NULL) && calls_chance (world, 90))
+        request->key = hook != NULL ? hook->maker.who : calendar->maker.who;
+}
+
 void calls_draw_accounts (struct calls_world *world, const struct method *method, void *request)
 {
     static struct bytes recovery = {.data = (const uint8_t *) "K7QDM2XAP4ZTW6BN", .len = 16};
@@ -46,6 +69,9 @@ void calls_draw_accounts (struct calls_world *world, const struct method *method
                 .otp = draw_otp (world),
                 .recovery_codes = &recovery,
                 .recovery_codes_count = 1};
+        break;
+    case METHOD_NUMBER_CATALOG_HAND_OVER_LINK:
+        draw_hand_over (world, request);
         break;
     case METHOD_NUMBER_AUTH_LOGIN:
     case METHOD_NUMBER_AUTH_DISABLE_FACTOR:

@@ -180,6 +180,8 @@ static const struct calls_person *draw_caller (
         for (size_t i = 0; i < CALLS_PEOPLE; i++)
             if (world->people[i].name == world->latest_login)
                 return &world->people[i];
+    if (call->method->number == METHOD_NUMBER_CATALOG_HAND_OVER_LINK)
+        return &calls_node;
     if (calls_name_in (call->method->name, "pay.Report pay.Reconcile"))
         return &world->people[calls_below (world, OPERATOR + 1)];
     if (tries == 0 && calls_chance (world, 80))

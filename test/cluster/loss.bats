@@ -37,7 +37,7 @@ zoned() {
 }
 
 @test "with two of five nodes down, the other businesses are found and booked, and no list hides its gap" {
-  local day lost down alive name="" url
+  local day lost down alive name="" url key
   day=$(date -d '+100 days' +%F)
   cluster_new 5 --shards 16
   MAITRE_GATEWAY_KEY=$(ask token auth api-key create gateway '' --scope gateway) \
@@ -50,10 +50,17 @@ zoned() {
   for i in $(seq 60); do
     if nodes_of "$(hotel "Inn$i")" | jq -e ". - $down | length > 1"; then name=Inn$i && break; fi
   done
+  key=$(ask token auth api-key create pms operator)
+  for i in Lost "$name"; do as "$key" maitre hook put "$i" "http://127.0.0.1:1/$i" --kinds order; done
   for node in $(jq '.[]' <<<"$down"); do cluster kill "$node"; done
   for node in $alive; do until_true 20 fails_with 'most of its nodes are down' catalog get "$lost" --node "$node"; done
   until_true 20 fails_with NO_LEADER catalog list --json
   maitre node invite >/dev/null # a write to shard 0
+  matches '*is revoked*is incomplete*' "$(maitre auth api-key revoke pms)"
+  names_the_rest() {
+    call auth api-key revoke pms | jq -e "[.links_complete, .links[].name] == [false, \"http://127.0.0.1:1/$name\"]"
+  }
+  until_true 20 names_the_rest
   run -0 --separate-stderr maitre reserve create "$name/Double:$day:1"
   matches '*some businesses are unavailable*' "$stderr"
   refused 6 NO_LEADER reserve create "Lost/Double:$day:1"

@@ -125,6 +125,36 @@ start_worker() {
   until_true 10 status_has 'all(.problems[]; .kind != "worker_down")' --node 1
 }
 
+@test "links that end with their API key are named, and are a warning until they are handed over or removed" {
+  local old i hooks=() providers=()
+  old=$(ask token auth api-key create pms operator)
+  maitre auth api-key create next-pms operator
+  maitre auth api-key create shop customer --scope memberships
+  for i in 0 1 2; do
+    providers+=("$(new_provider hotel "Linked $i")")
+    hooks+=("$(as "$old" ask hook.hook hook put "${providers[i]}" "https://pms.example/$i")")
+  done
+  as "$old" maitre calendar add Desk --provider "${providers[0]}"
+  refused 2 BAD_SUCCESSOR auth api-key revoke pms --hand-over-to pms
+  as "$old" maitre hook list "${providers[0]}"
+  names_all() {
+    call auth api-key revoke pms | jq -e '.links_complete and (.links | length == 4 and all(.handed_over | not))'
+  }
+  until_true 10 names_all
+  for i in 1 2 3; do until_true 20 has_problem links_ended warning null --node "$i"; done
+  until_true 20 sound
+  matches '*stopped: its API key was revoked*--hand-over-to*' "$(maitre hook list "${providers[1]}")"
+  run -1 typing "" auth api-key revoke pms --hand-over-to shop
+  matches '*webhook ended*https://pms.example/1*' "$output"
+  matches '*not handed over: the new key is neither*calendar link ended*Desk*--hand-over-to KEY*' "$output"
+  [ "$(tr -d '\r' <<<"$output" | wc -L)" -le 80 ]
+  maitre hook remove "${hooks[2]}"
+  call auth api-key revoke pms --hand-over-to next-pms | jq -e '.links | length == 3 and all(.handed_over)'
+  same 2 "$(call hook list --maker next-pms | jq '.hooks | length')"
+  call call catalog.CheckLink "{\"link\": \"${hooks[0]}\"}"
+  for i in 1 2 3; do until_true 20 status_has 'all(.problems[]; .kind != "links_ended")' --node "$i"; done
+}
+
 # bats test_tags=long
 @test "mail that keeps failing is a warning until it is dropped" {
   "$BIN/maitre-worker" --mail "smtp://127.0.0.1:$((PORT + 20))" --mail-from desk@example.com --attempts 3 \

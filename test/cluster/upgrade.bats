@@ -80,3 +80,22 @@ upgrade() {
     same 2 "$status" "exit code of $wrong ($output)"
   done
 }
+
+# zone_and_key_while_held_at RELEASE
+zone_and_key_while_held_at() {
+  local put=(catalog put-provider sports_club Zoned --provider Zoned) day
+  day=$(date -d '+30 days' +%F)
+  cluster_held_at "$1"
+  new_offer "$(new_provider sports_club Zoned)" --kind sport --name Squash --bucket-kind hour \
+    --first "$day" --last "$day"
+  maitre reserve create "Zoned/Squash:${day}T10"
+  matches '*may show another local time*Asia/Dubai*' "$(typing i "${put[@]}" --version 1 --zone Asia/Dubai)"
+  maitre "${put[@]}" --version 2 --zone Europe/Berlin
+  maitre auth api-key create old operator
+  maitre auth api-key create new operator
+  refused 1 UPGRADE_PENDING auth api-key revoke old --hand-over-to new
+  matches "*is revoked*cannot name the key's webhooks*" "$(maitre auth api-key revoke old)"
+}
+
+@test "at cluster version 3, a time zone is changed and an API key revoked" { zone_and_key_while_held_at 54544b7; }
+@test "at cluster version 4, a time zone is changed and an API key revoked" { zone_and_key_while_held_at fe26677; }

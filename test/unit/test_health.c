@@ -182,6 +182,16 @@ static void test_health__a_worker_that_died_is_an_error_and_one_that_was_stopped
     assert_string_equal (diagnosis (), "");
 }
 
+static void test_health__links_that_ended_with_their_key_are_one_warning (void **state)
+{
+    (void) state;
+    cluster_of (3);
+    facts.nodes[0].condition.faults = facts.nodes[2].condition.faults = HEALTH_FAULT_LINKS_ENDED;
+    assert_string_equal (diagnosis (), "warning links_ended");
+    assert_int_equal (report.errors, 0);
+    assert_non_null (strstr (text.advice, "--hand-over-to"));
+}
+
 static void test_health__an_old_backup_is_a_warning (void **state)
 {
     (void) state;
@@ -260,7 +270,7 @@ static void test_health__the_worst_cluster_fits_and_no_text_is_cut (void **state
     facts.activity =
         (struct activity_reply){.has_worker_absent_ms = true, .has_backup_age_ms = true, .backup_age_ms = UINT64_MAX};
     assert_whole_sentences ();
-    assert_int_equal (report.count, 8 * HEALTH_NODES_MAX - 1 + 6);
+    assert_int_equal (report.count, 8 * HEALTH_NODES_MAX - 1 + 7);
     for (uint32_t i = 0; i < HEALTH_NODES_MAX; i++) {
         facts.nodes[i].presence = (enum health_presence) (i % 5);
         facts.nodes[i].condition = (struct node_condition){.faults = HEALTH_FAULT_DISK_LOW, .lagging_node = 1};
@@ -279,6 +289,7 @@ int main (void)
         cmocka_unit_test (test_health__every_node_blames_the_same_clock),
         cmocka_unit_test (test_health__clocks_that_are_all_wrong_show_against_log_time_and_the_caller),
         cmocka_unit_test (test_health__a_worker_that_died_is_an_error_and_one_that_was_stopped_becomes_one),
+        cmocka_unit_test (test_health__links_that_ended_with_their_key_are_one_warning),
         cmocka_unit_test (test_health__an_old_backup_is_a_warning),
         cmocka_unit_test (test_health__a_replica_that_differs_is_an_error_until_it_is_refilled),
         cmocka_unit_test (test_health__replicas_without_a_majority_are_one_error_of_no_node),

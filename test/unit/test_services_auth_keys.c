@@ -183,6 +183,45 @@ static void test_services_auth_keys__the_list_of_keys_is_bounded (void **state)
     rig_check (&rig);
 }
 
+static enum status hand_over (uint64_t number, uint64_t to)
+{
+    struct principal admin = world_admin ();
+    struct revoke_api_key_request request = {
+        .key = id_make (9, 9, number), .has_hand_over_to = true, .hand_over_to = id_make (9, 9, to)};
+    return world_call (&rig, METHOD_NUMBER_AUTH_REVOKE_API_KEY, &admin, &request);
+}
+
+static void test_services_auth_keys__links_are_handed_only_to_a_key_that_can_have_them (void **state)
+{
+    (void) state;
+    enum { OLD = 1, OPERATOR, MEMBER, REVOKED, BACKUP, EXPIRED, UNKNOWN };
+    struct principal admin = world_admin ();
+    struct revoke_api_key_reply reply;
+    struct create_api_key_request backup = {
+        .key = id_make (9, 9, BACKUP), .name = BYTES_LITERAL ("b"), .has_scope = true, .scope = KEY_SCOPE_BACKUP};
+    struct create_api_key_request expired = {
+        .key = id_make (9, 9, EXPIRED), .name = BYTES_LITERAL ("e"), .has_valid_days = true, .valid_days = 1};
+    for (uint64_t number = OLD; number <= REVOKED; number++)
+        assert_int_equal (
+            create_key (ROLE_ADMIN | ROLE_OPERATOR, number, number == MEMBER ? 0 : ROLE_OPERATOR), STATUS_OK);
+    assert_int_equal (world_call (&rig, METHOD_NUMBER_AUTH_CREATE_API_KEY, &admin, &backup), STATUS_OK);
+    assert_int_equal (world_call (&rig, METHOD_NUMBER_AUTH_CREATE_API_KEY, &admin, &expired), STATUS_OK);
+    assert_int_equal (revoke_key (ROLE_ADMIN, REVOKED), STATUS_OK);
+    rig.now_ms += 86400000;
+    static const uint64_t unfit[] = {OLD, REVOKED, BACKUP, EXPIRED, UNKNOWN};
+    for (size_t i = 0; i < sizeof unfit / sizeof *unfit; i++) {
+        assert_int_equal (hand_over (OLD, unfit[i]), STATUS_INVALID_ARGUMENT);
+        assert_true (rig_reason (&rig, "BAD_SUCCESSOR"));
+    }
+    assert_false (list_keys (1, (struct bytes){0}).keys->revoked);
+    for (uint64_t to = OPERATOR; to <= MEMBER; to++) { /* the second time, it is revoked already */
+        assert_int_equal (hand_over (OLD, to), STATUS_OK);
+        world_reply (&rig, &revoke_api_key_reply_type, &reply);
+        assert_int_equal (reply.successor.right, to == MEMBER ? LINK_RIGHT_MEMBER : LINK_RIGHT_OPERATOR_KEY);
+        assert_true (list_keys (1, (struct bytes){0}).keys->revoked);
+    }
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (name, set_up, tear_down)
 
 int main (void)
@@ -194,6 +233,8 @@ int main (void)
         TEST (test_services_auth_keys__lists_keys_by_page),
         TEST (test_services_auth_keys__forged_page_tokens_are_harmless),
         TEST (test_services_auth_keys__the_list_of_keys_is_bounded),
+        cmocka_unit_test_setup_teardown (
+            test_services_auth_keys__links_are_handed_only_to_a_key_that_can_have_them, set_up, tear_down),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

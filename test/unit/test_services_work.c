@@ -9,6 +9,8 @@
 
 #include "node/services/messaging/events/events.h"
 #include "node/services/messaging/work/work.h"
+#include "schemas/formats/task_error.h"
+#include "schemas/generated/calendar.h"
 #include "test/support/plant.h"
 #include "test/support/services_rig.h"
 
@@ -332,6 +334,133 @@ static void test_services_work__a_webhook_shares_its_id_with_nothing (void **sta
     assert_refused (world_call (w, METHOD_NUMBER_CATALOG_PUT_OFFER, &owner, &offer), STATUS_ALREADY_EXISTS, "EXISTS");
 }
 
+/* ---- the links of a revoked API key */
+
+static const struct principal node = {.kind = PRINCIPAL_KIND_API_KEY, .roles = ROLE_ADMIN};
+
+static struct principal api_key (uint64_t number)
+{
+    return (struct principal){.id = id_make (2, 2, number), .kind = PRINCIPAL_KIND_API_KEY, .roles = ROLE_OPERATOR};
+}
+
+static struct id hook_of (struct principal maker)
+{
+    struct id id = rig_id (w, id_hash (&provider));
+    assert_int_equal (put_hook (&maker, &id, &provider, "https://example.com/"), STATUS_OK);
+    return id;
+}
+
+static struct id calendar_of (struct principal maker)
+{
+    struct calendar_add_request request = {.calendar = rig_id (w, id_hash (&provider)),
+        .provider = provider,
+        .name = BYTES_LITERAL ("Mine"),
+        .has_key = true,
+        .key = BYTES_LITERAL ("0123456789abcdef0123456789abcdef")};
+    assert_int_equal (world_call (w, METHOD_NUMBER_CALENDAR_ADD, &maker, &request), STATUS_OK);
+    return request.calendar;
+}
+
+/* From one api_key to another. */
+static enum status hand_over (struct id link, uint64_t from, uint64_t to, uint64_t right)
+{
+    struct hand_over_link_request request = {
+        .link = link, .key = api_key (from).id, .successor = api_key (to).id, .right = right};
+    return world_call (w, METHOD_NUMBER_CATALOG_HAND_OVER_LINK, &node, &request);
+}
+
+static struct list_hooks_reply hooks_of (uint64_t key)
+{
+    struct list_hooks_request request = {.has_maker = true, .maker = api_key (key).id};
+    struct list_hooks_reply reply;
+    assert_int_equal (world_read (w, METHOD_NUMBER_HOOK_LIST, &boss, &request), STATUS_OK);
+    world_reply (w, &list_hooks_reply_type, &reply);
+    return reply;
+}
+
+static size_t count_calendars_of (uint64_t key)
+{
+    struct calendar_list_request request = {.has_maker = true, .maker = api_key (key).id};
+    struct calendar_list_reply reply;
+    assert_int_equal (world_read (w, METHOD_NUMBER_CALENDAR_LIST, &boss, &request), STATUS_OK);
+    world_reply (w, &calendar_list_reply_type, &reply);
+    return reply.calendars_count;
+}
+
+static struct task abandoned_event (uint64_t number, struct id hook, const char *error)
+{
+    struct task made = task (number);
+    made.kind = TASK_KIND_WEBHOOK;
+    made.has_hook = made.has_dead = made.dead = made.has_error = true;
+    made.hook = hook;
+    made.error = bytes_text (error);
+    return made;
+}
+
+static void test_services_work__a_link_is_handed_only_to_a_key_that_could_make_it (void **state)
+{
+    (void) state;
+    struct principal admin = world_admin (), member = api_key (2);
+    struct id hook = hook_of (api_key (1)), calendar = calendar_of (api_key (1));
+    struct hand_over_link_request request = {
+        .link = hook, .key = api_key (1).id, .successor = member.id, .right = LINK_RIGHT_OPERATOR_KEY};
+    uint64_t serial = hooks_of (1).hooks->serial;
+    assert_refused (
+        world_call (w, METHOD_NUMBER_CATALOG_HAND_OVER_LINK, &admin, &request), STATUS_PERMISSION_DENIED, "ADMIN_ONLY");
+    assert_refused (hand_over (hook, 3, 2, LINK_RIGHT_OPERATOR_KEY), STATUS_NOT_FOUND, "NO_LINK");
+    assert_refused (hand_over (calendar, 1, 2, LINK_RIGHT_MEMBER), STATUS_INVALID_ARGUMENT, "BAD_SUCCESSOR");
+    world_member (w, &provider, &member, MEMBER_ROLE_STAFF);
+    assert_refused (hand_over (hook, 1, 2, LINK_RIGHT_MEMBER), STATUS_INVALID_ARGUMENT, "BAD_SUCCESSOR");
+    assert_int_equal (hand_over (calendar, 1, 2, LINK_RIGHT_MEMBER), STATUS_OK);
+    world_member (w, &provider, &member, MEMBER_ROLE_OWNER);
+    assert_int_equal (hand_over (hook, 1, 2, LINK_RIGHT_MEMBER), STATUS_OK);
+    assert_int_equal (hooks_of (1).hooks_count + count_calendars_of (1), 0);
+    assert_int_equal (hooks_of (2).hooks_count + count_calendars_of (2), 2);
+    assert_int_equal (hooks_of (2).hooks->serial, serial); /* from which its secret is derived */
+}
+
+static void test_services_work__a_hand_over_retries_the_events_that_were_missed_and_no_others (void **state)
+{
+    (void) state;
+    struct id hook = hook_of (api_key (1)), another = hook_of (api_key (1));
+    struct task tasks[] = {abandoned_event (1, hook, TASK_ERROR_LINK_ENDED), abandoned_event (2, hook, "no answer"),
+        abandoned_event (3, another, TASK_ERROR_LINK_ENDED)};
+    assert_int_equal (save (0, tasks, 3, NULL, 0), STATUS_OK);
+    assert_int_equal (hand_over (hook, 1, 2, LINK_RIGHT_OPERATOR_KEY), STATUS_OK);
+    look ();
+    assert_int_equal (shard.tasks_count, 1);
+    assert_true (id_equal (&shard.tasks->task, &tasks[0].task));
+    /* An attempt that began before the hand-over is reported after it. */
+    assert_int_equal (save (1, tasks, 1, NULL, 0), STATUS_OK);
+    assert_int_equal (count_listed (&boss, NULL, false), 1);
+    w->now_ms += 60000;
+    assert_int_equal (save (2, tasks, 1, NULL, 0), STATUS_OK);
+    assert_int_equal (count_listed (&boss, NULL, false), 0);
+}
+
+/* Searches one row at a time. */
+static bool finds_link_of (uint64_t key)
+{
+    struct id keys[] = {api_key (0).id, api_key (key).id};
+    struct services_link_search search = {0};
+    for (unsigned steps = 0; !services_search_links (&w->state, keys, 2, &(size_t){1}, &search); steps++)
+        assert_true (steps < 5);
+    return search.found;
+}
+
+static void test_services_work__the_status_finds_a_link_of_an_ended_key_in_steps (void **state)
+{
+    (void) state;
+    hook_of (api_key (1));
+    struct id hook = hook_of (api_key (2));
+    calendar_of (api_key (1));
+    calendar_of (api_key (3));
+    assert_true (finds_link_of (2) && finds_link_of (3));
+    assert_false (finds_link_of (4));
+    assert_int_equal (hand_over (hook, 2, 1, LINK_RIGHT_OPERATOR_KEY), STATUS_OK);
+    assert_false (finds_link_of (2));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_work__##name, set_up, tear_down)
 
 int main (void)
@@ -347,6 +476,9 @@ int main (void)
         TEST (a_webhook_shares_its_id_with_nothing),
         TEST (a_webhook_that_is_saved_again_keeps_its_kinds),
         TEST (all_abandoned_events_of_a_webhook_are_retried_at_once),
+        TEST (a_link_is_handed_only_to_a_key_that_could_make_it),
+        TEST (a_hand_over_retries_the_events_that_were_missed_and_no_others),
+        TEST (the_status_finds_a_link_of_an_ended_key_in_steps),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -35,7 +35,7 @@ static void print_spelled (const char *name)
 static void print_expected (const struct codec_field *field)
 {
     static const char *const named[] = {"provider", "offer", "offers", "quota", "id", "reservation", "order",
-        "customer", "key", "about", "also", "replaces", "series"};
+        "customer", "key", "hand_over_to", "maker", "about", "also", "replaces", "series"};
     if (json_value_is_bucket (field)) {
         fputs ("a date, an hour, or the number of a slot", stdout);
         return;

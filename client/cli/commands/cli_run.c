@@ -22,7 +22,10 @@
 #include "client/cli/requests/order_words.h"
 #include "client/cli/requests/resolve.h"
 #include "client/cli/requests/zone_question.h"
+#include "client/cli/tasks/show_revocation.h"
 #include "client/cli/units/units.h"
+
+#define HAND_OVER_ATTEMPT_MS 4000 /* a node may take three seconds to hand over the links of an API key */
 
 static void set_id (json_t *request, const char *field, struct maitre_id id)
 {
@@ -71,6 +74,8 @@ static int verdict (const struct method *method, const json_t *reply)
         const char *status = json_string_value (json_object_get (reply, "status"));
         return status != NULL && strcmp (status, "serving") == 0 ? CLI_OK : CLI_FAILED;
     }
+    if (method->number == METHOD_NUMBER_AUTH_REVOKE_API_KEY)
+        return revocation_is_unfinished (reply) ? CLI_FAILED : CLI_OK;
     if (json_object_get (reply, "missing_shards") != NULL)
         return cli_complain (CLI_UNAVAILABLE,
             "this list is incomplete, because some businesses are unavailable; see maitre cluster status");
@@ -139,6 +144,8 @@ int cli_invoke (struct cli *cli, const struct method *method, json_t *request, c
     int code = CLI_OK;
     if (method->number == METHOD_NUMBER_CLUSTER_INJECT_FAULT && cli->node == 0) /* only that node itself takes it */
         cli->node = (uint32_t) json_integer_value (json_object_get (request, "node"));
+    if (json_object_get (request, "hand_over_to") != NULL)
+        cli->attempt_ms = HAND_OVER_ATTEMPT_MS;
     struct maitre *client = cli_client (cli, 16, &code);
     if (client != NULL) {
         struct directory directory;

@@ -71,7 +71,8 @@ const struct verb verbs[] = {
     {"auth", "api-key create", METHOD_NUMBER_AUTH_CREATE_API_KEY, "name roles", "key<", "create an API key (admins)",
         "maitre auth api-key create shop staff --json"},
     {"auth", "api-key revoke", METHOD_NUMBER_AUTH_REVOKE_API_KEY, "key", NULL,
-        "revoke an API key and its links (admins)", "maitre auth api-key revoke shop"},
+        "revoke an API key, and end or hand over its links (admins)",
+        "maitre auth api-key revoke shop --hand-over-to new-shop"},
     {"auth", "api-key list", METHOD_NUMBER_AUTH_LIST_API_KEYS, "", NULL, "list all API keys (admins)",
         "maitre auth api-key list"},
 

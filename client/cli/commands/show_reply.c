@@ -11,6 +11,7 @@
 #include "client/cli/names/show.h"
 #include "client/cli/payments/payments.h"
 #include "client/cli/schedules/schedules.h"
+#include "client/cli/tasks/show_revocation.h"
 #include "client/cli/tasks/show_tasks.h"
 #include "client/cli/units/units.h"
 
@@ -46,7 +47,7 @@ bool show_reply (struct directory *directory, const struct method *method, const
     if (show_units (directory, method, reply) || show_restaurant (directory, method, request, reply))
         return true;
     if (show_calendars (directory, method, reply) || show_tasks (directory, method, reply) ||
-        show_till (directory, method, reply))
+        show_revocation (directory, method, reply) || show_till (directory, method, reply))
         return true;
     if (show_invoices (directory, method, reply) || show_report (method, reply) ||
         show_schedules (directory, method, request, reply))

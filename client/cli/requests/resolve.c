@@ -29,12 +29,12 @@ static json_t *id_json (const struct id *id)
     return json_string (digits);
 }
 
-/* The API key of that name which is not revoked. */
-static int find_key (struct directory *directory, const char *name, struct id *found)
+/* The API key of that name which is not revoked. If there is none, `or_revoked` accepts a revoked one. */
+static int find_key (struct directory *directory, const char *name, bool or_revoked, struct id *found)
 {
     struct list_api_keys_request request = {.has_page_size = true, .page_size = CLI_PAGE_SIZE};
     struct cli_page page;
-    size_t matches = 0;
+    size_t live = 0, revoked = 0;
     do {
         void *memory;
         if (cli_ask (directory->client, METHOD_NUMBER_AUTH_LIST_API_KEYS, &request, NULL, &memory) != MAITRE_OK)
@@ -44,15 +44,16 @@ static int find_key (struct directory *directory, const char *name, struct id *f
             char known[DIRECTORY_NAME_SIZE];
             snprintf (
                 known, sizeof known, "%.*s", (int) reply->keys[i].name.len, (const char *) reply->keys[i].name.data);
-            if (reply->keys[i].revoked || !text_same (known, name))
+            if (!text_same (known, name) || (reply->keys[i].revoked && (live > 0 || !or_revoked)))
                 continue;
             *found = reply->keys[i].key;
-            matches++;
+            ++*(reply->keys[i].revoked ? &revoked : &live);
         }
         request.has_page_token = cli_next_page (&page, reply->has_page_token, reply->page_token);
         request.page_token = page.token;
         free (memory);
     } while (request.has_page_token);
+    size_t matches = live > 0 ? live : revoked;
     if (matches == 1)
         return CLI_OK;
     return cli_complain (CLI_USAGE,
@@ -146,8 +147,10 @@ static int find_named (struct directory *directory, const char *field, const cha
         return payment_find (directory, name, found);
     if (strcmp (field, "owner") == 0)
         return find_owner (directory, name, found);
-    if (strcmp (field, "key") == 0 || strcmp (field, "member") == 0)
-        return find_key (directory, name, found);
+    if (strcmp (field, "key") == 0 || strcmp (field, "maker") == 0)
+        return find_key (directory, name, true, found);
+    if (strcmp (field, "member") == 0 || strcmp (field, "hand_over_to") == 0)
+        return find_key (directory, name, false, found);
     if (strcmp (field, "user") == 0)
         return find_user (directory, name, found);
     if (strcmp (field, "customer") == 0)

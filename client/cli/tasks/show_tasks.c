@@ -19,7 +19,7 @@ static void print_indented (const char *text)
     }
 }
 
-static void print_field (const char *label, struct bytes value)
+void show_tasks_field (const char *label, struct bytes value)
 {
     struct text_pieces pieces;
     if (value.len == 0)
@@ -64,13 +64,13 @@ static void print_subject (struct directory *directory, const struct task *task)
     void *memory = NULL;
     if (cli_ask (directory->client, METHOD_NUMBER_RESERVE_GET, &request, NULL, &memory) != MAITRE_OK) {
         id_format (&task->about, digits);
-        print_field ("about", bytes_text (digits));
+        show_tasks_field ("about", bytes_text (digits));
         return;
     }
     const struct reservation *reservation = &((const struct reserve_get_reply *) memory)->reservation;
     print_reservation (directory, reservation);
     if (task->kind == TASK_KIND_MAIL)
-        print_field ("guest's address", reservation->contact.email);
+        show_tasks_field ("guest's address", reservation->contact.email);
     free (memory);
 }
 
@@ -83,13 +83,13 @@ static void print_task (struct directory *directory, const struct task *task)
     else
         printf ("due %s", show_time (directory, &task->provider, task->due_ms, when));
     printf (", failed attempts: %llu\n", (unsigned long long) task->attempts);
-    print_field ("provider", bytes_text (directory_name (directory, &task->provider, digits)));
+    show_tasks_field ("provider", bytes_text (directory_name (directory, &task->provider, digits)));
     print_subject (directory, task);
     if (task->has_hook) {
         id_format (&task->hook, digits);
-        print_field ("webhook", bytes_text (digits));
+        show_tasks_field ("webhook", bytes_text (digits));
     }
-    print_field ("error", task->error);
+    show_tasks_field ("error", task->error);
     print_id (&task->task);
 }
 
@@ -131,8 +131,20 @@ static void print_failures (struct directory *directory, const struct hook *hook
     }
     snprintf (label, sizeof label, "%s events (%zu%s)", dead ? "abandoned" : "waiting", count,
         list->has_page_token ? " or more" : "");
-    print_field (label, error);
+    show_tasks_field (label, error);
     free (memory);
+}
+
+static void print_stopped (const struct link_maker *maker)
+{
+    char digits[ID_TEXT_LEN + 1];
+    id_format (&maker->who, digits);
+    if (maker->right != LINK_RIGHT_OPERATOR_KEY)
+        puts ("  stopped: its maker has lost access; take it over: maitre hook put --hook ID");
+    else
+        printf ("  stopped: its API key was revoked or has expired; hand it over:\n"
+                "  maitre auth api-key revoke %s --hand-over-to KEY\n",
+            digits);
 }
 
 static void print_hook (struct directory *directory, const struct hook *hook)
@@ -140,7 +152,7 @@ static void print_hook (struct directory *directory, const struct hook *hook)
     char text[HOOK_URL_LEN_MAX + 1], when[DATE_TEXT_SIZE], digits[ID_TEXT_LEN + 1];
     snprintf (text, sizeof text, "%.*s", (int) hook->url.len, (const char *) hook->url.data);
     text_print_line (stdout, text);
-    print_field ("provider", bytes_text (directory_name (directory, &hook->provider, digits)));
+    show_tasks_field ("provider", bytes_text (directory_name (directory, &hook->provider, digits)));
     fputs (hook->kinds_count > 0 ? "  kinds: " : "  kinds: all", stdout);
     for (size_t i = 0; i < hook->kinds_count; i++)
         printf ("%s%s", i > 0 ? "," : "", codec_enum_name (&feed_kind_enum, hook->kinds[i]));
@@ -150,13 +162,13 @@ static void print_hook (struct directory *directory, const struct hook *hook)
             show_time (directory, &hook->provider, hook->disabled_ms, when));
     print_failures (directory, hook, false);
     print_failures (directory, hook, true);
-    print_field (
+    show_tasks_field (
         "maker", bytes_text (hook->has_maker ? show_link_maker (directory, &hook->provider, &hook->maker.who, text)
                                              : "unknown, so it works until it is removed"));
     if (hook->has_maker && show_link_has_stopped (directory, &hook->hook))
-        puts ("  stopped: its maker has lost access; take it over: maitre hook put --hook ID");
-    print_field ("secret", hook->secret);
-    print_field ("former secret", hook->former_secret);
+        print_stopped (&hook->maker);
+    show_tasks_field ("secret", hook->secret);
+    show_tasks_field ("former secret", hook->former_secret);
     print_id (&hook->hook);
 }
 

@@ -30,6 +30,12 @@ bool link_maker_of_calendar (const struct calendar *calendar, struct link_maker 
     return calendar->has_maker || calendar->has_member;
 }
 
+bool link_calendar_is_of (const struct calendar *calendar, const struct id *who)
+{
+    struct link_maker maker;
+    return calendar->has_key && link_maker_of_calendar (calendar, &maker) && id_equal (&maker.who, who);
+}
+
 static bool membership_holds (
     struct service_call *call, const struct id *provider, const struct link_maker *maker, enum right right)
 {
@@ -70,6 +76,15 @@ bool link_key_holds (const struct link_maker *maker, const struct api_key *key, 
     if (key == NULL)
         return maker->right == LINK_RIGHT_OPERATOR_KEY;
     return (!key->revoked || key->keeps_links) && !(key->has_expires_ms && key->expires_ms <= now_ms);
+}
+
+bool link_successor_of_key (const struct api_key *key, uint64_t now_ms, struct link_maker *successor)
+{
+    bool is_operator = (key->roles & (ROLE_OPERATOR | ROLE_ADMIN)) != 0;
+    *successor =
+        (struct link_maker){.who = key->key, .right = is_operator ? LINK_RIGHT_OPERATOR_KEY : LINK_RIGHT_MEMBER};
+    return !key->revoked && link_key_holds (successor, key, now_ms) &&
+           (!key->has_scope || key->scope == KEY_SCOPE_ALL_PROVIDERS || key->scope == KEY_SCOPE_MEMBERSHIPS);
 }
 
 void link_check_read (struct service_call *call)

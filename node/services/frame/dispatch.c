@@ -3,6 +3,7 @@
 
 #include "node/services/accounts/auth/auth.h"
 #include "node/services/accounts/group/group.h"
+#include "node/services/accounts/key_links/key_links.h"
 #include "node/services/accounts/legal/legal.h"
 #include "node/services/accounts/members/members.h"
 #include "node/services/accounts/person/person.h"
@@ -132,6 +133,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_CATALOG_LIST_MEMBERS] = {.read = members_list_read},
     [METHOD_NUMBER_CATALOG_LIST_MISSING_MEMBERS] = {.read = members_missing_read},
     [METHOD_NUMBER_CATALOG_CHECK_LINK] = {.read = link_check_read},
+    [METHOD_NUMBER_CATALOG_HAND_OVER_LINK] = {.apply = key_links_hand_over_apply},
 
     [METHOD_NUMBER_CATALOG_SET_SHORT_NAME] = {.apply = short_name_set_apply, .prepare = short_name_change_prepare},
     [METHOD_NUMBER_CATALOG_PREPARE_SHORT_NAME] = {.apply = short_name_prepare_apply},

@@ -393,6 +393,7 @@ const walk = [
   ["work.Reminders", "oa", () => ({ about: hotel })],
   ["work.Missed", "oa", () => ({ about: hotel })],
   ["hook.Disable", "oa", () => ({ hook, url: "https://example.com/another" })],
+  ["catalog.HandOverLink", "", () => ({ link: hook, key: ids.o, successor: ids.c, right: "operator_key" })],
   ["catalog.CheckLink", "oa", () => ({ link: hook })],
   ["catalog.CheckLink", "moa", async () => ({ link: (await connected ()).calendar })],
   ["hook.Put", "oa", () => ({ hook: beside (hotel), provider: hotel, url: "https://example.com/" })],

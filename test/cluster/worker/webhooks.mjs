@@ -198,3 +198,42 @@ test ("a webhook ends with its maker's API key, and another owner can take it ov
   await ask ("work.Retry", { task: first.task, similar: true });
   await until (() => deliveries >= before + 2, "both events, once the webhook has a new maker");
 });
+
+test ("webhooks that are handed to another API key keep their secrets, and get each event once", async () => {
+  const arrived = [];
+  const url = await service ((request, response) => {
+    arrived.push (request.headers["webhook-id"]);
+    response.end ();
+  });
+  await present.end ();
+  present = await worker ("--hooks", url);
+  const other = await provider (), keys = [], hooks = 3;
+  for (let i = 0; i < 4; i++)
+    keys.push (await ask ("auth.CreateApiKey", { key: random (16), name: "pms", roles: 8 }));
+  for (let i = 0; i < hooks; i++)
+    await ask ("hook.Put", { hook: beside (other), provider: other, url, kinds: ["provider"] }, keys[0].token);
+  const secrets = async () => (await ask ("hook.List", { provider: other })).hooks.map (hook => hook.secret);
+  const count = async dead => (await ask ("work.List", { provider: other, dead })).tasks?.length ?? 0;
+  const before = await secrets ();
+  let changes = 0;
+  async function change (times) {
+    for (let i = 0; i < times; i++, changes++)
+      await ask ("catalog.PatchProvider", { provider: other, description: random (4) });
+  }
+  async function handOver (from) {
+    const path = `/v1/keys/${keys[from].key}?hand_over_to=${keys[from + 1].key}`;
+    const { links } = (await good ("DELETE", path, { token: admin })).json;
+    assert.deepEqual (links.map (link => [link.kind, link.handed_over]), Array (hooks).fill (["webhook", true]));
+  }
+
+  await ask ("auth.RevokeApiKey", { key: keys[0].key });
+  await change (2);
+  await until (async () => await count (true) === 2 * hooks, "the events of stopped webhooks to be kept");
+  await handOver (0);
+  for (const from of [1, 2])
+    await Promise.all ([change (8), change (2).then (() => handOver (from))]);
+  await until (async () => arrived.length >= changes * hooks && await count (false) === 0, "every event");
+  assert.deepEqual ([arrived.length, new Set (arrived).size, await count (true)],
+    [changes * hooks, changes * hooks, 0]);
+  assert.deepEqual (await secrets (), before);
+});

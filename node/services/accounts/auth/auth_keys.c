@@ -2,6 +2,7 @@
  * with the cluster) can be revoked too. */
 #include "node/services/accounts/auth/auth.h"
 
+#include "node/services/base/link.h"
 #include "schemas/runtime/assert.h"
 
 #define DAY_MS UINT64_C (86400000)
@@ -121,12 +122,34 @@ void auth_create_api_key_apply (struct service_call *call)
     service_reply_ok (call, &create_api_key_reply_type, &reply);
 }
 
+/* Whether it may have each single link is decided in that link's shard. False after refusing. */
+static bool find_successor (struct service_call *call, struct link_maker *successor)
+{
+    const struct revoke_api_key_request *request = call->request;
+    struct key key = key_entity (TABLE_API_KEY, &request->hand_over_to);
+    struct api_key stored;
+    const char *problem = NULL;
+    if (id_equal (&request->hand_over_to, &request->key))
+        problem = "a key cannot take over its own links";
+    else if (!service_load (call, &key, &api_key_type, &stored))
+        problem = "the list of API keys has no such key";
+    else if (!link_successor_of_key (&stored, call->time_ms, successor))
+        problem = "a revoked, expired, gateway or backup key cannot take over links";
+    if (problem != NULL)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_SUCCESSOR",
+            service_text (call, problem, ", so nothing was revoked; name another key", NULL, NULL, NULL, NULL),
+            "hand_over_to");
+    return problem == NULL;
+}
+
+/* The node that received the call adds the key's links to the reply: node/calls/revoked_links.c. */
 void auth_revoke_api_key_apply (struct service_call *call)
 {
     const struct revoke_api_key_request *request = call->request;
     struct key key = key_entity (TABLE_API_KEY, &request->key);
+    struct revoke_api_key_reply reply = {.key = request->key, .has_successor = request->has_hand_over_to};
     struct api_key stored;
-    if (!is_admin (call))
+    if (!is_admin (call) || (reply.has_successor && !find_successor (call, &reply.successor)))
         return;
     if (!service_load (call, &key, &api_key_type, &stored)) {
         if (!has_room (call, false))
@@ -143,7 +166,6 @@ void auth_revoke_api_key_apply (struct service_call *call)
     }
     maitre_assert (stored.revoked);
     maitre_assert ((call->principal.roles & ROLE_ADMIN) != 0);
-    struct revoke_api_key_reply reply = {.key = stored.key};
     service_reply_ok (call, &revoke_api_key_reply_type, &reply);
 }
 

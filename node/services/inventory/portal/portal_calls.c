@@ -346,6 +346,8 @@ static enum service_row list_row (struct service_call *call, void *argument, con
     }
     if (request->has_due_seconds && !is_due (call, row, request->due_seconds))
         return SERVICE_ROW_SKIPPED;
+    if (request->has_maker && !link_calendar_is_of (row, &request->maker))
+        return SERVICE_ROW_SKIPPED;
     show (call, row);
     if (!service_page_room (&list->page, list->reply.calendars_count, call->arena->used - before))
         return SERVICE_ROW_FULL;

@@ -169,7 +169,7 @@ void hook_disable_apply (struct service_call *call)
 }
 
 struct listing {
-    const struct id *provider;
+    const struct id *provider, *maker; /* NULL: any */
     struct service_page page;
     struct list_hooks_reply reply;
 };
@@ -188,6 +188,8 @@ static enum service_row list_row (struct service_call *call, void *argument, con
     }
     if (list->provider != NULL && !id_equal (list->provider, &hook->provider))
         return SERVICE_ROW_SKIPPED;
+    if (list->maker != NULL && !(hook->has_maker && id_equal (list->maker, &hook->maker.who)))
+        return SERVICE_ROW_SKIPPED;
     if (!service_page_room (&list->page, list->reply.hooks_count, call->arena->used - before))
         return SERVICE_ROW_FULL;
     list->reply.hooks_count++;
@@ -198,7 +200,8 @@ void hook_list_read (struct service_call *call)
 {
     const struct list_hooks_request *request = call->request;
     struct key prefix = key_table (TABLE_HOOK);
-    struct listing list = {.provider = request->has_provider ? &request->provider : NULL};
+    struct listing list = {.provider = request->has_provider ? &request->provider : NULL,
+        .maker = request->has_maker ? &request->maker : NULL};
     if (!work_may_list (call, list.provider) || !service_page_open (call, &list.page))
         return;
     list.reply.hooks = service_alloc (call, (list.page.limit + 1) * sizeof *list.reply.hooks);

@@ -5,8 +5,12 @@
 #include "node/services/base/outcomes/outcomes.h"
 #include "node/services/base/rights.h"
 #include "node/services/messaging/events/events.h"
+#include "schemas/formats/task_error.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/placement_hash.h"
+
+#define HAND_OVER_GRACE_MS 60000 /* an attempt that began before a hand-over is saved by then */
+#define HAND_OVER_RETRY_MS 1000
 
 _Static_assert(
     WORK_OPEN_REPLY_TASKS_COUNT_MAX *TASK_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a page of tasks fits an answer");
@@ -206,6 +210,33 @@ static uint64_t unread_ms (struct service_call *call, uint64_t next)
     return next <= call->meta->events_last && events_load (call, next, &event) ? event.at_ms : call->time_ms;
 }
 
+static bool is_missed_event (const struct task *task)
+{
+    return task->kind == TASK_KIND_WEBHOOK && task->dead && task->has_error &&
+           bytes_equal (task->error, BYTES_LITERAL (TASK_ERROR_LINK_ENDED));
+}
+
+/* The worker may have found a webhook stopped just before it was handed over, and report that only now. */
+static bool was_overtaken (struct service_call *call, const struct task *task)
+{
+    if (!is_missed_event (task))
+        return false;
+    struct key live = key_entity (TABLE_TASK, &task->task), key = key_entity (TABLE_HOOK, &task->hook);
+    struct hook hook;
+    return service_exists (call, &live) && service_load (call, &key, &hook_type, &hook) && hook.has_handed_over_ms &&
+           call->time_ms < hook.handed_over_ms + HAND_OVER_GRACE_MS;
+}
+
+static void save_task (struct service_call *call, struct work_mark *mark, struct task task)
+{
+    if (was_overtaken (call, &task)) {
+        task.has_dead = task.dead = false;
+        task.due_ms = call->time_ms + HAND_OVER_RETRY_MS;
+        tell_worker (call, &task);
+    }
+    put (call, mark, &task);
+}
+
 void work_save_apply (struct service_call *call)
 {
     const struct work_save_request *request = call->request;
@@ -225,7 +256,7 @@ void work_save_apply (struct service_call *call)
         return;
     for (size_t i = 0; i < request->tasks_count && !PLANTED (WORK_TASKS_FORGOTTEN); i++)
         if (!deleted_has (call->state, &request->tasks[i].provider))
-            put (call, &mark, &request->tasks[i]);
+            save_task (call, &mark, request->tasks[i]);
     for (size_t i = 0; i < request->done_count; i++)
         take (call, &mark, &request->done[i]);
     work_dead_trim (call, &mark);
@@ -329,6 +360,7 @@ bool work_may_list (struct service_call *call, const struct id *provider)
 struct selection {
     struct service_call *call;
     const struct task *model;
+    bool only_missed; /* of the similar ones, only events that a stopped webhook did not get */
     struct id ids[WORK_DEAD_MAX];
     size_t count;
 };
@@ -343,7 +375,8 @@ static bool similar_visit (void *argument, struct bytes key, struct bytes value)
     if (!service_read_value (selection->call, value, &task_type, &task))
         return false;
     if (task.kind == model->kind && id_equal (&task.provider, &model->provider) &&
-        id_equal (&task.hook, &model->hook) && !work_is_lost_payment (&task))
+        id_equal (&task.hook, &model->hook) && !work_is_lost_payment (&task) &&
+        (!selection->only_missed || is_missed_event (&task)))
         selection->ids[selection->count++] = task.task;
     selection->call->arena->used = mark;
     return selection->count < WORK_DEAD_MAX;
@@ -365,19 +398,44 @@ static void revive (struct service_call *call, struct work_mark *mark, const str
     call->arena->used = used;
 }
 
+static void select_similar (struct selection *selection)
+{
+    struct key from = key_table (TABLE_TASK_DEAD), to = from;
+    key_after_prefix (&to);
+    state_scan (selection->call->state, key_of (&from), key_of (&to), false, similar_visit, selection);
+}
+
+bool work_retry_missed (struct service_call *call, const struct hook *hook)
+{
+    struct task model = {.kind = TASK_KIND_WEBHOOK, .provider = hook->provider, .hook = hook->hook};
+    struct work_mark mark = work_load_mark (call);
+    struct selection *selection = service_zero (call, sizeof *selection);
+    selection->call = call;
+    selection->model = &model;
+    selection->only_missed = true;
+    select_similar (selection);
+    if (call->damaged || selection->count == 0)
+        return !call->damaged;
+    if (!has_room (call, &mark, selection->count))
+        return false;
+    for (size_t i = 0; i < selection->count; i++)
+        revive (call, &mark, &selection->ids[i]);
+    model.task = selection->ids[0];
+    tell_worker (call, &model);
+    store_mark (call, &mark);
+    return true;
+}
+
 static const struct selection *select_dead (struct service_call *call, const struct task *task)
 {
     const struct work_retry_request *request = call->request;
     struct selection *selection = service_zero (call, sizeof *selection);
     selection->call = call;
     selection->model = task;
-    if (request->similar && !work_is_lost_payment (task)) {
-        struct key from = key_table (TABLE_TASK_DEAD), to = from;
-        key_after_prefix (&to);
-        state_scan (call->state, key_of (&from), key_of (&to), false, similar_visit, selection);
-    } else {
+    if (request->similar && !work_is_lost_payment (task))
+        select_similar (selection);
+    else
         selection->ids[selection->count++] = request->task;
-    }
     return selection;
 }
 

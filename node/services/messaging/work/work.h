@@ -57,6 +57,10 @@ bool work_is_worker (struct service_call *call);
 /* False after refusing: the owner sees what concerns the provider, operators see all (NULL). */
 bool work_may_list (struct service_call *call, const struct id *provider);
 
+/* Retries the events that were abandoned unsent because the webhook had stopped. False after refusing with
+ * TOO_MANY_TASKS; then nothing was changed. */
+bool work_retry_missed (struct service_call *call, const struct hook *hook);
+
 /* Removes the dead tasks beyond WORK_DEAD_MAX. */
 void work_dead_trim (struct service_call *call, struct work_mark *mark);
 
