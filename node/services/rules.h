@@ -28,7 +28,9 @@
  *   - the record of changes, and the suspension and deletion of providers */
 #define RULES_4 4
 
-/* Release 0.5.0, not released yet. */
+/* Release 0.5.0, not released yet:
+ *   - the links of a revoked API key are listed and handed over (accounts/key_links)
+ *   - a change of time zone warns of shifted bookings, or asks first */
 #define RULES_5 5
 
 #define RULES_NEWEST RULES_5

@@ -153,6 +153,13 @@ teardown() {
   on 1 'maitre cluster status'
 }
 
+@test "new keys name the webhook that ends with the old one" {
+  on 1 'maitre hook put Bellevue https://pms.example/in'
+  run -0 on 1 'maitred setup --new-keys'
+  matches '*have ended with the API key*webhook https://pms.example/in*--hand-over-to*' "$output"
+  on 1 'maitre hook remove "$(maitre hook list --all --json | jq -r ".hooks[0].hook")"'
+}
+
 @test "the first machine loses its disk, and another machine is replaced" {
   machines lose-disk 1
   run -1 on 1 'systemctl stop maitred@1; maitred setup'

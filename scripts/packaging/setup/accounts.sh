@@ -71,6 +71,17 @@ keys_create() {
   fi
 }
 
+# key_revoke ID: names the links that end with it. They are not handed over unasked, because a thief may have made them.
+key_revoke() {
+  local links
+  links=$(ask '(.links[]? | "  \(.kind) \(.name)"), if .links_complete then empty else "  (the list is incomplete)" end' \
+    auth api-key revoke "$1" </dev/null)
+  [ -n "$links" ] || return 0
+  say "These webhooks and calendar links have ended with the API key $1:" >&2
+  printf '%s\n' "$links" "To keep them, run with the name of another key:" \
+    "  maitre auth api-key revoke $1 --hand-over-to KEY" >&2
+}
+
 # Finds the keys by the names that key_create has given them.
 keys_revoke_of_node() {
   local keys key name
@@ -78,7 +89,7 @@ keys_revoke_of_node() {
     | [.key, .name] | @tsv" auth api-key list --all)
   [ -n "$keys" ] || { step "Node $1 has no API keys left that setup created"; return 0; }
   while read -r key name; do
-    ask empty auth api-key revoke "$key" </dev/null
+    key_revoke "$key"
     step "Revoked the API key '$name'"
   done <<<"$keys"
   [[ $keys != *backups\ of* ]] ||
@@ -87,6 +98,6 @@ keys_revoke_of_node() {
 
 keys_revoke_replaced() {
   local key
-  for key in $(note_get replaced-keys); do ask empty auth api-key revoke "$key"; done
+  for key in $(note_get replaced-keys); do key_revoke "$key"; done
   note_remove replaced-keys
 }
