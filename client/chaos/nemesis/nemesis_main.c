@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <getopt.h>
+#include <limits.h>
 #include <glob.h>
 #include <sched.h>
 #include <signal.h>
@@ -162,6 +163,17 @@ static bool workloads_known (const char *list)
     return any;
 }
 
+static int set_bin (struct nemesis_options *options, const char *folder)
+{
+    char real[PATH_MAX];
+    if (realpath (folder, real) == NULL)
+        return wrong ("there is no build in", folder);
+    if (strlen (real) >= sizeof options->bin)
+        return wrong ("--bin needs a shorter path than", real);
+    memcpy (options->bin, real, strlen (real) + 1);
+    return 0;
+}
+
 static int take_word (struct nemesis_options *options, int option)
 {
     char bad[32];
@@ -188,7 +200,7 @@ static int take_word (struct nemesis_options *options, int option)
         options->own_dir = true;
         return nemesis_path (options->dir, optarg, "") ? 0 : NEMESIS_USAGE;
     case 'b':
-        return realpath (optarg, options->bin) != NULL ? 0 : wrong ("there is no build in", optarg);
+        return set_bin (options, optarg);
     }
     return wrong ("unknown option", "");
 }
