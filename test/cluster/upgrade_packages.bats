@@ -18,7 +18,7 @@ on() {
 follow() {
   local commands
   commands=$(block "$PAGE" "$2" sh) || return 1
-  on "$1" "timeout 300 bash -ec \"\$(cat)\"" <<<"${commands/#node=1/node=$1}"
+  on "$1" "timeout 120 bash -ec \"\$(cat)\"" <<<"${commands/#node=1/node=$1}"
 }
 installed() { on "$1" 'dpkg-query --show --showformat "\${db:Status-Abbrev}\${Package} \${Version}\n" "*maitre*"' | grep '^ii'; }
 # A service that was not restarted runs a file that has been deleted.
