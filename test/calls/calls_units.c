@@ -199,6 +199,21 @@ static bool is_used (const struct uses *uses, const struct use *use, const struc
     return false;
 }
 
+/* Whether another offer takes the unit as a resource. Its bookings are not among the uses of units. */
+static bool is_resource (struct calls_world *world, const struct offer *offer, const struct unit *unit)
+{
+    struct key key = key_entity (TABLE_RESOURCE_USERS, &offer->provider);
+    struct bytes row;
+    if (!state_get (&calls_shard_of (world, &offer->provider)->rows, key_of (&key), &row))
+        return false;
+    const struct resource_users *all = calls_decode (world, &resource_users_type, row);
+    for (const struct resource_user *user = all->users; user < all->users + all->users_count; user++)
+        for (size_t i = 0; i < user->use.resources_count; i++)
+            if (bytes_equal (user->use.resources[i], unit->name))
+                return true;
+    return false;
+}
+
 /* A stay without a unit, although one that suits every party is free. */
 static void check_not_forgotten (struct calls_shard *shard, const struct uses *uses, struct use use)
 {
@@ -210,7 +225,7 @@ static void check_not_forgotten (struct calls_shard *shard, const struct uses *u
     for (use.number = 0; use.number < rows->count; use.number++) {
         const struct unit *unit = calls_decode (world, &unit_type, rows->values[use.number]);
         if (!unit->removed && !unit->walk_in && unit->least_people + unit->most_people == 0 &&
-            !is_used (uses, &use, NULL))
+            !is_used (uses, &use, NULL) && !is_resource (world, offer, unit))
             calls_fail ("a stay has no unit although one is free", &use.offer);
     }
 }
