@@ -293,20 +293,20 @@ hardened() {
   done
 }
 
-# build_last_release: builds it from the git history into $LAST_RELEASE_BIN, where later runs find it.
-build_last_release() {
-  local source=$BIN/release-$LAST_RELEASE
-  LAST_RELEASE_BIN=$source/build
-  git -C "$ROOT" cat-file -e "$LAST_RELEASE^{commit}" 2>/dev/null ||
-    skip "commit $LAST_RELEASE is not in the git history: use a full clone"
+# build_release COMMIT TESTS TARGET...: builds a release from the git history into $RELEASE_BIN, where later runs find
+# it. TESTS is its option MAITRED_TESTS.
+build_release() {
+  local source=$BIN/release-$1
+  RELEASE_BIN=$source/build
+  git -C "$ROOT" cat-file -e "$1^{commit}" 2>/dev/null || skip "commit $1 is not in the git history: use a full clone"
   (
     flock 9 # tests that run side by side share the build
     if [ ! -d "$source" ]; then
-      mkdir -p "$source.new" && git -C "$ROOT" archive "$LAST_RELEASE" | tar -x -C "$source.new" &&
+      mkdir -p "$source.new" && git -C "$ROOT" archive "$1" | tar -x -C "$source.new" &&
         mv "$source.new" "$source" || exit 1
     fi
-    cmake -S "$source" -B "$LAST_RELEASE_BIN" -G Ninja -DCMAKE_BUILD_TYPE=None -DCMAKE_C_FLAGS=-w -DMAITRED_TESTS=OFF \
-      >/dev/null && cmake --build "$LAST_RELEASE_BIN" -- --quiet
+    cmake -S "$source" -B "$RELEASE_BIN" -G Ninja -DCMAKE_BUILD_TYPE=None -DCMAKE_C_FLAGS=-w -DMAITRED_TESTS="$2" \
+      >/dev/null && cmake --build "$RELEASE_BIN" --target "${@:3}" -- --quiet
   ) 9>"$source.lock"
 }
 

@@ -1,4 +1,5 @@
 #!/usr/bin/env bats
+# shellcheck disable=SC2153 # helpers.bash sets ROOT
 # The product in short: three real nodes take bookings from a C program and over HTTP, before and after a kill.
 # The smoke tier runs this file, so it needs no browser, Node.js or web site.
 load helpers

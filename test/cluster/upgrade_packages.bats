@@ -38,9 +38,9 @@ setup_file() {
   ! sanitized || skip "a bare Debian has no sanitizers"
   packages_need mmdebstrap iproute2 dpkg-dev file
   if [ -z "$old" ]; then
-    build_last_release
-    (cd "$LAST_RELEASE_BIN" && cpack) >"$BATS_FILE_TMPDIR/cpack.log" 2>&1
-    old=$LAST_RELEASE_BIN/packages
+    build_release "$LAST_RELEASE" OFF all
+    (cd "$RELEASE_BIN" && cpack) >"$BATS_FILE_TMPDIR/cpack.log" 2>&1
+    old=$RELEASE_BIN/packages
   fi
   mkdir "$BATS_FILE_TMPDIR/packages"
   cp "$old"/*.deb "$BATS_FILE_TMPDIR/packages"
