@@ -78,6 +78,8 @@ says() {
   matches '*warning: 1 coming booking now shows another local time*' "$output"
   matches '*"shifted_bookings":*1*' "$(typing c "${put[@]}" --version 4 --zone Europe/Athens --json)"
   says 20:00 reserve get Ann
+  run -1 typing $'l\nc' "${put[@]}" --version 5 --zone Asia/Kolkata
+  matches '*would fit no slot*keep? ?i/C]*keep? ?i/C]*nothing was changed*' "${output//$'\r\n'/ }"
 }
 
 @test "a series is quoted, booked around a clash, moved and cancelled" {

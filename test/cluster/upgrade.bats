@@ -91,6 +91,7 @@ zone_and_key_while_held_at() {
   maitre reserve create "Zoned/Squash:${day}T10"
   matches '*may show another local time*Asia/Dubai*' "$(typing i "${put[@]}" --version 1 --zone Asia/Dubai)"
   maitre "${put[@]}" --version 2 --zone Europe/Berlin
+  [[ $(typing c "${put[@]}" --version 3 --zone Europe/Berlin) != *'bookings keep'* ]] # the zone stays, so it is no question
   maitre auth api-key create old operator
   maitre auth api-key create new operator
   refused 1 UPGRADE_PENDING auth api-key revoke old --hand-over-to new

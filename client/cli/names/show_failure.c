@@ -189,7 +189,10 @@ int show_failure (
     if (write && method->reply == &series_reply_type && error.refusal.has_bucket)
         fputs ("  no date was changed; a quote lists all the dates to --skip\n", stderr);
     if (strcmp (error.reason, "ZONE_SHIFTS_BOOKINGS") == 0)
-        fputs ("  add --bookings-keep local_time or --bookings-keep instant\n", stderr);
+        fputs (json_object_get (request, "bookings_keep") != NULL || strcmp (error.refusal.field, "zone") == 0
+                   ? "  use --bookings-keep instant\n"
+                   : "  add --bookings-keep local_time or --bookings-keep instant\n",
+            stderr);
     maitre_id_format (&error.request_id, id);
     if (!write || maitre_id_is_zero (&error.request_id))
         return code;

@@ -31,21 +31,22 @@ bool zone_question_applies (const struct cli *cli, const struct method *method, 
 }
 
 /* The value for bookings_keep, or NULL to cancel. */
-static const char *ask_person (const char *finding)
+static const char *ask_person (const char *finding, bool can_move)
 {
     char line[64];
     char sentence[sizeof ((struct maitre_error *) NULL)->message + 1];
     snprintf (sentence, sizeof sentence, "%.*s.", (int) strcspn (finding, ";"), finding); /* the rest is for programs */
     sentence[0] = (char) toupper ((unsigned char) sentence[0]);
     text_print_line (stdout, sentence);
-    puts ("  l  keep the local time: 18:00 stays 18:00. Choose this if the zone was wrong\n"
-          "  i  keep the instant: no booking moves, but they show another local time\n"
+    if (can_move)
+        puts ("  l  keep the local time: 18:00 stays 18:00. Choose this if the zone was wrong");
+    puts ("  i  keep the instant: no booking moves, but they show another local time\n"
           "  c  cancel");
     for (;;) {
-        fputs ("What do the bookings keep? [l/i/C] ", stdout);
+        printf ("What do the bookings keep? [%si/C] ", can_move ? "l/" : "");
         fflush (stdout);
         int choice = fgets (line, sizeof line, stdin) != NULL ? tolower ((unsigned char) line[0]) : 'c';
-        if (choice == 'l' || choice == 'i')
+        if ((choice == 'l' && can_move) || choice == 'i')
             return choice == 'l' ? "local_time" : "instant";
         if (choice == 'c' || choice == '\n')
             return NULL;
@@ -66,6 +67,19 @@ static int call_anew (struct directory *directory, const struct method *method, 
     return code;
 }
 
+/* Whether the request names the zone that the provider has. */
+static bool keeps_zone (struct directory *directory, const json_t *request)
+{
+    const char *provider = json_string_value (json_object_get (request, "provider"));
+    const char *name = json_string_value (json_object_get (json_object_get (request, "zone"), "name"));
+    struct id id;
+    if (provider == NULL || name == NULL || id_parse (bytes_text (provider), &id) != STATUS_OK)
+        return false;
+    const struct known *known = directory_get (directory, &id);
+    const struct time_zone *zone = known != NULL ? directory_zone (directory, known) : NULL;
+    return zone != NULL && bytes_equal (zone->name, bytes_text (name));
+}
+
 int zone_question_call (struct directory *directory, const struct method *method, json_t *request,
     const struct seed *seed, struct cli_answer *answer)
 {
@@ -76,9 +90,11 @@ int zone_question_call (struct directory *directory, const struct method *method
     if (code != CLI_CALL_EXPECTED)
         return code;
     const struct maitre_error *error = maitre_error (directory->client);
-    const char *keep =
-        ask_person (strcmp (error->reason, SHIFTS) == 0 ? error->message
-                                                        : "coming bookings may show another local time in a new zone");
+    bool is_checked = strcmp (error->reason, SHIFTS) == 0;
+    if (!is_checked && keeps_zone (directory, request))
+        return call_anew (directory, method, request, NULL, answer);
+    const char *keep = is_checked ? ask_person (error->message, strcmp (error->refusal.field, "zone") != 0)
+                                  : ask_person ("coming bookings may show another local time in a new zone", true);
     if (keep == NULL)
         return cli_complain (CLI_FAILED, "nothing was changed");
     /* Before cluster version 4 there is no bookings_keep, and bookings always keep their instant. */

@@ -94,16 +94,19 @@ static const char *count_text (struct service_call *call, const struct change *c
     return text;
 }
 
-static void refuse_shifts (struct service_call *call, const struct change *change)
+static void refuse_shifts (struct service_call *call, const struct change *change, bool is_question)
 {
-    const char *advice = change->is_impossible || change->is_partial
-                             ? ", and not all bookings can be moved for you; let them keep their instant with "
-                               "bookings_keep, then move them"
-                             : "; say with bookings_keep whether bookings keep their local_time or their instant";
+    bool can_move = !change->is_impossible && !change->is_partial;
+    const char *advice = can_move ? "; say with bookings_keep whether bookings keep their local_time or their instant"
+                         : change->found > SHIFTED_MAX || change->is_partial
+                             ? ", and they are too many to be moved at once; keep their instant, then move them"
+                             : ", and one is checked in, spans shards or would fit no slot; keep their instant, then "
+                               "move them";
+    /* The field tells a client that asks a person which choices to offer. */
     service_refuse_field (call, STATUS_FAILED_PRECONDITION, "ZONE_SHIFTS_BOOKINGS",
         service_text (call, count_text (call, change), change->found == 0 ? " may" : " would",
             " show another local time in this zone", advice, NULL, NULL),
-        "bookings_keep");
+        is_question && !can_move ? "zone" : "bookings_keep");
 }
 
 static void warn (struct service_call *call, const struct change *change, struct put_reply *reply)
@@ -129,7 +132,7 @@ static bool plan_shifts (struct service_call *call, const struct put_provider_re
     if (moves && change->is_partial) /* refuses with the cause */
         return reserve_lookup_coming (call, change->provider, CATALOG_SEATING_RESERVATIONS_MAX, "zone", &coming);
     if (moves ? change->is_impossible : request->has_ask_first && request->ask_first) {
-        refuse_shifts (call, change);
+        refuse_shifts (call, change, !moves);
         return false;
     }
     if (!moves) {

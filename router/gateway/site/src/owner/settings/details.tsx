@@ -14,12 +14,18 @@ import { kindOptions } from "../parts/words";
 import { ContactFields, ShortNameField, useContactDraft } from "./contact-fields";
 import { SettingsPage } from "./frame";
 
+interface Question {
+  zone: string;
+  canMove: boolean;
+  keep?: "local_time" | "instant";
+}
+
 function About() {
   const provider = useProvider();
   const contact = useContactDraft(provider);
   const { draft, bind } = useDraft(pick(provider, "name", "kind", "zone", "tax_number"));
   const { zone = "UTC" } = draft;
-  const [question, setQuestion] = useState<{ zone: string; keep?: "local_time" | "instant" } | undefined>(undefined);
+  const [question, setQuestion] = useState<Question | undefined>(undefined);
   const asked = question?.zone === zone ? question : undefined;
   const save = async () => {
     const values = { ...contact.draft, ...draft, zone };
@@ -34,7 +40,7 @@ function About() {
       // A cluster whose upgrade is not finished cannot check the bookings, so the owner is asked in any case.
       const tooEarly = isRefusal(error, "UPGRADE_PENDING");
       if (!asked && (isRefusal(error, "ZONE_SHIFTS_BOOKINGS") || (askFirst && tooEarly))) {
-        setQuestion({ zone });
+        setQuestion({ zone, canMove: !(isRefusal(error, "ZONE_SHIFTS_BOOKINGS") && error.problem.field === "zone") });
         throw new InputError(t("Nothing is saved yet. Choose what your coming bookings keep, and save again."));
       }
       if (!tooEarly || asked?.keep !== "instant") throw error;
@@ -42,6 +48,14 @@ function About() {
     }
     setQuestion(undefined);
   };
+  const keepLocalTime: ["local_time", string] = [
+    "local_time",
+    t("Their time on the clock: 18:00 stays 18:00. Choose this if the time zone was wrong."),
+  ];
+  const keepInstant: ["instant", string] = [
+    "instant",
+    t("Their exact moment: they will show another time on the clock."),
+  ];
   const keepZone = () => {
     bind("zone").onChange(provider.zone);
     setQuestion(undefined);
@@ -66,12 +80,9 @@ function About() {
         <RadioGroup<"local_time" | "instant">
           label={t("What do your coming bookings keep in the new time zone?")}
           required
-          options={[
-            ["local_time", t("Their time on the clock: 18:00 stays 18:00. Choose this if the time zone was wrong.")],
-            ["instant", t("Their exact moment: they will show another time on the clock.")],
-          ]}
+          options={asked.canMove ? [keepLocalTime, keepInstant] : [keepInstant]}
           value={asked.keep}
-          onChange={keep => setQuestion({ zone, keep })}
+          onChange={keep => setQuestion({ ...asked, keep })}
         />
       )}
       {asked && (
