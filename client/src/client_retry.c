@@ -11,10 +11,11 @@
 #include "client/src/client.h"
 #include "schemas/runtime/sandbox.h"
 
-/* A busy node is slow to hash a password. A repeated attempt makes it slower, and turns a refusal into an unknown outcome. */
-#define PASSWORD_ATTEMPT_FACTOR 5
+/* A busy node is slow to hash a password. A repeated attempt makes it slower, and turns a refusal into an unknown outcome.
+ * The revocation of an API key waits for the hand-over of its links. */
+#define SLOW_ATTEMPT_FACTOR 5
 
-static bool hashes_password (const struct call *call)
+static bool is_slow (const struct call *call)
 {
     switch (call->method != NULL ? call->method->number : 0) {
     case METHOD_NUMBER_AUTH_REGISTER:
@@ -25,6 +26,7 @@ static bool hashes_password (const struct call *call)
     case METHOD_NUMBER_AUTH_ENABLE_FACTOR:
     case METHOD_NUMBER_AUTH_DISABLE_FACTOR:
     case METHOD_NUMBER_AUTH_CLOSE_ACCOUNT:
+    case METHOD_NUMBER_AUTH_REVOKE_API_KEY:
         return true;
     default:
         return false;
@@ -112,7 +114,7 @@ void client_retry_send (struct maitre *client, struct call *call, uint64_t now_u
     call->node = (uint32_t) (node - client->nodes) + 1;
     call->state = CALL_SENT;
     client_call_move (call, &node->calls);
-    uint64_t attempt_us = (uint64_t) client->attempt_ms * 1000 * (hashes_password (call) ? PASSWORD_ATTEMPT_FACTOR : 1);
+    uint64_t attempt_us = (uint64_t) client->attempt_ms * 1000 * (is_slow (call) ? SLOW_ATTEMPT_FACTOR : 1);
     for (uint32_t i = 0; i < call->timeouts && attempt_us < call->deadline_us - call->started_us; i++)
         attempt_us *= 2;
     client_timer_set (client, call, min_u64 (now_us + attempt_us + call->wait_us, call->deadline_us));

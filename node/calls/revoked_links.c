@@ -18,8 +18,8 @@
 
 #define LINKS_MAX REVOKE_API_KEY_REPLY_LINKS_COUNT_MAX
 #define LIST_MS_MAX 350 /* less than a client's first attempt, whose repetition the revoked key itself could not send */
-#define HAND_OVER_MS_MAX 3000
-#define ERROR_LEN_MAX 200 /* as key-link in schemas/link.cddl */
+#define HAND_OVER_MS_MAX 2000 /* less than the longer attempt that libmaitre gives this call */
+#define ERROR_LEN_MAX 200     /* as key-link in schemas/link.cddl */
 #define REQUEST_BYTES_MAX (CALENDAR_LIST_REQUEST_ENCODED_MAX + LIST_HOOKS_REQUEST_ENCODED_MAX)
 
 _Static_assert(REVOKE_API_KEY_REPLY_ENCODED_MAX <= CORE_PAGE_BYTES_MAX, "the answer fits into a page");

@@ -137,6 +137,7 @@ start_worker() {
   as "$old" maitre calendar add Desk --provider "${providers[0]}"
   refused 2 BAD_SUCCESSOR auth api-key revoke pms --hand-over-to pms
   as "$old" maitre hook list "${providers[0]}"
+  same 1 "$(call calendar list --all --maker pms | jq '.calendars | length')"
   names_all() {
     call auth api-key revoke pms | jq -e '.links_complete and (.links | length == 4 and all(.handed_over | not))'
   }

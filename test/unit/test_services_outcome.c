@@ -81,6 +81,8 @@ static void test_services_outcome__every_reply_fits_a_record_and_an_answer_about
         bool writes = methods[i].class == METHOD_WRITE || methods[i].class == METHOD_SYSTEM_WRITE;
         if (methods[i].number == METHOD_NUMBER_CATALOG_UNDO_CHANGES)
             continue; /* its pages end by size, which a static assertion in business_undo.c checks */
+        if (methods[i].number == METHOD_NUMBER_AUTH_REVOKE_API_KEY)
+            continue; /* the shard records the key and its successor; node/calls/revoked_links.c adds the links */
         /* A newcomer's list of members comes from the node that he asked, not from the log. Replies to txn.Follow are not recorded. */
         if (writes && methods[i].number != METHOD_NUMBER_CALL_OUTCOME &&
             methods[i].number != METHOD_NUMBER_CLUSTER_JOIN && methods[i].number != METHOD_NUMBER_TXN_FOLLOW)

@@ -416,7 +416,21 @@ static void test_services_work__a_link_is_handed_only_to_a_key_that_could_make_i
     assert_int_equal (hand_over (hook, 1, 2, LINK_RIGHT_MEMBER), STATUS_OK);
     assert_int_equal (hooks_of (1).hooks_count + count_calendars_of (1), 0);
     assert_int_equal (hooks_of (2).hooks_count + count_calendars_of (2), 2);
-    assert_int_equal (hooks_of (2).hooks->serial, serial); /* from which its secret is derived */
+    assert_int_equal (hooks_of (2).hooks->serial, serial);                   /* from which its secret is derived */
+    assert_int_equal (hand_over (hook, 1, 2, LINK_RIGHT_MEMBER), STATUS_OK); /* by a repeated revocation */
+}
+
+static void test_services_work__a_hand_over_revives_no_link_that_the_provider_has_ended (void **state)
+{
+    (void) state;
+    struct principal vendor = api_key (1);
+    vendor.roles = ROLE_CUSTOMER;
+    world_member (w, &provider, &vendor, MEMBER_ROLE_OWNER);
+    struct id hook = hook_of (vendor), calendar = calendar_of (vendor);
+    struct remove_member_request removal = {.provider = provider, .has_member = true, .member = vendor.id};
+    assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_REMOVE_MEMBER, &boss, &removal), STATUS_OK);
+    assert_refused (hand_over (hook, 1, 2, LINK_RIGHT_OPERATOR_KEY), STATUS_NOT_FOUND, "NO_LINK");
+    assert_refused (hand_over (calendar, 1, 2, LINK_RIGHT_OPERATOR_KEY), STATUS_NOT_FOUND, "NO_LINK");
 }
 
 static void test_services_work__a_hand_over_retries_the_events_that_were_missed_and_no_others (void **state)
@@ -477,6 +491,7 @@ int main (void)
         TEST (a_webhook_that_is_saved_again_keeps_its_kinds),
         TEST (all_abandoned_events_of_a_webhook_are_retried_at_once),
         TEST (a_link_is_handed_only_to_a_key_that_could_make_it),
+        TEST (a_hand_over_revives_no_link_that_the_provider_has_ended),
         TEST (a_hand_over_retries_the_events_that_were_missed_and_no_others),
         TEST (the_status_finds_a_link_of_an_ended_key_in_steps),
     };

@@ -95,7 +95,8 @@ int calendars_fill_request (struct directory *directory, const struct method *me
     if (!is_about_calendars (method))
         return CLI_OK;
     bool named = name != NULL && !adds && id_parse (bytes_text (name), &id) != STATUS_OK;
-    bool lacks_provider = provider == NULL && codec_field_by_name (method->request, BYTES_LITERAL ("provider")) != NULL;
+    bool lacks_provider = provider == NULL && json_object_get (request, "maker") == NULL &&
+                          codec_field_by_name (method->request, BYTES_LITERAL ("provider")) != NULL;
     int code = (key != NULL ? strcmp (key, "new") == 0 : adds) ? make_key (request) : CLI_OK;
     if (code == CLI_OK && named && provider != NULL)
         code = directory_find (directory, DIRECTORY_PROVIDER, provider, &directory->home);

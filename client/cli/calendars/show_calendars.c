@@ -68,8 +68,10 @@ static void show_list (struct directory *directory, const json_t *reply)
     }
     show_table (&grid, reply, "calendars");
     if (notes.stopped)
-        puts ("\nA link stops when its maker loses access. Take over a portal's link with\n"
-              "maitre calendar update NAME --key new. Remove a former member's staff calendar.");
+        puts ("\nA link stops when its maker loses access. If that was an API key, keep the\n"
+              "address with maitre auth api-key revoke OLD --hand-over-to NEW. Otherwise give\n"
+              "the portal a new one with maitre calendar update NAME --key new. Remove a former\n"
+              "member's staff calendar.");
     if (notes.unknown)
         puts ("\nA link whose maker is unknown works until it is replaced or removed.");
     if (one != NULL && one->has_key)

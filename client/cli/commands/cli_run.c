@@ -25,8 +25,6 @@
 #include "client/cli/tasks/show_revocation.h"
 #include "client/cli/units/units.h"
 
-#define HAND_OVER_ATTEMPT_MS 4000 /* a node may take three seconds to hand over the links of an API key */
-
 static void set_id (json_t *request, const char *field, struct maitre_id id)
 {
     char text[MAITRE_ID_TEXT_SIZE];
@@ -74,8 +72,6 @@ static int verdict (const struct method *method, const json_t *reply)
         const char *status = json_string_value (json_object_get (reply, "status"));
         return status != NULL && strcmp (status, "serving") == 0 ? CLI_OK : CLI_FAILED;
     }
-    if (method->number == METHOD_NUMBER_AUTH_REVOKE_API_KEY)
-        return revocation_is_unfinished (reply) ? CLI_FAILED : CLI_OK;
     if (json_object_get (reply, "missing_shards") != NULL)
         return cli_complain (CLI_UNAVAILABLE,
             "this list is incomplete, because some businesses are unavailable; see maitre cluster status");
@@ -89,7 +85,8 @@ static int show (
     bool write = method->class == METHOD_WRITE || method->class == METHOD_SYSTEM_WRITE;
     if (method->number == METHOD_NUMBER_CLUSTER_STATUS && directory->cli->node == 0)
         cluster_stalled_collect (directory->client, object);
-    int code = verdict (method, object);
+    int code = method->number == METHOD_NUMBER_AUTH_REVOKE_API_KEY ? revocation_verdict (request, object)
+                                                                   : verdict (method, object);
     if (write)
         set_id (object, "request_id", answer->request_id);
     if (answer->replayed)
@@ -144,8 +141,6 @@ int cli_invoke (struct cli *cli, const struct method *method, json_t *request, c
     int code = CLI_OK;
     if (method->number == METHOD_NUMBER_CLUSTER_INJECT_FAULT && cli->node == 0) /* only that node itself takes it */
         cli->node = (uint32_t) json_integer_value (json_object_get (request, "node"));
-    if (json_object_get (request, "hand_over_to") != NULL)
-        cli->attempt_ms = HAND_OVER_ATTEMPT_MS;
     struct maitre *client = cli_client (cli, 16, &code);
     if (client != NULL) {
         struct directory directory;

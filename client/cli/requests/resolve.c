@@ -147,9 +147,9 @@ static int find_named (struct directory *directory, const char *field, const cha
         return payment_find (directory, name, found);
     if (strcmp (field, "owner") == 0)
         return find_owner (directory, name, found);
-    if (strcmp (field, "key") == 0 || strcmp (field, "maker") == 0)
+    if (strcmp (field, "key") == 0 || strcmp (field, "maker") == 0 || strcmp (field, "hand_over_to") == 0)
         return find_key (directory, name, true, found);
-    if (strcmp (field, "member") == 0 || strcmp (field, "hand_over_to") == 0)
+    if (strcmp (field, "member") == 0)
         return find_key (directory, name, false, found);
     if (strcmp (field, "user") == 0)
         return find_user (directory, name, found);

@@ -3,22 +3,26 @@
 #include <stdlib.h>
 
 #include "client/cli/names/show.h"
+#include "client/cli/output/output.h"
 #include "client/cli/tasks/show_tasks.h"
 #include "schemas/generated/auth.h"
 
-static bool has_ended_link (const json_t *reply)
+static size_t count_ended (const json_t *reply)
 {
     const json_t *links = json_object_get (reply, "links");
+    size_t count = 0;
     for (size_t i = 0; i < json_array_size (links); i++)
-        if (!json_is_true (json_object_get (json_array_get (links, i), "handed_over")))
-            return true;
-    return false;
+        count += !json_is_true (json_object_get (json_array_get (links, i), "handed_over"));
+    return count;
 }
 
-bool revocation_is_unfinished (const json_t *reply)
+int revocation_verdict (const json_t *request, const json_t *reply)
 {
-    return json_object_get (reply, "successor") != NULL &&
-           (has_ended_link (reply) || !json_is_true (json_object_get (reply, "links_complete")));
+    if (json_object_get (request, "hand_over_to") == NULL)
+        return CLI_OK;
+    if (json_object_get (reply, "successor") == NULL) /* a node of an earlier release skips what it does not know */
+        return cli_complain (CLI_FAILED, "nothing was handed over; repeat this once the cluster's upgrade is finished");
+    return count_ended (reply) > 0 || !json_is_true (json_object_get (reply, "links_complete")) ? CLI_FAILED : CLI_OK;
 }
 
 static void print_link (struct directory *directory, const struct key_link *link)
@@ -46,16 +50,18 @@ bool show_revocation (struct directory *directory, const struct method *method, 
             print_link (directory, link);
         free (link);
     }
+    if (json_array_size (links) > 0)
+        printf ("\n%zu handed over, %zu ended.\n", json_array_size (links) - count_ended (reply), count_ended (reply));
     if (complete == NULL)
         puts ("The cluster cannot name the key's webhooks and calendar links until its upgrade\n"
               "is finished. maitre hook list and maitre calendar list mark those that stopped.");
     else if (json_is_false (complete))
         puts ("\nThe list of its webhooks and calendar links is incomplete: a shard did not\n"
-              "answer in time, or there are over 1,000. See maitre cluster status, and revoke\n"
-              "the key again. maitre hook list --all --maker KEY lists any number of webhooks.");
+              "answer in time, or there are over 1,000. Repeat a hand-over to continue it.\n"
+              "maitre hook list and maitre calendar list show all with --all --maker KEY.");
     else if (json_array_size (links) == 0)
         puts ("It has no webhooks or calendar links.");
-    if (has_ended_link (reply))
+    if (count_ended (reply) > 0)
         printf ("\nRemove the links that have ended, or hand them to another API key:\n"
                 "  maitre auth api-key revoke %s --hand-over-to KEY\n",
             key);

@@ -7,7 +7,7 @@
 /* Prints an answer. Returns false if it is about something else. */
 bool show_revocation (struct directory *directory, const struct method *method, const json_t *reply);
 
-/* Whether a hand-over was asked for, and some link may not have been handed over. */
-bool revocation_is_unfinished (const json_t *reply);
+/* The exit code: a failure if a hand-over was asked for, and some link may not have been handed over. */
+int revocation_verdict (const json_t *request, const json_t *reply);
 
 #endif

@@ -7,7 +7,8 @@
  *   1. A link works only while its maker has the right that it came from.
  *   2. A member who was removed and added again does not get their links back.
  *   3. A link of cluster version 3 or earlier has no maker, except for a staff calendar with a `member`.
- *   4. A link is handed only to an API key that could have made it (node/calls/revoked_links.c has the steps).
+ *   4. A link is handed only to an API key that could have made it, and only if the provider has not ended it
+ *      (node/calls/revoked_links.c has the steps).
  */
 #ifndef MAITRED_NODE_SERVICES_BASE_LINK_H
 #define MAITRED_NODE_SERVICES_BASE_LINK_H

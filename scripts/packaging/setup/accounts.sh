@@ -74,8 +74,11 @@ keys_create() {
 # key_revoke ID: names the links that end with it. They are not handed over unasked, because a thief may have made them.
 key_revoke() {
   local links
-  links=$(ask '(.links[]? | "  \(.kind) \(.name)"), if .links_complete then empty else "  (the list is incomplete)" end' \
-    auth api-key revoke "$1" </dev/null)
+  try auth api-key revoke "$1" </dev/null || fail_with_answer "the API key $1 was not revoked"
+  [ "$(jq .links_complete <<<"$answer")" = true ] ||
+    say "The cluster could not name all links of the API key $1. 'maitre hook list' and 'maitre calendar list'" \
+      "mark those that have stopped." >&2
+  links=$(jq -r '.links[]? | "  \(.kind) \(.name)"' <<<"$answer")
   [ -n "$links" ] || return 0
   say "These webhooks and calendar links have ended with the API key $1:" >&2
   printf '%s\n' "$links" "To keep them, run with the name of another key:" \

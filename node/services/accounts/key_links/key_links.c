@@ -23,8 +23,20 @@ static void refuse_successor (struct service_call *call, const char *message)
     service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_SUCCESSOR", message, "successor");
 }
 
+/* The provider's owner has ended this link, and a hand-over must not undo that. */
+static void refuse_ended (struct service_call *call)
+{
+    service_refuse_field (call, STATUS_NOT_FOUND, "NO_LINK",
+        "the old key had already lost its right at this provider; remove the link, or let an owner take it over",
+        "link");
+}
+
 static void hand_over_hook (struct service_call *call, const struct key *key, struct hook *hook)
 {
+    if (!link_maker_manages (call, &hook->provider, &hook->maker)) {
+        refuse_ended (call);
+        return;
+    }
     hook->maker = successor_at (call, &hook->provider);
     hook->has_handed_over_ms = true;
     hook->handed_over_ms = call->time_ms;
@@ -36,6 +48,10 @@ static void hand_over_hook (struct service_call *call, const struct key *key, st
 
 static void hand_over_calendar (struct service_call *call, const struct key *key, struct calendar *calendar)
 {
+    if (!link_calendar_works (call, calendar)) {
+        refuse_ended (call);
+        return;
+    }
     calendar->has_maker = true;
     calendar->maker = successor_at (call, &calendar->provider);
     calendar->has_member = !calendar->has_offer && calendar->maker.right == LINK_RIGHT_MEMBER;
@@ -53,16 +69,24 @@ void key_links_hand_over_apply (struct service_call *call)
     struct key calendar_key = key_entity (TABLE_CALENDAR, &request->link);
     struct calendar calendar;
     struct hook hook;
-    if (!service_is_node (call))
+    if (!service_is_node (call)) {
         service_refuse (call, STATUS_PERMISSION_DENIED, "ADMIN_ONLY",
             "only the nodes make this call; use auth.RevokeApiKey with hand_over_to", NULL);
-    else if (service_load (call, &hook_key, &hook_type, &hook) && hook.has_maker &&
-             id_equal (&hook.maker.who, &request->key))
+        return;
+    }
+    struct link_maker maker = {0};
+    bool is_hook = service_load (call, &hook_key, &hook_type, &hook);
+    bool is_known = is_hook && hook.has_maker;
+    if (is_known)
+        maker = hook.maker;
+    else if (!is_hook && service_load (call, &calendar_key, &calendar_type, &calendar) && calendar.has_key)
+        is_known = link_maker_of_calendar (&calendar, &maker);
+    bool is_due = is_known && id_equal (&maker.who, &request->key);
+    if (is_due && is_hook)
         hand_over_hook (call, &hook_key, &hook);
-    else if (service_load (call, &calendar_key, &calendar_type, &calendar) &&
-             link_calendar_is_of (&calendar, &request->key))
+    else if (is_due)
         hand_over_calendar (call, &calendar_key, &calendar);
-    else
+    else if (!is_known || !id_equal (&maker.who, &request->successor)) /* else a repeated revocation was first */
         service_refuse_field (call, STATUS_NOT_FOUND, "NO_LINK",
             "this link was removed or has another maker by now; list the links again", "link");
     if (!call->answered && !call->damaged)
