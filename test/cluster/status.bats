@@ -147,7 +147,7 @@ start_worker() {
   matches '*stopped: its API key was revoked*--hand-over-to*' "$(maitre hook list "${providers[1]}")"
   run -1 typing "" auth api-key revoke pms --hand-over-to shop
   matches '*webhook ended*https://pms.example/1*' "$output"
-  matches '*not handed over: the new key is neither*calendar link ended*Desk*--hand-over-to KEY*' "$output"
+  matches '*not handed over: the new key is neither*calendar link ended*Desk*0 handed over, 4 ended*' "$output"
   [ "$(tr -d '\r' <<<"$output" | wc -L)" -le 80 ]
   maitre hook remove "${hooks[2]}"
   call auth api-key revoke pms --hand-over-to next-pms | jq -e '.links | length == 3 and all(.handed_over)'

@@ -7,6 +7,7 @@
 
 /* What the lines below the table have to explain. */
 struct link_notes {
+    bool names_providers; /* the list has calendars of several */
     bool unknown, stopped;
 };
 
@@ -29,6 +30,9 @@ static void add_calendar (
     struct grid *grid, struct directory *directory, const struct calendar *calendar, struct link_notes *notes)
 {
     char label[CALENDARS_LABEL_SIZE], time[DATE_TEXT_SIZE];
+    char digits[ID_TEXT_LEN + 1];
+    if (notes->names_providers)
+        grid_add (grid, directory_name (directory, &calendar->provider, digits));
     grid_add (grid, calendars_label (directory, calendar, label));
     grid_add (grid, !calendar->has_url         ? "no import"
                     : calendar->has_fetched_ms ? show_time (directory, &calendar->provider, calendar->fetched_ms, time)
@@ -52,12 +56,16 @@ static void show_address (const struct calendar *calendar)
 
 static void show_list (struct directory *directory, const json_t *reply)
 {
-    static const char *const titles[] = {"Calendar", "Last fetch", "Stays", "Conflicts", "Link by", "Problem"};
+    static const char *const titles[] = {
+        "Provider", "Calendar", "Last fetch", "Stays", "Conflicts", "Link by", "Problem"};
     const json_t *rows = json_object_get (reply, "calendars");
     struct calendar *one = rows == NULL ? show_struct (&calendar_type, json_object_get (reply, "calendar")) : NULL;
     struct grid grid = {0};
     struct link_notes notes = {0};
-    show_titles (&grid, titles, 6);
+    const json_t *first = json_object_get (json_array_get (rows, 0), "provider");
+    for (size_t i = 1; i < json_array_size (rows); i++)
+        notes.names_providers |= !json_equal (first, json_object_get (json_array_get (rows, i), "provider"));
+    show_titles (&grid, titles + !notes.names_providers, 6 + notes.names_providers);
     if (one != NULL)
         add_calendar (&grid, directory, one, &notes);
     for (size_t i = 0; i < json_array_size (rows); i++) {

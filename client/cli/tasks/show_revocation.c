@@ -60,8 +60,10 @@ bool show_revocation (struct directory *directory, const struct method *method, 
               "answer in time, or there are over 1,000. Repeat a hand-over to continue it.\n"
               "maitre hook list and maitre calendar list show all with --all --maker KEY.");
     else if (json_array_size (links) == 0)
-        puts ("It has no webhooks or calendar links.");
-    if (count_ended (reply) > 0)
+        puts ("It has no webhooks or calendar links left.");
+    if (count_ended (reply) > 0 && json_object_get (reply, "successor") != NULL)
+        puts ("Each link that has ended says above why it was not handed over.");
+    else if (count_ended (reply) > 0)
         printf ("\nRemove the links that have ended, or hand them to another API key:\n"
                 "  maitre auth api-key revoke %s --hand-over-to KEY\n",
             key);

@@ -22,6 +22,7 @@ struct change {
     const struct id *provider;
     const struct time_zone *before, *after;
     bool is_impossible; /* the bookings cannot all keep their local time */
+    bool fits_no_slot;  /* one cause of that: the zones differ by a part of a slot */
     bool is_partial;    /* not all bookings were looked at */
     size_t found;       /* bookings that would show another local time */
     size_t count;       /* the first of them, in the list */
@@ -31,8 +32,9 @@ struct change {
 static void find_shift (struct service_call *call, struct change *change, const struct reservation *booked)
 {
     struct shifted shifted = {.reservation = booked->reservation};
-    bool comes = false, fits = !booked->has_parts && !booked->has_whole && !booked->has_stages &&
-                               booked->stage != RESERVE_STAGE_CHECKED_IN;
+    bool comes = false, has_slot = true;
+    bool fits =
+        !booked->has_parts && !booked->has_whole && !booked->has_stages && booked->stage != RESERVE_STAGE_CHECKED_IN;
     for (size_t i = 0; i < booked->items_count; i++) {
         const struct reserve_item *item = &booked->items[i];
         struct offer_head head = offer_head_of (call, &item->offer);
@@ -41,7 +43,7 @@ static void find_shift (struct service_call *call, struct change *change, const 
         uint64_t start_s = calendar_start_s (&head, item->first), bucket = item->first;
         int64_t local_s = zone_local (change->before, (int64_t) start_s);
         if (zone_local (change->after, (int64_t) start_s) != local_s) {
-            fits = schedule_bucket_at (&head, change->after, local_s, &bucket) && fits;
+            has_slot = schedule_bucket_at (&head, change->after, local_s, &bucket) && has_slot;
             comes = comes || (!reserve_stage_is_over (reserve_item_stage (booked, i)) &&
                                  calendar_start_s (&head, amount_max (bucket, item->first) +
                                                               reserve_item_count (item)) > call->time_ms / 1000);
@@ -54,7 +56,8 @@ static void find_shift (struct service_call *call, struct change *change, const 
     if (!comes)
         return;
     change->found++;
-    change->is_impossible = change->is_impossible || !fits || change->count == SHIFTED_MAX;
+    change->fits_no_slot = change->fits_no_slot || !has_slot;
+    change->is_impossible = change->is_impossible || !fits || !has_slot || change->count == SHIFTED_MAX;
     if (change->count < SHIFTED_MAX)
         change->list[change->count++] = shifted;
 }
@@ -97,11 +100,13 @@ static const char *count_text (struct service_call *call, const struct change *c
 static void refuse_shifts (struct service_call *call, const struct change *change, bool is_question)
 {
     bool can_move = !change->is_impossible && !change->is_partial;
-    const char *advice = can_move ? "; say with bookings_keep whether bookings keep their local_time or their instant"
-                         : change->found > SHIFTED_MAX || change->is_partial
-                             ? ", and they are too many to be moved at once; keep their instant, then move them"
-                             : ", and one is checked in, spans shards or would fit no slot; keep their instant, then "
-                               "move them";
+    const char *advice = "; say with bookings_keep whether bookings keep their local_time or their instant";
+    if (change->fits_no_slot)
+        advice = ", where no slot begins at the old times; bookings can only keep their instant";
+    else if (change->found > SHIFTED_MAX || change->is_partial)
+        advice = ", and they are too many to be moved at once; keep their instant, then move them";
+    else if (!can_move)
+        advice = ", and one is checked in or has parts that cannot move together; keep their instant, then move them";
     /* The field tells a client that asks a person which choices to offer. */
     service_refuse_field (call, STATUS_FAILED_PRECONDITION, "ZONE_SHIFTS_BOOKINGS",
         service_text (call, count_text (call, change), change->found == 0 ? " may" : " would",

@@ -76,6 +76,13 @@ function About() {
         <TextField label={t("VAT number")} maxLength={40} {...bind("tax_number")} />
         <ZoneField {...bind("zone")} />
       </div>
+      {asked && !asked.canMove && (
+        <p>
+          {t(
+            "Your bookings cannot keep their time on the clock: there are more than 100, or one of them cannot be moved to it.",
+          )}
+        </p>
+      )}
       {asked && (
         <RadioGroup<"local_time" | "instant">
           label={t("What do your coming bookings keep in the new time zone?")}
