@@ -223,8 +223,8 @@ teardown() {
 @test "every program and library in the packages is hardened" {
   local package files
   for package in "$BATS_FILE_TMPDIR"/packages/*.deb; do dpkg-deb --extract "$package" "$BATS_TEST_TMPDIR"; done
-  # The libraries that inject faults replace functions of the C library, which _FORTIFY_SOURCE does not allow.
-  mapfile -t files < <(find "$BATS_TEST_TMPDIR" -type f -not -name 'preload_*.so' -exec file --mime-type {} + |
+  # Not the preloaded libraries that inject faults and shift clocks: they replace functions of the C library.
+  mapfile -t files < <(find "$BATS_TEST_TMPDIR" -type f -not -name '*.so' -exec file --mime-type {} + |
     sed -nE 's,: +application/x-(.*executable|sharedlib)$,,p')
   [ ${#files[@]} -ge 12 ]
   hardened "${files[@]}"

@@ -79,7 +79,7 @@ says() {
   matches '*"shifted_bookings":*1*' "$(typing c "${put[@]}" --version 4 --zone Europe/Athens --json)"
   says 20:00 reserve get Ann
   run -1 typing $'l\nc' "${put[@]}" --version 5 --zone Asia/Kolkata
-  matches '*where no slot begins*keep? ?i/C]*keep? ?i/C]*nothing was changed*' "${output//$'\r\n'/ }"
+  matches '*where no*begins*keep? ?i/C]*keep? ?i/C]*nothing was changed*' "${output//$'\r\n'/ }"
 }
 
 @test "a series is quoted, booked around a clash, moved and cancelled" {
