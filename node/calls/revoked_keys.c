@@ -29,9 +29,11 @@ static bool collect_linkless (struct calls *calls, const struct list_api_keys_re
     if (ids == NULL)
         return false;
     list->ids = ids;
-    for (const struct api_key *key = reply->keys; key < reply->keys + reply->keys_count; key++)
+    for (size_t i = 0; i < reply->keys_count; i++) {
+        const struct api_key *key = &reply->keys[i];
         if (!link_key_holds (&(struct link_maker){.who = key->key}, key, now_ms))
             ids[list->count++] = key->key;
+    }
     return true;
 }
 
