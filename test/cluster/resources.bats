@@ -64,10 +64,10 @@ says() {
 }
 
 @test "a new time zone is a question on a terminal, and a warning elsewhere" {
-  business sports_club Dahme
+  business sports_club Nuthe
   sell sport Squash
   maitre reserve create "Squash:$(on 7) 18:00" --for Ann
-  local put=(catalog put-provider sports_club Dahme --provider Dahme)
+  local put=(catalog put-provider sports_club Nuthe --provider Nuthe)
   run -1 typing c "${put[@]}" --version 1 --zone Europe/London
   matches '*1 coming booking would show another local time in this zone.*nothing was changed*' "$output"
   typing $'what\nl' "${put[@]}" --version 1 --zone Europe/London

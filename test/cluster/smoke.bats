@@ -5,6 +5,7 @@
 load helpers
 
 setup_file() {
+  ! sanitized || skip "a user's program has no sanitizers"
   cluster_new 3 || return 1
   export YEAR=$(($(date +%Y) + 1)) API=http://127.0.0.1:$((PORT + 399))/v1
   ROOM=$(new_offer "$(new_provider hotel Lighthouse)" --kind room --bucket-kind night --first "$YEAR-01-01" \

@@ -200,9 +200,10 @@ test ("a webhook ends with its maker's API key, and another owner can take it ov
 });
 
 test ("webhooks that are handed to another API key keep their secrets, and get each event once", async () => {
-  const arrived = [];
+  const arrived = [], versions = [];
   const url = await service ((request, response) => {
     arrived.push (request.headers["webhook-id"]);
+    versions.push (JSON.parse (request.body).data.version);
     response.end ();
   });
   await present.end ();
@@ -225,6 +226,12 @@ test ("webhooks that are handed to another API key keep their secrets, and get e
     const { links } = (await good ("DELETE", path, { token: admin })).json;
     assert.deepEqual (links.map (link => [link.kind, link.handed_over]), Array (hooks).fill (["webhook", true]));
   }
+
+  // A worker that lags also sends the provider's creation, so count from a later event on.
+  const { version } = await ask ("catalog.PatchProvider", { provider: other, description: "first" });
+  await until (async () => versions.filter (one => one === version).length === hooks && await count (false) === 0,
+    "the first change");
+  arrived.length = 0;
 
   await ask ("auth.RevokeApiKey", { key: keys[0].key });
   await change (2);
