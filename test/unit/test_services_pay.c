@@ -367,6 +367,30 @@ static void test_pay__a_receipt_has_the_contacts_present_name (void **state)
     assert_true (bytes_equal (reply.receipts[0].customer_name, update.contact.name));
 }
 
+static void test_pay__the_excess_of_a_second_payment_at_the_desk_is_refunded_after_its_capture (void **state)
+{
+    (void) state;
+    struct id booking = hold (&ann);
+    struct reserve_item rooms = {.offer = room, .first = 5, .has_quantity = true, .quantity = 3};
+    fill (&ann, PRICE);
+    assert_int_equal (pay (&ann, &booking, PAY_WAY_WALLET, 0), STATUS_OK);
+    lead ();
+    assert_int_equal (resolve (METHOD_NUMBER_RESERVE_CONFIRM, &ann, &booking), STATUS_OK);
+    lead ();
+    assert_int_equal (world_move (w, &boss, &booking, &rooms, 1), STATUS_OK);
+    assert_int_equal (pay (&boss, &booking, PAY_WAY_DESK, 0), STATUS_OK);
+    rooms.quantity = 2;
+    assert_int_equal (world_move (w, &boss, &booking, &rooms, 1), STATUS_OK);
+    struct pay_report_request authorised = {.payment = payment, .step = 1, .result = PAY_RESULT_DONE};
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_REPORT, &node, &authorised), STATUS_OK);
+    world_check_state (&w->config, &w->state);
+    lead ();
+    struct payment desk = get (&payment);
+    assert_int_equal (desk.captured_minor, 2 * PRICE);
+    assert_int_equal (desk.step.kind, PAY_STEP_KIND_REFUND);
+    assert_int_equal (desk.step.amount_minor, PRICE);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -384,6 +408,8 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_pay__receipts_are_numbered_and_name_the_tax, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_pay__a_receipt_has_the_contacts_present_name, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_pay__moving_follows_the_price, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (
+            test_pay__the_excess_of_a_second_payment_at_the_desk_is_refunded_after_its_capture, set_up, tear_down),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -255,14 +255,18 @@ const char *bill_left_undone (struct service_call *call, const struct bill *bill
 {
     struct payment *payments;
     size_t count = payments_to (call, bill, &payments);
-    int64_t kept = 0, owed = (int64_t) bill->owed_minor;
-    for (size_t i = 0; i < count; i++)
+    int64_t kept = 0, coming = 0, owed = (int64_t) bill->owed_minor;
+    for (size_t i = 0; i < count; i++) {
         kept += counts (bill, &payments[i]) ? kept_of (&payments[i]) : 0;
+        /* What the desk took is captured whole. Its excess is refunded when that capture has ended. */
+        if (counts (bill, &payments[i]) && payments[i].state == PAY_STATE_AUTHORIZED && payments[i].taken_minor > 0)
+            coming += kept_of (&payments[i]);
+    }
     for (size_t i = 0; i < count; i++) {
         const struct payment *payment = &payments[i];
         if (payment->has_step)
             continue;
-        if (payment->captured_minor > payment->refunded_minor && (kept > owed || !counts (bill, payment)))
+        if (payment->captured_minor > payment->refunded_minor && (kept - coming > owed || !counts (bill, payment)))
             return "more was taken than is owed, and is not given back";
         if (payment->state == PAY_STATE_AUTHORIZED && !bill->open)
             return "a booking is over, and its payment is still authorised";
