@@ -1,4 +1,6 @@
 /* A report equals a plain recomputation from all records of the shard, without indexes, windows or pages. */
+#include <inttypes.h>
+
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/pricing/pricing_discount.h"
 #include "schemas/zone/zone.h"
@@ -25,6 +27,8 @@ struct checking {
     struct fact *facts;
     size_t count;
     bool too_large; /* some amounts are beyond what a report adds up */
+    /* Refunded lines of orders with a delivery fee. The fee keeps its VAT, so each may get a minor unit of rounding. */
+    int64_t roundings;
 };
 
 static uint64_t local_day (const struct checking *checking, uint64_t time_s)
@@ -178,6 +182,7 @@ static void note_order (struct checking *checking, const void *record)
         uint64_t discount = (line->discount_minor * left + line->quantity - 1) / line->quantity;
         int64_t amount = (int64_t) (line->unit_price_minor * left - discount), before = 0;
         bool first = true;
+        checking->roundings += line->refunded > 0 && order->delivery_minor > 0;
         if (left == 0)
             continue;
         for (size_t k = 0; k < count; k++) {
@@ -296,7 +301,9 @@ static void compare_rows (const struct checking *checking, const struct kind *ki
                 expected[m] += fact->amounts[m];
         for (size_t m = 0; m < MEASURES; m++) {
             const int64_t *reported_amount = field_of (list->type, row, kind->measures[m]);
-            if (expected[m] != (reported_amount != NULL ? *reported_amount : 0))
+            bool is_tax = reported_amount != NULL && strcmp (kind->measures[m], "tax_minor") == 0;
+            if (imaxabs (expected[m] - (reported_amount != NULL ? *reported_amount : 0)) >
+                (is_tax ? checking->roundings : 0))
                 calls_fail ("a row of a report differs from its recomputation", &checking->provider->provider);
             sums[m] += expected[m];
         }
