@@ -117,6 +117,7 @@ leader() { call cluster where --shard 1 | jq .leader; }
   local other=$((node % 3 + 1))
   compare() { call call cluster.Compare '{"shard": 1}' --node $((other % 3 + 1)) | jq -r .outcome; }
   is_stalled() { [ "$(metric "$1" stalled_replicas)" -gt 0 ]; }
+  same 2 "$(ask compared cluster reconcile)" # so the followers have applied the offer before they stall
   maitre node fail "$node" service.apply panic >/dev/null
   maitre node fail "$other" service.apply panic >/dev/null
   RESERVATION=$(ask reservation reserve create "$OFFER:1" --mode book)
