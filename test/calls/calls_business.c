@@ -173,6 +173,17 @@ static void send_drawn (struct calls_world *world, const struct calls_call *draw
     }
 }
 
+/* Tries to turn bookings that are over into obstacles again, between two steps of the deletion. */
+static void reopen_some (struct calls_world *world, const struct id *provider)
+{
+    struct calls_shard *shard = calls_shard_of (world, provider);
+    struct key at = {.len = 0};
+    while (rows_next (&shard->rows, key_entity (TABLE_PROVIDER_RESERVATION, provider), &at))
+        if (calls_chance (world, 20))
+            (void) operate (
+                world, METHOD_NUMBER_RESERVE_UNDO, &(struct reserve_attend_request){.reservation = rows_last_id (&at)});
+}
+
 /* Other calls come between its steps if `drawn` is not NULL. False if an obstacle could not be cleared. */
 static bool delete (
     struct calls_world *world, const struct id *provider, const struct id *other, const struct calls_call *drawn)
@@ -183,12 +194,18 @@ static bool delete (
         struct calls_call call =
             operate (world, METHOD_NUMBER_CATALOG_DELETE_PROVIDER, &(struct delete_provider_request){*provider});
         if (call.reply.status != STATUS_OK) {
+            if (stage != DELETION_STAGE_CHECKING && strstr (call.reply.message, "try again in a minute") == NULL)
+                calls_fail ("a deletion is refused after it has begun", provider);
+            if (drawn != NULL)
+                reopen_some (world, provider);
             clear_obstacle (world, provider, call.reply.message);
             i += 4;
             sum = 0;
             continue;
         }
         stage = ((struct delete_provider_reply *) calls_decode (world, call.method->reply, call.reply.body))->stage;
+        if (drawn != NULL && calls_chance (world, 30))
+            reopen_some (world, provider);
         if (stage == DELETION_STAGE_CHECKING)
             continue;
         if (drawn != NULL)

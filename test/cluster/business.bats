@@ -81,6 +81,22 @@ refused() { # PATTERN COMMAND...
   matches '*held*' "$(maitre reserve get "$waiting" --json | jq '.reservation.stage')"
 }
 
+@test "a deletion that is tried again checks every booking again" {
+  hotel Dune
+  offer=$(ask id catalog put-offer Dune room Twin --price "GBP 90.00" --capacity 1 --bucket-kind night \
+    --first-bucket "$(date -u -d yesterday +%F)" --last-bucket "$year-12-31")
+  stay() { ask reservation reserve create "$offer:$(date -u -d "$1 days" +%F):3" --mode book; }
+  stayed=$(stay 0) coming=$(stay 9)
+  maitre reserve check-in "$stayed"
+  maitre reserve check-out "$stayed"
+  maitre catalog suspend Dune
+  refused "booking $coming is not over" maitre catalog delete Dune --yes
+  maitre reserve undo "$stayed"
+  maitre reserve cancel "$coming"
+  refused "booking $stayed is not over" maitre catalog delete Dune --yes
+  maitre catalog resume Dune
+}
+
 @test "a business is exported, and its deletion outlasts the loss of every process" {
   hotel Cliff
   picture=$ROOT/client/manual/pictures/chaos-report.png data=$BATS_TEST_TMPDIR/data

@@ -16,6 +16,9 @@
 service_apply business_list_changes_read, business_undo_apply;
 service_apply business_suspend_apply, business_export_read, business_delete_apply;
 
+/* False after refusing a write that concerns a provider which is being deleted (base/deleted/deleted.h). */
+bool business_admit (struct service_call *call);
+
 /* ---- business_objects.c */
 
 /* False after refusing somebody who is no operator, or a provider that does not exist. */

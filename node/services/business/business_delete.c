@@ -5,6 +5,7 @@
 
 #include "node/services/base/amount.h"
 #include "node/services/base/deleted/deleted.h"
+#include "node/services/base/rights.h"
 #include "node/services/billing/billing.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/reserve.h"
@@ -200,6 +201,55 @@ static const char *visit_accounts (struct service_call *call, const struct delet
             return "the provider's balance is not zero; settle it, and record that with `maitre pay enter`";
     }
     return NULL;
+}
+
+/* ---- other calls meanwhile */
+
+/* A booking that the marking has not reached must stay as the check found it. Only another provider that has a share in
+ * it may still change that share. */
+static bool awaits_mark (struct service_call *call, const struct id *id)
+{
+    struct key key = key_table (TABLE_DELETION);
+    struct deletion_record deletion;
+    struct provider provider;
+    struct payment payment;
+    struct reservation booked;
+    struct order order;
+    if (!service_load (call, &key, &deletion_record_type, &deletion) || deletion.stage != DELETION_STAGE_MARKING)
+        return false;
+    if (payment_load (call, id, &payment))
+        id = &payment.about;
+    if (order_load (call, id, &order)) {
+        if (!id_equal (&order.provider, &deletion.provider))
+            return false;
+    } else {
+        uint32_t items = reserve_load (call, id, &booked) ? reserve_items_at (call, &booked, &deletion.provider) : 0;
+        if (items == 0 ||
+            ((size_t) __builtin_popcount (items) < booked.items_count &&
+                !(catalog_provider_load (call, &deletion.provider, &provider) && rights_is_member (call, &provider))))
+            return false;
+    }
+    deletion.stage = DELETION_STAGE_CHECKING; /* so the visit changes nothing */
+    return visit_booking (call, &deletion, id) == NULL;
+}
+
+bool business_admit (struct service_call *call)
+{
+    const struct codec_type *type = call->method->request;
+    uint32_t number = call->method->number;
+    if (!deleted_is_under_way (call->state) || number == METHOD_NUMBER_CATALOG_DELETE_PROVIDER ||
+        number == METHOD_NUMBER_TXN_FOLLOW || number == METHOD_NUMBER_TXN_SETTLE)
+        return true;
+    for (const struct codec_field *field = type->fields; field < type->fields + type->field_count; field++) {
+        const struct id *id = (const void *) ((const uint8_t *) call->request + field->offset);
+        if (field->kind != CODEC_ID || field->array || id_is_zero (id) ||
+            (!deleted_has (call->state, id) && !awaits_mark (call, id)))
+            continue;
+        service_refuse_field (call, STATUS_NOT_FOUND, "NO_PROVIDER",
+            "this belongs to a provider that an operator has deleted; check the id", field->name);
+        return false;
+    }
+    return true;
 }
 
 /* ---- steps */

@@ -1,6 +1,6 @@
 #include "node/services/frame/admit.h"
 
-#include "node/services/base/deleted/deleted.h"
+#include "node/services/business/business.h"
 #include "schemas/generated/auth.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/placement_hash.h"
@@ -44,5 +44,5 @@ bool call_admit (struct service_call *call, const struct service_method *handler
             "this call needs a user or an API key; log in and send the token", NULL);
         return false;
     }
-    return call_routes_here (call) && (handlers->apply == NULL || deleted_admit (call));
+    return call_routes_here (call) && (handlers->apply == NULL || business_admit (call));
 }

@@ -80,35 +80,38 @@ static bool failed (void *context)
 
 static const struct state_ops ops = {.get = get, .scan = scan, .put = put, .remove = remove_row, .failed = failed};
 
-struct state *deleted_view_open (struct deleted_view *view, struct state *below)
+static bool load_record (struct state *state, struct deletion_record *record)
 {
     struct key key = key_table (TABLE_DELETION);
-    struct deletion_record record;
     struct bytes value;
-    if (!state_get (below, key_of (&key), &value) ||
-        codec_decode (&deletion_record_type, value, CODEC_STRICT, NULL, &record, NULL) != STATUS_OK ||
-        record.stage == DELETION_STAGE_CHECKING)
+    return state_get (state, key_of (&key), &value) &&
+           codec_decode (&deletion_record_type, value, CODEC_STRICT, NULL, record, NULL) == STATUS_OK;
+}
+
+struct state *deleted_view_open (struct deleted_view *view, struct state *below)
+{
+    struct deletion_record record;
+    if (!load_record (below, &record) || record.stage == DELETION_STAGE_CHECKING)
         return below;
     *view = (struct deleted_view){{&ops, view}, below, record.stage == DELETION_STAGE_SWEEPING ? record.hashes : 0};
     return &view->state;
 }
 
-bool deleted_admit (struct service_call *call)
+void deleted_restart_check (struct service_call *call, const struct id *providers, size_t count)
 {
-    const struct codec_type *type = call->method->request;
-    uint32_t number = call->method->number;
-    if (call->state->ops != &ops || number == METHOD_NUMBER_CATALOG_DELETE_PROVIDER ||
-        number == METHOD_NUMBER_TXN_FOLLOW || number == METHOD_NUMBER_TXN_SETTLE)
-        return true;
-    for (const struct codec_field *field = type->fields; field < type->fields + type->field_count; field++) {
-        const struct id *id = (const void *) ((const uint8_t *) call->request + field->offset);
-        if (field->kind != CODEC_ID || field->array || id_is_zero (id) || !deleted_has (call->state, id))
-            continue;
-        service_refuse_field (call, STATUS_NOT_FOUND, "NO_PROVIDER",
-            "this belongs to a provider that an operator has deleted; check the id", field->name);
-        return false;
-    }
-    return true;
+    struct deletion_record record;
+    if (!load_record (call->state, &record) || record.stage != DELETION_STAGE_CHECKING || record.position.len == 0)
+        return;
+    record.position = bytes_of (NULL, 0);
+    struct key key = key_table (TABLE_DELETION);
+    for (size_t i = 0; i < count; i++)
+        if (id_equal (&providers[i], &record.provider))
+            service_store (call, &key, &deletion_record_type, &record);
+}
+
+bool deleted_is_under_way (const struct state *state)
+{
+    return state->ops == &ops;
 }
 
 struct sweep {

@@ -4,9 +4,10 @@
  *
  * Invariants
  *   1. The ids of the provider and of its objects are marked in TABLE_DELETED for ever, so nothing gets them again.
- *   2. While they are being marked, writes that name a marked id are refused.
+ *   2. While they are being marked, writes that name one of them are refused, unless it is in the deletion's way.
  *   3. Once all are marked, a view hides every row that belongs to one (recount/tables.h). So the provider disappears
  *      in one entry, and no call or recount sees the steps in which its rows are removed.
+ *   4. The check that comes before all this begins again whenever there is an event at the provider.
  */
 #ifndef MAITRED_NODE_SERVICES_BASE_DELETED_DELETED_H
 #define MAITRED_NODE_SERVICES_BASE_DELETED_DELETED_H
@@ -28,8 +29,11 @@ static inline uint64_t deleted_hash_bit (const struct id *id)
     return UINT64_C (1) << id_hash (id) % 61;
 }
 
-/* False after refusing a write, by invariant 2. */
-bool deleted_admit (struct service_call *call);
+/* Whether the state is a view: a provider is being marked or swept. */
+bool deleted_is_under_way (const struct state *state);
+
+/* Something has changed at these providers: invariant 4. */
+void deleted_restart_check (struct service_call *call, const struct id *providers, size_t count);
 
 /* Removes the next hidden rows after *position from a view, and advances it. True when none is left. */
 bool deleted_sweep (struct state *state, struct key *position);
