@@ -136,6 +136,27 @@ static void test_tax_change__reaches_old_new_and_reinstated_bookings (void **sta
     assert_int_equal (sum_at (&old, 1900), 7200);
 }
 
+static void test_tax_change__a_later_page_keeps_a_change_that_was_made_meanwhile (void **state)
+{
+    (void) state;
+    struct id last;
+    for (uint64_t i = 0; i < 60; i++)
+        last = book (&staff, with_plan (couple (20 + i, 1), "bb"));
+    struct change_tax_request request = {room.offer, today () + 11, 500, .has_extra = true, .extra = extras[0].code};
+    struct change_tax_reply reply;
+    uint8_t resume[KEY_BYTES_MAX];
+    assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_CHANGE_TAX, &owner, &request), STATUS_OK);
+    world_reply (w, &change_tax_reply_type, &reply);
+    assert_true (reply.has_resume);
+    request.has_resume = true;
+    request.resume = bytes_of (memcpy (resume, reply.resume.data, reply.resume.len), reply.resume.len);
+    (void) change_breakfast (30, 1000);
+    assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_CHANGE_TAX, &owner, &request), STATUS_OK);
+    assert_int_equal (sum_at (&last, 1000), 2400);
+    (void) change_breakfast (5, 700);
+    assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_CHANGE_TAX, &owner, &request), STATUS_INVALID_ARGUMENT);
+}
+
 static void test_guest_list__is_the_desks_and_is_erased (void **state)
 {
     (void) state;
@@ -171,6 +192,7 @@ int main (void)
         PRICING_TEST (test_city_tax__is_waived_by_the_desk_alone),
         PRICING_TEST (test_city_tax__is_a_share_of_the_net_price_that_is_paid),
         PRICING_TEST (test_tax_change__reaches_old_new_and_reinstated_bookings),
+        PRICING_TEST (test_tax_change__a_later_page_keeps_a_change_that_was_made_meanwhile),
         PRICING_TEST (test_guest_list__is_the_desks_and_is_erased),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

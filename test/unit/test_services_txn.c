@@ -414,6 +414,37 @@ static void test_services_txn__a_part_does_not_give_way_to_another_booking (void
     assert_int_equal (world_call (o, METHOD_NUMBER_TXN_PREPARE, &node, &other), STATUS_ALREADY_EXISTS);
 }
 
+static void test_services_txn__a_closure_and_a_change_of_vat_wait_for_a_prepared_part (void **state)
+{
+    (void) state;
+    struct principal admin = world_admin ();
+    struct catalog_get_reply found;
+    assert_int_equal (
+        world_read (o, METHOD_NUMBER_CATALOG_GET, &admin, &(struct catalog_get_request){.id = music}), STATUS_OK);
+    world_reply (o, &catalog_get_reply_type, &found);
+    struct put_offer_request nightly = world_offer_request (o, &found.offer.provider);
+    nightly.has_bucket_kind = true;
+    nightly.bucket_kind = BUCKET_KIND_NIGHT;
+    nightly.first_bucket = o->now_ms / 86400000;
+    nightly.last_bucket = nightly.first_bucket + 9;
+    music = world_put_offer (o, &nightly);
+    struct reserve_item items[2];
+    struct reserve_create_request request = both (items, RESERVE_MODE_BOOK);
+    items[1].first = nightly.first_bucket + 1;
+    struct id id = world_id (w);
+    struct txn_ask ask = prepare (&request, &id, 1);
+    assert_int_equal (deliver (o, &ask), STATUS_OK);
+    struct closure_request closure = {.provider = nightly.provider,
+        .starts_ms = o->now_ms,
+        .ends_ms = o->now_ms + UINT64_C (3) * 86400000,
+        .has_offers = true,
+        .offers = &music,
+        .offers_count = 1};
+    assert_int_equal (world_call (o, METHOD_NUMBER_CATALOG_CLOSE, &admin, &closure), STATUS_ABORTED);
+    struct change_tax_request tax = {.offer = music, .first_day = o->now_ms / 86400000 + 1, .tax_rate = 700};
+    assert_int_equal (world_call (o, METHOD_NUMBER_CATALOG_CHANGE_TAX, &admin, &tax), STATUS_ABORTED);
+}
+
 static void test_services_txn__nine_shards_are_too_many (void **state)
 {
     (void) state;
@@ -459,6 +490,7 @@ int main (void)
         TEST (an_id_that_is_prepared_is_not_given_again),
         TEST (a_part_does_not_give_way_to_another_booking),
         TEST (nine_shards_are_too_many),
+        TEST (a_closure_and_a_change_of_vat_wait_for_a_prepared_part),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

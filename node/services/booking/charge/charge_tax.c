@@ -5,6 +5,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/catalog/catalog.h"
 #include "node/services/inventory/stock/days.h"
@@ -22,6 +23,15 @@ struct change {
     uint64_t nights;
 };
 
+static bool is_entered (const struct change_tax_request *request, const struct offer *offer)
+{
+    bool found = false;
+    for (const struct tax_change *at = offer->tax_changes; at < offer->tax_changes + offer->tax_changes_count; at++)
+        found = found || (at->first_day == request->first_day && at->tax_rate == request->tax_rate &&
+                             bytes_equal (at->extra, request->extra));
+    return found;
+}
+
 static bool check (struct service_call *call, const struct change *change, const struct offer *offer)
 {
     const struct change_tax_request *request = change->request;
@@ -34,12 +44,17 @@ static bool check (struct service_call *call, const struct change *change, const
     else if (request->has_extra && pricing_find_extra (offer, request->extra) == NULL)
         service_refuse_field (
             call, STATUS_FAILED_PRECONDITION, "NO_EXTRA", "the offer has no extra with this code; check it", "extra");
-    else if (request->first_day < zone_day (change->zone, (int64_t) (call->time_ms / 1000)))
+    else if (request->resume.len > 0 && !is_entered (request, offer))
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
+            "the offer no longer has this change of VAT; check its rates, and begin again if you need to", "resume");
+    else if (request->resume.len == 0 && request->first_day < zone_day (change->zone, (int64_t) (call->time_ms / 1000)))
         service_refuse_field (call, STATUS_FAILED_PRECONDITION, "PAST",
             "the VAT of past days cannot be changed; begin today or later", "first_day");
     else if (!reserve_lookup_is_complete (call->state))
         service_refuse (call, STATUS_UNIMPLEMENTED, "UPGRADE_PENDING",
             "the bookings from before the upgrade are still being indexed; try again in a minute", NULL);
+    else
+        (void) reserve_parts_are_decided (call, &request->offer, 1);
     return !call->answered;
 }
 
@@ -112,7 +127,7 @@ void charge_tax_change_apply (struct service_call *call)
         return;
     change.head = offer_head_of (call, &offer.offer);
     change.zone = days_zone (call, &offer.provider);
-    if (!check (call, &change, &offer) || !enter (call, request, &offer))
+    if (!check (call, &change, &offer) || (request->resume.len == 0 && !enter (call, request, &offer)))
         return;
     const struct service_page page = {.cursor = request->resume};
     struct reserve_walk walk = {.page = &page, .visit = collect, .argument = &change};

@@ -6,6 +6,7 @@
 #include "node/services/base/trial/draft.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/catalog/catalog.h"
 #include "node/services/inventory/units/resource.h"
 #include "node/services/inventory/units/units_join.h"
@@ -336,6 +337,9 @@ void closure_close (struct service_call *call)
         return;
     closing->zone = days_zone (call, &request->provider);
     if (!request->reopen && !find_affected (call, closing))
+        return;
+    if (!request->reopen && call->index > 0 &&
+        !reserve_parts_are_decided (call, closing->offers, closing->offers_count))
         return;
     if (call->index > 0)
         (void) change_offers (call, closing, true);

@@ -1,6 +1,7 @@
 #include "node/services/booking/reserve/reserve_parts.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/base/rows.h"
 #include "node/services/accounts/contact/contact.h"
 #include "node/services/accounts/contact/contact_metadata.h"
 #include "node/services/accounts/contact/contact_retention.h"
@@ -8,6 +9,8 @@
 #include "schemas/generated/txn.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/placement_hash.h"
+
+#define PREPARED_READ_MAX 256
 
 #define PARTS_MAX RESERVATION_PARTS_COUNT_MAX
 
@@ -104,6 +107,25 @@ void reserve_parts_doubt (struct service_call *call)
         "the reservation is being changed together with another shard; send the same request id again", NULL);
     call->in_doubt = true;
     call->reply->retry_after_ms = 10;
+}
+
+bool reserve_parts_are_decided (struct service_call *call, const struct id *offers, size_t count)
+{
+    struct key at = {.len = 0};
+    bool undecided = false;
+    for (size_t seen = 1, mark = call->arena->used;
+         !undecided && rows_next (call->state, key_table (TABLE_PREPARED), &at); seen++) {
+        struct txn_prepared prepared;
+        undecided = seen == PREPARED_READ_MAX;
+        size_t items = service_load (call, &at, &txn_prepared_type, &prepared) ? prepared.part.items_count : 0;
+        for (size_t i = 0; i < items; i++)
+            for (size_t k = 0; k < count; k++)
+                undecided = undecided || id_equal (&prepared.part.items[i].offer, &offers[k]);
+        call->arena->used = mark;
+    }
+    if (undecided)
+        reserve_parts_doubt (call);
+    return !undecided;
 }
 
 bool reserve_parts_open_move (struct service_call *call, const struct reservation *old, bool whole,

@@ -51,6 +51,10 @@ void reserve_parts_leave (struct service_call *call, const struct reservation *o
 /* Refuses what depends on something that another shard has not decided yet. */
 void reserve_parts_doubt (struct service_call *call);
 
+/* For a call that must reach every booking of these offers. A part that another shard has not decided yet is in no index.
+ * Within a second it is, or it is gone. False after refusing with IN_DOUBT. */
+bool reserve_parts_are_decided (struct service_call *call, const struct id *offers, size_t count);
+
 /* Adds the parts to a reservation that has its own items and prices, without any put. False after refusing. */
 bool reserve_parts_add (
     struct service_call *call, const struct reserve_shares *shares, struct reservation *reservation);

@@ -121,25 +121,6 @@ static bool scan_provider (struct service_call *call, struct finder *finder, uin
     return true;
 }
 
-/* A part that another shard has not decided yet is in no index. Within a second it is, or it is gone. */
-static bool is_undecided (struct service_call *call, struct finder *finder)
-{
-    struct key from = key_table (TABLE_PREPARED), to = from;
-    key_after_prefix (&to);
-    state_scan (call->state, key_of (&from), key_of (&to), false, batch_visit, finder);
-    bool undecided = finder->count == BATCH;
-    for (size_t i = 0; i < finder->count && !undecided; i++) {
-        size_t mark = call->arena->used;
-        struct key key = key_entity (TABLE_PREPARED, &finder->ids[i]);
-        struct txn_prepared prepared;
-        if (service_load (call, &key, &txn_prepared_type, &prepared))
-            for (size_t k = 0; k < prepared.part.items_count; k++)
-                undecided = undecided || id_equal (&prepared.part.items[k].offer, &finder->head->offer);
-        call->arena->used = mark;
-    }
-    return undecided;
-}
-
 static int compare (const void *left, const void *right)
 {
     const struct units_adopted *a = left, *b = right;
@@ -153,11 +134,7 @@ bool units_adoption_plan (
     struct finder finder = {.head = head, .first_bucket = now > 0 ? now - 1 : 0, .adoption = adoption};
     *adoption =
         (struct units_adoption){.reservations = service_alloc (call, ADOPTED_MAX * sizeof (struct units_adopted))};
-    if (is_undecided (call, &finder)) {
-        reserve_parts_doubt (call);
-        return false;
-    }
-    if (!scan_provider (call, &finder, since_ms))
+    if (!reserve_parts_are_decided (call, &head->offer, 1) || !scan_provider (call, &finder, since_ms))
         return false;
     qsort (adoption->reservations, adoption->count, sizeof *adoption->reservations, compare);
     return true;
