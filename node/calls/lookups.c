@@ -523,16 +523,21 @@ static bool step (struct calls *calls, struct lookup *lookup)
         own->deadline_ms = calls->core->now_ms + (wait_ms < CUSTOMER_WAIT_MS_MAX ? wait_ms : CUSTOMER_WAIT_MS_MAX);
     }
     bool is_probe = question->method == call->method->number;
+    bool is_trial = question->method == METHOD_NUMBER_AUTH_CLOSE_ACCOUNT;
     /* These check the caller's rights. */
     if (is_probe || lookup->check == CHECK_EXPORT || question->method == METHOD_NUMBER_CATALOG_PREPARE_SHORT_NAME)
         own->principal = call->principal;
     if (lookup->check == CHECK_EXPORT) /* not derived from the caller's, which would replay an earlier record */
         own->request_id = id_make (clock_wall_ms (), question->hash, calls->core->now_us ^ lookup->call << 24);
     else if (own->write)
-        own->request_id = is_probe ? call->request_id : step_request_id (call, question);
+        own->request_id = is_probe && !is_trial ? call->request_id : step_request_id (call, question);
     own->shard = own->method->route == ROUTE_NONE ? 0 : placement_shard (question->hash, calls->core->config.shards);
     lookup->waiting = true;
-    call_route (calls, own, bytes_of (question->body, question->len), 0);
+    uint8_t trial[CLOSE_ACCOUNT_REQUEST_ENCODED_MAX];
+    call_route (
+        calls, own, is_trial ? lookups_privacy_trial (lookup, trial) : bytes_of (question->body, question->len), 0);
+    if (is_trial)
+        explicit_bzero (trial, sizeof trial);
     return false;
 }
 

@@ -2,7 +2,8 @@
  *
  *   any call with a mail's link          the booking's address has not been replaced since the link was made
  *   privacy.Export                       privacy.Record comes first, because a read cannot write to the privacy log
- *   auth.DeleteUser, auth.CloseAccount   the account's application to open a business is deleted first
+ *   auth.DeleteUser, auth.CloseAccount   the account's application to open a business is deleted first; a closing
+ *                                        is tried with check_only before that, so that a refused one changes nothing
  */
 #include "node/calls/lookups_internal.h"
 #include "schemas/generated/privacy.h"
@@ -34,8 +35,22 @@ void lookups_privacy_begin (struct lookup *lookup, const struct call *call, stru
             &(struct privacy_record_request){.about = export.about});
     } else if (decode (call, METHOD_NUMBER_AUTH_CLOSE_ACCOUNT, body, &closing) && !closing.check_only) {
         lookup->check = CHECK_DELETION;
-        delete_application (lookup, call->principal.id); /* the caller may do that without a password */
+        lookup->questions[lookup->count++] = /* lookups_privacy_trial makes its body */
+            (struct question){.method = METHOD_NUMBER_AUTH_CLOSE_ACCOUNT, .hash = id_hash (&call->request_id)};
+        delete_application (lookup, call->principal.id);
     }
+}
+
+struct bytes lookups_privacy_trial (const struct lookup *lookup, uint8_t out[CLOSE_ACCOUNT_REQUEST_ENCODED_MAX])
+{
+    struct close_account_request request;
+    size_t len = 0;
+    enum status status = codec_decode (
+        &close_account_request_type, bytes_of (lookup->body, lookup->len), CODEC_LENIENT, NULL, &request, NULL);
+    request.has_check_only = request.check_only = true;
+    if (status == STATUS_OK)
+        status = codec_encode (&close_account_request_type, &request, out, CLOSE_ACCOUNT_REQUEST_ENCODED_MAX, &len);
+    return bytes_of (out, status == STATUS_OK ? len : 0);
 }
 
 static void check_link (struct calls *calls, struct lookup *lookup, struct call *call, struct bytes answer)
@@ -53,7 +68,8 @@ void lookups_privacy_answered (
     struct calls *calls, struct lookup *lookup, struct call *call, const struct route_answer *answer)
 {
     struct get_user_reply found;
-    if (lookup->check == CHECK_DELETION && answer->status == STATUS_NOT_FOUND)
+    bool is_trial = lookup->questions[lookup->asked - 1].method == METHOD_NUMBER_AUTH_CLOSE_ACCOUNT;
+    if (lookup->check == CHECK_DELETION && !is_trial && answer->status == STATUS_NOT_FOUND)
         return;
     if (answer->status != STATUS_OK)
         pass_refusal (calls, call, answer);

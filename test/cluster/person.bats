@@ -54,6 +54,12 @@ teardown() { show_logs; }
     as "$(user_token "$login")" maitre catalog apply hotel "Inn of $login"
   done
   same '["Inn of kim"]' "$(maitre auth export kim | jq -c '[.applications[].name]')"
+  kim=$(user_token kim)
+  run as "$kim" maitre auth close kim --password 'a wrong guess'
+  matches '*password*' "$output"
+  same '["Inn of kim"]' "$(maitre auth export kim | jq -c '[.applications[].name]')"
+  as "$(user_token lea)" maitre catalog apply hotel "Inn of lea"
+  as "$(user_token lea)" maitre auth close lea --password 'secret of lea'
   maitre auth erase ida --yes
   maitre auth delete jon
   same '["Inn of kim"]' "$(maitre catalog applications --json | jq -c '[.applications[].name]')"
