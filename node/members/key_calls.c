@@ -131,7 +131,7 @@ static void renew_secret (struct membership *membership, struct call *call, cons
         refuse_as (membership, call, KEYRING_OVERTAKEN);
     else if (record->oldest < record->signs)
         refuse_as (membership, call, KEYRING_FORMER_COUNTS);
-    else if (!own_keys_whole (membership))
+    else if (identity_newest_secret (membership->calls->identity) < record->signs) /* the new ring keeps that one */
         refuse_as (membership, call, KEYRING_SPREADING);
     else {
         for (uint32_t i = 0; i < core->config.nodes.node_count; i++) {

@@ -147,6 +147,19 @@ has_new_key() { # NODE BEFORE: and the record knows no other
   maitre auth whoami --token "$new"
 }
 
+@test "a new secret that is lost with the one node that has it can be replaced" {
+  local shared=$CLUSTER
+  cluster_new 3 --shards 1 --faults
+  maitre node fail 3 send.answer.before drop # the others cannot fetch the secret
+  maitre cluster rotate-secret --node 3 --no-wait
+  cluster kill 3
+  until_true 20 maitre node forbid 3
+  maitre cluster rotate-secret
+  same 3 "$(maitre call cluster.Keyring '{}' --json --node 1 | jq .keyring.signs)"
+  cluster_end
+  CLUSTER=$shared
+}
+
 @test "a cluster without CURVE works, and its files name no keys" {
   (
     plain=$(mktemp -d "$BATS_FILE_TMPDIR/plain.XXXXXX")
