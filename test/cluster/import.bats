@@ -652,6 +652,14 @@ Listing,Currency,Booked,Earnings\nHMA,Arriving in 3 days,$row,2020-01-02,€291.
   is_settled() { [ "$(sums)" = 'Ann 22001 12000, Ben 20000 12000, Cara 13000 2000, Dev 13000 3000' ]; }
   until_true 20 is_settled || { sums; false; }
   matches '*0 new, 0 to change, 4 as they are*' "$(maitre reserve import bookings.csv --yes)"
+
+  # The first file leaves what a run leaves that is interrupted between the booking and its payment.
+  for balance in '' 20; do
+    printf '%s\n' 'Reference,Guest,Offer,Arrival,Nights,Adults,Nightly rate,Balance' "E1,Eve,Single,$(day +40),2,1,60,$balance" >late.csv
+    maitre reserve import late.csv --yes
+  done
+  is_paid() { [[ $(sums) = *'Eve 13000 2000' ]]; }
+  until_true 20 is_paid || { sums; false; }
 }
 
 @test "titles beside repeated headings are sections, and accents and room numbers have one spelling" {

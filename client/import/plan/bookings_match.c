@@ -76,6 +76,10 @@ static void compare (struct job *job, struct booking *booking, const struct rese
         bookings_refuse (job, booking,
             "its reference is booked here with other dates or another offer, which stay; move it at the desk");
     } else {
+        /* An interrupted run has made it, with the mandatory extras that the quote of a new booking would show. */
+        if (booking->has_total && there->version == 1 && there->total_minor > booking->total_minor &&
+            booking->has_balance && !booking->includes_extras)
+            bookings_take_extras (job, booking, there->total_minor - booking->total_minor);
         if (booking->has_total && booking->total_minor != there->total_minor)
             report_add (job, "notes", booking->row, "These bookings have another total here, which stays.");
         if (there->has_due_minor && there->due_minor < there->total_minor &&
