@@ -172,8 +172,23 @@ static void handed_over (void *asker, struct call *call, const struct route_answ
         set_error (self, at, answer->message);
 }
 
+/* A retry gets the stored answer, which names the successor as it was at the first attempt. */
+static bool has_successor_ended (const struct revocation *self)
+{
+    const struct key_ids *ended = &self->calls->linkless;
+    bool found = false;
+    for (size_t i = 0; self->replayed && i < ended->count && !found; i++)
+        found = id_equal (&ended->ids[i], &self->reply.successor.who);
+    return found;
+}
+
 static bool ask_to_hand_over (struct revocation *self)
 {
+    if (has_successor_ended (self)) {
+        set_error (
+            self, self->tried++, "the other key has ended meanwhile; revoke the key again, and name a valid one");
+        return true;
+    }
     struct call *call = new_call (self, METHOD_NUMBER_CATALOG_HAND_OVER_LINK, handed_over);
     if (call == NULL)
         return false;
