@@ -232,7 +232,7 @@ bool nemesis_guest_finish (struct nemesis *run, uint64_t timeout_ms)
 {
     uint64_t end_ms = nemesis_now_ms () + timeout_ms;
     guest.leave = true;
-    while (guest.stage != GUEST_NONE && nemesis_now_ms () < end_ms && run->broken == 0 && !nemesis_interrupted) {
+    while (guest.stage != GUEST_NONE && nemesis_now_ms () < end_ms && !nemesis_interrupted) {
         nemesis_nodes_watch (run);
         nemesis_sleep_ms (20);
     }

@@ -76,7 +76,7 @@ bool nemesis_resize_finish (struct nemesis *run, uint64_t timeout_ms)
     nemesis_end (&resize.command);
     resize.wanted = resize.asked != 0 ? run->options.replication : 0;
     resize.waits = true;
-    while (resize.wanted != 0 && nemesis_now_ms () < end_ms && run->broken == 0 && !nemesis_interrupted) {
+    while (resize.wanted != 0 && nemesis_now_ms () < end_ms && !nemesis_interrupted) {
         nemesis_nodes_watch (run);
         nemesis_sleep_ms (20);
     }

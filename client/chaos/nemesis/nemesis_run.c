@@ -503,10 +503,15 @@ bool nemesis_recover (struct nemesis *run)
 {
     nemesis_heal (run);
     nemesis_note (run, "heal", FAMILY_COUNT, "all faults have ended");
-    bool ready = nemesis_wipe_finish (run, NEMESIS_READY_MS) && nemesis_guest_finish (run, NEMESIS_READY_MS) &&
-                 nemesis_resize_finish (run, NEMESIS_READY_MS) && nemesis_nodes_ready (run, NEMESIS_READY_MS);
+    uint64_t healed_ms = nemesis_now_ms ();
+    /* Each reports its own failure. None keeps the data from being checked. */
+    (void) nemesis_wipe_finish (run, NEMESIS_READY_MS);
+    (void) nemesis_guest_finish (run, NEMESIS_READY_MS);
+    (void) nemesis_resize_finish (run, NEMESIS_READY_MS);
+    bool ready = nemesis_nodes_ready (run, NEMESIS_READY_MS);
     if (!ready)
-        nemesis_broken (run, "not every node is ready %d s after healing", NEMESIS_READY_MS / 1000);
+        nemesis_broken (run, "not every node is ready %llu s after healing",
+            (unsigned long long) ((nemesis_now_ms () - healed_ms) / 1000));
     else
         nemesis_note (run, "ready", FAMILY_COUNT, "all nodes are ready");
     uint64_t calm_ms = run->options.scenario ? SCENARIO_CALM_MS : CALM_MS;
@@ -517,7 +522,7 @@ bool nemesis_recover (struct nemesis *run)
 
 bool nemesis_load_finish (struct nemesis *run, bool ready, struct nemesis_verdict *verdict)
 {
-    bool complete = run->load != 0 && load_stop (run, &the_judge) && ready && final_reads (run, &the_judge);
+    bool complete = run->load != 0 && load_stop (run, &the_judge) && final_reads (run, &the_judge);
     verdict->feed_judged = ready && run->feed != 0 && feed_stop (run, &the_judge);
     if (ready)
         reconcile (run, &the_judge);
@@ -529,6 +534,8 @@ void nemesis_judge (struct nemesis *run, bool complete, struct nemesis_verdict *
     nemesis_nodes_watch (run);
     nemesis_nodes_stop (run, true);
     verdict->checked = complete ? check (run, &the_judge) : -1;
+    if (!complete && run->options.clients > 0 && run->broken > 0)
+        nemesis_say ("the data was not checked, because it could not be read back from the cluster");
 }
 
 enum nemesis_exit nemesis_run (struct nemesis *run)

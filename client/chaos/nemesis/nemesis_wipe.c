@@ -164,7 +164,7 @@ void nemesis_wipe_step (struct nemesis *run)
 bool nemesis_wipe_finish (struct nemesis *run, uint64_t timeout_ms)
 {
     uint64_t end_ms = nemesis_now_ms () + timeout_ms;
-    while (wipe.stage != WIPE_NONE && nemesis_now_ms () < end_ms && run->broken == 0 && !nemesis_interrupted) {
+    while (wipe.stage != WIPE_NONE && nemesis_now_ms () < end_ms && !nemesis_interrupted) {
         nemesis_nodes_watch (run);
         nemesis_sleep_ms (20);
     }
