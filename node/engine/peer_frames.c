@@ -152,6 +152,7 @@ static void receive_frame (struct engine *engine, const struct peer_frame *frame
         core->counters.frames_impostor++;
         return;
     }
+    membership->twin.reached = true;
     older_image_frame (membership, node, frame);
     for (size_t i = 0; i < frame->notices_count; i++)
         peer_identity_notice (membership, node, frame->notices[i]);

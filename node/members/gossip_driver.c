@@ -131,6 +131,8 @@ void gossip_driver_drain (struct membership *membership)
             core->counters.invalid++;
             continue;
         }
+        if (membership->twin.contact_ms == 0)
+            membership->twin.contact_ms = core->now_ms;
         struct gossip_event event = {.type = GOSSIP_RECEIVE, .message = &message};
         step (membership, &event);
     }

@@ -104,6 +104,16 @@ struct move_watch {
     uint64_t missed_ms; /* when it was last looked for who is missing */
 };
 
+/* What is known of another life of this data folder (twin.c). Each number is 0 until one was heard. */
+struct twin {
+    bool reached;         /* a frame from another node has arrived in this life */
+    uint64_t contact_ms;  /* when the first gossip did */
+    uint64_t heard;       /* the highest number */
+    uint64_t later;       /* that of the last later life that was reported */
+    uint64_t answer;      /* the last answer of an earlier life */
+    uint64_t answered_ms; /* when its first one came */
+};
+
 struct membership {
     struct core *core;
     struct calls *calls;
@@ -111,7 +121,7 @@ struct membership {
     struct gossip_effects *gossip_effects;
     uint64_t gossip_next_ms;
     uint64_t wall_base_ms, wall_checked_ms;
-    uint64_t twin;                  /* the number of another life of this folder, 0: none was heard of */
+    struct twin twin;
     uint64_t suspended_ms, woke_ms; /* the machine was suspended, in all; end of the last time */
     uint64_t recalled_ms;           /* when the others were last told of the own log, and what they told was kept */
     struct peer_state peers[CLUSTER_NODES_MAX + 1];
@@ -341,7 +351,7 @@ bool shape_check (struct membership *membership, bool *pinned, struct node_error
 bool shape_pin (struct core *core, struct node_error *error);
 bool shape_placed (struct membership *membership, struct node_error *error); /* pins that there is a files/map */
 
-/* twin.c: somebody told `incarnation` for this node's folder, and it was not this life. The later one of two stops. */
+/* twin.c: somebody told `incarnation` for this node's folder, and it was not this life. One of the two stops. */
 void twin_heard (struct membership *membership, uint64_t incarnation);
 /* What another life of this folder acknowledged may be missing here: all replicas are suspect, under a new life. */
 void twin_doubt (struct core *core, uint64_t life);

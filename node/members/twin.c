@@ -3,10 +3,15 @@
  *
  * A life's number is the wall clock of its start (core/incarnation.c). Who hears of a higher one for its own folder tells the
  * next number after that. So a number far above the own one is of a life that began later, and one just above it is an
- * earlier life's answer to this one. The earlier one stays. */
+ * earlier life's answer to this one.
+ *
+ * The other nodes send their frames to the address that they have for this node. A process that receives none is of no use
+ * to them, so it stops, whenever it started. If both receive frames, the earlier one stays. */
 #include "node/members/membership.h"
 
-#define ANSWER_MAX 100 /* lives that began within a tenth of a second: one of them ends, whichever */
+#define ANSWER_MAX 100       /* lives that began within a tenth of a second: one of them ends, whichever */
+#define UNREACHED_MS 2000    /* other nodes connect, and send a frame each second */
+#define BOTH_REACHED_MS 4000 /* by then an earlier life that is not reached has stopped */
 
 static void stop (struct core *core)
 {
@@ -31,26 +36,36 @@ void twin_doubt (struct core *core, uint64_t life)
     }
 }
 
+static bool is_unreached (const struct membership *membership)
+{
+    return !membership->twin.reached && membership->core->now_ms >= membership->twin.contact_ms + UNREACHED_MS;
+}
+
 void twin_heard (struct membership *membership, uint64_t incarnation)
 {
     struct core *core = membership->core;
-    uint64_t before = membership->twin;
+    struct twin *twin = &membership->twin;
     if (core->exit != NODE_EXIT_OK)
         return;
-    if (incarnation < core->incarnation + ANSWER_MAX) {
-        membership->twin = incarnation;
-        if (before == 0) /* perhaps the memory of a life that is over: one that lives answers again */
+    bool answers = incarnation < (twin->answer > core->incarnation ? twin->answer : core->incarnation) + ANSWER_MAX;
+    /* The first number may be the memory of a life that is over. One that lives goes on to higher ones. */
+    bool lives = twin->heard != 0 && incarnation > twin->heard;
+    twin->heard = incarnation > twin->heard ? incarnation : twin->heard;
+    if (lives && (is_unreached (membership) || (answers && core->now_ms >= twin->answered_ms + BOTH_REACHED_MS))) {
+        stop (core);
+    } else if (answers) {
+        if (twin->answer == 0) {
+            twin->answered_ms = core->now_ms;
             twin_doubt (core, core->life + 1);
-        else if (incarnation > before)
-            stop (core);
-        return;
+        }
+        twin->answer = incarnation;
+    } else if (incarnation >= twin->later + ANSWER_MAX) { /* else the same one goes on talking */
+        twin->later = incarnation;
+        event_log (EVENT_LOG_ERROR,
+            "a copy of this node's data folder was started: the one that the other nodes do not reach, or else the "
+            "later "
+            "one, will stop; until leaders have filled this node's replicas again they are suspect",
+            event_log_u64 ("node", core->config.node));
+        twin_doubt (core, incarnation + ANSWER_MAX); /* above all numbers that the other one may have used */
     }
-    if (incarnation < before + ANSWER_MAX)
-        return; /* the same one goes on talking until it hears of this one */
-    membership->twin = incarnation;
-    event_log (EVENT_LOG_ERROR,
-        "a copy of this node's data folder was started: it is told to stop; until leaders have filled this node's "
-        "replicas again they are suspect",
-        event_log_u64 ("node", core->config.node));
-    twin_doubt (core, incarnation + ANSWER_MAX); /* above all numbers that the other one may have used */
 }

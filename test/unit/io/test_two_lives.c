@@ -61,9 +61,8 @@ static enum status book (uint32_t node, const struct fixture_offer *offer, uint6
     return fixture_book (&fixture, node, offer, bucket, &id, &reservation, &reply);
 }
 
-static void test_two_lives__a_copy_beside_the_original_stops (void **state)
+static void check_that_the_copy_stops (bool original_restarts)
 {
-    (void) state;
     struct node_error error;
     fixture_init (&fixture, 3, SHARDS);
     fixture_start_all (&fixture);
@@ -72,10 +71,11 @@ static void test_two_lives__a_copy_beside_the_original_stops (void **state)
     assert_int_equal (book (2, &offer, 1), STATUS_OK);
     fixture_stop (&fixture, 2, false);
     copy_folder ("data-2", "copy");
-    fixture_start (&fixture, 2);
-    wait_healthy ();
+    if (!original_restarts) {
+        fixture_start (&fixture, 2);
+        wait_healthy ();
+    }
 
-    zmq_poll (NULL, 0, 200); /* of two lives that began within a tenth of a second either may stop (twin.c) */
     /* Its own addresses, as on another machine: the others go on talking to the original. */
     struct fixture_node copy = {.config = fixture.nodes[2].config};
     struct cluster_member *self = &copy.config.nodes.nodes[1];
@@ -86,6 +86,10 @@ static void test_two_lives__a_copy_beside_the_original_stops (void **state)
     if (!engine_open (&copy.config, &copy.engine, &error))
         fail_msg ("%s", error.text);
     assert_int_equal (pthread_create (&copy.thread, NULL, fixture_run, copy.engine), 0);
+    if (original_restarts) {
+        zmq_poll (NULL, 0, 200); /* the numbers of the two lives must tell which is the earlier one (twin.c) */
+        fixture_start (&fixture, 2);
+    }
     struct timespec until;
     void *code;
     clock_gettime (CLOCK_REALTIME, &until);
@@ -100,6 +104,18 @@ static void test_two_lives__a_copy_beside_the_original_stops (void **state)
     assert_int_equal (book (2, &offer, 3), STATUS_OK);
     assert_int_equal (book (1, &offer, 1), STATUS_FAILED_PRECONDITION);
     fixture_close (&fixture);
+}
+
+static void test_two_lives__a_copy_beside_the_original_stops (void **state)
+{
+    (void) state;
+    check_that_the_copy_stops (false);
+}
+
+static void test_two_lives__the_copy_stops_even_if_the_original_starts_after_it (void **state)
+{
+    (void) state;
+    check_that_the_copy_stops (true);
 }
 
 /* Nobody of 2 and 3 has what 1 and 2 had acknowledged, and 2 does not know: they must not elect each other. */
@@ -174,6 +190,7 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test (test_two_lives__a_copy_beside_the_original_stops),
+        cmocka_unit_test (test_two_lives__the_copy_stops_even_if_the_original_starts_after_it),
         cmocka_unit_test (test_two_lives__an_older_copy_elects_nobody_who_lacks_what_was_acknowledged),
         cmocka_unit_test (test_two_lives__an_older_image_is_not_trusted),
     };
