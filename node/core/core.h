@@ -117,8 +117,9 @@ struct core {
     struct route_map map;
     struct replica **replicas; /* by shard, NULL where there is none; [0 .. config.shards] */
     /* By shard, side by side: a turn touches only the replicas that it concerns. Both may say too much, never too little. */
-    uint64_t due_ms[CORE_SHARDS]; /* its turn is to be ended then; 0: at once */
-    bool in_batch[CORE_SHARDS];   /* replica_unwritten */
+    uint64_t due_ms[CORE_SHARDS];     /* its turn is to be ended then; 0: at once */
+    bool in_batch[CORE_SHARDS];       /* replica_unwritten */
+    uint64_t claimed_ms[CORE_SHARDS]; /* when the leader in the map last said in a pulse that it leads */
     uint32_t replicas_count;
     uint32_t suspects;
     bool impostors[CLUSTER_NODES_MAX + 1]; /* by node: the last word from that address had another uuid */

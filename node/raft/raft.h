@@ -307,7 +307,12 @@ uint64_t raft_deadline_ms (const struct raft *raft);
 /* Every RAFT_PULSE_MS, a node may tell each other node what its replicas are to that node. A follower that has applied
  * everything then needs no heartbeats. Without pulses, nothing rests. */
 #define RAFT_PULSE_MS 100
-enum raft_pulse { RAFT_PULSE_NONE, RAFT_PULSE_LEADS, RAFT_PULSE_FOLLOWS };
+enum raft_pulse {
+    RAFT_PULSE_NONE,
+    RAFT_PULSE_LEADS,
+    RAFT_PULSE_FOLLOWS,
+    RAFT_PULSE_CLAIMS, /* it leads the group, and the receiver is no resting follower. Only a hint for routing */
+};
 enum raft_pulse raft_pulse_for (const struct raft *raft, uint32_t node);
 
 /* It has no effects, and so needs no turn, but it moves the deadline. True if it stood in for a heartbeat or its reply. */

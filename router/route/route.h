@@ -64,6 +64,9 @@ WARN_UNUSED enum status route_map_set_epoch (struct route_map *map, uint64_t epo
  * replica are ignored: these are bytes from elsewhere. */
 bool route_map_hint (struct route_map *map, uint32_t shard, uint32_t node, uint64_t term);
 
+/* `node` itself said that it leads `shard` now. The term stays as it is. False if the node holds no replica of it. */
+bool route_map_claim (struct route_map *map, uint32_t shard, uint32_t node);
+
 /* `node` itself said that it does not lead `shard`: forgets a hint that names it, unless that hint is newer than
  * `term`. True when the map changed. */
 bool route_map_denied (struct route_map *map, uint32_t shard, uint32_t node, uint64_t term);

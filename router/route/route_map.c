@@ -95,6 +95,15 @@ bool route_map_hint (struct route_map *map, uint32_t shard, uint32_t node, uint6
     return true;
 }
 
+bool route_map_claim (struct route_map *map, uint32_t shard, uint32_t node)
+{
+    struct route_shard *entry = find_shard (map, shard);
+    if (entry == NULL || !holds (entry, node))
+        return false;
+    entry->leader_node = node;
+    return true;
+}
+
 bool route_map_denied (struct route_map *map, uint32_t shard, uint32_t node, uint64_t term)
 {
     struct route_shard *entry = find_shard (map, shard);
