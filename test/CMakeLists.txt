@@ -53,7 +53,7 @@ foreach(source ${unit})
     list(APPEND pure_units ${name})
   endif()
 endforeach()
-target_link_options(test_shard_rows PRIVATE LINKER:--wrap=services_apply,--wrap=price_list_at,--wrap=service_refuse)
+target_link_options(test_shard_rows PRIVATE LINKER:--wrap=rows_add_put,--wrap=services_apply,--wrap=price_list_at,--wrap=service_refuse)
 set_target_properties(test_shard_rows PROPERTIES INTERPROCEDURAL_OPTIMIZATION OFF)
 
 set(all engine maitre ring generated runtime)

@@ -117,6 +117,7 @@ enum status replay_apply (struct replay *replay, const struct archive_entry *ent
     if (application.status == STATUS_UNIMPLEMENTED)
         return backup_fail (
             error, STATUS_UNIMPLEMENTED, "a newer version wrote the log of shard %u: use that one", shard);
+    replay->has_misfit = application.status == STATUS_ABORTED;
     if (application.status != STATUS_OK)
         return backup_fail (error, STATUS_DATA_LOSS,
             "shard %u: entry %" PRIu64 " cannot be applied: it is corrupt, or a newer version wrote it", shard, index);

@@ -16,6 +16,7 @@ struct replay {
     /* Later entries do not forget delivered news: the delivery may be missing in the other shard, and news can be delivered
      * twice. Their other rows are written, because later patches build on them. */
     uint64_t keeps_news_after;
+    bool has_misfit; /* the entry at the position has failed, because it patches a row that differs from its leader's */
     struct cut *cut; /* is shown each row that an entry writes; may be NULL */
 
     struct services_config config;

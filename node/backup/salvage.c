@@ -17,8 +17,9 @@
 struct found_replica {
     struct store_replica row; /* without its borrowed texts */
     bool log_lost;
-    uint8_t *entries; /* from row.first_index on, as archive_entry.h packs them */
-    size_t len, capacity;
+    uint64_t misfit_index; /* an entry that cannot be applied to this replica's rows; 0: none is known */
+    uint8_t *entries;      /* from row.first_index on, as archive_entry.h packs them */
+    size_t entries_count, len, capacity;
 };
 
 struct salvager {
@@ -95,28 +96,28 @@ static void take_entry (void *argument, uint32_t shard, uint64_t replica, const 
         found->entries = grown;
         found->capacity = 2 * needed;
     }
+    found->entries_count++;
     found->len += archive_entry_write (&entry, found->entries + found->len);
 }
 
 /* ---- one replica */
 
+/* ABORTED: all rows are loaded, but they are not those that were written. */
 static enum status load_state (
     struct store *store, const struct store_replica *row, struct replay *replay, struct backup_error *error)
 {
     struct store_error why = {.text = "out of memory"};
     struct store_cursor *cursor = NULL;
     struct bytes key, value;
-    enum status status = store_state_verify (store, row->shard, row->replica, row->generation, &why);
-    if (status == STATUS_OK)
-        status = store_cursor_open (
-            store, row->shard, row->replica, row->generation, (struct bytes){0}, (struct bytes){0}, false, &cursor);
+    enum status status = store_cursor_open_checking (store, row->shard, row->replica, row->generation, &cursor);
     while (status == STATUS_OK && (status = store_cursor_next (cursor, &key, &value, &why)) == STATUS_OK)
         state_put (replay->state, key, value);
     if (cursor != NULL)
         store_cursor_close (&cursor);
     replay->position = (struct log_position){.index = row->applied_index, .term = row->applied_term};
-    return status == STATUS_NOT_FOUND ? STATUS_OK
-                                      : backup_fail (error, status, "its state cannot be read: %s", why.text);
+    if (status == STATUS_NOT_FOUND || status == STATUS_ABORTED)
+        return status == STATUS_ABORTED ? status : STATUS_OK;
+    return backup_fail (error, status, "its state cannot be read: %s", why.text);
 }
 
 static enum status apply_log (
@@ -132,8 +133,8 @@ static enum status apply_log (
     }
     if (found->row.doubtful)
         warn (salvager, found->row.shard, "its log may have lost its newest entries");
-    for (uint64_t index = found->row.first_index; status == STATUS_OK && archive_entry_take (&entries, &entry);
-         index++) {
+    for (uint64_t index = found->row.first_index;
+         status == STATUS_OK && index != found->misfit_index && archive_entry_take (&entries, &entry); index++) {
         if (!cut_add_entry (salvager->cut, found->row.shard, index, entry.payload))
             status = backup_fail_memory (error);
         else if (index > replay->position.index)
@@ -158,28 +159,55 @@ static bool is_further (struct log_position a, struct log_position b)
     return a.term != b.term ? a.term > b.term : a.index > b.index;
 }
 
-/* Writes the replica if it is further than any before it. DATA_LOSS leaves the earlier one as it is. */
-static enum status salvage_replica (struct salvager *salvager, struct store *store, const struct found_replica *found,
+/* A replica with wrong rows counts only if there is no other, even one that lacks the newest entries. */
+static bool is_better (const struct salvaged_shard *a, const struct salvaged_shard *b)
+{
+    if (b->node != 0 && a->has_wrong_rows != b->has_wrong_rows)
+        return b->has_wrong_rows;
+    return is_further (a->position, b->position);
+}
+
+/* Writes the replica if it is better than any before it. DATA_LOSS leaves the earlier one as it is. */
+static enum status salvage_replica (struct salvager *salvager, struct store *store, struct found_replica *found,
     bool uses_state, struct backup_error *error)
 {
-    uint32_t shard = found->row.shard, node = store_identity (store)->node_index;
-    struct salvaged_shard *best = &salvager->result->shards[shard];
+    uint32_t shard = found->row.shard;
+    struct salvaged_shard *best = &salvager->result->shards[shard], own = {.node = store_identity (store)->node_index};
     struct replay replay;
     enum status status = replay_init (&replay, &salvager->cluster, shard, salvager->result->shard_count, error);
     if (status == STATUS_OK && uses_state)
         status = load_state (store, &found->row, &replay, error);
-    if (status == STATUS_OK)
+    own.has_wrong_rows = status == STATUS_ABORTED;
+    if (own.has_wrong_rows)
+        warn (salvager, shard, "some of its rows are wrong, so it is used only if no other folder has this shard");
+    if (status == STATUS_OK || own.has_wrong_rows)
         status = apply_log (salvager, found, &replay, error);
-    if (status == STATUS_OK && is_further (replay.position, best->position)) {
-        status = replay_write (&replay, salvager->writer, node, error);
+    own.position = replay.position;
+    if (replay.has_misfit)
+        found->misfit_index = replay.position.index;
+    if (status == STATUS_OK && is_better (&own, best)) {
+        status = replay_write (&replay, salvager->writer, own.node, error);
+        own.time_ms = services_log_time (replay.state);
         if (status == STATUS_OK)
-            *best = (struct salvaged_shard){
-                .node = node, .position = replay.position, .time_ms = services_log_time (replay.state)};
+            *best = own;
         if (status == STATUS_OK && shard == 0)
             salvager->signing_secret = read_signing_secret (&replay);
     }
     replay_close (&replay);
     return status;
+}
+
+/* The entry that did not fit has left some of its rows, so the replica is loaded again. */
+static enum status salvage_before_misfit (
+    struct salvager *salvager, struct store *store, struct found_replica *found, bool uses_state)
+{
+    char text[200];
+    snprintf (text, sizeof text,
+        "entry %" PRIu64 " was made from other rows, so it and the %" PRIu64
+        " entries after it are lost, unless the folder of the node that led the shard is given too",
+        found->misfit_index, found->row.first_index + found->entries_count - 1 - found->misfit_index);
+    warn (salvager, found->row.shard, text);
+    return salvage_replica (salvager, store, found, uses_state, salvager->error);
 }
 
 /* ---- one folder */
@@ -252,6 +280,8 @@ static void take_data (void *argument, struct store *store)
                              &row->applied_term, NULL) == STATUS_OK &&
                          row->applied_index > 0;
         status = salvage_replica (salvager, store, found, has_state, salvager->error);
+        if (found->misfit_index != 0)
+            status = salvage_before_misfit (salvager, store, found, has_state);
         if (status == STATUS_DATA_LOSS && has_state && found->row.first_index == 1 && !found->log_lost)
             status = salvage_replica (salvager, store, found, false, salvager->error);
         if (status == STATUS_DATA_LOSS) {

@@ -5,7 +5,7 @@
  *
  * A replica's stored state is advanced by its whole log. That includes the entries which it did not know to be committed,
  * because they may have been acknowledged. Of several replicas of a shard, the one that Raft would elect counts: the higher
- * last term, and then the longer log.
+ * last term, and then the longer log. One whose rows do not have their stored sum comes last.
  */
 #ifndef MAITRED_NODE_BACKUP_SALVAGE_H
 #define MAITRED_NODE_BACKUP_SALVAGE_H
@@ -23,7 +23,8 @@ struct salvage_request {
 };
 
 struct salvaged_shard {
-    uint32_t node; /* that it was taken from; 0: none has it */
+    uint32_t node;       /* that it was taken from; 0: none has it */
+    bool has_wrong_rows; /* they are not those that its node wrote */
     struct log_position position;
     uint64_t time_ms; /* of its last entry; 0: it was never written to */
 };

@@ -40,14 +40,18 @@
 
 /* What comparisons with the other replicas have found (node/upkeep/compare.h). */
 struct replica_compared {
-    enum compare_outcome outcome; /* the last verdict about this replica; 0: none */
-    uint32_t generation;          /* of the state that it is about */
-    uint32_t kept_folder;         /* the N of the folder damaged-N that has the rows of that state; 0: none */
-    uint32_t refilled_folder;     /* the same, of the state before the last refill */
-    uint64_t failed_index;        /* of the comparison for which the rows could not be saved */
-    uint64_t asked_index;         /* the latest marker for which a leader has asked its hash */
-    uint64_t again_ms;            /* when it starts another comparison if it leads; 0: no difference remains */
+    enum compare_outcome outcome;        /* the last verdict about this replica; 0: none */
+    uint32_t generation;                 /* of the state that it is about */
+    uint32_t kept_folder;                /* the N of the folder damaged-N that has the rows of that state; 0: none */
+    uint32_t refilled_folder;            /* the same, of the state before the last refill */
+    uint64_t failed_index;               /* of the comparison for which the rows could not be saved */
+    uint64_t asked_index;                /* the latest marker for which a leader has asked its hash */
+    uint64_t again_ms;                   /* when it starts another comparison if it leads; 0: no difference remains */
+    uint64_t repair_ms, repair_pause_ms; /* when it starts one for a corrupt voter; 0: it knows of none */
 };
+
+/* In ascending order of precedence (node/upkeep/self_check.h). */
+enum check_failure { CHECK_PASSED = 0, CHECK_FAILED, CHECK_FAILED_IN_MEMORY };
 
 /* The services' view of a replica's state: survives a change of the table under it. */
 struct replica {
@@ -83,9 +87,13 @@ struct replica {
     bool damaged;                 /* its state is to be filled anew by its leader (quarantine.c) */
     bool unreadable;              /* a snapshot of it could not be read */
     bool dead;                    /* its core met the damage itself: it is not stepped any more */
-    uint64_t damaged_ms;          /* when that was found */
-    uint64_t transfer_call;       /* token of the call that asked to hand the leadership over, 0: none */
-    uint64_t wanted;              /* index that somebody waits for to be written back */
+    bool unchecked;               /* its stored state has not been read since the start */
+    bool was_corrupt;             /* it has failed a check, and no saved rows remind the operator of that */
+    bool holds_backlog;           /* it applies no entries, because it is unchecked or stalled */
+    enum check_failure check_failure; /* that has not been acted on */
+    uint64_t damaged_ms;              /* when that was found */
+    uint64_t transfer_call;           /* token of the call that asked to hand the leadership over, 0: none */
+    uint64_t wanted;                  /* index that somebody waits for to be written back */
     struct replica_compared compared;
 };
 
@@ -146,8 +154,9 @@ struct core {
     bool draining;
     bool down;    /* for clients (down.c) */
     bool left;    /* it was removed from the cluster, and stops */
-    bool renewed; /* it has a new key, and starts again with it */
+    bool renewed; /* it starts again: with a new key, or because data has changed in its memory */
     bool disk_full, disk_slow, memory_full;
+    bool backlog_full; /* replicas that apply no entries accept none either */
     bool disk_low;
     uint64_t disk_checked_ms; /* 0: to be looked at at once */
     uint64_t room_bytes;      /* that the disk takes before writes are refused */
@@ -194,6 +203,8 @@ bool replica_unwritten (const struct replica *replica);
 uint32_t replica_leader (const struct core *core, uint32_t shard);
 /* False for NULL, and for a replica that waits to be filled: then others are asked, as if it were not here. */
 bool replica_knows_group (const struct replica *replica);
+/* Whether the node may act on what it reads from this replica's state. False for NULL. */
+bool replica_is_readable (const struct core *core, const struct replica *replica);
 /* Whether this node reaches neither a leader of the shard nor a majority that could elect one. */
 bool replica_majority_lost (const struct core *core, uint32_t shard);
 bool core_in_minority (const struct core *core); /* it reaches fewer than half of the members */

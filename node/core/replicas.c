@@ -57,6 +57,15 @@ bool replica_knows_group (const struct replica *replica)
     return status.votes;
 }
 
+bool replica_is_readable (const struct core *core, const struct replica *replica)
+{
+    struct shard_status status;
+    if (replica == NULL || replica->damaged || replica->dead)
+        return false;
+    shard_status_get (replica->core, &status);
+    return status.trust == SHARD_VERIFIED || (replica->leader_node == core->config.node && !status.blocked);
+}
+
 static bool is_reached (const struct core *core, uint32_t node)
 {
     return node == core->config.node || (core->map.link_up[node] && !core->impostors[node]);

@@ -345,6 +345,7 @@ void engine_close (struct engine **self_p)
     struct upkeep *upkeep = &engine->upkeep;
     metrics_close (engine);
     scrubber_stop (upkeep);
+    self_check_stop (upkeep);
     compare_keeper_stop (upkeep);
     password_workers_stop (calls);
     flusher_stop (upkeep);

@@ -19,7 +19,7 @@ static long patience_ms (const struct upkeep *upkeep)
     const struct calls *calls = upkeep->calls;
     const struct membership *membership = upkeep->membership;
     if (calls->fanouts != NULL || calls->commons != NULL || calls->lookups_due || calls->revocations_due ||
-        calls->held_again || upkeep->flush_building < upkeep->flushing_count ||
+        calls->held_again || self_check_is_due (upkeep) || upkeep->flush_building < upkeep->flushing_count ||
         (upkeep->warming && upkeep->warm_us <= core->now_us))
         return 0;
     if (core->at_writer == NULL && !store_turn_empty (core->collecting))
@@ -58,13 +58,21 @@ static void fill_wait (struct engine *engine)
     poller_add (poller, WAIT_OTHER, NULL, engine->stop_fd);
 }
 
+static bool is_blocked (const struct replica *replica)
+{
+    struct shard_status status = {0};
+    if (replica != NULL && !replica->dead)
+        shard_status_get (replica->core, &status);
+    return status.blocked;
+}
+
 /* An election, or a leadership that is handed over, is no reason to be taken out of service: calls wait that long. */
 static void note_ready (struct engine *engine)
 {
     struct core *core = &engine->core;
     bool led = new_folder_knows_tokens (&engine->membership);
     for (uint32_t shard = 0; shard <= core->config.shards && led; shard++)
-        led = replica_leader (core, shard) != 0;
+        led = replica_leader (core, shard) != 0 && !is_blocked (core->replicas[shard]);
     if (led)
         engine->led_ms = core->now_ms;
     if (led && !engine->ready && !core->draining) {
@@ -73,7 +81,7 @@ static void note_ready (struct engine *engine)
             event_log_u64 ("after_ms", core->now_ms - core->started_ms));
     } else if (engine->ready && core->now_ms - engine->led_ms > LEADERLESS_MS_MAX) {
         engine->ready = false;
-        event_log (EVENT_LOG_WARN, "not ready: a shard has no leader that can be reached");
+        event_log (EVENT_LOG_WARN, "not ready: a shard has no leader that can be reached, or takes no writes");
     }
 }
 
@@ -190,6 +198,7 @@ static void turn (struct engine *engine)
     calls_expire (calls);
     abandoned_sweep (calls, engine->front);
     long_calls_pump (&calls->long_calls, core);
+    self_check_step (upkeep);
     flush_step (upkeep);
     backup_images_step (upkeep);
     compare_step (upkeep);

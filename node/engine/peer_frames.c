@@ -91,7 +91,7 @@ static void receive_raft (struct engine *engine, uint32_t node, struct bytes ite
         return; /* of a placement that is over */
     observer_message (&engine->observer, replica, &message, core->now_ms);
     /* A full disk takes no entries: better a stalled follower than RocksDB at the wall. */
-    if (core->disk_full && message.count > 0)
+    if ((core->disk_full || (core->backlog_full && replica->holds_backlog)) && message.count > 0)
         return;
     core->work += message.count > 0;
     struct shard_event event = {.type = SHARD_EVENT_RAFT, .raft = &message};

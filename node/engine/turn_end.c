@@ -220,6 +220,10 @@ static void end_turn (struct engine *engine, struct replica *replica)
     shard_turn_end (replica->core, core->now_ms, core->wall_median_ms, &effects);
     if (effects.applied_changed)
         failpoint_pass (FAILPOINT_APPLY_AFTER);
+    if (effects.fatal && (effects.memory_corrupt || table_memory_corrupt (replica->table))) {
+        self_check_fail (upkeep, replica, CHECK_FAILED_IN_MEMORY);
+        return;
+    }
     if (effects.fatal && (table_damaged (replica->table) || replica->read_failed)) {
         replica->dead = true; /* nothing of this turn leaves the node */
         replica->deadline_ms = UINT64_MAX;
@@ -234,6 +238,8 @@ static void end_turn (struct engine *engine, struct replica *replica)
     service_failures_log (core, replica->shard, &effects);
     for (size_t i = 0; i < effects.slow_count; i++)
         slow_calls_add (&engine->slow_calls, replica->shard, &effects.slow[i], core->now_ms);
+    if (effects.found_corrupt)
+        self_check_fail (upkeep, replica, CHECK_FAILED);
     if (replica->unreadable)
         quarantine_begin (upkeep, replica, "a snapshot of its state cannot be read");
     note_suspect (core, replica, &effects); /* before anybody hears of it: who forgets it again could vote (R12) */

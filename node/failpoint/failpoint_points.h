@@ -85,6 +85,8 @@ POINT (SERVICE_APPLY, "service.apply", PASS, "load", "a service applies an entry
 POINT (APPLY_AFTER, "apply.after", PASS, "load", "applied, nobody has heard of it")
 POINT (STATE_READ, "state.read", ERROR, "load", "failing: a read of the state failed")
 POINT (STATE_STRAY_ROW, "state.stray", ERROR, "differs", "failing: a replica of a data shard gets a wrong row")
+POINT (STATE_DIVERGE, "state.diverge", ERROR, "differs", "failing: ... which its own checks cannot find")
+POINT (STATE_FLIP, "state.flip", ERROR, "differs", "failing: one bit of a row that was just applied changes in memory")
 POINT (STATE_KEEP, "state.keep", ERROR, "differs", "the rows of a replica that differs are synced to a file")
 
 /* ---- state to disk */

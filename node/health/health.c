@@ -96,6 +96,8 @@ static void check_replicas (
         add_of_node (report, node, HEALTH_REPLICA_DIFFERS, true);
     else if (node->condition.has_refilled_shard)
         add_of_node (report, node, HEALTH_REPLICA_REFILLED, false);
+    else if (has_fault (node, HEALTH_FAULT_ROWS_CORRUPT))
+        add_of_node (report, node, HEALTH_ROWS_CORRUPT, false);
     if (has_fault (node, HEALTH_FAULT_MEMORY_FULL))
         add_of_node (report, node, HEALTH_MEMORY_FULL, false);
     if (has_fault (node, HEALTH_FAULT_RECOVERING))
@@ -207,6 +209,8 @@ void health_diagnose (const struct health_facts *facts, struct health_report *re
         check_disk (report, node);
         check_replicas (report, facts, node);
     }
+    if ((faults_of_running_nodes (facts) & HEALTH_FAULT_SHARD_BLOCKED) != 0)
+        add (report, (struct health_problem){.kind = HEALTH_SHARD_BLOCKED, .is_error = true});
     check_disputes (report, facts);
     check_clocks (report, facts);
     if (facts->silent_gateways > 0)
@@ -234,6 +238,8 @@ void health_handicaps (const struct health_facts *facts, struct health_handicap 
             *handicap = (struct health_handicap){.until = "has disk space again", .blocks = true};
         else if (has_fault (node, HEALTH_FAULT_STALLED))
             handicap->until = "has no stalled replica";
+        else if (node->condition.has_differing_shard)
+            handicap->until = "has no corrupt replica";
         else if (has_fault (node, HEALTH_FAULT_DISK_VERY_SLOW))
             handicap->until = "has a fast disk again";
         else if (has_fault (node, HEALTH_FAULT_RECOVERING) || is_behind (facts, node))

@@ -37,6 +37,8 @@ enum health_fault {
     HEALTH_FAULT_ARCHIVE_GAP = 32768, /* it has compacted entries that the archiver has not read */
     HEALTH_FAULT_MAIL_FAILING = 4096,
     HEALTH_FAULT_LINKS_ENDED = 65536, /* in a shard that it leads; from cluster version 5 on */
+    HEALTH_FAULT_ROWS_CORRUPT = 131072,
+    HEALTH_FAULT_SHARD_BLOCKED = 262144, /* one that it leads */
 };
 
 enum health_presence {
@@ -97,6 +99,8 @@ enum health_kind {
     HEALTH_MAIL_FAILING,
     HEALTH_GATEWAY_DOWN,
     HEALTH_LINKS_ENDED,
+    HEALTH_ROWS_CORRUPT,
+    HEALTH_SHARD_BLOCKED,
     HEALTH_KINDS,
 };
 

@@ -18,13 +18,20 @@ static const struct {
                                                    "replica\" in client/manual/operators/failures.md."},
     [HEALTH_REPLICA_DIFFERS] = {"replica_differs",
         "It is refilled when all nodes of the shard are running and its disk has room for a copy. \"maitre cluster "
-        "reconcile\" tries at once. See \"Replicas that differ\" in client/manual/operators/corruption.md."},
+        "reconcile\" tries at once. See \"Wrong rows\" in client/manual/operators/corruption.md."},
     [HEALTH_REPLICA_REFILLED] = {"replica_refilled",
         "Test that machine's memory, and report it as a bug if the memory is sound. Move that folder out of the data "
-        "folder to end this warning. See \"Replicas that differ\" in client/manual/operators/corruption.md."},
+        "folder to end this warning. See \"Wrong rows\" in client/manual/operators/corruption.md."},
     [HEALTH_REPLICAS_DISAGREE] = {"replicas_disagree",
-        "Start any node that is down, and run \"maitre cluster reconcile\". If it stays, see \"Replicas that differ\" "
-        "in client/manual/operators/corruption.md."},
+        "Run \"maitre cluster reconcile\" to see which nodes agree. Then choose one with \"maitre cluster "
+        "keep-replica\". "
+        "See \"Replicas that differ\" in client/manual/operators/corruption.md."},
+    [HEALTH_ROWS_CORRUPT] = {"rows_corrupt",
+        "Test that machine's memory, and report it as a bug if the memory is sound. Restart the node to end this "
+        "warning. See \"Wrong rows\" in client/manual/operators/corruption.md."},
+    [HEALTH_SHARD_BLOCKED] = {"shard_blocked", "Start any node that is down, and deal with the replicas that are "
+                                               "listed as stalled or corrupt. See \"A stalled "
+                                               "replica\" in client/manual/operators/failures.md."},
     [HEALTH_DISK_FULL] = {"disk_full",
         "Enlarge the disk, or move backups and old log output off it; delete nothing in the data folder. See \"Freeing "
         "disk space\" in client/manual/operators/trouble.md."},
@@ -159,15 +166,18 @@ static void describe_of_node (const struct health_facts *facts, const struct hea
         snprintf (message, size, "Node %s has a replica that cannot apply a log entry.", subject);
         break;
     case HEALTH_REPLICA_DIFFERS:
-        snprintf (message, size, "The replica of shard %u on node %s differs from the majority.",
+        snprintf (message, size, "The replica of shard %u on node %s has wrong rows.",
             (unsigned) problem->node->condition.differing_shard, subject);
         break;
     case HEALTH_REPLICA_REFILLED:
         snprintf (message, size,
-            "The replica of shard %u on node %s differed from the majority and was refilled. Its rows are kept in "
+            "The replica of shard %u on node %s had wrong rows and was refilled. Its rows are kept in "
             "damaged-%u in that node's data folder.",
             (unsigned) problem->node->condition.refilled_shard, subject,
             (unsigned) problem->node->condition.kept_folder);
+        break;
+    case HEALTH_ROWS_CORRUPT:
+        snprintf (message, size, "Node %s has found data that had changed in its memory or on its disk.", subject);
         break;
     case HEALTH_DISK_FULL:
         snprintf (message, size, "The disk of node %s is full, so the node stores no writes.", subject);
@@ -185,7 +195,7 @@ static void describe_of_node (const struct health_facts *facts, const struct hea
         snprintf (message, size, "The memory of node %s is full, so writes wait for a flush.", subject);
         break;
     case HEALTH_REPLICAS_RECOVERING:
-        snprintf (message, size, "Node %s has replicas that may not vote until they are resynchronised.", subject);
+        snprintf (message, size, "Node %s has replicas that are being checked or resynchronised.", subject);
         break;
     case HEALTH_REPLICAS_BEHIND:
         snprintf (message, size, "Node %s has replicas that are far behind their leader, or cut off from it.", subject);
@@ -234,11 +244,13 @@ void health_describe (const struct health_facts *facts, const struct health_prob
         snprintf (message, size, "Some mail has failed three times or more, and has not been sent.");
     else if (problem->kind == HEALTH_LINKS_ENDED)
         snprintf (message, size, "Some webhooks or calendar links have ended with a revoked or expired API key.");
+    else if (problem->kind == HEALTH_SHARD_BLOCKED)
+        snprintf (message, size, "A shard takes no writes, because too many of its replicas are stalled or corrupt.");
     else if (problem->kind == HEALTH_SHARDS_LEADERLESS)
         snprintf (message, size, "%u %s no leader, so requests to %s fail.", (unsigned) problem->amount,
             problem->amount == 1 ? "shard has" : "shards have", problem->amount == 1 ? "it" : "them");
     else if (problem->kind == HEALTH_REPLICAS_DISAGREE)
-        snprintf (message, size, "The replicas of shard %u differ and no majority agrees, so none is replaced.",
+        snprintf (message, size, "The replicas of shard %u differ, and it is not known which one is right.",
             (unsigned) problem->amount);
     else if (problem->kind == HEALTH_LOG_TIME_WRONG)
         snprintf (message, size,

@@ -1,10 +1,8 @@
 #include "node/machine/rows.h"
 
-#include "node/services/base/keys.h"
+#include "schemas/runtime/assert.h"
 
 #define NUMBER_BYTES_MAX ((size_t) 3) /* a length is below 2^21 */
-#define PATCHED_BYTES_MIN 64          /* a shorter value saves too little to be worth looking up */
-#define EQUAL_BYTES_MIN 4             /* a shorter gap between two edits costs more than it saves */
 
 _Static_assert(STATE_VALUE_BYTES_MAX < 1 << (7 * NUMBER_BYTES_MAX), "every length is a number");
 
@@ -27,76 +25,11 @@ static void add_head (struct buffer *out, enum operation operation, struct bytes
     buffer_append (out, key);
 }
 
-static void add_edit (struct buffer *out, size_t kept, size_t dropped, struct bytes added)
+void rows_add_put (struct buffer *rows, struct bytes key, struct bytes value)
 {
-    add_number (out, kept);
-    add_number (out, dropped);
-    add_number (out, added.len);
-    buffer_append (out, added);
-}
-
-static size_t equal_bytes (const uint8_t *a, const uint8_t *b, size_t most)
-{
-    size_t count = 0;
-    while (most - count >= sizeof (uint64_t) && memcmp (a + count, b + count, sizeof (uint64_t)) == 0)
-        count += sizeof (uint64_t);
-    while (count < most && a[count] == b[count])
-        count++;
-    return count;
-}
-
-/* Compares the values position by position up to their common end. Whatever differs in length is one last edit. */
-static void add_patch (struct buffer *out, struct bytes old, struct bytes value)
-{
-    size_t shared = old.len < value.len ? old.len : value.len, tail = 0;
-    while (old.len != value.len && tail < shared && old.data[old.len - 1 - tail] == value.data[value.len - 1 - tail])
-        tail++;
-    size_t end = shared - tail, done = 0, at = equal_bytes (old.data, value.data, end);
-    add_number (out, old.len);
-    while (at < end) {
-        size_t last = at + 1, equal;
-        while ((equal = equal_bytes (old.data + last, value.data + last, end - last)) < EQUAL_BYTES_MIN &&
-               last + equal < end)
-            last += equal + 1;
-        add_edit (out, at - done, last - at, bytes_of (value.data + at, last - at));
-        done = last;
-        at = last + equal;
-    }
-    if (old.len != value.len)
-        add_edit (out, end - done, old.len - shared, bytes_of (value.data + end, value.len - shared));
-}
-
-/* Rows of these tables are written once, so there is no older value to find. */
-static bool is_never_patched (struct bytes key)
-{
-    return key.data[0] == TABLE_RECORD || key.data[0] == TABLE_EVENT || key.data[0] == STATE_BULK_TAG;
-}
-
-void rows_add_put (struct buffer *rows, struct state *before, struct bytes key, struct bytes value)
-{
-    struct bytes old, content = value;
-    enum operation operation = PUT;
-    size_t start = rows->len;
-    if (value.len >= PATCHED_BYTES_MIN && !is_never_patched (key) && state_get (before, key, &old)) {
-        /* The patch is made behind the room for the row's head, because the head has its length. */
-        size_t head = 2 * NUMBER_BYTES_MAX + key.len;
-        (void) buffer_reserve (rows, head);
-        rows->len += head;
-        add_patch (rows, old, value);
-        if (rows->len - start - head < value.len) {
-            operation = PATCH;
-            content = bytes_of (rows->data + start + head, rows->len - start - head);
-        }
-        rows->len = start;
-    }
-    add_head (rows, operation, key);
-    add_number (rows, content.len);
-    if (operation == PUT) {
-        buffer_append (rows, content);
-        return;
-    }
-    memmove (rows->data + rows->len, content.data, content.len);
-    rows->len += content.len;
+    add_head (rows, PUT, key);
+    add_number (rows, value.len);
+    buffer_append (rows, value);
 }
 
 void rows_add_remove (struct buffer *rows, struct bytes key)

@@ -8,8 +8,8 @@
  *   patch  = number (length of the old value), edit*
  *   edit   = number (bytes kept), number (bytes dropped), number (bytes added), the added bytes
  *
- * What follows the last edit in the old value is kept. A patch is valid only on the value that the leader saw, so no
- * entry may be left out when a log is replayed.
+ * Only release 0.4.0 writes patches. What follows the last edit in the old value is kept. A patch is valid only on the
+ * value that its leader saw, whereas a whole row applies to any replica.
  */
 #ifndef MAITRED_NODE_MACHINE_ROWS_H
 #define MAITRED_NODE_MACHINE_ROWS_H
@@ -19,8 +19,8 @@
 #include "schemas/runtime/arena.h"
 #include "schemas/runtime/status.h"
 
-/* `before` is the state to which the rows will be applied. Each key is added at most once. */
-void rows_add_put (struct buffer *rows, struct state *before, struct bytes key, struct bytes value);
+/* Each key is added at most once. */
+void rows_add_put (struct buffer *rows, struct bytes key, struct bytes value);
 void rows_add_remove (struct buffer *rows, struct bytes key);
 
 /* Writes the rows to the state. The arena needs STATE_VALUE_BYTES_MAX. DATA_LOSS: the rows are malformed.

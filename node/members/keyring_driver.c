@@ -134,7 +134,7 @@ static void look_here (struct membership *membership)
 {
     struct replica *replica = membership->core->replicas[0];
     struct bytes bytes;
-    if (replica == NULL || replica->damaged || replica->dead || !services_keyring (&replica->state, &bytes))
+    if (!replica_is_readable (membership->core, replica) || !services_keyring (&replica->state, &bytes))
         return;
     uint64_t seen = checksum64 (bytes.len, bytes);
     if (seen == membership->keyring.seen)

@@ -363,7 +363,7 @@ static void look_here (struct membership *membership, struct replica *replica)
 void placement_record_applied (struct membership *membership)
 {
     struct replica *replica = membership->core->replicas[0];
-    if (replica != NULL && !replica->damaged && !replica->dead)
+    if (replica_is_readable (membership->core, replica))
         look_here (membership, replica);
 }
 

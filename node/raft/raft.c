@@ -393,6 +393,11 @@ void raft_status (const struct raft *raft, struct raft_status *status)
     };
 }
 
+void raft_fitness_set (struct raft *raft, enum raft_fitness fitness)
+{
+    raft->fitness = fitness;
+}
+
 bool raft_peer_status (const struct raft *raft, uint64_t replica, struct raft_peer_status *status)
 {
     int place = raft_configuration_place (&raft->configuration, replica);
@@ -404,6 +409,7 @@ bool raft_peer_status (const struct raft *raft, uint64_t replica, struct raft_pe
         .applied = place == raft->self ? raft->applied : peer->applied,
         .life = peer->life,
         .heard_ms = peer->heard_ms,
+        .fitness = place == raft->self ? raft->fitness : (enum raft_fitness) peer->fitness,
         .link_down = peer->link_down,
         .suspect = peer->suspect || peer->amnesia,
         .snapshotting = peer->state == RAFT_PEER_SNAPSHOT,

@@ -122,6 +122,16 @@ enum raft_message_flag {
     RAFT_FLAG_SUSPECT = 4,  /* vote replies: counts only towards "all voters"; leader's messages: you are suspect */
 };
 
+/* Whether a replica's state is fit to serve. Only a fit replica is offered the leadership; the others still vote, store
+ * entries, and can be elected. A heartbeat reply carries the value in the two flags that it has no other use for. */
+enum raft_fitness {
+    RAFT_FIT = 0,
+    RAFT_STALLED = 1,   /* it cannot apply a committed entry */
+    RAFT_UNCHECKED = 2, /* it has started, and has not verified its state yet */
+    RAFT_CORRUPT = 3,   /* its state is wrong */
+};
+#define RAFT_FLAGS_FITNESS 3
+
 /* Which fields a type uses stands behind each; the others are 0. */
 struct raft_message {
     uint32_t shard;
@@ -301,6 +311,9 @@ void raft_compact (struct raft *raft, uint64_t index);
 /* Whether RAFT_RESTORE of (index, term) will drop the log: unless the log holds that very entry. */
 bool raft_restore_resets (const struct raft *raft, uint64_t index, uint64_t term);
 
+/* The leader learns it with the next heartbeat. */
+void raft_fitness_set (struct raft *raft, enum raft_fitness fitness);
+
 /* When RAFT_TICK next has something to do, if nothing else happens. */
 uint64_t raft_deadline_ms (const struct raft *raft);
 
@@ -340,6 +353,7 @@ struct raft_peer_status {
     uint64_t applied;  /* as it last said; 0: it has not */
     uint64_t life;     /* its present life, as far as this leader has heard of it; 0: not yet */
     uint64_t heard_ms; /* when it last answered; only with a life */
+    enum raft_fitness fitness;
     bool link_down, suspect, snapshotting;
 };
 bool raft_peer_status (const struct raft *raft, uint64_t replica, struct raft_peer_status *status);

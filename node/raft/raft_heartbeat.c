@@ -59,7 +59,7 @@ void raft_heartbeat_receive (struct raft *raft, const struct raft_message *messa
      * and take an answer to its former self for one to a round that has only just begun (R5). */
     struct raft_message *reply = raft_reply (raft, effects, RAFT_HEARTBEAT_REPLY, message->from);
     reply->round = current || PLANTED (R5_STALE_ROUND_ECHOED) ? message->round : 0;
-    reply->flags = raft->suspect ? RAFT_FLAG_SUSPECT : 0;
+    reply->flags = (uint8_t) ((raft->suspect ? RAFT_FLAG_SUSPECT : 0) | raft->fitness);
     reply->hint = current ? raft->applied : 0;
 }
 
@@ -80,6 +80,7 @@ void raft_heartbeat_reply (struct raft *raft, const struct raft_message *message
     }
     maitre_assert (peer->match < peer->next);
     peer->applied = message->hint;
+    peer->fitness = message->flags & RAFT_FLAGS_FITNESS;
     peer->replied = true;
     peer->replied_ms = raft->now_ms;
     if (message->round > peer->round_acked) {

@@ -89,10 +89,11 @@ struct raft_peer {
     bool pulses;  /* its node's last pulse said that it follows */
     bool link_down;
     bool probe_sent;
-    bool suspect;  /* it says so */
-    bool amnesia;  /* we say so: it lost what it acknowledged */
-    uint8_t state; /* enum raft_peer_state */
-    uint8_t vote;  /* enum raft_peer_vote */
+    bool suspect;    /* it says so */
+    bool amnesia;    /* we say so: it lost what it acknowledged */
+    uint8_t fitness; /* enum raft_fitness, as it last reported */
+    uint8_t state;   /* enum raft_peer_state */
+    uint8_t vote;    /* enum raft_peer_vote */
 };
 
 struct raft_read {
@@ -108,6 +109,7 @@ struct raft_batch {
 
 struct raft {
     struct raft_options options;
+    enum raft_fitness fitness;
     struct raft_configuration configuration;      /* effective: the newest of the log */
     struct raft_configuration base_configuration; /* as of the snapshot index */
     uint64_t configuration_index;

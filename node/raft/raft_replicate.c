@@ -31,6 +31,7 @@ struct raft_peer *raft_replicate_heard (struct raft *raft, const struct raft_mes
             peer->check_match = 0;
             raft_replicate_probe (raft, peer);
         }
+        peer->fitness = peer->life != 0 ? RAFT_UNCHECKED : RAFT_FIT; /* until it answers a heartbeat */
         peer->life = message->life;
         peer->applied = 0;
         peer->suspect = false;

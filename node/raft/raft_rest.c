@@ -13,7 +13,7 @@ bool raft_rest_peer (const struct raft *raft, const struct raft_peer *peer)
     uint64_t last = raft_log_last (&raft->log);
     return peer->replied && peer->pulses && peer->match == last &&
            (peer->applied == last || PLANTED (G5_RESTS_BEHIND)) && peer->state == RAFT_PEER_REPLICATE &&
-           !peer->suspect && !peer->amnesia && !peer->link_down;
+           !peer->suspect && !peer->amnesia && !peer->link_down && peer->fitness == RAFT_FIT;
 }
 
 bool raft_rests (const struct raft *raft)
@@ -39,7 +39,7 @@ void raft_rest_tick (struct raft *raft)
 static bool follows (const struct raft *raft, uint32_t place)
 {
     return raft->role == RAFT_FOLLOWER && raft->leader == raft->configuration.members[place].replica &&
-           !raft->leader_lost && !raft->suspect;
+           !raft->leader_lost && !raft->suspect && raft->fitness == RAFT_FIT;
 }
 
 enum raft_pulse raft_pulse_for (const struct raft *raft, uint32_t node)

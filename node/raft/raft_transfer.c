@@ -12,7 +12,7 @@ static bool eligible (const struct raft *raft, uint32_t member)
     if (raft->now_ms - peer->heard_ms > (uint64_t) SILENT_HEARTBEATS * raft->options.heartbeat_ms)
         return false;
     return (int) member != raft->self && raft_in_half (raft, member, RAFT_VOTER) && !peer->suspect && !peer->amnesia &&
-           !peer->link_down && peer->life != 0 && peer->state == RAFT_PEER_REPLICATE;
+           !peer->link_down && peer->life != 0 && peer->state == RAFT_PEER_REPLICATE && peer->fitness == RAFT_FIT;
 }
 
 static bool better (const struct raft *raft, const struct raft_peer *a, const struct raft_peer *b)

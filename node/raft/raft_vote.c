@@ -81,7 +81,7 @@ void raft_vote_link_down (struct raft *raft)
     uint64_t rank = rank_without_leader (raft);
     /* A leader answers nobody until it has applied what is committed: who came back just now may need longer for that than the others
      * for their turns. */
-    if (raft->commit > raft->applied + APPLY_LAG)
+    if (raft->commit > raft->applied + APPLY_LAG || raft->fitness != RAFT_FIT)
         rank += raft_role_turns (raft);
     uint64_t tries_ms = rank * raft->options.quick_step_ms / 3; /* of those before it, which try more than once */
     uint64_t deadline = raft->now_ms + raft_quick_wait_ms (raft, rank) + tries_ms;

@@ -2,24 +2,20 @@
 
 #include "schemas/runtime/assert.h"
 
-static size_t count_hash (const struct compare_vote *votes, size_t count, uint64_t hash)
+static bool is_verified (const struct compare_vote *vote)
 {
-    size_t equal = 0;
-    for (size_t i = 0; i < count; i++)
-        equal += votes[i].has_hash && votes[i].hash == hash;
-    return equal;
+    return vote->has_hash && !vote->is_faulty;
 }
 
 static void choose_refill (const struct compare_vote *votes, size_t count, struct compare_verdict *verdict)
 {
-    for (size_t i = 0; i < count; i++) {
-        if (verdict->differs[i] && (!verdict->has_refill || votes[i].leads)) {
-            verdict->has_refill = true;
-            verdict->refill = i;
-        }
+    for (size_t i = 0; i < count && !verdict->has_refill; i++) {
+        verdict->has_refill = verdict->differs[i];
+        verdict->refill = i;
     }
     for (size_t i = 0; i < count; i++)
-        if (!votes[i].has_hash || (!votes[i].trusted && i != verdict->refill))
+        if (!votes[i].has_hash || (!votes[i].trusted && i != verdict->refill) ||
+            (votes[i].leads && verdict->differs[i]))
             verdict->has_refill = false;
 }
 
@@ -28,22 +24,26 @@ struct compare_verdict compare_verdict_of (const struct compare_vote *votes, siz
     maitre_assert (count >= 1 && count <= RAFT_MEMBERS_MAX);
     if (count == 1)
         return (struct compare_verdict){.outcome = COMPARE_OUTCOME_ALONE};
-    size_t hashes = 0, most = 0;
-    uint64_t commonest = 0;
-    for (size_t i = 0; i < count; i++) {
-        size_t equal = votes[i].has_hash ? count_hash (votes, count, votes[i].hash) : 0;
-        hashes += votes[i].has_hash;
-        if (equal > most) {
-            most = equal;
-            commonest = votes[i].hash;
-        }
-    }
-    if (most <= count / 2)
-        return (struct compare_verdict){
-            .outcome = most == hashes ? COMPARE_OUTCOME_INCOMPLETE : COMPARE_OUTCOME_NO_MAJORITY};
-    struct compare_verdict verdict = {.outcome = most == hashes ? COMPARE_OUTCOME_EQUAL : COMPARE_OUTCOME_DIFFERS};
+    const struct compare_vote *witness = NULL;
     for (size_t i = 0; i < count; i++)
-        verdict.differs[i] = votes[i].has_hash && votes[i].hash != commonest;
-    choose_refill (votes, count, &verdict);
+        if (is_verified (&votes[i]) && (witness == NULL || votes[i].is_kept))
+            witness = &votes[i];
+    struct compare_verdict verdict = {0};
+    size_t hashes = 0, differing = 0, dissenting = 0;
+    for (size_t i = 0; i < count; i++) {
+        bool dissents = is_verified (&votes[i]) && votes[i].hash != witness->hash;
+        verdict.differs[i] = (votes[i].has_hash && votes[i].is_faulty) || (dissents && witness->is_kept);
+        hashes += votes[i].has_hash;
+        differing += verdict.differs[i];
+        dissenting += dissents && !witness->is_kept;
+    }
+    if (dissenting > 0 || differing == count)
+        verdict.outcome = COMPARE_OUTCOME_NO_MAJORITY;
+    else if (differing > 0)
+        verdict.outcome = COMPARE_OUTCOME_DIFFERS;
+    else
+        verdict.outcome = hashes > count / 2 ? COMPARE_OUTCOME_EQUAL : COMPARE_OUTCOME_INCOMPLETE;
+    if (verdict.outcome == COMPARE_OUTCOME_DIFFERS)
+        choose_refill (votes, count, &verdict);
     return verdict;
 }

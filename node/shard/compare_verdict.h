@@ -3,11 +3,13 @@
  * Pure. No shared state.
  *
  * Invariants
- *   1. A replica differs only if more than half of all voters, answering or not, share another hash.
+ *   1. A replica differs only if it reports its own fault, or if the operator keeps a replica with another hash. A majority
+ *      proves nothing, because a replica that was filled by a snapshot has its leader's rows, right or wrong.
  *   2. A voter without a hash never differs.
  *   3. At most one replica is refilled, and only if every voter has a hash and all the others are trusted. A replica that is
  *      being refilled has no hash or is not trusted, so two are never refilled at once.
- *   4. A leader that differs is refilled first, because it would fill the others with its own rows.
+ *   4. Nothing is refilled while the leader differs, because it would fill the others with its own rows, or while replicas
+ *      without a fault disagree.
  */
 #ifndef MAITRED_NODE_SHARD_COMPARE_VERDICT_H
 #define MAITRED_NODE_SHARD_COMPARE_VERDICT_H
@@ -19,6 +21,8 @@ struct compare_vote {
     bool has_hash;
     bool trusted; /* not suspect */
     bool leads;
+    bool is_faulty; /* it has failed a check of its own; the hash means nothing */
+    bool is_kept;   /* the operator has chosen it */
     uint64_t hash;
 };
 

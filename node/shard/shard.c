@@ -38,6 +38,7 @@ static void leadership_gained (struct shard *self)
     shard_pay_begin (self);
     shard_waiting_begin (self);
     self->stamp_wanted = false;
+    self->voters = (struct shard_voters){0};
     if (PLANTED (X5_ELECTION_RESETS_TIME))
         self->log_time.anchor_mono_ms = self->now_ms;
 }
@@ -115,6 +116,8 @@ enum status shard_new (const struct shard_config *config, uint64_t now_ms, struc
     log_time_init (&self->log_time, services_log_time (&self->state), now_ms);
     maitre_assert (self->calls_max >= 1);
     self->founding_rules = config->founding_rules;
+    self->expected_hash = config->expected_hash;
+    shard_trust_set (self, config->trust);
     shard_rules_look (self);
     *out = self;
     return STATUS_OK;
@@ -282,6 +285,9 @@ void shard_step (struct shard *self, const struct shard_event *event)
     case SHARD_EVENT_COMPARE:
         shard_compare_propose (self);
         break;
+    case SHARD_EVENT_TRUST:
+        shard_trust_set (self, event->trust);
+        break;
     case SHARD_EVENT_PLACE:
         shard_members_want (self, event->members);
         break;
@@ -316,24 +322,6 @@ static void balance (struct shard *self)
             self->balance_after_ms = BALANCE_AFTER_MS_MAX;
         self->balance_next_ms = self->now_ms + self->balance_after_ms;
         return;
-    }
-}
-
-/* A leader that cannot apply an entry hands over to a voter that has applied it. */
-static void hand_over_stalled (struct shard *self)
-{
-    if (self->stalled_index == 0 || self->status.role != RAFT_LEADER || self->status.transferring)
-        return;
-    const struct raft_configuration *members = raft_configuration (self->raft);
-    for (uint32_t i = 0; i < members->count; i++) {
-        const struct raft_member *member = &members->members[i];
-        struct raft_peer_status peer;
-        if (member->replica != self->replica && (member->roles & RAFT_VOTER) != 0 &&
-            raft_peer_status (self->raft, member->replica, &peer) && !peer.link_down && !peer.suspect &&
-            peer.applied >= self->stalled_index) {
-            raft_tell (self, (struct raft_event){.type = RAFT_TRANSFER, .replica = member->replica});
-            return;
-        }
     }
 }
 
@@ -384,6 +372,7 @@ void shard_turn_end (struct shard *self, uint64_t now_ms, uint64_t wall_median_m
     uint64_t applied_before = self->applied;
     if (!self->fatal) {
         turn_open (self);
+        shard_fitness_step (self);
         shard_calls_expire (self);
         log_time_wait (&self->log_time, self->now_ms, self->wall_median_ms, self->status.role == RAFT_LEADER);
         shard_rules_step (self);
@@ -392,7 +381,6 @@ void shard_turn_end (struct shard *self, uint64_t now_ms, uint64_t wall_median_m
         shard_txn_step (self);
         shard_places_step (self);
         balance (self);
-        hand_over_stalled (self);
         shard_members_step (self);
         shard_snapshot_receive_expire (self);
         shard_snapshot_pump (self);
@@ -426,6 +414,7 @@ void shard_turn_end (struct shard *self, uint64_t now_ms, uint64_t wall_median_m
     if (self->fatal) {
         effects->fatal = true;
         effects->fatal_reason = self->fatal_reason;
+        effects->memory_corrupt = self->memory_corrupt;
         return;
     }
     maitre_assert (self->replies_count <= self->replies_size);
@@ -452,6 +441,8 @@ void shard_turn_end (struct shard *self, uint64_t now_ms, uint64_t wall_median_m
     effects->acks_count = self->acks_count;
     effects->applied_changed = self->applied != applied_before;
     effects->rules = self->rules;
+    effects->found_corrupt = self->found_corrupt;
+    self->found_corrupt = false;
     fill_leader (self, effects);
 }
 
@@ -543,7 +534,12 @@ void shard_status_get (const struct shard *self, struct shard_status *status)
         .placing = self->placing,
         .calls = shard_calls_count (self),
         .stalled_index = self->stalled_index,
-        .stalled_cause = self->stalled_cause};
+        .stalled_cause = self->stalled_cause,
+        .stalled_by_patch = self->stalled_index != 0 && self->stalled_by_patch,
+        .trust = self->trust,
+        .blocked = self->status.role == RAFT_LEADER &&
+                   (self->trust == SHARD_UNCHECKED || !shard_may_serve (self) || shard_majority_stalled (self)),
+        .has_corrupt_voter = self->status.role == RAFT_LEADER && self->voters.corrupt > 0};
 }
 
 void shard_check (const struct shard *self)

@@ -108,12 +108,23 @@ struct shard_slow_call {
     uint64_t work;
 };
 
+/* What is known about a replica's rows. A snapshot that it receives makes it SHARD_VERIFIED. */
+enum shard_trust {
+    SHARD_VERIFIED = 0,
+    SHARD_UNCHECKED, /* its owner is still checking what is stored: it applies nothing, and so answers nothing */
+    SHARD_CORRUPT,   /* it applies entries, but serves only if no other voter can, and sends no snapshot */
+};
+
 struct shard_config {
     struct services_config services;
     struct raft_options raft;
     const struct raft_stored *stored; /* what the disk remembers; applied_index: what `state` holds already */
     struct state state;               /* the working state */
-    struct arena *scratch;            /* at least SHARD_SCRATCH_BYTES, may be shared by all shards of a thread */
+    enum shard_trust trust;
+    /* The hash that the state should have (state_hash.h), or false if it is not known. Its context is that of `state`. May
+     * be NULL. */
+    bool (*expected_hash) (void *context, uint64_t *hash);
+    struct arena *scratch; /* at least SHARD_SCRATCH_BYTES, may be shared by all shards of a thread */
     const struct shard_snapshot_ops *snapshot_ops;
     void *snapshot_context;
     uint32_t calls_max;  /* 0: SHARD_CALLS_MAX */
@@ -151,6 +162,7 @@ enum shard_event_type {
     SHARD_EVENT_PLACE, /* the members that the shard should have: its leader goes there, step by step (placement_plan.h) */
     SHARD_EVENT_QUEUED,  /* it is the turn of a call of this shard: call_queue_next */
     SHARD_EVENT_COMPARE, /* a leader logs a marker at which every replica hashes its state: shard_compare_proposed */
+    SHARD_EVENT_TRUST,   /* the result of a check of the state */
 };
 
 /* A call as it reaches the replica that should answer it. */
@@ -180,6 +192,7 @@ struct shard_event {
             uint32_t node;
             bool up;
         } link;
+        enum shard_trust trust;
         uint32_t transfer_node;
         uint64_t compact_index;
         uint64_t slept_ms;
@@ -221,6 +234,8 @@ struct shard_ask {
 struct shard_effects {
     bool fatal; /* damage or a version that this node does not understand: end the process */
     const char *fatal_reason;
+    bool memory_corrupt; /* with `fatal`: a log entry in memory does not match its checksum */
+    bool found_corrupt;  /* a comparison has shown that the rows do not have the expected hash */
 
     struct {
         uint64_t sequence; /* 0: nothing to write; else one more than the last */
@@ -288,6 +303,10 @@ struct shard_status {
     uint32_t calls;         /* in flight */
     uint64_t stalled_index; /* a committed entry that fails a check here; 0: none */
     struct guard_failure stalled_cause;
+    bool stalled_by_patch; /* that entry patches a row which differs from its leader's */
+    enum shard_trust trust;
+    bool blocked;           /* it leads, but takes no writes: it is not fit, or most voters are stalled */
+    bool has_corrupt_voter; /* on a leader */
 };
 
 struct shard;
@@ -357,7 +376,7 @@ struct shard_progress shard_progress_of (const struct shard *self, uint64_t repl
 /* On a leader: how many of the other voters would be missed if one more failed: broken links, those that are being filled, and
  * those that lack more than so many entries, or have thousands yet to apply. 0 where it does not lead. */
 uint32_t shard_voters_behind (const struct shard *self, uint64_t entries);
-/* Whether none is behind, apart from this replica. */
+/* Whether none is behind, apart from this replica. One that is stalled or corrupt only has to store the entries. */
 bool shard_other_voters_keep_up (const struct shard *self, uint64_t entries, uint64_t replica);
 /* Sets by_node[N] for the node N of each of those voters. The array has node_max + 1 elements. */
 void shard_mark_voters_behind (const struct shard *self, uint64_t entries, bool *by_node, uint32_t node_max);

@@ -22,10 +22,20 @@ static bool apply_one (struct shard *self, const struct raft_entry *entry)
         shard_calls_applied (self, entry->index, entry->term);
         return false;
     }
+    if (raft_entry_checksum (self->shard, entry) != entry->checksum) {
+        self->memory_corrupt = true;
+        shard_fail (self, "a log entry has changed in memory");
+        return false;
+    }
     struct entry_effects effects = {0};
     enum status status = shard_guard_apply (self, entry, &effects);
-    if (status == STATUS_INTERNAL && !state_failed (&self->state)) {
+    if (state_failed (&self->state)) {
+        shard_fail (self, "the state database could not be read");
+        return false;
+    }
+    if (status == STATUS_INTERNAL || status == STATUS_ABORTED) {
         stall (self, entry->index);
+        self->stalled_by_patch = status == STATUS_ABORTED;
         return false;
     }
     self->stalled_index = 0;
@@ -33,12 +43,11 @@ static bool apply_one (struct shard *self, const struct raft_entry *entry)
         shard_fail (self, SHARD_NEWER_RELEASE);
         return false;
     }
-    if (status != STATUS_OK && status != STATUS_INTERNAL) {
+    if (status != STATUS_OK) {
         shard_fail (self, "a committed log entry cannot be understood: it is damaged, or a newer version wrote it");
         return false;
     }
-    if (status == STATUS_OK)
-        overlay_commit (&self->writes);
+    overlay_commit (&self->writes);
     if (state_failed (&self->state)) {
         shard_fail (self, "the state database could not be read");
         return false;
@@ -89,6 +98,8 @@ static void apply_some (struct shard *self, uint64_t most)
 
 void shard_apply_all (struct shard *self)
 {
+    if (self->trust == SHARD_UNCHECKED)
+        return;
     apply_some (self, UINT64_MAX);
     maitre_assert (self->fatal || self->stalled_index != 0 || self->applied == self->committed);
 }
@@ -127,6 +138,10 @@ void shard_apply_committed (struct shard *self)
     if (self->applied == self->committed)
         return;
     maitre_assert (self->applied < self->committed);
+    if (self->trust == SHARD_UNCHECKED) {
+        self->apply_due_ms = self->now_ms + STALLED_RETRY_MS;
+        return;
+    }
     if (self->apply_due_ms == UINT64_MAX)
         self->apply_due_ms = self->now_ms + APPLY_LATER_MS;
     if (self->stalled_index != 0 && self->now_ms < self->apply_due_ms)

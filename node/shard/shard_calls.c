@@ -62,6 +62,14 @@ static void refuse_full (struct shard *self, uint64_t token)
     self->replies[self->replies_count - 1].reply.retry_after_ms = 50;
 }
 
+#define STALLED_ADVICE                                                                                                 \
+    "; send the same request id again, and if this lasts, the operator should run maitre cluster status"
+
+static void refuse_stalled (struct shard *self, uint64_t token, const char *message)
+{
+    shard_calls_refuse (self, token, STATUS_UNAVAILABLE, "SHARD_STALLED", message, STALLED_RETRY_MS);
+}
+
 static void refuse_reader (struct shard *self, uint64_t token)
 {
     reply_refuse (self, token, STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_READERS",
@@ -98,6 +106,10 @@ static bool has_room (const struct shard *self, const struct shard_call *call)
 struct waiting_call *shard_calls_wait (struct shard *self, const struct shard_call *call, enum waiting_kind kind)
 {
     maitre_assert (kind != WAITING_FREE);
+    if (!has_room (self, call)) {
+        refuse_full (self, call->token);
+        return NULL;
+    }
     if (self->waiting_free == 0) {
         size_t old = self->waiting_size;
         output_reserve (&self->waiting, &self->waiting_size, old + 1, sizeof *self->waiting);
@@ -172,7 +184,7 @@ bool shard_is_read (const struct method *method)
 bool shard_ready (const struct shard *self)
 {
     return self->status.role == RAFT_LEADER && !self->status.transferring && self->applied >= self->ready_index &&
-           self->stalled_index == 0 && log_time_ready (&self->log_time, self->wall_median_ms);
+           shard_may_serve (self) && log_time_ready (&self->log_time, self->wall_median_ms);
 }
 
 static void proposed_push (struct shard *self, uint64_t token, uint32_t waiting, const struct services_reply *reply)
@@ -323,6 +335,8 @@ static bool follow_write (struct shard *self, const struct shard_call *call)
         !id_equal (&call->request_id, &self->unsent_write.request_id))
         return false;
     struct waiting_call *waiting = shard_calls_wait (self, call, WAITING_STATE);
+    if (waiting == NULL)
+        return true;
     waiting->index = self->unsent_write.index;
     waiting->follows_write = true;
     self->state_waiting++;
@@ -335,26 +349,28 @@ void shard_calls_start (struct shard *self, const struct shard_call *call)
         shard_calls_refuse_not_leader (self, call->token);
         return;
     }
-    if (self->stalled_index != 0) {
-        shard_calls_refuse (self, call->token, STATUS_UNAVAILABLE, "SHARD_STALLED",
-            "the shard's leader cannot apply a log entry; send the same request id again, and if this lasts, the "
-            "operator "
-            "should run maitre cluster status",
-            STALLED_RETRY_MS);
+    if (!shard_may_serve (self)) {
+        refuse_stalled (self, call->token,
+            self->stalled_index != 0 ? "the shard's leader cannot apply a log entry" STALLED_ADVICE
+                                     : "the shard's leader has a corrupt replica" STALLED_ADVICE);
         return;
     }
-    if (!has_room (self, call)) {
-        refuse_full (self, call->token);
+    if (shard_majority_stalled (self) && !shard_is_read (call->method)) {
+        refuse_stalled (self, call->token, "most replicas of the shard cannot apply a log entry" STALLED_ADVICE);
         return;
     }
-    maitre_assert (self->waiting_bytes + call_bytes (call) <= SHARD_WAITING_BYTES_MAX);
     if (!shard_is_read (call->method)) {
         if (shard_ready (self) && self->ready_first == 0) {
-            shard_budget_write (self, call);
+            if (has_room (self, call))
+                shard_budget_write (self, call);
+            else
+                refuse_full (self, call->token);
             return;
         }
         /* A leader of some milliseconds, or one that hands over: soon it is known who decides this. */
         struct waiting_call *waiting = shard_calls_wait (self, call, WAITING_READY);
+        if (waiting == NULL)
+            return;
         uint32_t number = shard_calls_number (self, waiting);
         if (self->ready_first == 0)
             self->ready_first = number;
@@ -366,6 +382,8 @@ void shard_calls_start (struct shard *self, const struct shard_call *call)
     if (follow_write (self, call))
         return;
     struct waiting_call *waiting = shard_calls_wait (self, call, WAITING_ROUND);
+    if (waiting == NULL)
+        return;
     uint64_t read_id = ((uint64_t) waiting->generation << 32) | shard_calls_number (self, waiting);
     maitre_assert ((uint32_t) read_id >= 1);
     struct raft_event event = {.type = RAFT_READ, .read_id = read_id, .on_follower = shard_search_asks_position (call)};
@@ -389,10 +407,14 @@ void shard_calls_release_ready (struct shard *self)
         self->ready_first = waiting->next;
         if (self->ready_first == 0)
             self->ready_last = 0;
-        uint32_t number = shard_calls_number (self, waiting);
+        /* The call gives up its slot first, because it may have to wait again, for other shards. */
         struct shard_call call = waiting->call;
-        shard_budget_write (self, &call); /* which may make another one wait, and move the slots */
-        shard_calls_done (self, &self->waiting[number - 1]);
+        uint8_t *memory = waiting->memory;
+        waiting->memory = NULL;
+        waiting->memory_size = 0;
+        shard_calls_done (self, waiting);
+        shard_budget_write (self, &call);
+        free (memory);
     }
 }
 
@@ -420,10 +442,8 @@ void shard_calls_read_done (
     /* Who leads no more hears of nothing new in time: the empty page is the answer, and the caller goes on at the next leader. */
     if (self->status.role != RAFT_LEADER || (!reply->needs_votes && reply->watch.wait_ms == 0))
         shard_calls_reply (self, call->token, reply);
-    else if (reply->needs_votes && has_room (self, call))
-        shard_txn_quote (self, shard_calls_wait (self, call, WAITING_PARTS));
     else if (reply->needs_votes)
-        refuse_full (self, call->token);
+        shard_txn_quote (self, call);
     else if (!shard_readers_park (self, call, &reply->watch, index))
         refuse_reader (self, call->token);
 }

@@ -28,6 +28,8 @@ void shard_compare_begin (struct shard *self, uint64_t index)
     self->compare.index = index;
     self->compare.hashing = true;
     self->compare.next_ms = self->now_ms;
+    self->compare.has_expected =
+        self->expected_hash != NULL && self->expected_hash (self->state.context, &self->compare.expected);
     state_hash_begin (&self->compare.hash);
 }
 
@@ -44,8 +46,12 @@ void shard_compare_step (struct shard *self)
         return;
     compare->hashing = !state_hash_step (&compare->hash, &self->state, SLICE_ROWS, SLICE_BYTES);
     compare->next_ms = self->now_ms + SLICE_PAUSE_MS;
-    if (state_failed (&self->state))
+    if (state_failed (&self->state)) {
         shard_compare_discard (self);
+    } else if (!compare->hashing && compare->has_expected && compare->hash.sum != compare->expected) {
+        self->found_corrupt = self->trust != SHARD_CORRUPT;
+        shard_trust_set (self, SHARD_CORRUPT);
+    }
 }
 
 void shard_compare_discard (struct shard *self)

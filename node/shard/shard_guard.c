@@ -197,9 +197,8 @@ enum status shard_guard_apply (struct shard *self, const struct raft_entry *entr
         .entry = {.index = entry->index, .term = entry->term, .payload = entry->payload},
         .effects = effects};
     enum status status = run_execution (&run, SHARD_STAGE_APPLY, run_entry);
-    if (status != STATUS_ABORTED)
-        return status;
     /* The leader may be the one that differs. Halting would then stop all its followers' nodes, with their other shards. */
-    self->cause = (struct guard_failure){"a stored row differs from the leader's", __FILE__, __LINE__};
-    return STATUS_INTERNAL;
+    if (status == STATUS_ABORTED)
+        self->cause = (struct guard_failure){"a stored row differs from the leader's", __FILE__, __LINE__};
+    return status;
 }

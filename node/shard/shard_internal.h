@@ -168,8 +168,15 @@ struct shard_compare {
     uint64_t proposed_index;
     uint64_t index; /* of the last marker that was applied; 0: there is no hash */
     bool hashing;
+    bool has_expected;
+    uint64_t expected;
     uint64_t next_ms; /* of the next slice */
     struct state_hash hash;
+};
+
+/* How many voters a leader knows of, itself included, as of the last turn. */
+struct shard_voters {
+    uint32_t all, stalled, corrupt;
 };
 
 struct snapshot_out_chunk {
@@ -217,6 +224,10 @@ struct shard {
     bool turn_open; /* stepped since the last turn_end */
     bool fatal;
     const char *fatal_reason;
+    bool memory_corrupt, found_corrupt; /* for the effects */
+    enum shard_trust trust;
+    bool (*expected_hash) (void *context, uint64_t *hash);
+    struct shard_voters voters;
     uint64_t now_ms, wall_median_ms;
     uint64_t committed;       /* handed over by Raft, to be applied */
     uint64_t applied;         /* handed to the services */
@@ -236,6 +247,7 @@ struct shard {
     struct guard_failure cause; /* of the last failure */
     uint64_t stalled_index;     /* the next entry, which failed; 0: none */
     struct guard_failure stalled_cause;
+    bool stalled_by_patch;
     struct services_deferred deferred;
     uint64_t deferred_until_ms;
     void (*probe) (void *context, enum shard_stage stage);
@@ -335,6 +347,13 @@ void shard_fail (struct shard *self, const char *reason);
 /* Steps Raft and refreshes self->status. What the event refused is the caller's to handle. */
 WARN_UNUSED enum status shard_raft_step (struct shard *self, struct raft_event *event);
 
+/* shard_fitness.c */
+/* As a leader, it may answer from its rows and derive writes from them, once it has applied what is committed. */
+bool shard_may_serve (const struct shard *self);
+bool shard_majority_stalled (const struct shard *self);
+void shard_fitness_step (struct shard *self); /* a leader that is not fit hands over */
+void shard_trust_set (struct shard *self, enum shard_trust trust);
+
 /* shard_guard.c */
 void shard_guard_init (struct shard *self, const struct shard_config *config);
 void shard_guard_close (struct shard *self);
@@ -357,7 +376,7 @@ bool shard_guard_prepare (struct shard *self, const struct shard_call *call, str
  * used up. */
 WARN_UNUSED enum status shard_guard_execute (struct shard *self, const struct services_config *config,
     struct bytes payload, uint64_t index, struct services_reply *reply);
-/* machine_apply, with the rows left in self->writes. INTERNAL: a check failed. */
+/* machine_apply, with the rows left in self->writes. INTERNAL: a check failed. ABORTED: a patch does not fit. */
 WARN_UNUSED enum status shard_guard_apply (
     struct shard *self, const struct raft_entry *entry, struct entry_effects *effects);
 
@@ -406,6 +425,7 @@ uint32_t shard_calls_count (const struct shard *self);
 void shard_calls_check (const struct shard *self);
 
 /* For shard_txn.c. */
+/* Copies the call into a slot. NULL after refusing it, if the shard has no room. */
 struct waiting_call *shard_calls_wait (struct shard *self, const struct shard_call *call, enum waiting_kind kind);
 void shard_calls_done (struct shard *self, struct waiting_call *waiting);
 uint32_t shard_calls_number (const struct shard *self, const struct waiting_call *waiting);
@@ -417,8 +437,8 @@ void shard_calls_refuse (struct shard *self, uint64_t token, enum status status,
 
 /* shard_txn.c */
 void shard_txn_begin (struct shard *self, const struct shard_call *call, const struct id *whole);
-/* Turns a waiting read whose reply said needs_votes into a transaction that asks the other shards, and logs nothing. */
-void shard_txn_quote (struct shard *self, struct waiting_call *waiting);
+/* Turns a read whose reply said needs_votes into a transaction that asks the other shards, and logs nothing. */
+void shard_txn_quote (struct shard *self, const struct shard_call *call);
 bool shard_txn_is_live (const struct shard *self, const struct id *whole);
 void shard_txn_answered (struct shard *self, const struct shard_event *event);
 void shard_txn_decided (struct shard *self, uint32_t waiting, const struct services_reply *reply);

@@ -44,13 +44,17 @@ uint64_t shard_log_cut (const struct shard *self, struct shard_log_keep *keep, u
     return cut < written ? cut : written;
 }
 
+static bool voter_lacks_entries (const struct shard *self, const struct raft_peer_status *peer, uint64_t entries)
+{
+    return peer->link_down || peer->snapshotting || peer->match + entries < self->status.last_index;
+}
+
 static bool voter_is_behind (const struct shard *self, const struct raft_member *member, uint64_t entries)
 {
     struct raft_peer_status peer;
     if (self->status.role != RAFT_LEADER || member->replica == self->replica || (member->roles & RAFT_VOTER) == 0)
         return false;
-    return !raft_peer_status (self->raft, member->replica, &peer) || peer.link_down || peer.snapshotting ||
-           peer.match + entries < self->status.last_index ||
+    return !raft_peer_status (self->raft, member->replica, &peer) || voter_lacks_entries (self, &peer, entries) ||
            (peer.applied != 0 && peer.applied + BALANCE_APPLY_LAG < self->status.commit);
 }
 
@@ -66,9 +70,15 @@ uint32_t shard_voters_behind (const struct shard *self, uint64_t entries)
 bool shard_other_voters_keep_up (const struct shard *self, uint64_t entries, uint64_t replica)
 {
     const struct raft_configuration *members = raft_configuration (self->raft);
-    for (uint32_t i = 0; i < members->count; i++)
-        if (members->members[i].replica != replica && voter_is_behind (self, &members->members[i], entries))
+    for (uint32_t i = 0; i < members->count; i++) {
+        const struct raft_member *member = &members->members[i];
+        struct raft_peer_status peer;
+        if (member->replica == replica || !voter_is_behind (self, member, entries))
+            continue;
+        if (!raft_peer_status (self->raft, member->replica, &peer) || voter_lacks_entries (self, &peer, entries) ||
+            (peer.fitness != RAFT_STALLED && peer.fitness != RAFT_CORRUPT))
             return false;
+    }
     return true;
 }
 

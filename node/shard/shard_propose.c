@@ -137,12 +137,11 @@ static enum status append (struct shard *self, const struct bytes *payloads, siz
 /* False if the rows exceed the limit. */
 static bool gather_rows (struct shard *self)
 {
-    struct state *before = PLANTED (ROWS_PATCH_OF_APPLIED) ? &self->state : &self->pending.state;
     struct bytes key, value;
     buffer_clear (&self->rows);
     for (size_t i = 0; i < self->writes.count && self->rows.len <= COMMAND_ROWS_BYTES_MAX; i++) {
         if (overlay_row_at (&self->writes, i, &key, &value))
-            rows_add_put (&self->rows, before, key, value);
+            rows_add_put (&self->rows, key, value);
         else
             rows_add_remove (&self->rows, key);
     }
@@ -179,7 +178,7 @@ enum status shard_propose (
 {
     /* The state that this command will meet is known once the entries of earlier terms are applied. The first leader of
      * all has only its own no-op before it. */
-    if (self->status.role != RAFT_LEADER || self->stalled_index != 0 ||
+    if (self->status.role != RAFT_LEADER || !shard_may_serve (self) ||
         (self->applied < self->ready_index && self->ready_index > 1))
         return STATUS_UNAVAILABLE;
     struct services_reply unused;

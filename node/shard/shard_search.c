@@ -58,7 +58,8 @@ void shard_search_read (
 bool shard_search_open (struct shard *self, const uint8_t position[SHARD_POSITION_BYTES], struct avail_source *source)
 {
     self->searched_until_ms = self->now_ms + SEARCHED_MS;
-    if (self->fatal || self->rules < RULES_3 || self->applied < bytes_get_u64 (position))
+    if (self->fatal || self->trust != SHARD_VERIFIED || self->rules < RULES_3 ||
+        self->applied < bytes_get_u64 (position))
         return false;
     uint64_t time_ms = bytes_get_u64 (position + sizeof (uint64_t));
     shard_guard_begin (self, SHARD_STAGE_READ);

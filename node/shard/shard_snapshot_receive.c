@@ -95,9 +95,9 @@ static void receive_finish (struct shard *self, const struct snapshot_chunk *chu
         return;
     }
     self->committed = self->applied = self->applied_told = in.index;
-    if (self->stalled_index != 0)
-        self->apply_due_ms = UINT64_MAX;
+    self->apply_due_ms = UINT64_MAX;
     self->stalled_index = 0;
+    shard_trust_set (self, SHARD_VERIFIED);
     struct raft_event event = {
         .type = RAFT_RESTORE, .index = in.index, .term = in.index_term, .configuration = &in.members};
     status = shard_raft_step (self, &event);
@@ -120,6 +120,9 @@ void shard_snapshot_receive (struct shard *self, const struct snapshot_chunk *ch
         return;
     shard_apply_all (self);
     if (self->fatal)
+        return;
+    /* Its rows differ from the leader's, and may be the right ones. Only the operator can decide. */
+    if (self->stalled_index != 0 && self->stalled_by_patch && self->trust == SHARD_VERIFIED)
         return;
     /* The log brought it here meanwhile, or the last acknowledgement was lost. */
     if (chunk->index <= self->committed && !PLANTED (R13_INSTALL_GOES_BACK)) {

@@ -125,7 +125,8 @@ void shard_snapshot_begin (struct shard *self, uint64_t replica, uint32_t node)
         out_close (self, out);
     uint64_t index = 0, term = 0;
     void *source = NULL;
-    bool opened = self->snapshot_ops->open (self->snapshot_context, self->shard, &index, &term, &source);
+    bool opened = self->trust == SHARD_VERIFIED &&
+                  self->snapshot_ops->open (self->snapshot_context, self->shard, &index, &term, &source);
     self->sending++;
     maitre_assert (self->sending <= RAFT_MEMBERS_MAX);
     *out = (struct snapshot_out){.replica = replica,

@@ -182,12 +182,16 @@ void shard_txn_begin (struct shard *self, const struct shard_call *from, const s
             "this reservation is being made or changed just now; send the same request id again", 10);
         return;
     }
-    start (self, shard_calls_wait (self, &call, WAITING_PARTS), &(struct txn){.whole = *whole});
+    struct waiting_call *waiting = shard_calls_wait (self, &call, WAITING_PARTS);
+    if (waiting != NULL)
+        start (self, waiting, &(struct txn){.whole = *whole});
 }
 
-void shard_txn_quote (struct shard *self, struct waiting_call *waiting)
+void shard_txn_quote (struct shard *self, const struct shard_call *call)
 {
-    start (self, waiting, &(struct txn){.quote = true});
+    struct waiting_call *waiting = shard_calls_wait (self, call, WAITING_PARTS);
+    if (waiting != NULL)
+        start (self, waiting, &(struct txn){.quote = true});
 }
 
 static bool reason_is (struct bytes reason, const char *word)

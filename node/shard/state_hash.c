@@ -2,8 +2,8 @@
 
 #include <string.h>
 
+#include "node/services/state_sum.h"
 #include "schemas/runtime/assert.h"
-#include "schemas/runtime/checksum.h"
 
 struct slice {
     struct state_hash *self;
@@ -11,15 +11,10 @@ struct slice {
     bool more;
 };
 
-static uint64_t hash_row (struct bytes key, struct bytes value)
-{
-    return checksum64 (checksum64 (key.len, key), value);
-}
-
 static uint64_t hash_present_row (struct state *state, struct bytes key)
 {
     struct bytes value;
-    return state_get (state, key, &value) ? hash_row (key, value) : 0;
+    return state_get (state, key, &value) ? state_row_hash (key, value) : 0;
 }
 
 /* A change is announced before it is made, so its new value is read at the next opportunity. */
@@ -59,7 +54,7 @@ static bool visit_row (void *argument, struct bytes key, struct bytes value)
         return false;
     }
     size_t bytes = key.len + value.len;
-    self->sum += hash_row (key, value);
+    self->sum += state_row_hash (key, value);
     slice->rows_left--;
     slice->bytes_left -= bytes < slice->bytes_left ? bytes : slice->bytes_left;
     return true;

@@ -1,8 +1,7 @@
 /* The hash of a whole state as it was at one moment, computed in slices while the state goes on changing.
  *
- * The hash is the sum of the hashes of all rows. A scan adds the present rows in key order. When a row that the scan has not
- * reached changes, the old row is added and the new one is subtracted, so no earlier value has to be kept. Nodes compare
- * these hashes, so the function never changes within a cluster version.
+ * The hash is that of state_sum.h. A scan adds the present rows in key order. When a row that the scan has not
+ * reached changes, the old row is added and the new one is subtracted, so no earlier value has to be kept.
  *
  * Pure. One thread at a time. It owns no memory.
  *

@@ -5,7 +5,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/store/folder/rows.h"
 #include "node/store/log/log_internal.h"
 #include "node/store/state/state_scan.h"
 #include "node/store/log/wal.h"
@@ -13,57 +12,6 @@
 /* A write under way looks like damage with something valid behind it, but not twice at one place. */
 #define FILE_LOOKS 3
 #define FILE_LOOK_AGAIN_US 50000
-
-/* False: where to go on is kept in place. */
-static bool scrub_row (
-    struct bytes key, struct bytes value, struct store_scrub_place *place, size_t bytes_max, uint64_t *bytes)
-{
-    bool first = *bytes == 0; /* is taken however large it is, or the next piece would end before it again */
-    *bytes += key.len + value.len;
-    if (first || *bytes < bytes_max || key.len < STATE_KEY_HEAD_BYTES ||
-        key.len > STATE_KEY_HEAD_BYTES + STATE_KEY_BYTES_MAX) {
-        place->rows++;
-        return true;
-    }
-    place->begun = true;
-    place->key_len = key.len - STATE_KEY_HEAD_BYTES;
-    memcpy (place->key, key.data + STATE_KEY_HEAD_BYTES, place->key_len);
-    return false;
-}
-
-/* In pieces it is one state only where nothing was written back since the first of them. */
-static enum status compare_rows (struct store *store, uint32_t shard, uint64_t replica, uint32_t generation,
-    const struct store_scrub_place *place, struct store_error *error)
-{
-    uint64_t index, term, rows;
-    enum status status = store_state_applied (store, shard, replica, generation, &index, &term, error);
-    bool known =
-        status == STATUS_OK && index == place->index && rows_at (store, shard, replica, generation, index, &rows);
-    return known ? rows_compare (rows, place->rows, error) : status;
-}
-
-enum status store_state_scrub (struct store *store, uint32_t shard, uint64_t replica, uint32_t generation,
-    struct store_scrub_place *place, size_t bytes_max, uint64_t *bytes, bool *over, struct store_error *error)
-{
-    uint64_t term;
-    *bytes = 0;
-    *over = true;
-    struct state_scan scan = {.reverse = false};
-    struct bytes key, value;
-    enum status status =
-        place->begun ? STATUS_OK : store_state_applied (store, shard, replica, generation, &place->index, &term, error);
-    if (status != STATUS_OK)
-        return status;
-    state_key_head (&scan.from, shard, replica, generation, STATE_KEY_KIND_DATA);
-    state_key_head (&scan.to, shard, replica, generation, STATE_KEY_KIND_END);
-    if (place->begun && !state_key_set (&scan.from, bytes_of (place->key, place->key_len)))
-        return store_fail (error, STATUS_INTERNAL, "a key is too long");
-    state_scan_open (&scan, store, false);
-    while (*over && (status = state_scan_next (&scan, &key, &value, error)) == STATUS_OK)
-        *over = scrub_row (key, value, place, bytes_max, bytes);
-    state_scan_close (&scan);
-    return status == STATUS_NOT_FOUND ? compare_rows (store, shard, replica, generation, place, error) : status;
-}
 
 void store_state_cool (struct store *store)
 {

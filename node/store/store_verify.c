@@ -63,7 +63,9 @@ static const struct known_file {
     {"place", STORE_VERIFY_MENDED,
         "nothing: the folder counts as copied, and its replicas vote again once leaders have filled them"},
     {"new", STORE_VERIFY_MENDED, "nothing: the node accepts tokens once it has reached the system shard"},
-    {"rows", STORE_VERIFY_NOTE, "nothing: rows are counted anew"},
+    {"rows", STORE_VERIFY_NOTE, "nothing: only releases up to 0.4.0 use it"},
+    {"sums", STORE_VERIFY_NOTE, "nothing: the next start adds the rows up as they are"},
+    {"memory", STORE_VERIFY_NOTE, "nothing: it only keeps a warning across a restart"},
     {"ends", STORE_VERIFY_NOTE, "nothing: the next start takes longer"},
     {NULL, STORE_VERIFY_OPERATOR, LOST_DISK},
 };
@@ -340,8 +342,7 @@ static enum status read_replica (struct verify *verify, const struct registry_re
         store_state_applied (verify->store, record->shard, record->replica, record->generation, &index, &term, why);
     if (status != STATUS_OK)
         return status;
-    status = store_cursor_open (verify->store, record->shard, record->replica, record->generation, (struct bytes){0},
-        (struct bytes){0}, false, &cursor);
+    status = store_cursor_open_checking (verify->store, record->shard, record->replica, record->generation, &cursor);
     if (status != STATUS_OK)
         return store_fail (why, status, "out of memory");
     while ((status = store_cursor_next (cursor, &key, &value, why)) == STATUS_OK) {
@@ -351,7 +352,7 @@ static enum status read_replica (struct verify *verify, const struct registry_re
             progress (verify, "state", verify->totals->rows, 0);
     }
     store_cursor_close (&cursor);
-    return status == STATUS_NOT_FOUND ? STATUS_OK : status;
+    return status == STATUS_NOT_FOUND ? STATUS_OK : status == STATUS_ABORTED ? STATUS_DATA_LOSS : status;
 }
 
 /* What nobody reads any more may stop a compaction all the same. */

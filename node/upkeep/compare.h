@@ -11,7 +11,8 @@
  * Invariants
  *   1. A round ends without a result when its leader's term or the shard's members change.
  *   2. A replica leaves service only while it answers a request to refill, and only after its rows are synced to a file. The
- *      leader makes that request only while all other voters keep up with it.
+ *      leader makes that request only while all other voters keep up with it. The replica obeys only if it has failed a
+ *      check of its own, or the operator has overruled it.
  *   3. A replica accepts a verdict only in the round's term, and only about the last marker it was asked for. A refill needs
  *      the hashes of all voters, so by then none of them can act on an earlier round.
  */
@@ -40,7 +41,8 @@ struct compare_round {
     enum { COMPARE_FREE = 0, COMPARE_PROPOSING, COMPARE_COLLECTING, COMPARE_NOTIFYING } phase;
     uint32_t shard;
     uint64_t term, index;
-    uint64_t call; /* token of the cluster.Compare that waits for it; 0: none */
+    uint64_t call;      /* token of the cluster.Compare that waits for it; 0: none */
+    uint32_t keep_node; /* whose replica the operator has chosen; 0: none */
     uint64_t begun_ms, next_ms;
     struct raft_configuration members;
     size_t count; /* of the voters */
@@ -84,6 +86,6 @@ void compare_answer_verdict (struct upkeep *upkeep, struct call *call, const str
 void compare_keeper_step (struct upkeep *upkeep);
 void compare_keeper_stop (struct upkeep *upkeep);
 void compare_fill_condition (const struct core *core, struct node_condition *condition);
-uint32_t compare_differing_count (const struct core *core); /* of the replicas here, with or without a majority */
+uint32_t compare_differing_count (const struct core *core); /* of the replicas here: corrupt, or in dispute */
 
 #endif

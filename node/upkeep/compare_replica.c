@@ -94,15 +94,15 @@ static struct replica *serving_replica (struct core *core, uint64_t shard, uint6
     return replica != NULL && replica->id == id && !replica->damaged && !replica->dead ? replica : NULL;
 }
 
-/* A wrong row can stall a replica before the marker, because a patch does not fit it. Such a replica reports a hash that
- * no other has, and so differs from a majority that could apply the entry. */
+/* A replica that is stalled by a patch has other rows than its leader, but nothing says which are right. It reports a hash
+ * that no other has. */
 static enum replica_hash_progress hash_at (const struct replica *replica, uint64_t index, uint64_t *hash)
 {
     struct shard_status status;
     shard_status_get (replica->core, &status);
-    if (status.stalled_index == 0 || status.stalled_index > index)
+    if (status.trust != SHARD_CORRUPT && (status.stalled_index == 0 || status.stalled_index > index))
         return shard_compare_hash (replica->core, index, hash);
-    *hash = replica->id;
+    *hash = status.trust != SHARD_CORRUPT && status.stalled_by_patch ? ~replica->id : replica->id;
     return REPLICA_HASH_PROGRESS_DONE;
 }
 
@@ -121,13 +121,14 @@ void compare_answer_hash (struct upkeep *upkeep, struct call *call, const struct
     call_answer_value (upkeep->calls, call, &reply);
 }
 
-static bool is_current (const struct replica *replica, const struct replica_verdict_request *request)
+/* *hash is the replica's id if it has become corrupt since it reported another, as it does when it is overruled. */
+static bool is_current (const struct replica *replica, const struct replica_verdict_request *request, uint64_t *hash)
 {
     struct shard_status status;
-    uint64_t hash;
     shard_status_get (replica->core, &status);
     return status.term == request->term && request->index == replica->compared.asked_index &&
-           hash_at (replica, request->index, &hash) == REPLICA_HASH_PROGRESS_DONE && hash == request->hash;
+           hash_at (replica, request->index, hash) == REPLICA_HASH_PROGRESS_DONE &&
+           (*hash == request->hash || status.trust == SHARD_CORRUPT);
 }
 
 /* A finding is about one generation of the state: a snapshot or a refill ends it. */
@@ -137,27 +138,26 @@ static bool has_finding (const struct replica *replica, enum compare_outcome out
            replica->compared.generation == replica->generation;
 }
 
-static void note_verdict (struct core *core, struct replica *replica, const struct replica_verdict_request *request)
+static void note_verdict (
+    struct core *core, struct replica *replica, enum compare_outcome outcome, uint64_t index, uint64_t hash)
 {
     struct replica_compared *compared = &replica->compared;
-    bool differs = request->outcome == COMPARE_OUTCOME_DIFFERS;
-    bool remains = differs || request->outcome == COMPARE_OUTCOME_NO_MAJORITY;
-    if (has_finding (replica, (enum compare_outcome) request->outcome))
+    if (has_finding (replica, outcome))
         return;
-    compared->outcome = (enum compare_outcome) request->outcome;
+    compared->outcome = outcome;
     compared->generation = replica->generation;
     compared->kept_folder = 0;
-    if (!remains)
+    if (outcome != COMPARE_OUTCOME_DIFFERS && outcome != COMPARE_OUTCOME_NO_MAJORITY)
         return;
     compared->again_ms = core->now_ms + COMPARE_AGAIN_MS; /* in case it leads by then */
-    char hash[17];
-    snprintf (hash, sizeof hash, "%016llx", (unsigned long long) request->hash);
+    char text[17];
+    snprintf (text, sizeof text, "%016llx", (unsigned long long) hash);
     event_log (EVENT_LOG_ERROR,
-        differs ? "this replica differs from the majority; see client/manual/operators/corruption.md"
-                : "the replicas differ and no majority agrees, so none is replaced; see "
-                  "client/manual/operators/corruption.md",
-        event_log_u64 ("shard", replica->shard), event_log_u64 ("index", request->index),
-        event_log_text ("hash", hash));
+        outcome == COMPARE_OUTCOME_DIFFERS
+            ? "this replica is wrong and will be refilled; see client/manual/operators/corruption.md"
+            : "the replicas differ and it is not known which is right, so none is replaced; see "
+              "client/manual/operators/corruption.md",
+        event_log_u64 ("shard", replica->shard), event_log_u64 ("index", index), event_log_text ("hash", text));
 }
 
 static void refill (struct upkeep *upkeep, struct replica *replica, uint64_t index, struct replica_verdict_reply *reply)
@@ -179,6 +179,7 @@ static void refill (struct upkeep *upkeep, struct replica *replica, uint64_t ind
     reply->has_kept_folder = true;
     reply->kept_folder = compared->refilled_folder = compared->kept_folder;
     compared->again_ms = 0;
+    replica->was_corrupt = false;
     upkeep->core->counters.refills++;
     quarantine_replica (upkeep, replica);
 }
@@ -189,9 +190,17 @@ void compare_answer_verdict (struct upkeep *upkeep, struct call *call, const str
         return;
     struct replica *replica = serving_replica (upkeep->core, request->shard, request->replica);
     struct replica_verdict_reply reply = {.keeping = false};
-    if (replica != NULL && is_current (replica, request)) {
-        note_verdict (upkeep->core, replica, request);
-        if (request->refill && request->outcome == COMPARE_OUTCOME_DIFFERS && !replica_alone (replica))
+    uint64_t hash;
+    if (replica != NULL && is_current (replica, request, &hash)) {
+        bool overruled = request->has_overruled && request->overruled;
+        enum compare_outcome outcome = (enum compare_outcome) request->outcome;
+        if (overruled)
+            replica_step (
+                upkeep->core, replica, &(struct shard_event){.type = SHARD_EVENT_TRUST, .trust = SHARD_CORRUPT});
+        else if (outcome == COMPARE_OUTCOME_DIFFERS && hash != replica->id)
+            outcome = COMPARE_OUTCOME_NO_MAJORITY; /* a leader of release 0.4.0 goes by the majority */
+        note_verdict (upkeep->core, replica, outcome, request->index, request->hash);
+        if (request->refill && outcome == COMPARE_OUTCOME_DIFFERS && !replica_alone (replica))
             refill (upkeep, replica, request->index, &reply);
     }
     call_answer_value (upkeep->calls, call, &reply);
@@ -199,19 +208,34 @@ void compare_answer_verdict (struct upkeep *upkeep, struct call *call, const str
 
 /* ---- what the node reports */
 
+static bool is_wrong (const struct replica *replica, const struct shard_status *status)
+{
+    return has_finding (replica, COMPARE_OUTCOME_DIFFERS) || (status->trust == SHARD_CORRUPT && !replica->damaged);
+}
+
+static bool is_disputed (const struct replica *replica, const struct shard_status *status)
+{
+    return has_finding (replica, COMPARE_OUTCOME_NO_MAJORITY) ||
+           (status->stalled_by_patch && status->trust != SHARD_CORRUPT);
+}
+
 void compare_fill_condition (const struct core *core, struct node_condition *condition)
 {
     for (uint32_t shard = core->config.shards + 1; shard-- > 0;) { /* so the lowest shard is named */
         const struct replica *replica = core->replicas[shard];
-        if (has_finding (replica, COMPARE_OUTCOME_DIFFERS)) {
+        struct shard_status status;
+        if (replica == NULL)
+            continue;
+        shard_status_get (replica->core, &status);
+        if (is_wrong (replica, &status)) {
             condition->has_differing_shard = true;
             condition->differing_shard = shard;
         }
-        if (has_finding (replica, COMPARE_OUTCOME_NO_MAJORITY)) {
+        if (is_disputed (replica, &status)) {
             condition->has_disputed_shard = true;
             condition->disputed_shard = shard;
         }
-        uint32_t folder = replica != NULL ? replica->compared.refilled_folder : 0;
+        uint32_t folder = replica->compared.refilled_folder;
         if (folder != 0 && store_keep_exists (core->store, folder)) {
             condition->has_refilled_shard = condition->has_kept_folder = true;
             condition->refilled_shard = shard;
@@ -223,8 +247,13 @@ void compare_fill_condition (const struct core *core, struct node_condition *con
 uint32_t compare_differing_count (const struct core *core)
 {
     uint32_t count = 0;
-    for (uint32_t shard = 0; shard <= core->config.shards; shard++)
-        count += has_finding (core->replicas[shard], COMPARE_OUTCOME_DIFFERS) ||
-                 has_finding (core->replicas[shard], COMPARE_OUTCOME_NO_MAJORITY);
+    for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
+        const struct replica *replica = core->replicas[shard];
+        struct shard_status status;
+        if (replica == NULL)
+            continue;
+        shard_status_get (replica->core, &status);
+        count += is_wrong (replica, &status) || is_disputed (replica, &status);
+    }
     return count;
 }

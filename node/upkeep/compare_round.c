@@ -78,11 +78,14 @@ void compare_answer (struct upkeep *upkeep, struct call *call, const struct comp
     }
     (void) compare_start (upkeep, replica->shard); /* or the call joins the round in progress */
     struct compare_round *round = find_round (upkeep, replica->shard);
-    if (round == NULL || round->phase == COMPARE_FREE || (round->call != 0 && call_find (calls, round->call) != NULL))
+    if (round == NULL || round->phase == COMPARE_FREE || (round->call != 0 && call_find (calls, round->call) != NULL) ||
+        (request->has_keep_node && round->phase == COMPARE_NOTIFYING)) {
         call_refuse (calls, call, STATUS_RESOURCE_EXHAUSTED, "NODE_BUSY",
             "this node is busy with other comparisons; try again", BUSY_RETRY_MS);
-    else
-        round->call = call_token (calls, call);
+        return;
+    }
+    round->call = call_token (calls, call);
+    round->keep_node = request->has_keep_node ? (uint32_t) request->keep_node : 0;
 }
 
 static void abandon_round (struct upkeep *upkeep, struct compare_round *round)
@@ -106,6 +109,8 @@ static void finish_round (struct upkeep *upkeep, struct compare_round *round)
         rows[i] = (struct compared_voter){.node = voter->node,
             .hashed = round->votes[i].has_hash,
             .differs = round->verdict.differs[i],
+            .has_hash = core->rules >= RULES_5 && round->votes[i].has_hash && !round->votes[i].is_faulty,
+            .hash = round->votes[i].hash,
             .has_kept_folder = voter->kept_folder != 0,
             .kept_folder = voter->kept_folder};
         remains = remains || (rows[i].differs && !rows[i].has_kept_folder);
@@ -132,6 +137,7 @@ static void take_hash (struct compare_round *round, size_t at, struct bytes body
         voter->progress_ms = now_ms;
     round->votes[at].has_hash = reply.progress == REPLICA_HASH_PROGRESS_DONE;
     round->votes[at].hash = reply.hash;
+    round->votes[at].is_faulty = reply.hash == voter->replica;
     round->votes[at].trusted = reply.trusted;
     voter->finished = round->votes[at].has_hash || reply.progress == REPLICA_HASH_PROGRESS_NONE;
 }
@@ -203,15 +209,24 @@ static bool can_spare (const struct compare_round *round, const struct replica *
 static void send_verdict (struct upkeep *upkeep, struct compare_round *round, size_t at)
 {
     const struct compare_verdict *verdict = &round->verdict;
+    struct replica *leader = replica_of (upkeep->core, round->shard);
     bool agrees = verdict->outcome == COMPARE_OUTCOME_DIFFERS && !verdict->differs[at];
+    bool overruled = verdict->differs[at] && !round->votes[at].is_faulty;
+    bool refill = verdict->has_refill && verdict->refill == at && can_spare (round, leader, at);
+    /* The log may have the very entry that this voter could not apply. */
+    if (refill && !flush_prepare_snapshot (upkeep, leader, round->index)) {
+        round->voters[at].progress_ms = upkeep->core->now_ms;
+        return;
+    }
     struct replica_verdict_request request = {.shard = round->shard,
         .replica = round->voters[at].replica,
         .index = round->index,
         .term = round->term,
         .hash = round->votes[at].hash,
         .outcome = agrees ? COMPARE_OUTCOME_EQUAL : verdict->outcome,
-        .refill = verdict->has_refill && verdict->refill == at &&
-                  can_spare (round, replica_of (upkeep->core, round->shard), at)};
+        .refill = refill,
+        .has_overruled = overruled,
+        .overruled = overruled};
     send_request (upkeep, round, &round->voters[at], METHOD_NUMBER_CLUSTER_REPLICA_VERDICT, &request);
 }
 
@@ -265,6 +280,10 @@ static void propose_marker (struct upkeep *upkeep, struct compare_round *round, 
 
 static void judge (struct core *core, struct compare_round *round)
 {
+    /* A replica that could not reach the marker cannot fill the others. */
+    for (size_t i = 0; i < round->count; i++)
+        round->votes[i].is_kept =
+            round->voters[i].node == round->keep_node && round->votes[i].hash != ~round->voters[i].replica;
     round->verdict = compare_verdict_of (round->votes, round->count);
     round->phase = COMPARE_NOTIFYING;
     round->next_ms = core->now_ms;

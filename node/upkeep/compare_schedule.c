@@ -4,6 +4,7 @@
 
 /* Later in the slot, a new leader would probably repeat what the previous one has done. */
 #define SLOT_OPEN_MS 60000
+#define REPAIR_AFTER_MS 2000
 
 /* A shard that was never used has nothing to compare, and its log is to stay idle. */
 static bool is_used (struct replica *replica)
@@ -25,6 +26,25 @@ static void start_scheduled (struct upkeep *upkeep)
         comparer->slot = slot;
 }
 
+/* A refill needs every voter, so the time counts only while all are running. Each attempt doubles the pause. */
+static void start_repair (struct upkeep *upkeep, struct replica *replica)
+{
+    struct replica_compared *compared = &replica->compared;
+    uint64_t now_ms = upkeep->core->now_ms;
+    struct shard_status status;
+    shard_status_get (replica->core, &status);
+    if (!status.has_corrupt_voter || status.trust != SHARD_VERIFIED ||
+        !shard_other_voters_keep_up (replica->core, HEALTH_WATCH_LAG_ENTRIES, replica->id)) {
+        compared->repair_ms = 0;
+    } else if (compared->repair_ms == 0) {
+        compared->repair_pause_ms = REPAIR_AFTER_MS;
+        compared->repair_ms = now_ms + REPAIR_AFTER_MS;
+    } else if (now_ms >= compared->repair_ms && compare_start (upkeep, replica->shard)) {
+        compared->repair_pause_ms *= compared->repair_pause_ms < COMPARE_AGAIN_MS / 2 ? 2 : 1;
+        compared->repair_ms = now_ms + compared->repair_pause_ms;
+    }
+}
+
 void compare_tick (struct upkeep *upkeep)
 {
     struct core *core = upkeep->core;
@@ -34,7 +54,9 @@ void compare_tick (struct upkeep *upkeep)
     if (core->wall_median_ms != 0)
         start_scheduled (upkeep);
     for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
-        const struct replica *replica = core->replicas[shard];
+        struct replica *replica = core->replicas[shard];
+        if (replica != NULL && replica->leader_node == core->config.node)
+            start_repair (upkeep, replica);
         if (replica != NULL && replica->compared.again_ms != 0 && replica->compared.again_ms <= core->now_ms)
             (void) compare_start (upkeep, shard);
     }

@@ -128,7 +128,7 @@ static bool begin (struct upkeep *upkeep, struct replica *replica, const struct 
 {
     uint64_t term;
     struct raft_configuration members;
-    if (replica->import != NULL || replica->damaged || table_write_back_running (replica->table) ||
+    if (replica->import != NULL || replica->damaged || replica->dead || table_write_back_running (replica->table) ||
         !shard_log_point (replica->core, status->applied_index, &term, &members) || members.count == 0)
         return false; /* where nobody's members are known yet nobody can begin: the next entry that has them comes first */
     if (table_write_back_begin (replica->table, status->applied_index, term) != STATUS_OK)
@@ -156,6 +156,14 @@ static void cut_log (struct core *core, struct replica *replica, uint64_t index)
     core->counters.compactions++;
     struct shard_event event = {.type = SHARD_EVENT_COMPACT, .compact_index = index};
     replica_step (core, replica, &event);
+}
+
+bool flush_prepare_snapshot (struct upkeep *upkeep, struct replica *replica, uint64_t index)
+{
+    replica->wanted = index > replica->wanted ? index : replica->wanted;
+    if (replica->written >= index && replica->compacted == 0)
+        cut_log (upkeep->core, replica, index);
+    return replica->written >= index && replica->compacted > 0;
 }
 
 /* Of what all logs may keep, the share of one: as much as it has of all that there is. */
@@ -298,7 +306,9 @@ static void copy_slice (struct upkeep *upkeep)
     if (replica != NULL) {
         if (!table_write_back_step (replica->table, ENTRIES_A_TURN, &batch)) {
             /* A read between turns, such as loading the table in the background, may have met damage. */
-            if (table_damaged (replica->table) && !replica_alone (replica))
+            if (table_memory_corrupt (replica->table))
+                self_check_fail (upkeep, replica, CHECK_FAILED_IN_MEMORY);
+            else if (table_damaged (replica->table) && !replica_alone (replica))
                 quarantine_begin (upkeep, replica, "its state on the disk is damaged");
             else if (table_damaged (replica->table))
                 node_halt ("shard %u: its state on the disk is damaged, and no other node has it", replica->shard);

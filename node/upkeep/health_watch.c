@@ -148,6 +148,7 @@ static struct node_condition own_condition (const struct upkeep *upkeep)
     condition.faults |= core->counters.damages > 0 ? HEALTH_FAULT_DISK_CORRUPT : 0;
     condition.faults |= core->memory_full ? HEALTH_FAULT_MEMORY_FULL : 0;
     condition.faults |= core->suspects > 0 || upkeep->quarantined > 0 ? HEALTH_FAULT_RECOVERING : 0;
+    condition.faults |= upkeep->self_check.has_restarted ? HEALTH_FAULT_ROWS_CORRUPT : 0;
     bool pending = core->at_writer != NULL && core->now_us > core->sealed_us;
     health_rate_disk (core->recent_syncs_us, core->now_ms - core->synced_ms,
         pending ? (core->now_us - core->sealed_us) / 1000 : 0, &condition);
@@ -157,6 +158,11 @@ static struct node_condition own_condition (const struct upkeep *upkeep)
             continue;
         shard_status_get (core->replicas[shard]->core, &status);
         condition.faults |= status.stalled_index != 0 ? HEALTH_FAULT_STALLED : 0;
+        condition.faults |= core->replicas[shard]->was_corrupt ? HEALTH_FAULT_ROWS_CORRUPT : 0;
+        if (status.trust == SHARD_UNCHECKED)
+            condition.faults |= HEALTH_FAULT_RECOVERING;
+        else if (status.blocked && !core->replicas[shard]->dead)
+            condition.faults |= HEALTH_FAULT_SHARD_BLOCKED;
         struct replica *replica = core->replicas[shard];
         bool leads = status.role == RAFT_LEADER && !replica->damaged && !replica->dead;
         uint64_t tasks = leads ? services_pending_tasks (&replica->state) : 0;

@@ -77,7 +77,7 @@ static bool hand_over_all (struct upkeep *upkeep)
     return true;
 }
 
-static void take_out (struct calls *calls, struct replica *replica)
+void quarantine_take_out (struct calls *calls, struct replica *replica)
 {
     struct core *core = calls->core;
     replica->dead = true;
@@ -181,7 +181,7 @@ void quarantine_step (struct upkeep *upkeep)
         if (hand_over (upkeep, replica))
             waiting = true;
         else
-            take_out (upkeep->calls, replica);
+            quarantine_take_out (upkeep->calls, replica);
     }
     if (upkeep->mending == MEND_COPIED && !hand_over_all (upkeep) && !waiting)
         exchange (upkeep);

@@ -398,6 +398,8 @@ static bool open_core (
         .find_index = &core->find_index,
         .write_queue = core->write_queue,
         .state = replica->state,
+        .trust = replica->unchecked ? SHARD_UNCHECKED : SHARD_VERIFIED,
+        .expected_hash = replica_expected_hash,
         .scratch = &upkeep->scratch,
         .snapshot_ops = &snapshot_ops,
         .snapshot_context = upkeep,
@@ -433,6 +435,8 @@ static bool open_replica (struct upkeep *upkeep, struct found *found, uint64_t l
     core->suspects += replica->suspect;
     replica->written = found->row.applied_index;
     replica->compacted = found->row.compact_index;
+    replica->unchecked = found->row.applied_index > 0;
+    upkeep->self_check.unchecked = upkeep->self_check.unchecked || replica->unchecked;
     replica->table = found->table;
     replica->warming = found->warms;
     upkeep->warming = upkeep->warming || found->warms;
@@ -538,6 +542,8 @@ bool recover_replicas (struct upkeep *upkeep, struct node_error *error)
         if (recovery.found[shard].row.replica != 0)
             fine = open_replica (upkeep, &recovery.found[shard], core->incarnation, error);
     }
+    if (fine)
+        self_check_start (upkeep);
     free_found (recovery.found, count);
     free (recovery.foreign);
     return fine;
@@ -550,7 +556,8 @@ static void renew_replica (struct core *core, struct replica *replica, struct fo
     replica->generation = found->row.generation;
     replica->persisted = replica->applied = replica->compacted = replica->written = 0;
     replica->log_keep = (struct shard_log_keep){0};
-    replica->dead = replica->unreadable = replica->read_failed = replica->damaged = false;
+    replica->dead = replica->unreadable = replica->read_failed = replica->damaged = replica->unchecked = false;
+    replica->check_failure = CHECK_PASSED;
     replica->placed_for = 0;
     core->suspects += !replica->suspect;
     replica->suspect = true;

@@ -7,6 +7,7 @@
 #define SLOW_DISK_AGAIN_MS 100                          /* ... and one that takes less makes it well again */
 #define LOG_MEMORY_BYTES (UINT64_C (512) * 1024 * 1024) /* or ... */
 #define LOG_MEMORY_FACTOR 8                             /* ... times flush_bytes, if that is less */
+#define BACKLOG_SHARE 2                                 /* of that limit, and in addition to it */
 
 void disk_watch (struct core *core)
 {
@@ -51,21 +52,29 @@ void slow_disk_watch (struct core *core)
 }
 
 /* The log is cut behind the write-back, and only what was written back can leave memory: when that falls behind, new
- * writes wait outside (P7). */
+ * writes wait outside (P7). No write-back can cut the log of a replica that applies nothing, so such logs have a limit of
+ * their own. */
 void memory_watch (struct upkeep *upkeep)
 {
     struct core *core = upkeep->core;
-    uint64_t log_bytes = 0;
+    uint64_t log_bytes = 0, backlog_bytes = 0;
     for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
+        struct replica *replica = core->replicas[shard];
         struct shard_status status;
-        if (core->replicas[shard] == NULL)
+        if (replica == NULL)
             continue;
-        shard_status_get (core->replicas[shard]->core, &status);
-        log_bytes += status.log_bytes;
+        shard_status_get (replica->core, &status);
+        replica->holds_backlog = status.stalled_index != 0 || status.trust == SHARD_UNCHECKED;
+        *(replica->holds_backlog ? &backlog_bytes : &log_bytes) += status.log_bytes;
     }
     uint64_t log_max = LOG_MEMORY_FACTOR * core->config.limits.flush_bytes;
-    bool full = log_bytes > (log_max < LOG_MEMORY_BYTES ? log_max : LOG_MEMORY_BYTES) ||
-                upkeep->budget.used_bytes > upkeep->budget.max_bytes / 2 * 3;
+    log_max = log_max < LOG_MEMORY_BYTES ? log_max : LOG_MEMORY_BYTES;
+    bool backlog_full = backlog_bytes > log_max / BACKLOG_SHARE;
+    if (backlog_full && !core->backlog_full)
+        event_log (EVENT_LOG_WARN, "replicas that apply no log entries accept no more of them",
+            event_log_u64 ("log_bytes", backlog_bytes));
+    core->backlog_full = backlog_full;
+    bool full = log_bytes > log_max || upkeep->budget.used_bytes > upkeep->budget.max_bytes / 2 * 3;
     if (full != core->memory_full)
         event_log (EVENT_LOG_WARN, full ? "memory is full: writes wait for the write-back" : "there is memory again",
             event_log_u64 ("log_bytes", log_bytes), event_log_u64 ("state_bytes", upkeep->budget.used_bytes));

@@ -38,17 +38,17 @@ static bool pace (struct upkeep *upkeep, uint64_t bytes)
 static enum status read_state (struct upkeep *upkeep, struct store_error *error)
 {
     const struct scrubber *scrubber = &upkeep->scrubber; /* the job stays as it is until it is done */
-    struct store_scrub_place place = {0};
-    enum status status = STATUS_OK;
-    bool over = false;
+    struct store_cursor *cursor = NULL;
     uint64_t bytes = 0;
-    while (status == STATUS_OK && !over) {
-        status = store_state_scrub (upkeep->core->store, scrubber->shard, scrubber->replica, scrubber->generation,
-            &place, PIECE_BYTES, &bytes, &over, error);
+    enum status status = store_cursor_open_checking (
+        upkeep->core->store, scrubber->shard, scrubber->replica, scrubber->generation, &cursor);
+    while (status == STATUS_OK) {
+        status = store_cursor_skip (cursor, PIECE_BYTES, &bytes, error);
         if (!pace (upkeep, bytes))
-            return STATUS_OK;
+            status = STATUS_NOT_FOUND;
     }
-    return status;
+    store_cursor_close (&cursor);
+    return status == STATUS_NOT_FOUND ? STATUS_OK : status;
 }
 
 static enum status read_log (struct upkeep *upkeep, struct store_error *error)
@@ -133,14 +133,19 @@ static void take_result (struct upkeep *upkeep, enum status status, const char *
     struct replica *replica = scrubber->log ? NULL : replica_of (upkeep->core, scrubber->shard);
     if (status == STATUS_OK)
         return;
-    if (status != STATUS_DATA_LOSS) { /* the system refuses: that says nothing about the data */
+    if (status != STATUS_DATA_LOSS &&
+        status != STATUS_ABORTED) { /* the system refuses: that says nothing about the data */
         event_log (EVENT_LOG_WARN, "what is at rest could not be looked through: the next pass tries again",
             event_log_text ("why", why));
         return;
     }
     if (scrubber->log)
         note_log_damage (upkeep, why);
-    else if (replica != NULL && replica->id == scrubber->replica && replica->generation == scrubber->generation)
+    else if (replica == NULL || replica->id != scrubber->replica || replica->generation != scrubber->generation)
+        return;
+    else if (status == STATUS_ABORTED)
+        self_check_fail (upkeep, replica, CHECK_FAILED);
+    else
         quarantine_begin (upkeep, replica, why);
 }
 

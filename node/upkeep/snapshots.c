@@ -20,14 +20,23 @@ static void scan (void *context, struct bytes from, struct bytes to, bool revers
     state_scan (live (context), from, to, reverse, visit, argument);
 }
 
-/* Fault injection for the comparison of replicas. No service reads this key, and each replica writes another value. */
-static void pass_stray_row (struct replica *replica)
+/* Fault injection, after a row was put. No service reads the added row, and each replica gives it another value. */
+static void pass_faults (struct replica *replica, struct bytes key)
 {
-    if (replica->shard == 0 || !failpoint (FAILPOINT_STATE_STRAY_ROW))
+    if (replica->shard == 0)
+        return;
+    if (failpoint (FAILPOINT_STATE_FLIP))
+        table_inject_bit_flip (replica->table, key);
+    bool is_stray = failpoint (FAILPOINT_STATE_STRAY_ROW);
+    if (!is_stray && !failpoint (FAILPOINT_STATE_DIVERGE))
         return;
     uint8_t value[8];
+    struct state_sum before, after;
+    (void) table_sum (replica->table, &before);
     bytes_put_u64 (value, replica->id);
     state_put (table_state (replica->table), BYTES_LITERAL ("\xffstray"), bytes_of (value, sizeof value));
+    if (is_stray && table_sum (replica->table, &after))
+        table_set_sum (replica->table, (struct state_sum){.rows = after.rows, .hash = before.hash});
 }
 
 static void put (void *context, struct bytes key, struct bytes value)
@@ -35,7 +44,7 @@ static void put (void *context, struct bytes key, struct bytes value)
     failpoint_pass (FAILPOINT_APPLY_CHANGE_BEFORE);
     state_put (live (context), key, value);
     failpoint_pass (FAILPOINT_APPLY_CHANGE_AFTER);
-    pass_stray_row (context);
+    pass_faults (context, key);
 }
 
 static void remove_key (void *context, struct bytes key)
@@ -57,6 +66,14 @@ void replica_bind_state (struct replica *replica)
     replica->state = (struct state){.ops = &ops, .context = replica};
 }
 
+bool replica_expected_hash (void *replica, uint64_t *hash)
+{
+    struct state_sum sum;
+    bool known = table_sum (((struct replica *) replica)->table, &sum);
+    *hash = sum.hash;
+    return known;
+}
+
 /* ---- out */
 
 /* The store's chunks and the shard's are cut differently: on the way the former are a stream, each behind its length. The
@@ -65,7 +82,8 @@ void replica_bind_state (struct replica *replica)
 #define INCOMING_BYTES_MAX (STORE_CHUNK_BYTES_MAX + STATE_VALUE_BYTES_MAX + 4096)
 
 struct outgoing {
-    struct replica *replica;
+    uint32_t shard, generation; /* a backup's image can outlive its replica */
+    uint64_t replica;
     struct store_snapshot *snapshot;
     struct bytes chunk; /* the store's */
     size_t sent;        /* of its length and bytes */
@@ -85,17 +103,31 @@ static bool open_snapshot (void *context, uint32_t shard, uint64_t *index, uint6
                              ? STATUS_INTERNAL
                              : store_snapshot_open (core->store, shard, replica->id, &outgoing->snapshot, index, term);
     if (status != STATUS_OK) {
+        replica->unreadable |= status == STATUS_DATA_LOSS;
         free (outgoing);
         return false;
     }
     failpoint_pass (FAILPOINT_SNAPSHOT_OPEN_AFTER);
+    outgoing->shard = shard;
+    outgoing->replica = replica->id;
+    outgoing->generation = replica->generation;
     *out = outgoing;
     return true;
 }
 
+static void note_failed_read (struct upkeep *upkeep, const struct outgoing *outgoing, enum status status)
+{
+    struct replica *replica = replica_of (upkeep->core, outgoing->shard);
+    if (replica == NULL || replica->id != outgoing->replica || replica->generation != outgoing->generation)
+        return;
+    if (status == STATUS_ABORTED)
+        self_check_fail (upkeep, replica, CHECK_FAILED);
+    replica->unreadable |= status == STATUS_DATA_LOSS;
+}
+
 static bool next_chunk (void *context, void *snapshot, uint8_t *out, size_t size, size_t *len, bool *last)
 {
-    const struct upkeep *upkeep = context;
+    struct upkeep *upkeep = context;
     struct outgoing *outgoing = snapshot;
     *len = 0;
     if (upkeep->mending == MEND_COPIED)
@@ -108,7 +140,7 @@ static bool next_chunk (void *context, void *snapshot, uint8_t *out, size_t size
                 break;
             enum status status = store_snapshot_next (outgoing->snapshot, &outgoing->chunk, &outgoing->last);
             if (status != STATUS_OK) { /* without memory or files it is asked for again */
-                outgoing->replica->unreadable |= status == STATUS_DATA_LOSS;
+                note_failed_read (upkeep, outgoing, status);
                 return false;
             }
             outgoing->open = true;
@@ -323,6 +355,7 @@ static enum status finish_import (
     /* A write-back of the old table that is under way is for a generation that nobody reads any more. */
     flush_forget (upkeep, replica);
     bool installed = status == STATUS_OK && install (core, replica, generation, index, term, members);
+    struct state_sum sum = installed ? store_import_sum (replica->import) : (struct state_sum){0};
     import_end (replica); /* only now: until the install is committed a sweep must leave the generation alone */
     if (!installed)
         return STATUS_INTERNAL;
@@ -330,6 +363,7 @@ static enum status finish_import (
     struct table *table = table_new (core->store, &upkeep->budget, shard, replica->id, generation, false);
     if (table == NULL || failpoint (FAILPOINT_SNAPSHOT_LOAD_BEFORE))
         return STATUS_INTERNAL;
+    table_set_sum (table, sum);
     table_warm_begin (table);
     failpoint_pass (FAILPOINT_SNAPSHOT_LOAD_AFTER);
     table_destroy (&replica->table);
@@ -337,6 +371,8 @@ static enum status finish_import (
     replica->warming = true;
     upkeep->warming = true;
     replica->generation = generation;
+    replica->unchecked = replica->unreadable = false;
+    replica->check_failure = CHECK_PASSED;
     replica->written = replica->compacted = index;
     event_log (EVENT_LOG_INFO, "snapshot installed", event_log_u64 ("shard", shard), event_log_u64 ("index", index));
     return STATUS_OK;

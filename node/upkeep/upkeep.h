@@ -10,6 +10,7 @@
 #include "node/members/membership.h"
 #include "node/upkeep/compare.h"
 #include "node/upkeep/health_watch.h"
+#include "node/upkeep/self_check.h"
 
 enum flusher_job {
     FLUSHER_NOTHING,
@@ -128,6 +129,7 @@ struct upkeep {
     struct log_read log_reads[LOG_READS_MAX];
     struct recounter recounter;
     struct comparer comparer;
+    struct self_check self_check;
 
     struct scrubber scrubber;
     uint32_t scrub_next;                    /* shard; shards + 1: the log */
@@ -183,6 +185,8 @@ void flusher_stop (struct upkeep *upkeep);
 void flush_step (struct upkeep *upkeep);
 /* A snapshot chunk was dropped and will come again. If write-back is waiting for a chunk, it waits for that one. */
 void flush_keep_waiting (struct upkeep *upkeep);
+/* Works towards an empty follower being filled by a snapshot of at least that index, and not from the log. True: it will. */
+bool flush_prepare_snapshot (struct upkeep *upkeep, struct replica *replica, uint64_t index);
 void flush_completed (struct upkeep *upkeep);
 void flush_forget (struct upkeep *upkeep, const struct replica *replica); /* its table goes away */
 void flush_mend (struct upkeep *upkeep);                                  /* asks the thread for store_mend_copy */
@@ -192,8 +196,9 @@ void flush_once_more (struct upkeep *upkeep);                             /* the
 void quarantine_begin (struct upkeep *upkeep, struct replica *replica, const char *why);
 /* Has the leader refill a replica whose rows are wrong although the database is sound. It must not be the only voter. */
 void quarantine_replica (struct upkeep *upkeep, struct replica *replica);
-void quarantine_step (struct upkeep *upkeep); /* once a turn, after the writer */
-void mend_begin (struct upkeep *upkeep);      /* nothing, if it is under way */
+void quarantine_take_out (struct calls *calls, struct replica *replica); /* it is stepped no more */
+void quarantine_step (struct upkeep *upkeep);                            /* once a turn, after the writer */
+void mend_begin (struct upkeep *upkeep);                                 /* nothing, if it is under way */
 void mend_copied (struct upkeep *upkeep, struct store_mend *mend);
 
 /* recover.c */
@@ -229,7 +234,8 @@ bool purge_next_job (struct upkeep *upkeep); /* true: it has given the idle scru
 /* snapshots.c */
 extern const struct shard_snapshot_ops snapshot_ops;
 void replica_bind_state (struct replica *replica);
-WARN_UNUSED bool flusher_disk_try (struct upkeep *upkeep); /* false: the flusher has it just now */
+bool replica_expected_hash (void *replica, uint64_t *hash); /* for shard_config */
+WARN_UNUSED bool flusher_disk_try (struct upkeep *upkeep);  /* false: the flusher has it just now */
 void flusher_disk_release (struct upkeep *upkeep);
 void import_end (struct replica *replica); /* nothing, where none is open */
 

@@ -168,7 +168,7 @@ static const struct workload {
     void (*run) (struct group *group, size_t i);
     uint64_t recorded[COUNTS]; /* for all of its calls */
 } workloads[] = {
-    {"booking", book, {37603576, 9205, 785544, 554523, 4000, 1229824, 76000}},
+    {"booking", book, {36684900, 9205, 785544, 588300, 4000, 1297400, 76000}},
     {"read", read_booking, {9634487, 0, 0, 0, 2000, 41444, 254000}},
     {"search", search, {118159157, 0, 0, 0, 2000, 42000, 2183000}},
 };

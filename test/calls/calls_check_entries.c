@@ -19,7 +19,7 @@ void calls_check_entries (struct calls_shard *shard, struct bytes command)
         if (change->before.data != NULL)
             state_put (&follower, change->key, change->before);
         if (change->after.data != NULL)
-            rows_add_put (&rows, &follower, change->key, change->after);
+            rows_add_put (&rows, change->key, change->after);
         else
             rows_add_remove (&rows, change->key);
     }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# Replicas are compared, and one that differs from the majority is refilled (client/manual/operators/corruption.md).
+# Replicas are compared, and one with wrong rows is refilled (client/manual/operators/corruption.md).
 load helpers
 
 STRAY_KEY=ff7374726179 # of the row that the failpoint state.stray adds
@@ -23,13 +23,13 @@ start() {
   slot=0
 }
 
-has_fired() { [ "$(call node fail "$1" --list | jq '.points[] | select(.name == "state.stray") | .fired')" -gt 0 ]; }
-# Gives the node's replica of shard 1 a row that the others lack.
+has_fired() { [ "$(call node fail "$1" --list | jq --arg name "$2" '.points[] | select(.name == $name) | .fired')" -gt 0 ]; }
+# spoil NODE [FAILPOINT]: gives the node's replica of shard 1 a row that the others lack.
 spoil() {
-  maitre node fail "$1" state.stray error,once >/dev/null
+  maitre node fail "$1" "${2:-state.stray}" error,once >/dev/null
   slot=$((slot + 1))
   RESERVATION=$(ask reservation reserve create "$OFFER:$slot" --mode book)
-  until_true 20 has_fired "$1"
+  until_true 20 has_fired "$1" "${2:-state.stray}"
 }
 problems() { maitre cluster status --json | jq -r '[.problems[] | select(.kind | test("differs|refilled|disagree|corrupt")) | "\(.kind) \(.node // "-")"] | join(", ")'; }
 problems_are() { [ "$(problems)" = "$1" ]; }
@@ -55,7 +55,7 @@ leader() { call cluster where --shard 1 | jq .leader; }
   same 1 "$(total refills_total)"
   grep -q "^$STRAY_KEY " "$CLUSTER/data-$node/damaged-1/shard-1.rows"
   grep -q "$RESERVATION" "$CLUSTER/data-$node/damaged-1/shard-1.rows"
-  grep -q '"event":"this replica differs from the majority.*"shard":1' "$CLUSTER/node-$node.log"
+  grep -q '"event":"this replica is wrong.*"shard":1' "$CLUSTER/node-$node.log"
   until_true 20 problems_are "replica_refilled $node"
   run maitre cluster status
   matches "*replica of shard 1 on node $node*damaged-1*" "$output"
@@ -92,42 +92,56 @@ leader() { call cluster where --shard 1 | jq .leader; }
   until_true 20 problems_are "replica_refilled $node"
 }
 
-@test "a node that is down is not blamed, and without a majority nothing is replaced" {
+@test "a node that is down is not blamed, and only the operator decides between replicas that pass their checks" {
   start
   cluster stop 3
   same '2 0' "$(call cluster reconcile | jq -r '"\(.uncompared) \(.drifts | length)"')"
   cluster start 3
   healthy
-  spoil 1
-  spoil 2
+  node=$(($(leader) % 3 + 1))
+  spoil "$node" state.diverge
   run maitre cluster reconcile
   same 1 "$status" "exit code ($output)"
-  matches '*shard 1: the replicas differ and no majority agrees; none is replaced*' "$output"
+  matches '*shard 1: the replicas differ, and none is replaced: nodes * against *' "$output"
   until_true 20 problems_are "replicas_disagree -"
   run maitre cluster status
   same 1 "$status" "exit code"
-  matches '*replicas of shard 1 differ and no majority agrees*' "$output"
-  same 0 "$(total refills_total)"
+  matches '*replicas of shard 1 differ, and it is not known*' "$output"
   same 0 "$(total quarantines_total)"
+
+  run maitre cluster keep-replica 1 7
+  matches '*node 7 has no replica of shard 1*' "$output"
+  same 2 "$(call cluster keep-replica 1 "$node" | jq '.refilled | length')"
+  same equal "$(call call cluster.Compare '{"shard": 1}' --node "$(leader)" | jq -r .outcome)"
+  same 0 "$(metric "$node" quarantines_total)"
+  same confirmed "$(state_of "$RESERVATION")"
+  healthy
 }
 
-@test "a stalled replica is refilled, but not while a majority is stalled" {
+@test "a shard whose followers are stalled takes no writes, and a comparison refills them" {
   start
   local node=$(($(leader) % 3 + 1))
   local other=$((node % 3 + 1))
-  compare() { call call cluster.Compare '{"shard": 1}' --node $((other % 3 + 1)) | jq -r .outcome; }
+  local leader=$((other % 3 + 1))
+  compare() { call call cluster.Compare '{"shard": 1}' --node "$leader" | jq -r .outcome; }
   is_stalled() { [ "$(metric "$1" stalled_replicas)" -gt 0 ]; }
+  is_unready() { [ "$(http_status "$(metrics_port "$leader")" /readyz)" = 503 ]; }
+  is_blocked() { maitre cluster status --json | jq -e '.problems | any(.kind == "shard_blocked")'; }
   same 2 "$(ask compared cluster reconcile)" # so the followers have applied the offer before they stall
   maitre node fail "$node" service.apply panic >/dev/null
   maitre node fail "$other" service.apply panic >/dev/null
   RESERVATION=$(ask reservation reserve create "$OFFER:1" --mode book)
   until_true 20 is_stalled "$node"
   until_true 20 is_stalled "$other"
-  same no_majority "$(compare)"
-  same 0 "$(total refills_total)"
+  until_true 20 is_unready
+  until_true 20 is_blocked
+  run maitre reserve create "$OFFER:2" --mode book --timeout 3000
+  matches '*most replicas of the shard cannot apply*' "$output"
+  same confirmed "$(state_of "$RESERVATION")"
 
   maitre node fail "$other" service.apply off >/dev/null
   until_true 20 metric_is "$other" stalled_replicas 0
+  maitre reserve create "$OFFER:2" --mode book
   same differs "$(compare)"
   maitre node fail "$node" service.apply off >/dev/null
   until_true 30 is_refilled "$node"

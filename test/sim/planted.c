@@ -126,7 +126,6 @@ static const struct planted_entry entries[PLANTED_COUNT] = {
     ENTRY (ROWS_ANSWERED_EARLY, "E2", SHARD, "a refusal is sent before the rows that it depends on are committed"),
     ENTRY (ROWS_INDEX_STALE, "E3", UNIT ("test_shard_search"), "a follower's search index does not follow the rows"),
     ENTRY (ROWS_WITHOUT_CAUSES, "E4", UNIT ("test_rewind"), "a restore includes an entry without its cause"),
-    ENTRY (ROWS_PATCH_OF_APPLIED, "E5", SHARD, "a patch ignores the entries that are proposed and not applied"),
     ENTRY (ROWS_SKIPPED_BY_REWIND, "E5", UNIT ("test_rewind"),
         "a restore leaves out an entry on which later patches build"),
     ENTRY (V2_ABSENT_FORGOTTEN, "V2", SHARD_WITH ("8000000"),

@@ -48,7 +48,7 @@ static inline void logged_entries_of_command (struct logged_entries *self, const
     maitre_assert (status == STATUS_OK);
     for (size_t i = 0; i < writes.count; i++) {
         if (overlay_row_at (&writes, i, &key, &value))
-            rows_add_put (&rows, state, key, value);
+            rows_add_put (&rows, key, value);
         else
             rows_add_remove (&rows, key);
     }

@@ -2,7 +2,7 @@
 #ifndef MAITRED_TEST_SUPPORT_TABLE_WORLD_H
 #define MAITRED_TEST_SUPPORT_TABLE_WORLD_H
 
-#include "node/store/folder/rows.h"
+#include "node/store/folder/sums.h"
 #include "node/store/table/table.h"
 #include "test/support/store_fixture.h"
 
@@ -27,7 +27,7 @@ struct world {
     struct row rows[KEYS], frozen[KEYS];
     size_t n;
     uint64_t seed, applied, frozen_applied;
-    bool frozen_complete;
+    bool frozen_has_sum;
     struct store_batch *batch;
 };
 
@@ -143,7 +143,8 @@ static inline void check_disk (struct world *world)
 {
     struct store_cursor *cursor;
     struct bytes key, value;
-    uint64_t index, term, rows = 0, found = 0;
+    struct state_sum sum = {0};
+    uint64_t index, term, found = 0;
     assert_int_equal (store_state_applied (world->store, 1, 7, 0, &index, &term, NULL), STATUS_OK);
     assert_int_equal (index, world->frozen_applied);
     assert_int_equal (
@@ -158,8 +159,9 @@ static inline void check_disk (struct world *world)
         found++;
     }
     assert_int_equal (store_cursor_next (cursor, &key, &value, NULL), STATUS_NOT_FOUND);
-    assert_int_equal (rows_at (world->store, 1, 7, 0, index, &rows), world->frozen_complete);
-    assert_int_equal (rows, world->frozen_complete ? found : 0);
+    assert_int_equal (sums_get (world->store, 1, 7, 0, index, &sum), world->frozen_has_sum);
+    assert_int_equal (sum.rows, world->frozen_has_sum ? found : 0);
+    assert_int_equal (sum.hash, world->frozen_has_sum ? store_cursor_sum (cursor).hash : 0);
     store_cursor_close (&cursor);
 }
 
@@ -170,7 +172,7 @@ static inline void write_back (struct world *world)
         assert_int_equal (table_write_back_begin (world->table, ++world->applied, 1), STATUS_OK);
         memcpy (world->frozen, world->rows, sizeof world->rows);
         world->frozen_applied = world->applied;
-        world->frozen_complete = table_counted (world->table);
+        world->frozen_has_sum = table_sum (world->table, &(struct state_sum){0});
     } else if (world->batch == NULL) {
         assert_int_equal (table_write_back_begin (world->table, world->applied, 1), STATUS_FAILED_PRECONDITION);
         table_write_back_step (world->table, 1 + draw (world) % 40, &world->batch);

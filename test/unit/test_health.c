@@ -235,7 +235,7 @@ static void test_health__a_replica_that_differs_is_an_error_until_it_is_refilled
     assert_non_null (strstr (text.message, "damaged-4"));
     facts.nodes[1].condition.has_differing_shard = true;
     assert_string_equal (diagnosis (), "error replica_differs 2");
-    assert_string_equal (text.message, "The replica of shard 0 on node 2 (db2) differs from the majority.");
+    assert_string_equal (text.message, "The replica of shard 0 on node 2 (db2) has wrong rows.");
 }
 
 static void test_health__replicas_without_a_majority_are_one_error_of_no_node (void **state)
@@ -245,7 +245,7 @@ static void test_health__replicas_without_a_majority_are_one_error_of_no_node (v
     for (size_t i = 0; i < 3; i++)
         facts.nodes[i].condition = (struct node_condition){.has_disputed_shard = true, .disputed_shard = 5};
     assert_string_equal (diagnosis (), "error replicas_disagree");
-    assert_string_equal (text.message, "The replicas of shard 5 differ and no majority agrees, so none is replaced.");
+    assert_string_equal (text.message, "The replicas of shard 5 differ, and it is not known which one is right.");
 }
 
 static void test_health__the_worst_cluster_fits_and_no_text_is_cut (void **state)
@@ -270,7 +270,7 @@ static void test_health__the_worst_cluster_fits_and_no_text_is_cut (void **state
     facts.activity =
         (struct activity_reply){.has_worker_absent_ms = true, .has_backup_age_ms = true, .backup_age_ms = UINT64_MAX};
     assert_whole_sentences ();
-    assert_int_equal (report.count, 8 * HEALTH_NODES_MAX - 1 + 7);
+    assert_int_equal (report.count, 8 * HEALTH_NODES_MAX - 1 + 8);
     for (uint32_t i = 0; i < HEALTH_NODES_MAX; i++) {
         facts.nodes[i].presence = (enum health_presence) (i % 5);
         facts.nodes[i].condition = (struct node_condition){.faults = HEALTH_FAULT_DISK_LOW, .lagging_node = 1};

@@ -66,6 +66,9 @@ static void encode (struct logged_entries *logged, size_t part_bytes)
     logged_entries_of_rows (logged, bytes_of (command, len), written_rows (), INDEX, TERM, part_bytes);
 }
 
+/* As release 0.4.0 wrote it: byte 130 of the key's value, which has 200 bytes, becomes 9. */
+static const uint8_t patch[] = {18, 0x18, 'k', 'e', 'y', 7, 0xc8, 1, 0x82, 1, 1, 1, 9};
+
 /* Archives keep these bytes, so they must not change once the version is released. */
 static void test_machine_entry__rows_have_a_fixed_format (void **state)
 {
@@ -74,8 +77,8 @@ static void test_machine_entry__rows_have_a_fixed_format (void **state)
     state_put (&rows, key, bytes_of (value, sizeof value));
     value[130] = 9;
     rows_add_remove (&written, BYTES_LITERAL ("a"));
-    rows_add_put (&written, &rows, BYTES_LITERAL ("b"), BYTES_LITERAL ("xy"));
-    rows_add_put (&written, &rows, key, bytes_of (value, sizeof value));
+    rows_add_put (&written, BYTES_LITERAL ("b"), BYTES_LITERAL ("xy"));
+    buffer_append (&written, bytes_of (patch, sizeof patch));
     static const uint8_t expected[] = {
         4, 'a', 5, 'b', 2, 'x', 'y', 18, 0x18, 'k', 'e', 'y', 7, 0xc8, 1, 0x82, 1, 1, 1, 9};
     assert_int_equal (written.len, sizeof expected);
@@ -84,51 +87,33 @@ static void test_machine_entry__rows_have_a_fixed_format (void **state)
     assert_true (has_value (bytes_of (value, sizeof value)));
 }
 
-static void test_machine_entry__any_change_of_a_value_arrives (void **state)
+static void test_machine_entry__a_row_applies_whatever_was_stored (void **state)
 {
     (void) state;
-    static uint8_t value[4096];
-    size_t len = 0, logged = 0, whole = 0;
-    for (int round = 0; round < 20000; round++) {
-        for (size_t edits = below (4); edits > 0; edits--) {
-            size_t at = below (len + 1), dropped = below (3) == 0 ? below (len - at + 1) % 40 : 0;
-            size_t added = below (2) == 0 || len > 2000 ? dropped / (1 + below (2)) : below (20);
-            memmove (value + at + added, value + at + dropped, len - at - dropped);
-            for (size_t i = 0; i < added; i++)
-                value[at + i] = (uint8_t) below (3);
-            len += added - dropped;
-        }
-        buffer_clear (&written);
-        rows_add_put (&written, &rows, key, bytes_of (value, len));
-        assert_in_range (written.len, 0, len + key.len + 3);
-        assert_int_equal (apply (written_rows ()), STATUS_OK);
-        assert_true (has_value (bytes_of (value, len)));
-        logged += written.len;
-        whole += len;
-    }
-    assert_in_range (logged, 0, whole / 2);
+    uint8_t value[200] = {[130] = 9};
+    rows_add_put (&written, key, bytes_of (value, sizeof value));
+    state_put (&rows, key, BYTES_LITERAL ("wrong"));
+    assert_int_equal (apply (written_rows ()), STATUS_OK);
+    assert_true (has_value (bytes_of (value, sizeof value)));
 }
 
 static void test_machine_entry__a_patch_of_another_value_is_refused (void **state)
 {
     (void) state;
-    uint8_t value[100] = {0};
+    uint8_t value[199] = {0};
     state_put (&rows, key, bytes_of (value, sizeof value));
-    value[5] = 1;
-    rows_add_put (&written, &rows, key, bytes_of (value, sizeof value));
-    state_put (&rows, key, bytes_of (value, sizeof value - 1));
-    assert_int_equal (apply (written_rows ()), STATUS_ABORTED);
+    assert_int_equal (apply (bytes_of (patch, sizeof patch)), STATUS_ABORTED);
     state_remove (&rows, key);
-    assert_int_equal (apply (written_rows ()), STATUS_ABORTED);
+    assert_int_equal (apply (bytes_of (patch, sizeof patch)), STATUS_ABORTED);
 }
 
 static void test_machine_entry__corrupt_rows_are_refused_or_stay_in_bounds (void **state)
 {
     (void) state;
-    uint8_t old[150] = {0}, value[160] = {[20] = 1, [90] = 2};
+    uint8_t old[200] = {0};
     unsigned refused = 0;
     state_put (&rows, key, bytes_of (old, sizeof old));
-    rows_add_put (&written, &rows, key, bytes_of (value, sizeof value));
+    buffer_append (&written, bytes_of (patch, sizeof patch));
     for (size_t len = 1; len < written.len; len++)
         assert_int_equal (apply (bytes_of (written.data, len)), STATUS_DATA_LOSS);
     for (size_t at = 0; at < written.len; at++) {
@@ -145,7 +130,7 @@ static void test_machine_entry__applies_only_at_its_own_index_and_term (void **s
 {
     (void) state;
     struct logged_entries logged;
-    rows_add_put (&written, &rows, key, BYTES_LITERAL ("new"));
+    rows_add_put (&written, key, BYTES_LITERAL ("new"));
     encode (&logged, ENTRY_ROWS_BYTES_MAX);
     logged.index = INDEX + 1;
     assert_int_equal (logged_entries_apply (&logged, 0, &rows), STATUS_DATA_LOSS);
@@ -163,7 +148,7 @@ static void test_machine_entry__a_corrupt_block_is_refused (void **state)
 {
     (void) state;
     struct logged_entries logged;
-    rows_add_put (&written, &rows, key, BYTES_LITERAL ("new"));
+    rows_add_put (&written, key, BYTES_LITERAL ("new"));
     encode (&logged, ENTRY_ROWS_BYTES_MAX);
     logged.memory.data[logged.memory.len - 1]++; /* rows_bytes */
     assert_int_equal (logged_entries_apply (&logged, 0, &rows), STATUS_DATA_LOSS);
@@ -181,9 +166,9 @@ static void test_machine_entry__parts_take_effect_with_the_last_one (void **stat
     struct bytes found;
     struct key part = key_table (TABLE_ENTRY_PART);
     key_u32 (&part, 0);
-    rows_add_put (&written, &rows, key, BYTES_LITERAL ("first"));
-    rows_add_put (&written, &rows, BYTES_LITERAL ("y"), bytes_of (value, sizeof value));
-    rows_add_put (&written, &rows, BYTES_LITERAL ("z"), bytes_of (value, sizeof value));
+    rows_add_put (&written, key, BYTES_LITERAL ("first"));
+    rows_add_put (&written, BYTES_LITERAL ("y"), bytes_of (value, sizeof value));
+    rows_add_put (&written, BYTES_LITERAL ("z"), bytes_of (value, sizeof value));
     encode (&logged, ENTRY_ROWS_BYTES_MAX);
     assert_int_equal (logged.count, 3);
     assert_int_equal (logged_entries_apply (&logged, 2, &rows), STATUS_DATA_LOSS);
@@ -227,7 +212,7 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown (test_machine_entry__rows_have_a_fixed_format, set_up, tear_down),
-        cmocka_unit_test_setup_teardown (test_machine_entry__any_change_of_a_value_arrives, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (test_machine_entry__a_row_applies_whatever_was_stored, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_machine_entry__a_patch_of_another_value_is_refused, set_up, tear_down),
         cmocka_unit_test_setup_teardown (
             test_machine_entry__corrupt_rows_are_refused_or_stay_in_bounds, set_up, tear_down),

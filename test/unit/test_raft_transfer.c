@@ -194,6 +194,11 @@ static void test_raft_transfer__offers_to_the_life_that_it_heard (void **state)
     rig_receive (&rig, reply);
     rig_turn (&rig);
     rig_reset (&rig);
+    assert_int_equal (
+        transfer (&rig, 3), STATUS_FAILED_PRECONDITION); /* the new life may still be checking its state */
+    reply = rig_message (&rig, RAFT_HEARTBEAT_REPLY, 3, 1);
+    reply.life = 4;
+    rig_receive (&rig, reply);
     rig_ack (&rig, 3, 1); /* a straggler of the life before changes nothing */
     assert_int_equal (transfer (&rig, 3), STATUS_OK);
     rig_turn (&rig);

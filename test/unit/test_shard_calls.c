@@ -277,6 +277,38 @@ static void test_shard_calls__waiting_calls_are_bounded_in_bytes (void **state)
     shard_world_settle (w);
 }
 
+static void test_shard_calls__a_full_queue_of_bookings_over_two_shards_is_released (void **state)
+{
+    (void) state;
+    static uint8_t note[4096];
+    memset (note, 'n', sizeof note);
+    shard_world_close (w);
+    shard_world_init (w, &(struct shard_world_options){.founding_rules = RULES_NEWEST});
+    offer = shard_world_offer (w, 100);
+    restart_without_a_clock ();
+    uint32_t leader = shard_world_elect (w), hash = placement_hash_group (world_group (WORLD_SHARD % WORLD_SHARDS + 1));
+    struct reserve_item items[] = {
+        {.offer = offer, .first = 1}, {.offer = id_make (w->ids.now_ms, hash, 1), .first = 1}};
+    struct principal guest = world_principal (100, ROLE_CUSTOMER);
+    uint64_t token;
+    do {
+        struct reserve_create_request request = {.reservation = world_id (&w->ids),
+            .mode = RESERVE_MODE_BOOK,
+            .items = items,
+            .items_count = 2,
+            .has_note = true,
+            .note = bytes_of (note, sizeof note)};
+        token = shard_world_call (w, leader, METHOD_NUMBER_RESERVE_CREATE, &guest, NULL, &request);
+    } while (w->calls_count < SHARD_WAITING_BYTES_MAX / sizeof note);
+    shard_world_run (w, 2);
+    assert_string_equal (shard_world_find (w, token)->reason, "SHARD_BUSY");
+    uint32_t waiting = shard_world_status (w, leader).calls;
+    w->wall_ms = WORLD_START_MS;
+    shard_world_run (w, 10);
+    assert_true (waiting > 1000);
+    assert_int_equal (shard_world_status (w, leader).calls, waiting); /* each now waits for the other shard */
+}
+
 /* ---- prepare jobs */
 
 static struct principal nobody (void)
@@ -409,6 +441,8 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_shard_calls__too_many_in_flight_are_refused_at_once, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_shard_calls__a_full_log_refuses_until_it_is_cut, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_shard_calls__deadlines_of_waiting_calls_are_kept, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (
+            test_shard_calls__a_full_queue_of_bookings_over_two_shards_is_released, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_shard_calls__passwords_take_the_way_over_a_job, set_up, tear_down),
         cmocka_unit_test_setup_teardown (
             test_shard_calls__a_job_that_comes_back_to_a_follower_is_refused, set_up, tear_down),

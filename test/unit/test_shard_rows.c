@@ -1,6 +1,7 @@
 /* From cluster version 4 on, the leader runs a command once and the log holds its rows.
  *
- * The linker replaces three functions of the services here, so that each node can have rules of its own. */
+ * The linker replaces three functions of the services here, so that each node can have rules of its own, and one of the
+ * machine, so that a leader can write patches as release 0.4.0 did. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -20,11 +21,36 @@ static uint32_t leader;
 static uint32_t running;   /* the node that runs a command; 0: none */
 static unsigned commands;  /* calls that were run by node/services */
 static size_t extra_bytes; /* that each call writes besides */
+static bool patches_counters;
 
 /* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker chooses these names */
 __typeof__ (services_apply) __real_services_apply, __wrap_services_apply;
 __typeof__ (price_list_at) __real_price_list_at, __wrap_price_list_at;
 __typeof__ (service_refuse) __real_service_refuse, __wrap_service_refuse;
+__typeof__ (rows_add_put) __real_rows_add_put, __wrap_rows_add_put;
+
+static void add_number (struct buffer *out, size_t number)
+{
+    const uint8_t digits[] = {(uint8_t) (number | 0x80), (uint8_t) (number >> 7)};
+    buffer_append (out, bytes_of (digits, sizeof digits));
+}
+
+/* One edit replaces all of the value. */
+void __wrap_rows_add_put (struct buffer *rows, struct bytes key, struct bytes value)
+{
+    struct bytes old;
+    if (!patches_counters || key.data[0] != TABLE_COUNTER ||
+        !state_get (&w->nodes[leader].shard->pending.state, key, &old)) {
+        __real_rows_add_put (rows, key, value);
+        return;
+    }
+    add_number (rows, 4 * key.len + 2);
+    buffer_append (rows, key);
+    const size_t numbers[] = {8 + value.len, old.len, 0, old.len, value.len};
+    for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++)
+        add_number (rows, numbers[i]);
+    buffer_append (rows, value);
+}
 
 enum status __wrap_services_apply (const struct services_config *config, struct state *state, struct bytes payload,
     uint64_t index, struct arena *arena, struct services_reply *reply)
@@ -234,12 +260,28 @@ static void test_shard_rows__a_patch_that_does_not_fit_stalls_only_that_replica 
     shard_world_settle (w);
     state_map_remove (&w->nodes[follower].map, key_of (&key));
     w->on_probe = allow_failures;
+    patches_counters = true;
     assert_int_equal (shard_world_wait (w, book (leader, 30))->status, STATUS_OK);
+    patches_counters = false;
     shard_world_run (w, 500);
+    assert_int_equal (shard_world_status (w, follower % 3 + 1).stalled_index, 0);
+    assert_true (shard_world_status (w, follower).stalled_by_patch);
     assert_false (w->nodes[follower].fatal);
     assert_int_not_equal (shard_world_status (w, follower).stalled_index, 0);
     assert_string_equal (
         shard_world_status (w, follower).stalled_cause.check, "a stored row differs from the leader's");
+
+    /* Its rows may be the right ones, so no snapshot replaces them until the operator has decided. */
+    shard_world_isolate (w, follower, true);
+    assert_int_equal (shard_world_wait (w, book (leader, 30))->status, STATUS_OK);
+    shard_world_write_back (w, leader, 0);
+    shard_world_isolate (w, follower, false);
+    shard_world_run (w, 3000);
+    assert_true (w->chunks_sent > 0);
+    assert_int_equal (w->nodes[follower].installs, 0);
+    shard_world_event (w, follower, (struct shard_event){.type = SHARD_EVENT_TRUST, .trust = SHARD_CORRUPT});
+    shard_world_settle (w);
+    assert_int_equal (w->nodes[follower].installs, 1);
 }
 
 static void test_shard_rows__too_many_rows_are_refused_before_the_log (void **state)

@@ -4,6 +4,7 @@
 
 #include "client/cli/base/cli.h"
 
+int cli_cluster_keep_replica (struct cli *cli);
 int cli_cluster_reconcile (struct cli *cli);
 int cli_cluster_replication (struct cli *cli);
 int cli_cluster_rotate (struct cli *cli);

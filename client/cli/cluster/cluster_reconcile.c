@@ -2,6 +2,7 @@
 #include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "client/cli/cluster/cluster.h"
 #include "client/cli/connection/connection.h"
@@ -36,9 +37,9 @@ static int help (bool asked)
            "and sold units, limits and indexes from the reservations and orders, and\n"
            "checks that each person's own shard records which shards hold their data. It\n"
            "also reports ids that name several objects, which earlier releases allowed.\n"
-           "It compares the replicas of each shard, and has one that differs from the\n"
-           "majority refilled. A node needs extra memory equal to the size of its largest\n"
-           "shard. Requires the admin role.\n\n"
+           "It compares the replicas of each shard, and has one refilled that fails a\n"
+           "check of its own rows. A node needs extra memory equal to the size of its\n"
+           "largest shard. Requires the admin role.\n\n"
            "Exit codes: 0 everything matches; 1 there are differences (they are listed);\n"
            "6 a shard was unreachable\n\n"
            "Example: maitre cluster reconcile\n",
@@ -88,6 +89,25 @@ static bool is_transient (enum maitre_status status)
 
 /* ---- comparing the replicas */
 
+/* Names the nodes that agree, as in "nodes 1, 3 against 2". Before cluster version 5 the hashes are not known. */
+static void note_dispute (struct reconcile *all, uint32_t shard, const struct compare_reply *reply)
+{
+    char text[400] = "the replicas differ, and none is replaced";
+    size_t len = strlen (text), groups = 0;
+    for (size_t first = 0; first < reply->voters_count; first++) {
+        const struct compared_voter *voters = reply->voters;
+        bool listed = !voters[first].has_hash;
+        for (size_t i = 0; i < first; i++)
+            listed = listed || (voters[i].has_hash && voters[i].hash == voters[first].hash);
+        for (size_t i = first; i < reply->voters_count && !listed; i++) {
+            const char *before = i > first ? ", " : groups++ > 0 ? " against " : ": nodes ";
+            if (voters[i].has_hash && voters[i].hash == voters[first].hash)
+                len += (size_t) snprintf (text + len, sizeof text - len, "%s%u", before, (unsigned) voters[i].node);
+        }
+    }
+    note (all, shard, text);
+}
+
 static void note_comparison (struct reconcile *all, uint32_t shard, const struct compare_reply *reply)
 {
     char text[160];
@@ -95,7 +115,7 @@ static void note_comparison (struct reconcile *all, uint32_t shard, const struct
     if (reply->outcome == COMPARE_OUTCOME_ALONE)
         return;
     if (reply->outcome == COMPARE_OUTCOME_NO_MAJORITY)
-        note (all, shard, "the replicas differ and no majority agrees; none is replaced");
+        note_dispute (all, shard, reply);
     for (const struct compared_voter *voter = reply->voters; voter < reply->voters + reply->voters_count; voter++) {
         complete = complete && voter->hashed;
         if (!voter->differs)

@@ -525,6 +525,8 @@ const struct verb verbs[] = {
         "pause replica moves between nodes, or --resume them (admins)", "maitre cluster pause-moves"},
     {"cluster", "reconcile", 0, "", NULL, "recompute and check stock, limits and indexes online (admins)",
         "maitre cluster reconcile", cli_cluster_reconcile},
+    {"cluster", "keep-replica", 0, "", NULL, "choose the right one of replicas that differ (admins)",
+        "maitre cluster keep-replica 7 2", cli_cluster_keep_replica},
 
     {"node", "fail", METHOD_NUMBER_CLUSTER_INJECT_FAULT, "node point action", NULL,
         "set or --list the failpoints of a node that was started with faults = 1 (admins)",

@@ -20,6 +20,7 @@
 
 #include <stdbool.h>
 
+#include "node/services/state_sum.h"
 #include "node/store/folder/store.h"
 
 /* One thing that a turn does to one replica. */
@@ -52,10 +53,13 @@ struct registry_run {
     uint32_t group;
 };
 
-/* Of the state as it was written back last (rows.h). index 0: not known. */
-struct registry_rows {
+#define REGISTRY_SUMS 2
+
+/* Of one state that is, or is about to be, on the disk (sums.h). */
+struct registry_sum {
     uint32_t generation;
-    uint64_t index, count;
+    uint64_t index; /* 0: the slot is unused */
+    struct state_sum sum;
 };
 
 struct registry_record {
@@ -70,8 +74,8 @@ struct registry_record {
     bool broken;
     uint64_t broken_index, broken_last; /* it goes on at this entry, behind the last one of before */
     uint32_t generation;
-    struct registry_rows rows;
-    uint8_t *ends; /* ends.c; NULL: not known */
+    struct registry_sum sums[REGISTRY_SUMS]; /* the newest first */
+    uint8_t *ends;                           /* ends.c; NULL: not known */
     uint8_t *config;
     size_t config_len;
     struct registry_run *runs; /* runs[run_first, run_end) */

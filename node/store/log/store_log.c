@@ -7,7 +7,7 @@
 
 #include "node/failpoint/failpoint.h"
 #include "node/store/folder/ends.h"
-#include "node/store/folder/rows.h"
+#include "node/store/folder/sums.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/planted.h"
 
@@ -531,7 +531,7 @@ static enum status recover (struct reader *reader)
         status = check_end (reader);
     if (status == STATUS_OK) {
         registry_check (&store->registry);
-        rows_load (store);
+        sums_load (store);
         ends_load (store);
         status = hand_out (reader);
     }

@@ -30,4 +30,8 @@ WARN_UNUSED enum status store_state_read (
 WARN_UNUSED enum status store_state_parse_applied (
     const struct state_key *key, struct bytes value, uint64_t *index, uint64_t *term);
 
+/* Notes the sum of a state that is about to be written. sums_save must follow before it is. */
+void store_state_announce (
+    struct store *store, uint32_t shard, uint64_t replica, uint32_t generation, uint64_t index, struct state_sum sum);
+
 #endif

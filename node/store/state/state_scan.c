@@ -1,6 +1,6 @@
 #include "node/store/state/state_scan.h"
 
-#include "node/store/folder/rows.h"
+#include "node/store/folder/sums.h"
 
 static rocksdb_readoptions_t *read_options (const rocksdb_snapshot_t *snapshot)
 {
@@ -53,15 +53,20 @@ static enum status look_up (struct state_scan *scan, struct store_error *error)
     return failed != NULL ? database_fail (error, "state", failed) : there ? STATUS_OK : STATUS_NOT_FOUND;
 }
 
-static void count (struct state_scan *scan, struct bytes key, struct bytes value)
+static void add_to_sum (struct state_scan *scan, struct bytes key, struct bytes value)
 {
     const struct state_key *from = &scan->from;
     uint64_t index, term;
-    if (!bytes_equal (key, state_key_bytes (from)) || key.data[STATE_KEY_PREFIX_BYTES] != STATE_KEY_KIND_APPLIED)
-        scan->found++;
-    else if (!scan->reverse && store_state_parse_applied (from, value, &index, &term) == STATUS_OK)
-        scan->counted = rows_at (scan->store, bytes_get_u32 (from->data), bytes_get_u64 (from->data + 4),
-            bytes_get_u32 (from->data + 12), index, &scan->written);
+    if (scan->whole && key.len >= STATE_KEY_HEAD_BYTES) {
+        key = bytes_of (key.data + STATE_KEY_HEAD_BYTES, key.len - STATE_KEY_HEAD_BYTES);
+        state_sum_add (&scan->found, state_row_hash (key, value));
+    } else if (!scan->reverse && bytes_equal (key, state_key_bytes (from)) &&
+               key.data[STATE_KEY_PREFIX_BYTES] == STATE_KEY_KIND_APPLIED) {
+        scan->whole = true;
+        scan->checked = store_state_parse_applied (from, value, &index, &term) == STATUS_OK &&
+                        sums_get (scan->store, bytes_get_u32 (from->data), bytes_get_u64 (from->data + 4),
+                            bytes_get_u32 (from->data + 12), index, &scan->written);
+    }
 }
 
 enum status state_scan_next (struct state_scan *scan, struct bytes *key, struct bytes *value, struct store_error *error)
@@ -79,7 +84,7 @@ enum status state_scan_next (struct state_scan *scan, struct bytes *key, struct 
         rocksdb_iter_get_error (scan->iterator, &failed);
         if (failed != NULL)
             return database_fail (error, "state", failed);
-        status = scan->counted ? rows_compare (scan->written, scan->found, error) : STATUS_OK;
+        status = scan->checked ? sums_compare (scan->written, scan->found, error) : STATUS_OK;
         return status == STATUS_OK ? STATUS_NOT_FOUND : status;
     }
     size_t len;
@@ -88,7 +93,7 @@ enum status state_scan_next (struct state_scan *scan, struct bytes *key, struct 
     data = rocksdb_iter_value (scan->iterator, &len);
     *value = bytes_of (data, len);
     if (status == STATUS_OK)
-        count (scan, *key, *value);
+        add_to_sum (scan, *key, *value);
     return status;
 }
 

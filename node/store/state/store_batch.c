@@ -31,9 +31,9 @@ struct store_batch {
     struct batch_block *blocks;
     struct batch_row *rows;
     size_t count, room, bytes;
-    uint64_t total;
+    struct state_sum sum;
     struct bytes ends; /* in a block */
-    bool totalled, sorted;
+    bool has_sum, sorted;
 };
 
 struct store_batch *store_batch_new (
@@ -172,16 +172,16 @@ static int row_order (const void *a, const void *b)
     return bytes_compare (row_key (x), row_key (y));
 }
 
-void store_batch_set_total (struct store_batch *batch, uint64_t rows)
+void store_batch_set_sum (struct store_batch *batch, struct state_sum sum)
 {
-    batch->total = rows;
-    batch->totalled = true;
+    batch->sum = sum;
+    batch->has_sum = true;
 }
 
-bool store_batch_total (const struct store_batch *batch, uint64_t *rows)
+bool store_batch_sum (const struct store_batch *batch, struct state_sum *sum)
 {
-    *rows = batch->total;
-    return batch->totalled;
+    *sum = batch->sum;
+    return batch->has_sum;
 }
 
 void store_batch_set_ends (struct store_batch *batch, struct bytes ends)

@@ -14,6 +14,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "node/services/state_sum.h"
 #include "schemas/runtime/bytes.h"
 #include "schemas/runtime/status.h"
 
@@ -36,9 +37,9 @@ uint32_t store_batch_generation (const struct store_batch *batch);
 uint64_t store_batch_applied_index (const struct store_batch *batch);
 uint64_t store_batch_applied_term (const struct store_batch *batch);
 
-/* How many rows the replica has as of this cut. The latter: false where nobody said. */
-void store_batch_set_total (struct store_batch *batch, uint64_t rows);
-bool store_batch_total (const struct store_batch *batch, uint64_t *rows);
+/* The sum of the replica's whole state as of this cut. The latter is false if none was set. */
+void store_batch_set_sum (struct store_batch *batch, struct state_sum sum);
+bool store_batch_sum (const struct store_batch *batch, struct state_sum *sum);
 
 /* Where its tables end as of this cut (ends.h), copied. The latter: data is NULL where nobody said, or there was no memory. */
 void store_batch_set_ends (struct store_batch *batch, struct bytes ends);

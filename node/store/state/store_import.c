@@ -1,6 +1,7 @@
 /* Import: a leader's chunks become one sorted file, which comes in whole under a generation that nobody reads yet. */
 #include <stdlib.h>
 
+#include "node/store/folder/sums.h"
 #include "node/store/state/sst.h"
 #include "node/store/state/store_chunk.h"
 #include "node/store/state/state_internal.h"
@@ -11,6 +12,7 @@ struct store_import {
     uint32_t shard, generation, next;
     uint64_t replica, index, term;
     struct sst sst;
+    struct state_sum sum;
     uint8_t last_key[STATE_KEY_BYTES_MAX];
     size_t last_key_len;
     bool any, complete, finished;
@@ -80,6 +82,7 @@ enum status store_import_chunk (struct store_import *import, struct bytes in)
     for (uint32_t i = 0; i < chunk.count; i++) {
         bool fits = store_chunk_row (&rows, &key, &value) && state_key_set (&full, key);
         maitre_assert (fits); /* rows_in_order saw it */
+        state_sum_add (&import->sum, state_row_hash (key, value));
         status = sst_put (&import->sst, &full, value, NULL);
         if (status != STATUS_OK)
             return status == STATUS_RESOURCE_EXHAUSTED ? status : STATUS_INTERNAL;
@@ -110,10 +113,18 @@ enum status store_import_finish (struct store_import *import, uint32_t *generati
     maitre_assert (!import->finished);
     if (!import->complete)
         return store_fail (error, STATUS_FAILED_PRECONDITION, "chunk %u has not come yet", import->next);
+    store_state_announce (
+        import->store, import->shard, import->replica, import->generation, import->index, import->sum);
+    sums_save (import->store);
     enum status status = sst_ingest (&import->sst, error);
     import->finished = true;
     *generation = import->generation;
     return status;
+}
+
+struct state_sum store_import_sum (const struct store_import *import)
+{
+    return import->sum;
 }
 
 void store_import_close (struct store_import **import_at)

@@ -9,7 +9,7 @@
 
 #include "node/failpoint/failpoint.h"
 #include "node/store/folder/ends.h"
-#include "node/store/folder/rows.h"
+#include "node/store/folder/sums.h"
 #include "node/store/state/sst.h"
 #include "node/store/state/state_pace.h"
 #include "node/store/state/state_scan.h"
@@ -25,6 +25,15 @@ static int batch_order (const void *a, const void *b)
     if (store_batch_replica (x) != store_batch_replica (y))
         return store_batch_replica (x) < store_batch_replica (y) ? -1 : 1;
     return 0;
+}
+
+static uint32_t live_generation (struct store *store, uint32_t shard, uint64_t replica)
+{
+    pthread_mutex_lock (&store->lock);
+    const struct registry_record *record = registry_find (&store->registry, shard, replica);
+    uint32_t generation = record == NULL ? 0 : record->generation;
+    pthread_mutex_unlock (&store->lock);
+    return generation;
 }
 
 static enum status write_batch (struct sst *sst, struct store_batch *batch, struct store_error *error)
@@ -47,15 +56,29 @@ static enum status write_batch (struct sst *sst, struct store_batch *batch, stru
     return status;
 }
 
-static void note_rows (struct store *store, struct store_batch *const *batches, size_t n)
+void store_state_announce (
+    struct store *store, uint32_t shard, uint64_t replica, uint32_t generation, uint64_t index, struct state_sum sum)
+{
+    uint64_t live_index, term;
+    if (store_state_applied (
+            store, shard, replica, live_generation (store, shard, replica), &live_index, &term, NULL) != STATUS_OK)
+        live_index = 0; /* a state that cannot be read needs no sum */
+    sums_set (store, shard, replica, live_index,
+        &(struct registry_sum){.generation = generation, .index = index, .sum = sum});
+}
+
+static void save_sums (struct store *store, struct store_batch *const *batches, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
-        struct registry_rows rows = {.generation = store_batch_generation (batches[i])};
-        if (store_batch_total (batches[i], &rows.count))
-            rows.index = store_batch_applied_index (batches[i]);
-        rows_set (store, store_batch_shard (batches[i]), store_batch_replica (batches[i]), &rows);
+        const struct store_batch *batch = batches[i];
+        uint32_t shard = store_batch_shard (batch), generation = store_batch_generation (batch);
+        uint64_t replica = store_batch_replica (batch);
+        struct state_sum sum;
+        /* A snapshot may have replaced the batch's generation meanwhile. */
+        if (store_batch_sum (batch, &sum) && generation >= live_generation (store, shard, replica))
+            store_state_announce (store, shard, replica, generation, store_batch_applied_index (batch), sum);
     }
-    rows_save (store);
+    sums_save (store);
 }
 
 static void note_ends (struct store *store, struct store_batch *const *batches, size_t n)
@@ -100,12 +123,12 @@ enum status store_state_write_paced (struct store *store, struct store_batch *co
         if (status == STATUS_OK)
             status = write_batch (&sst, ordered[i], error);
     }
-    if (status == STATUS_OK)
-        status = sst_ingest (&sst, error);
     if (status == STATUS_OK) {
-        note_rows (store, ordered, n);
-        note_ends (store, ordered, n);
+        save_sums (store, ordered, n);
+        status = sst_ingest (&sst, error);
     }
+    if (status == STATUS_OK)
+        note_ends (store, ordered, n);
     sst_close (&sst);
     free (ordered);
     return status;
@@ -278,10 +301,7 @@ static enum status find_empty (struct store *store, uint32_t shard, uint64_t rep
 enum status store_state_fresh (
     struct store *store, uint32_t shard, uint64_t replica, uint32_t *generation, struct store_error *error)
 {
-    pthread_mutex_lock (&store->lock);
-    struct registry_record *record = registry_find (&store->registry, shard, replica);
-    uint32_t live = record == NULL ? 0 : record->generation;
-    pthread_mutex_unlock (&store->lock);
+    uint32_t live = live_generation (store, shard, replica);
     uint32_t deleted = state_deleted_last (store, shard, replica);
     *generation = (deleted > live ? deleted : live) + 1;
     enum status status;

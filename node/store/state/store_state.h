@@ -57,6 +57,18 @@ WARN_UNUSED enum status store_cursor_next (
     struct store_cursor *cursor, struct bytes *key, struct bytes *value, struct store_error *error);
 void store_cursor_close (struct store_cursor **cursor);
 
+/* A cursor over all rows that leaves the block cache as it is. It ends with ABORTED instead of NOT_FOUND if the rows are
+ * readable, but not those that were written. */
+WARN_UNUSED enum status store_cursor_open_checking (
+    struct store *store, uint32_t shard, uint64_t replica, uint32_t generation, struct store_cursor **cursor);
+
+/* Reads past about bytes_max, and sets *bytes to what it has read. The statuses are those of store_cursor_next. */
+WARN_UNUSED enum status store_cursor_skip (
+    struct store_cursor *cursor, size_t bytes_max, uint64_t *bytes, struct store_error *error);
+
+/* The sum of the rows that a cursor over all rows has read. */
+struct state_sum store_cursor_sum (const struct store_cursor *cursor);
+
 /* Deletes the state of removed replicas and of generations that are not live, at most `max` of them; *left tells whether
  * there may be more. Does nothing while an import is open. Flush thread. DATA_LOSS, INTERNAL. */
 WARN_UNUSED enum status store_state_sweep (struct store *store, size_t max, bool *left, struct store_error *error);
@@ -72,20 +84,6 @@ WARN_UNUSED enum status store_state_fresh (
  * says why. */
 WARN_UNUSED enum status store_state_verify (
     struct store *store, uint32_t shard, uint64_t replica, uint32_t generation, struct store_error *error);
-
-/* Where the reading of a generation goes on; all zero: at its beginning. */
-struct store_scrub_place {
-    bool begun;
-    uint64_t index, rows; /* applied at the beginning; found so far */
-    size_t key_len;
-    uint8_t key[STATE_KEY_BYTES_MAX];
-};
-
-/* Reads about bytes_max of a generation from *place on, past the caches as far as RocksDB lets it, and moves *place;
- * *over with the end. *bytes gets what was read. Any thread, one at a time. DATA_LOSS, INTERNAL (the disk): error tells;
- * of a generation that is not live any more neither means anything. */
-WARN_UNUSED enum status store_state_scrub (struct store *store, uint32_t shard, uint64_t replica, uint32_t generation,
-    struct store_scrub_place *place, size_t bytes_max, uint64_t *bytes, bool *over, struct store_error *error);
 
 /* Drops RocksDB's and the system's cached copies of the state files, so that the next read meets the disk. Any thread. */
 void store_state_cool (struct store *store);
@@ -121,7 +119,8 @@ WARN_UNUSED enum status store_snapshot_open (struct store *store, uint32_t shard
     struct store_snapshot **snapshot, uint64_t *index, uint64_t *term);
 
 /* The next chunk (borrowed until the next call; at most STORE_CHUNK_BYTES_MAX unless one value is larger), numbered
- * from 0; *last with the final one. Not to be called after it. DATA_LOSS, INTERNAL. */
+ * from 0; *last with the final one. Not to be called after it. DATA_LOSS, INTERNAL. ABORTED comes instead of the final
+ * chunk if the rows are not those that were written. */
 WARN_UNUSED enum status store_snapshot_next (struct store_snapshot *snapshot, struct bytes *chunk, bool *last);
 void store_snapshot_close (struct store_snapshot **snapshot);
 
@@ -147,6 +146,9 @@ uint32_t store_import_chunk_next (const struct store_import *import);
  * DATA_LOSS, INTERNAL: the database or its disk failed. */
 WARN_UNUSED enum status store_import_finish (
     struct store_import *import, uint32_t *generation, struct store_error *error);
+
+/* The sum of the rows that it has taken. */
+struct state_sum store_import_sum (const struct store_import *import);
 
 /* Closes; without a finish before it, everything imported is dropped. After a finish: once the install is committed, for
  * a sweep would take the new generation for garbage. */

@@ -55,7 +55,6 @@ bool table_entry_clean (const struct table *table, const struct tree_entry *entr
 
 void table_forget (struct table *table, struct tree_entry *entry)
 {
-    table->rows -= table_entry_there (entry);
     bool gone = tree_remove (table->tree, tree_key (entry));
     maitre_assert (gone);
     table->changes++;
@@ -117,8 +116,7 @@ struct tree_entry *table_remember (struct table *table, struct bytes key, struct
     table->bulk_in_tree = table->bulk_in_tree || table_is_bulk (key);
     entry->mark[0] = TABLE_CLEAN;
     entry->mark[1] = there ? TABLE_WARM : TABLE_WARM | TABLE_TOMBSTONE;
-    table->rows += there;
-    table->shed_rows -= table->only_shed && there;
+    (void) table_entry_seal (entry);
     table->changes++;
     table_count_bytes (table);
     return entry;
@@ -163,7 +161,10 @@ static bool get_bulk (struct table *table, struct bytes key, struct bytes *value
 static bool get (void *context, struct bytes key, struct bytes *value)
 {
     struct table *table = context;
-    struct tree_entry *entry = tree_find (table->tree, key);
+    struct tree_cursor place;
+    struct tree_entry *entry = tree_find_place (table->tree, key, &place);
+    if (entry != NULL ? !table_entry_check (table, entry, NULL) : !table_place_check (table, place, key))
+        return false;
     if (entry == NULL && !table->failed && table_may_lack (table, key)) {
         if (table_is_bulk (key))
             return get_bulk (table, key, value);
@@ -178,11 +179,22 @@ static bool get (void *context, struct bytes key, struct bytes *value)
     return true;
 }
 
-/* To keep count of its rows, a table has to know whether the key that it changes is one that it has shed. */
+/* The sum needs the row that a change replaces, also if only the store has it. */
 static void recall (struct table *table, struct bytes key)
 {
-    if (table->only_shed && !table->failed && table_may_lack (table, key) && tree_find (table->tree, key) == NULL)
+    if (table->has_sum && !table->failed && table_may_lack (table, key) && tree_find (table->tree, key) == NULL)
         (void) table_ask (table, key);
+}
+
+/* Takes an entry that is about to change out of the sum. False if it is corrupt. */
+static bool subtract (struct table *table, const struct tree_entry *entry)
+{
+    uint64_t hash;
+    if (!table_entry_check (table, entry, &hash))
+        return false;
+    if (table_entry_there (entry))
+        state_sum_subtract (&table->sum, hash);
+    return true;
 }
 
 static void put (void *context, struct bytes key, struct bytes value)
@@ -197,13 +209,15 @@ static void put (void *context, struct bytes key, struct bytes value)
         table->failed = true;
         return;
     }
+    if (!made && !subtract (table, entry))
+        return;
     table->changes += made;
     table->bulk_in_tree = table->bulk_in_tree || table_is_bulk (key);
-    table->rows += made || !table_entry_there (entry);
     table_touch (table, entry); /* saves the old version, if a write-back wants it, before it goes */
     if (!tree_set_value (table->tree, entry, value))
         table->failed = true;
     entry->mark[1] = (entry->mark[1] & TABLE_BURIED) | TABLE_WARM;
+    state_sum_add (&table->sum, table_entry_seal (entry));
     table->dirty_bytes += key.len + value.len;
     table_count_bytes (table);
 }
@@ -214,7 +228,7 @@ static void discard (void *context, struct bytes key)
     maitre_assert (key.len <= STATE_KEY_BYTES_MAX);
     recall (table, key);
     struct tree_entry *entry = tree_find (table->tree, key);
-    if (entry == NULL && !table_may_lack (table, key))
+    if (entry == NULL ? table->has_sum || !table_may_lack (table, key) : !subtract (table, entry))
         return;
     if (entry == NULL)
         entry = table_remember (table, key, (struct bytes){0}, false); /* the store may have it */
@@ -230,8 +244,8 @@ static void discard (void *context, struct bytes key)
     table_touch (table, entry);
     bool kept = tree_set_value (table->tree, entry, (struct bytes){0});
     maitre_assert (kept);
-    table->rows -= table_entry_there (entry);
     entry->mark[1] |= TABLE_WARM | TABLE_TOMBSTONE;
+    (void) table_entry_seal (entry);
     table->dirty_bytes += key.len;
     table_count_bytes (table);
 }
@@ -261,6 +275,7 @@ struct table *table_new (struct store *store, struct table_budget *budget, uint3
         .replica = replica,
         .tree = tree,
         .complete = complete,
+        .has_sum = complete,
         .epoch = 1};
     table->state = (struct state){.ops = &ops, .context = table};
     table_count_bytes (table);
@@ -295,9 +310,21 @@ bool table_complete (const struct table *table)
     return table->complete;
 }
 
-bool table_counted (const struct table *table)
+bool table_sum (const struct table *table, struct state_sum *sum)
 {
-    return table->complete || table->only_shed;
+    *sum = table->sum;
+    return table->has_sum;
+}
+
+void table_set_sum (struct table *table, struct state_sum sum)
+{
+    table->sum = sum;
+    table->has_sum = true;
+}
+
+bool table_memory_corrupt (const struct table *table)
+{
+    return table->memory_corrupt;
 }
 
 bool table_failed (const struct table *table)
@@ -372,14 +399,16 @@ void table_check (struct table *table)
     tree_check (table->tree);
     maitre_assert (table->counted_bytes == tree_bytes (table->tree));
     struct listed listed = {0};
-    uint64_t rows = 0;
+    struct state_sum sum = {0};
     struct tree_cursor cursor;
     tree_seek (table->tree, (struct bytes){0}, &cursor);
     for (struct tree_entry *entry = tree_next (&cursor); entry != NULL; entry = tree_next (&cursor)) {
         check_entry (table, entry, &listed);
-        rows += table_entry_there (entry);
+        if (table_entry_there (entry))
+            state_sum_add (&sum, state_row_hash (tree_key (entry), tree_value (entry)));
     }
-    maitre_assert (rows == table->rows);
+    if (table->complete && table->has_sum && !table->failed)
+        maitre_assert (sum.rows == table->sum.rows && sum.hash == table->sum.hash);
     if (!table->failed) /* then a list may lack an entry */
         check_lists (table, listed);
 }

@@ -14,6 +14,9 @@
  *   3. Between begin and the last step the batch receives each entry as it was at begin: put and remove save the old
  *      version into the batch first.
  *   4. A store that could not be read latches `failed` (state.h invariant 3).
+ *   5. An entry is checked against its checksum whenever it is read, replaced or written back. A mismatch latches `failed`.
+ *   6. The sum follows the rows as they were put. A row that changes in any other way leaves a difference between the sum
+ *      and the rows, which remains when that row is replaced.
  */
 #ifndef MAITRED_NODE_STORE_TABLE_TABLE_H
 #define MAITRED_NODE_STORE_TABLE_TABLE_H
@@ -53,13 +56,20 @@ bool table_warm_step (struct table *table, size_t max);
 struct state *table_state (struct table *table);
 
 bool table_complete (const struct table *table);
-bool table_counted (const struct table *table); /* it knows how many rows the whole state has */
 bool table_failed (const struct table *table);
-bool table_damaged (const struct table *table);   /* failed, and by damage: not for want of memory or files */
-size_t table_entries (const struct table *table); /* entries in memory, tombstones included */
+bool table_damaged (const struct table *table);        /* failed, and by damage: not for want of memory or files */
+bool table_memory_corrupt (const struct table *table); /* failed, by invariant 5 */
+size_t table_entries (const struct table *table);      /* entries in memory, tombstones included */
 size_t table_bytes (const struct table *table);
 size_t table_dirty_bytes (const struct table *table);     /* keys and values changed since the last begin */
 uint64_t table_written_index (const struct table *table); /* applied index of the last write-back that is done */
+
+/* The sum of the whole state. False if the table began on a stored state whose sum is not known, until it is set. */
+bool table_sum (const struct table *table, struct state_sum *sum);
+void table_set_sum (struct table *table, struct state_sum sum);
+
+/* Fault injection: changes one bit of that row in memory. */
+void table_inject_bit_flip (struct table *table, struct bytes key);
 
 /* Starts a write-back of everything changed up to (applied_index, applied_term). O(1). One at a time:
  * FAILED_PRECONDITION while one is under way. RESOURCE_EXHAUSTED. */
@@ -82,7 +92,7 @@ size_t table_evict (struct table *table, size_t bytes, size_t visit_max);
 size_t table_evict_bulk (struct table *table, size_t bytes, size_t visit_max);
 
 /* Frees the clean rows of history (state.h) in one pass, which looks at no more than `visit_max` entries a call. True when the
- * pass is over. The table keeps count of its rows. Not during a step. */
+ * pass is over. Not during a step. */
 bool table_shed (struct table *table, size_t visit_max);
 
 /* Begins to warm a table that has shed rows. False if it has shed none. */

@@ -26,9 +26,9 @@ static bool is_evictable (const struct table *table, const struct tree_entry *en
 static enum tree_verdict evict_entry (struct eviction *eviction, const struct tree_entry *entry)
 {
     struct table *table = eviction->table;
+    (void) table_entry_check (table, entry, NULL); /* with a changed key, the hole would miss the row */
     table_hole_add (table, tree_key (entry));
-    table->complete = table->warming = table->only_shed = false;
-    table->rows -= table_entry_there (entry);
+    table->complete = table->warming = false;
     table->changes++;
     eviction->freed_bytes += tree_entry_bytes (entry);
     return TREE_REMOVE;
@@ -117,12 +117,8 @@ static enum tree_verdict history_only (void *argument, struct tree_entry *entry)
     eviction->visits_left--;
     if (!is_evictable (table, entry))
         return TREE_KEEP;
-    bool counted = table_counted (table);
-    table->shed_rows = (table->only_shed ? table->shed_rows : 0) + table_entry_there (entry);
-    evict_entry (eviction, entry);
-    table->only_shed = counted;
     table->has_shed = true;
-    return TREE_REMOVE;
+    return evict_entry (eviction, entry);
 }
 
 /* The first entry of history from this one on, or NULL. */

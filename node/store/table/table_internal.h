@@ -62,10 +62,10 @@ struct table {
     bool writing;
     uint64_t writing_index, written_index;
     size_t dirty_bytes;
-    uint64_t rows;      /* keys in the tree that are there: all of the state, while it is complete */
-    uint64_t shed_rows; /* the rest of the state, while `only_shed` */
-    bool only_shed;     /* it lacks no rows but those that it shed when it had them all */
-    bool has_shed;      /* since warming last began */
+    struct state_sum sum; /* of the whole state, by the rows as they were put */
+    bool has_sum;
+    bool memory_corrupt;                    /* failed, because an entry does not match its checksum */
+    bool has_shed;                          /* since warming last began */
     uint8_t shed_hand[STATE_KEY_BYTES_MAX]; /* table_shed continues at this key */
     size_t shed_hand_len;
     uint64_t changes;                  /* entries that came or went: cursors of before are dead */
@@ -108,6 +108,13 @@ static inline bool table_is_bulk (struct bytes key)
     return key.len > 0 && key.data[0] == STATE_BULK_TAG;
 }
 
+/* table_checksum.c. Each check that fails latches `failed` and `memory_corrupt`. */
+uint64_t table_entry_seal (
+    struct tree_entry *entry); /* after its value or TABLE_TOMBSTONE has changed; its row's hash */
+bool table_entry_check (struct table *table, const struct tree_entry *entry, uint64_t *hash); /* hash may be NULL */
+/* Checks the entries that decided where a search for the key has ended. */
+bool table_place_check (struct table *table, struct tree_cursor place, struct bytes key);
+
 /* Remembers in the tree what the store says of a key that the tree does not hold. NULL latches `failed`. */
 struct tree_entry *table_remember (struct table *table, struct bytes key, struct bytes value, bool there);
 
@@ -142,7 +149,7 @@ void table_hole_ends (struct table_hole *hole, struct bytes key);
 bool table_ends_write (const struct table *table, uint8_t out[TABLE_ENDS_BYTES_MAX], size_t *len);
 bool table_ends_read (struct table *table, struct bytes ends);
 
-/* The applied index that the store has. */
+/* Reads the applied index that the store has, and its sum if that is known. */
 WARN_UNUSED enum status table_read_written (struct table *table, struct store_error *error);
 
 /* Removes up to max graves that are durable. */

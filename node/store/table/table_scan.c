@@ -27,27 +27,28 @@ static bool after_begin (const struct range *range, struct bytes key)
     return range->past ? order > 0 : order >= 0;
 }
 
-static void seek (const struct table *table, const struct range *range, struct tree_cursor *cursor)
+static void seek (struct table *table, const struct range *range, struct tree_cursor *cursor)
 {
-    if (!range->reverse)
-        tree_seek (table->tree, range->from, cursor);
-    else if (range->to.len == 0)
+    struct bytes bound = range->reverse ? range->to : range->from;
+    if (range->reverse && bound.len == 0) {
         tree_seek_end (table->tree, cursor);
-    else
-        tree_seek (table->tree, range->to, cursor);
+        return;
+    }
+    tree_seek (table->tree, bound, cursor);
+    (void) table_place_check (table, *cursor, bound);
 }
 
 /* The next entry of the range, and the range behind it; NULL at its end. */
-static struct tree_entry *step (
-    const struct table *table, struct range *range, struct tree_cursor *cursor, uint64_t *changes)
+static struct tree_entry *step (struct table *table, struct range *range, struct tree_cursor *cursor, uint64_t *changes)
 {
     if (*changes != table->changes)
         seek (table, range, cursor); /* a get in the visitor brought an entry in: the cursor is dead */
     *changes = table->changes;
     struct tree_entry *entry = range->reverse ? tree_prev (cursor) : tree_next (cursor);
-    while (entry != NULL && !range->reverse && !after_begin (range, tree_key (entry)))
+    while (entry != NULL && table_entry_check (table, entry, NULL) && !range->reverse &&
+           !after_begin (range, tree_key (entry)))
         entry = tree_next (cursor);
-    if (entry == NULL)
+    if (entry == NULL || table->memory_corrupt)
         return NULL;
     if (range->reverse ? !after_begin (range, tree_key (entry)) : !before_end (range, tree_key (entry)))
         return NULL;

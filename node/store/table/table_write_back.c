@@ -1,5 +1,6 @@
 /* Between memory and the state database: loading and writing back. */
 #include "node/store/folder/small_file.h"
+#include "node/store/folder/sums.h"
 #include "node/store/state/store_state.h"
 #include "node/store/table/table_internal.h"
 #include "schemas/runtime/assert.h"
@@ -9,8 +10,11 @@
 enum status table_read_written (struct table *table, struct store_error *error)
 {
     uint64_t term;
-    return store_state_applied (
+    enum status status = store_state_applied (
         table->store, table->shard, table->replica, table->generation, &table->written_index, &term, error);
+    table->has_sum = table->written_index == 0 || sums_get (table->store, table->shard, table->replica,
+                                                      table->generation, table->written_index, &table->sum);
+    return status;
 }
 
 enum status table_load_all (struct table *table, struct store_error *error)
@@ -51,8 +55,8 @@ enum status table_write_back_begin (struct table *table, uint64_t applied_index,
     table->batch = store_batch_new (table->shard, table->replica, table->generation, applied_index, applied_term);
     if (table->batch == NULL)
         return STATUS_RESOURCE_EXHAUSTED;
-    if (table_counted (table))
-        store_batch_set_total (table->batch, table->rows + (table->only_shed ? table->shed_rows : 0));
+    if (table->has_sum)
+        store_batch_set_sum (table->batch, table->sum);
     uint8_t ends[TABLE_ENDS_BYTES_MAX];
     size_t ends_len;
     if (table_ends_write (table, ends, &ends_len))
@@ -66,13 +70,15 @@ enum status table_write_back_begin (struct table *table, uint64_t applied_index,
     return STATUS_OK;
 }
 
-/* False: the batch has no memory for it. */
+/* False: the entry is corrupt, or the batch has no memory for it. */
 static bool copy_entry (struct table *table, struct tree_entry *entry)
 {
     maitre_assert (entry->mark[0] == TABLE_DIRTY);
     if (entry->epoch == table->epoch)
         return true; /* table_touch has saved it */
     maitre_assert (entry->epoch + 1 == table->epoch);
+    if (!table_entry_check (table, entry, NULL))
+        return false;
     bool there = table_entry_there (entry);
     enum status status = there ? store_batch_put (table->batch, tree_key (entry), tree_value (entry))
                                : store_batch_remove (table->batch, tree_key (entry));

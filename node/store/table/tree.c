@@ -154,10 +154,27 @@ static struct tree_entry *locate (const struct tree *tree, struct bytes key, str
     return entry;
 }
 
+struct tree_entry *tree_find_place (const struct tree *tree, struct bytes key, struct tree_cursor *place)
+{
+    place->leaf = NULL;
+    return tree_hints_above_all (tree->hints, key) ? NULL : locate (tree, key, place);
+}
+
 struct tree_entry *tree_find (const struct tree *tree, struct bytes key)
 {
     struct tree_cursor place;
-    return tree_hints_above_all (tree->hints, key) ? NULL : locate (tree, key, &place);
+    return tree_find_place (tree, key, &place);
+}
+
+void tree_deciding_entries (struct tree_cursor place, struct bytes key, struct tree_entry *entries[2])
+{
+    struct tree_cursor before = place, behind = place;
+    entries[0] = tree_prev (&before);
+    if (entries[0] != NULL && !tree_node_ties (&as_leaf (before.leaf)->node, before.slot, key))
+        entries[0] = NULL;
+    entries[1] = tree_next (&behind);
+    if (entries[1] != NULL && !tree_node_ties (&as_leaf (behind.leaf)->node, behind.slot - 1, key))
+        entries[1] = NULL;
 }
 
 /* Adds (separator, right) behind child `at` of an inner node with a free slot. */

@@ -25,9 +25,10 @@ struct tree_entry {
     uint32_t value_room : 31;
     uint32_t value_outside : 1; /* the value outgrew the entry, and is in a block of its own */
     uint16_t key_len;
-    uint8_t mark[2]; /* the user's; 0 in a new entry */
-    uint32_t epoch;  /* the user's; 0 in a new entry */
-    uint8_t key[];   /* then the value, or the address of its block */
+    uint8_t mark[2];   /* the user's; 0 in a new entry */
+    uint32_t epoch;    /* the user's; 0 in a new entry */
+    uint32_t checksum; /* the user's; 0 in a new entry */
+    uint8_t key[];     /* then the value, or the address of its block */
 };
 
 /* NULL when memory is out. destroy frees all entries and nulls. */
@@ -80,6 +81,14 @@ void tree_seek_end (const struct tree *tree, struct tree_cursor *cursor);
 /* Steps over the next (previous) entry and returns it; NULL at the end (beginning). */
 struct tree_entry *tree_next (struct tree_cursor *cursor);
 struct tree_entry *tree_prev (struct tree_cursor *cursor);
+
+/* tree_find that also returns, after a miss, the place where the key belongs. place->leaf is NULL if no entry was
+ * compared. */
+struct tree_entry *tree_find_place (const struct tree *tree, struct bytes key, struct tree_cursor *place);
+
+/* A search for `key` has ended at `place`. Returns the entries beside that place whose keys it had to read, or NULLs. If a
+ * changed byte in an entry's key has misled the search, that entry is one of them. */
+void tree_deciding_entries (struct tree_cursor place, struct bytes key, struct tree_entry *entries[2]);
 
 size_t tree_count (const struct tree *tree);
 size_t tree_bytes (const struct tree *tree); /* memory of nodes and entries, estimated the same way on every machine */

@@ -78,6 +78,14 @@ unsigned tree_node_search (const struct tree_node *node, struct bytes key, bool 
     return low;
 }
 
+bool tree_node_ties (const struct tree_node *node, unsigned slot, struct bytes key)
+{
+    for (size_t word = 0; word < TREE_WORDS; word++)
+        if (node->prefix[word][slot] != tree_key_word (key, node->skip + 8 * word))
+            return false;
+    return key.len >= node->skip && (node->skip == 0 || memcmp (key.data, node->common, node->skip) == 0);
+}
+
 bool tree_node_behind (const struct tree_node *node, struct bytes key)
 {
     struct bytes start = bytes_of (key.data, key.len < node->skip ? key.len : node->skip);

@@ -57,6 +57,9 @@ unsigned tree_node_search (const struct tree_node *node, struct bytes key, bool 
 /* True: all keys of a node that has some are above this one. False: they are not, or its first cache line does not tell. */
 bool tree_node_behind (const struct tree_node *node, struct bytes key);
 
+/* True if the node's own bytes cannot tell the key from that of the slot, so that a search reads the slot's entry. */
+bool tree_node_ties (const struct tree_node *node, unsigned slot, struct bytes key);
+
 /* Puts an entry into a node with a free slot, at its place in the order. */
 void tree_node_insert (struct tree_node *node, unsigned slot, struct tree_entry *entry);
 

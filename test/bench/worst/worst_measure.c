@@ -156,7 +156,7 @@ static size_t logged_bytes (const struct overlay *writes)
     struct bytes key, value;
     for (size_t i = 0; i < writes->count; i++) {
         if (overlay_row_at (writes, i, &key, &value))
-            rows_add_put (&logged, writes->below, key, value);
+            rows_add_put (&logged, key, value);
         else
             rows_add_remove (&logged, key);
     }

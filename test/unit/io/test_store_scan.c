@@ -8,6 +8,7 @@
 #include <errno.h>
 #include <sys/syscall.h>
 
+#include "node/store/folder/sums.h"
 #include "node/store/state/state_internal.h"
 #include "node/store/table/table.h"
 #include "test/support/store_fixture.h"
@@ -65,14 +66,13 @@ static enum status read_to_verify (struct store *store, size_t *rows)
 /* In pieces that are smaller than a row: each takes one. */
 static enum status read_to_scrub (struct store *store, size_t *rows)
 {
-    struct store_scrub_place place = {0};
-    struct store_error error;
+    struct store_cursor *cursor;
     uint64_t bytes;
-    bool over = false;
-    enum status status = STATUS_OK;
-    for (*rows = 0; status == STATUS_OK && !over && *rows <= ROWS; *rows += status == STATUS_OK)
-        status = store_state_scrub (store, SHARD, REPLICA, 0, &place, ROW_BYTES / 2, &bytes, &over, &error);
-    return status;
+    enum status status = store_cursor_open_checking (store, SHARD, REPLICA, 0, &cursor);
+    for (*rows = 0; status == STATUS_OK && *rows <= ROWS; *rows += status == STATUS_OK)
+        status = store_cursor_skip (cursor, ROW_BYTES / 2, &bytes, NULL);
+    store_cursor_close (&cursor);
+    return status == STATUS_NOT_FOUND ? STATUS_OK : status;
 }
 
 static enum status read_for_a_snapshot (struct store *store, size_t *rows)
@@ -115,6 +115,7 @@ static struct store *fill (const char *dir, struct fixture_recovered *recovered)
     fixture_commit (turn);
     store_turn_destroy (&turn);
     struct store_batch *batch = store_batch_new (SHARD, REPLICA, 0, 1, 1);
+    struct state_sum sum = {0};
     uint32_t random = 1;
     for (unsigned i = 0; i < ROWS; i++) {
         char key[16];
@@ -122,8 +123,9 @@ static struct store *fill (const char *dir, struct fixture_recovered *recovered)
         for (size_t k = 0; k < sizeof value; k++)
             value[k] = (uint8_t) ((random = random * 1664525 + 1013904223) >> 24);
         assert_int_equal (store_batch_put (batch, bytes_text (key), bytes_of (value, sizeof value)), STATUS_OK);
+        state_sum_add (&sum, state_row_hash (bytes_text (key), bytes_of (value, sizeof value)));
     }
-    store_batch_set_total (batch, ROWS);
+    store_batch_set_sum (batch, sum);
     assert_int_equal (store_state_write (store, &batch, 1, &error), STATUS_OK);
     store_batch_destroy (&batch);
     return store;
@@ -224,14 +226,18 @@ static void test_store_scan__a_failed_read_does_not_end_the_log (void **state)
 
 /* ---- the number of rows */
 
-/* As if the database had lost it, and said nothing. */
-static void lose_row (struct store *store, const char *name)
+/* Behind the store's back, and with valid checksums. Without a value, the row is lost. */
+static void change_row (struct store *store, const char *name, const char *value)
 {
     struct state_key key;
     char *failed = NULL;
     state_key_head (&key, SHARD, REPLICA, 0, STATE_KEY_KIND_DATA);
     assert_true (state_key_set (&key, bytes_text (name)));
-    rocksdb_delete (store->state.db, store->state.write, (const char *) key.data, key.len, &failed);
+    const char *bytes = (const char *) key.data;
+    if (value == NULL)
+        rocksdb_delete (store->state.db, store->state.write, bytes, key.len, &failed);
+    else
+        rocksdb_put (store->state.db, store->state.write, bytes, key.len, value, strlen (value), &failed);
     assert_null (failed);
     rocksdb_flushoptions_t *flush = rocksdb_flushoptions_create ();
     rocksdb_flush (store->state.db, flush, &failed);
@@ -247,11 +253,68 @@ static void test_store_scan__rows_that_are_gone_without_a_word_are_missed (void 
     fixture_dir (dir);
     struct store *store = fill (dir, &recovered);
     check_readers (store, STATUS_OK, NULL);
-    lose_row (store, "row000100");
+    change_row (store, "row000100", NULL);
     for (int start = 0; start < 2; start++) {
         check_readers (store, STATUS_DATA_LOSS, NULL);
         store_close (&store);
         store = fixture_open (dir, &recovered);
+    }
+    store_close (&store);
+    fixture_recovered_close (&recovered);
+    fixture_remove (dir);
+}
+
+static void write_table (struct store *store, struct table *table, uint64_t index)
+{
+    struct store_batch *batch = NULL;
+    struct store_error error = {0};
+    assert_int_equal (table_write_back_begin (table, index, 1), STATUS_OK);
+    assert_true (table_write_back_step (table, SIZE_MAX, &batch));
+    assert_int_equal (store_state_write (store, &batch, 1, &error), STATUS_OK);
+    store_batch_destroy (&batch);
+    table_write_back_done (table);
+}
+
+static void test_store_scan__a_changed_row_is_never_exported_even_after_it_was_replaced (void **state)
+{
+    (void) state;
+    char dir[FIXTURE_PATH_MAX];
+    struct fixture_recovered recovered = {0};
+    size_t rows;
+    bool over;
+    fixture_dir (dir);
+    struct store *store = fill (dir, &recovered);
+    change_row (store, "row000100", "wrong");
+    assert_int_equal (read_to_scrub (store, &rows), STATUS_ABORTED);
+    assert_int_equal (read_for_a_snapshot (store, &rows), STATUS_ABORTED);
+    assert_int_equal (read_by_cursor (store, &rows), STATUS_OK); /* so that they can be saved */
+
+    struct table *table = table_new (store, NULL, SHARD, REPLICA, 0, false);
+    assert_int_equal (table_warm_at_start (table, 0, &over, NULL), STATUS_OK);
+    state_put (table_state (table), BYTES_LITERAL ("row000100"), BYTES_LITERAL ("made from the wrong one"));
+    write_table (store, table, 2);
+    table_destroy (&table);
+    assert_int_equal (read_to_scrub (store, &rows), STATUS_ABORTED);
+    store_close (&store);
+    fixture_recovered_close (&recovered);
+    fixture_remove (dir);
+}
+
+static void test_store_scan__a_crash_before_a_write_back_leaves_the_sum_of_the_live_state (void **state)
+{
+    (void) state;
+    char dir[FIXTURE_PATH_MAX];
+    struct fixture_recovered recovered = {0};
+    size_t rows;
+    fixture_dir (dir);
+    struct store *store = fill (dir, &recovered);
+    change_row (store, "row000100", "wrong");
+    for (uint64_t index = 2; index <= 4; index++) {
+        store_state_announce (store, SHARD, REPLICA, 0, index, (struct state_sum){.rows = index});
+        sums_save (store);
+        store_close (&store);
+        store = fixture_open (dir, &recovered);
+        assert_int_equal (read_to_scrub (store, &rows), STATUS_ABORTED);
     }
     store_close (&store);
     fixture_recovered_close (&recovered);
@@ -269,12 +332,12 @@ static void test_store_scan__what_an_older_version_wrote_is_not_counted (void **
     size_t len, rows;
     fixture_dir (dir);
     struct store *store = fill (dir, &recovered);
-    assert_int_equal (store_file_get (store, "rows", &numbers, &len), STATUS_OK);
+    assert_int_equal (store_file_get (store, "sums", &numbers, &len), STATUS_OK);
     struct store_batch *batch = store_batch_new (SHARD, REPLICA, 0, 2, 1);
     assert_int_equal (store_batch_put (batch, BYTES_LITERAL ("one more"), BYTES_LITERAL ("")), STATUS_OK);
     assert_int_equal (store_state_write (store, &batch, 1, &error), STATUS_OK);
     store_batch_destroy (&batch);
-    assert_int_equal (store_file_put (store, "rows", bytes_of (numbers, len)), STATUS_OK);
+    assert_int_equal (store_file_put (store, "sums", bytes_of (numbers, len)), STATUS_OK);
     free (numbers);
     store_close (&store);
     store = fixture_open (dir, &recovered);
@@ -410,6 +473,8 @@ int main (void)
         cmocka_unit_test (test_store_scan__a_cached_block_hides_no_damage_from_the_scrubber),
         cmocka_unit_test (test_store_scan__a_failed_read_does_not_end_the_log),
         cmocka_unit_test (test_store_scan__rows_that_are_gone_without_a_word_are_missed),
+        cmocka_unit_test (test_store_scan__a_changed_row_is_never_exported_even_after_it_was_replaced),
+        cmocka_unit_test (test_store_scan__a_crash_before_a_write_back_leaves_the_sum_of_the_live_state),
         cmocka_unit_test (test_store_scan__what_an_older_version_wrote_is_not_counted),
         cmocka_unit_test (test_store_scan__the_number_of_a_deleted_generation_is_not_given_again),
         cmocka_unit_test (test_store_scan__what_an_older_version_deleted_stays_deleted),

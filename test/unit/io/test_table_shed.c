@@ -65,7 +65,7 @@ static void test_table_shed__keeps_count_while_it_follows_and_leads_in_turns (vo
             if (steps % 4 == 0)
                 (void) (leads ? table_warm_step : table_shed) (world.table, 1 + draw (&world) % 20);
         }
-        assert_true (evicts || table_counted (world.table));
+        assert_true (table_sum (world.table, &(struct state_sum){0}));
         table_check (world.table);
     }
     check_scan (&world, true);
