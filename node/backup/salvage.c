@@ -282,7 +282,9 @@ static void take_data (void *argument, struct store *store)
         status = salvage_replica (salvager, store, found, has_state, salvager->error);
         if (found->misfit_index != 0)
             status = salvage_before_misfit (salvager, store, found, has_state);
-        if (status == STATUS_DATA_LOSS && has_state && found->row.first_index == 1 && !found->log_lost)
+        bool is_unsound =
+            status == STATUS_DATA_LOSS || (status == STATUS_OK && salvager->result->shards[row->shard].has_wrong_rows);
+        if (is_unsound && has_state && found->row.first_index == 1 && !found->log_lost)
             status = salvage_replica (salvager, store, found, false, salvager->error);
         if (status == STATUS_DATA_LOSS) {
             warn (salvager, found->row.shard, salvager->error->text);

@@ -96,7 +96,7 @@ static void print_end (
     if (status == STATUS_OK)
         printf ("sound%s\n", totals->notes > 0 ? ", with the notes above" : "");
     else if (status == STATUS_DATA_LOSS && totals->operators == 0)
-        printf ("damaged: the node's next start mends it\n");
+        printf ("damaged: the node's next start mends it, if other nodes have the data\n");
     else if (status == STATUS_DATA_LOSS)
         printf ("damaged: the node does not start with it; keep the folder as it is until all is well\n");
 }

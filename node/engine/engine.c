@@ -297,6 +297,7 @@ static bool open_all (struct engine *engine, struct node_error *error)
     if (!gossip_driver_open (membership, error))
         return false;
     older_image_open (membership);
+    twin_open (membership);
     if (!roster_dial (membership, error))
         return false;
     if (failpoint (FAILPOINT_START_THREADS) || log_writer_start (core) != STATUS_OK ||

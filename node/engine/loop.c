@@ -123,6 +123,7 @@ static void slow_tick (struct engine *engine)
     places_poll (&engine->calls);
     peer_identity_tick (membership);
     older_image_tick (membership);
+    twin_tick (membership);
     placement_record_tick (membership);
     keyring_tick (membership);
     new_folder_tick (membership);

@@ -16,9 +16,10 @@ static const struct {
     [HEALTH_NODE_DOWN] = {"node_down", ""},
     [HEALTH_REPLICA_STALLED] = {"replica_stalled", "Restart that node. If the entry fails again, see \"A stalled "
                                                    "replica\" in client/manual/operators/failures.md."},
-    [HEALTH_REPLICA_DIFFERS] = {"replica_differs",
-        "It is refilled when all nodes of the shard are running and its disk has room for a copy. \"maitre cluster "
-        "reconcile\" tries at once. See \"Wrong rows\" in client/manual/operators/corruption.md."},
+    [HEALTH_REPLICA_DIFFERS] = {"replica_differs", "It is refilled when all nodes of the shard are running, one of "
+                                                   "them has a sound replica, and its disk has room "
+                                                   "for a copy. If none is sound, or this is the only node, you must "
+                                                   "act. See \"Wrong rows\" in client/manual/operators/corruption.md."},
     [HEALTH_REPLICA_REFILLED] = {"replica_refilled",
         "Test that machine's memory, and report it as a bug if the memory is sound. Move that folder out of the data "
         "folder to end this warning. See \"Wrong rows\" in client/manual/operators/corruption.md."},

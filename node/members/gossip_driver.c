@@ -82,8 +82,7 @@ static void note (struct membership *membership, const struct gossip_notice *not
             core->leaders_changed |= route_map_hint (&core->map, notice->shard, notice->node, notice->term);
         break;
     case GOSSIP_NOTICE_TWIN:
-        twin_heard (membership, notice->incarnation);
-        break;
+        break; /* carry_out has taken it */
     case GOSSIP_NOTICE_EPOCH:
         break; /* the map is the written one: there is no newer one to fetch yet */
     }
@@ -95,7 +94,11 @@ static void carry_out (struct membership *membership)
     const struct gossip_output *output = gossip_effects_output (membership->gossip_effects);
     if (output->persist && incarnation_keep (core, output->persist_incarnation) != STATUS_OK)
         node_halt ("the incarnation cannot be written: check the disk");
-    send_messages (membership, output);
+    for (size_t i = 0; i < output->notices_count; i++)
+        if (output->notices[i].type == GOSSIP_NOTICE_TWIN)
+            twin_heard (membership, output->notices[i].incarnation);
+    if (core->exit == NODE_EXIT_OK) /* one more answer could make the other life stop as well */
+        send_messages (membership, output);
     for (size_t i = 0; i < output->notices_count; i++)
         note (membership, &output->notices[i]);
     membership->gossip_next_ms = output->next_tick_ms;

@@ -106,12 +106,14 @@ struct move_watch {
 
 /* What is known of another life of this data folder (twin.c). Each number is 0 until one was heard. */
 struct twin {
+    bool has_moved;       /* the folder last served at another address */
     bool reached;         /* a frame from another node has arrived in this life */
     uint64_t contact_ms;  /* when the first gossip did */
     uint64_t heard;       /* the highest number */
+    uint64_t heard_ms;    /* when the last one came */
     uint64_t later;       /* that of the last later life that was reported */
     uint64_t answer;      /* the last answer of an earlier life */
-    uint64_t answered_ms; /* when its first one came */
+    uint64_t answered_ms; /* since when its answers have kept coming */
 };
 
 struct membership {
@@ -353,6 +355,8 @@ bool shape_placed (struct membership *membership, struct node_error *error); /* 
 
 /* twin.c: somebody told `incarnation` for this node's folder, and it was not this life. One of the two stops. */
 void twin_heard (struct membership *membership, uint64_t incarnation);
+void twin_open (struct membership *membership);
+void twin_tick (struct membership *membership);
 /* What another life of this folder acknowledged may be missing here: all replicas are suspect, under a new life. */
 void twin_doubt (struct core *core, uint64_t life);
 

@@ -5,19 +5,54 @@
  * next number after that. So a number far above the own one is of a life that began later, and one just above it is an
  * earlier life's answer to this one.
  *
- * The other nodes send their frames to the address that they have for this node. A process that receives none is of no use
- * to them, so it stops, whenever it started. If both receive frames, the earlier one stays. */
+ * The one that stops is, in this order: one whose folder has just come to another address; one that the other nodes' frames
+ * do not reach; the later one. */
+#include <stdlib.h>
+
 #include "node/members/membership.h"
 
-#define ANSWER_MAX 100       /* lives that began within a tenth of a second: one of them ends, whichever */
-#define UNREACHED_MS 2000    /* other nodes connect, and send a frame each second */
-#define BOTH_REACHED_MS 4000 /* by then an earlier life that is not reached has stopped */
+#define ANSWER_MAX 100         /* lives that began within a tenth of a second: one of them ends, whichever */
+#define UNREACHED_MS 2000      /* other nodes connect, and send a frame each second */
+#define BOTH_REACHED_MS 4000   /* by then an earlier life that is not reached has stopped */
+#define ADDRESS_FILE "address" /* the peer address at which this folder last served */
+#define SETTLED_MS 600000      /* after this time at a new address, the folder has moved for good */
+
+static const char *own_address (const struct core *core)
+{
+    return core->config.nodes.nodes[core->config.node - 1].peer_endpoint;
+}
+
+static void keep_address (struct membership *membership)
+{
+    enum status status =
+        store_file_put (membership->core->store, ADDRESS_FILE, bytes_text (own_address (membership->core)));
+    (void) status; /* the other two rules remain */
+    membership->twin.has_moved = false;
+}
+
+void twin_open (struct membership *membership)
+{
+    uint8_t *kept = NULL;
+    size_t len = 0;
+    if (store_file_get (membership->core->store, ADDRESS_FILE, &kept, &len) == STATUS_OK)
+        membership->twin.has_moved = !bytes_equal (bytes_of (kept, len), bytes_text (own_address (membership->core)));
+    else
+        keep_address (membership);
+    free (kept);
+}
+
+void twin_tick (struct membership *membership)
+{
+    const struct twin *twin = &membership->twin;
+    if (twin->has_moved && twin->reached && membership->core->now_ms >= membership->core->started_ms + SETTLED_MS)
+        keep_address (membership);
+}
 
 static void stop (struct core *core)
 {
     event_log (EVENT_LOG_ERROR,
-        "the node stops: another node runs with the same identity, from the data folder that this one is a copy of; if "
-        "this is the right one, stop the other one for good, then start this one again",
+        "the node stops: another node runs with the same identity, because a data folder was copied; keep that one "
+        "running, and disable this one",
         event_log_u64 ("node", core->config.node), event_log_text ("data", core->config.data));
     if (store_suspect_set (core->store, "a copy of this folder was in use at the same time") != STATUS_OK)
         node_halt ("the suspect mark cannot be written");
@@ -50,8 +85,12 @@ void twin_heard (struct membership *membership, uint64_t incarnation)
     bool answers = incarnation < (twin->answer > core->incarnation ? twin->answer : core->incarnation) + ANSWER_MAX;
     /* The first number may be the memory of a life that is over. One that lives goes on to higher ones. */
     bool lives = twin->heard != 0 && incarnation > twin->heard;
+    if (core->now_ms >= twin->heard_ms + UNREACHED_MS) /* the other one may have been paused */
+        twin->answered_ms = core->now_ms;
+    twin->heard_ms = core->now_ms;
     twin->heard = incarnation > twin->heard ? incarnation : twin->heard;
-    if (lives && (is_unreached (membership) || (answers && core->now_ms >= twin->answered_ms + BOTH_REACHED_MS))) {
+    if (lives && (twin->has_moved || is_unreached (membership) ||
+                     (answers && core->now_ms >= twin->answered_ms + BOTH_REACHED_MS))) {
         stop (core);
     } else if (answers) {
         if (twin->answer == 0) {
@@ -62,9 +101,8 @@ void twin_heard (struct membership *membership, uint64_t incarnation)
     } else if (incarnation >= twin->later + ANSWER_MAX) { /* else the same one goes on talking */
         twin->later = incarnation;
         event_log (EVENT_LOG_ERROR,
-            "a copy of this node's data folder was started: the one that the other nodes do not reach, or else the "
-            "later "
-            "one, will stop; until leaders have filled this node's replicas again they are suspect",
+            "a copy of this node's data folder was started: one of the two will stop; until leaders have filled this "
+            "node's replicas again they are suspect",
             event_log_u64 ("node", core->config.node));
         twin_doubt (core, incarnation + ANSWER_MAX); /* above all numbers that the other one may have used */
     }

@@ -165,7 +165,9 @@ static void ask_all (struct raft *raft, uint8_t type, uint64_t term, uint8_t fla
 void raft_vote_prepare (struct raft *raft, struct raft_effects *effects)
 {
     maitre_assert (raft->role != RAFT_LEADER);
-    if (!raft_may_campaign (raft)) { /* learners and removed replicas never campaign (R11) */
+    if (!raft_may_campaign (raft)) {            /* learners and removed replicas never campaign (R11) */
+        if (raft->emptied && raft->leader != 0) /* its node must not go on reporting that leader */
+            raft_role_follow (raft, raft->term, 0, effects);
         raft_role_arm (raft);
         return;
     }

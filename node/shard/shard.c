@@ -118,7 +118,6 @@ enum status shard_new (const struct shard_config *config, uint64_t now_ms, struc
     self->founding_rules = config->founding_rules;
     self->expected_hash = config->expected_hash;
     shard_trust_set (self, config->trust);
-    shard_rules_look (self);
     *out = self;
     return STATUS_OK;
 }
@@ -440,7 +439,7 @@ void shard_turn_end (struct shard *self, uint64_t now_ms, uint64_t wall_median_m
     effects->acks = self->acks;
     effects->acks_count = self->acks_count;
     effects->applied_changed = self->applied != applied_before;
-    effects->rules = self->rules;
+    effects->rules = self->trust == SHARD_VERIFIED ? self->rules : 0;
     effects->found_corrupt = self->found_corrupt;
     self->found_corrupt = false;
     fill_leader (self, effects);

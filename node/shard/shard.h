@@ -278,7 +278,7 @@ struct shard_effects {
     uint32_t leader_node;
     uint64_t leader_term;
     bool applied_changed; /* applied index moved */
-    uint64_t rules;       /* the number in force here, of what is applied */
+    uint64_t rules;       /* the number in force here, of what is applied; 0 unless the state is verified */
 };
 
 struct shard_status {

@@ -69,5 +69,6 @@ void shard_trust_set (struct shard *self, enum shard_trust trust)
     if (self->trust == SHARD_UNCHECKED && self->applied < self->committed)
         self->apply_due_ms = self->now_ms;
     self->trust = trust;
+    shard_rules_look (self);
     raft_fitness_set (self->raft, own_fitness (self));
 }

@@ -4,7 +4,7 @@
 void shard_rules_look (struct shard *self)
 {
     self->rules = services_rules (&self->state);
-    if (self->rules > machine_version_known (&self->services))
+    if (self->trust == SHARD_VERIFIED && self->rules > machine_version_known (&self->services))
         shard_fail (self, SHARD_NEWER_RELEASE);
 }
 

@@ -97,6 +97,8 @@ static void receive_finish (struct shard *self, const struct snapshot_chunk *chu
     self->committed = self->applied = self->applied_told = in.index;
     self->apply_due_ms = UINT64_MAX;
     self->stalled_index = 0;
+    if (self->trust != SHARD_VERIFIED) /* its clock began at a row that may have been wrong */
+        log_time_init (&self->log_time, services_log_time (&self->state), self->now_ms);
     shard_trust_set (self, SHARD_VERIFIED);
     struct raft_event event = {
         .type = RAFT_RESTORE, .index = in.index, .term = in.index_term, .configuration = &in.members};
@@ -106,7 +108,6 @@ static void receive_finish (struct shard *self, const struct snapshot_chunk *chu
     maitre_assert (self->status.applied >= in.index);
     /* Nobody knows how long ago its last entry was stamped: it says nothing about the present. */
     log_time_applied (&self->log_time, services_log_time (&self->state), self->now_ms, false);
-    shard_rules_look (self);
     ack_emit (self, chunk, chunk->sequence + 1, true, true);
 }
 
@@ -121,8 +122,8 @@ void shard_snapshot_receive (struct shard *self, const struct snapshot_chunk *ch
     shard_apply_all (self);
     if (self->fatal)
         return;
-    /* Its rows differ from the leader's, and may be the right ones. Only the operator can decide. */
-    if (self->stalled_index != 0 && self->stalled_by_patch && self->trust == SHARD_VERIFIED)
+    /* Its rows differ from the leader's, and may be the right ones. Only a refill replaces them, after saving them. */
+    if (self->stalled_index != 0 && self->stalled_by_patch)
         return;
     /* The log brought it here meanwhile, or the last acknowledgement was lost. */
     if (chunk->index <= self->committed && !PLANTED (R13_INSTALL_GOES_BACK)) {

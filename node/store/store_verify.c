@@ -16,7 +16,7 @@
 
 #define PROGRESS_ROWS 10000
 
-#define FROM_PEERS "start the node while a majority of the others runs: they fill it"
+#define FROM_PEERS "start the node while a majority of the others runs: they fill it; a cluster of one node cannot"
 #define FILLED_ANEW                                                                                                    \
     "start the node while a majority of the others runs: its leader fills it; a cluster of one node cannot"
 #define LOST_DISK                                                                                                      \
@@ -65,6 +65,7 @@ static const struct known_file {
     {"new", STORE_VERIFY_MENDED, "nothing: the node accepts tokens once it has reached the system shard"},
     {"rows", STORE_VERIFY_NOTE, "nothing: only releases up to 0.4.0 use it"},
     {"sums", STORE_VERIFY_NOTE, "nothing: the next start adds the rows up as they are"},
+    {"address", STORE_VERIFY_NOTE, "nothing: the next start writes it again"},
     {"memory", STORE_VERIFY_NOTE, "nothing: it only keeps a warning across a restart"},
     {"ends", STORE_VERIFY_NOTE, "nothing: the next start takes longer"},
     {NULL, STORE_VERIFY_OPERATOR, LOST_DISK},

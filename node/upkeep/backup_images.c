@@ -149,6 +149,13 @@ static void begin (struct upkeep *upkeep, struct backup *backup, struct call *ca
     struct replica *replica = replica_of (core, backup->shard);
     struct shard_status status;
     shard_status_get (replica->core, &status);
+    if (status.trust == SHARD_CORRUPT && replica->leader_node == core->config.node && !status.blocked) {
+        release (upkeep, backup);
+        call_refuse (calls, call, STATUS_DATA_LOSS, "NO_SOUND_REPLICA",
+            "every replica of the shard has wrong rows; see \"Wrong rows\" in client/manual/operators/corruption.md",
+            0);
+        return;
+    }
     if (replica->damaged ||
         !snapshot_ops.open (upkeep, backup->shard, &backup->index, &backup->term, &backup->snapshot)) {
         release (upkeep, backup);

@@ -50,8 +50,8 @@ static void begin_keeping (struct upkeep *upkeep, struct replica *replica, uint6
         .generation = replica->generation,
         .replica = replica->id,
         .index = index};
-    if (store_cursor_open (core->store, replica->shard, replica->id, replica->generation, bytes_of (NULL, 0),
-            bytes_of (NULL, 0), false, &keeper->cursor) != STATUS_OK ||
+    if (store_cursor_open_checking (core->store, replica->shard, replica->id, replica->generation, &keeper->cursor) !=
+            STATUS_OK ||
         worker_start (&keeper->worker, "keeper", 1, keep_rows, keeper) != STATUS_OK) {
         compare_keeper_stop (upkeep);
         keeping_failed (replica, index, "there is no memory or no thread for it");
@@ -102,7 +102,7 @@ static enum replica_hash_progress hash_at (const struct replica *replica, uint64
     shard_status_get (replica->core, &status);
     if (status.trust != SHARD_CORRUPT && (status.stalled_index == 0 || status.stalled_index > index))
         return shard_compare_hash (replica->core, index, hash);
-    *hash = status.trust != SHARD_CORRUPT && status.stalled_by_patch ? ~replica->id : replica->id;
+    *hash = status.trust != SHARD_CORRUPT && status.stalled_by_patch ? replica->id : ~replica->id;
     return REPLICA_HASH_PROGRESS_DONE;
 }
 
@@ -121,7 +121,7 @@ void compare_answer_hash (struct upkeep *upkeep, struct call *call, const struct
     call_answer_value (upkeep->calls, call, &reply);
 }
 
-/* *hash is the replica's id if it has become corrupt since it reported another, as it does when it is overruled. */
+/* A replica that was overruled has become corrupt since it reported its hash. */
 static bool is_current (const struct replica *replica, const struct replica_verdict_request *request, uint64_t *hash)
 {
     struct shard_status status;
@@ -197,7 +197,7 @@ void compare_answer_verdict (struct upkeep *upkeep, struct call *call, const str
         if (overruled)
             replica_step (
                 upkeep->core, replica, &(struct shard_event){.type = SHARD_EVENT_TRUST, .trust = SHARD_CORRUPT});
-        else if (outcome == COMPARE_OUTCOME_DIFFERS && hash != replica->id)
+        else if (outcome == COMPARE_OUTCOME_DIFFERS && hash != ~replica->id)
             outcome = COMPARE_OUTCOME_NO_MAJORITY; /* a leader of release 0.4.0 goes by the majority */
         note_verdict (upkeep->core, replica, outcome, request->index, request->hash);
         if (request->refill && outcome == COMPARE_OUTCOME_DIFFERS && !replica_alone (replica))

@@ -137,7 +137,7 @@ static void take_hash (struct compare_round *round, size_t at, struct bytes body
         voter->progress_ms = now_ms;
     round->votes[at].has_hash = reply.progress == REPLICA_HASH_PROGRESS_DONE;
     round->votes[at].hash = reply.hash;
-    round->votes[at].is_faulty = reply.hash == voter->replica;
+    round->votes[at].is_faulty = reply.hash == ~voter->replica;
     round->votes[at].trusted = reply.trusted;
     voter->finished = round->votes[at].has_hash || reply.progress == REPLICA_HASH_PROGRESS_NONE;
 }
@@ -283,7 +283,7 @@ static void judge (struct core *core, struct compare_round *round)
     /* A replica that could not reach the marker cannot fill the others. */
     for (size_t i = 0; i < round->count; i++)
         round->votes[i].is_kept =
-            round->voters[i].node == round->keep_node && round->votes[i].hash != ~round->voters[i].replica;
+            round->voters[i].node == round->keep_node && round->votes[i].hash != round->voters[i].replica;
     round->verdict = compare_verdict_of (round->votes, round->count);
     round->phase = COMPARE_NOTIFYING;
     round->next_ms = core->now_ms;

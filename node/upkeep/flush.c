@@ -506,6 +506,10 @@ void flush_completed (struct upkeep *upkeep)
         mend_begin (upkeep);
         return;
     }
+    if (status == STATUS_ABORTED && over == FLUSHER_ROUND) {
+        self_check_restart (upkeep, flusher->error.text); /* the round never ends, and the log still has all of it */
+        return;
+    }
     if (status == STATUS_RESOURCE_EXHAUSTED && over == FLUSHER_ROUND) {
         no_room (upkeep);
         return;

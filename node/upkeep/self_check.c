@@ -1,5 +1,6 @@
 #include "node/upkeep/self_check.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "node/upkeep/upkeep.h"
@@ -8,6 +9,7 @@
 #define SLICE_US 1000
 #define PIECE_BYTES ((size_t) 32 * 1024)
 #define RETRY_MS 1000
+#define COMPARE_ADOPTED_MS 10000
 
 static void set_trust (struct upkeep *upkeep, struct replica *replica, enum shard_trust trust)
 {
@@ -31,15 +33,14 @@ void self_check_fail (struct upkeep *upkeep, struct replica *replica, enum check
     flush_forget (upkeep, replica);
 }
 
-static void restart (struct upkeep *upkeep, struct replica *replica)
+void self_check_restart (struct upkeep *upkeep, const char *why)
 {
     struct core *core = upkeep->core;
     event_log (EVENT_LOG_ERROR,
         "data has changed in memory: the node starts again from its disk; test this machine's memory",
-        event_log_u64 ("shard", replica->shard));
+        event_log_text ("why", why));
     enum status status = store_file_put (core->store, RESTART_FILE, BYTES_LITERAL ("1"));
     (void) status; /* then only the log has the finding */
-    quarantine_take_out (upkeep->calls, replica);
     core->renewed = true;
 }
 
@@ -53,7 +54,10 @@ static void act_on_failures (struct upkeep *upkeep)
             continue;
         replica->was_corrupt = true;
         if (replica->check_failure == CHECK_FAILED_IN_MEMORY) {
-            restart (upkeep, replica);
+            char why[80];
+            snprintf (why, sizeof why, "a row or log entry of shard %u does not match its checksum", shard);
+            self_check_restart (upkeep, why);
+            quarantine_take_out (upkeep->calls, replica);
         } else {
             event_log (EVENT_LOG_ERROR,
                 "this replica's rows are not those that were written; see client/manual/operators/corruption.md",
@@ -91,8 +95,10 @@ static void finish (struct upkeep *upkeep, struct replica *replica, enum status 
     struct self_check *self = &upkeep->self_check;
     struct state_sum sum;
     if (status == STATUS_NOT_FOUND) {
-        if (!table_sum (replica->table, &sum))
+        if (!table_sum (replica->table, &sum)) { /* only the other replicas can show what was wrong before */
             table_set_sum (replica->table, store_cursor_sum (self->cursor));
+            replica->compared.again_ms = upkeep->core->now_ms + COMPARE_ADOPTED_MS;
+        }
         set_trust (upkeep, replica, SHARD_VERIFIED);
     } else if (status == STATUS_ABORTED) {
         replica->unchecked = false;

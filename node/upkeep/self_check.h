@@ -33,4 +33,7 @@ bool self_check_is_due (const struct upkeep *upkeep);
 /* Reports a failed check, which the next step acts on. Any code may call this, also in the middle of the replica's turn. */
 void self_check_fail (struct upkeep *upkeep, struct replica *replica, enum check_failure failure);
 
+/* Has the node hand its shards over and start again, because data has changed in its memory. */
+void self_check_restart (struct upkeep *upkeep, const char *why);
+
 #endif

@@ -7,6 +7,7 @@ teardown() {
   cluster_end
 }
 
+is_ready() { [ "$(http_status "$(metrics_port "$1")" /readyz)" = 200 ]; }
 knows_all_leaders() { [ "$(maitre cluster status --node 4 --json | jq .leaderless)" = 0 ]; }
 
 @test "a node that restarts knows the leaders of 1,024 shards without any gossip" {
@@ -16,4 +17,19 @@ knows_all_leaders() { [ "$(maitre cluster status --node 4 --json | jq .leaderles
   cluster stop 4
   MAITRED_FAILPOINTS=receive.gossip=drop cluster start 4
   until_true 20 knows_all_leaders
+}
+
+# bats test_tags=long
+@test "with the most shards that are allowed, a node that restarts or joins is soon ready and accepts tokens" {
+  cluster_files 4 4096
+  cluster up
+  cluster_use
+  token=$(ask token auth api-key create fresh admin)
+  cluster stop 4
+  cluster start 4
+  cluster add
+  for node in 4 5; do
+    until_true 30 is_ready "$node"
+    maitre auth whoami --token "$token" --node "$node"
+  done
 }

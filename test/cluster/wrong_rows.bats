@@ -67,6 +67,23 @@ replicas_are_equal() { [ "$(call cluster reconcile | jq -r '"\(.uncompared) \(.d
   until_true 20 problems_are ""
 }
 
+@test "a shard whose replicas are all wrong serves, refuses backups, and is repaired from the one that is accepted" {
+  start 1
+  is_written_back() { grep -aqr 'Abcdef' "$CLUSTER/data-$1/state" --include='*.sst'; }
+  for node in 1 2 3; do until_true 20 is_written_back "$node"; done
+  cluster down
+  for node in 1 2 3; do "$BIN/tools/edit_row" "$CLUSTER/data-$node/state" 'Guest Abcdef' "Guest Abcde$node"; done
+  cluster up
+  matches 'Guest Abcde[123]' "$(guest)"
+  refused 1 NO_SOUND_REPLICA snapshot save "$BATS_TEST_TMPDIR/second"
+  cluster stop 2
+  rm "$CLUSTER/data-2/files/sums"
+  cluster start 2
+  is_repaired() { metric_is 1 refills_total 1 && metric_is 3 refills_total 1 && replicas_are_equal; }
+  until_true 60 is_repaired
+  same 'Guest Abcde2' "$(guest)"
+}
+
 @test "a salvage prefers a sound folder to one with a wrong row" {
   start 1
   spoil_disk

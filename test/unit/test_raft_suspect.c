@@ -138,6 +138,11 @@ static void test_raft_suspect__emptied_never_stands (void **state)
     /* It helps whoever has something. */
     rig_receive (&rig, vote_request (&rig, RAFT_PREVOTE, 2, 6));
     assert_int_equal (rig_now (&rig, RAFT_PREVOTE_REPLY, 2)->flags, RAFT_FLAG_SUSPECT);
+    /* It forgets a leader that has fallen silent. */
+    rig_receive (&rig, rig_message (&rig, RAFT_HEARTBEAT, 2, 6));
+    assert_int_equal (rig_status (&rig).leader, 2);
+    rig_step (&rig, (struct raft_event){.type = RAFT_CAMPAIGN});
+    assert_int_equal (rig_status (&rig).leader, 0);
     rig_close (&rig);
     /* One that is suspect, and has something, stands. */
     open_suspect (&rig, 4, (uint64_t[]){1}, 1);

@@ -5,6 +5,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include "node/services/base/outcomes/outcomes.h"
 #include "test/support/shard_world.h"
 
 static struct shard_world world, *const w = &world;
@@ -127,6 +128,21 @@ static void test_shard_fitness__an_unchecked_replica_that_is_elected_waits_for_i
     assert_int_equal (shard_world_bucket (w, leader, &offer, 5).confirmed, 2);
 }
 
+static void test_shard_fitness__an_unchecked_cluster_version_stops_nothing (void **state)
+{
+    (void) state;
+    struct state rows = state_map_state (&w->nodes[first].map);
+    struct service_meta meta;
+    set_trust (first, SHARD_UNCHECKED);
+    assert_true (outcomes_meta_load (&rows, &meta));
+    meta.rules = RULES_NEWEST + 1;
+    outcomes_meta_store (&rows, &meta);
+    set_trust (first, SHARD_CORRUPT);
+    assert_false (w->nodes[first].fatal);
+    set_trust (first, SHARD_VERIFIED);
+    assert_true (w->nodes[first].fatal);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (test_shard_fitness__##name, set_up, tear_down)
 
 int main (void)
@@ -136,6 +152,7 @@ int main (void)
         TEST (a_corrupt_leader_hands_over_and_still_counts_for_the_majority),
         TEST (a_corrupt_leader_neither_answers_nor_fills_a_sound_replica),
         TEST (the_shard_goes_on_if_every_replica_has_failed_its_check),
+        TEST (an_unchecked_cluster_version_stops_nothing),
         TEST (an_unchecked_replica_that_is_elected_waits_for_its_check),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

@@ -271,7 +271,7 @@ static void test_shard_rows__a_patch_that_does_not_fit_stalls_only_that_replica 
     assert_string_equal (
         shard_world_status (w, follower).stalled_cause.check, "a stored row differs from the leader's");
 
-    /* Its rows may be the right ones, so no snapshot replaces them until the operator has decided. */
+    /* Its rows may be the right ones, so no snapshot replaces them. */
     shard_world_isolate (w, follower, true);
     assert_int_equal (shard_world_wait (w, book (leader, 30))->status, STATUS_OK);
     shard_world_write_back (w, leader, 0);
@@ -279,9 +279,6 @@ static void test_shard_rows__a_patch_that_does_not_fit_stalls_only_that_replica 
     shard_world_run (w, 3000);
     assert_true (w->chunks_sent > 0);
     assert_int_equal (w->nodes[follower].installs, 0);
-    shard_world_event (w, follower, (struct shard_event){.type = SHARD_EVENT_TRUST, .trust = SHARD_CORRUPT});
-    shard_world_settle (w);
-    assert_int_equal (w->nodes[follower].installs, 1);
 }
 
 static void test_shard_rows__too_many_rows_are_refused_before_the_log (void **state)

@@ -118,6 +118,7 @@ static enum step failed (struct save *save, bool reading, int *code)
     case MAITRE_PERMISSION_DENIED:
     case MAITRE_UNAUTHENTICATED:
     case MAITRE_UNIMPLEMENTED:
+    case MAITRE_DATA_LOSS:
         *code = cli_failed (save->cli, error);
         return STEP_FAILED;
     case MAITRE_INVALID_ARGUMENT:

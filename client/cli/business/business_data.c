@@ -162,6 +162,7 @@ static int delete_all (struct target *target)
     if (strcmp (target->name, target->directory.cli->argv[0]) != 0)
         return cli_complain (
             CLI_USAGE, "nothing was deleted; give the provider's exact name, or its id %s", target->digits);
+    uint64_t notice_ms = cli_clock_ms (CLOCK_MONOTONIC) + 5000;
     for (uint64_t stage = DELETION_STAGE_CHECKING; stage != DELETION_STAGE_DONE;) {
         struct delete_provider_reply *reply = NULL;
         int code = ask (target, METHOD_NUMBER_CATALOG_DELETE_PROVIDER, &(struct delete_provider_request){target->id},
@@ -170,6 +171,11 @@ static int delete_all (struct target *target)
             return code;
         if (stage == DELETION_STAGE_CHECKING && reply->stage != stage && !target->directory.cli->json)
             fprintf (stderr, "deleting; if interrupted, run: maitre catalog delete %s --yes\n", target->digits);
+        if (reply->stage == DELETION_STAGE_CHECKING && cli_clock_ms (CLOCK_MONOTONIC) >= notice_ms &&
+            !target->directory.cli->json) {
+            fputs ("still checking; each change at the business makes the check begin again\n", stderr);
+            notice_ms = UINT64_MAX;
+        }
         stage = reply->stage;
         free (reply);
     }

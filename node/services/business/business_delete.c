@@ -18,6 +18,8 @@
 #include "node/services/ordering/order/order_lookup.h"
 
 #define STEP_OBJECTS_MAX 32
+/* A bit of `hashes` that no id has. Release 0.4.0 does not set it, and did not restart a check after a change. */
+#define CHECK_IS_WATCHED (UINT64_C (1) << 63)
 
 void business_suspend_apply (struct service_call *call)
 {
@@ -306,8 +308,9 @@ void business_delete_apply (struct service_call *call)
     if (runs && !is_same && deletion.stage != DELETION_STAGE_CHECKING)
         problem =
             obstacle (call, "provider", &deletion.provider, "is being deleted in the same shard; finish that first");
-    if (!is_same)
-        deletion = (struct deletion_record){.provider = *id, .stage = DELETION_STAGE_CHECKING};
+    if (!is_same || (deletion.stage == DELETION_STAGE_CHECKING && deletion.hashes != CHECK_IS_WATCHED))
+        deletion =
+            (struct deletion_record){.provider = *id, .stage = DELETION_STAGE_CHECKING, .hashes = CHECK_IS_WATCHED};
     key_bytes (&position, deletion.position);
     if (deletion.stage == DELETION_STAGE_SWEEPING)
         deletion.stage += deleted_sweep (call->state, &position);

@@ -88,7 +88,7 @@ bool sums_get (
 enum status sums_compare (struct state_sum written, struct state_sum found, struct store_error *error)
 {
     if (written.rows != found.rows)
-        return store_fail (error, STATUS_DATA_LOSS, "state: %" PRIu64 " rows were written, and %" PRIu64 " are found",
+        return store_fail (error, STATUS_ABORTED, "state: %" PRIu64 " rows were written, and %" PRIu64 " are found",
             written.rows, found.rows);
     return written.hash == found.hash
                ? STATUS_OK

@@ -32,7 +32,8 @@ struct store_batch {
     struct batch_row *rows;
     size_t count, room, bytes;
     struct state_sum sum;
-    struct bytes ends; /* in a block */
+    struct state_sum noted; /* of the changes */
+    struct bytes ends;      /* in a block */
     bool has_sum, sorted;
 };
 
@@ -182,6 +183,16 @@ bool store_batch_sum (const struct store_batch *batch, struct state_sum *sum)
 {
     *sum = batch->sum;
     return batch->has_sum;
+}
+
+void store_batch_note_hash (struct store_batch *batch, uint64_t row_hash)
+{
+    state_sum_add (&batch->noted, row_hash);
+}
+
+bool store_batch_is_intact (const struct store_batch *batch, struct state_sum changes)
+{
+    return batch->noted.rows == 0 || (batch->noted.rows == changes.rows && batch->noted.hash == changes.hash);
 }
 
 void store_batch_set_ends (struct store_batch *batch, struct bytes ends)

@@ -41,6 +41,11 @@ uint64_t store_batch_applied_term (const struct store_batch *batch);
 void store_batch_set_sum (struct store_batch *batch, struct state_sum sum);
 bool store_batch_sum (const struct store_batch *batch, struct state_sum *sum);
 
+/* A batch waits in memory for seconds. Whoever fills it may note the hash of each change, that of a removal with an empty
+ * value. The writer then compares them with the sum of what it has written. */
+void store_batch_note_hash (struct store_batch *batch, uint64_t row_hash);
+bool store_batch_is_intact (const struct store_batch *batch, struct state_sum changes);
+
 /* Where its tables end as of this cut (ends.h), copied. The latter: data is NULL where nobody said, or there was no memory. */
 void store_batch_set_ends (struct store_batch *batch, struct bytes ends);
 struct bytes store_batch_ends (const struct store_batch *batch);

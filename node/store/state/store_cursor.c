@@ -6,7 +6,7 @@
 
 struct store_cursor {
     struct state_scan scan;
-    bool checks; /* it reports a wrong sum */
+    bool checks; /* it reports a wrong sum; the others only report missing or extra rows */
 };
 
 static struct store_cursor *cursor_new (uint32_t shard, uint64_t replica, uint32_t generation, uint8_t first_kind)
@@ -56,8 +56,10 @@ enum status store_cursor_next (
     enum status status = state_scan_next (&cursor->scan, key, value, error);
     if (status == STATUS_OK && key->data[STATE_KEY_PREFIX_BYTES] == STATE_KEY_KIND_APPLIED)
         status = state_scan_next (&cursor->scan, key, value, error);
+    if (status == STATUS_ABORTED && !cursor->checks)
+        return cursor->scan.found.rows == cursor->scan.written.rows ? STATUS_NOT_FOUND : STATUS_DATA_LOSS;
     if (status != STATUS_OK)
-        return status == STATUS_ABORTED && !cursor->checks ? STATUS_NOT_FOUND : status;
+        return status;
     maitre_assert (key->len >= STATE_KEY_HEAD_BYTES); /* the bounds are longer */
     *key = bytes_of (key->data + STATE_KEY_HEAD_BYTES, key->len - STATE_KEY_HEAD_BYTES);
     return STATUS_OK;

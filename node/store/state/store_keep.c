@@ -45,7 +45,7 @@ static enum status write_rows (
             return store_refused (error, "%s cannot be written", path);
         unsynced = 0;
     }
-    if (status != STATUS_NOT_FOUND)
+    if (status != STATUS_NOT_FOUND && status != STATUS_ABORTED)
         return status;
     return sync_file (file) ? STATUS_OK : store_refused (error, "%s cannot be written", path);
 }

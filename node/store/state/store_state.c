@@ -44,6 +44,7 @@ static enum status write_batch (struct sst *sst, struct store_batch *batch, stru
     enum status status = sst_put_applied (
         sst, shard, replica, generation, store_batch_applied_index (batch), store_batch_applied_term (batch), error);
     struct state_key key;
+    struct state_sum changes = {0};
     state_key_head (&key, shard, replica, generation, STATE_KEY_KIND_DATA);
     for (size_t i = 0; status == STATUS_OK && i < store_batch_count (batch); i++) {
         struct bytes inner, value;
@@ -52,7 +53,10 @@ static enum status write_batch (struct sst *sst, struct store_batch *batch, stru
         bool fits = state_key_set (&key, inner);
         maitre_assert (fits);
         status = removed ? sst_remove (sst, &key, error) : sst_put (sst, &key, value, error);
+        state_sum_add (&changes, state_row_hash (inner, value));
     }
+    if (status == STATUS_OK && !store_batch_is_intact (batch, changes))
+        return store_fail (error, STATUS_ABORTED, "a row of shard %u has changed in memory", shard);
     return status;
 }
 

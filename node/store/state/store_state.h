@@ -29,7 +29,8 @@
 
 /* Writes back n batches (at most one per replica) in one atomic, durable step; takes none of them over. Flush thread.
  * On OK each one's applied index is durable, and the tables may be told (table_write_back_done).
- * DATA_LOSS, INTERNAL: the database or its disk failed, nothing was taken in: end the process (the log replays). */
+ * DATA_LOSS, INTERNAL: the database or its disk failed, nothing was taken in: end the process (the log replays).
+ * ABORTED: likewise, because a batch has changed in memory. */
 WARN_UNUSED enum status store_state_write (
     struct store *store, struct store_batch *const *batches, size_t n, struct store_error *error);
 

@@ -80,23 +80,13 @@ void table_reap (struct table *table, size_t max)
     table_count_bytes (table);
 }
 
-/* Copies an entry into the running write-back's batch. */
-static void save (struct table *table, struct tree_entry *entry)
-{
-    enum status status = table_entry_there (entry)
-                             ? store_batch_put (table->batch, tree_key (entry), tree_value (entry))
-                             : store_batch_remove (table->batch, tree_key (entry));
-    if (status != STATUS_OK)
-        table->failed = true; /* the batch lacks a change: it must never be written */
-}
-
 void table_touch (struct table *table, struct tree_entry *entry)
 {
     if (entry->mark[0] == TABLE_DIRTY && entry->epoch == table->epoch)
         return;
     if (entry->mark[0] == TABLE_DIRTY) {
         maitre_assert (table->batch != NULL);
-        save (table, entry);
+        (void) table_entry_save (table, entry);
     }
     entry->mark[0] = TABLE_DIRTY;
     entry->epoch = table->epoch;

@@ -121,6 +121,9 @@ struct tree_entry *table_remember (struct table *table, struct bytes key, struct
 /* Asks the store about such a key. NULL: it is not there, or the store failed. */
 struct tree_entry *table_ask (struct table *table, struct bytes key);
 
+/* Copies an entry into the running write-back's batch. False latches `failed`. */
+bool table_entry_save (struct table *table, const struct tree_entry *entry);
+
 /* Makes an entry changeable: saves the version that a running write-back still has to copy, and lists it as dirty. */
 void table_touch (struct table *table, struct tree_entry *entry);
 

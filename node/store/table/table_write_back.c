@@ -70,20 +70,28 @@ enum status table_write_back_begin (struct table *table, uint64_t applied_index,
     return STATUS_OK;
 }
 
-/* False: the entry is corrupt, or the batch has no memory for it. */
+bool table_entry_save (struct table *table, const struct tree_entry *entry)
+{
+    uint64_t hash;
+    if (!table_entry_check (table, entry, &hash))
+        return false;
+    enum status status = table_entry_there (entry)
+                             ? store_batch_put (table->batch, tree_key (entry), tree_value (entry))
+                             : store_batch_remove (table->batch, tree_key (entry));
+    store_batch_note_hash (table->batch, hash);
+    table->failed = table->failed || status != STATUS_OK; /* the batch lacks a change: it must never be written */
+    return status == STATUS_OK;
+}
+
 static bool copy_entry (struct table *table, struct tree_entry *entry)
 {
     maitre_assert (entry->mark[0] == TABLE_DIRTY);
     if (entry->epoch == table->epoch)
         return true; /* table_touch has saved it */
     maitre_assert (entry->epoch + 1 == table->epoch);
-    if (!table_entry_check (table, entry, NULL))
+    if (!table_entry_save (table, entry))
         return false;
     bool there = table_entry_there (entry);
-    enum status status = there ? store_batch_put (table->batch, tree_key (entry), tree_value (entry))
-                               : store_batch_remove (table->batch, tree_key (entry));
-    if (status != STATUS_OK)
-        return false;
     entry->mark[0] = TABLE_COPIED;
     if (!there && (entry->mark[1] & TABLE_BURIED) == 0) {
         entry->mark[1] |= TABLE_BURIED;
@@ -101,10 +109,8 @@ bool table_write_back_step (struct table *table, size_t max, struct store_batch 
     for (; max > 0 && table_list_first (pending) != NULL; max--) {
         if (pending->head + PREFETCH_AHEAD < pending->end) /* in the order of change, each entry is a cache miss */
             __builtin_prefetch (pending->entries[pending->head + PREFETCH_AHEAD]);
-        if (!copy_entry (table, table_list_first (pending))) {
-            table->failed = true;
+        if (!copy_entry (table, table_list_first (pending)))
             return false;
-        }
         table_list_pop (pending);
     }
     if (table_list_first (pending) != NULL || table->failed)

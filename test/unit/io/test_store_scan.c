@@ -137,7 +137,9 @@ static void check_readers (struct store *store, enum status expected, const char
         size_t rows;
         failing_file = fails;
         enum status status = readers[i](store, &rows);
-        if (status != expected || (status == STATUS_OK && rows != ROWS))
+        bool checks_sum = readers[i] == read_to_scrub || readers[i] == read_for_a_snapshot;
+        if (status != (expected == STATUS_ABORTED && !checks_sum ? STATUS_DATA_LOSS : expected) ||
+            (status == STATUS_OK && rows != ROWS))
             fail_msg ("reader %zu: status %d after %zu of %d rows", i, status, rows, ROWS);
         assert_null (failing_file);
     }
@@ -255,7 +257,7 @@ static void test_store_scan__rows_that_are_gone_without_a_word_are_missed (void 
     check_readers (store, STATUS_OK, NULL);
     change_row (store, "row000100", NULL);
     for (int start = 0; start < 2; start++) {
-        check_readers (store, STATUS_DATA_LOSS, NULL);
+        check_readers (store, STATUS_ABORTED, NULL);
         store_close (&store);
         store = fixture_open (dir, &recovered);
     }
@@ -295,6 +297,36 @@ static void test_store_scan__a_changed_row_is_never_exported_even_after_it_was_r
     write_table (store, table, 2);
     table_destroy (&table);
     assert_int_equal (read_to_scrub (store, &rows), STATUS_ABORTED);
+    store_close (&store);
+    fixture_recovered_close (&recovered);
+    fixture_remove (dir);
+}
+
+static void test_store_scan__a_row_that_changes_on_its_way_to_the_disk_is_not_written (void **state)
+{
+    (void) state;
+    char dir[FIXTURE_PATH_MAX];
+    struct fixture_recovered recovered = {0};
+    struct store_batch *batch = NULL;
+    struct store_error error = {0};
+    struct bytes key, value;
+    size_t rows;
+    bool over, removed;
+    fixture_dir (dir);
+    struct store *store = fill (dir, &recovered);
+    struct table *table = table_new (store, NULL, SHARD, REPLICA, 0, false);
+    assert_int_equal (table_warm_at_start (table, 0, &over, NULL), STATUS_OK);
+    state_put (table_state (table), BYTES_LITERAL ("new"), BYTES_LITERAL ("right"));
+    assert_int_equal (table_write_back_begin (table, 2, 1), STATUS_OK);
+    assert_true (table_write_back_step (table, SIZE_MAX, &batch));
+    store_batch_sort (batch);
+    store_batch_at (batch, 0, &key, &value, &removed);
+    *(uint8_t *) value.data ^= 1;
+    assert_int_equal (store_state_write (store, &batch, 1, &error), STATUS_ABORTED);
+    assert_int_equal (read_to_scrub (store, &rows), STATUS_OK);
+    assert_int_equal (rows, ROWS);
+    store_batch_destroy (&batch);
+    table_destroy (&table);
     store_close (&store);
     fixture_recovered_close (&recovered);
     fixture_remove (dir);
@@ -474,6 +506,7 @@ int main (void)
         cmocka_unit_test (test_store_scan__a_failed_read_does_not_end_the_log),
         cmocka_unit_test (test_store_scan__rows_that_are_gone_without_a_word_are_missed),
         cmocka_unit_test (test_store_scan__a_changed_row_is_never_exported_even_after_it_was_replaced),
+        cmocka_unit_test (test_store_scan__a_row_that_changes_on_its_way_to_the_disk_is_not_written),
         cmocka_unit_test (test_store_scan__a_crash_before_a_write_back_leaves_the_sum_of_the_live_state),
         cmocka_unit_test (test_store_scan__what_an_older_version_wrote_is_not_counted),
         cmocka_unit_test (test_store_scan__the_number_of_a_deleted_generation_is_not_given_again),

@@ -87,7 +87,7 @@ static void check_that_the_copy_stops (bool original_restarts)
         fail_msg ("%s", error.text);
     assert_int_equal (pthread_create (&copy.thread, NULL, fixture_run, copy.engine), 0);
     if (original_restarts) {
-        zmq_poll (NULL, 0, 200); /* the numbers of the two lives must tell which is the earlier one (twin.c) */
+        zmq_poll (NULL, 0, 5000); /* by then the others have found the copy at its address (whereabouts.c) */
         fixture_start (&fixture, 2);
     }
     struct timespec until;
