@@ -277,6 +277,17 @@ static void test_shard_calls__waiting_calls_are_bounded_in_bytes (void **state)
     shard_world_settle (w);
 }
 
+static unsigned asks;
+
+static bool count_ask (struct shard_world *unused, uint32_t node, const struct shard_ask *ask, enum status *status)
+{
+    (void) unused;
+    (void) node;
+    *status = STATUS_OK;
+    asks += ask->method->number == METHOD_NUMBER_TXN_PREPARE;
+    return false;
+}
+
 static void test_shard_calls__a_full_queue_of_bookings_over_two_shards_is_released (void **state)
 {
     (void) state;
@@ -304,9 +315,11 @@ static void test_shard_calls__a_full_queue_of_bookings_over_two_shards_is_releas
     assert_string_equal (shard_world_find (w, token)->reason, "SHARD_BUSY");
     uint32_t waiting = shard_world_status (w, leader).calls;
     w->wall_ms = WORLD_START_MS;
-    shard_world_run (w, 10);
+    w->on_ask = count_ask;
+    for (unsigned ms = 0; ms < 5000 && asks == 0; ms++)
+        shard_world_run (w, 1);
     assert_true (waiting > 1000);
-    assert_int_equal (shard_world_status (w, leader).calls, waiting); /* each now waits for the other shard */
+    assert_int_equal (asks, waiting); /* each now waits for the other shard */
 }
 
 /* ---- prepare jobs */
