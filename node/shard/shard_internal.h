@@ -411,18 +411,20 @@ void shard_calls_start (struct shard *self, const struct shard_call *call);
 bool shard_is_read (const struct method *method);
 /* False, with nothing done, if the write needs more than the budget. */
 bool shard_calls_write (struct shard *self, const struct shard_call *call, uint64_t budget);
-/* Goes on with a read that has its reply, from the state at `index`. */
-void shard_calls_read_done (
-    struct shard *self, const struct shard_call *call, const struct services_reply *reply, uint64_t index);
 void shard_calls_release_ready (struct shard *self);
 void shard_calls_expire (struct shard *self);
-void shard_calls_read_result (struct shard *self, const struct raft_read_result *result);
-void shard_calls_serve_reads (struct shard *self);
 void shard_calls_applied (struct shard *self, uint64_t index, uint64_t term);
 void shard_calls_leadership_lost (struct shard *self);
 void shard_calls_close (struct shard *self);
 uint32_t shard_calls_count (const struct shard *self);
 void shard_calls_check (const struct shard *self);
+
+/* shard_reads.c */
+/* Goes on with a read that has its reply, from the state at `index`. */
+void shard_calls_read_done (
+    struct shard *self, const struct shard_call *call, const struct services_reply *reply, uint64_t index);
+void shard_calls_read_result (struct shard *self, const struct raft_read_result *result);
+void shard_calls_serve_reads (struct shard *self);
 
 /* For shard_txn.c. */
 /* Copies the call into a slot. NULL after refusing it, if the shard has no room. */

@@ -225,32 +225,6 @@ static enum status load_table (struct upkeep *upkeep, struct found *found, struc
 
 /* ---- rot in the state database (P9): what of it can be read is kept, the rest is replayed, or filled by leaders */
 
-#define MEND_FILE "mend"
-
-void mend_at_start (struct core *core)
-{
-    enum status status = store_file_put (core->store, MEND_FILE, BYTES_LITERAL ("1"));
-    (void) status; /* the process ends in any case */
-}
-
-void mend_was_done (struct core *core)
-{
-    enum status status = store_file_put (core->store, MEND_FILE, bytes_of (NULL, 0));
-    (void) status; /* the next start then mends once more */
-}
-
-static bool asked_to_mend (struct core *core, bool *asked, struct node_error *error)
-{
-    uint8_t *content = NULL;
-    size_t len = 0;
-    enum status status = store_file_get (core->store, MEND_FILE, &content, &len);
-    free (content);
-    struct store_error why;
-    *asked = status == STATUS_DATA_LOSS || (status == STATUS_OK && len > 0);
-    return *asked || status == STATUS_OK || status == STATUS_NOT_FOUND ||
-           node_fail (error, NODE_EXIT_RESOURCES, "%s", store_file_refused (core->store, MEND_FILE, &why));
-}
-
 static bool unreadable (struct found *found, enum status status, const char *why, struct node_error *error)
 {
     if (status == STATUS_DATA_LOSS) {
@@ -324,7 +298,7 @@ static bool load_states (struct recovery *recovery, struct node_error *error)
     struct store_error why;
     uint32_t damaged = 0;
     bool mend;
-    if (!asked_to_mend (core, &mend, error) || !load_tables (recovery, &damaged, mend, error))
+    if (!mend_is_asked_for (core, &mend, error) || !load_tables (recovery, &damaged, mend, error))
         return false;
     if (damaged == 0 && !mend)
         return true;

@@ -201,11 +201,15 @@ void quarantine_step (struct upkeep *upkeep);                            /* once
 void mend_begin (struct upkeep *upkeep);                                 /* nothing, if it is under way */
 void mend_copied (struct upkeep *upkeep, struct store_mend *mend);
 
+/* mend_marker.c */
+#define MEND_FILE "mend"
+void mend_at_start (struct core *core); /* the next start mends the state database */
+void mend_was_done (struct core *core);
+bool mend_is_asked_for (struct core *core, bool *asked, struct node_error *error); /* false: the file cannot be read */
+
 /* recover.c */
 bool recover_replicas (struct upkeep *upkeep, struct node_error *error);
 void recover_tell_suspect (struct core *core); /* one event, where the folder is */
-void mend_at_start (struct core *core);        /* the next start mends the state database */
-void mend_was_done (struct core *core);
 /* Makes an empty, suspect replica of a damaged one, under a new life. The writer is idle, nothing of the replica is to
  * be written. False: the disk or memory refuse. */
 bool replica_start_over (struct upkeep *upkeep, struct replica *replica, struct node_error *error);

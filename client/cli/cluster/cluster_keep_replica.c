@@ -19,8 +19,8 @@ struct keeping {
     struct cli *cli;
     struct maitre *client;
     struct compare_request request;
-    json_t *refilled;
-    unsigned absent; /* a node that had no hash in the last comparison; 0: none */
+    json_t *refilled; /* the numbers of the nodes that have differed */
+    unsigned absent;  /* a node that had no hash in the last comparison; 0: none */
 };
 
 static int help (bool asked)
@@ -62,13 +62,15 @@ static enum maitre_status compare (struct keeping *self, struct compare_reply **
                : cli_ask (self->client, METHOD_NUMBER_CLUSTER_COMPARE, &self->request, &options, (void **) reply);
 }
 
-static void note_refill (struct keeping *self, const struct compared_voter *voter)
+/* The leader may refill it between two of these comparisons, so only the status knows the folder of its rows. */
+static void note_refill (struct keeping *self, uint64_t node)
 {
-    json_array_append_new (
-        self->refilled, json_pack ("{s:i, s:i}", "node", (int) voter->node, "kept_folder", (int) voter->kept_folder));
+    for (size_t i = 0; i < json_array_size (self->refilled); i++)
+        if (json_integer_value (json_array_get (self->refilled, i)) == (json_int_t) node)
+            return;
+    json_array_append_new (self->refilled, json_integer ((json_int_t) node));
     if (!self->cli->json)
-        printf ("node %u is refilled; its rows are kept in damaged-%u\n", (unsigned) voter->node,
-            (unsigned) voter->kept_folder);
+        printf ("node %u is refilled; maitre cluster status will say where its rows are kept\n", (unsigned) node);
 }
 
 /* Returns the exit code, or GOES_ON. */
@@ -80,8 +82,8 @@ static int take_result (struct keeping *self, const struct compare_reply *reply)
     for (const struct compared_voter *voter = reply->voters; voter < reply->voters + reply->voters_count; voter++) {
         kept = voter->node == node ? voter : kept;
         self->absent = voter->hashed ? self->absent : (unsigned) voter->node;
-        if (voter->has_kept_folder)
-            note_refill (self, voter);
+        if (voter->differs && voter != kept && reply->outcome == COMPARE_OUTCOME_DIFFERS)
+            note_refill (self, voter->node);
     }
     if (kept == NULL)
         return cli_complain (

@@ -19,6 +19,9 @@ service_apply business_suspend_apply, business_export_read, business_delete_appl
 /* False after refusing a write that concerns a provider which is being deleted (base/deleted/deleted.h). */
 bool business_admit (struct service_call *call);
 
+/* After a command, whose events follow `events_before`: one at a provider that is being checked restarts that check. */
+void business_note_events (struct service_call *call, uint64_t events_before);
+
 /* ---- business_objects.c */
 
 /* False after refusing somebody who is no operator, or a provider that does not exist. */

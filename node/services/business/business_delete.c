@@ -5,6 +5,8 @@
 
 #include "node/services/base/amount.h"
 #include "node/services/base/deleted/deleted.h"
+#include "node/services/base/feed/events_add.h"
+#include "node/services/base/meta.h"
 #include "node/services/base/rights.h"
 #include "node/services/billing/billing.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
@@ -252,6 +254,26 @@ bool business_admit (struct service_call *call)
         return false;
     }
     return true;
+}
+
+void business_note_events (struct service_call *call, uint64_t events_before)
+{
+    struct key key = key_table (TABLE_DELETION);
+    struct deletion_record deletion;
+    bool has_changed = false;
+    if (call->meta->events_last == events_before || !service_load (call, &key, &deletion_record_type, &deletion) ||
+        deletion.stage != DELETION_STAGE_CHECKING)
+        return;
+    for (uint64_t seq = events_before + 1, used = call->arena->used; seq <= call->meta->events_last; seq++) {
+        struct key at = event_key (seq);
+        struct feed_event event;
+        size_t count = service_load (call, &at, &feed_event_type, &event) ? event.providers_count : 0;
+        for (size_t i = 0; i < count; i++)
+            has_changed = has_changed || id_equal (&event.providers[i], &deletion.provider);
+        call->arena->used = used;
+    }
+    if (has_changed)
+        service_remove (call, &key);
 }
 
 /* ---- steps */

@@ -11,6 +11,7 @@
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/booking/reserve/waiting.h"
 #include "node/services/booking/txn/txn.h"
+#include "node/services/business/business.h"
 #include "node/services/catalog/photo/photo.h"
 #include "node/services/frame/admit.h"
 #include "node/services/inventory/portal/portal.h"
@@ -164,6 +165,7 @@ enum status services_apply (const struct services_config *config, struct state *
         .recent_head = &recent_head,
         .freed = &freed,
     };
+    uint64_t events_before = meta.events_last;
     enum status status = entry.kind == LOG_KIND_COMMAND ? apply_command (&call, &entry)
                          : entry.kind == LOG_KIND_RAISE ? apply_raise (&call, &entry)
                                                         : apply_housekeeping (&call, &entry);
@@ -171,6 +173,8 @@ enum status services_apply (const struct services_config *config, struct state *
         claim_for_portals (&call);
     if (status == STATUS_OK && (call.has_room || entry.kind == LOG_KIND_EXPIRE))
         waiting_serve (&call, entry.kind == LOG_KIND_EXPIRE);
+    if (status == STATUS_OK)
+        business_note_events (&call, events_before);
     maitre_assert (meta.log_time_ms == call.time_ms);
     maitre_assert (status != STATUS_OK || call.answered == (entry.kind == LOG_KIND_COMMAND));
     if (status == STATUS_OK && call.damaged)

@@ -1,9 +1,10 @@
 /* edit_row STATE_FOLDER OLD NEW: in a stopped node's state, replaces a text by another one of the same length, with valid
  * block checksums. That is what faulty memory leaves on a disk. Exits with 1 if no row has the text. */
-#include <rocksdb/c.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "node/store/state/state_internal.h"
 
 static void check (const char *failed)
 {

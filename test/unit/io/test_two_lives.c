@@ -100,6 +100,11 @@ static void check_that_the_copy_stops (bool original_restarts)
 
     /* The original is needed now, and counts: what the copy may have said in its name is settled. */
     assert_int_equal (book (2, &offer, 2), STATUS_OK);
+    uint64_t until_ms = fixture_mono_ms () + FIXTURE_WAIT_MS;
+    while (fixture_status (&fixture, 2, &reply).problems_count > 0) {
+        assert_true (fixture_mono_ms () < until_ms);
+        zmq_poll (NULL, 0, 10);
+    }
     fixture_stop (&fixture, 3, true);
     assert_int_equal (book (2, &offer, 3), STATUS_OK);
     assert_int_equal (book (1, &offer, 1), STATUS_FAILED_PRECONDITION);

@@ -80,33 +80,17 @@ static bool failed (void *context)
 
 static const struct state_ops ops = {.get = get, .scan = scan, .put = put, .remove = remove_row, .failed = failed};
 
-static bool load_record (struct state *state, struct deletion_record *record)
-{
-    struct key key = key_table (TABLE_DELETION);
-    struct bytes value;
-    return state_get (state, key_of (&key), &value) &&
-           codec_decode (&deletion_record_type, value, CODEC_STRICT, NULL, record, NULL) == STATUS_OK;
-}
-
 struct state *deleted_view_open (struct deleted_view *view, struct state *below)
 {
+    struct key key = key_table (TABLE_DELETION);
     struct deletion_record record;
-    if (!load_record (below, &record) || record.stage == DELETION_STAGE_CHECKING)
+    struct bytes value;
+    if (!state_get (below, key_of (&key), &value) ||
+        codec_decode (&deletion_record_type, value, CODEC_STRICT, NULL, &record, NULL) != STATUS_OK ||
+        record.stage == DELETION_STAGE_CHECKING)
         return below;
     *view = (struct deleted_view){{&ops, view}, below, record.stage == DELETION_STAGE_SWEEPING ? record.hashes : 0};
     return &view->state;
-}
-
-void deleted_restart_check (struct service_call *call, const struct id *providers, size_t count)
-{
-    struct deletion_record record;
-    if (!load_record (call->state, &record) || record.stage != DELETION_STAGE_CHECKING || record.position.len == 0)
-        return;
-    record.position = bytes_of (NULL, 0);
-    struct key key = key_table (TABLE_DELETION);
-    for (size_t i = 0; i < count; i++)
-        if (id_equal (&providers[i], &record.provider))
-            service_store (call, &key, &deletion_record_type, &record);
 }
 
 bool deleted_is_under_way (const struct state *state)

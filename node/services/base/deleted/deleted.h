@@ -32,9 +32,6 @@ static inline uint64_t deleted_hash_bit (const struct id *id)
 /* Whether the state is a view: a provider is being marked or swept. */
 bool deleted_is_under_way (const struct state *state);
 
-/* Something has changed at these providers: invariant 4. */
-void deleted_restart_check (struct service_call *call, const struct id *providers, size_t count);
-
 /* Removes the next hidden rows after *position from a view, and advances it. True when none is left. */
 bool deleted_sweep (struct state *state, struct key *position);
 

@@ -1,6 +1,5 @@
 #include "node/services/base/feed/events_add.h"
 
-#include "node/services/base/deleted/deleted.h"
 #include "node/services/base/meta.h"
 
 void events_add (struct service_call *call, struct feed_event *event)
@@ -16,7 +15,6 @@ void events_add (struct service_call *call, struct feed_event *event)
     event->request = call->request_id;
     struct key key = event_key (event->seq);
     service_store (call, &key, &feed_event_type, event);
-    deleted_restart_check (call, event->providers, event->providers_count);
 }
 
 void events_note (struct service_call *call, struct feed_event *event, const struct id *provider)

@@ -26,9 +26,11 @@ struct change {
 static bool is_entered (const struct change_tax_request *request, const struct offer *offer)
 {
     bool found = false;
-    for (const struct tax_change *at = offer->tax_changes; at < offer->tax_changes + offer->tax_changes_count; at++)
-        found = found || (at->first_day == request->first_day && at->tax_rate == request->tax_rate &&
-                             bytes_equal (at->extra, request->extra));
+    for (size_t i = 0; i < offer->tax_changes_count && !found; i++) {
+        const struct tax_change *at = &offer->tax_changes[i];
+        found = at->first_day == request->first_day && at->tax_rate == request->tax_rate &&
+                bytes_equal (at->extra, request->extra);
+    }
     return found;
 }
 
