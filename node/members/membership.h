@@ -113,6 +113,7 @@ struct twin {
     uint64_t heard_ms;    /* when the last one came */
     uint64_t later;       /* that of the last later life that was reported */
     uint64_t answer;      /* the last answer of an earlier life */
+    uint64_t outlived;    /* the answer after which that life fell silent */
     uint64_t answered_ms; /* since when its answers have kept coming */
 };
 

@@ -43,9 +43,15 @@ void twin_open (struct membership *membership)
 
 void twin_tick (struct membership *membership)
 {
-    const struct twin *twin = &membership->twin;
-    if (twin->has_moved && twin->reached && membership->core->now_ms >= membership->core->started_ms + SETTLED_MS)
+    struct core *core = membership->core;
+    struct twin *twin = &membership->twin;
+    if (twin->has_moved && twin->reached && core->now_ms >= core->started_ms + SETTLED_MS)
         keep_address (membership);
+    /* An earlier life has fallen silent. Leaders may know it by a number above this one's, and would ignore this one. */
+    if (twin->answer > twin->outlived && core->now_ms >= twin->heard_ms + UNREACHED_MS) {
+        twin->outlived = twin->answer;
+        twin_doubt (core, (twin->answer > core->life ? twin->answer : core->life) + UINT64_C (2) * ANSWER_MAX);
+    }
 }
 
 static void stop (struct core *core)
