@@ -2,6 +2,7 @@
 if(NOT MAITRED_TESTS)
   if(NOT CMAKE_BUILD_TYPE STREQUAL "Quick") # the quickstart has no time for it
     add_subdirectory(sim) # for maitre chaos run --simulate
+    add_subdirectory(calls)
   endif()
   return()
 endif()

@@ -41,7 +41,8 @@ static void *decode_body (struct calls *calls, struct call *call, struct bytes b
 
 bool call_in_force (struct calls *calls, struct call *call, struct bytes body)
 {
-    uint64_t rules = calls->core->founding ? RULES_NEWEST : calls->core->rules; /* the shards know better */
+    uint64_t rules =
+        calls->core->founding ? calls->core->config.newest_version : calls->core->rules; /* the shards know better */
     const struct method *method = call->method;
     if (method->rules <= rules && method->request->rules <= rules)
         return true;

@@ -80,6 +80,7 @@ struct node_config {
     bool faults;
     bool strong_passwords;
     char version[40];
+    uint64_t newest_version; /* the newest cluster version that it runs; only the simulator lowers it */
 };
 
 struct node_config_error {

@@ -16,7 +16,7 @@ bool upgrade_load (struct membership *membership, struct node_error *error)
     uint8_t *content = NULL;
     size_t len = 0;
     core->rules = store_format (core->store);
-    core->upgrading = core->rules < RULES_NEWEST;
+    core->upgrading = core->rules < core->config.newest_version;
     enum status status = store_file_get (core->store, WORD_FILE, &content, &len);
     bool fine = status == STATUS_NOT_FOUND || (status == STATUS_OK && len == 8);
     if (fine && status == STATUS_OK)
@@ -31,14 +31,14 @@ bool upgrade_load (struct membership *membership, struct node_error *error)
 
 uint64_t upgrade_version (const struct membership *membership)
 {
-    return gossip_version (RULES_NEWEST, membership->upgrade_word);
+    return gossip_version (membership->core->config.newest_version, membership->upgrade_word);
 }
 
 void upgrade_learn (struct core *core, uint64_t rules)
 {
     if (rules <= core->rules)
         return;
-    if (rules > RULES_NEWEST)
+    if (rules > core->config.newest_version)
         node_halt ("the cluster was upgraded to a newer release than this one: start that release here");
     /* Before anything is written back by them: an older release is to say so at its start, and not to meet it. */
     if (store_format_set (core->store, (uint32_t) rules) != STATUS_OK)
@@ -81,7 +81,7 @@ void upgrade_tick (struct membership *membership)
     gossip_upgrade (membership->gossip, core->config.nodes.node_count, gone, &seen);
     if (seen.word > membership->upgrade_word)
         take_word (membership, seen.word);
-    uint64_t rules = core->rules, goal = gossip_upgrade_goal (&seen, rules, RULES_NEWEST);
+    uint64_t rules = core->rules, goal = gossip_upgrade_goal (&seen, rules, core->config.newest_version);
     core->upgrading = goal > rules || (seen.rules == 0 && core->now_ms < core->started_ms + HEARSAY_MS);
     for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
         if (core->replicas[shard] != NULL)
@@ -134,7 +134,7 @@ void upgrade_answer (struct membership *membership, struct call *call, const str
     }
     struct upgrade_reply reply = {
         .cluster_version = core->rules,
-        .newest = RULES_NEWEST,
+        .newest = core->config.newest_version,
         .held = membership->upgrade_word % 2 == 1,
         .nodes = nodes,
         .nodes_count = count,

@@ -355,6 +355,7 @@ static bool open_core (
     struct shard_config config = {
         .services = {.shard = row->shard,
             .shard_count = core->config.shards,
+            .rules_known = core->config.newest_version,
             .records_max = 1000000,
             .record_ttl_ms = 86400000,
             .message_ttl_ms = core->config.limits.message_days * UINT64_C (86400000),
@@ -379,7 +380,7 @@ static bool open_core (
         .snapshot_context = upkeep,
         .shares = true,
         .balance = true,
-        .founding_rules = core->founding ? RULES_NEWEST : 0,
+        .founding_rules = core->founding ? core->config.newest_version : 0,
         .probe = core->config.faults ? service_failures_probe : NULL,
     };
     core->due_ms[row->shard] = 0;

@@ -10,6 +10,9 @@ add_library(all_calls STATIC calls_world.c calls_leader.c calls_steps.c calls_dr
   calls_check_money.c calls_check_offers.c calls_check_rights.c calls_check_search.c calls_coverage.c calls_report.c
   calls_check_entries.c calls_check_quotes.c calls_check_slices.c)
 target_link_libraries(all_calls PUBLIC shard services tree placement ring generated runtime)
+if(NOT MAITRED_TESTS)
+  return()
+endif()
 add_executable(maitred_calls calls_main.c laws.c laws_changes.c laws_desk.c laws_hotel.c laws_items.c
   laws_story.c ${PROJECT_SOURCE_DIR}/test/sim/planted.c)
 target_link_libraries(maitred_calls PRIVATE all_calls)

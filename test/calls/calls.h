@@ -57,7 +57,7 @@
 #define CALLS_VENUES 6
 #define CALLS_KNOWN_MAX 2048
 #define CALLS_CHANGES_MAX 8192
-#define CALLS_FAVOURS_MAX 4096
+#define CALLS_FAVOURS_MAX 32768
 #define CALLS_DAY_MS UINT64_C (86400000)
 #define CALLS_COUNT(array) (sizeof (array) / sizeof *(array))
 
@@ -102,7 +102,14 @@ struct calls_call {
     struct services_reply reply;
 };
 
+/* Nodes that carry out the calls, while the world's own shards follow their logs (test/sim/workload/all_calls.c). */
+struct calls_cluster {
+    void (*send) (struct calls_call *call);
+    void (*catch_up) (void); /* lets them reach the world's time, and do their own work */
+};
+
 struct calls_world {
+    const struct calls_cluster *cluster; /* NULL: the world runs the services itself */
     struct codec_random random;
     struct calls_shard shards[CALLS_SHARDS + 1];
     struct calls_person people[CALLS_PEOPLE];
@@ -157,6 +164,11 @@ struct calls_shard *calls_shard_of (struct calls_world *world, const struct id *
 
 /* Applies one log entry and checks what it changed. `call` is NULL for housekeeping. */
 void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_call *call);
+
+/* The same for an entry of a cluster. The request of a call between its nodes is not known. */
+struct committed_entry;
+void calls_follow (struct calls_shard *shard, const struct committed_entry *entry, const struct calls_call *call,
+    bool is_between_nodes);
 
 /* Everything that happens after calls_save is undone by calls_roll_back. Savepoints nest, and end within their step. */
 struct calls_savepoint {
@@ -340,6 +352,7 @@ void calls_check_venues (struct calls_shard *shard);
 
 struct calls_position {
     const char *program, *plant;
+    void (*fail) (const char *what); /* reports a failure instead of calls_fail */
     uint64_t seed, step, deletions;
     uint64_t laws; /* the option --laws */
     bool trace;    /* prints every call, and recounts after every step */

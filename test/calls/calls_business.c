@@ -238,7 +238,8 @@ void calls_end_business (struct calls_world *world)
     world->now_ms += 40 * CALLS_DAY_MS;
     for (size_t i = 0; i <= CALLS_SHARDS; i++)
         calls_background (&world->shards[i]);
-    if (delete (world, provider, &providers[chosen ^ 1], calls_chance (world, 60) ? drawn : NULL)) {
+    if (delete (world, provider, &providers[chosen ^ 1],
+            calls_chance (world, 60) || world->cluster != NULL ? drawn : NULL)) {
         calls_position.deletions++;
         check_nothing_remains (calls_shard_of (world, provider), provider);
         send_drawn (world, drawn, DRAWN_CALLS);
@@ -247,5 +248,6 @@ void calls_end_business (struct calls_world *world)
             calls_background (&world->shards[i]);
         calls_world_recount (world);
     }
-    calls_roll_back (world, saved);
+    if (world->cluster == NULL)
+        calls_roll_back (world, saved);
 }

@@ -36,15 +36,18 @@ void calls_note_favours (struct calls_world *world, const struct calls_call *cal
         uint64_t role = calls_role_at (world, &known->id, caller);
         if (!everywhere && (role == 0 || role == MEMBER_ROLE_COURIER))
             continue;
-        maitre_assert (world->favours_count < CALLS_FAVOURS_MAX);
-        world->favours[world->favours_count++] = (struct calls_favour){booking, known->id};
+        calls_add_favour (world, &booking, &known->id);
     }
 }
 
 void calls_add_favour (struct calls_world *world, const struct id *booking, const struct id *provider)
 {
+    struct calls_favour favour = {without_hash (*booking), *provider};
+    for (size_t i = world->favours_count; i-- > 0;)
+        if (memcmp (&world->favours[i], &favour, sizeof favour) == 0)
+            return;
     maitre_assert (world->favours_count < CALLS_FAVOURS_MAX);
-    world->favours[world->favours_count++] = (struct calls_favour){without_hash (*booking), *provider};
+    world->favours[world->favours_count++] = favour;
 }
 
 /* The offer, if its rules bind the booking; otherwise NULL. */

@@ -227,6 +227,10 @@ void calls_send (struct calls_world *world, struct calls_call *call)
 {
     const struct method *method = call->method;
     uint32_t hash = (uint32_t) calls_below (world, CALLS_SHARDS), shard = 0;
+    if (world->cluster != NULL) {
+        world->cluster->send (call);
+        return;
+    }
     call->reply = (struct services_reply){.status = STATUS_INVALID_ARGUMENT, .reason = "NO_ROUTE"};
     if (method->route != ROUTE_NONE && method_routing_hash (method, call->request, &hash) != STATUS_OK)
         return;
@@ -346,13 +350,18 @@ static void notify_and_pay (struct calls_shard *shard)
 
 void calls_settle (struct calls_world *world)
 {
-    for (size_t round = 0; round < 3; round++) /* from a part to its whole, to the other parts, and back */
+    for (size_t round = 0; round < 3 && world->cluster == NULL;
+         round++) /* from a part to its whole, to the other parts, and back */
         for (size_t i = 1; i <= CALLS_SHARDS; i++)
             notify_and_pay (&world->shards[i]);
 }
 
 void calls_background (struct calls_shard *shard)
 {
+    if (shard->world->cluster != NULL) {
+        shard->world->cluster->catch_up ();
+        return;
+    }
     run_timers (shard);
     if (shard->config.shard == 0)
         return;

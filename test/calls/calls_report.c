@@ -113,6 +113,8 @@ static void print_failure (void)
 
 void calls_fail (const char *what, const struct id *id)
 {
+    if (calls_position.fail != NULL)
+        calls_position.fail (what);
     fprintf (stderr, "seed %" PRIu64 " at step %" PRIu64 ": %s", calls_position.seed, calls_position.step, what);
     if (id != NULL) {
         fputs (": ", stderr);

@@ -47,7 +47,7 @@ static void add_person (struct calls_world *world, struct calls_person *person)
         return;
     principal->id = calls_new_id (world, (uint32_t) codec_random_next (&world->random));
     if (principal->kind == PRINCIPAL_KIND_USER) {
-        struct register_request request = {.login = name, .password = BYTES_LITERAL ("correct horse battery")};
+        struct register_request request = {.login = name, .password = BYTES_LITERAL ("correct horse battery staple")};
         struct bytes body = must (world, &cast[CALLS_PEOPLE - 1], METHOD_NUMBER_AUTH_REGISTER, &request);
         principal->id = ((struct register_reply *) calls_decode (world, &register_reply_type, body))->user;
         struct set_role_request roles = {.login = name, .roles = principal->roles};
@@ -202,11 +202,21 @@ static void pass_time (struct calls_world *world)
     world->now_ms += 1 + calls_below (world, draw < 4 ? 2 * CALLS_DAY_MS : draw < 20 ? 900000 : 400);
 }
 
+static void draw_request (struct calls_world *world, struct calls_call *call, struct calls_subject *subject)
+{
+    call->request = calls_draw_request (world, call->method, subject);
+    calls_aim_at_orders (world, call, subject);
+    calls_aim_at_units (world, call, subject);
+    calls_aim_at_calendars (world, call, subject);
+    calls_aim_at_tables (world, call, subject);
+    calls_aim_at_venues (world, call, subject);
+}
+
 struct calls_call calls_draw_call (struct calls_world *world)
 {
     struct calls_subject subject;
     struct calls_call call = {.method = draw_method (world)};
-    call.request = calls_draw_request (world, call.method, &subject);
+    draw_request (world, &call, &subject);
     call.caller = draw_caller (world, &call, &subject, (unsigned) calls_below (world, TRIES_MAX));
     return call;
 }
@@ -225,12 +235,7 @@ void calls_step (struct calls_world *world)
     struct calls_call call = {.method = draw_method (world)};
     do {
         if (tries == 0 || call.reply.status == STATUS_FAILED_PRECONDITION) {
-            call.request = calls_draw_request (world, call.method, &subject);
-            calls_aim_at_orders (world, &call, &subject);
-            calls_aim_at_units (world, &call, &subject);
-            calls_aim_at_calendars (world, &call, &subject);
-            calls_aim_at_tables (world, &call, &subject);
-            calls_aim_at_venues (world, &call, &subject);
+            draw_request (world, &call, &subject);
         }
         /* Request ids are the caller's choice too, and become the ids of sessions. */
         call.request_id =

@@ -260,6 +260,44 @@ static void raise_version (struct calls_shard *shard, uint64_t version)
         calls_fail ("the cluster version cannot be raised", NULL);
 }
 
+static void read_changes (struct calls_shard *shard)
+{
+    struct calls_world *world = shard->world;
+    for (size_t i = 0; i < world->changes_count; i++)
+        world->changes[i].after = read_row (shard, world->changes[i].key);
+}
+
+static void check_changes (struct calls_shard *shard, const struct calls_call *call, bool is_between_nodes)
+{
+    struct calls_world *world = shard->world;
+    for (size_t i = 0; i < world->changes_count; i++) {
+        const struct calls_change *change = &world->changes[i];
+        if ((change->before.data == NULL) == (change->after.data == NULL) &&
+            bytes_equal (change->before, change->after))
+            continue;
+        learn (world, change);
+        calls_check_invoices (shard, call, change);
+        calls_check_receipts (shard, change);
+        calls_check_calendars (shard, change);
+        calls_check_offers (shard, change);
+        calls_check_menus (shard, change);
+        calls_check_orders (shard, change);
+        calls_check_tables (shard, change);
+        if (is_between_nodes) /* the other checks ask who made the change */
+            continue;
+        calls_check_money (shard, call, change);
+        calls_check_terms (shard, change);
+        calls_check_contacts (shard, change);
+        calls_check_prices (shard, call, change);
+        calls_check_rights (shard, change);
+        calls_check_units (shard, change);
+        calls_check_presentation (shard, change);
+    }
+    if (world->savepoints == 0)
+        calls_check_venues (shard);
+    world->changes_count = 0;
+}
+
 void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_call *call)
 {
     struct calls_world *world = shard->world;
@@ -277,33 +315,28 @@ void calls_apply (struct calls_shard *shard, struct bytes payload, struct calls_
         calls_fail ("a housekeeping entry fails", NULL);
     if (world->savepoints > 0)
         return;
-    for (size_t i = 0; i < world->changes_count; i++)
-        world->changes[i].after = read_row (shard, world->changes[i].key);
+    read_changes (shard);
     calls_check_entries (shard, payload);
-    for (size_t i = 0; i < world->changes_count; i++) {
-        const struct calls_change *change = &world->changes[i];
-        if ((change->before.data == NULL) == (change->after.data == NULL) &&
-            bytes_equal (change->before, change->after))
-            continue;
-        learn (world, change);
-        calls_check_money (shard, call, change);
-        calls_check_invoices (shard, call, change);
-        calls_check_receipts (shard, change);
-        calls_check_calendars (shard, change);
-        calls_check_offers (shard, change);
-        calls_check_units (shard, change);
-        calls_check_menus (shard, change);
-        calls_check_orders (shard, change);
-        calls_check_tables (shard, change);
-        calls_check_terms (shard, change);
-        calls_check_contacts (shard, change);
-        calls_check_prices (shard, call, change);
-        calls_check_presentation (shard, change);
-        calls_check_rights (shard, change);
-    }
+    check_changes (shard, call, false);
+}
+
+void calls_follow (struct calls_shard *shard, const struct committed_entry *entry, const struct calls_call *call,
+    bool is_between_nodes)
+{
+    static struct buffer spare;
+    struct calls_world *world = shard->world;
     if (world->savepoints == 0)
-        calls_check_venues (shard);
-    world->changes_count = 0;
+        arena_reset (&world->entry_arena);
+    arena_reset (&world->service_arena);
+    world->cause = call;
+    if (call != NULL)
+        calls_note_favours (world, call);
+    if (machine_apply (&shard->config, &shard->state, entry, &world->service_arena, &spare,
+            &(struct entry_effects){0}) != STATUS_OK)
+        calls_fail ("an entry halts its shard", NULL);
+    read_changes (shard);
+    check_changes (shard, call, is_between_nodes);
+    world->cause = NULL;
 }
 
 void calls_shard_recount (struct calls_shard *shard)
@@ -387,7 +420,8 @@ void calls_world_reset (struct calls_world *world, uint64_t seed)
             .state = {.ops = &ops, .context = shard}};
         state_map_init (&shard->map);
         shard->rows = state_map_state (&shard->map);
-        raise_version (shard, rules);
+        if (world->cluster == NULL)
+            raise_version (shard, rules);
     }
 }
 

@@ -1,19 +1,45 @@
-# One seed, one cluster, one thread. sim_gossip*.c have a binary of their own (gossip.cmake).
-add_library(simulator STATIC sim_base.c sim_run.c sim_node.c sim_turn.c sim_disk.c sim_net.c sim_queue.c sim_random.c sim_machine.c
-  sim_duty.c sim_oracle.c sim_client.c sim_fault.c sim_sleep.c sim_upgrade.c sim_checks.c sim_budgets.c sim_image.c sim_admin.c sim_shard.c sim_shard_turn.c
-  sim_promises.c sim_promises_time.c sim_phases.c planted.c
-  sim_engine.c sim_engine_frames.c sim_engine_recall.c sim_engine_calls.c sim_engine_gossip.c
-  sim_work.c sim_work_asks.c sim_work_knows.c sim_work_final.c sim_work_list.c sim_work_feed.c sim_work_across.c sim_work_places.c sim_work_talk.c sim_work_money.c sim_work_tasks.c sim_work_units.c
-  sim_platter.c sim_platter_read.c sim_wipe.c sim_place.c sim_roster.c sim_replace.c sim_resize.c sim_bounds.c sim_front.c sim_compare.c
-  # the frames of the wire without its sockets, the formats of the log without RocksDB
-  ${PROJECT_SOURCE_DIR}/router/front/front_outbox.c
-  ${PROJECT_SOURCE_DIR}/node/transport/transport_outbox.c ${PROJECT_SOURCE_DIR}/node/transport/transport_recall.c
-  ${PROJECT_SOURCE_DIR}/node/store/log/pack.c
-  ${PROJECT_SOURCE_DIR}/node/store/log/wal.c ${PROJECT_SOURCE_DIR}/node/store/log/wal_ahead.c
-  ${PROJECT_SOURCE_DIR}/node/store/log/wal_scan.c ${PROJECT_SOURCE_DIR}/node/store/log/wal_salvage.c
-  ${PROJECT_SOURCE_DIR}/node/store/folder/registry.c ${PROJECT_SOURCE_DIR}/node/store/log/crc32c.c
-  ${PROJECT_SOURCE_DIR}/node/store/folder/small_file.c)
-target_link_libraries(simulator PUBLIC shard placement services tree raft gossip route ring failpoint generated runtime)
+# client/manual/contributors/simulation.md describes the simulators.
+set(optimises_at_link_time ${CMAKE_INTERPROCEDURAL_OPTIMIZATION})
+set(CMAKE_INTERPROCEDURAL_OPTIMIZATION OFF) # the linker wraps the allocator, which the compiler must not look through
+set(pure_modules shard machine services legacy tree fiber raft gossip health placement keyring route ring failpoint formats generated runtime)
+
+# simulated_library(NAME OBJECT...): these objects, with the simulator's substitutes in the place of the system.
+function(simulated_library name)
+  set(object ${CMAKE_CURRENT_BINARY_DIR}/${name}.o)
+  if(optimises_at_link_time)
+    set(machine_code $<IF:$<C_COMPILER_ID:GNU>,-flto=auto$<SEMICOLON>-flinker-output=nolto-rel,-flto=thin>)
+  endif()
+  list(TRANSFORM pure_modules REPLACE ".+" "$<TARGET_FILE:\\0>" OUTPUT_VARIABLE pure_files)
+  list(JOIN pure_files "\\$<SEMICOLON>" pure_files)
+  add_custom_command(OUTPUT ${object} ${object}.c
+    COMMAND ${CMAKE_C_COMPILER} -nostdlib -r "${machine_code}" -o ${object}.whole ${ARGN}
+    COMMAND ${CMAKE_COMMAND} -DNM=${CMAKE_NM} -DOBJCOPY=${CMAKE_OBJCOPY} "-DPURE=${pure_files}" -DINPUT=${object}.whole
+      -DOUTPUT=${object} -P ${CMAKE_CURRENT_SOURCE_DIR}/substitute.cmake
+    DEPENDS ${ARGN} ${pure_modules} substitute.cmake symbols.txt COMMAND_EXPAND_LISTS VERBATIM)
+  add_library(${name} STATIC ${object} ${object}.c)
+  target_link_libraries(${name} PUBLIC simulated_system)
+endfunction()
+
+file(GLOB sources CONFIGURE_DEPENDS os/*.c rocksdb/*.c zeromq/*.c)
+add_library(simulated_system STATIC simulation.c families.c ${sources} ${PROJECT_SOURCE_DIR}/node/store/log/crc32c.c)
+pkg_check_modules(SIMULATED REQUIRED IMPORTED_TARGET libczmq libzmq libsodium)
+target_link_libraries(simulated_system PUBLIC ${pure_modules} PkgConfig::SIMULATED)
+target_include_directories(simulated_system SYSTEM PUBLIC ${ROCKSDB_INCLUDE_DIR})
+target_compile_definitions(simulated_system PRIVATE $<$<BOOL:${MAITRED_COVERAGE}>:MAITRED_COVERAGE>)
+target_link_options(simulated_system INTERFACE LINKER:--wrap=malloc,--wrap=calloc,--wrap=realloc,--wrap=aligned_alloc,--wrap=free)
+
+# The very objects of maitred and libmaitre, apart from HTTP, the reader of RocksDB's sorted files and the sandbox.
+set(modules engine upkeep members calls core transport backup backup_files store identity front metrics maitre_objects)
+list(TRANSFORM modules REPLACE ".+"
+  "$<FILTER:$<TARGET_OBJECTS:\\0>,EXCLUDE,/(metrics_server|accept_bound|sst_read|crc32c|api_sandbox)[.]c[.]|maitre_objects[.]dir/.*schemas/|[.][gp]ch$>"
+  OUTPUT_VARIABLE objects)
+simulated_library(simulated_product ${objects})
+add_dependencies(simulated_product ${modules})
+
+file(GLOB sources CONFIGURE_DEPENDS nodes/*.c workload/*.c)
+add_library(simulator STATIC planted.c ${sources})
+target_link_libraries(simulator PUBLIC simulated_product all_calls)
+target_link_libraries(simulated_product PUBLIC simulator ${ZXCVBN})
 
 # A chaos scenario in the simulator. The program stands beside the other programs of `maitre chaos`.
 file(GLOB scenario_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/scenario/*.c)
@@ -36,10 +62,19 @@ scenario_program(chaos_simulate_planted planted.c ${PROJECT_SOURCE_DIR}/schemas/
   ${PROJECT_SOURCE_DIR}/node/services/inventory/stock/counter_plan.c)
 target_compile_definitions(chaos_simulate_planted PRIVATE MAITRED_PLANTED=1)
 
-add_executable(maitred_sim sim_main.c)
+file(GLOB sources CONFIGURE_DEPENDS raft/*.c)
+add_executable(maitred_sim main.c ${sources})
 target_link_libraries(maitred_sim PRIVATE simulator)
 
-include(gossip.cmake)
+# The simulation of gossip alone, with a binary of its own.
+file(GLOB sources CONFIGURE_DEPENDS gossip/*.c)
+add_executable(maitred_sim_gossip ${sources} planted.c)
+target_link_libraries(maitred_sim_gossip PRIVATE gossip generated runtime)
+add_test(NAME sim_gossip COMMAND maitred_sim_gossip --seed 1 --seeds 30)
+set_tests_properties(sim_gossip PROPERTIES TIMEOUT 1200 LABELS long)
+add_test(NAME sim_gossip_sample COMMAND maitred_sim_gossip --seed 1 --seeds 4)
+set_tests_properties(sim_gossip_sample PROPERTIES TIMEOUT 1200 LABELS sample)
+
 include(planted.cmake)
 
 # Runs seeds on all cores: what scripts/simulate starts.

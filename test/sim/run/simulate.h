@@ -30,7 +30,7 @@ struct simulate_failure {
     char why[400];     /* the simulator's own words */
     char command[400]; /* that does it again */
     char trace[200];   /* file */
-    uint32_t families; /* after shrinking */
+    uint64_t families; /* after shrinking */
     uint64_t duration_ms;
     bool services, reproduced;
 };

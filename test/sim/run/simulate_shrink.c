@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+#include <inttypes.h>
 
 #define DURATION_LEAST_MS 100
 
@@ -27,18 +28,18 @@ static bool drawn (const struct simulate *self, struct simulate_failure *failure
     const char *model = json_string_value (json_object_get (value, "model"));
     const char *families = json_string_value (json_object_get (value, "families"));
     failure->services = model && strcmp (model, "services") == 0;
-    failure->families = families ? (uint32_t) strtoul (families, NULL, 16) : 0;
+    failure->families = families ? strtoull (families, NULL, 16) : 0;
     failure->duration_ms = (uint64_t) json_integer_value (json_object_get (value, "duration_ms"));
     json_decref (value);
     return failure->duration_ms > 0;
 }
 
-static bool fails (const struct simulate *self, struct simulate_failure *failure, uint32_t families,
+static bool fails (const struct simulate *self, struct simulate_failure *failure, uint64_t families,
     uint64_t duration_ms, const char *trace)
 {
-    char seed[24], hex[16], duration[24], why[sizeof failure->why];
+    char seed[24], hex[24], duration[24], why[sizeof failure->why];
     snprintf (seed, sizeof seed, "%lu", (unsigned long) failure->seed);
-    snprintf (hex, sizeof hex, "%x", families);
+    snprintf (hex, sizeof hex, "%" PRIx64, families);
     snprintf (duration, sizeof duration, "%lu", (unsigned long) duration_ms);
     const char *arguments[] = {"--seed", seed, "--families", hex, "--duration", duration, trace ? "--trace" : "--stats",
         failure->services ? "--services" : NULL, NULL};
@@ -55,8 +56,8 @@ static void drop_families (const struct simulate *self, struct simulate_failure 
 {
     for (bool smaller = true; smaller;) {
         smaller = false;
-        for (unsigned bit = 0; bit < 32; bit++) {
-            uint32_t family = UINT32_C (1) << bit;
+        for (unsigned bit = 0; bit < 64; bit++) {
+            uint64_t family = UINT64_C (1) << bit;
             if (failure->families & family)
                 smaller = fails (self, failure, failure->families & ~family, failure->duration_ms, NULL) || smaller;
         }
@@ -76,7 +77,7 @@ static void shorten (const struct simulate *self, struct simulate_failure *failu
 static void note_command (const struct simulate *self, struct simulate_failure *failure)
 {
     size_t len = (size_t) snprintf (failure->command, sizeof failure->command,
-        "%s --seed %lu --families %x --duration %lu%s", self->simulator, (unsigned long) failure->seed,
+        "%s --seed %lu --families %" PRIx64 " --duration %lu%s", self->simulator, (unsigned long) failure->seed,
         failure->families, (unsigned long) failure->duration_ms, failure->services ? " --services" : "");
     for (size_t i = 0; i < self->extra_count && len < sizeof failure->command; i++)
         len += (size_t) snprintf (failure->command + len, sizeof failure->command - len, " %s", self->extra[i]);

@@ -4,7 +4,7 @@
  *   scenario_plan.c     which lines of the file the simulator can carry out
  *   scenario_play.c     the run: when each step begins and ends, and who leads
  *   scenario_faults.c   a step's fault, in terms of the simulated network, nodes and disks
- *   scenario_clients.c  clients that retry a write until it is answered, as libmaitre does
+ *   scenario_clients.c  clients that wait for each write
  *   scenario_result.c   the expectations, and the files of the run's folder
  *
  * Not thread-safe. A set of nodes has the bit 1 << N for node N, and SCRIPT_CLIENTS for the clients.
@@ -18,10 +18,11 @@
 #define MAITRED_TEST_SIM_SCENARIO_H
 
 #include "client/chaos/script/script.h"
-#include "test/sim/sim_work.h"
+#include "test/sim/workload/sim_work.h"
 
 #define SCENARIO_TIME_MAX_MS 600000
 #define SCENARIO_STEPS_MAX 1000
+#define SCENARIO_SHARDS_MAX 33 /* with the system shard */
 #define SCENARIO_CLIENTS_MAX 64
 #define SCENARIO_TICK_US 1000
 #define SCENARIO_NEVER UINT64_MAX
@@ -40,14 +41,8 @@ struct scenario_step {
 };
 
 struct scenario_client {
-    size_t request;   /* the write under way, index + 1; 0: none */
-    uint64_t attempt; /* the token of its attempt under way; 0: none */
-    uint64_t began_us, due_us;
+    struct scenario *scenario;
     uint64_t gap_began_us; /* SCENARIO_NEVER: its last write was answered */
-    uint32_t node, leader; /* where that attempt went, and who led its shard then */
-    uint32_t attempts, timeouts;
-    bool maybe_applied;
-    uint64_t doubted_until_us[SIM_NODES_MAX + 1];
 };
 
 struct scenario {
@@ -56,18 +51,17 @@ struct scenario {
     bool json;
     struct script script;
     struct scenario_step *steps;  /* one for each of the script's */
-    uint32_t families;            /* enum sim_family: drawn at random, or needed by the steps */
+    uint64_t families;            /* of the simulator: drawn at random, or needed by the steps */
     uint32_t random_families;     /* those of the script's that exist here */
     uint32_t clients_count, pace; /* pace: calls a second */
 
-    struct sim *sim;          /* NULL before and after the run */
     uint64_t zero_us, end_us; /* 0: not reached yet */
     uint64_t random_counts[SCRIPT_FAMILIES];
-    uint32_t leaders[SIM_SHARDS_MAX]; /* 0: none */
-    uint64_t terms[SIM_SHARDS_MAX];
-    struct scenario_client clients[SCENARIO_CLIENTS_MAX + 1]; /* from 1 */
-    uint64_t answered, failed;                                /* writes */
-    uint64_t gap_began_us, gap_us;                            /* the longest */
+    uint32_t leaders[SCENARIO_SHARDS_MAX]; /* 0: none */
+    uint64_t terms[SCENARIO_SHARDS_MAX];
+    struct scenario_client clients[SCENARIO_CLIENTS_MAX];
+    uint64_t answered, failed;     /* writes */
+    uint64_t gap_began_us, gap_us; /* the longest */
     FILE *journal, *leaders_file, *calls_file;
 };
 
@@ -76,28 +70,28 @@ struct scenario {
 /* Fills in the steps, and names on standard error each line that is not simulated. False: the scenario cannot run. */
 bool scenario_plan (struct scenario *self, const char *text);
 /* The simulator's fault families for one kind of the nemesis; 0: it has none. */
-uint32_t scenario_families (uint32_t script_family);
+uint64_t scenario_families (uint32_t script_family);
 bool scenario_injects (const struct script_fault *fault, const char *family);
 /* The shard of a leader or follower. The simulator has no provider of that name, so the name's hash selects one. */
 uint32_t scenario_shard (const struct scenario *self, const struct script_target *target);
 
 /* ---- scenario_play.c */
 
-void scenario_play (void *scenario, struct sim *sim);
+void scenario_play (struct scenario *self);
 
 /* ---- scenario_faults.c */
 
 /* False: it cannot begin yet, for example because the shard has no leader. */
 bool scenario_fault_begin (struct scenario *self, struct scenario_step *step);
 /* Whether a fault that ends by itself has done so. */
-bool scenario_fault_is_over (const struct scenario *self, const struct scenario_step *step);
+bool scenario_fault_is_over (const struct scenario_step *step);
 /* Establishes invariant 2. `changed`: a step has begun or ended since the last call. */
 void scenario_faults_apply (struct scenario *self, bool changed);
 
 /* ---- scenario_clients.c */
 
 /* Writes that end before zero_us is set are not counted. */
-void scenario_clients_tick (struct scenario *self);
+void scenario_clients_start (struct scenario *self);
 /* Whether some client has had no answer since that time. */
 bool scenario_clients_waiting (const struct scenario *self, uint64_t since_us);
 /* Counts the gaps that are still open. */

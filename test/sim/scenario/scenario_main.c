@@ -28,9 +28,9 @@ static const char usage[] = "usage: chaos_simulate FILE [--seed N] [--dir DIR] [
 
 static struct scenario scenario;
 
-static int on_violation (void *user, const char *message)
+static int on_violation (const char *message)
 {
-    return scenario_finish (user, message);
+    return scenario_finish (&scenario, message);
 }
 
 /* A failed assertion is a violation like any other. The process has one thread, and called abort itself. */
@@ -38,7 +38,7 @@ static void on_abort (int number)
 {
     (void) number;
     /* NOLINTNEXTLINE(bugprone-signal-handler,cert-sig30-c) */
-    _exit (scenario_finish (&scenario, "an assertion failed; standard error names it"));
+    sim_exit (scenario_finish (&scenario, "an assertion failed; standard error names it"));
 }
 
 /* False: it has said what is wrong. */
@@ -95,21 +95,15 @@ static bool read_script (char text[FILE_BYTES_MAX + 1], size_t *len)
     return false;
 }
 
-static enum scenario_exit simulate (bool trace)
+static _Noreturn void simulate (bool trace)
 {
-    const struct sim_driver driver = {.nodes = scenario.script.nodes,
-        .shards = scenario.script.shards,
-        .voters = scenario.script.replicas,
-        .play = scenario_play,
-        .failed = on_violation,
-        .user = &scenario};
-    const struct sim_options options = {
-        .seed = scenario.seed, .trace = trace, .services = true, .families_set = true, .driver = &driver};
+    sim_begin (&(struct sim_options){.seed = scenario.seed, .trace = trace, .services = true});
+    simulation.on_failure = on_violation;
     signal (SIGABRT, on_abort);
-    sim_run (&options, NULL);
-    signal (SIGABRT, SIG_DFL);
-    scenario.sim = NULL;
-    return scenario_finish (&scenario, NULL);
+    scenario_play (&scenario);
+    fleet_recover ();
+    fleet_verify ();
+    sim_exit (scenario_finish (&scenario, NULL));
 }
 
 int main (int argc, char **argv)
@@ -126,7 +120,9 @@ int main (int argc, char **argv)
         if (!has_seed)
             scenario.seed = scenario.script.has_seed ? scenario.script.seed : 1;
         bool ready = scenario_plan (&scenario, text) && scenario_files_open (&scenario, text, len);
-        code = ready ? simulate (trace) : SCENARIO_INCONCLUSIVE;
+        if (ready)
+            simulate (trace);
+        code = SCENARIO_INCONCLUSIVE;
     }
     free (scenario.steps);
     script_close (&scenario.script);

@@ -11,11 +11,11 @@
 #define PACE_MAX 1000
 #define FULL_DISK_MIB 64 /* with so much space left, a real node goes on writing */
 
-uint32_t scenario_families (uint32_t script_family)
+uint64_t scenario_families (uint32_t script_family)
 {
     static const struct {
         const char *name;
-        uint32_t families;
+        uint64_t families;
     } known[] = {{"kill", SIM_CRASH}, {"pause", SIM_PAUSE}, {"partition", SIM_PARTITION}, {"oneway", SIM_ONE_WAY},
         {"loss", SIM_LOSS | SIM_DUPLICATE}, {"delay", SIM_DELAY | SIM_REORDER}, {"reset", SIM_RESET},
         {"clock", SIM_CLOCK | SIM_CLOCKS}, {"diskfull", SIM_FULL}, {"fsync", SIM_EIO}, {"slowdisk", SIM_SLOW_DISK},
@@ -67,9 +67,9 @@ static uint32_t line_of (const char *text, const char *word)
 static bool fits (const struct scenario *self, const char *text)
 {
     const struct script *script = &self->script;
-    if (script->nodes > SIM_NODES_MAX || script->shards >= SIM_SHARDS_MAX) {
-        say (self, line_of (text, "cluster"), "the simulator has at most %d nodes and %d shards", SIM_NODES_MAX,
-            SIM_SHARDS_MAX - 1);
+    if (script->nodes > FLEET_FOUNDERS_MAX || script->shards >= SCENARIO_SHARDS_MAX) {
+        say (self, line_of (text, "cluster"), "the simulator has at most %d nodes and %d shards", FLEET_FOUNDERS_MAX,
+            SCENARIO_SHARDS_MAX - 1);
         return false;
     }
     if (script->replicas % 2 == 0) {
@@ -95,9 +95,9 @@ static bool is_one_node (const struct script_target *target)
 }
 
 /* What the simulator's checks must allow for. They are strict as long as one and the same clock is wrong. */
-static uint32_t families_needed (const struct scenario *self)
+static uint64_t families_needed (const struct scenario *self)
 {
-    uint32_t families = 0, clocks = 0;
+    uint64_t families = 0, clocks = 0;
     for (uint32_t i = 0; i < self->script.steps_count; i++) {
         const struct script_fault *fault = &self->script.steps[i].fault;
         if (fault->kind == SCRIPT_CLOCK_SHIFT || fault->kind == SCRIPT_CLOCK_DRIFT) {
@@ -105,6 +105,7 @@ static uint32_t families_needed (const struct scenario *self)
                             self->script.steps[i].event != SCRIPT_EVERY;
             families |= minority ? SIM_CLOCK : SIM_CLOCKS;
         }
+        families |= fault->kind == SCRIPT_LOSS && fault->spread > 0 ? SIM_DUPLICATE : 0;
         families |= fault->kind == SCRIPT_FAIL_SYNC ? SIM_EIO : 0;
         families |= scenario_injects (fault, "bitflip") ? SIM_FLIP : 0;
     }

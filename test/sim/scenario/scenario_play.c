@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "test/sim/scenario/scenario.h"
+#include "test/sim/workload/operator.h"
 
 #define WARM_UP_US 1000000
 #define PATIENCE_US 60000000 /* for the start, for an event, and for the clients after healing */
@@ -14,57 +15,44 @@
 /* The leader of the newest term, for as long as it lives and has not stepped down. */
 static void watch_leaders (struct scenario *self)
 {
-    const struct sim *sim = self->sim;
-    uint32_t leaders[SIM_SHARDS_MAX] = {0};
-    for (uint32_t n = 1; n <= sim->nodes_count; n++)
-        for (size_t i = 0; i < sim->nodes[n].replicas_count; i++) {
-            const struct sim_replica *replica = sim->nodes[n].replicas[i];
-            if (replica->role == RAFT_LEADER && replica->term >= self->terms[replica->shard]) {
-                self->terms[replica->shard] = replica->term;
-                leaders[replica->shard] = n;
-            }
+    uint32_t leaders[SCENARIO_SHARDS_MAX] = {0};
+    for (uint32_t shard = 0; shard < fleet.shards_count; shard++) {
+        const struct observed_replica *leader = history_leader (shard);
+        if (leader != NULL && leader->status.term >= self->terms[shard]) {
+            self->terms[shard] = leader->status.term;
+            leaders[shard] = leader->node->number;
         }
-    for (uint32_t shard = 0; shard < sim->shards_count; shard++) {
+    }
+    for (uint32_t shard = 0; shard < fleet.shards_count; shard++) {
         if (leaders[shard] != self->leaders[shard] && self->leaders_file != NULL)
             fprintf (self->leaders_file, "{\"t\":%llu000,\"shard\":%u,\"leader\":%u,\"term\":%llu}\n",
-                (unsigned long long) sim->time_us, shard, leaders[shard], (unsigned long long) self->terms[shard]);
+                (unsigned long long) simulation.now_us, shard, leaders[shard], (unsigned long long) self->terms[shard]);
         self->leaders[shard] = leaders[shard];
     }
 }
 
 static void tick (struct scenario *self)
 {
-    scenario_clients_tick (self);
-    sim_run_until (self->sim, self->sim->time_us + SCENARIO_TICK_US, false);
+    /* Reading a clock takes time, so the ticks would drift without their grid. */
+    os_run_until ((simulation.now_us / SCENARIO_TICK_US + 1) * SCENARIO_TICK_US);
     watch_leaders (self);
 }
 
 /* ---- events */
 
-static bool has_recovered (const struct scenario *self)
+static bool has_recovered (void)
 {
-    const struct sim *sim = self->sim;
-    for (uint32_t shard = 0; shard < sim->shards_count; shard++)
-        if (self->leaders[shard] == 0)
-            return false;
-    for (uint32_t n = 1; n <= sim->nodes_count; n++) {
-        const struct sim_node *node = &sim->nodes[n];
-        if (!node->alive || node->paused_until_us > sim->time_us)
-            return false;
-        for (size_t i = 0; i < node->replicas_count; i++) {
-            struct raft_status status;
-            raft_status (node->replicas[i]->raft, &status);
-            if (status.suspect || status.leader == 0 ||
-                status.applied + CAUGHT_UP_ENTRIES < sim->oracle.groups[node->replicas[i]->shard].committed_count)
-                return false;
-        }
-    }
-    return true;
+    return health_obstacle (CAUGHT_UP_ENTRIES) == NULL;
+}
+
+static uint64_t tick_us (void)
+{
+    return simulation.now_us / SCENARIO_TICK_US * SCENARIO_TICK_US;
 }
 
 static bool has_new_leader (const struct scenario *self, const struct scenario_step *step)
 {
-    for (uint32_t shard = 0; shard < self->sim->shards_count; shard++)
+    for (uint32_t shard = 0; shard < fleet.shards_count; shard++)
         if ((step->led >> shard & 1) != 0 && self->leaders[shard] != 0 &&
             (step->nodes >> self->leaders[shard] & 1) == 0)
             return true;
@@ -83,7 +71,7 @@ static bool event_has_happened (const struct scenario *self, const struct scenar
     case SCRIPT_PREVIOUS:
         return step[-1].state == SCENARIO_ENDED;
     case SCRIPT_RECOVERY:
-        return step[-1].state == SCENARIO_ENDED && has_recovered (self);
+        return step[-1].state == SCENARIO_ENDED && has_recovered ();
     case SCRIPT_ELECTION:
         return has_new_leader (self, &step[-1]);
     case SCRIPT_OUTPUT:
@@ -114,9 +102,9 @@ static void end_step (struct scenario *self, struct scenario_step *step)
 /* True: the step has begun or ended. */
 static bool advance (struct scenario *self, struct scenario_step *step)
 {
-    uint64_t now_us = self->sim->time_us, duration_us = step->script->duration_ms * 1000;
+    uint64_t now_us = tick_us (), duration_us = step->script->duration_ms * 1000;
     if (step->state == SCENARIO_ACTIVE &&
-        ((duration_us != 0 && now_us >= step->began_us + duration_us) || scenario_fault_is_over (self, step))) {
+        ((duration_us != 0 && now_us >= step->began_us + duration_us) || scenario_fault_is_over (step))) {
         end_step (self, step);
         if (step->script->event == SCRIPT_EVERY) {
             step->state = SCENARIO_WAITING;
@@ -157,12 +145,11 @@ static uint64_t planned_end_us (const struct scenario *self, uint64_t changed_us
 
 static void run_steps (struct scenario *self)
 {
-    struct sim *sim = self->sim;
-    uint64_t changed_us = sim->time_us, duration_us = self->script.duration_ms * 1000;
-    while (sim->time_us < (duration_us != 0 ? self->zero_us + duration_us : planned_end_us (self, changed_us))) {
+    uint64_t changed_us = simulation.now_us, duration_us = self->script.duration_ms * 1000;
+    while (simulation.now_us < (duration_us != 0 ? self->zero_us + duration_us : planned_end_us (self, changed_us))) {
         for (uint32_t i = 0; i < self->script.steps_count; i++)
             if (advance (self, &self->steps[i])) {
-                changed_us = sim->time_us;
+                changed_us = simulation.now_us;
                 scenario_faults_apply (self, true);
                 watch_leaders (self);
             }
@@ -190,49 +177,49 @@ static void note_random (struct scenario *self, const char *event)
 
 static bool is_open_for_business (struct scenario *self)
 {
-    for (uint32_t shard = 1; shard < self->sim->shards_count; shard++)
-        if (!work_of (self->sim)->shards[shard].offers[WORK_OFFERS - 1])
+    for (uint32_t shard = 1; shard < fleet.shards_count; shard++)
+        if (!work_of ()->shards[shard].offers[WORK_OFFERS - 1])
             return false;
-    return self->sim->time_us >= WARM_UP_US && has_recovered (self) &&
-           !scenario_clients_waiting (self, self->sim->time_us - WARM_UP_US / 100);
+    return simulation.now_us >= WARM_UP_US && has_recovered () &&
+           !scenario_clients_waiting (self, simulation.now_us - WARM_UP_US / 100);
 }
 
 static void start (struct scenario *self)
 {
-    struct sim *sim = self->sim;
-    for (uint32_t number = 1; number <= self->clients_count; number++)
-        self->clients[number] = (struct scenario_client){.gap_began_us = SCENARIO_NEVER, .node = number};
+    fleet.nodes_count = self->script.nodes;
+    fleet.busy_shards = self->script.shards;
+    fleet.shards_count = self->script.shards + 1;
+    fleet.replication = self->script.replicas;
+    fleet_found ();
+    operator_start ();
+    scenario_clients_start (self);
     while (!is_open_for_business (self)) {
-        if (sim->time_us > PATIENCE_US)
-            sim_fail (sim, "the cluster does not start");
+        if (simulation.now_us > PATIENCE_US)
+            sim_fail ("the cluster does not start");
         tick (self);
     }
-    self->zero_us = sim->time_us;
+    self->zero_us = tick_us ();
     scenario_note (self, "zero", "run", 0, "the scenario starts");
-    sim->families = self->families;
-    sim_queue_push (&sim->queue, (struct sim_happening){.time_us = sim->time_us, .kind = SIM_ADMIN});
+    simulation.options.families = self->families;
     if (self->random_families != 0)
-        sim_queue_push (&sim->queue, (struct sim_happening){.time_us = sim->time_us, .kind = SIM_FAULT});
+        faults_begin ();
     note_random (self, "begin");
 }
 
-void scenario_play (void *scenario, struct sim *sim)
+void scenario_play (struct scenario *self)
 {
-    struct scenario *self = scenario;
-    self->sim = sim;
     start (self);
     run_steps (self);
     note_random (self, "end");
-    sim_fault_heal (sim);
+    faults_heal ();
     scenario_note (self, "heal", "run", 0, "all faults are healed");
-    uint64_t healed_us = sim->time_us;
-    while (sim->time_us < healed_us + AFTERWARDS_US ||
-           (scenario_clients_waiting (self, healed_us) && sim->time_us < healed_us + PATIENCE_US))
+    uint64_t healed_us = simulation.now_us;
+    while (simulation.now_us < healed_us + AFTERWARDS_US ||
+           (scenario_clients_waiting (self, healed_us) && simulation.now_us < healed_us + PATIENCE_US))
         tick (self);
     scenario_clients_stop (self);
-    self->end_us = sim->time_us;
     for (uint32_t family = 0; family < SCRIPT_FAMILIES; family++)
         for (unsigned bit = 0; bit < SIM_FAMILIES; bit++)
             if ((self->random_families >> family & 1) != 0 && (scenario_families (family) >> bit & 1) != 0)
-                self->random_counts[family] += sim->oracle.counts.faults[bit];
+                self->random_counts[family] += simulation.counts.faults[bit];
 }

@@ -81,12 +81,12 @@ static double seconds (const struct scenario *self, uint64_t at_us)
 
 void scenario_note (struct scenario *self, const char *event, const char *fault, uint32_t line, const char *what)
 {
-    sim_trace (self->sim, "scenario: %s: %s", event, what);
-    fprintf (stderr, "%8.3f s  %-5s %s\n", seconds (self, self->sim->time_us), event, what);
+    sim_trace ("scenario: %s: %s", event, what);
+    fprintf (stderr, "%8.3f s  %-5s %s\n", seconds (self, simulation.now_us), event, what);
     if (self->journal == NULL)
         return;
     fprintf (self->journal, "{\"t\":%llu000,\"event\":\"%s\",\"fault\":\"%s\",\"line\":%u,\"what\":",
-        (unsigned long long) self->sim->time_us, event, fault, line);
+        (unsigned long long) simulation.now_us, event, fault, line);
     put_text (self->journal, what);
     fputs ("}\n", self->journal);
 }
@@ -112,9 +112,9 @@ static void check_invariants (const struct scenario *self, const char *violation
         return;
     }
     conclude (finding, FAILED, "%s", violation);
-    if (self->sim != NULL && self->zero_us != 0 && self->end_us == 0) {
-        conclude (finding, FAILED, ", at %.3f s", seconds (self, self->sim->time_us));
-        finding->from_us = finding->to_us = self->sim->time_us;
+    if (self->zero_us != 0 && self->end_us == 0) {
+        conclude (finding, FAILED, ", at %.3f s", seconds (self, simulation.now_us));
+        finding->from_us = finding->to_us = simulation.now_us;
     }
 }
 
@@ -288,8 +288,8 @@ enum scenario_exit scenario_finish (struct scenario *self, const char *violation
     check_invariants (self, violation, &findings[count++]);
     if (violation == NULL)
         check_faults (self, &findings[count++]);
-    if (self->end_us == 0 && self->sim != NULL)
-        self->end_us = self->sim->time_us;
+    if (self->end_us == 0)
+        self->end_us = simulation.now_us;
     enum outcome result = PASSED;
     for (size_t i = 0; i < count; i++)
         result = findings[i].outcome > result ? findings[i].outcome : result;

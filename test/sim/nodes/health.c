@@ -1,0 +1,98 @@
+/* When a cluster counts as healthy, judged from inside its nodes and not by what they report. */
+#include <stdarg.h>
+#include <stdio.h>
+
+#include "test/sim/nodes/history.h"
+#include "node/engine/engine_internal.h"
+
+__attribute__ ((format (printf, 1, 2))) static const char *say (const char *format, ...)
+{
+    static char text[200];
+    va_list arguments;
+    va_start (arguments, format);
+    vsnprintf (text, sizeof text, format, arguments);
+    va_end (arguments);
+    return text;
+}
+
+static uint32_t count_voters (const struct raft_configuration *members)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < members->count; i++)
+        count += (members->members[i].roles & RAFT_VOTER) != 0;
+    return count;
+}
+
+uint32_t health_fewest_voters (void)
+{
+    uint64_t fewest = RAFT_MEMBERS_MAX;
+    for (uint32_t shard = 0; shard < fleet.shards_count; shard++)
+        fewest = sim_min (fewest, count_voters (&history_of (shard)->members));
+    return (uint32_t) fewest;
+}
+
+static const char *node_obstacle (const struct fleet_node *node)
+{
+    if (node->retired || placement_member_state (history_placement (), node->number) == STANDING_LEFT)
+        return NULL;
+    if (!node_is_awake (node) || node->stopping)
+        return "is down";
+    const struct core *core = &node->engine->core;
+    if (!node->ready || !drain_serves (node->engine))
+        return "is not ready";
+    if (core->suspects > 0)
+        return "is suspect";
+    if (node->engine->upkeep.mending != MEND_NONE || node->engine->upkeep.quarantined > 0)
+        return "is repairing its state";
+    if (core->map.epoch < history_placement ()->epoch)
+        return "does not know the present members";
+    FOR_EACH_NODE (peer)
+        if (peer != node && !core->config.nodes.nodes[peer->number - 1].left &&
+            !transport_link_up (core->transport, peer->number))
+            return "lacks a link";
+    return core->memory_full ? "has no free memory" : NULL;
+}
+
+static const char *shard_obstacle (uint32_t shard, uint64_t lag)
+{
+    const struct history *history = history_of (shard);
+    const struct observed_replica *leader = history_leader (shard);
+    struct placement_row row;
+    if (leader == NULL || !leader->status.read_ready)
+        return say ("shard %u has no leader", shard);
+    if (history_placement ()->has_rows) {
+        placement_row_get (history_placement (), fleet.shards_count - 1, shard, &row);
+        if (row.count != history->members.count || count_voters (&history->members) != (row.count == 2 ? 1 : row.count))
+            return say ("shard %u has %u members and %u voters for %u places", shard, history->members.count,
+                count_voters (&history->members), row.count);
+    }
+    for (uint32_t i = 0; i < history->members.count; i++) {
+        const struct raft_member *member = &history->members.members[i];
+        const struct observed_replica *replica = fleet.nodes[member->node].replicas[shard];
+        struct shard_status status;
+        if (replica == NULL || replica->replica->id != member->replica)
+            return say ("node %u lacks its replica of shard %u", member->node, shard);
+        shard_status_get (replica->core, &status);
+        if (replica->applied + lag < leader->status.last_index || status.trust != SHARD_VERIFIED)
+            return say ("the replica of shard %u on node %u is %s", shard, member->node,
+                status.trust == SHARD_VERIFIED ? "behind" : "not verified");
+    }
+    return !simulation.chaos && services_rules (history_state (shard)) < RULES_NEWEST
+               ? say ("shard %u is not upgraded", shard)
+               : NULL;
+}
+
+const char *health_obstacle (uint64_t lag)
+{
+    const char *obstacle = NULL;
+    if (fleet.nodes[0].number != 0 && !fleet.nodes[0].retired)
+        return "a copy of a node has not stopped";
+    FOR_EACH_NODE (node)
+        if ((obstacle = node_obstacle (node)) != NULL)
+            return say ("node %u %s", node->number, obstacle);
+    if (history_placement ()->has_running)
+        return "a change of members has not ended";
+    for (uint32_t shard = 0; shard < fleet.shards_count && obstacle == NULL; shard++)
+        obstacle = shard_obstacle (shard, lag);
+    return obstacle != NULL ? obstacle : damage_unnoticed ();
+}

@@ -1,0 +1,171 @@
+#include "test/sim/nodes/history.h"
+
+#include "node/engine/engine_internal.h"
+
+/* Monotonic clocks drift, and a node's estimate of the others' clocks may be a minute old. */
+#define LOG_TIME_SLACK_MS 10000
+
+void (*history_on_commit) (uint32_t shard, const struct committed_entry *entry);
+void (*history_on_followed) (uint32_t shard, struct bytes reply);
+
+static struct history histories[FLEET_SHARDS_MAX];
+
+static struct history *owner_of (void *map)
+{
+    return (struct history *) ((char *) map - offsetof (struct history, map));
+}
+
+static void remove_row (void *map, struct bytes key)
+{
+    struct bytes value;
+    if (state_map_get (map, key, &value))
+        state_sum_subtract (&owner_of (map)->sum, state_row_hash (key, value));
+    state_map_remove (map, key);
+}
+
+static void put_row (void *map, struct bytes key, struct bytes value)
+{
+    struct bytes old;
+    if (state_map_get (map, key, &old))
+        state_sum_subtract (&owner_of (map)->sum, state_row_hash (key, old));
+    state_sum_add (&owner_of (map)->sum, state_row_hash (key, value));
+    state_map_put (map, key, value);
+}
+
+struct history *history_of (uint32_t shard)
+{
+    static const struct state_ops ops = {
+        .get = state_map_get, .scan = state_map_scan, .put = put_row, .remove = remove_row, .failed = state_map_failed};
+    struct history *self = &histories[shard];
+    if (self->entries == NULL) {
+        struct os_process *owner = os_heap_use (NULL);
+        self->entries = sim_zeroed (sizeof *self->entries);
+        state_map_init (&self->map);
+        self->state = (struct state){.ops = &ops, .context = &self->map};
+        os_heap_use (owner);
+    }
+    return self;
+}
+
+struct state *history_state (uint32_t shard)
+{
+    return &history_of (shard)->state;
+}
+
+struct services_config history_services (uint32_t shard)
+{
+    return history_of (shard)->services;
+}
+
+uint64_t history_time_ms (uint32_t shard)
+{
+    const struct history *self = history_of (shard);
+    return self->log_time_ms + os_true_wall_ms () - self->stamped_wall_ms;
+}
+
+struct observed_replica *history_leader (uint32_t shard)
+{
+    struct observed_replica *leader = NULL;
+    FOR_EACH_NODE (node) {
+        struct observed_replica *replica = node->replicas[shard];
+        if (replica != NULL && replica->status.role == RAFT_LEADER && !replica->replica->dead &&
+            (leader == NULL || replica->status.term > leader->status.term))
+            leader = replica;
+    }
+    return leader;
+}
+
+struct history_replica *history_replica (uint32_t shard, uint64_t id)
+{
+    struct history *self = history_of (shard);
+    for (size_t i = 0; i < self->replicas_count; i++)
+        if (self->replicas[i].id == id)
+            return &self->replicas[i];
+    os_grow (&self->replicas, &self->replicas_size, self->replicas_count, sizeof *self->replicas);
+    self->replicas[self->replicas_count] = (struct history_replica){.id = id};
+    return &self->replicas[self->replicas_count++];
+}
+
+void history_elected (const struct observed_replica *leader)
+{
+    struct history *self = history_of (leader->shard);
+    const struct raft_status *status = &leader->status;
+    simulation.counts.elections++;
+    sim_trace ("node %u leads shard %u in term %" PRIu64, leader->node->number, leader->shard, status->term);
+    for (size_t i = 0; i < self->terms_count; i++)
+        if (self->terms[i].term == status->term)
+            sim_fail ("shard %u: two leaders in term %" PRIu64, leader->shard, status->term);
+    sim_grow (&self->terms, &self->terms_size, self->terms_count, sizeof *self->terms);
+    self->terms[self->terms_count++] = (struct history_term){status->term, status->replica};
+    for (uint64_t index = status->snapshot_index + 1; index <= self->committed; index++)
+        if (self->entries[index].seen_in_term < status->term &&
+            raft_term_at (shard_inside (leader->core).raft, index) != self->entries[index].term)
+            sim_fail ("shard %u: the leader of term %" PRIu64 " lacks committed entry %" PRIu64, leader->shard,
+                status->term, index);
+}
+
+uint64_t history_members_checksum (const struct raft_configuration *members)
+{
+    uint8_t bytes[RAFT_CONFIGURATION_BYTES_MAX];
+    return checksum64 (0, bytes_of (bytes, raft_configuration_encode (members, bytes)));
+}
+
+static void check_log_time (uint32_t shard, struct history *self)
+{
+    uint64_t time_ms = services_log_time (&self->state);
+    if (time_ms < self->log_time_ms)
+        sim_fail ("shard %u: log time goes back by %" PRIu64 " ms", shard, self->log_time_ms - time_ms);
+    if (time_ms > os_true_wall_ms () + LOG_TIME_SLACK_MS && !sim_has (SIM_CLOCKS))
+        sim_fail ("shard %u: log time is %" PRIu64 " ms ahead, although most clocks are right", shard,
+            time_ms - os_true_wall_ms ());
+    if (time_ms > self->log_time_ms)
+        self->stamped_wall_ms = os_true_wall_ms ();
+    self->log_time_ms = time_ms;
+}
+
+static void apply_command (uint32_t shard, struct history *self, const struct committed_entry *entry)
+{
+    static uint64_t memory[SHARD_SCRATCH_BYTES / sizeof (uint64_t)];
+    static struct buffer spare;
+    struct arena arena;
+    arena_init (&arena, memory, sizeof memory);
+    if (machine_apply (&self->services, &self->state, entry, &arena, &spare, &(struct entry_effects){0}) != STATUS_OK)
+        sim_fail ("shard %u: committed entry %" PRIu64 " does not apply to the committed state", shard, entry->index);
+    check_log_time (shard, self);
+    if (shard == 0)
+        history_system_changed ();
+    if (history_on_commit != NULL)
+        history_on_commit (shard, entry);
+}
+
+void history_applied (const struct observed_replica *replica, const struct raft_entry *entry)
+{
+    struct history *self = history_of (replica->shard);
+    simulation.counts.applied++;
+    if (entry->index <= self->committed) {
+        if (self->entries[entry->index].checksum != entry->checksum)
+            sim_fail ("shard %u: node %u applies another entry at %" PRIu64, replica->shard, replica->node->number,
+                entry->index);
+        return;
+    }
+    maitre_assert (entry->index == self->committed + 1);
+    uint64_t members = self->entries[self->committed].members;
+    if (entry->type == RAFT_ENTRY_COMMAND)
+        apply_command (replica->shard, self, &(struct committed_entry){entry->index, entry->term, entry->payload});
+    if (entry->index == 1 || entry->type == RAFT_ENTRY_CONFIGURATION) {
+        bool known = raft_configuration_at (shard_inside (replica->core).raft, entry->index, &self->members);
+        maitre_assert (known);
+        members = self->members.count > 0 ? history_members_checksum (&self->members) : 0;
+    }
+    sim_grow (&self->entries, &self->entries_size, ++self->committed, sizeof *self->entries);
+    self->entries[self->committed] =
+        (struct history_entry){entry->term, entry->checksum, replica->status.term, self->sum, members};
+    simulation.hash ^= entry->checksum;
+}
+
+bool history_matches (const struct observed_replica *replica)
+{
+    struct state_sum sum;
+    return !table_sum (replica->replica->table, &sum) ||
+           sum.hash == history_of (replica->shard)->entries[replica->applied].sum.hash;
+}

@@ -1,0 +1,195 @@
+/* The stages of a run: random faults, the recovery, the failure of a single node, and the check of all data. */
+#include "test/sim/workload/operator.h"
+#include "test/sim/workload/sim_work.h"
+#include "node/engine/engine_internal.h"
+
+#define RECOVERY_US (60 * SIM_SECOND)
+#define LAG_ENTRIES 16
+#define READY_US (3 * SIM_SECOND)
+#define REST_US (10 * SIM_SECOND)
+#define NOTICED_US (100 * SIM_MS) /* the targets for failover (P6) */
+#define SILENT_US SIM_SECOND
+
+static void trace_replicas (void)
+{
+    for (uint32_t shard = 0; shard < fleet.shards_count; shard++)
+        FOR_EACH_NODE (node) {
+            const struct observed_replica *replica = node->replicas[shard];
+            if (replica == NULL)
+                continue;
+            const struct raft_status *status = &replica->status;
+            sim_trace ("shard %u on node %u: replica %" PRIu64 ", term %" PRIu64 ", leader %u, log %" PRIu64
+                       " to %" PRIu64 ", committed %" PRIu64 ", applied %" PRIu64 ", %u members%s",
+                shard, node->number, status->replica, status->term, status->leader_node, status->snapshot_index,
+                status->last_index, status->commit, replica->applied, shard_members (replica->core)->count,
+                status->suspect ? ", suspect" : "");
+        }
+}
+
+static void await_health (uint64_t lag)
+{
+    uint64_t since_us = simulation.now_us, limit_us = RECOVERY_US + fleet.shards_count * 200 * SIM_MS;
+    for (const char *obstacle; (obstacle = health_obstacle (lag)) != NULL || operator_is_busy ();
+         os_run_for (20 * SIM_MS)) {
+        if (simulation.now_us < since_us + limit_us)
+            continue;
+        trace_replicas ();
+        sim_fail ("%" PRIu64 " s after healing, %s", limit_us / SIM_SECOND,
+            obstacle != NULL ? obstacle : "the operator's work has not ended");
+    }
+}
+
+void fleet_recover (void)
+{
+    os_run_for (SIM_SECOND);
+    workload_pause (true);
+    await_health (LAG_ENTRIES);
+    simulation.counts.settle_us = simulation.now_us - fleet.healed_us;
+    if (fleet.victim != 0) {
+        operator_run (operator_repair);
+        await_health (LAG_ENTRIES);
+    }
+    operator_run (operator_require_writes);
+}
+
+/* ---- one node of a healthy cluster fails */
+
+static bool is_led_without (uint32_t shard, const struct fleet_node *failed)
+{
+    const struct observed_replica *leader = history_leader (shard);
+    return leader != NULL && leader->node != failed && leader->status.read_ready;
+}
+
+/* G5 */
+static void require_rest (void)
+{
+    uint64_t since_us = simulation.now_us;
+    for (uint32_t shard = 0; shard < fleet.shards_count && history_of (shard)->members.count > 1; shard++)
+        for (; history_leader (shard) == NULL || !raft_rests (shard_inside (history_leader (shard)->core).raft);
+             os_run_for (SIM_MS))
+            if (simulation.now_us > since_us + REST_US)
+                sim_fail ("shard %u has no clients, and does not rest (G5)", shard);
+}
+
+/* Leaderships return to their preferred nodes, and then stay there. */
+static void require_calm (void)
+{
+    uint64_t since_us = simulation.now_us;
+    for (uint64_t elections = 0; elections != simulation.counts.elections; os_run_for (2 * SIM_SECOND)) {
+        elections = simulation.counts.elections;
+        if (simulation.now_us > since_us + RECOVERY_US)
+            sim_fail ("elections go on although nothing fails");
+    }
+}
+
+static uint64_t require_failover (const struct fleet_node *failed, uint64_t limit_us, const char *what)
+{
+    uint64_t since_us = simulation.now_us;
+    for (uint32_t shard = 0; shard < fleet.shards_count; shard++)
+        for (; !is_led_without (shard, failed); os_run_for (SIM_MS))
+            if (simulation.now_us > since_us + limit_us)
+                sim_fail ("shard %u has no leader %" PRIu64 " ms after node %u %s (P6)", shard, limit_us / SIM_MS,
+                    failed->number, what);
+    return simulation.now_us - since_us;
+}
+
+static void fail_one_node (struct fleet_node *node)
+{
+    enum { KILLED, SILENT, STALLED, FULL, KINDS } kind = sim_below (KINDS);
+    node->held_down = kind == KILLED;
+    if (kind == KILLED) {
+        node_kill (node);
+        simulation.counts.noticed_us = require_failover (node, NOTICED_US, "was killed");
+    } else if (kind == SILENT) {
+        faults_isolate (node, true);
+        simulation.counts.silent_us = require_failover (node, SILENT_US, "fell silent");
+    } else if (kind == STALLED) {
+        failpoints_stall ((uint32_t) sim_between (1, fleet.busy_shards), node, RECOVERY_US);
+    } else {
+        fleet_disk (node)->nearly_full = true;
+    }
+    workload_pause (false);
+    os_run_for (sim_between (1, 4) * SIM_SECOND);
+    workload_pause (true);
+    operator_run (operator_require_writes);
+    faults_heal ();
+    for (; kind == KILLED && !node->ready && fleet.replace_after_s == 0; os_run_for (10 * SIM_MS))
+        if (simulation.now_us > node->started_us + READY_US)
+            sim_fail ("node %u is not ready %" PRIu64 " s after its start", node->number, READY_US / SIM_SECOND);
+    await_health (LAG_ENTRIES);
+}
+
+/* ---- the data */
+
+static bool add_row (void *sum, struct bytes key, struct bytes value)
+{
+    state_sum_add (sum, state_row_hash (key, value));
+    return true;
+}
+
+/* Reads every row, where the observer has compared only the sums that the tables keep. */
+static void compare_rows (struct fleet_node *node)
+{
+    for (uint32_t shard = 0; shard < fleet.shards_count; shard++) {
+        const struct observed_replica *replica = node->replicas[shard];
+        struct state_sum sum = {0};
+        if (replica == NULL || replica->replica->dead ||
+            placement_member_state (history_placement (), node->number) == STANDING_LEFT)
+            continue;
+        /* The row that a failpoint adds lies behind all others. */
+        state_scan (
+            table_state (replica->replica->table), (struct bytes){0}, BYTES_LITERAL ("\xff"), false, add_row, &sum);
+        if (table_failed (replica->replica->table) ? node->number != fleet.victim
+                                                   : sum.hash != history_of (shard)->entries[replica->applied].sum.hash)
+            sim_fail ("shard %u: in the end node %u has other rows than were committed", shard, node->number);
+    }
+}
+
+void fleet_verify (void)
+{
+    char drift[300];
+    workload_verify ();
+    for (uint32_t shard = 0; shard < fleet.shards_count; shard++)
+        if (!machine_check (&history_of (shard)->services, history_state (shard), drift, sizeof drift))
+            sim_fail ("shard %u: %s", shard, drift);
+    FOR_EACH_NODE (node)
+        for (node->visit = compare_rows; node->visit != NULL && node->engine != NULL;)
+            os_run_for (10 * SIM_MS);
+}
+
+static void stop_all (void)
+{
+    uint64_t since_us = simulation.now_us;
+    FOR_EACH_NODE (node) {
+        node->held_down = true;
+        for (; node->process != NULL; os_run_for (10 * SIM_MS)) {
+            node_stop (node);
+            if (simulation.now_us > since_us + node->number * 15 * SIM_SECOND)
+                sim_fail ("node %u does not stop", node->number);
+        }
+    }
+}
+
+void fleet_run (void)
+{
+    fleet_draw ();
+    fleet_found ();
+    workload_start ();
+    if (sim_chance (2))
+        os_run_for (SIM_SECOND);
+    faults_begin ();
+    operator_start ();
+    os_run_for (simulation.options.duration_ms * SIM_MS);
+    faults_heal ();
+    fleet_recover ();
+    require_calm ();
+    require_rest ();
+    /* Damage that nobody has met yet would be a second failure. */
+    if (health_fewest_voters () >= 3 && health_obstacle (LAG_ENTRIES) == NULL)
+        fail_one_node (fleet.victim != 0 ? &fleet.nodes[fleet.victim]
+                                         : history_leader ((uint32_t) sim_below (fleet.shards_count))->node);
+    fleet_verify ();
+    if (sim_has (SIM_BACKUP))
+        operator_run (operator_restore);
+    stop_all ();
+}

@@ -1,0 +1,29 @@
+/* The simulated operators. They do what the manual says, at random times and in the middle of faults. */
+#ifndef MAITRED_TEST_SIM_WORKLOAD_OPERATOR_H
+#define MAITRED_TEST_SIM_WORKLOAD_OPERATOR_H
+
+#include "test/sim/workload/client.h"
+
+/* ---- operator.c */
+/* While simulation.chaos is set they begin work of the run's families. They always replace a lost data folder. */
+void operator_start (void);
+bool operator_is_busy (void);
+/* For the driver: runs a task to its end. */
+void operator_run (void (*task) (struct sim_client *client));
+void operator_require_writes (struct sim_client *client);
+/* Compares all replicas, and decides between those that differ. */
+void operator_repair (struct sim_client *client);
+uint32_t operator_leader_of (uint32_t shard); /* any node, if it has none */
+
+/* ---- operator_members.c */
+void operator_change_members (struct sim_client *client);
+void operator_replace_lost (struct sim_client *client, struct fleet_node *node);
+void operator_change_keys (struct sim_client *client);
+
+/* ---- operator_backup.c */
+void operator_read_snapshot (struct sim_client *client);
+void operator_archive (struct sim_client *client);
+/* Makes a backup, restores it on another machine, and compares the rows. */
+void operator_restore (struct sim_client *client);
+
+#endif
