@@ -197,6 +197,9 @@ enum status shard_guard_apply (struct shard *self, const struct raft_entry *entr
         .entry = {.index = entry->index, .term = entry->term, .payload = entry->payload},
         .effects = effects};
     enum status status = run_execution (&run, SHARD_STAGE_APPLY, run_entry);
+    /* The wrong row of a corrupt replica may be the one that says how entries are to be read. */
+    if (self->trust == SHARD_CORRUPT && status != STATUS_OK && status != STATUS_INTERNAL)
+        status = STATUS_ABORTED;
     /* The leader may be the one that differs. Halting would then stop all its followers' nodes, with their other shards. */
     if (status == STATUS_ABORTED)
         self->cause = (struct guard_failure){"a stored row differs from the leader's", __FILE__, __LINE__};
