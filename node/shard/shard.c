@@ -209,12 +209,12 @@ static void transfer (struct shard *self, uint32_t node)
     raft_tell (self, event);
 }
 
-static void compact (struct shard *self, uint64_t index)
+static void compact (struct shard *self, uint64_t index, uint64_t kept_bytes)
 {
     if (index > self->applied_told)
         index = self->applied_told;
     uint64_t floor = shard_snapshot_floor (self); /* else the log no longer reaches to where the snapshot ends */
-    if (index > floor && self->status.log_bytes < SNAPSHOT_LOG_BYTES_KEPT)
+    if (index > floor && self->status.log_bytes < kept_bytes)
         index = floor;
     maitre_assert (index <= self->applied);
     raft_compact (self->raft, index);
@@ -258,7 +258,10 @@ void shard_step (struct shard *self, const struct shard_event *event)
         transfer (self, event->transfer_node);
         break;
     case SHARD_EVENT_COMPACT:
-        compact (self, event->compact_index);
+        compact (self, event->compact_index, SNAPSHOT_LOG_BYTES_KEPT);
+        break;
+    case SHARD_EVENT_FREE_LOG:
+        compact (self, event->compact_index, 0);
         break;
     case SHARD_EVENT_SLEPT:
         log_time_slept (&self->log_time, event->slept_ms);

@@ -156,6 +156,7 @@ enum shard_event_type {
     SHARD_EVENT_LINK,      /* the data link to a node broke or came up */
     SHARD_EVENT_TRANSFER,  /* hand leadership to the replica on `node`, 0: the best one */
     SHARD_EVENT_COMPACT,   /* the state up to compact_index is durable outside the log: drop entries */
+    SHARD_EVENT_FREE_LOG,  /* the same, even those that a replica needs after the snapshot that it is receiving */
     SHARD_EVENT_SLEPT,     /* the machine was suspended for slept_ms: now_ms stood still, and every timer with it */
     SHARD_EVENT_DOUBT,     /* another life of this data folder was met: see RAFT_DOUBT */
     SHARD_EVENT_ANSWERED,  /* an ask: what came of it */

@@ -51,6 +51,27 @@ void slow_disk_watch (struct core *core)
         replica_hand_over (core);
 }
 
+/* A leader keeps entries for a follower that is receiving a snapshot, but that follower must not stop its writes.
+ * Returns how many bytes were freed. */
+static uint64_t free_kept_logs (struct core *core)
+{
+    uint64_t freed = 0;
+    for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
+        struct replica *replica = core->replicas[shard];
+        struct shard_status before, after;
+        if (replica == NULL || replica->holds_backlog)
+            continue;
+        shard_status_get (replica->core, &before);
+        if (before.snapshot_index >= replica->compacted)
+            continue;
+        replica_step (
+            core, replica, &(struct shard_event){.type = SHARD_EVENT_FREE_LOG, .compact_index = replica->compacted});
+        shard_status_get (replica->core, &after);
+        freed += before.log_bytes - after.log_bytes;
+    }
+    return freed;
+}
+
 /* The log is cut behind the write-back, and only what was written back can leave memory: when that falls behind, new
  * writes wait outside (P7). No write-back can cut the log of a replica that applies nothing, so such logs have a limit of
  * their own. */
@@ -74,6 +95,8 @@ void memory_watch (struct upkeep *upkeep)
         event_log (EVENT_LOG_WARN, "replicas that apply no log entries accept no more of them",
             event_log_u64 ("log_bytes", backlog_bytes));
     core->backlog_full = backlog_full;
+    if (log_bytes > log_max)
+        log_bytes -= free_kept_logs (core);
     bool full = log_bytes > log_max || upkeep->budget.used_bytes > upkeep->budget.max_bytes / 2 * 3;
     if (full != core->memory_full)
         event_log (EVENT_LOG_WARN, full ? "memory is full: writes wait for the write-back" : "there is memory again",
