@@ -290,7 +290,8 @@ void keyring_tick (struct membership *membership)
     struct keyring_state *state = &membership->keyring;
     struct change_keyring_request request;
     uint8_t key[CURVE_KEY_BYTES];
-    if (core->rules < RULES_2 || !core->config.curve)
+    /* A node without replicas learns the cluster version from the leader of shard 0, whose key may have changed. */
+    if ((core->rules < RULES_2 && core->replicas_count > 0) || !core->config.curve)
         return;
     look_here (membership);
     bool hears = core->replicas[0] != NULL && core->replicas[0]->leader_node != 0 && own_keys_whole (membership);

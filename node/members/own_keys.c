@@ -201,7 +201,8 @@ static bool key_step (struct membership *membership, struct change_keyring_reque
     struct keyring_state *state = &membership->keyring;
     const struct node_keys *row = keyring_node (&state->record, core->config.node);
     const char *next = state->next.public_text, *used = core->config.keys.public_text;
-    bool changes = next[0] != '\0';
+    /* The record has room for one next key. While that is the one in use, another would lock this node out. */
+    bool over = row != NULL && has (row->has_next, row->next, used), changes = next[0] != '\0' && !over;
     if (core->renewed || (row != NULL && row->has_forbidden))
         return false;
     if (changes && row != NULL && has (row->has_next, row->next, next)) {
@@ -211,7 +212,6 @@ static bool key_step (struct membership *membership, struct change_keyring_reque
             change_over (membership);
         return false;
     }
-    bool over = !changes && row != NULL && has (row->has_next, row->next, used);
     enum status status = curve_key_decode (bytes_text (changes ? next : used), key);
     maitre_assert (status == STATUS_OK);
     request->step = changes ? KEYRING_STEP_ADD_KEY : KEYRING_STEP_TAKE_KEY;
