@@ -48,6 +48,8 @@ bool client_answer_is_inconclusive (enum status status, struct bytes reason)
         return true;
     case STATUS_FAILED_PRECONDITION:
         return is_word (reason, "REQUEST_TOO_OLD");
+    case STATUS_INVALID_ARGUMENT: /* an earlier attempt may still arrive, when its time has come */
+        return is_word (reason, "REQUEST_FROM_FUTURE");
     default:
         return false;
     }
