@@ -528,7 +528,8 @@ static bool step (struct calls *calls, struct lookup *lookup)
     if (is_probe || lookup->check == CHECK_EXPORT || question->method == METHOD_NUMBER_CATALOG_PREPARE_SHORT_NAME)
         own->principal = call->principal;
     if (lookup->check == CHECK_EXPORT) /* not derived from the caller's, which would replay an earlier record */
-        own->request_id = id_make (clock_wall_ms (), question->hash, calls->core->now_us ^ lookup->call << 24);
+        own->request_id =
+            id_make (id_time_ms (&own->request_id), question->hash, calls->core->now_us ^ lookup->call << 24);
     else if (own->write)
         own->request_id = is_probe && !is_trial ? call->request_id : step_request_id (call, question);
     own->shard = own->method->route == ROUTE_NONE ? 0 : placement_shard (question->hash, calls->core->config.shards);
