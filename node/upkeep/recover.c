@@ -341,6 +341,9 @@ static bool open_core (
             "shard %u: its configuration cannot be read: see \"A disk that is lost or damaged\" in "
             "client/manual/operators/trouble.md",
             row->shard);
+    /* The turn that founded it may have been lost, and no entry of the log names the first members. */
+    if (members.count == 0 && !upkeep->membership->placement.on_disk)
+        first_placement_members (core, row->shard, &members);
     struct raft_stored stored = {
         .term = row->term,
         .vote = row->vote,
