@@ -1,6 +1,7 @@
 #include "test/sim/nodes/history.h"
 
 #include "node/engine/engine_internal.h"
+#include "node/machine/entry.h"
 
 /* Monotonic clocks drift, and a node's estimate of the others' clocks may be a minute old. */
 #define LOG_TIME_SLACK_MS 10000
@@ -128,7 +129,12 @@ static void apply_command (uint32_t shard, struct history *self, const struct co
     static uint64_t memory[SHARD_SCRATCH_BYTES / sizeof (uint64_t)];
     static struct buffer spare;
     struct arena arena;
+    struct log_entry header;
     arena_init (&arena, memory, sizeof memory);
+    if (entry_describe (entry->payload, &arena, &header) && header.has_method)
+        sim_trace (
+            "shard %u commits %s at %" PRIu64, shard, method_by_number ((uint32_t) header.method)->name, entry->index);
+    arena_reset (&arena);
     if (machine_apply (&self->services, &self->state, entry, &arena, &spare, &(struct entry_effects){0}) != STATUS_OK)
         sim_fail ("shard %u: committed entry %" PRIu64 " does not apply to the committed state", shard, entry->index);
     check_log_time (shard, self);

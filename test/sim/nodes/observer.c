@@ -204,7 +204,8 @@ SIMULATED (void, shard_step, struct shard *core, const struct shard_event *event
         self->slept_ms += event->slept_ms;
     else if (event->type == SHARD_EVENT_DOUBT)
         damage_noticed (self->node);
-    else if (event->type == SHARD_EVENT_TRUST && event->trust == SHARD_CORRUPT && self->node->number != fleet.victim)
+    else if (event->type == SHARD_EVENT_TRUST && event->trust == SHARD_CORRUPT && self->node->number != fleet.victim &&
+             history_matches (self))
         sim_fail ("shard %u: node %u calls its sound replica corrupt", self->shard, self->node->number);
     if (event->type == SHARD_EVENT_QUEUED)
         step_queued (self, event);
@@ -219,7 +220,9 @@ static void check_effects (struct observed_replica *self, const struct shard_eff
     for (size_t i = 0; i < effects->failures_count; i++) {
         const struct guard_failure *cause = &effects->failures[i].cause;
         self->has_stalled = self->has_stalled || effects->failures[i].stage == SHARD_STAGE_APPLY;
-        if (strcmp (cause->check, FAILPOINTS_INJECTED) != 0)
+        bool has_wrong_rows = self->node->number == fleet.victim && effects->failures[i].stage == SHARD_STAGE_APPLY &&
+                              sim_has (SIM_WRONG_ROW);
+        if (strcmp (cause->check, FAILPOINTS_INJECTED) != 0 && !has_wrong_rows)
             sim_fail ("shard %u: %s:%d: assertion failed: %s", self->shard, cause->file, cause->line, cause->check);
     }
     self->marked_suspect = (self->marked_suspect || effects->persist.suspect) && !effects->persist.suspect_cleared;

@@ -43,6 +43,8 @@ void fleet_recover (void)
 {
     os_run_for (SIM_SECOND);
     workload_pause (true);
+    if (fleet.rows_differ)
+        operator_run (operator_repair);
     await_health (LAG_ENTRIES);
     simulation.counts.settle_us = simulation.now_us - fleet.healed_us;
     if (fleet.victim != 0) {

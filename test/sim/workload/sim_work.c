@@ -321,9 +321,10 @@ void work_answered (uint64_t token, const struct sim_answer *answer)
         sim_fail ("call %lu is answered twice", (unsigned long) token);
     attempt->pending = false;
     request->uncertain = request->uncertain || answer->maybe_applied;
-    sim_trace ("node %u answers %lu (%s, shard %u, request %lu): %s %s%s", attempt->reply.node, (unsigned long) token,
-        work_method (request->act)->name, request->shard, (unsigned long) attempt->request,
-        status_name (answer->status), answer->reason, answer->maybe_applied ? ", perhaps applied" : "");
+    sim_trace ("node %u answers %lu (%s, shard %u, request %lu, thing %zu): %s %s%s", attempt->reply.node,
+        (unsigned long) token, work_method (request->act)->name, request->shard, (unsigned long) attempt->request,
+        (size_t) request->thing, status_name (answer->status), answer->reason,
+        answer->maybe_applied ? ", perhaps applied" : "");
     if (sim_client_refused (answer, "REQUEST_FROM_FUTURE"))
         set_clock_back (request, attempt->request);
     if (request->act == WORK_LIST && answer->status == STATUS_INVALID_ARGUMENT)

@@ -39,7 +39,7 @@ static void check_thing (struct final *self, const struct work_thing *thing)
     else
         read_back (self, WORK_GET, &reservation, &reply);
     if (thing->created != (reply.status == STATUS_OK))
-        sim_fail ("shard %u: in the end a thing that was %s is %s", thing->shard,
+        sim_fail ("shard %u: in the end thing %td, which was %s, is %s", thing->shard, thing - work_of ()->things + 1,
             thing->created ? "acknowledged" : "refused", status_name (reply.status));
     if (!thing->created)
         return;
