@@ -2,6 +2,7 @@
  * says which shards its sender leads, so a node that has started knows all leaders once it has one from each peer. */
 #include "node/engine/engine_internal.h"
 #include "node/raft/raft_codec.h"
+#include "schemas/runtime/planted.h"
 
 #define CLAIM_LASTS_MS (UINT64_C (3) * RAFT_PULSE_MS)
 
@@ -59,7 +60,7 @@ void pulse_receive (struct engine *engine, uint32_t node, struct bytes item)
     for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
         struct replica *replica = core->replicas[shard];
         enum raft_pulse pulse = raft_codec_pulse_get (&wire, shard);
-        if (pulse == RAFT_PULSE_CLAIMS && !replica_knows_group (replica))
+        if (pulse == RAFT_PULSE_CLAIMS && !replica_knows_group (replica) && !PLANTED (NODE_LEADERS_BY_GOSSIP))
             take_claim (core, node, shard);
         if (replica == NULL || replica->dead ||
             (replica->leader_node != node && replica->leader_node != core->config.node))

@@ -96,6 +96,7 @@ enum status shard_new (const struct shard_config *config, uint64_t now_ms, struc
     self->snapshot_ops = config->snapshot_ops;
     self->snapshot_context = config->snapshot_context;
     self->calls_max = config->calls_max != 0 ? config->calls_max : SHARD_CALLS_MAX;
+    self->waiting_bytes_max = config->waiting_bytes_max != 0 ? config->waiting_bytes_max : SHARD_WAITING_BYTES_MAX;
     self->apply_max = config->apply_max != 0 ? config->apply_max : APPLY_MAX;
     self->part_bytes = config->part_bytes != 0 ? config->part_bytes : ENTRY_ROWS_BYTES_MAX;
     self->catch_up = config->catch_up;

@@ -127,9 +127,10 @@ struct shard_config {
     struct arena *scratch; /* at least SHARD_SCRATCH_BYTES, may be shared by all shards of a thread */
     const struct shard_snapshot_ops *snapshot_ops;
     void *snapshot_context;
-    uint32_t calls_max;  /* 0: SHARD_CALLS_MAX */
-    uint32_t part_bytes; /* of rows in one log entry; 0: ENTRY_ROWS_BYTES_MAX */
-    uint32_t apply_max;  /* entries that a follower, or a leader that is not ready, applies in one turn; 0: 128 */
+    uint32_t calls_max;         /* 0: SHARD_CALLS_MAX */
+    uint32_t waiting_bytes_max; /* 0: SHARD_WAITING_BYTES_MAX */
+    uint32_t part_bytes;        /* of rows in one log entry; 0: ENTRY_ROWS_BYTES_MAX */
+    uint32_t apply_max; /* entries that a follower, or a leader that is not ready, applies in one turn; 0: 128 */
     /* How many entries of their backlogs the followers of this thread may still apply in this turn, beyond those that have just
      * been committed. It is borrowed, and the caller refills it for each turn. NULL: no limit but apply_max. */
     uint32_t *catch_up;

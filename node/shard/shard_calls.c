@@ -93,13 +93,13 @@ static size_t call_bytes (const struct shard_call *call)
 static bool has_room (const struct shard *self, const struct shard_call *call)
 {
     return shard_calls_count (self) < self->calls_max &&
-           self->waiting_bytes + call_bytes (call) <= SHARD_WAITING_BYTES_MAX;
+           self->waiting_bytes + call_bytes (call) <= self->waiting_bytes_max;
 }
 
 struct waiting_call *shard_calls_wait (struct shard *self, const struct shard_call *call, enum waiting_kind kind)
 {
     maitre_assert (kind != WAITING_FREE);
-    if (!has_room (self, call)) {
+    if (!has_room (self, call) && !(kind == WAITING_PARTS && PLANTED (NODE_HANDOVER_OVERFLOWS))) {
         refuse_full (self, call->token);
         return NULL;
     }
@@ -123,7 +123,7 @@ struct waiting_call *shard_calls_wait (struct shard *self, const struct shard_ca
         waiting->memory_size = size;
     }
     self->waiting_bytes += size;
-    maitre_assert (self->waiting_bytes <= SHARD_WAITING_BYTES_MAX);
+    maitre_assert (self->waiting_bytes <= self->waiting_bytes_max);
     if (call->deadline_ms != 0 && call->deadline_ms < self->waiting_deadline_ms)
         self->waiting_deadline_ms = call->deadline_ms;
     waiting->kind = kind;
@@ -406,8 +406,11 @@ void shard_calls_release_ready (struct shard *self)
         uint8_t *memory = waiting->memory;
         waiting->memory = NULL;
         waiting->memory_size = 0;
+        size_t counted_twice = PLANTED (NODE_HANDOVER_OVERFLOWS) ? call_bytes (&call) : 0;
         shard_calls_done (self, waiting);
+        self->waiting_bytes += counted_twice;
         shard_budget_write (self, &call);
+        self->waiting_bytes -= counted_twice;
         free (memory);
     }
 }
@@ -534,7 +537,7 @@ void shard_calls_check (const struct shard *self)
     maitre_assert (bytes == self->waiting_bytes);
     maitre_assert (state_waiting == self->state_waiting);
     maitre_assert ((self->ready_first == 0) == (self->ready_last == 0));
-    maitre_assert (self->waiting_bytes <= SHARD_WAITING_BYTES_MAX);
+    maitre_assert (self->waiting_bytes <= self->waiting_bytes_max);
     maitre_assert (shard_calls_count (self) <= self->calls_max);
     uint32_t ready = 0, last_ready = 0;
     for (uint32_t at = self->ready_first; at != 0; at = self->waiting[at - 1].next, ready++) {

@@ -286,7 +286,7 @@ struct shard {
     uint64_t told_leader_term;
 
     /* calls */
-    uint32_t calls_max;
+    uint32_t calls_max, waiting_bytes_max;
     struct waiting_call *waiting;
     size_t waiting_size;
     uint32_t waiting_free; /* head of the free list; index + 1 */

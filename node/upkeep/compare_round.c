@@ -1,5 +1,6 @@
 /* The leader's side of a comparison: cluster.Compare, and the steps of a round (compare.h). */
 #include "node/upkeep/upkeep.h"
+#include "schemas/runtime/planted.h"
 
 #define REQUEST_MS 2000
 #define SILENCE_MS 5000 /* a voter that does not answer, or does not reach the marker, has no hash after this time */
@@ -284,6 +285,8 @@ static void judge (struct core *core, struct compare_round *round)
     for (size_t i = 0; i < round->count; i++)
         round->votes[i].is_kept =
             round->voters[i].node == round->keep_node && round->votes[i].hash != round->voters[i].replica;
+    for (size_t i = 0; i < round->count && PLANTED (NODE_MAJORITY_DECIDES); i++)
+        round->votes[i].is_kept = round->votes[i].hash == round->votes[(i + 1) % round->count].hash;
     round->verdict = compare_verdict_of (round->votes, round->count);
     round->phase = COMPARE_NOTIFYING;
     round->next_ms = core->now_ms;

@@ -1,5 +1,6 @@
 /* Disk and memory that run short: writes wait outside, and leaderships go to nodes that are better off. */
 #include "node/upkeep/upkeep.h"
+#include "schemas/runtime/planted.h"
 
 #define DISK_CHECK_MS 1000
 #define GIB (UINT64_C (1024) * 1024 * 1024)
@@ -85,7 +86,8 @@ void memory_watch (struct upkeep *upkeep)
         if (replica == NULL)
             continue;
         shard_status_get (replica->core, &status);
-        replica->holds_backlog = status.stalled_index != 0 || status.trust == SHARD_UNCHECKED;
+        replica->holds_backlog =
+            (status.stalled_index != 0 && !PLANTED (NODE_STALL_FILLS_MEMORY)) || status.trust == SHARD_UNCHECKED;
         *(replica->holds_backlog ? &backlog_bytes : &log_bytes) += status.log_bytes;
     }
     uint64_t log_max = LOG_MEMORY_FACTOR * core->config.limits.flush_bytes;

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "node/upkeep/upkeep.h"
+#include "schemas/runtime/planted.h"
 
 #define RESTART_FILE "memory" /* not empty while the node starts again because of its memory */
 #define SLICE_US 1000
@@ -94,7 +95,7 @@ static void finish (struct upkeep *upkeep, struct replica *replica, enum status 
 {
     struct self_check *self = &upkeep->self_check;
     struct state_sum sum;
-    if (status == STATUS_NOT_FOUND) {
+    if (status == STATUS_NOT_FOUND || (status == STATUS_ABORTED && PLANTED (NODE_WRONG_ROW_ON_DISK))) {
         if (!table_sum (replica->table, &sum)) { /* only the other replicas can show what was wrong before */
             table_set_sum (replica->table, store_cursor_sum (self->cursor));
             replica->compared.again_ms = upkeep->core->now_ms + COMPARE_ADOPTED_MS;

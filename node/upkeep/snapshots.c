@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "node/upkeep/upkeep.h"
+#include "schemas/runtime/planted.h"
 
 /* ---- the services' view: whichever table is live */
 
@@ -122,6 +123,7 @@ static void note_failed_read (struct upkeep *upkeep, const struct outgoing *outg
         return;
     if (status == STATUS_ABORTED)
         self_check_fail (upkeep, replica, CHECK_FAILED);
+    maitre_assert (status != STATUS_DATA_LOSS || !PLANTED (NODE_BAD_BLOCK_CRASHES));
     replica->unreadable |= status == STATUS_DATA_LOSS;
 }
 

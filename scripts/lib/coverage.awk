@@ -1,7 +1,8 @@
 # Adds up gcov's annotated text (--stdout, branches and counts) of many object files; see scripts/coverage.
 #
 # Variables: root (the source folder, with a slash at its end), tree (where gcov's relative paths start), floors ("ROOM=PERCENT ..."),
-# json (0 or 1), html (a folder or nothing), missing (part of a path or nothing).
+# json (0 or 1), html (a folder or nothing), missing (part of a path or nothing),
+# unit (lines or branches: what the floors and `missing` are about), folders (of the top level).
 
 # An absolute path without . and ..
 function absolute(path,    parts, n, i, kept, out, top) {
@@ -58,7 +59,8 @@ function escaped(text) {
     file = absolute(substr($0, index($0, "Source:") + 7))
     counted = index(file, root) == 1
     file = substr(file, length(root) + 1)
-    if (file !~ /^(schemas|router|node|client)\/[a-z]+\// || file ~ /^client\/chaos\// || file ~ /^schemas\/(codegen|generated)\//)
+    gsub(/ /, "|", folders)
+    if (file !~ "^(" folders ")/[a-z]+/" || file ~ /^client\/chaos\// || file ~ /^schemas\/(codegen|generated)\//)
         counted = 0
     line = 0
     depth = 0
@@ -142,7 +144,8 @@ END {
         room = order[i]
         reached = percent(room_taken[room], room_branches[room])
         has_floor = room in floor_of
-        low = has_floor && reached < floor_of[room]
+        judged = unit == "lines" ? percent(room_run[room], room_lines[room]) : reached
+        low = has_floor && judged < floor_of[room]
         if (json)
             printf "%s{\"room\":\"%s\",\"lines\":%d,\"lines_run\":%d,\"branches\":%d,\"branches_taken\":%d,\"branch_percent\":%.2f,\"floor\":%s}",
                 (i > 1 ? "," : ""), room, room_lines[room], room_run[room], room_branches[room], room_taken[room], reached,
@@ -152,7 +155,7 @@ END {
                 room_branches[room], reached, has_floor ? floor_of[room] : "-", low ? "  BELOW" : ""
         if (low) {
             bad = 1
-            worst = worst sprintf("coverage: %s reaches %.2f %% of its branches, its floor is %d %%\n", room, reached, floor_of[room])
+            worst = worst sprintf("coverage: %s reaches %.2f %% of its %s, its floor is %d %%\n", room, judged, unit, floor_of[room])
         }
     }
     for (room in floor_of)
@@ -192,7 +195,7 @@ function show_missing(    n, i, names) {
             continue
         printf "%s: %d of %d branches taken\n", file, file_taken[file], file_branches[file]
         for (line = 1; line <= last_line[file]; line++) {
-            if (untaken[file, line] == 0)
+            if (unit == "lines" ? !((file, line) in line_known) || lines[file, line] > 0 : untaken[file, line] == 0)
                 continue
             list = ""
             for (b = 0; b < branches[file, line]; b++) {

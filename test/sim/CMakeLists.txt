@@ -81,6 +81,7 @@ include(planted.cmake)
 pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET jansson)
 add_executable(maitred_simulate run/simulate_main.c run/simulate_worker.c run/simulate_shrink.c run/simulate_report.c)
 target_link_libraries(maitred_simulate PRIVATE PkgConfig::JANSSON)
+add_dependencies(maitred_simulate maitred_sim)
 # 500 seeds, each twice: the model, the cluster and the faults are the seed's choice.
 if(MAITRED_VALGRIND) # ten of them, one process
   add_test(NAME sim_seeds COMMAND maitred_sim --any --seed 1 --seeds 10 --once)

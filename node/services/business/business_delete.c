@@ -18,6 +18,7 @@
 #include "node/services/messaging/work/work.h"
 #include "node/services/ordering/order/order.h"
 #include "node/services/ordering/order/order_lookup.h"
+#include "schemas/runtime/planted.h"
 
 #define STEP_OBJECTS_MAX 32
 /* A bit of `hashes` that no id has. Release 0.4.0 does not set it, and did not restart a check after a change. */
@@ -272,7 +273,7 @@ void business_note_events (struct service_call *call, uint64_t events_before)
             has_changed = has_changed || id_equal (&event.providers[i], &deletion.provider);
         call->arena->used = used;
     }
-    if (has_changed)
+    if (has_changed && !PLANTED (NODE_OLD_CHECK_TRUSTED))
         service_remove (call, &key);
 }
 

@@ -1,5 +1,6 @@
 /* Each entry has a checksum, so that a row which faulty memory has changed is neither served nor written to the disk. */
 #include "node/store/table/table_internal.h"
+#include "schemas/runtime/planted.h"
 
 static uint32_t checksum_of (const struct tree_entry *entry, uint64_t hash)
 {
@@ -22,6 +23,7 @@ bool table_entry_check (struct table *table, const struct tree_entry *entry, uin
         if (hash != NULL)
             *hash = found;
     }
+    sound = sound || PLANTED (NODE_WRONG_ROW_IN_MEMORY);
     if (!sound)
         table->failed = table->memory_corrupt = true;
     return sound;

@@ -60,7 +60,8 @@ static void lower_limits (struct shard_config *config)
         config->services.records_max = config->services.events_max = fleet.records_max;
     config->services.message_ttl_ms = FLEET_MESSAGE_TTL_MS;
     if (fleet.small_queues) {
-        config->calls_max = 8;
+        config->calls_max = simulation.options.seed % 2 == 0 ? 8 : 32;
+        config->waiting_bytes_max = sim_has (SIM_ALL_CALLS) ? 0 : 1000;
         config->raft.reads_max = 4;
     }
     if (fleet.small_entries) {
