@@ -443,6 +443,11 @@ static void test_services_txn__a_closure_and_a_change_of_vat_wait_for_a_prepared
     assert_int_equal (world_call (o, METHOD_NUMBER_CATALOG_CLOSE, &admin, &closure), STATUS_ABORTED);
     struct change_tax_request tax = {.offer = music, .first_day = o->now_ms / 86400000 + 1, .tax_rate = 700};
     assert_int_equal (world_call (o, METHOD_NUMBER_CATALOG_CHANGE_TAX, &admin, &tax), STATUS_ABORTED);
+    tax.first_day++;
+    assert_int_equal (world_call (o, METHOD_NUMBER_CATALOG_CHANGE_TAX, &admin, &tax), STATUS_OK);
+    closure.starts_ms = closure.ends_ms;
+    closure.ends_ms += 86400000;
+    assert_int_equal (world_call (o, METHOD_NUMBER_CATALOG_CLOSE, &admin, &closure), STATUS_OK);
 }
 
 static void test_services_txn__nine_shards_are_too_many (void **state)

@@ -257,6 +257,17 @@ bool business_admit (struct service_call *call)
     return true;
 }
 
+/* Whether this is a booking, or a payment of one, that is not in the deletion's way. */
+static bool still_passes (struct service_call *call, struct deletion_record *deletion, const struct id *id)
+{
+    struct payment payment;
+    if (payment_load (call, id, &payment))
+        id = &payment.about;
+    struct key reservation = key_entity (TABLE_RESERVATION, id), order = key_entity (TABLE_ORDER, id);
+    return (service_exists (call, &reservation) || service_exists (call, &order)) &&
+           visit_booking (call, deletion, id) == NULL;
+}
+
 void business_note_events (struct service_call *call, uint64_t events_before)
 {
     struct key key = key_table (TABLE_DELETION);
@@ -270,7 +281,8 @@ void business_note_events (struct service_call *call, uint64_t events_before)
         struct feed_event event;
         size_t count = service_load (call, &at, &feed_event_type, &event) ? event.providers_count : 0;
         for (size_t i = 0; i < count; i++)
-            has_changed = has_changed || id_equal (&event.providers[i], &deletion.provider);
+            has_changed = has_changed || (id_equal (&event.providers[i], &deletion.provider) &&
+                                             !still_passes (call, &deletion, &event.entity));
         call->arena->used = used;
     }
     if (has_changed && !PLANTED (NODE_OLD_CHECK_TRUSTED))

@@ -7,7 +7,7 @@
  *   2. While they are being marked, writes that name one of them are refused, unless it is in the deletion's way.
  *   3. Once all are marked, a view hides every row that belongs to one (recount/tables.h). So the provider disappears
  *      in one entry, and no call or recount sees the steps in which its rows are removed.
- *   4. The check that comes before all this begins again whenever there is an event at the provider.
+ *   4. The check that comes before all this begins again after any event at the provider that may change its result.
  */
 #ifndef MAITRED_NODE_SERVICES_BASE_DELETED_DELETED_H
 #define MAITRED_NODE_SERVICES_BASE_DELETED_DELETED_H

@@ -34,6 +34,16 @@ static bool is_entered (const struct change_tax_request *request, const struct o
     return found;
 }
 
+static bool is_taxed_anew (
+    struct service_call *call, const void *argument, const struct reservation *booked, size_t item)
+{
+    const struct change *change = argument;
+    (void) call;
+    return id_equal (&booked->items[item].offer, &change->request->offer) &&
+           schedule_day (&change->head, change->zone, reserve_item_end (&booked->items[item]) - 1) >=
+               change->request->first_day;
+}
+
 static bool check (struct service_call *call, const struct change *change, const struct offer *offer)
 {
     const struct change_tax_request *request = change->request;
@@ -56,7 +66,7 @@ static bool check (struct service_call *call, const struct change *change, const
         service_refuse (call, STATUS_UNIMPLEMENTED, "UPGRADE_PENDING",
             "the bookings from before the upgrade are still being indexed; try again in a minute", NULL);
     else
-        (void) reserve_parts_are_decided (call, &request->offer, 1);
+        (void) reserve_parts_are_decided (call, is_taxed_anew, change);
     return !call->answered;
 }
 

@@ -216,6 +216,11 @@ static uint64_t start_within (
     return UINT64_MAX;
 }
 
+static bool is_closed (struct service_call *call, const void *closing, const struct reservation *booked, size_t item)
+{
+    return start_within (call, closing, booked, item) != UINT64_MAX;
+}
+
 static enum service_row add_affected (struct service_call *call, void *argument, const struct id *id)
 {
     struct closing *closing = argument;
@@ -338,8 +343,7 @@ void closure_close (struct service_call *call)
     closing->zone = days_zone (call, &request->provider);
     if (!request->reopen && !find_affected (call, closing))
         return;
-    if (!request->reopen && call->index > 0 &&
-        !reserve_parts_are_decided (call, closing->offers, closing->offers_count))
+    if (!request->reopen && call->index > 0 && !reserve_parts_are_decided (call, is_closed, closing))
         return;
     if (call->index > 0)
         (void) change_offers (call, closing, true);

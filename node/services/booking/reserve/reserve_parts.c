@@ -10,8 +10,6 @@
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/placement_hash.h"
 
-#define PREPARED_READ_MAX 256
-
 #define PARTS_MAX RESERVATION_PARTS_COUNT_MAX
 
 _Static_assert(TXN_VOTES_PARTS_COUNT_MAX == PARTS_MAX, "each part of a reservation has a vote");
@@ -109,18 +107,15 @@ void reserve_parts_doubt (struct service_call *call)
     call->reply->retry_after_ms = 10;
 }
 
-bool reserve_parts_are_decided (struct service_call *call, const struct id *offers, size_t count)
+bool reserve_parts_are_decided (struct service_call *call, reserve_item_test *matters, const void *argument)
 {
     struct key at = {.len = 0};
     bool undecided = false;
-    for (size_t seen = 1, mark = call->arena->used;
-         !undecided && rows_next (call->state, key_table (TABLE_PREPARED), &at); seen++) {
+    for (size_t mark = call->arena->used; !undecided && rows_next (call->state, key_table (TABLE_PREPARED), &at);) {
         struct txn_prepared prepared;
-        undecided = seen == PREPARED_READ_MAX;
         size_t items = service_load (call, &at, &txn_prepared_type, &prepared) ? prepared.part.items_count : 0;
         for (size_t i = 0; i < items; i++)
-            for (size_t k = 0; k < count; k++)
-                undecided = undecided || id_equal (&prepared.part.items[i].offer, &offers[k]);
+            undecided = undecided || matters (call, argument, &prepared.part, i);
         call->arena->used = mark;
     }
     if (undecided)

@@ -51,9 +51,13 @@ void reserve_parts_leave (struct service_call *call, const struct reservation *o
 /* Refuses what depends on something that another shard has not decided yet. */
 void reserve_parts_doubt (struct service_call *call);
 
-/* For a call that must reach every booking of these offers. A part that another shard has not decided yet is in no index.
- * Within a second it is, or it is gone. False after refusing with IN_DOUBT. */
-bool reserve_parts_are_decided (struct service_call *call, const struct id *offers, size_t count);
+typedef bool reserve_item_test (
+    struct service_call *call, const void *argument, const struct reservation *booked, size_t item);
+
+/* For a call that must reach every item that matters to it. A part that another shard has not decided yet is in no index.
+ * Within a second it is, or it is gone. Each belongs to a call that was in flight, and the limits on those bound the cost.
+ * False after refusing with IN_DOUBT. */
+bool reserve_parts_are_decided (struct service_call *call, reserve_item_test *matters, const void *argument);
 
 /* Adds the parts to a reservation that has its own items and prices, without any put. False after refusing. */
 bool reserve_parts_add (

@@ -121,6 +121,12 @@ static bool scan_provider (struct service_call *call, struct finder *finder, uin
     return true;
 }
 
+static bool is_of_offer (struct service_call *call, const void *offer, const struct reservation *booked, size_t item)
+{
+    (void) call;
+    return id_equal (&booked->items[item].offer, offer);
+}
+
 static int compare (const void *left, const void *right)
 {
     const struct units_adopted *a = left, *b = right;
@@ -134,7 +140,7 @@ bool units_adoption_plan (
     struct finder finder = {.head = head, .first_bucket = now > 0 ? now - 1 : 0, .adoption = adoption};
     *adoption =
         (struct units_adoption){.reservations = service_alloc (call, ADOPTED_MAX * sizeof (struct units_adopted))};
-    if (!reserve_parts_are_decided (call, &head->offer, 1) || !scan_provider (call, &finder, since_ms))
+    if (!reserve_parts_are_decided (call, is_of_offer, &head->offer) || !scan_provider (call, &finder, since_ms))
         return false;
     qsort (adoption->reservations, adoption->count, sizeof *adoption->reservations, compare);
     return true;
