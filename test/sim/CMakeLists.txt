@@ -75,6 +75,21 @@ set_tests_properties(sim_gossip PROPERTIES TIMEOUT 1200 LABELS long)
 add_test(NAME sim_gossip_sample COMMAND maitred_sim_gossip --seed 1 --seeds 4)
 set_tests_properties(sim_gossip_sample PROPERTIES TIMEOUT 1200 LABELS sample)
 
+# The models against their libraries.
+foreach(library rocksdb zeromq)
+  set(name conformance_${library})
+  add_library(${name} OBJECT conformance/${library}.c)
+  target_link_libraries(${name} PUBLIC store PkgConfig::SIMULATED)
+  add_executable(${name}_real)
+  target_link_libraries(${name}_real PRIVATE ${name})
+  simulated_library(${name}_substituted $<TARGET_OBJECTS:${name}>)
+  add_dependencies(${name}_substituted ${name})
+  add_executable(${name}_simulated conformance/simulated.c)
+  target_link_libraries(${name}_simulated PRIVATE ${name}_substituted)
+  add_test(NAME sim_model_${library} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/conformance/compare ${CMAKE_CURRENT_BINARY_DIR}/${name} 6)
+  set_tests_properties(sim_model_${library} PROPERTIES TIMEOUT 1200)
+endforeach()
+
 include(planted.cmake)
 
 # Runs seeds on all cores: what scripts/simulate starts.

@@ -1,4 +1,4 @@
-/* What the simulator of nodes (cluster/) and that of Raft alone (raft/) share: the seed's random numbers, the time,
+/* What the simulator of nodes (nodes/) and that of Raft alone (raft/) share: the seed's random numbers, the time,
  * the trace and the counts.
  *
  * Each run has a process of its own with one thread, so this state is global.

@@ -62,6 +62,21 @@ static size_t used_bytes (const struct inode *file)
     return len;
 }
 
+static void flip_bit (struct inode *file, size_t at)
+{
+    disk_damage (file, at, bytes_of (&(uint8_t){file->content.data[at] ^ 1 << sim_below (8)}, 1));
+}
+
+void damage_state_files (struct fleet_node *node)
+{
+    const struct inode *folder = disk_find (fleet_disk (node), NULL, STATE_FOLDER);
+    for (size_t i = 0; folder != NULL && i < folder->entries_count; i++) {
+        struct inode *file = folder->entries[i].inode;
+        if (strstr (folder->entries[i].name, ".sst") != NULL && file->content.len > 0 && damage_allowed (node))
+            flip_bit (file, sim_below (file->content.len / 2)); /* the blocks come first */
+    }
+}
+
 static bool damage_file (struct fleet_node *node, const char *path, const char *ending, uint64_t family)
 {
     const struct disk_entry *entry = any_file (node, path, ending);
@@ -79,7 +94,7 @@ static bool damage_file (struct fleet_node *node, const char *path, const char *
         disk_damage (file, at % (len / sector) * sector,
             bytes_of (file->content.data + sim_below (len / sector) * sector, sector));
     } else {
-        disk_damage (file, at, bytes_of (&(uint8_t){file->content.data[at] ^ 1 << sim_below (8)}, 1));
+        flip_bit (file, at);
     }
     if (family == SIM_ROT || sim_chance (family == SIM_BAD_BLOCK ? 5 : 2))
         node_kill (node);

@@ -54,6 +54,8 @@ SIMULATED (bool, failpoint_hit, enum failpoint_id id, uint64_t sender UNUSED)
         node_power_off (node);
     if (strikes (SIM_PAUSE, 50, passes[id], "a delay", point))
         os_sleep (sim_below (SIM_SECOND));
+    if (strikes (SIM_BAD_BLOCK, 40, passes[id], "blocks may go bad", point))
+        damage_state_files (node);
     if (points[id].may == FAILPOINT_DROP)
         return strikes (SIM_LOSS, 2, sim_min (passes[id], 50), "a message is lost", point);
     return points[id].may == FAILPOINT_ERROR && fails (node, id, passes[id], point);

@@ -120,6 +120,7 @@ bool damage_allowed (struct fleet_node *node);
 bool damage_become_fragile (struct fleet_node *victim);
 /* False: it is not possible now. */
 bool damage_inject (struct fleet_node *node, uint64_t family);
+void damage_state_files (struct fleet_node *node); /* a block in each, as on a failing disk */
 void damage_lose_folder (struct fleet_node *node);
 void damage_noticed (const struct fleet_node *node); /* it knows that it may have lost data */
 const char *damage_unnoticed (void);

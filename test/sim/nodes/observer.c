@@ -208,6 +208,8 @@ SIMULATED (void, shard_step, struct shard *core, const struct shard_event *event
     else if (event->type == SHARD_EVENT_TRUST && event->trust == SHARD_CORRUPT && self->node->number != fleet.victim &&
              history_matches (self))
         sim_fail ("shard %u: node %u calls its sound replica corrupt", self->shard, self->node->number);
+    if (fleet.small_budgets && event->type == SHARD_EVENT_CALL)
+        self->node->engine->core.write_queue->allowance = 0;
     if (event->type == SHARD_EVENT_QUEUED)
         step_queued (self, event);
     else

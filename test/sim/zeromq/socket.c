@@ -128,7 +128,8 @@ static int listen_at (struct socket *socket, const char *endpoint)
     uint32_t machine;
     if (!connection_parse (endpoint, &machine, &socket->port))
         return os_error (EINVAL);
-    if (machine != os.process->machine && strstr (endpoint, "//*:") == NULL)
+    if (machine != os.process->machine && strstr (endpoint, "//*:") == NULL &&
+        strstr (endpoint, "//127.0.0.1:") == NULL)
         return os_error (EADDRNOTAVAIL);
     if (socket->port == 0)
         socket->port = free_port++;
