@@ -564,4 +564,5 @@ void shard_check (const struct shard *self)
     maitre_assert (self->committed <= self->status.commit);
     maitre_assert (self->applied == self->committed || self->apply_due_ms != UINT64_MAX);
     maitre_assert (self->status.role == RAFT_LEADER || self->proposed_count == 0);
+    maitre_assert (self->status.role == RAFT_LEADER || self->pending.count == 0);
 }

@@ -6,6 +6,7 @@
 #include "schemas/generated/business.h"
 #include "schemas/runtime/checksum.h"
 #include "test/calls/calls.h"
+#include "schemas/generated/work.h"
 
 #define DRAWN_CALLS 60
 #define DELETE_CALLS_MAX 200
@@ -80,6 +81,17 @@ static uint64_t export_sum (struct calls_world *world, const struct id *provider
     return sum;
 }
 
+/* As a worker that has sent a mail. */
+static void finish_task (struct calls_world *world, struct id task)
+{
+    struct calls_call opened = operate (world, METHOD_NUMBER_WORK_OPEN, &(struct work_open_request){.about = task});
+    if (opened.reply.status != STATUS_OK)
+        return;
+    const struct work_open_reply *reply = calls_decode (world, opened.method->reply, opened.reply.body);
+    (void) operate (world, METHOD_NUMBER_WORK_SAVE,
+        &(struct work_save_request){task, reply->version, .has_done = true, .done = &task, .done_count = 1});
+}
+
 /* Does what a refusal asks of the operator. */
 static void clear_obstacle (struct calls_world *world, const struct id *provider, const char *message)
 {
@@ -94,6 +106,8 @@ static void clear_obstacle (struct calls_world *world, const struct id *provider
                     &(struct pay_enter_request){
                         .owner = *provider, .amount_minor = -account->balance_minor, .currency = account->currency});
         }
+    if (calls_row (shard, key_entity (TABLE_TASK, &id)).data != NULL)
+        finish_task (world, id);
     const struct payment *payment = calls_load (world, TABLE_PAYMENT, &id);
     if (payment != NULL && payment->has_step)
         (void) operate (world, METHOD_NUMBER_PAY_REPORT,
@@ -182,6 +196,10 @@ static void reopen_some (struct calls_world *world, const struct id *provider)
         if (calls_chance (world, 20))
             (void) operate (
                 world, METHOD_NUMBER_RESERVE_UNDO, &(struct reserve_attend_request){.reservation = rows_last_id (&at)});
+    for (at.len = 0; rows_next (&shard->rows, key_entity (TABLE_PAYMENT_OF, provider), &at);)
+        if (calls_chance (world, 10))
+            (void) operate (
+                world, METHOD_NUMBER_PAY_REFUND, &(struct pay_refund_request){.payment = rows_last_id (&at)});
 }
 
 /* Other calls come between its steps if `drawn` is not NULL. False if an obstacle could not be cleared. */
@@ -196,7 +214,7 @@ static bool delete (
         if (call.reply.status != STATUS_OK) {
             if (stage != DELETION_STAGE_CHECKING && strstr (call.reply.message, "try again in a minute") == NULL)
                 calls_fail ("a deletion is refused after it has begun", provider);
-            if (drawn != NULL)
+            if (drawn != NULL && i < DELETE_CALLS_MAX / 2)
                 reopen_some (world, provider);
             clear_obstacle (world, provider, call.reply.message);
             i += 4;
@@ -235,7 +253,8 @@ void calls_end_business (struct calls_world *world)
     struct calls_savepoint saved = calls_save (world); /* the checks of single entries know nothing of deletions */
     undo_as_previewed (world, provider);
     (void) must (world, METHOD_NUMBER_CATALOG_SUSPEND, &(struct suspend_request){.provider = *provider});
-    world->now_ms += 40 * CALLS_DAY_MS;
+    if (world->cluster == NULL || calls_chance (world, 30)) /* a cluster has few enough bookings to cancel them all */
+        world->now_ms += 40 * CALLS_DAY_MS;
     for (size_t i = 0; i <= CALLS_SHARDS; i++)
         calls_background (&world->shards[i]);
     if (delete (world, provider, &providers[chosen ^ 1],

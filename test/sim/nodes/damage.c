@@ -101,27 +101,27 @@ static bool damage_file (struct fleet_node *node, const char *path, const char *
     return true;
 }
 
-/* Changes a stored row of a stopped node, and gives its block a valid checksum. */
-static bool change_stored_row (struct fleet_node *node)
+static bool change_stored_rows (struct fleet_node *node)
 {
     const struct disk_entry *entry = any_file (node, STATE_FOLDER, ".sst");
-    struct run *run = entry != NULL && entry->inode->damages == 0 ? sorted_file_read (entry->inode, 0) : NULL;
-    struct row *row = run != NULL && run->rows.count > 0 ? &run->rows.items[sim_below (run->rows.count)] : NULL;
-    bool changes = row != NULL && row->value.len > 0 && row->key.len > STATE_KEY_HEAD_BYTES && damage_allowed (node);
-    if (changes) {
-        char path[DISK_PATH_SIZE];
-        uint8_t *value = sim_copy (row->value.data, row->value.len);
-        value[sim_below (row->value.len)] ^= 1;
-        row->value.data = value;
-        snprintf (path, sizeof path, STATE_FOLDER "/%s", entry->name);
-        sim_trace ("node %u: a row of shard %u changes in %s", node->number, bytes_get_u32 (row->key.data), path);
-        node_kill (node);
-        sorted_file_write (fleet_disk (node), path, run);
-        free (value);
+    struct run *run = entry != NULL && entry->inode->damages == 0 && damage_allowed (node)
+                          ? sorted_file_read (entry->inode, 0)
+                          : NULL;
+    char path[DISK_PATH_SIZE];
+    if (run == NULL)
+        return false;
+    snprintf (path, sizeof path, STATE_FOLDER "/%s", entry->name);
+    node_kill (node);
+    for (size_t stride = sim_chance (2) ? run->rows.count : sim_between (1, 10), i = sim_below (stride);
+         i < run->rows.count; i += stride) {
+        const struct row *row = &run->rows.items[i];
+        if (row->value.len > 0 && row->key.len > STATE_KEY_HEAD_BYTES)
+            ((uint8_t *) row->value.data)[sim_below (row->value.len)] ^= 1;
     }
-    if (run != NULL)
-        run_release (run);
-    return changes;
+    sim_trace ("node %u: rows change in %s", node->number, path);
+    sorted_file_write (fleet_disk (node), path, run);
+    run_release (run);
+    return true;
 }
 
 /* ---- whole folders */
@@ -224,7 +224,7 @@ bool damage_inject (struct fleet_node *node, uint64_t family)
     case SIM_BAD_BLOCK:
         return damage_file (node, sim_chance (4) ? LOG_FOLDER : STATE_FOLDER, ".sst", family);
     case SIM_WRONG_ROW:
-        return change_stored_row (node);
+        return fleet.wrong_rows == ROWS_STORED && change_stored_rows (node);
     case SIM_COPY:
         return copy_folder (node);
     case SIM_IMAGE:

@@ -24,8 +24,14 @@ static bool strikes (uint64_t family, uint64_t one_in, uint64_t passes, const ch
 
 static bool fails (struct fleet_node *node, enum failpoint_id id, uint64_t passes, const char *point)
 {
+    static const enum failpoint_id rows[] = {[ROWS_STORED] = FAILPOINT_COUNT,
+        [ROWS_IN_MEMORY] = FAILPOINT_STATE_FLIP,
+        [ROWS_STRAY] = FAILPOINT_STATE_STRAY_ROW,
+        [ROWS_UNDETECTABLE] = FAILPOINT_STATE_DIVERGE};
     if (id == FAILPOINT_STATE_FLIP || id == FAILPOINT_STATE_STRAY_ROW || id == FAILPOINT_STATE_DIVERGE) {
-        bool changes = strikes (SIM_WRONG_ROW, 8, passes, "a row may change", point) && damage_allowed (node);
+        bool changes = id == rows[fleet.wrong_rows] && (fleet.victim == 0 || fleet.victim == node->number) &&
+                       strikes (SIM_WRONG_ROW, 8, sim_min (passes, 20), "a row may change", point) &&
+                       damage_allowed (node);
         fleet.rows_differ = fleet.rows_differ || (changes && id == FAILPOINT_STATE_DIVERGE);
         return changes;
     }

@@ -212,14 +212,14 @@ static bool inject (struct fleet_node *node, uint64_t family)
     }
 }
 
-static void next_fault (void *unused, uint64_t tag)
+static void next_fault (void *unused, uint64_t pause_ms)
 {
     uint64_t family = SIM_FAMILY (sim_below (SIM_FAMILIES));
     if (!simulation.chaos)
         return;
     if (sim_has (family) && inject (fleet_any_node (), family))
         sim_fault_count (family);
-    os_at (simulation.now_us + sim_between (5, 120) * SIM_MS, next_fault, unused, tag);
+    os_at (simulation.now_us + sim_between (1, pause_ms) * SIM_MS, next_fault, unused, pause_ms);
 }
 
 void faults_begin (void)
@@ -230,7 +230,8 @@ void faults_begin (void)
             sim_fault_count (lasting[i]);
     simulation.chaos = true;
     draw_paths ();
-    next_fault (NULL, 0);
+    /* The fewer families there are, the more often each strikes. */
+    next_fault (NULL, 20 + sim_between (4, 12) * (uint64_t) __builtin_popcountll (simulation.options.families));
 }
 
 void faults_heal (void)

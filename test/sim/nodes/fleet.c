@@ -49,6 +49,7 @@ void fleet_draw (void)
     fleet.shards_count = 1 + (uint32_t) (sim_has (SIM_ALL_CALLS) ? ALL_CALLS_SHARDS : shards);
     fleet.busy_shards = (uint32_t) sim_min (fleet.shards_count - 1, BUSY_SHARDS_MAX);
     fleet.curve = sim_has (SIM_KEYS) || !sim_chance (4);
+    fleet.wrong_rows = sim_between (ROWS_STORED, ROWS_UNDETECTABLE);
     fleet.named = sim_chance (4);
     fleet.zoned = sim_chance (4);
     fleet.replace_after_s = sim_has (SIM_ROSTER) && sim_chance (4) ? (uint32_t) sim_between (1, 3) : 0;

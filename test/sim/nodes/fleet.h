@@ -66,11 +66,14 @@ struct fleet {
     size_t state_bytes_max; /* in memory; 0: as configured */
     uint64_t records_max;
     bool small_queues, small_entries, small_budgets;
+    /* One kind in a run, because the last suspends some checks, and a victim of the first seldom leads. */
+    enum { ROWS_STORED, ROWS_IN_MEMORY, ROWS_STRAY, ROWS_UNDETECTABLE } wrong_rows;
     uint64_t old_version;
-    uint32_t victim;  /* 0: no data is damaged yet */
-    bool fragile;     /* the victim's votes are lost, so no other node may become suspect */
-    bool rows_differ; /* a replica got a row that no check of its own can find */
-    bool changing;    /* the operator is changing the members */
+    uint32_t victim;       /* 0: no data is damaged yet */
+    bool fragile;          /* the victim's votes are lost, so no other node may become suspect */
+    bool rows_differ;      /* a replica got a row that no check of its own can find */
+    bool changing;         /* the operator is changing the members */
+    uint64_t role_changes; /* of all replicas */
     uint64_t healed_us;
 };
 

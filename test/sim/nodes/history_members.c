@@ -30,10 +30,14 @@ static void check_shards_followed (void)
     for (uint32_t shard = 0; shard < fleet.shards_count && placement.has_rows; shard++) {
         struct placement_row row;
         placement_row_get (&placement, fleet.shards_count - 1, shard, &row);
-        for (uint32_t i = 0; i < row.count && history_of (shard)->members.count > 0; i++)
-            if (raft_configuration_find (&history_of (shard)->members, row.wanted[i].replica) == NULL)
+        for (uint32_t i = 0; i < row.count && history_of (shard)->members.count > 0; i++) {
+            const struct raft_member *member =
+                raft_configuration_find (&history_of (shard)->members, row.wanted[i].replica);
+            if (member == NULL ||
+                (member->node > simulation.counts.nodes && history_replica (shard, member->replica)->index == 0))
                 sim_fail (
-                    "shard %u: a change of members has ended, and node %u is no member", shard, row.wanted[i].node);
+                    "shard %u: a change of members has ended, and node %u has no entries", shard, row.wanted[i].node);
+        }
     }
 }
 

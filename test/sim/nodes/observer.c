@@ -10,6 +10,7 @@
 
 #define SMALL_CHUNK_BYTES 2000
 #define PAUSED_READS 64
+#define SLICE_US 600 /* that a step of a long call may take, so that others come in between */
 
 static struct observed_replica *observed (const struct shard *core)
 {
@@ -21,6 +22,14 @@ static struct observed_replica *observed (const struct shard *core)
 static bool read_snapshot (void *context, void *snapshot, uint8_t *out, size_t size, size_t *len, bool *last)
 {
     return snapshot_ops.next (context, snapshot, out, fleet.small_entries ? SMALL_CHUNK_BYTES : size, len, last);
+}
+
+static enum status store_chunk (void *context, uint32_t shard, struct bytes data)
+{
+    enum status status = snapshot_ops.chunk (context, shard, data);
+    if (status == STATUS_INVALID_ARGUMENT && fleet.victim == 0)
+        sim_fail ("shard %u: the chunks of a sound snapshot do not fit together (R13)", shard);
+    return status;
 }
 
 static enum status install_snapshot (
@@ -61,7 +70,7 @@ static void lower_limits (struct shard_config *config)
     config->services.message_ttl_ms = FLEET_MESSAGE_TTL_MS;
     if (fleet.small_queues) {
         config->calls_max = simulation.options.seed % 2 == 0 ? 8 : 32;
-        config->waiting_bytes_max = sim_has (SIM_ALL_CALLS) ? 0 : 1000;
+        config->waiting_bytes_max = sim_has (SIM_ALL_CALLS) ? 0 : (uint32_t) sim_between (200, 500);
         config->raft.reads_max = 4;
     }
     if (fleet.small_entries) {
@@ -85,6 +94,7 @@ SIMULATED (enum status, shard_new, const struct shard_config *given, uint64_t no
         .marked_suspect = config.raft.suspect};
     watched_ops = snapshot_ops;
     watched_ops.next = read_snapshot;
+    watched_ops.chunk = store_chunk;
     watched_ops.finish = install_snapshot;
     config.snapshot_ops = &watched_ops;
     config.probe = failpoints_probe;
@@ -182,6 +192,7 @@ static void step_queued (struct observed_replica *self, const struct shard_event
     bool is_read = queue->current == call, begins = call->read == NULL,
          is_known = !call->dropped && read->token == call->call.token;
     shard_step (self->core, event);
+    os_sleep (sim_below (SLICE_US));
     if (!is_read || fleet.victim != 0)
         return;
     if (begins)
@@ -201,17 +212,19 @@ SIMULATED (void, shard_step, struct shard *core, const struct shard_event *event
         check_synced (event->raft);
     else if (event->type == SHARD_EVENT_PERSISTED)
         note_synced (self, event->persist_sequence);
-    else if (event->type == SHARD_EVENT_SLEPT)
-        self->slept_ms += event->slept_ms;
     else if (event->type == SHARD_EVENT_DOUBT)
         damage_noticed (self->node);
     else if (event->type == SHARD_EVENT_TRUST && event->trust == SHARD_CORRUPT && self->node->number != fleet.victim &&
              history_matches (self))
         sim_fail ("shard %u: node %u calls its sound replica corrupt", self->shard, self->node->number);
-    if (fleet.small_budgets && event->type == SHARD_EVENT_CALL)
-        self->node->engine->core.write_queue->allowance = 0;
+    if (fleet.healed_us != 0)
+        shard_lift_limit (core);
+    if (fleet.small_budgets && self->node->engine != NULL)
+        self->node->engine->core.read_queue->allowance = self->node->engine->core.write_queue->allowance = 0;
     if (event->type == SHARD_EVENT_QUEUED)
         step_queued (self, event);
+    else if (event->type == SHARD_EVENT_SLEPT)
+        observer_step_slept (self, event);
     else
         shard_step (core, event);
 }
@@ -253,6 +266,7 @@ static void observe_turn (struct observed_replica *self, const struct shard_effe
         history_elected (self);
         faults_elected (self->node);
     }
+    fleet.role_changes += self->status.role != before.role;
     check_effects (self, effects);
     if (sim_chance (16))
         shard_check (self->core);

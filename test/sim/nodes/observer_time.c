@@ -10,6 +10,18 @@
 #define SLACK_MS 250
 #define ESTIMATE_MS 1250 /* by which a node may overestimate the other clocks */
 
+void observer_step_slept (struct observed_replica *replica, const struct shard_event *event)
+{
+    const struct log_time *log_time = &replica->core->log_time;
+    uint64_t before_ms = log_time_now (log_time, event->now_ms, 0);
+    shard_step (replica->core, event);
+    replica->slept_ms += event->slept_ms;
+    if (log_time->last_ms != 0 && !replica->core->fatal &&
+        log_time_now (log_time, event->now_ms, 0) < before_ms + event->slept_ms)
+        sim_fail ("shard %u: a suspension is missing from the log time of node %u (X5)", replica->shard,
+            replica->node->number);
+}
+
 void observer_check_time (struct observed_replica *replica, uint64_t now_ms, uint64_t wall_median_ms)
 {
     const struct log_time *log_time = &replica->core->log_time;

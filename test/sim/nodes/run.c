@@ -77,8 +77,8 @@ static void require_rest (void)
 static void require_calm (void)
 {
     uint64_t since_us = simulation.now_us;
-    for (uint64_t elections = 0; elections != simulation.counts.elections; os_run_for (2 * SIM_SECOND)) {
-        elections = simulation.counts.elections;
+    for (uint64_t changes = 0; changes != fleet.role_changes; os_run_for (2 * SIM_SECOND)) {
+        changes = fleet.role_changes;
         if (simulation.now_us > since_us + RECOVERY_US)
             sim_fail ("elections go on although nothing fails");
     }
@@ -97,7 +97,13 @@ static uint64_t require_failover (const struct fleet_node *failed, uint64_t limi
 
 static void fail_one_node (struct fleet_node *node)
 {
-    enum { KILLED, SILENT, STALLED, FULL, KINDS } kind = sim_below (KINDS);
+    enum {
+        KILLED,
+        SILENT,
+        STALLED,
+        FULL,
+        KINDS
+    } kind = sim_has (SIM_MANY_SHARDS) && sim_chance (2) ? KILLED : sim_below (KINDS);
     node->held_down = kind == KILLED;
     if (kind == KILLED) {
         node_kill (node);
@@ -111,7 +117,7 @@ static void fail_one_node (struct fleet_node *node)
         fleet_disk (node)->nearly_full = true;
     }
     workload_pause (false);
-    os_run_for (sim_between (1, 4) * SIM_SECOND);
+    os_run_for (sim_between (1, fleet.limits.flush_bytes != 0 ? 8 : 2) * SIM_SECOND);
     workload_pause (true);
     operator_run (operator_require_writes);
     faults_heal ();
@@ -188,8 +194,9 @@ void fleet_run (void)
     require_rest ();
     /* Damage that nobody has met yet would be a second failure. */
     if (health_fewest_voters () >= 3 && health_obstacle (LAG_ENTRIES) == NULL)
-        fail_one_node (fleet.victim != 0 ? &fleet.nodes[fleet.victim]
-                                         : history_leader ((uint32_t) sim_below (fleet.shards_count))->node);
+        fail_one_node (fleet.victim != 0 && !fleet.nodes[fleet.victim].retired
+                           ? &fleet.nodes[fleet.victim]
+                           : history_leader ((uint32_t) sim_below (fleet.shards_count))->node);
     fleet_verify ();
     if (sim_has (SIM_BACKUP))
         operator_run (operator_restore);

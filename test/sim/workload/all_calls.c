@@ -93,8 +93,8 @@ static void answered (
     const struct sent *sent = user;
     const struct method *method = sent->call.method;
     struct sim_answer answer = sim_client_answer (reply);
-    sim_trace ("node %u answers %s of %s: %s %s", reply->node, method->name, sent->call.caller->name,
-        status_name (answer.status), answer.reason);
+    sim_trace ("node %u answers %s of %s: %s %s %s", reply->node, method->name, sent->call.caller->name,
+        status_name (answer.status), answer.reason, answer.message);
     if (answer.status == STATUS_DATA_LOSS && fleet.victim == 0)
         sim_fail ("%s: %s", method->name, answer.message);
     simulation.counts.unknown += answer.maybe_applied;

@@ -326,9 +326,10 @@ static uint64_t holds (void)
 /* The last holds run out by themselves, and the other shards have to hear of that, too. */
 static void settle (void)
 {
-    for (unsigned i = 0; i < 10 && holds () > 0; i++)
-        os_run_for (1 * SIM_SECOND);
-    os_run_for (2 * SIM_SECOND);
+    for (unsigned seconds = 0, quiet = 0; seconds < 300 && quiet < 3; seconds++) {
+        quiet = holds () > 0 ? 0 : quiet + 1; /* each that ends may give a hold to somebody who waits */
+        os_run_for (SIM_SECOND);
+    }
 }
 
 void work_across_final (void)
