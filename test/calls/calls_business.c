@@ -124,6 +124,8 @@ static void clear_obstacle (struct calls_world *world, const struct id *provider
         (void) operate (world, METHOD_NUMBER_ORDER_ADVANCE,
             &(struct order_advance_request){.order = id, .event = order_event_kind_enum.values[i].value});
     if (calls_load (world, TABLE_RESERVATION, &id) != NULL) {
+        (void) operate (world, METHOD_NUMBER_RESERVE_CHECK_IN, &(struct reserve_attend_request){.reservation = id});
+        (void) operate (world, METHOD_NUMBER_RESERVE_CHECK_OUT, &(struct reserve_attend_request){.reservation = id});
         (void) operate (world, METHOD_NUMBER_RESERVE_RELEASE, &(struct reserve_release_request){.reservation = id});
         (void) operate (world, METHOD_NUMBER_RESERVE_CANCEL, &(struct reserve_cancel_request){.reservation = id});
     }
@@ -193,11 +195,11 @@ static void reopen_some (struct calls_world *world, const struct id *provider)
     struct calls_shard *shard = calls_shard_of (world, provider);
     struct key at = {.len = 0};
     while (rows_next (&shard->rows, key_entity (TABLE_PROVIDER_RESERVATION, provider), &at))
-        if (calls_chance (world, 20))
+        if (calls_chance (world, 40))
             (void) operate (
                 world, METHOD_NUMBER_RESERVE_UNDO, &(struct reserve_attend_request){.reservation = rows_last_id (&at)});
     for (at.len = 0; rows_next (&shard->rows, key_entity (TABLE_PAYMENT_OF, provider), &at);)
-        if (calls_chance (world, 10))
+        if (calls_chance (world, 40))
             (void) operate (
                 world, METHOD_NUMBER_PAY_REFUND, &(struct pay_refund_request){.payment = rows_last_id (&at)});
 }

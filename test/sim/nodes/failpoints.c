@@ -49,6 +49,8 @@ SIMULATED (bool, failpoint_hit, enum failpoint_id id, uint64_t sender UNUSED)
     static uint64_t passes[FAILPOINT_COUNT];
     static struct failpoint_row points[FAILPOINT_COUNT];
     struct fleet_node *node = node_running ();
+    if (id == FAILPOINT_TURN_RELEASE_BEFORE)
+        observer_log_synced (node);
     if (!simulation.chaos || node == NULL)
         return false;
     if (passes[id]++ == 0)

@@ -102,7 +102,8 @@ struct shard_inside {
 struct shard_inside shard_inside (const struct shard *core);
 void shard_lift_limit (struct shard *core); /* on waiting bytes, which may be smaller than some calls */
 
-/* ---- observer_time.c */
+/* ---- observer.c, observer_time.c */
+void observer_log_synced (const struct fleet_node *node);
 void observer_step_slept (struct observed_replica *replica, const struct shard_event *event);
 void observer_check_time (struct observed_replica *replica, uint64_t now_ms, uint64_t wall_median_ms);
 

@@ -166,6 +166,13 @@ static void note_synced (struct observed_replica *self, uint64_t sequence)
     }
 }
 
+void observer_log_synced (const struct fleet_node *node)
+{
+    for (uint32_t shard = 0; shard < fleet.shards_count; shard++)
+        if (node->replicas[shard] != NULL)
+            note_synced (node->replicas[shard], node->replicas[shard]->replica->sealed);
+}
+
 static uint64_t reply_without_pause (uint32_t shard, struct read_input input)
 {
     static uint64_t memory[SHARD_SCRATCH_BYTES / sizeof (uint64_t)];
@@ -210,8 +217,6 @@ SIMULATED (void, shard_step, struct shard *core, const struct shard_event *event
     struct observed_replica *self = observed (core);
     if (event->type == SHARD_EVENT_RAFT)
         check_synced (event->raft);
-    else if (event->type == SHARD_EVENT_PERSISTED)
-        note_synced (self, event->persist_sequence);
     else if (event->type == SHARD_EVENT_DOUBT)
         damage_noticed (self->node);
     else if (event->type == SHARD_EVENT_TRUST && event->trust == SHARD_CORRUPT && self->node->number != fleet.victim &&

@@ -78,7 +78,7 @@ void workload_pause (bool pauses)
 void workload_verify (void)
 {
     if (sim_has (SIM_ALL_CALLS)) {
-        if (!sim_has (SIM_CLOCK | SIM_CLOCKS) && sim_chance (2))
+        if (!sim_has (SIM_CLOCK | SIM_CLOCKS))
             operator_run (all_calls_end_business);
         return;
     }
