@@ -1,6 +1,6 @@
 /* One replica of one shard: Raft, the services, log time and snapshots behind a single step.
  *
- * Room: node/shard, pure. The engine and test/sim drive the very same functions. One thread at a time.
+ * Room: node/shard, pure. The engine and unit tests drive the very same functions. One thread at a time.
  * Ownership: shard_new allocates, shard_destroy frees.
  *
  * A turn: any number of shard_step calls, then one shard_turn_end, whose effects the caller carries out before it steps
@@ -59,7 +59,7 @@ struct avail_source; /* node/services/inventory/avail/avail_search.h */
 #define SHARD_SLOW_WORK (10 * METER_MS) /* from here on, a call is reported as slow */
 #define SHARD_INDEX_WORK (3 * METER_MS) /* of a search with the index, which cannot pause */
 
-/* Where snapshots come from. In the engine a RocksDB snapshot, in test/sim a copy of the map. Calls never block for
+/* Where snapshots come from. In the engine a RocksDB snapshot, in unit tests a copy of the map. Calls never block for
  * long: one chunk at a time. Where begin and finish return false the disk failed. */
 struct shard_snapshot_ops {
     /* open, next: false: the state cannot be read now; the transfer is given up and begun again later.

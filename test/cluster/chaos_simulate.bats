@@ -102,7 +102,7 @@ between() { [ "$3" -ge "$1" ] && [ "$3" -le "$2" ] || { echo "$4: $3 is not from
     'after recovery shift the clock of 1 by 1h for 300ms' >test.chaos
   "$BIN/test/chaos/chaos_simulate" test.chaos --trace >trace
   grep -A 999999 'scenario: zero' trace >faults
-  grep -q 'node 1: link to 2 is down' faults
+  grep -q 'node 1: .*link down  peer=2' faults
   grep -q 'node 3: a sync fails' faults
   same 2 "$(grep -c ' crashes$' faults)" "crashes"
   grep -q 'node 1: its clock is off by 3600000 ms' faults

@@ -219,14 +219,17 @@ static void test_shard_housekeeping__nothing_due_nothing_logged (void **state)
 
 static void test_shard_housekeeping__the_record_of_an_export_confirms_no_clock (void **state)
 {
-(void) state;
-uint32_t leader = shard_world_leader (w);
-uint64_t before_ms = shard_world_status (w, leader).log_time_ms;
-struct principal admin = world_admin ();
-w->wall_ms += 3600000;
-struct id id = id_make (w->wall_ms + w->now_ms, 0, 1);
-shard_world_wait (w, shard_world_call (w, leader, METHOD_NUMBER_PRIVACY_RECORD, &admin, &id, &(struct privacy_record_request){.about = id}));
-assert_in_range (shard_world_status (w, leader).log_time_ms, before_ms, before_ms + 60000);
+    (void) state;
+    shard_world_init (w, &(struct shard_world_options){.founding_rules = RULES_NEWEST});
+    (void) shard_world_offer (w, 1);
+    uint32_t leader = shard_world_leader (w);
+    uint64_t before_ms = shard_world_status (w, leader).log_time_ms;
+    struct principal admin = world_admin ();
+    w->wall_ms += 3600000;
+    struct id id = id_make (w->wall_ms + w->now_ms, 0, 1);
+    shard_world_wait (w, shard_world_call (w, leader, METHOD_NUMBER_PRIVACY_RECORD, &admin, &id,
+                             &(struct privacy_record_request){.about = id}));
+    assert_in_range (shard_world_status (w, leader).log_time_ms, before_ms, before_ms + 60000);
 }
 
 static void test_shard_housekeeping__an_idle_shard_logs_the_time_once_a_minute (void **state)
@@ -435,7 +438,8 @@ int main (void)
             test_shard_housekeeping__a_rank_0_that_does_not_take_over_is_asked_ever_less, set_up_balanced, tear_down),
         cmocka_unit_test_setup_teardown (
             test_shard_housekeeping__a_leader_that_returns_does_not_wait_for_its_old_expiry, set_up, tear_down),
-cmocka_unit_test_setup_teardown (test_shard_housekeeping__the_record_of_an_export_confirms_no_clock, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (
+            test_shard_housekeeping__the_record_of_an_export_confirms_no_clock, NULL, tear_down),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

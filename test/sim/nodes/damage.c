@@ -86,6 +86,7 @@ static bool damage_file (struct fleet_node *node, const char *path, const char *
     size_t len = used_bytes (file), at = sim_below (len), sector = sim_min (len, DISK_SECTOR_BYTES);
     sim_trace (
         "node %u: %s/%s is damaged (%s)", node->number, path, entry->name, sim_family_names[__builtin_ctzll (family)]);
+    fleet.log_damaged = fleet.log_damaged || strcmp (path, LOG_FOLDER) == 0;
     if (family == SIM_ROT) { /* nothing could tell if the mark that names the last turn went too */
         disk_truncate (file, len - sim_min (at, sim_below (4096)));
         disk_persist (fleet_disk (node), file);

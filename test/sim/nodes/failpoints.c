@@ -39,7 +39,7 @@ static bool fails (struct fleet_node *node, enum failpoint_id id, uint64_t passe
     if (reads ? !strikes (SIM_BAD_BLOCK, 8, passes, "a read may fail", point) || !damage_allowed (node)
               : fleet.fragile || !strikes (SIM_EIO, 30, passes, "an error", point))
         return false;
-    fleet_disk (node)->errors++;
+    fleet_disk (node)->errors += id != FAILPOINT_STATE_READ; /* which must not stop the node */
     errno = EIO;
     return true;
 }

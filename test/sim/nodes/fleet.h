@@ -2,7 +2,7 @@
  *
  *   fleet.c       the cluster that a seed draws, and its files
  *   process.c     a node's process, and the supervisor that starts it again
- *   observer.c    what each replica does, as its node drives it
+ *   observer*.c   what each replica does, as its node drives it
  *   history.c     what each shard has committed, and the state that follows from that
  *   faults.c      faults of networks, processes, clocks and disks that lose no synced data
  *   failpoints.c  crashes and errors at the node's failpoints, and in services
@@ -70,8 +70,9 @@ struct fleet {
     enum { ROWS_STORED, ROWS_IN_MEMORY, ROWS_STRAY, ROWS_UNDETECTABLE } wrong_rows;
     uint64_t old_version;
     uint32_t victim;       /* 0: no data is damaged yet */
+    bool log_damaged;      /* the victim's, which may halt it */
     bool fragile;          /* the victim's votes are lost, so no other node may become suspect */
-    bool rows_differ;      /* a replica got a row that no check of its own can find */
+    bool rows_differ;      /* a replica got a row that no check of its own can find, and is not repaired yet */
     bool changing;         /* the operator is changing the members */
     uint64_t role_changes; /* of all replicas */
     uint64_t healed_us;

@@ -94,10 +94,10 @@ void history_elected (const struct observed_replica *leader)
     simulation.counts.elections++;
     sim_trace ("node %u leads shard %u in term %" PRIu64, leader->node->number, leader->shard, status->term);
     for (size_t i = 0; i < self->terms_count; i++)
-        if (self->terms[i].term == status->term)
+        if (self->terms[i] == status->term)
             sim_fail ("shard %u: two leaders in term %" PRIu64, leader->shard, status->term);
     sim_grow (&self->terms, &self->terms_size, self->terms_count, sizeof *self->terms);
-    self->terms[self->terms_count++] = (struct history_term){status->term, status->replica};
+    self->terms[self->terms_count++] = status->term;
     for (uint64_t index = status->snapshot_index + 1; index <= self->committed; index++)
         if (self->entries[index].seen_in_term < status->term &&
             raft_term_at (shard_inside (leader->core).raft, index) != self->entries[index].term)
@@ -164,8 +164,8 @@ void history_applied (const struct observed_replica *replica, const struct raft_
         members = self->members.count > 0 ? history_members_checksum (&self->members) : 0;
     }
     sim_grow (&self->entries, &self->entries_size, ++self->committed, sizeof *self->entries);
-    self->entries[self->committed] =
-        (struct history_entry){entry->term, entry->checksum, replica->status.term, self->sum, members};
+    self->entries[self->committed] = (struct history_entry){
+        entry->term, entry->checksum, replica->status.term, self->sum, members, self->log_time_ms};
     simulation.hash ^= entry->checksum;
 }
 

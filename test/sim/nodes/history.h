@@ -4,7 +4,7 @@
  * Invariants that are checked
  *  1. A term has at most one leader, and that leader has every entry that was committed in an earlier term.
  *  2. All replicas apply the same entries, and have the same rows at the same index.
- *  3. No node learns of a vote or an acknowledgement before it is synced.
+ *  3. No node learns of a vote or an acknowledgement before it is synced, and a restart finds all that was synced.
  *  4. A snapshot has the members of its index, and takes no replica backwards.
  *  5. Log time never goes back, and no minority of clocks advances it.
  *  6. The cluster version rises only when every node knows the new one.
@@ -25,6 +25,7 @@ struct history_entry {
     uint64_t seen_in_term; /* in which it was first applied */
     struct state_sum sum;  /* of the state after it */
     uint64_t members;      /* a checksum of the configuration; 0: that of the founding */
+    uint64_t log_time_ms;
 };
 
 struct history {
@@ -36,13 +37,14 @@ struct history {
     struct services_config services;
     struct raft_configuration members;
     uint64_t log_time_ms, stamped_wall_ms;
-    struct history_term {
-        uint64_t term, leader;
-    } * terms;
+    bool has_diverged; /* on the victim, whose snapshots may spread that */
+    uint64_t *terms;   /* that have had a leader */
     size_t terms_count, terms_size;
     struct history_replica {
         uint64_t id, node;
         uint64_t term, index; /* the highest that it has ever synced */
+        uint64_t vote;        /* in that term */
+        uint64_t kept;        /* the last synced entry that no later write replaces */
     } * replicas;
     size_t replicas_count, replicas_size;
 };
@@ -58,9 +60,10 @@ struct observed_replica {
     bool has_stalled;    /* which counts as a failed check of its own */
     bool marked_suspect; /* as it has asked its node to store */
     struct {
-        uint64_t term, index;
+        uint64_t term, vote, index, kept;
     } writing[RAFT_PERSISTS_MAX * 2]; /* by persist sequence */
     uint64_t synced_sequence;
+    uint64_t unarchived, archived_ms; /* what it had written back before it knew of an archive; how far that has come */
     uint64_t slept_ms;
     struct observed_time {
         bool known;
@@ -102,8 +105,14 @@ struct shard_inside {
 struct shard_inside shard_inside (const struct shard *core);
 void shard_lift_limit (struct shard *core); /* on waiting bytes, which may be smaller than some calls */
 
-/* ---- observer.c, observer_time.c */
+/* ---- observer_log.c */
+void observer_log_opened (const struct observed_replica *self, const struct shard_config *config);
+void observer_log_writes (struct observed_replica *self, const struct shard_effects *effects);
+void observer_log_cut (struct observed_replica *self, uint64_t index);
+void observer_check_sender (const struct raft_message *message);
 void observer_log_synced (const struct fleet_node *node);
+
+/* ---- observer_time.c */
 void observer_step_slept (struct observed_replica *replica, const struct shard_event *event);
 void observer_check_time (struct observed_replica *replica, uint64_t now_ms, uint64_t wall_median_ms);
 

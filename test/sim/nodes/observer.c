@@ -27,7 +27,7 @@ static bool read_snapshot (void *context, void *snapshot, uint8_t *out, size_t s
 static enum status store_chunk (void *context, uint32_t shard, struct bytes data)
 {
     enum status status = snapshot_ops.chunk (context, shard, data);
-    if (status == STATUS_INVALID_ARGUMENT && fleet.victim == 0)
+    if (status == STATUS_INVALID_ARGUMENT && node_running ()->number != fleet.victim)
         sim_fail ("shard %u: the chunks of a sound snapshot do not fit together (R13)", shard);
     return status;
 }
@@ -42,12 +42,14 @@ static enum status install_snapshot (
             self->node->number, self->applied, index);
     if (history->entries[index].members != 0 && history->entries[index].members != history_members_checksum (members))
         sim_fail ("shard %u: the snapshot at %" PRIu64 " has the members of another index (R7)", shard, index);
+    struct history_replica *synced = history_replica (shard, self->replica->id);
+    synced->kept = sim_min (synced->kept, index); /* later entries may contradict it */
     enum status status = snapshot_ops.finish (context, shard, index, term, members);
     if (status == STATUS_OK) {
-        struct history_replica *synced = history_replica (shard, self->replica->id);
         sim_trace ("node %u installs a snapshot of shard %u at %" PRIu64, self->node->number, shard, index);
         simulation.counts.restores++;
         self->applied = index;
+        synced = history_replica (shard, self->replica->id); /* the list may have grown meanwhile */
         synced->index = sim_max (synced->index, index);
     }
     return status;
@@ -112,11 +114,7 @@ SIMULATED (enum status, shard_new, const struct shard_config *given, uint64_t no
     self->node->replicas[self->shard] = self;
     raft_status (shard_inside (self->core).raft, &self->status);
     self->status.role = RAFT_FOLLOWER;
-    struct history_replica *synced = history_replica (self->shard, config.raft.replica);
-    if (synced->node != 0 && synced->node != self->node->number)
-        sim_fail ("shard %u: replica id %" PRIu64 " is given out for the second time", self->shard, synced->id);
-    *synced = (struct history_replica){synced->id, self->node->number, sim_max (synced->term, config.stored->term),
-        sim_max (synced->index, self->status.persisted_index)};
+    observer_log_opened (self, &config);
     if (config.raft.suspect)
         damage_noticed (self->node);
     return status;
@@ -142,36 +140,6 @@ SIMULATED (void, shard_destroy, struct shard **core)
 }
 
 /* ---- events */
-
-static void check_synced (const struct raft_message *message)
-{
-    const struct history_replica *sender = history_replica (message->shard, message->from);
-    if (message->flags & RAFT_FLAG_REJECT)
-        return;
-    if ((message->type == RAFT_VOTE || message->type == RAFT_VOTE_REPLY) && message->term > sender->term)
-        sim_fail (
-            "shard %u: node %" PRIu64 " votes in a term that it has not synced (R1)", message->shard, sender->node);
-    if (message->type == RAFT_APPEND_REPLY && message->index > sender->index)
-        sim_fail ("shard %u: node %" PRIu64 " acknowledges an entry that it has not synced (R2)", message->shard,
-            sender->node);
-}
-
-static void note_synced (struct observed_replica *self, uint64_t sequence)
-{
-    struct history_replica *synced = history_replica (self->shard, self->replica->id);
-    while (self->synced_sequence < sequence) {
-        size_t at = ++self->synced_sequence % SIM_COUNT (self->writing);
-        synced->term = sim_max (synced->term, self->writing[at].term);
-        synced->index = sim_max (synced->index, self->writing[at].index);
-    }
-}
-
-void observer_log_synced (const struct fleet_node *node)
-{
-    for (uint32_t shard = 0; shard < fleet.shards_count; shard++)
-        if (node->replicas[shard] != NULL)
-            note_synced (node->replicas[shard], node->replicas[shard]->replica->sealed);
-}
 
 static uint64_t reply_without_pause (uint32_t shard, struct read_input input)
 {
@@ -200,7 +168,7 @@ static void step_queued (struct observed_replica *self, const struct shard_event
          is_known = !call->dropped && read->token == call->call.token;
     shard_step (self->core, event);
     os_sleep (sim_below (SLICE_US));
-    if (!is_read || fleet.victim != 0)
+    if (!is_read || self->node->number == fleet.victim)
         return;
     if (begins)
         read->token = 0;
@@ -216,7 +184,9 @@ SIMULATED (void, shard_step, struct shard *core, const struct shard_event *event
 {
     struct observed_replica *self = observed (core);
     if (event->type == SHARD_EVENT_RAFT)
-        check_synced (event->raft);
+        observer_check_sender (event->raft);
+    else if (event->type == SHARD_EVENT_COMPACT)
+        observer_log_cut (self, event->compact_index);
     else if (event->type == SHARD_EVENT_DOUBT)
         damage_noticed (self->node);
     else if (event->type == SHARD_EVENT_TRUST && event->trust == SHARD_CORRUPT && self->node->number != fleet.victim &&
@@ -250,10 +220,9 @@ static void check_effects (struct observed_replica *self, const struct shard_eff
     if (self->status.suspect && !self->marked_suspect)
         sim_fail ("shard %u: the replica of node %u is suspect, and does not store that (R12)", self->shard,
             self->node->number);
-    if (effects->persist.sequence != 0) {
-        self->writing[effects->persist.sequence % SIM_COUNT (self->writing)].term = self->status.term;
-        self->writing[effects->persist.sequence % SIM_COUNT (self->writing)].index = self->status.last_index;
-    }
+    observer_log_writes (self, effects);
+    if (self->status.anomalies > 0 && fleet.victim == 0)
+        sim_fail ("shard %u: node %u gets a message that makes no sense to Raft", self->shard, self->node->number);
     const struct raft_configuration *members = shard_members (self->core);
     struct raft_peer_status peer;
     for (uint32_t i = 0; i < members->count && raft_rests (shard_inside (self->core).raft); i++)
@@ -284,7 +253,10 @@ static void observe_turn (struct observed_replica *self, const struct shard_effe
             self->applied == history_of (self->shard)->committed)
             history_on_followed (self->shard, reply->body);
     }
-    bool may_differ = fleet.rows_differ || (self->node->number == fleet.victim && sim_has (SIM_WRONG_ROW));
+    struct history *history = history_of (self->shard);
+    history->has_diverged =
+        fleet.rows_differ && (history->has_diverged || (self->node->number == fleet.victim && !history_matches (self)));
+    bool may_differ = history->has_diverged || (self->node->number == fleet.victim && sim_has (SIM_WRONG_ROW));
     if (!history_matches (self) && !may_differ)
         sim_fail ("shard %u: node %u has other rows at %" PRIu64 " than were committed", self->shard,
             self->node->number, self->applied);

@@ -62,10 +62,10 @@ static void exited (struct os_process *process, int status)
         (!is_expected && has_left (node) && (status == NODE_EXIT_OK || status == NODE_EXIT_FOLDER)))
         is_expected = node->retired = true;
     if (status == NODE_EXIT_HALTED || status == NODE_EXIT_RESOURCES)
-        is_expected = disk_failed || is_victim;
+        is_expected = disk_failed || (is_victim && fleet.log_damaged);
     if (status == NODE_EXIT_FOLDER && is_victim && sim_has (SIM_WIPE)) /* the others know another folder */
         is_expected = true;
-    if (status == NODE_EXIT_DAMAGE && is_victim)
+    if (status == NODE_EXIT_DAMAGE && is_victim && fleet.log_damaged)
         is_expected = node->is_lost = true;
     if (!is_expected)
         sim_fail ("%s exits with status %d: %s", process->name, status, node->last_error);
@@ -134,6 +134,9 @@ static void logged (struct os_process *process, const char *line)
     struct fleet_node *node = process->user;
     const char *event = strchr (line, ' ') + 1; /* after the time */
     sim_trace ("%s: %s", process->name, event);
+    if (node->number != fleet.victim &&
+        (strstr (event, "the log rotted") != NULL || strstr (event, "state is damaged") != NULL))
+        sim_fail ("%s takes its sound disk for a corrupt one: %s", process->name, event);
     if (strncmp (event, "error", strlen ("error")) == 0)
         snprintf (node->last_error, sizeof node->last_error, "%s", event);
 }

@@ -166,7 +166,7 @@ struct sim_replica {
     size_t held_count, held_size;
     struct sim_waiting *waiting;
     size_t waiting_count, waiting_size;
-    uint64_t persisted_sequence, handed_sequence; /* synced; given to the disk */
+    uint64_t persisted_sequence;
     uint64_t state_due_ms;
     bool state_writing, installing;
     enum raft_role role; /* as last seen */
@@ -330,8 +330,7 @@ void sim_run_until (struct sim *sim, uint64_t until_us, bool clients);
 struct sim_op {
     bool read, pending;
     uint32_t shard;
-    uint64_t floor; /* completed_index when it was asked */
-    uint64_t give_up_us;
+    uint64_t floor;    /* completed_index when it was asked */
     uint64_t asked_us; /* reads: when its replica took it */
     uint64_t client;
 };

@@ -1,8 +1,6 @@
 /* Clients: they ask whoever says that it leads, old leaders included, and compare with what had completed before. */
 #include "test/sim/raft/sim.h"
 
-#define GIVE_UP_US (3 * 1000 * 1000)
-
 static bool leads (struct sim_replica *replica)
 {
     struct raft_status status;
@@ -35,7 +33,6 @@ static uint64_t new_op (struct sim *sim, uint64_t client, uint32_t shard)
         .pending = true,
         .shard = shard,
         .floor = sim->oracle.groups[shard].completed_index,
-        .give_up_us = simulation.now_us + GIVE_UP_US,
         .client = client,
     };
     return sim->ops_count; /* an op's id is its place + 1 */

@@ -13,7 +13,6 @@
 void sim_duty_persist (
     struct sim_replica *replica, const struct sim_write *what, const struct raft_entry *entries, size_t count)
 {
-    replica->handed_sequence = what->sequence;
     struct sim_write *write = sim_disk_write (replica->node, SIM_WRITE_TURN, replica->replica);
     write->sequence = what->sequence;
     write->hard_state = what->hard_state;

@@ -95,12 +95,15 @@ static void answered (
     struct sim_answer answer = sim_client_answer (reply);
     sim_trace ("node %u answers %s of %s: %s %s %s", reply->node, method->name, sent->call.caller->name,
         status_name (answer.status), answer.reason, answer.message);
-    if (answer.status == STATUS_DATA_LOSS && fleet.victim == 0)
+    if (answer.status == STATUS_DATA_LOSS)
         sim_fail ("%s: %s", method->name, answer.message);
     simulation.counts.unknown += answer.maybe_applied;
     if (answer.status != STATUS_OK)
         return;
     free (sim_client_decode (method, answer.body));
+    if (sent->commits == 0 && method->number != METHOD_NUMBER_EVENTS_TELL && /* which logs only what is new */
+        (method->class == METHOD_WRITE || method->class == METHOD_SYSTEM_WRITE))
+        sim_fail ("%s is acknowledged, and no shard has committed it", method->name);
     *(sent->commits > 0 ? &simulation.counts.writes : &simulation.counts.reads) += 1;
 }
 

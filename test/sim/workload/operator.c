@@ -65,7 +65,7 @@ static void compare (struct sim_client *client)
 {
     uint32_t shard = any_shard ();
     const struct compare_reply *reply = compare_shard (client, shard, 0);
-    if (reply != NULL && fleet.victim == 0 && !sim_has (SIM_CHECKS) &&
+    if (reply != NULL && !sim_has (SIM_CHECKS | SIM_WRONG_ROW | SIM_BAD_BLOCK) &&
         (reply->outcome == COMPARE_OUTCOME_DIFFERS || reply->outcome == COMPARE_OUTCOME_NO_MAJORITY))
         sim_fail ("shard %u: a comparison finds a difference between sound replicas", shard);
 }

@@ -23,7 +23,7 @@ void operator_change_keys (struct sim_client *client);
 /* ---- operator_backup.c */
 void operator_read_snapshot (struct sim_client *client);
 void operator_archive (struct sim_client *client);
-/* Makes a backup, restores it on another machine, and compares the rows. */
+/* Makes a backup of the committed rows, and restores it to a data folder on another machine. */
 void operator_restore (struct sim_client *client);
 
 #endif

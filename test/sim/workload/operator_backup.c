@@ -22,7 +22,8 @@ static void check_image (const struct backup_image *image, struct bytes data)
             state_sum_add (&sum, state_row_hash (key, value));
         data = bytes_of (data.data + 4 + len, data.len - 4 - len);
     }
-    if (sum.hash != history_of ((uint32_t) image->shard)->entries[image->index].sum.hash && !fleet.rows_differ)
+    if (sum.hash != history_of ((uint32_t) image->shard)->entries[image->index].sum.hash &&
+        !history_of ((uint32_t) image->shard)->has_diverged)
         sim_fail ("shard %" PRIu64 ": its backup at %" PRIu64 " has other rows than were committed", image->shard,
             image->index);
 }
@@ -74,7 +75,7 @@ static void recount (struct sim_client *client, struct backup_image *image)
         return;
     const struct snapshot_recount_reply *reply =
         sim_client_call (client, METHOD_NUMBER_CLUSTER_SNAPSHOT_RECOUNT, &request, (uint32_t) image->node, NULL);
-    if (reply != NULL && reply->has_drift && !fleet.rows_differ)
+    if (reply != NULL && reply->has_drift && !history_of ((uint32_t) image->shard)->has_diverged)
         sim_fail ("shard %" PRIu64 ": %.*s", image->shard, (int) reply->drift.len, (const char *) reply->drift.data);
     close_image (client, &request.save, image);
 }
@@ -153,6 +154,6 @@ void operator_restore (struct sim_client *client)
     fleet_write_config (&(struct fleet_node){.number = 1, .machine = FLEET_CLIENT_MACHINE});
     if (node_config_load (FLEET_CONFIG "/node.conf", &config, &config_error) != STATUS_OK)
         sim_fail ("%s", config_error.text);
-    if (!restore_folder (&config, BACKUP_FOLDER, &restored, &error) && !fleet.rows_differ)
+    if (!restore_folder (&config, BACKUP_FOLDER, &restored, &error))
         sim_fail ("a backup cannot be restored: %s", error.text);
 }

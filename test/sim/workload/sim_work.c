@@ -217,7 +217,6 @@ static void note_thing (const struct work_request *request, bool ok)
     if (request->act == WORK_CREATE || request->act == WORK_PLACE || request->act == WORK_KEY) {
         thing->created = ok;
         thing->refused = !ok;
-        thing->held_us = simulation.now_us;
     }
     if (request->act == WORK_CHANGE) {
         thing->moving = false;

@@ -93,7 +93,6 @@ struct work_thing {
     bool asks_others;      /* and so may providers of other shards */
     bool waits;            /* joins the waiting list, if it is sold out */
     bool created, refused; /* said so by a reply */
-    uint64_t held_us;      /* when the hold was acknowledged, and how long it was asked to last */
     uint64_t ttl_ms;
     uint32_t tried, done; /* by enum work_act */
     bool sure;            /* it surely stands: counted in the founded shard's sums */
