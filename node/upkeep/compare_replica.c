@@ -73,6 +73,8 @@ void compare_keeper_step (struct upkeep *upkeep)
         return;
     if (keeper->status == STATUS_OK)
         replica->compared.kept_folder = keeper->folder;
+    else if (keeper->status == STATUS_DATA_LOSS)
+        quarantine_begin (upkeep, replica, keeper->error.text);
     else
         keeping_failed (replica, keeper->index, keeper->error.text);
 }
