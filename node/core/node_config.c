@@ -12,7 +12,7 @@
 
 #include "node/core/machine_memory.h"
 #include "node/identity/identity_file.h"
-#include "node/services/rules.h"
+#include "node/store/folder/store.h"
 
 #define MIB (UINT64_C (1024) * 1024)
 #define MEMORY_SHARE 8 /* of the machine's memory is for state: a busy node takes more, and is not alone there */
@@ -65,7 +65,7 @@ void node_config_defaults (struct node_config *config)
     if (config->replication == 0)
         config->replication = 3;
     if (config->newest_version == 0)
-        config->newest_version = RULES_NEWEST;
+        config->newest_version = STORE_FORMAT; /* each cluster version has its format */
     if (config->version[0] == '\0')
         strcpy (config->version, MAITRED_VERSION);
 }

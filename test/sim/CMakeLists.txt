@@ -37,7 +37,7 @@ simulated_library(simulated_product ${objects})
 add_dependencies(simulated_product ${modules})
 
 file(GLOB sources CONFIGURE_DEPENDS nodes/*.c workload/*.c)
-add_library(simulator STATIC planted.c ${sources})
+add_library(simulator STATIC planted.c seed/stages.c ${sources})
 target_link_libraries(simulator PUBLIC simulated_product all_calls)
 target_link_libraries(simulated_product PUBLIC simulator ${ZXCVBN})
 
@@ -63,7 +63,7 @@ scenario_program(chaos_simulate_planted planted.c ${PROJECT_SOURCE_DIR}/schemas/
 target_compile_definitions(chaos_simulate_planted PRIVATE MAITRED_PLANTED=1)
 
 file(GLOB sources CONFIGURE_DEPENDS raft/*.c)
-add_executable(maitred_sim main.c ${sources})
+add_executable(maitred_sim seed/main.c ${sources})
 target_link_libraries(maitred_sim PRIVATE simulator)
 
 # The simulation of gossip alone, with a binary of its own.

@@ -210,13 +210,13 @@ static void test_resources__a_booking_through_a_quota_takes_its_resources_and_bu
 
 static void test_resources__an_offer_with_units_keeps_the_buffer_of_its_quota (void **state)
 {
-(void) state;
-struct id hall = venue (OFFER_KIND_HALL, 60, 1), party = drawing_on (&hall, 60), id;
-assert_ok (add_units (&party, "VWXYZ"));
-assert_ok (take_with (&hall, "H", (struct resource_use){.after_minutes = 30}));
-(void) book (&alice, &party, hour_at (TUESDAY, 10), 1);
-assert_refused (try_book (&party, hour_at (TUESDAY, 11), 1, &id), REFUSED, "SOLD_OUT");
-assert_ok (try_book (&party, hour_at (TUESDAY, 12), 1, &id));
+    (void) state;
+    struct id hall = venue (OFFER_KIND_HALL, 60, 1), party = drawing_on (&hall, 60), id;
+    assert_ok (add_units (&party, "VWXYZ"));
+    assert_ok (take_with (&hall, "H", (struct resource_use){.after_minutes = 30}));
+    (void) book (&alice, &party, hour_at (TUESDAY, 10), 1);
+    assert_refused (try_book (&party, hour_at (TUESDAY, 11), 1, &id), REFUSED, "SOLD_OUT");
+    assert_ok (try_book (&party, hour_at (TUESDAY, 12), 1, &id));
 }
 
 static void test_resources__two_tickets_fill_one_class (void **state)
@@ -477,7 +477,7 @@ int main (void)
         TEST (reinstating_restores_a_chosen_court_if_it_is_free),
         TEST (a_booking_through_a_quota_takes_its_resources_and_buffers),
         TEST (an_offer_with_units_keeps_the_buffer_of_its_quota),
-TEST (two_tickets_fill_one_class),
+        TEST (two_tickets_fill_one_class),
         TEST (no_quota_gets_round_a_resource),
         TEST (joined_tables_are_resources),
         TEST (bad_settings_are_refused),

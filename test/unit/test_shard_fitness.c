@@ -137,7 +137,10 @@ static void test_shard_fitness__an_unchecked_cluster_version_stops_nothing (void
     assert_true (outcomes_meta_load (&rows, &meta));
     meta.rules = RULES_NEWEST + 1;
     outcomes_meta_store (&rows, &meta);
-    set_trust (first, SHARD_CORRUPT); assert_int_equal (book (leader)->status, STATUS_OK); shard_world_run (w, 300); assert_false (w->nodes[first].fatal);
+    set_trust (first, SHARD_CORRUPT);
+    assert_int_equal (book (leader)->status, STATUS_OK);
+    shard_world_run (w, 300);
+    assert_false (w->nodes[first].fatal);
     set_trust (first, SHARD_VERIFIED);
     assert_true (w->nodes[first].fatal);
 }

@@ -297,7 +297,8 @@ int main (int argc, char **argv)
     random_state = strtoull (argv[1], NULL, 10);
     folder = argv[2];
     bool is_log = random_state % 2 == 0;
-    options = rocksdb_options_create (); rocksdb_get_options_from_string (options, "allow_fallocate=false", options, &error);
+    options = rocksdb_options_create ();
+    rocksdb_get_options_from_string (options, "allow_fallocate=false", options, &error);
     open_database (rocksdb_point_in_time_recovery);
     rocksdb_options_set_create_if_missing (options, 1);
     open_database (rocksdb_point_in_time_recovery);

@@ -8,7 +8,6 @@
  *   failpoints.c  crashes and errors at the node's failpoints, and in services
  *   damage.c      lost, corrupt and copied data
  *   health.c      when a cluster has recovered
- *   run.c         the stages of a run
  *
  * Invariants, besides those of history.h and of the workloads
  *  1. A node ends only for a reason that was injected or requested. After a planned stop it has freed all it had.
@@ -133,11 +132,5 @@ const char *damage_unnoticed (void);
 /* What keeps the cluster from being healthy, or NULL. A follower may lack so many entries. */
 const char *health_obstacle (uint64_t lag);
 uint32_t health_fewest_voters (void);
-
-/* ---- run.c */
-void fleet_run (void);
-/* After faults_heal: waits for the recovery, and checks all data. */
-void fleet_recover (void);
-void fleet_verify (void);
 
 #endif

@@ -7,6 +7,7 @@
 #include "test/sim/number.h"
 #include "test/sim/planted.h"
 #include "test/sim/scenario/scenario.h"
+#include "test/sim/seed/stages.h"
 
 #define FILE_BYTES_MAX (1 << 20)
 #define NAME_MAX_BYTES 32 /* of the files in the run's folder */

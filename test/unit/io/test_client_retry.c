@@ -487,24 +487,25 @@ static void test_client_retry__a_slow_wrong_password_is_no_unknown_outcome (void
     assert_true (denied_in_the_end (false).maybe_applied); /* that refusal says nothing about the try before it */
 }
 
-static void script_swallows_then_is_behind (struct fake_node *node, const struct fake_request *request, struct fake_answer *answer)
+static void script_swallows_then_is_behind (
+    struct fake_node *node, const struct fake_request *request, struct fake_answer *answer)
 {
-script_swallows_then_denies (node, request, answer);
-answer->header.status = STATUS_INVALID_ARGUMENT;
-answer->header.reason = BYTES_LITERAL ("REQUEST_FROM_FUTURE");
+    script_swallows_then_denies (node, request, answer);
+    answer->header.status = STATUS_INVALID_ARGUMENT;
+    answer->header.reason = BYTES_LITERAL ("REQUEST_FROM_FUTURE");
 }
 
 static void test_client_retry__an_id_from_the_future_may_still_be_applied (void **state)
 {
-(void) state;
-struct fake_node node = {0};
-struct maitre_options options = {.attempt_ms = 100, .deadline_ms = 60000};
-assert_true (fake_node_start (&node, script_swallows_then_is_behind, NULL));
-struct maitre *client = client_of (&node, NULL, &options);
-assert_int_equal (book (client, NULL), MAITRE_INVALID_ARGUMENT);
-assert_true (maitre_error (client)->maybe_applied);
-maitre_destroy (&client);
-fake_node_stop (&node);
+    (void) state;
+    struct fake_node node = {0};
+    struct maitre_options options = {.attempt_ms = 100, .deadline_ms = 60000};
+    assert_true (fake_node_start (&node, script_swallows_then_is_behind, NULL));
+    struct maitre *client = client_of (&node, NULL, &options);
+    assert_int_equal (book (client, NULL), MAITRE_INVALID_ARGUMENT);
+    assert_true (maitre_error (client)->maybe_applied);
+    maitre_destroy (&client);
+    fake_node_stop (&node);
 }
 
 static void test_client_retry__nobody_there_is_unavailable_and_not_unknown (void **state)

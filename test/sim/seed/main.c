@@ -7,7 +7,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "test/sim/nodes/fleet.h"
+#include "test/sim/seed/stages.h"
 #include "test/sim/number.h"
 #include "test/sim/planted.h"
 #include "test/sim/raft/sim.h"

@@ -1,4 +1,5 @@
-/* The stages of a run: random faults, the recovery, the failure of a single node, and the check of all data. */
+#include "test/sim/seed/stages.h"
+
 #include "test/sim/workload/operator.h"
 #include "test/sim/workload/sim_work.h"
 #include "node/engine/engine_internal.h"
