@@ -216,7 +216,10 @@ static void test_resources__an_offer_with_units_keeps_the_buffer_of_its_quota (v
     assert_ok (take_with (&hall, "H", (struct resource_use){.after_minutes = 30}));
     (void) book (&alice, &party, hour_at (TUESDAY, 10), 1);
     assert_refused (try_book (&party, hour_at (TUESDAY, 11), 1, &id), REFUSED, "SOLD_OUT");
+    assert_int_equal (world_bucket (w, &party, hour_at (TUESDAY, 11)).free, 0);
     assert_ok (try_book (&party, hour_at (TUESDAY, 12), 1, &id));
+    assert_ok (assign (&id, "X"));
+    assert_ok (assign (&id, "Y"));
 }
 
 static void test_resources__two_tickets_fill_one_class (void **state)

@@ -48,6 +48,7 @@ struct resources {
     struct resource_rival *rivals;
     struct units_set blocked; /* a unit that is being blocked: no session that nobody has booked prevents that */
     bool ignores_imported;    /* leave out the blocks that come from portals */
+    bool places_stays;        /* which are sold already, so only their units keep them apart */
     const struct units_demand *demand; /* counts in place of what its reservation has stored; or NULL */
 };
 

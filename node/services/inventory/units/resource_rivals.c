@@ -118,8 +118,7 @@ struct resources *resources_open (
         (struct resources){.call = call, .own = {*head, use != NULL ? *use : resource_use_of (&users, &head->offer)}};
     uint32_t number;
     if (resource_use_separates (&self->own.use)) {
-        /* Buffers that come from a quota keep that one thing free, whatever units this offer has. */
-        number = id_is_zero (&head->quota) && units_offer_has_some (call, head) ? RESOURCE_EACH : RESOURCE_WHOLE;
+        number = units_offer_has_some (call, head) ? RESOURCE_EACH : RESOURCE_WHOLE;
         add_rival (self, &users, &head->offer, number, number);
     }
     for (size_t i = 0; i < self->own.use.resources_count; i++)

@@ -284,10 +284,12 @@ void resources_mark (const struct resources *self, uint32_t unit, struct range b
 {
     size_t mark = self->call->arena->used;
     const struct resource_side *last = NULL;
+    /* The buffers of a quota lie between any two sales, whichever units these get. */
+    bool buffers_all = !id_is_zero (&self->own.head.quota) && !self->places_stays;
     for (const struct resource_rival *rival = self->rivals; rival != NULL && buckets.begin < buckets.end;
          rival = rival->next) {
         meter_charge (1);
-        if (rival->own_unit != unit && (rival->own_unit != RESOURCE_EACH || unit == RESOURCE_WHOLE))
+        if (rival->own_unit != unit && (rival->own_unit != RESOURCE_EACH || (unit == RESOURCE_WHOLE && !buffers_all)))
             continue;
         struct survey survey = {
             self, rival->side, buckets, translate (self, &self->own, buckets, rival->side, true), NULL};
@@ -296,6 +298,8 @@ void resources_mark (const struct resources *self, uint32_t unit, struct range b
             continue;
         if (rival->unit == RESOURCE_WHOLE)
             add_whole (&survey);
+        else if (rival->unit == RESOURCE_EACH && unit == RESOURCE_WHOLE)
+            add_items (&survey);
         else
             add_occupants (&survey, rival->unit == RESOURCE_EACH ? unit : rival->unit);
         if (rival->unit == RESOURCE_WHOLE && rival->side->use.sessions_count > 0 &&

@@ -42,6 +42,7 @@ static void open_resources (struct units_board *board)
         return;
     board->change->bytes += call->arena->used - mark;
     board->resources->demand = demand;
+    board->resources->places_stays = true;
     board->moves_nobody = board->moves_nobody || resource_use_separates (&board->resources->own.use);
     for (size_t i = 0; demand != NULL && i < demand->count + demand->prepared_count; i++) {
         const struct units_item *item = i < demand->count ? &demand->items[i] : &demand->prepared[i - demand->count];
