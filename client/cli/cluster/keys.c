@@ -271,6 +271,19 @@ static bool can_keep (const struct cli *cli)
     return file == NULL || access (folder, W_OK) == 0;
 }
 
+/* Gossip may call the node shut down for a second after its restart. */
+static bool is_back (const struct change *change)
+{
+    struct members_reply *members = NULL;
+    bool alive = false, answered = ask (change, METHOD_NUMBER_CLUSTER_MEMBERS, &(struct members_request){0},
+                                       (void **) &members) == MAITRE_OK;
+    for (size_t i = 0; answered && i < members->nodes_count; i++)
+        alive =
+            alive || (members->nodes[i].node == change->request.node && members->nodes[i].state == NODE_STATE_ALIVE);
+    free (members);
+    return alive;
+}
+
 static int rekey (struct change *change)
 {
     uint8_t before[32] = {0};
@@ -283,7 +296,7 @@ static int rekey (struct change *change)
     int code = begin (change);
     while (code == CLI_OK && change->watched && !over && cli_clock_ms (CLOCK_MONOTONIC) < change->deadline_ms) {
         wait_a_little (change);
-        over = look (change) && has_changed (change, before);
+        over = look (change) && has_changed (change, before) && is_back (change);
     }
     if (code == CLI_OK && change->watched && !over)
         return cli_complain (CLI_UNAVAILABLE,
