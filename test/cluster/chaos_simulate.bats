@@ -90,6 +90,10 @@ between() { [ "$3" -ge "$1" ] && [ "$3" -le "$2" ] || { echo "$4: $3 is not from
   done
 }
 
+@test "a cluster under the largest load counts as recovered" {
+  simulate 0 'load 64 clients, 1000 calls/s' 'at 0s kill 1 for 100ms' 'after recovery kill 2 for 100ms' 'expect nothing lost'
+}
+
 @test "slow disks and links slow the writes down" {
   simulate 0 "$SMALL" 'duration 1s' 'expect no gap over 30ms'
   simulate 9 "$SMALL" 'at 100ms slow the disk of all nodes by 40ms for 500ms' 'expect no gap over 30ms'

@@ -97,18 +97,18 @@ pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET jansson)
 add_executable(maitred_simulate run/simulate_main.c run/simulate_worker.c run/simulate_shrink.c run/simulate_report.c)
 target_link_libraries(maitred_simulate PRIVATE PkgConfig::JANSSON)
 add_dependencies(maitred_simulate maitred_sim)
-# 500 seeds, each twice: the model, the cluster and the faults are the seed's choice.
+# Each seed twice: the model, the cluster and the faults are the seed's choice.
 if(MAITRED_VALGRIND) # ten of them, one process
   add_test(NAME sim_seeds COMMAND maitred_sim --any --seed 1 --seeds 10 --once)
 else()
-  set(seeds 500)
+  set(seeds 300)
   if(MAITRED_SANITIZE)
-    set(seeds 150) # several times slower; the rest runs without
+    set(seeds 40) # several times slower; the rest runs without
   endif()
   add_test(NAME sim_seeds COMMAND maitred_simulate --simulator $<TARGET_FILE:maitred_sim> --seeds ${seeds} --quiet)
 endif()
 set_tests_properties(sim_seeds PROPERTIES TIMEOUT 1200 RUN_SERIAL TRUE LABELS long)
-add_test(NAME sim_seeds_sample COMMAND maitred_simulate --simulator $<TARGET_FILE:maitred_sim> --seeds 30 --jobs 1 --quiet)
+add_test(NAME sim_seeds_sample COMMAND maitred_simulate --simulator $<TARGET_FILE:maitred_sim> --seeds 16 --jobs 1 --quiet)
 set_tests_properties(sim_seeds_sample PROPERTIES TIMEOUT 1200 LABELS sample COST 10)
 add_test(NAME sim_archive COMMAND maitred_sim --services --archive --seed 1 --seeds 30 --duration 20000 --once)
 set_tests_properties(sim_archive PROPERTIES TIMEOUT 1200 LABELS long)

@@ -73,7 +73,8 @@ static const char *shard_obstacle (uint32_t shard, uint64_t lag)
         if (replica == NULL || replica->replica->id != member->replica)
             return say ("node %u lacks its replica of shard %u", member->node, shard);
         shard_status_get (replica->core, &status);
-        if (replica->applied + lag < leader->status.last_index || status.trust != SHARD_VERIFIED)
+        if (status.commit_index + lag < leader->status.last_index || status.stalled_index != 0 ||
+            status.trust != SHARD_VERIFIED)
             return say ("the replica of shard %u on node %u is %s", shard, member->node,
                 status.trust == SHARD_VERIFIED ? "behind" : "not verified");
     }

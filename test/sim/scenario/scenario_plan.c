@@ -73,7 +73,8 @@ static bool fits (const struct scenario *self, const char *text)
         return false;
     }
     if (script->replicas % 2 == 0) {
-        say (self, line_of (text, "cluster"), "the simulator needs an odd number of replicas");
+        say (self, line_of (text, "cluster"),
+            "the simulator needs an odd number of replicas, as in `cluster 2 nodes, 1 replicas`");
         return false;
     }
     if (script->steps_count > SCENARIO_STEPS_MAX) {

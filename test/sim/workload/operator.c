@@ -41,7 +41,7 @@ static void inspect (struct sim_client *client)
     uint32_t node = fleet_any_node ()->number;
     codec_random_map (&random, method->request, request);
     for (const struct codec_field *field = method->request->fields;
-         field < method->request->fields + method->request->field_count; field++)
+         field != NULL && field < method->request->fields + method->request->field_count; field++)
         if ((strcmp (field->name, "node") == 0 || strcmp (field->name, "shard") == 0) && !sim_chance (4))
             *(uint64_t *) (request + field->offset) = field->name[0] == 'n' ? node : any_shard ();
     sim_client_call (client, method->number, request, node, NULL);
