@@ -6,13 +6,15 @@ set(pure_modules shard machine services legacy tree fiber raft gossip health pla
 # simulated_library(NAME OBJECT...): these objects, with the simulator's substitutes in the place of the system.
 function(simulated_library name)
   set(object ${CMAKE_CURRENT_BINARY_DIR}/${name}.o)
-  if(optimises_at_link_time)
-    set(machine_code $<IF:$<C_COMPILER_ID:GNU>,-flto=auto$<SEMICOLON>-flinker-output=nolto-rel,-flto=thin>)
+  if(optimises_at_link_time AND CMAKE_C_COMPILER_ID STREQUAL "GNU")
+    set(machine_code -flto=auto -flinker-output=nolto-rel)
+  elseif(optimises_at_link_time)
+    set(machine_code -flto=thin)
   endif()
   list(TRANSFORM pure_modules REPLACE ".+" "$<TARGET_FILE:\\0>" OUTPUT_VARIABLE pure_files)
   list(JOIN pure_files "\\$<SEMICOLON>" pure_files)
   add_custom_command(OUTPUT ${object} ${object}.c
-    COMMAND ${CMAKE_C_COMPILER} -nostdlib -r "${machine_code}" -o ${object}.whole ${ARGN}
+    COMMAND ${CMAKE_C_COMPILER} -nostdlib -r ${machine_code} -o ${object}.whole ${ARGN}
     COMMAND ${CMAKE_COMMAND} -DNM=${CMAKE_NM} -DOBJCOPY=${CMAKE_OBJCOPY} "-DPURE=${pure_files}" -DINPUT=${object}.whole
       -DOUTPUT=${object} -P ${CMAKE_CURRENT_SOURCE_DIR}/substitute.cmake
     DEPENDS ${ARGN} ${pure_modules} substitute.cmake symbols.txt COMMAND_EXPAND_LISTS VERBATIM)

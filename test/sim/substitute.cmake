@@ -50,4 +50,6 @@ foreach(symbol ${needed})
 endforeach()
 file(WRITE ${OUTPUT}.c "${source}")
 file(WRITE ${OUTPUT}.renames "${renames}")
-execute_process(COMMAND ${OBJCOPY} --redefine-syms=${OUTPUT}.renames ${INPUT} ${OUTPUT} COMMAND_ERROR_IS_FATAL ANY)
+# gcc numbers the static functions of each optimising link from 0, so they would clash with those of the final one.
+execute_process(COMMAND ${OBJCOPY} --redefine-syms=${OUTPUT}.renames --wildcard --localize-symbol=*.lto_priv.*
+  ${INPUT} ${OUTPUT} COMMAND_ERROR_IS_FATAL ANY)
