@@ -44,8 +44,8 @@ void fleet_draw (void)
     uint64_t shards = sim_between (1, sim_chance (12) ? 32 : sim_chance (4) ? 8 : 3);
     fleet.nodes_count = (uint32_t) sim_between (sim_has (SIM_ROSTER) ? 1 : 3, sim_chance (3) ? FLEET_FOUNDERS_MAX : 4);
     fleet.replication = sim_chance (10) ? 1 : fleet.nodes_count >= 5 && sim_chance (4) ? 5 : 3;
-    if (sim_has (SIM_MANY_SHARDS))
-        shards = sim_between (130, sim_chance (3) ? FLEET_SHARDS_MAX - 1 : 300);
+    if (sim_has (SIM_MANY_SHARDS)) /* moving a thousand would take a minute */
+        shards = sim_between (130, !sim_has (SIM_ROSTER | SIM_MEMBERS) && sim_chance (2) ? FLEET_SHARDS_MAX - 1 : 300);
     fleet.shards_count = 1 + (uint32_t) (sim_has (SIM_ALL_CALLS) ? ALL_CALLS_SHARDS : shards);
     fleet.busy_shards = (uint32_t) sim_min (fleet.shards_count - 1, BUSY_SHARDS_MAX);
     fleet.curve = sim_has (SIM_KEYS) || !sim_chance (4);

@@ -71,7 +71,7 @@ struct fleet {
     uint32_t victim;       /* 0: no data is damaged yet */
     bool log_damaged;      /* the victim's, which may halt it */
     bool fragile;          /* the victim's votes are lost, so no other node may become suspect */
-    bool rows_differ;      /* a replica got a row that no check of its own can find, and is not repaired yet */
+    bool rows_differ;      /* a replica got a row that no check of its own can find */
     bool changing;         /* the operator is changing the members */
     uint64_t role_changes; /* of all replicas */
     uint64_t healed_us;

@@ -37,7 +37,7 @@ struct history {
     struct services_config services;
     struct raft_configuration members;
     uint64_t log_time_ms, stamped_wall_ms;
-    bool has_diverged; /* on the victim, whose snapshots may spread that */
+    bool has_diverged; /* on the victim, whose snapshots may spread that to all replicas */
     uint64_t *terms;   /* that have had a leader */
     size_t terms_count, terms_size;
     struct history_replica {

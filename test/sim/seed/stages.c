@@ -51,7 +51,6 @@ void fleet_recover (void)
     if (fleet.victim != 0) {
         operator_run (operator_repair);
         await_health (LAG_ENTRIES);
-        fleet.rows_differ = false;
     }
     operator_run (operator_require_writes);
 }

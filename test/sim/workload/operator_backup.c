@@ -148,6 +148,9 @@ void operator_restore (struct sim_client *client)
     struct node_config_error config_error;
     struct restored_folder restored;
     struct node_error error;
+    for (uint32_t shard = 0; shard < fleet.shards_count; shard++)
+        if (history_leader (shard) != NULL && !history_matches (history_leader (shard)))
+            return;              /* a restore refuses the row that was injected */
     if (fleet.shards_count > 40) /* each image waits for a write-back of its own */
         return;
     make_backup (client);

@@ -328,7 +328,7 @@ size_t work_choose (uint32_t shard)
         if (again != 0)
             return sim_chance (6) ? ask_outcome (again) : again;
     }
-    if (sim_chance (16)) {
+    if (sim_chance (sim_max (16, fleet.shards_count))) { /* a list may ask every shard */
         size_t page = work_list_ask ();
         if (page != 0)
             return page;
