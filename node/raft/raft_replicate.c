@@ -3,6 +3,7 @@
 
 /* Heartbeats without an answer to what was sent, before it is sent again: far above a slow sync. */
 #define RESEND_HEARTBEATS 4
+#define OUTLIVED_MS 10000
 
 void raft_replicate_probe (struct raft *raft, struct raft_peer *peer)
 {
@@ -21,9 +22,12 @@ struct raft_peer *raft_replicate_heard (struct raft *raft, const struct raft_mes
         return NULL;
     maitre_assert (place != raft->self); /* raft_step takes nothing from ourselves */
     struct raft_peer *peer = &raft->peers[place];
-    if (message->life < peer->life)
+    /* A disk that was rolled back may number its lives below one that has ended. What a suspect says counts for nothing
+     * until this leader has confirmed it anew, so even a straggler does no harm. */
+    bool outlives = (message->flags & RAFT_FLAG_SUSPECT) != 0 && raft->now_ms >= peer->heard_ms + OUTLIVED_MS;
+    if (message->life < peer->life && !outlives)
         return NULL; /* of an earlier life, which may have known more than this one */
-    if (message->life > peer->life) {
+    if (message->life != peer->life) {
         if (peer->life != 0 &&
             !PLANTED (R12_AMNESIA_UNSEEN)) { /* restarted under this leader: does it still hold what it acknowledged? */
             peer->required = peer->match > peer->required ? peer->match : peer->required;

@@ -463,6 +463,26 @@ static void test_raft_suspect__leader_among_suspects_steps_down (void **state)
     rig_close (&rig);
 }
 
+static void test_raft_suspect__a_lower_life_is_heard_once_the_higher_has_fallen_silent (void **state)
+{
+    (void) state;
+    struct rig rig;
+    struct raft_peer_status peer;
+    rig_open (&rig, 3);
+    rig_lead (&rig);
+    rig_receive (&rig, suspect_ack (&rig, 2, 9, 1));
+    for (int ms = 100; ms <= 10000; ms += 100) {
+        rig_reset (&rig);
+        rig_ack (&rig, 3, 1);
+        rig_tick (&rig, 100);
+        rig_receive (&rig, suspect_ack (&rig, 2, 5, 0));
+        assert_true (raft_peer_status (rig.raft, 2, &peer));
+        assert_int_equal (peer.life, ms < 10000 ? 9 : 5);
+    }
+    assert_true (peer.suspect);
+    rig_close (&rig);
+}
+
 /* A leader that tells a suspect so tells it nothing new. */
 static void test_raft_suspect__is_told_once (void **state)
 {
@@ -528,6 +548,7 @@ int main (void)
         cmocka_unit_test (test_raft_suspect__is_told_by_the_leader),
         cmocka_unit_test (test_raft_suspect__leader_among_suspects_steps_down),
         cmocka_unit_test (test_raft_suspect__is_told_once),
+        cmocka_unit_test (test_raft_suspect__a_lower_life_is_heard_once_the_higher_has_fallen_silent),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }
