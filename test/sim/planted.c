@@ -115,7 +115,7 @@ static const struct planted_entry entries[PLANTED_COUNT] = {
         "who was asked to be told counts as told: a kill forgets him"),
     ENTRY (PLACES_REFUSAL_HEARD, "places", SHARD_WITH ("90"),
         "a shard that refuses to hear is taken for one that has heard"),
-    ENTRY (PLACES_TABLES_SKIPPED, "places", SHARD, "of what is older than the feed nobody is told"),
+    ENTRY (PLACES_TABLES_SKIPPED, "places", SHARD_WITH ("8000000"), "of what is older than the feed nobody is told"),
     ENTRY (FEED_FREED_UNHEARD, "feed", UNIT ("test_services_events"), "what is free again is no event"),
     ENTRY (NODE_WRONG_ROW_IN_MEMORY, "node", NODES, "a leader uses a row that has changed in its memory"),
     ENTRY (NODE_WRONG_ROW_ON_DISK, "node", NODES, "a replica serves its stored rows without checking them"),
@@ -272,7 +272,7 @@ bool planted_choose (const char *name)
     return false;
 }
 
-/* Those that are not found within a second of CPU: not for every run of the tests. */
+/* Those that are not found within a few seconds: not for every run of the tests. */
 static bool takes_long (enum planted which)
 {
     static const enum planted slow[] = {
@@ -299,14 +299,21 @@ static bool takes_long (enum planted which)
         PLANTED_STORE_ROT_IS_TORN,
         PLANTED_STORE_SUSPECT_UNMARKED,
         PLANTED_PLACED_KEPT_TOO_LATE,
+        PLANTED_PLACED_KEPT_UNSEEN,
+        PLANTED_PLACED_DONE_UNFILLED,
+        PLANTED_CANCELLED_AFTER_CHECK_IN,
+        PLANTED_REQUEST_HALF_APPROVED,
+        PLANTED_ROWS_ANSWERED_EARLY,
+        PLANTED_WAITING_APART_FORGOTTEN,
         PLANTED_X2_NO_HORIZON,
+
         PLANTED_X4_FOLLOWS_THE_WALL,
         PLANTED_X5_PAUSE_UNSEEN,
     };
     for (size_t i = 0; i < sizeof slow / sizeof *slow; i++)
         if (slow[i] == which)
             return true;
-    return false;
+    return strcmp (entries[which].trap, "node") == 0;
 }
 
 bool planted_print (void)
