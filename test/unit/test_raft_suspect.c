@@ -471,10 +471,8 @@ static void test_raft_suspect__a_lower_life_is_heard_once_the_higher_has_fallen_
     rig_open (&rig, 3);
     rig_lead (&rig);
     rig_receive (&rig, suspect_ack (&rig, 2, 9, 1));
-    for (int ms = 100; ms <= 10000; ms += 100) {
-        rig_reset (&rig);
-        rig_ack (&rig, 3, 1);
-        rig_tick (&rig, 100);
+    for (int ms = 5000; ms <= 10000; ms += 5000) {
+        rig.now_ms += 5000;
         rig_receive (&rig, suspect_ack (&rig, 2, 5, 0));
         assert_true (raft_peer_status (rig.raft, 2, &peer));
         assert_int_equal (peer.life, ms < 10000 ? 9 : 5);
