@@ -210,7 +210,8 @@ static void bind_folder (struct membership *membership)
 /* Where the record has every shard's members there is always something to want, and nothing to tell of those that are settled. */
 static bool is_news (const struct placement *record, const struct replica *replica)
 {
-    return replica != NULL && replica->placed_for == placement_moves_for (record, replica->shard) &&
+    return replica != NULL && replica->placed_for != 0 &&
+           replica->placed_for == placement_moves_for (record, replica->shard) &&
            placement_moves (record, replica->shard) && replica->placing > placement_phase_of (record, replica->shard);
 }
 
