@@ -220,6 +220,14 @@ static void test_resources__an_offer_with_units_keeps_the_buffer_of_its_quota (v
     assert_ok (try_book (&party, hour_at (TUESDAY, 12), 1, &id));
     assert_ok (assign (&id, "X"));
     assert_ok (assign (&id, "Y"));
+    struct avail_grid_reply grid;
+    assert_ok (world_read (w, METHOD_NUMBER_AVAIL_GRID, &desk,
+        &(struct avail_grid_request){.offer = party, .has_day = true, .day = TUESDAY}));
+    world_reply (w, &avail_grid_reply_type, &grid);
+    assert_true (grid.starts_count > 0);
+    for (const struct grid_start *start = grid.starts; start < grid.starts + grid.starts_count; start++)
+        assert_int_equal (start->has_option,
+            start->starts_ms / 1000 < second_at (TUESDAY, 9) || start->starts_ms / 1000 >= second_at (TUESDAY, 14));
 }
 
 static void test_resources__two_tickets_fill_one_class (void **state)

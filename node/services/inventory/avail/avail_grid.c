@@ -11,6 +11,7 @@
 #include "node/services/inventory/stock/schedule.h"
 #include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/units/units_board.h"
+#include "node/services/inventory/units/resource.h"
 
 struct grid {
     const struct avail_grid_request *request;
@@ -39,6 +40,8 @@ static bool list_units (struct service_call *call, struct grid *grid)
     if (!units_offer_has_some (call, &grid->head) || !reserve_units_may_choose (call, &grid->head))
         return true;
     grid->board = units_board_of (units_change_new (call), &grid->head.offer);
+    if (grid->board->resources != NULL)
+        grid->board->resources->places_stays = false;
     grid->reply.units = service_alloc (call, AVAIL_GRID_REPLY_UNITS_COUNT_MAX * sizeof *grid->reply.units);
     const bool *suits = units_candidates_of (grid->board, (uint32_t) grid->request->people, false)->alone;
     for (uint32_t number = 0; number < grid->board->layout.count; number++) {
