@@ -108,7 +108,8 @@ between() { [ "$3" -ge "$1" ] && [ "$3" -le "$2" ] || { echo "$4: $3 is not from
   grep -A 999999 'scenario: zero' trace >faults
   grep -q 'node 1: .*link down  peer=2' faults
   grep -q 'node 3: a sync fails' faults
-  same 2 "$(grep -c ' crashes$' faults)" "crashes"
+  grep -q 'node 3 exits with status 70' faults
+  grep -q 'is damaged (bit-flip)' faults
   grep -q 'node 1: its clock is off by 3600000 ms' faults
   printf '%s\n' "$SMALL" 'at 100ms wipe the disk of 2' 'expect nothing lost' >test.chaos
   "$BIN/test/chaos/chaos_simulate" test.chaos --trace >trace

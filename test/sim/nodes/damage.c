@@ -72,8 +72,11 @@ void damage_state_files (struct fleet_node *node)
     const struct inode *folder = disk_find (fleet_disk (node), NULL, STATE_FOLDER);
     for (size_t i = 0; folder != NULL && i < folder->entries_count; i++) {
         struct inode *file = folder->entries[i].inode;
-        if (strstr (folder->entries[i].name, ".sst") != NULL && file->content.len > 0 && damage_allowed (node))
-            flip_bit (file, sim_below (file->content.len / 2)); /* the blocks come first */
+        if (strstr (folder->entries[i].name, ".sst") == NULL || file->content.len == 0 || !damage_allowed (node))
+            continue;
+        fleet_disk (node)->errors +=
+            node->engine == NULL; /* a start repairs once, and gives up if its copy goes bad too */
+        flip_bit (file, sim_below (file->content.len / 2)); /* the blocks come first */
     }
 }
 
@@ -86,6 +89,7 @@ static bool damage_file (struct fleet_node *node, const char *path, const char *
     size_t len = used_bytes (file), at = sim_below (len), sector = sim_min (len, DISK_SECTOR_BYTES);
     sim_trace (
         "node %u: %s/%s is damaged (%s)", node->number, path, entry->name, sim_family_names[__builtin_ctzll (family)]);
+    fleet_disk (node)->errors += node->engine == NULL; /* as above */
     fleet.log_damaged = fleet.log_damaged || strcmp (path, LOG_FOLDER) == 0;
     if (family == SIM_ROT) { /* nothing could tell if the mark that names the last turn went too */
         disk_truncate (file, len - sim_min (at, sim_below (4096)));

@@ -159,11 +159,11 @@ static void step_queued (struct observed_replica *self, const struct shard_event
 {
     static struct paused_read {
         uint64_t token, reply;
-    } reads[PAUSED_READS];
+    } reads[FLEET_NODES_MAX + 1][PAUSED_READS];
     const struct call_queue *queue = self->node->engine->core.read_queue;
     const struct queued_call *call = event->queued;
     const struct method *method = call->call.method;
-    struct paused_read *read = &reads[call->call.token % PAUSED_READS];
+    struct paused_read *read = &reads[self->node - fleet.nodes][call->call.token % PAUSED_READS];
     bool is_read = queue->current == call, begins = call->read == NULL,
          is_known = !call->dropped && read->token == call->call.token;
     shard_step (self->core, event);

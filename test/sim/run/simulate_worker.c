@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
@@ -145,6 +146,8 @@ static void end (struct simulate *self, struct simulate_worker *worker)
     failure->seed = worker->next;
     size_t len = strcspn (worker->why, "\n"); /* what follows says how to run it again */
     snprintf (failure->why, sizeof failure->why, "%.*s", (int) len, worker->why);
+    if (!self->quiet)
+        fprintf (stderr, "\nseed %" PRIu64 " has failed, and is shrunk at the end\n", failure->seed);
     if (self->failures_count < SIMULATE_FAILURES_MAX && worker->next + 1 < worker->end)
         start (self, worker, worker->next + 1, worker->end - worker->next - 1);
 }
