@@ -9,6 +9,7 @@
 #include "client/chaos/nemesis/nemesis.h"
 
 #define AGAIN_MS 300
+#define START_MS 3000 /* until the others are in contact with it */
 #define WATCH_S "900"
 #define JOINED 0
 #define REMOVED 0
@@ -28,7 +29,7 @@ static struct {
     enum guest_stage stage;
     uint32_t number, last; /* its own, the last that was given */
     pid_t command, node;
-    uint64_t again_ms, kill_ms, since_ms;
+    uint64_t again_ms, kill_ms, since_ms, started_ms;
     bool leave; /* as soon as it can */
     char words[NEMESIS_PATH], folder[NEMESIS_PATH];
 } guest;
@@ -60,6 +61,7 @@ static void start (struct nemesis *run)
         .err = log,
         .folder = run->cluster};
     guest.node = nemesis_spawn (&setup);
+    guest.started_ms = nemesis_now_ms ();
 }
 
 static void end_node (void)
@@ -151,6 +153,9 @@ static void removed (struct nemesis *run, int code)
     if (!there && code != NO_SUCH_NODE)
         return; /* asked again */
     guest.last += there ? 1 : 0;
+    if (nemesis_now_ms () <
+        guest.started_ms + START_MS) /* it may have been removed as a lost machine, which nobody tells */
+        end_node ();
     guest.stage = guest.node != 0 ? GUEST_ENDS : GUEST_NONE;
     nemesis_note (run, "end", FAMILY_JOIN,
         there ? "node %u is removed, after %llu ms" : "node %u has never joined (%llu ms)", guest.number,
