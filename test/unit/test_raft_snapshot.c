@@ -1,4 +1,5 @@
 /* Compaction, snapshots and restarts: thesis 5, trap R13. */
+#include "test/support/plant.h"
 #include "test/support/raft_rig.h"
 
 static enum status restore (struct rig *rig, uint64_t index, uint64_t term)
