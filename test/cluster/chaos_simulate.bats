@@ -76,7 +76,9 @@ between() { [ "$3" -ge "$1" ] && [ "$3" -le "$2" ] || { echo "$4: $3 is not from
     same failed "$(result expectations.0.result)" "$fault"
     same passed "$(result expectations.1.result)" "$fault"
     between 20 200 "$(answered 0 200)" "writes before $fault"
-    same 0 "$(answered 1000 1700)" "writes during $fault"
+    from=1000
+    [[ $fault != fill* ]] || from=1400 # a node looks at its free space once a second
+    same 0 "$(answered "$from" 1700)" "writes during $fault"
     between 20 9999 "$(answered 1700 9999)" "writes after $fault"
   done
   matches '*<strong>Failed</strong>*no gap over 500ms*class=finding*' "$(cat run/report.html)"
