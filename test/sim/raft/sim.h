@@ -234,6 +234,8 @@ struct sim_snapshot {
 };
 
 /* ---- sim_net.c ---- */
+enum { SIM_STRAGGLER_US = 3000 * 1000 }; /* the longest extra delay of a straggler */
+
 struct sim_path {
     bool cut;
     uint32_t loss_one_in, duplicate_one_in, straggler_one_in; /* 0: never */

@@ -8,7 +8,7 @@ static uint64_t arrival (struct sim_path *path)
     uint64_t at = simulation.now_us + path->delay_us + sim_below (path->jitter_us + 1);
     if (path->straggler_one_in && sim_chance (path->straggler_one_in)) {
         sim_fault_count (SIM_REORDER);
-        return at + sim_below (3000 * 1000); /* from another time: terms, leaders and lives have changed since */
+        return at + sim_below (SIM_STRAGGLER_US); /* from another time: terms, leaders and lives have changed since */
     }
     if (!path->reorder && at <= path->last_us)
         at = path->last_us + 1;

@@ -214,6 +214,9 @@ static void require_convergence (struct sim *sim)
 /* A healthy cluster keeps its leaders. */
 static void require_calm (struct sim *sim)
 {
+    /* A handover that is still on its way may start an election, which then needs time to end. */
+    if (sim_has (SIM_REORDER))
+        sim_run_until (sim, simulation.now_us + SIM_STRAGGLER_US + 1000 * SIM_MS, false);
     uint64_t before = simulation.counts.elections;
     sim_run_until (sim, simulation.now_us + 3000 * 1000, false);
     if (before != simulation.counts.elections)
