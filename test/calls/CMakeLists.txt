@@ -27,6 +27,8 @@ endif()
 add_test(NAME calls_seeds COMMAND maitred_calls --seed 1 --steps ${steps})
 set_tests_properties(calls_seeds PROPERTIES TIMEOUT 1200 LABELS "heavy;pure" COST 100)
 add_dependencies(pure_tests maitred_calls)
+# A provider is being deleted, and its payment for a booking that has moved to another provider is refunded.
+add_test(NAME calls_refund_during_deletion COMMAND maitred_calls --seed 2312 --steps 500 --laws 3)
 if(NOT MAITRED_SANITIZE AND NOT MAITRED_VALGRIND)
   add_test(NAME calls_seeds_million COMMAND maitred_calls --seed 1001 --steps 1000000)
   set_tests_properties(calls_seeds_million PROPERTIES TIMEOUT 1800 LABELS long)

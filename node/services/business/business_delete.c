@@ -210,32 +210,32 @@ static const char *visit_accounts (struct service_call *call, const struct delet
 
 /* ---- other calls meanwhile */
 
-/* A booking that the marking has not reached must stay as the check found it. Only another provider that has a share in
- * it may still change that share. */
+/* Another provider that has a share in the booking may still change that share. */
+static bool is_providers_alone (struct service_call *call, const struct id *owner, const struct id *booking)
+{
+    struct provider provider;
+    struct reservation booked;
+    struct order order;
+    if (order_load (call, booking, &order))
+        return id_equal (&order.provider, owner);
+    uint32_t items = reserve_load (call, booking, &booked) ? reserve_items_at (call, &booked, owner) : 0;
+    return items != 0 && ((size_t) __builtin_popcount (items) == booked.items_count ||
+                             (catalog_provider_load (call, owner, &provider) && rights_is_member (call, &provider)));
+}
+
+/* A booking or payment that the marking has not reached must stay as the check found it. */
 static bool awaits_mark (struct service_call *call, const struct id *id)
 {
     struct key key = key_table (TABLE_DELETION);
     struct deletion_record deletion;
-    struct provider provider;
     struct payment payment;
-    struct reservation booked;
-    struct order order;
     if (!service_load (call, &key, &deletion_record_type, &deletion) || deletion.stage != DELETION_STAGE_MARKING)
         return false;
-    if (payment_load (call, id, &payment))
-        id = &payment.about;
-    if (order_load (call, id, &order)) {
-        if (!id_equal (&order.provider, &deletion.provider))
-            return false;
-    } else {
-        uint32_t items = reserve_load (call, id, &booked) ? reserve_items_at (call, &booked, &deletion.provider) : 0;
-        if (items == 0 ||
-            ((size_t) __builtin_popcount (items) < booked.items_count &&
-                !(catalog_provider_load (call, &deletion.provider, &provider) && rights_is_member (call, &provider))))
-            return false;
-    }
-    deletion.stage = DELETION_STAGE_CHECKING; /* so the visit changes nothing */
-    return visit_booking (call, &deletion, id) == NULL;
+    deletion.stage = DELETION_STAGE_CHECKING; /* so the visits change nothing */
+    if (!payment_load (call, id, &payment))
+        return is_providers_alone (call, &deletion.provider, id) && visit_booking (call, &deletion, id) == NULL;
+    return id_equal (&payment.provider, &deletion.provider) && visit_payment (call, &deletion, id, false) == NULL &&
+           visit_booking (call, &deletion, &payment.about) == NULL;
 }
 
 bool business_admit (struct service_call *call)
