@@ -22,6 +22,8 @@ static const char usage[] = "maitre bench WORKLOAD [options]  measure a running 
                             "                                 (exit 9: a violation)\n\n"
                             "Workloads\n"
                             "  reserve   book a new slot of one of 1000 resources, across all shards\n"
+                            "  guest     book a named room in one of 1000 hotels, for a new customer with\n"
+                            "            a name\n"
                             "  pair      book the same slot of a hotel and a band at once, at most two\n"
                             "            per customer in each\n"
                             "  read      read one of 10,000 reservations (linearizable)\n"
@@ -51,6 +53,8 @@ static const char usage[] = "maitre bench WORKLOAD [options]  measure a running 
                             "It creates its own providers, offers and bookings, so MAITRE_TOKEN must be\n"
                             "an API key that may do so.\n\n"
                             "Example: maitre bench reserve --clients 64 --seconds 10 --json\n";
+
+const char *const bench_workload_names[BENCH_WORKLOADS] = {"reserve", "guest", "pair", "read", "race"};
 
 uint64_t bench_now_ns (void)
 {
@@ -203,7 +207,6 @@ static int run (struct bench *bench)
 
 static int parse (struct cli *cli, struct bench *bench)
 {
-    static const char *const names[] = {"reserve", "pair", "read", "race"};
     bool bad = false;
     bench->clients = (uint32_t) cli_take_number (cli, "--clients", 64, 1, CLIENTS_MAX, &bad);
     bench->connections = (uint32_t) cli_take_number (cli, "--connections", 1, 1, CONNECTIONS_MAX, &bad);
@@ -221,17 +224,19 @@ static int parse (struct cli *cli, struct bench *bench)
         return CLI_USAGE;
     if (cli->argc != 1)
         return cli_complain (
-            CLI_USAGE, "bench takes one workload: reserve, pair, read or race; see maitre bench --help");
+            CLI_USAGE, "bench takes one workload: reserve, guest, pair, read or race; see maitre bench --help");
     size_t at = 0;
-    while (at < 4 && strcmp (names[at], cli->argv[0]) != 0)
+    while (at < BENCH_WORKLOADS && strcmp (bench_workload_names[at], cli->argv[0]) != 0)
         at++;
-    if (at == 4)
-        return cli_complain (CLI_USAGE, "%s is no workload: take reserve, pair, read or race", cli->argv[0]);
+    if (at == BENCH_WORKLOADS)
+        return cli_complain (CLI_USAGE, "%s is no workload: take reserve, guest, pair, read or race", cli->argv[0]);
     bench->workload = (enum bench_workload) at;
     if (bench->connections > bench->clients)
         bench->connections = bench->clients;
     if (BENCH_PAIR_SIDE % bench->groups != 0 || (BENCH_PAIR_SIDE / bench->groups) % 7 == 0)
         return cli_complain (CLI_USAGE, "--groups must divide %d", BENCH_PAIR_SIDE);
+    if (path != NULL && bench->workload == BENCH_GUEST)
+        return cli_complain (CLI_USAGE, "verify checks single slots, not rooms: use --log with reserve, pair or race");
     if (path != NULL && (bench->log = fopen (path, "we")) == NULL)
         return cli_complain (CLI_USAGE, "cannot write %s: %s; give another path", path, strerror (errno));
     if (bench->log != NULL)

@@ -4,6 +4,7 @@
  * one was answered, warm-up is not counted, only successes are operations, latencies are of successes.
  *
  *   reserve  books one fresh (resource, slot) of 1000 resources: number n is resource n % 1000, slot n / 1000
+ *   guest    books two nights in one of 1000 hotels with 20 named rooms, each time for a new customer with a name
  *   pair     books the same slot of a hotel and a band at once, both of one placement group, at most two a customer
  *            in each; 500 hotels, 500 bands, 1000 customers drawn at random; every (hotel, slot), (band, slot) is fresh.
  *            across: hotels and bands in groups of their own, on different shards
@@ -27,8 +28,12 @@
 #define BENCH_READ_SET 10000
 #define BENCH_RACE_SLOTS 500
 #define BENCH_VALUE_MAX 4096
+#define BENCH_ROOMS 20
+#define BENCH_NIGHTS 2 /* of a stay */
 
-enum bench_workload { BENCH_RESERVE, BENCH_PAIR, BENCH_READ, BENCH_RACE };
+enum bench_workload { BENCH_RESERVE, BENCH_GUEST, BENCH_PAIR, BENCH_READ, BENCH_RACE, BENCH_WORKLOADS };
+
+extern const char *const bench_workload_names[BENCH_WORKLOADS];
 
 struct bench {
     const struct cli *cli;
@@ -42,6 +47,7 @@ struct bench {
     FILE *log;             /* NULL: none */
     struct id offers[BENCH_RESOURCES];
     struct id customers[BENCH_CUSTOMERS];
+    uint64_t first_night;      /* BENCH_GUEST */
     struct id *reservations;   /* BENCH_READ */
     uint64_t begin_ns, end_ns; /* the measured window */
     _Atomic uint64_t sequence; /* the next fresh number */

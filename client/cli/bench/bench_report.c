@@ -79,7 +79,6 @@ static bool report_seconds (const struct bench *bench, const struct bench_lane *
 
 int bench_report (struct bench *bench, struct bench_lane *lanes, double cpu_s, json_t *more)
 {
-    static const char *const names[] = {"reserve", "pair", "read", "race"};
     if (!merge (bench, lanes))
         return cli_complain (CLI_FAILED, "no memory for the latencies");
     const struct bench_lane *all = &lanes[0];
@@ -87,9 +86,9 @@ int bench_report (struct bench *bench, struct bench_lane *lanes, double cpu_s, j
     uint64_t done_ns = atomic_load (&bench->race_done_ns);
     uint64_t end_ns = race && done_ns != 0 ? done_ns : bench->end_ns;
     double seconds = (double) (end_ns - bench->begin_ns) / 1e9;
-    json_t *object = json_pack ("{s:s, s:i, s:i, s:f, s:I, s:f}", "workload", names[bench->workload], "clients",
-        (int) bench->clients, "connections", (int) bench->connections, "seconds", seconds, "ops", (json_int_t) all->ops,
-        "ops_per_s", seconds > 0 ? (double) all->ops / seconds : 0.0);
+    json_t *object = json_pack ("{s:s, s:i, s:i, s:f, s:I, s:f}", "workload", bench_workload_names[bench->workload],
+        "clients", (int) bench->clients, "connections", (int) bench->connections, "seconds", seconds, "ops",
+        (json_int_t) all->ops, "ops_per_s", seconds > 0 ? (double) all->ops / seconds : 0.0);
     json_t *rest = json_pack ("{s:f, s:f, s:f, s:f, s:I, s:I, s:I, s:f, s:f}", "p50_ms",
         percentile_ms (all->latencies_us, all->latency_count, .5), "p99_ms",
         percentile_ms (all->latencies_us, all->latency_count, .99), "p999_ms",

@@ -9,6 +9,8 @@
 #include "schemas/runtime/build.h"
 
 #define SETUP_WINDOW 128
+#define SETUP_NIGHTS 20000 /* for 200 million stays */
+#define DAY_S 86400
 #define APART_MAX 200                 /* names that are tried for a group on another shard */
 #define SETUP_LAST_BUCKET 4000000000u /* more slots than any run can book */
 
@@ -131,6 +133,35 @@ static enum maitre_status put_offer (struct setup *setup, uint32_t index)
     return cli_start (setup->client, METHOD_NUMBER_CATALOG_PUT_OFFER, &request, NULL, answer, setup);
 }
 
+static enum maitre_status put_room_type (struct setup *setup, uint32_t index)
+{
+    struct put_offer_request request = {.offer = setup->bench->offers[index],
+        .provider = provider_of (setup->bench, index),
+        .kind = OFFER_KIND_ROOM,
+        .name = BYTES_LITERAL ("Double room"),
+        .price_minor = 9000,
+        .currency = BYTES_LITERAL ("GBP"),
+        .has_bucket_kind = true,
+        .bucket_kind = BUCKET_KIND_NIGHT,
+        .first_bucket = setup->bench->first_night,
+        .last_bucket = setup->bench->first_night + SETUP_NIGHTS,
+        .capacity = BENCH_ROOMS};
+    return cli_start (setup->client, METHOD_NUMBER_CATALOG_PUT_OFFER, &request, NULL, answer, setup);
+}
+
+static enum maitre_status name_rooms (struct setup *setup, uint32_t index)
+{
+    char names[BENCH_ROOMS][8];
+    struct new_unit units[BENCH_ROOMS];
+    for (unsigned i = 0; i < BENCH_ROOMS; i++) {
+        snprintf (names[i], sizeof names[i], "%u", 101 + i);
+        units[i] = (struct new_unit){.name = bytes_text (names[i])};
+    }
+    struct units_add_request request = {
+        .offer = setup->bench->offers[index], .units = units, .units_count = BENCH_ROOMS};
+    return cli_start (setup->client, METHOD_NUMBER_UNITS_ADD, &request, NULL, answer, setup);
+}
+
 static enum maitre_status book (struct setup *setup, uint32_t index)
 {
     struct bench *bench = setup->bench;
@@ -180,11 +211,14 @@ int bench_setup (struct bench *bench, struct maitre *client)
 {
     bench->unoptimised = BUILD_UNOPTIMISED || node_is_unoptimised (client);
     uint32_t resources = bench->workload == BENCH_RACE ? 1 : BENCH_RESOURCES;
+    bench->first_night = (uint64_t) time (NULL) / DAY_S + 2;
     int code = make_ids (bench, client);
     if (code == CLI_OK)
         code = run (bench, client, resources, put_provider);
     if (code == CLI_OK)
-        code = run (bench, client, resources, put_offer);
+        code = run (bench, client, resources, bench->workload == BENCH_GUEST ? put_room_type : put_offer);
+    if (code == CLI_OK && bench->workload == BENCH_GUEST)
+        code = run (bench, client, resources, name_rooms);
     if (code == CLI_OK && bench->workload == BENCH_READ) {
         bench->reservations = calloc (BENCH_READ_SET, sizeof *bench->reservations);
         if (bench->reservations == NULL)

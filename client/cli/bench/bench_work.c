@@ -1,9 +1,12 @@
 /* One closed-loop client: its next request, and what it makes of the answer.
  */
 #include <stdlib.h>
+#include <inttypes.h>
 
 #include "client/cli/bench/bench.h"
 #include "client/cli/connection/connection.h"
+
+#define NAME_SIZE 32
 
 static void answer (struct maitre *handle, uint64_t call, const struct maitre_reply *reply, void *user);
 
@@ -40,6 +43,25 @@ static enum maitre_status start_read (struct bench_client *client)
     return cli_start (client->lane->client, METHOD_NUMBER_RESERVE_GET, &request, NULL, answer, client);
 }
 
+/* Fills each hotel stay by stay. */
+static void set_stay (struct bench_client *client)
+{
+    uint64_t stay = client->number / BENCH_RESOURCES / BENCH_ROOMS;
+    set_item (
+        client, (uint32_t) (client->number % BENCH_RESOURCES), client->lane->bench->first_night + stay * BENCH_NIGHTS);
+    client->items[0].has_count = true;
+    client->items[0].count = BENCH_NIGHTS;
+}
+
+static void set_new_guest (struct bench_client *client, struct reserve_create_request *request, char name[NAME_SIZE])
+{
+    struct maitre_id customer = maitre_id_random (client->lane->client);
+    snprintf (name, NAME_SIZE, "Guest %" PRIx64, draw (client, UINT32_MAX));
+    request->customer = cli_id_in (&customer);
+    request->has_contact = request->contact.has_name = true;
+    request->contact.name = bytes_text (name);
+}
+
 static enum maitre_status start_booking (struct bench_client *client)
 {
     struct bench *bench = client->lane->bench;
@@ -53,6 +75,8 @@ static enum maitre_status start_booking (struct bench_client *client)
         client->number = atomic_fetch_add_explicit (&bench->sequence, 1, memory_order_relaxed);
         if (bench->workload == BENCH_PAIR)
             set_pair (client);
+        else if (bench->workload == BENCH_GUEST)
+            set_stay (client);
         else
             set_item (client, (uint32_t) (client->number % BENCH_RESOURCES), client->number / BENCH_RESOURCES);
         customer = bench->workload == BENCH_PAIR ? draw (client, BENCH_CUSTOMERS) : client->number % BENCH_CUSTOMERS;
@@ -68,6 +92,9 @@ static enum maitre_status start_booking (struct bench_client *client)
         .customer = bench->customers[customer],
         .has_note = bench->value_bytes > 0,
         .note = bytes_of (value, bench->value_bytes)};
+    char name[NAME_SIZE];
+    if (bench->workload == BENCH_GUEST)
+        set_new_guest (client, &request, name);
     return cli_start (client->lane->client, METHOD_NUMBER_RESERVE_CREATE, &request, NULL, answer, client);
 }
 

@@ -1,0 +1,72 @@
+// The workloads of comparisons and budgets. `start` fills a cluster and starts its loads, and `count` says how many
+// operations they have done.
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
+
+const LONGEST_S = 3600, SETUP_PATIENCE_MS = 60000, WRITTEN_BACK_MS = 40000;
+const SETUP_WRITES = { reserve: 2000, pair: 2000, guest: 3000, read: 12000 };
+const file = name => fileURLToPath (new URL (`../${name}`, import.meta.url));
+
+function checkBench (report) {
+  const { errors, refused, workload } = JSON.parse (report);
+  assert.ok (errors === 0 && (refused === 0 || workload === "pair"), `some calls failed: ${report}`);
+}
+
+function checkWrk (report) {
+  assert.ok (report.includes ("Requests/sec") && !/Non-2xx|Socket errors/.test (report), `some requests failed: ${report}`);
+}
+
+function wrk (cluster, connections, script, ...words) {
+  cluster.load (checkWrk, "wrk", "--threads", 1, "--connections", connections, "--duration", LONGEST_S, "--timeout", 10,
+    "--script", file (script), cluster.url, "--", ...words);
+}
+
+function book (cluster, connections, script) {
+  cluster.run (process.execPath, file ("http_booking.mjs"), "providers", "offers");
+  wrk (cluster, connections, script, "offers", 0, "key", "full");
+}
+
+function search (cluster) {
+  cluster.run (process.execPath, file ("search.mjs"), "fill", ".");
+  wrk (cluster, 64, "search.lua", ...readFileSync (`${cluster.dir}/arrivals`, "utf8").trim ().split (" "), "dates");
+}
+
+const overHttp = (kind, start) => ({ gateway: true, count: cluster => cluster.answered (kind), start });
+
+const NAMED = {
+  "availability": overHttp ("read", cluster => {
+    cluster.run (process.execPath, file ("availability.mjs"), "fill", ".");
+    wrk (cluster, 64, "availability.lua", "paths");
+  }),
+  "http-booking": overHttp ("write", cluster => book (cluster, 64, "http_booking.lua")),
+  "search": overHttp ("read", search),
+  "search-beside": overHttp ("read", cluster => {
+    search (cluster);
+    book (cluster, 60, "http_booking_paced.lua");
+  }),
+  "idle": { // an operation is one second of one node
+    idle: true,
+    count: cluster => performance.now () / 1000 * cluster.nodes,
+    settleMs: WRITTEN_BACK_MS,
+    start (cluster) {
+      cluster.run (`${cluster.bin}/maitre`, "bench", "reserve", "--clients", 1, "--seconds", 1, "--warmup", 0);
+      writeFileSync (`${cluster.dir}/cluster/worker.conf`, "");
+      cluster.script ("up");
+    },
+  },
+};
+
+/** Each build is loaded by its own `maitre`, unless that lacks the workload. Then it is the one in `newestBin`. */
+const fromC = (name, clients, newestBin) => ({
+  count: cluster => cluster.answered (name === "read" ? "read" : "write"),
+  async start (cluster) {
+    const bin = cluster.run (`${cluster.bin}/maitre`, "bench", "--help").includes (`\n  ${name} `) ? cluster.bin : newestBin;
+    cluster.load (checkBench, `${bin}/maitre`, "bench", name, "--clients", clients, "--seconds", LONGEST_S, "--warmup", 0, "--json");
+    for (const end = performance.now () + SETUP_PATIENCE_MS; await cluster.answered ("write") < SETUP_WRITES[name]; await sleep (100))
+      assert.ok (performance.now () < end && cluster.loads[0].child.exitCode === null, "maitre bench did not finish its setup");
+  },
+});
+
+export const workloadOf = (name, newestBin) => NAMED[name] ?? fromC (...name.split (":"), newestBin);
