@@ -48,6 +48,19 @@ load helpers
   same "" "$(find "$TMPDIR" -name 'maitred-bench.*')" "folders left"
 }
 
+@test "scripts/bench --against: a ratio within its interval, for bookings of new customers" {
+  run --separate-stderr "$ROOT/scripts/bench" guest:8 --seconds 2 --warmup 0 --no-curve --shards 8 --bin "$BIN" --against "$BIN"
+  same 0 "$status" "exit code ($stderr)"
+  node --input-type=module --eval "
+    import assert from 'node:assert/strict';
+    import { ratioOf } from '$ROOT/test/bench/paired/ratio.mjs';
+    const { windows, ops_per_s, against_ops_per_s, ratio, interval } = $output;
+    assert.ok (windows === 4 && ops_per_s > 0 && against_ops_per_s > 0 && interval[0] <= ratio && ratio <= interval[1]);
+    // The mean is 1.2, its standard error 0.1 / sqrt 3, and t is 4.30.
+    assert.deepEqual (Object.values (ratioOf ([[11, 10], [12, 10], [13, 10]])).map (x => x.toFixed (2)), ['1.20', '0.95', '1.45']);"
+  same "" "$(find "$TMPDIR" -name 'maitred-bench.*')" "folders left"
+}
+
 @test "scripts/bench: rounds take turns with the other command, and tell what was written" {
   run --separate-stderr "$ROOT/scripts/bench" reserve:8 --rounds 2 --filled 1 --vs 'echo other {clients}' --seconds 1 --warmup 0 \
     --no-curve --shards 8 --bin "$BIN"

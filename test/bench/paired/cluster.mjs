@@ -5,10 +5,11 @@ import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync } from "node:fs";
 import { get } from "node:http";
 import { text } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 
 const SCRIPT = fileURLToPath (new URL ("../../../scripts/cluster", import.meta.url));
-const METRICS_PORTS = 300, GATEWAY_PORT = 400;
+const METRICS_PORTS = 300, GATEWAY_PORT = 400, RESUME_MS = 200, END_PATIENCE_MS = 30000;
 const running = new Set ();
 
 process.on ("exit", () => running.forEach (cluster => cluster.remove ()));
@@ -59,8 +60,12 @@ export class Cluster {
 
   async endLoads () {
     this.signalLoads ("SIGCONT");
+    await sleep (RESUME_MS); // wrk sleeps on unless its first thread takes the signal, which it cannot while it is resuming
     this.signalLoads ("SIGINT");
-    for (const { check, output } of this.loads.splice (0)) check (await output);
+    const timer = setTimeout (() => assert.fail ("a load did not end"), END_PATIENCE_MS);
+    for (const { check, output } of this.loads) check (await output);
+    clearTimeout (timer);
+    this.loads = [];
   }
 
   /** Of the nodes, the gateway and the loads. */
