@@ -41,8 +41,7 @@
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/placement_hash.h"
 
-#define CLIENT_MESSAGE_CALLS_MAX 32       /* schemas/wire.cddl */
-#define CLIENT_MESSAGE_BYTES (256 * 1024) /* of bodies, before a message is closed */
+#define CLIENT_MESSAGE_BYTES 65536 /* of several calls; a larger call is sent alone */
 #define CLIENT_NODES_MAX 256
 #define CLIENT_OUTSTANDING_MAX 65536
 #define CLIENT_OWN_CALLS 8 /* slots beyond the user's bound for the library's own */
@@ -71,15 +70,16 @@ struct client_node {
     bool heard;                         /* monitor has events */
     struct call *calls;                 /* SENT to this node */
     bool many;                          /* takes several calls in one message */
-    zmq_msg_t held;                     /* the last frame of a message that is still open */
+    bool packed;                        /* ... and in one frame */
+    uint8_t *held;                      /* the message that is still open, packed; NULL until the first one */
     uint32_t held_count;                /* calls of that message; 0: none is open */
-    size_t held_bytes;                  /* of their bodies */
-    uint64_t held_until_us;             /* when that message is sent at the latest */
-    uint64_t missed_us;                 /* since when it has no connection; 0: it has one */
-    bool left;                          /* the last ring did not list it: it gets no call unless one names it */
-    bool gone;   /* known to be removed or forbidden: it has no connection, and gets no call at all */
-    bool listed; /* by a ring, or by a file that names its epoch */
-    bool asked;  /* for its ring, in the present cross-check */
+    size_t held_bytes;
+    uint64_t held_until_us; /* when that message is sent at the latest */
+    uint64_t missed_us;     /* since when it has no connection; 0: it has one */
+    bool left;              /* the last ring did not list it: it gets no call unless one names it */
+    bool gone;              /* known to be removed or forbidden: it has no connection, and gets no call at all */
+    bool listed;            /* by a ring, or by a file that names its epoch */
+    bool asked;             /* for its ring, in the present cross-check */
     char other[ENDPOINT_TEXT_LEN_MAX +
                1]; /* where else it may be: the file and the cluster may call it differently; "" */
 };
@@ -302,8 +302,8 @@ void client_node_cancel (struct maitre *client, struct call *call, uint64_t now_
 /* Sends one attempt of the call. UNAVAILABLE: the node takes nothing now. */
 enum status client_node_send (
     struct maitre *client, struct client_node *node, struct call *call, uint64_t now_us) WARN_UNUSED;
-/* Sends what client_node_send gathered, unless the node is busy and more calls are about to follow. */
-void client_node_flush (struct client_node *node, uint64_t now_us);
+/* Sends what client_node_send gathered, unless the client is busy and more calls are about to follow. */
+void client_nodes_flush (struct maitre *client, uint64_t now_us);
 /* Receives up to `max` messages; true when there may be more. */
 bool client_node_receive (struct maitre *client, struct client_node *node, uint32_t max, uint64_t now_us);
 /* Takes in what the monitor saw: connections made and broken. */

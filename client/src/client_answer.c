@@ -162,6 +162,7 @@ bool client_answer (struct maitre *client, struct client_node *node, struct byte
     if (more && !many)
         return false;
     node->many = many;
+    node->packed = many && header.packed;
     answer (client, node, &header, body, now_us);
     return true;
 }

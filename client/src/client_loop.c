@@ -154,8 +154,7 @@ static void gather (struct maitre *client, int timeout_ms)
 static void send_gathered (struct maitre *client, uint64_t now_us)
 {
     client->gathering = false;
-    for (uint32_t i = 0; i < client->node_count; i++)
-        client_node_flush (&client->nodes[i], now_us);
+    client_nodes_flush (client, now_us);
 }
 
 void maitre_batch_begin (struct maitre *client)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "client/src/client.h"
+#include "schemas/runtime/packed.h"
 
 #define MAP_RETRY_US 1000000      /* after the ring could not be had */
 #define MAP_REFRESH_US 200000     /* at most so often on news of a newer epoch */
@@ -63,6 +64,15 @@ static struct client_node *in_turn (struct maitre *client, uint32_t *next, uint3
     return NULL;
 }
 
+/* Calls that any node can answer go to each in turn, a message at a time. Searches in one message share a read barrier. */
+static struct client_node *with_open_message (struct maitre *client)
+{
+    struct client_node *node = &client->nodes[(client->next_node + client->node_count - 1) % client->node_count];
+    return node->held_count > 0 && node->held_count < PACKED_CALLS_MAX && node->up && !node->left && !node->doubted
+               ? node
+               : NULL;
+}
+
 struct client_node *client_map_choose (struct maitre *client, const struct call *call)
 {
     if (call->pinned != 0)
@@ -82,6 +92,8 @@ struct client_node *client_map_choose (struct maitre *client, const struct call 
             !client->nodes[leader].doubted)
             return &client->nodes[leader];
     }
+    if (node == NULL && call->attempts + call->failures == 0)
+        node = with_open_message (client);
     if (node == NULL)
         node = in_turn (client, &client->next_node, avoid, false);
     bool answered = last != NULL && !last->doubted;

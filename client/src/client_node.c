@@ -8,11 +8,13 @@
  */
 #include <errno.h>
 #include <inttypes.h>
+#include <stdlib.h>
 
 #include "client/src/client.h"
+#include "schemas/runtime/packed.h"
 
 #define LINGER_US 1000
-#define BUSY_CALLS_MIN 8
+#define BUSY_CALLS_MIN 16
 #define BUSY_RECENT_US 20000
 #define RENEW_MS 10        /* as ZeroMQ's own pause: a node that closes every connection is not asked all the time */
 #define RENEW_AGAIN_MS 200 /* as its longest one */
@@ -40,6 +42,7 @@ static bool set_options (struct maitre *client, struct client_node *node)
 {
     void *socket = node->socket;
     int64_t reply_max = CLIENT_REPLY_MAX;
+
     int queue_max = (int) (client->outstanding_max + CLIENT_OWN_CALLS) * 2;
     bool fine = set_int (socket, ZMQ_LINGER, 0) && set_int (socket, ZMQ_RECONNECT_IVL, RENEW_MS) &&
                 set_int (socket, ZMQ_RECONNECT_IVL_MAX, 200) && set_int (socket, ZMQ_CONNECT_TIMEOUT, 1000) &&
@@ -128,9 +131,10 @@ void client_node_finish (struct client_node *node)
 
 void client_node_close (struct client_node *node)
 {
-    if (node->held_count > 0)
-        zmq_msg_close (&node->held);
+    free (node->held);
+    node->held = NULL;
     node->held_count = 0;
+    node->held_bytes = 0;
     /* In this order: an event that finds nobody to take it, or no room, blocks ZeroMQ's IO thread, and with it the
      * connections to all nodes; while it waits, the monitor cannot be stopped. */
     uint16_t event;
@@ -233,120 +237,112 @@ static struct request_header header_of (const struct call *call, uint64_t now_us
         .address = bytes_text (call->address),
         .has_many = true,
         .many = true,
+        .has_packed = true,
+        .packed = true,
     };
 }
 
-static bool make_header (const struct request_header *header, zmq_msg_t *message)
+static bool try_frame (struct client_node *node, struct bytes frame, bool more)
 {
-    uint8_t buffer[REQUEST_HEADER_ENCODED_MAX];
-    size_t len = 0;
-    enum status status = codec_encode (&request_header_type, header, buffer, sizeof buffer, &len);
-    maitre_assert (status == STATUS_OK);
-    if (zmq_msg_init_size (message, len) != 0)
-        return false;
-    memcpy (zmq_msg_data (message), buffer, len);
-    return true;
+    int rc;
+    do
+        rc = zmq_send (node->socket, frame.data, frame.len, ZMQ_DONTWAIT | (more ? ZMQ_SNDMORE : 0));
+    while (rc < 0 && errno == EINTR);
+    return rc >= 0;
 }
 
 /* ZeroMQ looks at what its IO thread reported only now and then, so a fresh connection may look closed: look again. */
-static bool send_frame (struct client_node *node, zmq_msg_t *frame, int flags)
+static bool send_frame (struct client_node *node, struct bytes frame, bool more)
 {
-    int rc;
-    do
-        rc = zmq_msg_send (frame, node->socket, flags | ZMQ_DONTWAIT);
-    while (rc < 0 && errno == EINTR);
-    if (rc >= 0)
-        return true;
     int events;
     size_t size = sizeof events;
-    return errno == EAGAIN && zmq_getsockopt (node->socket, ZMQ_EVENTS, &events, &size) == 0 &&
-           (events & ZMQ_POLLOUT) != 0 && zmq_msg_send (frame, node->socket, flags | ZMQ_DONTWAIT) >= 0;
+    node->ready = true;
+    return try_frame (node, frame, more) ||
+           (errno == EAGAIN && zmq_getsockopt (node->socket, ZMQ_EVENTS, &events, &size) == 0 &&
+               (events & ZMQ_POLLOUT) != 0 && try_frame (node, frame, more));
 }
 
-/* The last frame of an open message is held back: whether another call follows it is known only then. A connection that
- * ends in the middle of a message takes all of it along, and the monitor tells: its calls go out again then. */
-static bool send_held (struct client_node *node, int flags)
+/* A message that fails in its middle is ended, or the next call would become a part of it. */
+static bool send_pair (struct client_node *node, struct bytes header, struct bytes body, bool first, bool last)
 {
-    bool sent = send_frame (node, &node->held, flags);
-    zmq_msg_close (&node->held);
+    bool begun = send_frame (node, header, true), sent = begun && send_frame (node, body, !last);
+    if (!sent && (begun || !first))
+        (void) try_frame (node, BYTES_LITERAL (""), false);
     return sent;
 }
 
-/* ZeroMQ drops what follows a frame that it could not send in the middle of a message, up to the message's end: ends
- * it, so that the next call is not dropped as well. */
-static void end_message (struct client_node *node)
+/* The calls of a message that is lost go out again when the monitor reports the broken connection, or their attempts time out. */
+static bool send_message (struct client_node *node)
 {
-    int rc;
-    do
-        rc = zmq_send (node->socket, "", 0, ZMQ_DONTWAIT);
-    while (rc < 0 && errno == EINTR);
-}
-
-static void send_message (struct client_node *node)
-{
-    if (node->held_count == 0)
-        return;
-    send_held (node, 0);
+    struct bytes rest = bytes_of (node->held, node->held_bytes), header, body;
+    bool sent = true;
     node->held_count = 0;
     node->held_bytes = 0;
-    node->ready = true;
+    if (node->packed && rest.len > 0)
+        return send_frame (node, rest, false);
+    for (bool first = true; sent && packed_take (&rest, &header, &body); first = false)
+        sent = send_pair (node, header, body, first, rest.len == 0);
+    return sent;
 }
 
-/* Whether the node has more recent calls to answer than the open message has. Their replies will start more calls. */
-static bool is_busy (const struct client_node *node, uint64_t now_us)
+/* Whether many recent calls are in flight, compared with those in open messages. Their replies will start more calls. */
+static bool is_busy (const struct maitre *client, uint32_t held, uint64_t now_us)
 {
     uint32_t count = 0;
-    for (const struct call *call = node->calls; call != NULL; call = call->next) { /* the newest first */
-        if (call->wait_us > 0 || call->started_us + BUSY_RECENT_US < now_us)
-            return false;
-        if (++count >= BUSY_CALLS_MIN && count > 2 * node->held_count)
-            return true;
-    }
+    for (uint32_t i = 0; i < client->node_count; i++)
+        for (const struct call *call = client->nodes[i].calls; /* the newest first */
+             call != NULL && call->wait_us == 0 && now_us <= call->started_us + BUSY_RECENT_US; call = call->next)
+            if (++count >= BUSY_CALLS_MIN && 2 * count > 3 * held)
+                return true;
     return false;
 }
 
-/* A message costs both sides more than several calls do, so under load it is worth waiting for a fuller one. */
-void client_node_flush (struct client_node *node, uint64_t now_us)
+/* A message costs both sides more than several calls do, so under load it is worth waiting for fuller ones. They leave
+ * together, so that the nodes' messages to each other, and their syncs, serve all of them. */
+void client_nodes_flush (struct maitre *client, uint64_t now_us)
 {
-    if (node->held_count > 0 && (now_us >= node->held_until_us || !is_busy (node, now_us)))
-        send_message (node);
+    uint32_t held = 0;
+    bool is_due = false;
+    for (const struct client_node *node = client->nodes; node < client->nodes + client->node_count; node++) {
+        held += node->held_count;
+        is_due = is_due || (node->held_count > 0 && now_us >= node->held_until_us);
+    }
+    if (held == 0 || (!is_due && is_busy (client, held, now_us)))
+        return;
+    for (uint32_t i = 0; i < client->node_count; i++)
+        send_message (&client->nodes[i]);
 }
 
-static enum status send_request (struct maitre *client, struct client_node *node, const struct request_header *fields,
-    zmq_msg_t *content, uint64_t now_us)
+static bool send_request (struct maitre *client, struct client_node *node, const struct request_header *fields,
+    struct bytes body, uint64_t now_us)
 {
-    zmq_msg_t header, body;
-    if (!make_header (fields, &header))
-        return STATUS_UNAVAILABLE;
-    node->ready = true;
-    if (node->held_count == CLIENT_MESSAGE_CALLS_MAX || node->held_bytes > CLIENT_MESSAGE_BYTES)
+    uint8_t buffer[REQUEST_HEADER_ENCODED_MAX];
+    struct bytes header = bytes_of (buffer, 0);
+    enum status status = codec_encode (&request_header_type, fields, buffer, sizeof buffer, &header.len);
+    maitre_assert (status == STATUS_OK);
+    size_t bytes = header.len + body.len + PACKED_OVERHEAD_MAX;
+    if (node->held_count == PACKED_CALLS_MAX || node->held_bytes + bytes > CLIENT_MESSAGE_BYTES)
         send_message (node);
-    zmq_msg_init (&body);
-    bool open = node->held_count > 0;
-    bool sent = zmq_msg_copy (&body, content) == 0 && (!open || send_held (node, ZMQ_SNDMORE)) &&
-                send_frame (node, &header, ZMQ_SNDMORE);
-    if (!sent && open)
-        end_message (node);
-    if (sent && client->gathering && node->many) {
-        zmq_msg_init (&node->held);
-        zmq_msg_move (&node->held, &body);
-        if (node->held_count++ == 0)
-            node->held_until_us = now_us + LINGER_US;
-        node->held_bytes += zmq_msg_size (&node->held);
-    } else {
-        sent = sent && send_frame (node, &body, 0);
-        node->held_count = 0;
-        node->held_bytes = 0;
-    }
-    zmq_msg_close (&header);
-    zmq_msg_close (&body);
-    return sent ? STATUS_OK : STATUS_UNAVAILABLE;
+    if (node->held == NULL && node->many)
+        node->held = malloc (CLIENT_MESSAGE_BYTES);
+    if (node->held == NULL || bytes > CLIENT_MESSAGE_BYTES)
+        return send_pair (node, header, body, true, true);
+    node->held_bytes += packed_put (node->held + node->held_bytes, header, body);
+    if (node->held_count++ == 0)
+        node->held_until_us = now_us + LINGER_US;
+    return (client->gathering && node->many) || send_message (node);
+}
+
+static struct bytes frame_bytes (zmq_msg_t *frame)
+{
+    return bytes_of (zmq_msg_data (frame), zmq_msg_size (frame));
 }
 
 enum status client_node_send (struct maitre *client, struct client_node *node, struct call *call, uint64_t now_us)
 {
     struct request_header header = header_of (call, now_us);
-    enum status status = send_request (client, node, &header, &call->body, now_us);
+    enum status status =
+        send_request (client, node, &header, frame_bytes (&call->body), now_us) ? STATUS_OK : STATUS_UNAVAILABLE;
     if (status == STATUS_OK && !call->write && call->method != NULL && call->method->class != METHOD_LOCAL)
         call->open[call->attempts % CLIENT_OPEN_ATTEMPTS] =
             (struct open_attempt){(uint32_t) (node - client->nodes) + 1, (uint8_t) call->attempts};
@@ -360,13 +356,12 @@ static void cancel_attempt (struct maitre *client, struct client_node *node, uin
         .method = BYTES_LITERAL ("health.Check"),
         .has_remaining_ms = true,
         .has_many = true,
-        .many = true};
-    zmq_msg_t body;
-    if (!client_alive (client) || !node->up || zmq_msg_init_size (&body, 1) != 0)
-        return;
-    *(uint8_t *) zmq_msg_data (&body) = 0xa0; /* an empty map */
-    (void) send_request (client, node, &header, &body, now_us);
-    zmq_msg_close (&body);
+        .many = true,
+        .has_packed = true,
+        .packed = true};
+    static const uint8_t empty_map[] = {0xa0};
+    if (client_alive (client) && node->up)
+        (void) send_request (client, node, &header, bytes_of (empty_map, sizeof empty_map), now_us);
 }
 
 void client_node_cancel (struct maitre *client, struct call *call, uint64_t now_us)
@@ -391,6 +386,15 @@ static int receive_pair (struct client_node *node, zmq_msg_t *header, zmq_msg_t 
     return 2;
 }
 
+static void receive_packed (struct maitre *client, struct client_node *node, struct bytes rest, uint64_t now_us)
+{
+    struct bytes header, body;
+    for (bool good = true; good && packed_take (&rest, &header, &body);) {
+        node->doubted = false;
+        good = client_answer (client, node, header, body, rest.len > 0, now_us);
+    }
+}
+
 /* The replies of one message, dropped from the first that is none. False when there is no message now. */
 static bool receive_message (struct maitre *client, struct client_node *node, uint64_t now_us)
 {
@@ -400,11 +404,12 @@ static bool receive_message (struct maitre *client, struct client_node *node, ui
         zmq_msg_init (&header);
         zmq_msg_init (&body);
         int frames = receive_pair (node, &header, &body, &more);
+        if (frames == 1 && !any)
+            receive_packed (client, node, frame_bytes (&header), now_us);
         any = any || frames > 0;
         if (frames == 2 && good) {
             node->doubted = false;
-            good = client_answer (client, node, bytes_of (zmq_msg_data (&header), zmq_msg_size (&header)),
-                bytes_of (zmq_msg_data (&body), zmq_msg_size (&body)), more, now_us);
+            good = client_answer (client, node, frame_bytes (&header), frame_bytes (&body), more, now_us);
         }
         zmq_msg_close (&header);
         zmq_msg_close (&body);
@@ -438,7 +443,7 @@ void client_node_listen (struct maitre *client, struct client_node *node, uint64
             node->up = false;
             while (client_node_receive (client, node, UINT32_MAX, now_us))
                 continue;
-            node->many = false;
+            node->many = node->packed = false;
             close_until (client, node, node->gone ? UINT64_MAX : now_us + RENEW_MS * 1000);
             node->missed_us = now_us;
             client_retry_lost (client, node, now_us);

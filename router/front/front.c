@@ -10,12 +10,16 @@
 #include "router/front/safe_socket.h"
 #include "router/front/zap.h"
 #include "schemas/runtime/assert.h"
+#include "schemas/runtime/packed.h"
 
 #define HEARTBEAT_MS 5000
 #define MONITOR_EVENTS_A_TURN 1024
 #define REFUSED_TICKS 10 /* as long may one beyond the bound take to ask, and to hear that there are too many */
 #define REFUSED_RETRY_MS 1000
 #define MIB (UINT64_C (1024) * 1024)
+#define PACKED_BYTES_MAX 65536 /* beyond this, one more copy would cost more than the frames do */
+
+_Static_assert(FRONT_CALLS_MAX == PACKED_CALLS_MAX, "any message can be packed");
 
 struct front {
     struct front_options options;
@@ -30,6 +34,7 @@ struct front {
     uint32_t calls_before_look;
     struct front_call *call; /* the last request: lent out */
     zmq_msg_t frame;         /* received last */
+    uint8_t packed[PACKED_BYTES_MAX + FRONT_CALLS_MAX * PACKED_OVERHEAD_MAX];
     struct front_stats stats;
     char endpoint[SAFE_SOCKET_ENDPOINT_BYTES_MAX + 1];
 };
@@ -208,6 +213,10 @@ static bool take_message (struct front *front)
         note_client (front, &client);
         if (first && front_connections_is_cut (front->connections, client.fd))
             front_inbox_drop (front->inbox);
+        if (first && !more && packed_is_valid (frame_bytes (&front->frame))) {
+            front_inbox_packed (front->inbox, &front->frame, &client);
+            break;
+        }
         first = false;
         struct front_call *call = front_inbox_frame (front->inbox, &front->frame, more);
         if (call != NULL) {
@@ -235,7 +244,7 @@ static void refuse (
     struct front *front, const struct front_client *client, enum status why, const char *reason, const char *message)
 {
     uint64_t call;
-    if (!front_salvage_call (frame_bytes (&front->call->head), &call)) {
+    if (!front_salvage_call (front->call->head, &call)) {
         front->stats.dropped++;
         return;
     }
@@ -279,9 +288,8 @@ enum status front_receive (struct front *front, struct front_request *request)
     }
     if (!call->whole)
         return refuse_frames (front, &request->client);
-    struct bytes head = frame_bytes (&call->head);
     struct codec_error error;
-    enum status status = codec_decode (&request_header_type, head, CODEC_LENIENT, NULL, &request->header, &error);
+    enum status status = codec_decode (&request_header_type, call->head, CODEC_LENIENT, NULL, &request->header, &error);
     if (status != STATUS_OK) {
         char message[CODEC_PATH_SIZE + 128];
         snprintf (message, sizeof message, "header %s: %s: correct the header", error.path, error.message);
@@ -294,9 +302,10 @@ enum status front_receive (struct front *front, struct front_request *request)
         return STATUS_INVALID_ARGUMENT;
     }
     request->client.many = request->header.has_many && request->header.many && !call->client.delimiter;
+    request->client.packed = request->client.many && request->header.packed;
     if (call->followed && !request->client.many)
         return refuse_frames (front, &request->client);
-    request->body = frame_bytes (&call->body);
+    request->body = call->body;
     front->stats.requests++;
     return STATUS_OK;
 }
@@ -309,7 +318,7 @@ bool front_is_gone (const struct front *front, const struct front_client *client
 
 void front_address (struct front *front, char out[FRONT_ADDRESS_BYTES_MAX + 1])
 {
-    const char *address = front->call == NULL ? NULL : zmq_msg_gets (&front->call->head, "Peer-Address");
+    const char *address = front->call == NULL ? NULL : zmq_msg_gets (&front->call->frames[0], "Peer-Address");
     snprintf (out, FRONT_ADDRESS_BYTES_MAX + 1, "%s", address == NULL ? "" : address);
 }
 
@@ -334,23 +343,34 @@ static uint64_t message_bytes (const struct front_message *message)
     return bytes;
 }
 
-/* The frames behind the identity: once that found its connection they follow it, ZeroMQ takes a message whole. */
-static enum status send_replies (
-    struct front *front, const struct front_message *message, struct front_unsent *unsent, uint64_t bytes)
+/* Sends all frames but the last one, which it leaves in *last. */
+static enum status send_frames (struct front *front, const struct front_message *message, struct bytes *last)
 {
     enum status status = STATUS_OK;
     if (message->client->delimiter)
         status = send_frame (front, (struct bytes){0}, true);
     for (size_t i = 0; i < message->count && status == STATUS_OK; i++) {
-        struct bytes body = message->replies[i].body;
-        bool last = i + 1 == message->count;
+        *last = message->replies[i].body;
         status = send_frame (front, message->replies[i].head, true);
-        if (status == STATUS_OK && last && unsent != NULL)
-            status = send_status (front_unsent_send (unsent, front->raw, body, (uint32_t) message->count, bytes));
-        else if (status == STATUS_OK)
-            status = send_frame (front, body, !last);
+        if (status == STATUS_OK && i + 1 < message->count)
+            status = send_frame (front, *last, true);
     }
     return status;
+}
+
+/* The frames behind the identity: once that found its connection they follow it, ZeroMQ takes a message whole. */
+static enum status send_replies (
+    struct front *front, const struct front_message *message, struct front_unsent *unsent, uint64_t bytes)
+{
+    struct bytes last = bytes_of (front->packed, 0);
+    bool packs = message->client->packed && bytes <= PACKED_BYTES_MAX;
+    for (size_t i = 0; packs && i < message->count; i++)
+        last.len += packed_put (front->packed + last.len, message->replies[i].head, message->replies[i].body);
+    enum status status = packs ? STATUS_OK : send_frames (front, message, &last);
+    if (status != STATUS_OK)
+        return status;
+    return unsent != NULL ? send_status (front_unsent_send (unsent, front->raw, last, (uint32_t) message->count, bytes))
+                          : send_frame (front, last, false);
 }
 
 /* Invariant 3: by replies and bytes, whatever a message holds of them. */
@@ -413,6 +433,7 @@ enum status front_reply (
     size_t head_len;
     struct reply_header told = *header;
     told.has_many = told.many = client->many;
+    told.has_packed = told.packed = client->packed;
     enum status status = codec_encode (&reply_header_type, &told, head, sizeof head, &head_len);
     if (status != STATUS_OK)
         return STATUS_INVALID_ARGUMENT;

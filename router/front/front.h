@@ -55,6 +55,7 @@ struct front_client {
     uint8_t identity_len;
     bool delimiter; /* a REQ: its empty frame is returned */
     bool many;      /* takes several replies in one message */
+    bool packed;    /* ... and in one frame */
     uint8_t identity[FRONT_IDENTITY_BYTES_MAX];
 };
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "schemas/runtime/assert.h"
+#include "schemas/runtime/packed.h"
 
 #define CALL_BYTES 256 /* what a call takes beside its frames */
 #define CHAINS 1024    /* a power of two */
@@ -64,15 +65,16 @@ static struct front_call *call_new (struct front_inbox *inbox)
     call->whole = call->followed = false;
     call->bytes = 0;
     call->next = NULL;
-    zmq_msg_init (&call->head);
-    zmq_msg_init (&call->body);
+    call->head = call->body = bytes_of (NULL, 0);
+    zmq_msg_init (&call->frames[0]);
+    zmq_msg_init (&call->frames[1]);
     return call;
 }
 
 static void call_free (struct front_inbox *inbox, struct front_call *call)
 {
-    zmq_msg_close (&call->head);
-    zmq_msg_close (&call->body);
+    zmq_msg_close (&call->frames[0]);
+    zmq_msg_close (&call->frames[1]);
     if (inbox->spare_count == SPARE_MAX) {
         free (call);
         return;
@@ -208,6 +210,11 @@ void front_inbox_drop (struct front_inbox *inbox)
     inbox->call = NULL;
 }
 
+static struct bytes frame_bytes (zmq_msg_t *frame)
+{
+    return bytes_of (zmq_msg_data (frame), zmq_msg_size (frame));
+}
+
 static void take_body (struct front_inbox *inbox, zmq_msg_t *frame, bool more)
 {
     struct front_call *call = inbox->call;
@@ -215,26 +222,26 @@ static void take_body (struct front_inbox *inbox, zmq_msg_t *frame, bool more)
     if (call == NULL)
         return;
     charge (inbox, inbox->filled, call, zmq_msg_size (frame));
-    zmq_msg_move (&call->body, frame);
+    zmq_msg_move (&call->frames[1], frame);
+    call->body = frame_bytes (&call->frames[1]);
     call->whole = inbox->taken <= FRONT_CALLS_MAX;
     call->followed = more && call->whole;
     if (!call->whole) /* what is beyond is one call too many, whatever it holds */
         front_inbox_drop (inbox);
 }
 
-static struct front_call *take_head (struct front_inbox *inbox, zmq_msg_t *frame, bool more)
+/* NULL: no memory, and the rest of the message is dropped. */
+static struct front_call *add_call (struct front_inbox *inbox)
 {
     struct front_call *call = call_new (inbox);
     struct line *line = call == NULL ? NULL : line_of (inbox, inbox->identity);
     inbox->taken++;
-    inbox->body_next = more;
     if (line == NULL) {
         if (call != NULL)
             call_free (inbox, call);
         front_inbox_drop (inbox);
         return NULL;
     }
-    zmq_msg_move (&call->head, frame);
     call->client.delimiter = inbox->delimiter;
     call->client.identity_len = line->identity_len;
     memcpy (call->client.identity, line->identity, line->identity_len);
@@ -246,8 +253,39 @@ static struct front_call *take_head (struct front_inbox *inbox, zmq_msg_t *frame
     line->calls++;
     inbox->filled = line;
     inbox->call = call;
-    charge (inbox, line, call, CALL_BYTES + zmq_msg_size (&call->head));
+    charge (inbox, line, call, CALL_BYTES);
     return call;
+}
+
+static struct front_call *take_head (struct front_inbox *inbox, zmq_msg_t *frame, bool more)
+{
+    struct front_call *call = add_call (inbox);
+    inbox->body_next = more;
+    if (call == NULL)
+        return NULL;
+    zmq_msg_move (&call->frames[0], frame);
+    call->head = frame_bytes (&call->frames[0]);
+    charge (inbox, inbox->filled, call, call->head.len);
+    return call;
+}
+
+void front_inbox_packed (struct front_inbox *inbox, zmq_msg_t *frame, const struct front_client *from)
+{
+    size_t size = zmq_msg_size (frame), left = size;
+    for (struct front_call *call; left > 0 && !inbox->dropped && (call = add_call (inbox)) != NULL;) {
+        zmq_msg_copy (&call->frames[0], frame); /* shares a long frame, and copies a short one */
+        struct bytes rest = bytes_of (frame_bytes (&call->frames[0]).data + size - left, left);
+        call->whole = packed_take (&rest, &call->head, &call->body);
+        maitre_assert (call->whole);
+        call->followed = rest.len > 0;
+        call->client.fd = from->fd;
+        call->client.generation = from->generation;
+        left = rest.len;
+        if (left == 0) /* the frame is kept until its last call is served */
+            charge (inbox, inbox->filled, call, size);
+    }
+    zmq_msg_close (frame);
+    zmq_msg_init (frame);
 }
 
 struct front_call *front_inbox_frame (struct front_inbox *inbox, zmq_msg_t *frame, bool more)

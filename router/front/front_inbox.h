@@ -28,9 +28,10 @@ struct front_inbox_limits {
 
 struct front_call {
     struct front_client client; /* many: not known yet */
-    zmq_msg_t head, body;
-    bool whole;    /* two frames, and not beyond FRONT_CALLS_MAX */
-    bool followed; /* by others of the same message */
+    struct bytes head, body;
+    zmq_msg_t frames[2]; /* that hold them; the calls of a packed message share their first */
+    bool whole;          /* two frames, and not beyond FRONT_CALLS_MAX */
+    bool followed;       /* by others of the same message */
     uint64_t bytes;
     struct front_call *next; /* the inbox's */
 };
@@ -44,6 +45,9 @@ void front_inbox_begin (struct front_inbox *inbox, struct bytes identity);
 /* Takes a frame over (*frame is empty then). With the header of a call the call is returned: its client's fd and generation are
  * the caller's to set. NULL: another frame, or no memory, then the rest of the message is forgotten (its client asks again). */
 struct front_call *front_inbox_frame (struct front_inbox *inbox, zmq_msg_t *frame, bool more);
+
+/* Takes the only frame of a packed message over. Its calls get the fd and generation of `from`. Precondition: packed_is_valid. */
+void front_inbox_packed (struct front_inbox *inbox, zmq_msg_t *frame, const struct front_client *from);
 
 /* Forgets the message that is coming in; its other frames may still be given, and are dropped. */
 void front_inbox_drop (struct front_inbox *inbox);

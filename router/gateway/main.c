@@ -334,7 +334,7 @@ static void run (struct gateway *gateway, int signals)
         if (gateway->draining)
             events_drain (gateway);
         maitre_process (gateway->client, 0);
-        maitre_batch_begin (gateway->client);
+        maitre_batch_begin (gateway->client); /* maitre_process ends it, and may wait for a fuller one */
         work_tick (gateway);
         wake_us = watch_tick (gateway, gateway_now_us ());
         api_admit_queued (gateway);
@@ -345,7 +345,6 @@ static void run (struct gateway *gateway, int signals)
         calls_admit_queued (gateway);
         MHD_run (gateway->daemon);
         handshakes_suspend (gateway);
-        maitre_batch_end (gateway->client);
         presence_tick (&presence, gateway_now_us ());
         metrics_publish (gateway, gateway_now_us ());
     }

@@ -1,4 +1,5 @@
 #include "router/sandbox/stream.h"
+#include "schemas/runtime/packed.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -80,6 +81,9 @@ bool stream_read (struct bytes bytes, struct stream_message *message)
     message->calls_count = command || count > FRAMES_MAX || (count - first) % 2 != 0 ? 0 : (count - first) / 2;
     for (size_t i = 0; i < message->calls_count; i++)
         message->calls[i] = (struct stream_call){first == 1, frames[first + 2 * i], frames[first + 2 * i + 1]};
+    if (!command && count == 1 && packed_is_valid (frames[0]))
+        for (struct stream_call call = {0}; packed_take (&frames[0], &call.header, &call.body);)
+            message->calls[message->calls_count++] = call;
     return true;
 }
 

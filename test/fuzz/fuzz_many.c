@@ -7,6 +7,7 @@
 #include "router/front/front_inbox.h"
 #include "router/front/front_outbox.h"
 #include "schemas/generated/wire.h"
+#include "schemas/runtime/packed.h"
 #include "test/fuzz/fuzz.h"
 
 #define CONNECTIONS 5
@@ -77,6 +78,34 @@ static void receive (struct front_inbox *inbox, struct fuzz *fuzz)
     }
 }
 
+static void receive_packed (struct front_inbox *inbox, struct fuzz *fuzz)
+{
+    static uint8_t bytes[(PACKED_CALLS_MAX + 1) * 1024];
+    uint8_t who = (uint8_t) fuzz_below (fuzz, CONNECTIONS);
+    uint32_t calls = 1 + (uint32_t) fuzz_below (fuzz, PACKED_CALLS_MAX + 1);
+    struct line *line = &lines[who];
+    size_t len = 0;
+    for (uint32_t i = 1; i <= calls; i++) {
+        uint32_t part[80] = {serial + i};
+        struct bytes both = bytes_of (part, sizeof *part + fuzz_u8 (fuzz));
+        len += packed_put (bytes + len, both, both);
+    }
+    maitre_assert (!packed_is_valid (bytes_of (bytes, len - 1)));
+    maitre_assert (packed_is_valid (bytes_of (bytes, len)) == (calls <= PACKED_CALLS_MAX));
+    if (calls > PACKED_CALLS_MAX || line->count + calls > CALLS_MAX)
+        return;
+    message_number++;
+    for (uint32_t i = 1; i <= calls; i++)
+        line->calls[(line->first + line->count++) % CALLS_MAX] =
+            (struct expected){.serial = ++serial, .message = message_number, .whole = true, .followed = i < calls};
+    zmq_msg_t frame;
+    maitre_assert (zmq_msg_init_size (&frame, len) == 0);
+    memcpy (zmq_msg_data (&frame), bytes, len);
+    front_inbox_begin (inbox, bytes_of (&who, 1));
+    front_inbox_packed (inbox, &frame, &(struct front_client){.fd = who});
+    zmq_msg_close (&frame);
+}
+
 static struct expected take (struct line *line)
 {
     maitre_assert (line->count > 0);
@@ -100,9 +129,9 @@ static struct front_call *serve (struct front_inbox *inbox, struct expected *exp
     *expected = take (&lines[call->client.identity[0]]);
     maitre_assert (call->whole == expected->whole && call->followed == expected->followed);
     if (expected->serial != 0)
-        maitre_assert (memcmp (zmq_msg_data (&call->head), &expected->serial, sizeof expected->serial) == 0);
+        maitre_assert (memcmp (call->head.data, &expected->serial, sizeof expected->serial) == 0);
     if (call->whole)
-        maitre_assert (memcmp (zmq_msg_data (&call->body), &expected->serial, sizeof expected->serial) == 0);
+        maitre_assert (memcmp (call->body.data, &expected->serial, sizeof expected->serial) == 0);
     return call;
 }
 
@@ -143,7 +172,9 @@ static void take_apart (struct fuzz *fuzz)
     for (int i = 0; i < STEPS_MAX && fuzz->left > 0; i++) {
         uint8_t kind = fuzz_u8 (fuzz);
         struct front_call *call = kind % 4 < 2 ? NULL : serve (inbox, &expected);
-        if (kind % 4 < 2) {
+        if (kind % 8 == 1) {
+            receive_packed (inbox, fuzz);
+        } else if (kind % 4 < 2) {
             receive (inbox, fuzz);
         } else if (kind % 4 == 3 && call != NULL && kind >= 128) { /* a header that does not say many */
             struct line *line = &lines[call->client.identity[0]];
@@ -194,6 +225,7 @@ static void put_together (struct fuzz *fuzz)
 int LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
 {
     struct fuzz fuzz = {.at = data, .left = size};
+    (void) packed_is_valid (bytes_of (data, size));
     if (fuzz_u8 (&fuzz) % 4 == 0)
         put_together (&fuzz);
     else

@@ -12,7 +12,7 @@
 #include "test/support/fake_node.h"
 
 #define WAIT_MS 60000
-#define LARGE (100 * 1024)
+#define LARGE (20 * 1024)
 
 static const uint8_t empty_map[] = {0xa0};
 static uint8_t large[LARGE];
@@ -137,7 +137,7 @@ static void test_client_many__large_calls_close_their_message_early (void **stat
     maitre_destroy (&client);
     fake_node_stop (&node);
     assert_int_equal (node.bad_requests, 0);
-    assert_int_equal (node.calls_most, 3); /* the third passes 256 KiB */
+    assert_int_equal (node.calls_most, 3); /* a fourth would pass 64 KiB */
 }
 
 static void test_client_many__who_does_not_say_many_gets_one_call_a_message (void **state)

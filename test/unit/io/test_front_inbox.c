@@ -49,11 +49,11 @@ static void assert_next (struct front_inbox *inbox, char who, char number)
     struct front_call *call = front_inbox_next (inbox);
     front_inbox_check (inbox);
     assert_non_null (call);
-    const char *head = zmq_msg_data (&call->head);
+    const char *head = (const char *) call->head.data;
     assert_int_equal (head[0], who);
     assert_int_equal (head[1], number);
     assert_int_equal (call->client.identity[0], who);
-    assert_true (!call->whole || *(const char *) zmq_msg_data (&call->body) == number);
+    assert_true (!call->whole || *(const char *) call->body.data == number);
 }
 
 static void test_front_inbox__connections_take_turns_by_calls (void **state)

@@ -5,6 +5,7 @@
 #include <cmocka.h>
 
 #include "test/support/front_fixture.h"
+#include "schemas/runtime/packed.h"
 
 static size_t make_many (uint64_t call, uint8_t *out, size_t size)
 {
@@ -191,9 +192,47 @@ static void test_front_many__who_sends_more_than_its_turns_take_is_cut_off (void
     front_destroy (&front);
 }
 
+/* The bytes are those that the manual describes. */
+static void test_front_many__a_packed_message_is_answered_in_one_frame (void **state)
+{
+    (void) state;
+    static const uint8_t calls[] = {0x4c, 0xa5, 1, 1, 2, 7, 3, 0x61, 'm', 9, 0xf5, 11, 0xf5, 0x41, 'a', 0x4c, 0xa5, 1,
+        1, 2, 8, 3, 0x61, 'm', 9, 0xf5, 11, 0xf5, 0x41, 'b'};
+    struct front *front = open_front ((struct front_options){0});
+    zsock_t *client = dial (front, ZMQ_DEALER);
+    void *raw = zsock_resolve (client);
+    struct front_request request;
+    assert_int_equal (zmq_send (raw, calls, sizeof calls - 1, 0), sizeof calls - 1);
+    assert_int_equal (next (front, &request), STATUS_INVALID_ARGUMENT); /* not even its whole first call is served */
+    assert_int_equal (zmq_send (raw, calls, sizeof calls, 0), sizeof calls);
+    for (uint64_t call = 7; call <= 8; call++) {
+        assert_int_equal (call == 7 ? next (front, &request) : front_receive (front, &request), STATUS_OK);
+        assert_int_equal (request.header.call, call);
+        assert_int_equal (
+            front_reply (front, &request.client, &(struct reply_header){.protocol = 1, .call = call}, request.body),
+            STATUS_OK);
+    }
+    assert_true (front_flush (front));
+
+    uint8_t frame[256];
+    assert_true (readable (raw, WAIT_MS));
+    struct bytes rest = bytes_of (frame, (size_t) zmq_recv (raw, frame, sizeof frame, 0)), head, body;
+    assert_false (zsock_rcvmore (client));
+    for (uint64_t call = 7; call <= 8; call++) {
+        struct reply_header header;
+        assert_true (packed_take (&rest, &head, &body));
+        assert_int_equal (codec_decode (&reply_header_type, head, CODEC_STRICT, NULL, &header, NULL), STATUS_OK);
+        assert_true (header.call == call && header.packed && bytes_equal (body, bytes_text (call == 7 ? "a" : "b")));
+    }
+    assert_int_equal (rest.len, 0);
+    zsock_destroy (&client);
+    front_destroy (&front);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test (test_front_many__a_packed_message_is_answered_in_one_frame),
         cmocka_unit_test (test_front_many__several_calls_in_a_message_are_answered_in_one),
         cmocka_unit_test (test_front_many__a_message_of_too_many_calls_or_half_of_one_is_refused_from_there),
         cmocka_unit_test (test_front_many__replies_that_wait_are_counted_one_by_one),
