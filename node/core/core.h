@@ -36,6 +36,7 @@
 #define CORE_PAGE_BYTES_MAX (4 * 1024 * 1024) /* a merged page of a list */
 #define CORE_SHARDS (SHARDS_MAX + 1)
 #define CORE_RECENT_SYNCS 5
+#define CORE_BUSY_LOAD 3 /* messages a millisecond, from which on more are about to come */
 #define CORE_ARENA_BYTES (4 * 1024 * 1024)
 
 /* What comparisons with the other replicas have found (node/upkeep/compare.h). */
@@ -142,9 +143,11 @@ struct core {
     bool upgrading; /* newer ones are in force in a moment, or already, and not heard of here yet */
     bool founding;  /* this life began with an empty folder */
     uint64_t work;  /* messages, for load_per_ms */
-    uint64_t worked_ms;                          /* when there was one last */
+    uint64_t worked_ms; /* when there was one last */
+    uint64_t busy_until_ms;
     uint32_t load_per_ms;                        /* messages a millisecond, of late */
     uint32_t catch_up;                           /* shard_config's, for all replicas */
+    bool busy;                                   /* likewise */
     struct call_queue *read_queue, *write_queue; /* likewise */
     struct find_index find_index;                /* likewise */
     uint32_t random_state[4];

@@ -7,7 +7,6 @@
 /* A disk is judged by its quickest syncs: on a busy machine most of a sync's time is the wait for a processor behind it. */
 #define QUICK_LEAST_US 1000
 #define QUICK_MEAN_US 5000
-#define COMPANY_LOAD 3 /* messages a millisecond, from which on more are about to come */
 #define COMPANY_TURNS 3
 
 static void *write_batches (void *argument)
@@ -146,7 +145,7 @@ static void seal (struct core *core)
  * brings what came meanwhile. Nobody sleeps for that. */
 static bool stays_open (struct core *core)
 {
-    bool stays = core->kept_open < COMPANY_TURNS && core->load_per_ms >= COMPANY_LOAD;
+    bool stays = core->kept_open < COMPANY_TURNS && core->load_per_ms >= CORE_BUSY_LOAD;
     core->kept_open = stays ? core->kept_open + 1 : 0;
     if (stays)
         sched_yield ();

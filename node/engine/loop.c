@@ -10,6 +10,7 @@
 #define SLOW_TICK_MS RAFT_PULSE_MS
 #define GOODBYE_MS_MAX 200
 #define LOAD_WINDOW_US 2000
+#define BUSY_MS 50 /* calls come in bursts */
 #define LEADERLESS_MS_MAX 1000
 #define REFUSED_KEYS_MS 10000
 
@@ -153,6 +154,9 @@ static void note_load (struct engine *engine)
         return;
     core->load_per_ms = (uint32_t) ((core->load_per_ms + core->work * 1000 / elapsed_us) / 2);
     engine->load_since_us = core->now_us;
+    if (core->load_per_ms >= CORE_BUSY_LOAD)
+        core->busy_until_ms = core->now_ms + BUSY_MS;
+    core->busy = core->now_ms < core->busy_until_ms;
     if (core->work > 0)
         core->worked_ms = core->now_ms;
     core->work = 0;
@@ -238,6 +242,7 @@ static bool stopping (struct engine *engine)
 
 static void poll_and_turn (struct engine *engine, long patience)
 {
+
     if (!poller_wait (&engine->core.poller, patience))
         node_halt ("sockets cannot be polled: %s", strerror (errno));
     turn (engine);
@@ -260,6 +265,7 @@ static void say_goodbye (struct engine *engine)
 enum node_exit engine_run (struct engine *engine)
 {
     struct core *core = &engine->core;
+
     fill_wait (engine);
     core->now_us = clock_us ();
     core->now_ms = core->now_us / 1000;

@@ -115,6 +115,7 @@ enum status raft_new (
     set_options (&raft->options);
     raft->now_ms = now_ms;
     raft->self = -1;
+    raft->standby_deadline_ms = UINT64_MAX;
     raft->suspect = options->suspect;
     raft->emptied = options->emptied;
     raft->suspect_target = UINT64_MAX;
@@ -257,12 +258,12 @@ static void link_changed (struct raft *raft, uint32_t node, bool up)
     }
 }
 
-static void turn_end (struct raft *raft, struct raft_effects *effects)
+static void turn_end (struct raft *raft, bool busy, struct raft_effects *effects)
 {
     maitre_assert (effects->persist.sequence == 0); /* one turn, one set of effects */
     if (raft->role == RAFT_LEADER) {
         raft_read_begin (raft, effects);
-        raft_replicate_all (raft, effects);
+        raft_replicate_all (raft, busy, effects);
         raft_transfer_try (raft, effects);
         raft_configuration_leave (raft, effects);
     }
@@ -332,7 +333,7 @@ enum status raft_step (struct raft *raft, const struct raft_event *event, struct
         doubt (raft, event->sequence, effects);
         break;
     case RAFT_TURN_END:
-        turn_end (raft, effects);
+        turn_end (raft, event->busy, effects);
         break;
     }
     return status;
@@ -359,6 +360,8 @@ uint64_t raft_deadline_ms (const struct raft *raft)
         return raft->election_deadline_ms;
     uint64_t deadline =
         raft_rests (raft) ? raft->rest_tick_ms : (raft->heartbeat_slot + 1) * raft->options.heartbeat_ms;
+    if (raft->standby_deadline_ms < deadline)
+        deadline = raft->standby_deadline_ms;
     if (raft->check_deadline_ms < deadline)
         deadline = raft->check_deadline_ms;
     if (raft->transfer_target != 0 && raft->transfer_deadline_ms < deadline)

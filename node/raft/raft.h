@@ -166,7 +166,7 @@ enum raft_event_type {
     RAFT_CONFIGURE,     /* .configuration: wanted voters and learners (roles RAFT_VOTER or RAFT_LEARNER alone) */
     RAFT_CAMPAIGN,      /* start a pre-vote now */
     RAFT_DOUBT,         /* .sequence: another life spoke for this replica: it is suspect, under this new life */
-    RAFT_TURN_END,      /* emit what this turn collected */
+    RAFT_TURN_END,      /* .busy: emit what this turn collected */
 };
 
 struct raft_event {
@@ -182,6 +182,7 @@ struct raft_event {
             uint64_t read_id;
             bool on_follower; /* a follower will serve the read, so its round tells all of them what is committed */
         };
+        bool busy; /* the node is, so followers that no commit needs may stand by (raft_standby.c) */
         uint64_t sequence;
         struct {
             uint32_t node;

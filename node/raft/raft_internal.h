@@ -78,12 +78,16 @@ struct raft_peer {
     uint64_t confirm_round; /* a suspect hears nothing that clears it before this round was confirmed without it, */
     uint64_t
         confirm_index; /* and this entry, which was made after it called itself suspect, committed; 0: not made yet */
-    uint64_t trusted_life; /* it granted the unanimous election of this leader: suspicion is settled (R12) */
-    uint64_t heard_ms;     /* when it last answered this leader */
-    uint64_t progress_ms;  /* when match last advanced, or something was first sent */
-    uint64_t check_match;  /* match at the begin of the check-quorum window */
-    bool check_waiting;    /* entries were outstanding then */
-    bool heard;            /* answered within the window */
+    uint64_t trusted_life;          /* it granted the unanimous election of this leader: suspicion is settled (R12) */
+    uint64_t heard_ms;              /* when it last answered this leader */
+    uint64_t progress_ms;           /* when match last advanced, or something was first sent */
+    uint64_t check_match;           /* match at the begin of the check-quorum window */
+    bool check_waiting;             /* entries were outstanding then */
+    bool heard;                     /* answered within the window */
+    uint64_t timed_index, timed_ms; /* an entry that it has not acknowledged, and when that was sent; 0: none */
+    uint64_t round_trip_ms;         /* of the last such entry */
+    uint64_t standby_commit;        /* the commit index when it began to stand by */
+    bool stood_by;                  /* since its last append */
     uint64_t replied_ms, pulse_ms;
     bool replied; /* to a heartbeat, since the last one was sent */
     bool pulses;  /* its node's last pulse said that it follows */
@@ -153,6 +157,9 @@ struct raft {
     uint64_t heartbeat_slot, check_deadline_ms, rest_tick_ms;
     uint64_t transfer_target, transfer_deadline_ms;
     bool transfer_sent;
+    bool heartbeat_sent;              /* in this turn */
+    uint64_t standby_deadline_ms;     /* when a follower that a commit needs is late */
+    uint64_t followers_read_until_ms; /* they serve reads, so none stands by */
     struct raft_read *reads;
     size_t reads_head, reads_count, reads_size, reads_assigned;
     bool reads_on_follower;     /* one of the reads of the next round is for a follower */
@@ -224,6 +231,9 @@ enum raft_tally raft_quorum_tally (const struct raft *raft);
 /* Whether the marked members are a quorum. */
 bool raft_quorum_of (const struct raft_configuration *configuration, const bool *marked);
 bool raft_quorum_alone (const struct raft *raft);
+/* Marks this replica, and as few of the candidates as make a quorum with it. All leaders on a node prefer the same nodes, so
+ * that their messages share frames. False: there are too few, or this replica is about to leave the members. */
+bool raft_quorum_choose (const struct raft *raft, const bool *candidates, bool *chosen);
 /* Whether what the peer says may count towards commits and reads: a suspect may have forgotten a later term (R12). */
 static inline bool raft_peer_counts (const struct raft_peer *peer)
 {
@@ -266,7 +276,7 @@ void raft_append_suspicion (struct raft *raft, struct raft_effects *effects);
 
 /* ---- raft_replicate.c ---- */
 void raft_replicate_reply (struct raft *raft, const struct raft_message *message, struct raft_effects *effects);
-void raft_replicate_all (struct raft *raft, struct raft_effects *effects);
+void raft_replicate_all (struct raft *raft, bool busy, struct raft_effects *effects);
 void raft_replicate_tick (struct raft *raft);
 /* False: no quorum was heard in the window that just ended, the leader must step down. */
 bool raft_replicate_check_quorum (struct raft *raft);
@@ -276,6 +286,13 @@ void raft_replicate_commit (struct raft *raft);
 void raft_replicate_probe (struct raft *raft, struct raft_peer *peer);
 /* Notes that the peer answered; NULL when the message is of an earlier life or of nobody we know (R11). */
 struct raft_peer *raft_replicate_heard (struct raft *raft, const struct raft_message *message);
+
+/* ---- raft_standby.c ---- */
+
+void raft_standby_sent (const struct raft *raft, struct raft_peer *peer);
+void raft_standby_acknowledged (const struct raft *raft, struct raft_peer *peer);
+/* Once in each turn of a leader: marks the members that get no entries now. */
+void raft_standby_choose (struct raft *raft, bool busy, bool stands_by[RAFT_MEMBERS_MAX]);
 
 /* ---- raft_heartbeat.c ---- */
 void raft_heartbeat_tick (struct raft *raft, struct raft_effects *effects);

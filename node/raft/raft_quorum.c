@@ -44,6 +44,32 @@ bool raft_quorum_alone (const struct raft *raft)
     return raft_quorum_of (&raft->configuration, marked);
 }
 
+/* How far its node is behind ours in the ring of nodes. */
+static uint32_t distance (const struct raft *raft, uint32_t place)
+{
+    maitre_assert (raft->self >= 0);
+    uint32_t own = raft->configuration.members[raft->self].node, node = raft->configuration.members[place].node;
+    return node > own ? node - own : UINT32_MAX / 2 + node;
+}
+
+bool raft_quorum_choose (const struct raft *raft, const bool *candidates, bool *chosen)
+{
+    if (raft->self < 0)
+        return false;
+    chosen[raft->self] = true;
+    while (!raft_quorum_of (&raft->configuration, chosen)) {
+        int next = -1;
+        for (uint32_t i = 0; i < raft->configuration.count; i++)
+            if (!chosen[i] && candidates[i] && raft_is_voter (raft, i) &&
+                (next < 0 || distance (raft, i) < distance (raft, (uint32_t) next)))
+                next = (int) i;
+        if (next < 0)
+            return false;
+        chosen[next] = true;
+    }
+    return true;
+}
+
 /* A suspect's grant counts only when all voters grant: then the candidate's log is the highest there is (R12). */
 enum raft_tally raft_quorum_tally (const struct raft *raft)
 {

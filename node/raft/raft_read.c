@@ -3,6 +3,8 @@
 
 #include <stdlib.h>
 
+#define FOLLOWERS_READ_MS 1000 /* for so long after a read on a follower, more are expected */
+
 static struct raft_read *nth (const struct raft *raft, size_t i)
 {
     maitre_assert (i < raft->reads_count);
@@ -35,6 +37,8 @@ enum status raft_read_queue (struct raft *raft, uint64_t read_id, bool on_follow
     if (raft->reads_count >= raft->options.reads_max || !room (raft))
         return STATUS_RESOURCE_EXHAUSTED;
     raft->reads_on_follower = raft->reads_on_follower || on_follower;
+    if (on_follower)
+        raft->followers_read_until_ms = raft->now_ms + FOLLOWERS_READ_MS;
     raft->reads_count++;
     *nth (raft, raft->reads_count - 1) = (struct raft_read){.read_id = read_id};
     maitre_assert (raft->reads_assigned < raft->reads_count);
@@ -79,34 +83,13 @@ static bool answers (const struct raft *raft, const struct raft_peer *peer)
            raft->now_ms < peer->heard_ms + 2 * (uint64_t) (peer->pulses ? RAFT_PULSE_MS : raft->options.heartbeat_ms);
 }
 
-/* How far its node is behind ours in the ring of nodes. */
-static uint32_t distance (const struct raft *raft, uint32_t place)
-{
-    maitre_assert (raft->self >= 0);
-    uint32_t own = raft->configuration.members[raft->self].node, node = raft->configuration.members[place].node;
-    return node > own ? node - own : UINT32_MAX / 2 + node;
-}
-
-/* As few as make a quorum with us: a node whose leaders all ask the next one pays half the frames. Who stays silent is made good by
- * the next heartbeat, which asks everybody. False: there are too few that answer, or we are about to leave the members. */
+/* Who stays silent is made good by the next heartbeat, which asks everybody. */
 static bool choose (const struct raft *raft, bool asked[RAFT_MEMBERS_MAX])
 {
-    if (raft->self < 0)
-        return false;
-    asked[raft->self] = true;
-    while (!raft_quorum_of (&raft->configuration, asked)) {
-        int next = -1;
-        for (uint32_t i = 0; i < raft->configuration.count; i++) {
-            if (!asked[i] && answers (raft, &raft->peers[i]) &&
-                (raft->configuration.members[i].roles & (RAFT_VOTER | RAFT_VOTER_OLD)) &&
-                (next < 0 || distance (raft, i) < distance (raft, (uint32_t) next)))
-                next = (int) i;
-        }
-        if (next < 0)
-            return false;
-        asked[next] = true;
-    }
-    return true;
+    bool candidates[RAFT_MEMBERS_MAX] = {false};
+    for (uint32_t i = 0; i < raft->configuration.count; i++)
+        candidates[i] = answers (raft, &raft->peers[i]);
+    return raft_quorum_choose (raft, candidates, asked);
 }
 
 void raft_read_link_down (struct raft *raft)

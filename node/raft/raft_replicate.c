@@ -121,6 +121,7 @@ static void accepted (struct raft *raft, struct raft_peer *peer, const struct ra
         peer->probe_sent = false;
     }
     maitre_assert (peer->match < peer->next);
+    raft_standby_acknowledged (raft, peer);
     raft_replicate_commit (raft);
 }
 
@@ -190,7 +191,9 @@ static uint32_t send_append (struct raft *raft, uint32_t member, struct raft_eff
     message->flags = peer->amnesia ? RAFT_FLAG_SUSPECT : 0;
     message->index = previous;
     message->log_term = raft_log_term (&raft->log, previous);
-    message->commit = raft->commit;
+    /* As if the message had been under way meanwhile: a follower does not set its clock by entries that arrive committed. */
+    message->commit = peer->stood_by ? peer->standby_commit : raft->commit;
+    peer->stood_by = false;
     message->life = echo_life (raft, peer);
     message->entries = to > previous ? raft_log_get (&raft->log, previous + 1) : NULL;
     message->count = (uint32_t) (to - previous);
@@ -229,15 +232,19 @@ static void replicate (struct raft *raft, uint32_t member, struct raft_effects *
     uint64_t last = raft_log_last (&raft->log);
     if (peer->next <= last && peer->next == peer->match + 1)
         peer->progress_ms = raft->now_ms; /* nothing was outstanding: the wait begins now */
-    while (peer->next <= last && window_open (raft, peer))
+    while (peer->next <= last && window_open (raft, peer)) {
         peer->next += send_append (raft, member, effects);
+        raft_standby_sent (raft, peer);
+    }
 }
 
-void raft_replicate_all (struct raft *raft, struct raft_effects *effects)
+void raft_replicate_all (struct raft *raft, bool busy, struct raft_effects *effects)
 {
+    bool stands_by[RAFT_MEMBERS_MAX] = {false};
     maitre_assert (raft->role == RAFT_LEADER);
+    raft_standby_choose (raft, busy, stands_by);
     for (uint32_t i = 0; i < raft->configuration.count; i++)
-        if ((int) i != raft->self)
+        if ((int) i != raft->self && !stands_by[i])
             replicate (raft, i, effects);
 }
 

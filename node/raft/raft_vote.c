@@ -222,8 +222,9 @@ void raft_vote_persisted (struct raft *raft, struct raft_effects *effects)
  * to stand. Waiting for our rank's turn would only lengthen the failover (P6). In a larger group the others may elect it. */
 static bool sole_electable (const struct raft *raft, const struct raft_message *prevote)
 {
-    return raft_quick (raft) && raft->role != RAFT_CANDIDATE && raft_role_turns (raft) == 3 &&
-           raft_may_campaign (raft) && prevote->term > raft->term && !up_to_date (raft, prevote);
+    bool has_lost_leader = raft_quick (raft) || (raft->leader != 0 && !sticky (raft));
+    return has_lost_leader && raft->role != RAFT_CANDIDATE && raft_role_turns (raft) == 3 && raft_may_campaign (raft) &&
+           prevote->term > raft->term && !up_to_date (raft, prevote);
 }
 
 static void answer_prevote (struct raft *raft, const struct raft_message *message, struct raft_effects *effects)

@@ -100,6 +100,7 @@ enum status shard_new (const struct shard_config *config, uint64_t now_ms, struc
     self->apply_max = config->apply_max != 0 ? config->apply_max : APPLY_MAX;
     self->part_bytes = config->part_bytes != 0 ? config->part_bytes : ENTRY_ROWS_BYTES_MAX;
     self->catch_up = config->catch_up;
+    self->busy = self->shard != 0 ? config->busy : NULL; /* every node goes by the system shard */
     self->read_queue = config->read_queue;
     self->write_queue = config->write_queue;
     self->find_index = config->find_index;
@@ -390,7 +391,7 @@ void shard_turn_end (struct shard *self, uint64_t now_ms, uint64_t wall_median_m
     }
     if (!self->fatal) {
         /* The last Raft step of the turn: from here on the log stays where the effects point to. */
-        raft_tell (self, (struct raft_event){.type = RAFT_TURN_END});
+        raft_tell (self, (struct raft_event){.type = RAFT_TURN_END, .busy = shard_is_busy (self)});
         shard_apply_committed (self);
     }
     if (!self->fatal) {

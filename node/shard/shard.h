@@ -134,6 +134,7 @@ struct shard_config {
     /* How many entries of their backlogs the followers of this thread may still apply in this turn, beyond those that have just
      * been committed. It is borrowed, and the caller refills it for each turn. NULL: no limit but apply_max. */
     uint32_t *catch_up;
+    const bool *busy; /* whether the node is, for RAFT_TURN_END; borrowed. NULL: never */
     /* For the calls that exceed their budgets; borrowed, and shared by the shards of a thread. NULL: no budgets. */
     struct call_queue *read_queue, *write_queue;
     struct find_index *find_index; /* shared by the shards of a node; may be NULL */

@@ -233,6 +233,7 @@ struct shard {
     uint64_t applied;         /* handed to the services */
     uint64_t apply_max;       /* entries a turn, where nobody waits for the answer */
     uint32_t *catch_up;       /* shard_config's */
+    const bool *busy;         /* likewise */
     uint64_t apply_credit;    /* entries committed since the last were applied, up to apply_max */
     uint64_t apply_latest_ms; /* up to when further commits postpone apply_due_ms */
     uint64_t apply_due_ms;    /* what waits to be applied waits no longer; UINT64_MAX: nothing waits */
@@ -341,6 +342,11 @@ struct shard {
     struct shard_slow_call *slow;
     size_t slow_count, slow_size;
 };
+
+static inline bool shard_is_busy (const struct shard *self)
+{
+    return self->busy != NULL && *self->busy;
+}
 
 void shard_fail (struct shard *self, const char *reason);
 

@@ -372,6 +372,7 @@ static bool open_core (
             .log_bytes_max = 64 * 1024 * 1024},
         .stored = &stored,
         .catch_up = &core->catch_up,
+        .busy = &core->busy,
         .read_queue = core->read_queue,
         .find_index = &core->find_index,
         .write_queue = core->write_queue,

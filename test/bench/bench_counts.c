@@ -24,6 +24,7 @@ struct group {
     struct arena scratch;
     struct id offers[OFFERS], bookings[CALLS];
     uint64_t now_ms, answers, counts[COUNTS];
+    bool busy;
 };
 
 static void step (struct group *group, size_t replica, struct shard_event event)
@@ -111,6 +112,7 @@ static void start (struct group *group)
             .stored = &stored,
             .state = group->worlds[i].state,
             .scratch = &group->scratch,
+            .busy = &group->busy,
             .snapshot_ops = &none};
         enum status status = shard_new (&config, group->now_ms, &group->shards[i]);
         maitre_assert (status == STATUS_OK);
@@ -163,14 +165,23 @@ static void search (struct group *group, size_t i)
         &(struct avail_search_request){.from = FIRST_NIGHT + i % NIGHTS, .has_page_size = true, .page_size = 20});
 }
 
+/* One a millisecond, with heartbeats. */
+static void book_under_load (struct group *group, size_t i)
+{
+    group->busy = true;
+    step (group, 0, (struct shard_event){.type = SHARD_EVENT_TICK});
+    book (group, i);
+}
+
 static const struct workload {
     const char *name;
     void (*run) (struct group *group, size_t i);
     uint64_t recorded[COUNTS]; /* for all of its calls */
 } workloads[] = {
-    {"booking", book, {36684900, 9205, 785544, 588300, 4000, 1297400, 76000}},
+    {"booking", book, {36484900, 9205, 785544, 588300, 4000, 1297400, 76000}},
     {"read", read_booking, {9634487, 0, 0, 0, 2000, 41444, 254000}},
     {"search", search, {118159157, 0, 0, 0, 2000, 42000, 2183000}},
+    {"booking_under_load", book_under_load, {35042817, 8000, 695000, 593338, 2126, 1269006, 76000}},
 };
 
 static bool count_row (void *argument, struct bytes key, struct bytes value)

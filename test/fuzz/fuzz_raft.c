@@ -32,7 +32,7 @@ static enum status step (struct rig *rig, struct raft_event event)
 /* The duties of a turn; how far the disk gets is the fuzzer's choice. */
 static void end_turn (struct rig *rig)
 {
-    enum status status = step (rig, (struct raft_event){.type = RAFT_TURN_END});
+    enum status status = step (rig, (struct raft_event){.type = RAFT_TURN_END, .busy = rig->now_ms % 2 == 1});
     maitre_assert (status == STATUS_OK);
     if (rig->effects.persist.sequence != 0) {
         maitre_assert (rig->effects.persist.sequence == rig->persisted + 1);

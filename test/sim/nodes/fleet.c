@@ -17,6 +17,7 @@ static void draw_small_limits (void)
     fleet.small_queues = sim_chance (2);
     fleet.small_entries = sim_chance (2);
     fleet.small_budgets = sim_chance (2);
+    fleet.always_busy = simulation.options.seed / 2 % 2 == 1;
     if (fleet.small_queues) {
         fleet.limits.calls = (uint32_t) sim_between (16, 64) + 4 * fleet.shards_count;
         fleet.limits.password_queue = fleet.limits.password_threads = 1;

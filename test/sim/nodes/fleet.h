@@ -65,6 +65,7 @@ struct fleet {
     size_t state_bytes_max; /* in memory; 0: as configured */
     uint64_t records_max;
     bool small_queues, small_entries, small_budgets;
+    bool always_busy; /* the simulated load seldom makes a node busy */
     /* One kind in a run, because the last suspends some checks, and a victim of the first seldom leads. */
     enum { ROWS_STORED, ROWS_IN_MEMORY, ROWS_STRAY, ROWS_UNDETECTABLE } wrong_rows;
     uint64_t old_version;

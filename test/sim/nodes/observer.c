@@ -70,6 +70,8 @@ static void lower_limits (struct shard_config *config)
     if (fleet.records_max != 0)
         config->services.records_max = config->services.events_max = fleet.records_max;
     config->services.message_ttl_ms = FLEET_MESSAGE_TTL_MS;
+    if (fleet.always_busy)
+        config->busy = &fleet.always_busy;
     if (fleet.small_queues) {
         config->calls_max = simulation.options.seed % 2 == 0 ? 8 : 32;
         config->waiting_bytes_max = sim_has (SIM_ALL_CALLS) ? 0 : (uint32_t) sim_between (200, 500);

@@ -247,6 +247,8 @@ static void notice (struct sim *sim, struct sim_replica *replica)
 static void step_simple (struct sim *sim, struct sim_replica *replica, enum raft_event_type type, uint64_t now_ms)
 {
     struct raft_event event = {.type = type, .now_ms = now_ms, .index = replica->machine.applied};
+    if (type == RAFT_TURN_END)
+        event.busy = (simulation.options.seed + now_ms / 3000) % 2 == 1;
     enum status status = raft_step (replica->raft, &event, &sim->effects);
     maitre_assert (status == STATUS_OK);
     raft_check (replica->raft);

@@ -1,0 +1,87 @@
+/* A busy leader of three voters sends new entries at once to only one follower. The other stands by, and gets them with the
+ * next heartbeat, in one message and one sync. To Raft this is a delay in the network, so it cannot affect safety. In a
+ * larger group it would delay a failover, while followers that cannot win take their turns (sole_electable, raft_vote.c).
+ */
+#include "node/raft/raft_internal.h"
+
+#define SLACK_MS 5
+#define HELD_BYTES_MAX (UINT64_C (64) * 1024)
+
+void raft_standby_sent (const struct raft *raft, struct raft_peer *peer)
+{
+    if (peer->timed_index != 0)
+        return;
+    peer->timed_index = peer->next - 1;
+    peer->timed_ms = raft->now_ms;
+}
+
+void raft_standby_acknowledged (const struct raft *raft, struct raft_peer *peer)
+{
+    if (peer->timed_index == 0 || peer->match < peer->timed_index)
+        return;
+    peer->round_trip_ms = raft->now_ms - peer->timed_ms;
+    peer->timed_index = 0;
+    if (peer->next > peer->match + 1)
+        raft_standby_sent (raft, peer);
+}
+
+static bool is_in_step (const struct raft *raft, uint32_t member)
+{
+    const struct raft_peer *peer = &raft->peers[member];
+    return (int) member != raft->self && raft_is_voter (raft, member) && peer->state == RAFT_PEER_REPLICATE &&
+           !peer->link_down && !peer->suspect && !peer->amnesia && peer->next > raft->log.snapshot_index;
+}
+
+/* How long it takes at least to acknowledge an entry. */
+static uint64_t delay_ms (const struct raft *raft, const struct raft_peer *peer)
+{
+    uint64_t waited_ms = peer->timed_index != 0 ? raft->now_ms - peer->timed_ms : 0;
+    return waited_ms > peer->round_trip_ms ? waited_ms : peer->round_trip_ms;
+}
+
+/* Marks the followers that get new entries at once, and returns the delay at which one is replaced. 0: all are needed. */
+static uint64_t choose (const struct raft *raft, bool chosen[RAFT_MEMBERS_MAX])
+{
+    bool quick[RAFT_MEMBERS_MAX] = {false};
+    uint64_t least_ms = raft->options.election_min_ms;
+    for (uint32_t i = 0; i < raft->configuration.count; i++)
+        if (is_in_step (raft, i) && delay_ms (raft, &raft->peers[i]) < least_ms)
+            least_ms = delay_ms (raft, &raft->peers[i]);
+    uint64_t limit_ms = 2 * least_ms + SLACK_MS;
+    for (uint32_t i = 0; i < raft->configuration.count; i++)
+        quick[i] = is_in_step (raft, i) && delay_ms (raft, &raft->peers[i]) < limit_ms;
+    return raft_quorum_choose (raft, quick, chosen) ? limit_ms : 0;
+}
+
+static bool has_unsent (const struct raft *raft)
+{
+    for (uint32_t i = 0; i < raft->configuration.count; i++)
+        if ((int) i != raft->self && raft->peers[i].next <= raft_log_last (&raft->log))
+            return true;
+    return false;
+}
+
+void raft_standby_choose (struct raft *raft, bool busy, bool stands_by[RAFT_MEMBERS_MAX])
+{
+    bool chosen[RAFT_MEMBERS_MAX] = {false};
+    bool may = busy && !raft->heartbeat_sent && raft->transfer_target == 0 &&
+               raft->now_ms >= raft->followers_read_until_ms && raft_role_turns (raft) == 3;
+    uint64_t limit_ms = may && has_unsent (raft) ? choose (raft, chosen) : 0, last = raft_log_last (&raft->log);
+    raft->heartbeat_sent = false;
+    raft->standby_deadline_ms = UINT64_MAX;
+    for (uint32_t i = 0; i < raft->configuration.count; i++) {
+        struct raft_peer *peer = &raft->peers[i];
+        peer->stood_by = peer->stood_by && is_in_step (raft, i);
+        if (limit_ms == 0 || !is_in_step (raft, i))
+            continue;
+        uint64_t late_ms = (peer->timed_index != 0 ? peer->timed_ms : raft->now_ms) + limit_ms;
+        if (chosen[i] && peer->match < last && late_ms < raft->standby_deadline_ms)
+            raft->standby_deadline_ms = late_ms;
+        stands_by[i] =
+            !chosen[i] && peer->next <= last && raft_log_bytes (&raft->log, peer->next - 1, last) < HELD_BYTES_MAX;
+        if (stands_by[i] && !peer->stood_by) {
+            peer->stood_by = true;
+            peer->standby_commit = raft->commit;
+        }
+    }
+}
