@@ -61,10 +61,10 @@ struct call *call_new (struct calls *calls, enum call_source source, call_answer
     return call;
 }
 
-/* The seed is of this start; the clock makes it another one each time. */
-static struct id fresh_id (const struct core *core)
+/* The seed is of this start; the clock and the call's token make it another one each time. */
+static struct id fresh_id (const struct core *core, uint64_t token)
 {
-    uint64_t random = 0;
+    uint64_t random = token ^ token >> 16;
     for (int i = 0; i < 4; i++)
         random = random * UINT64_C (0x9e3779b97f4a7c15) + core->random_state[i] + core->now_us;
     return id_make (core->wall_median_ms != 0 ? core->wall_median_ms : clock_wall_ms (), 0, random);
@@ -80,7 +80,7 @@ struct call *call_own (struct calls *calls, uint32_t method, uint64_t patience_m
     call->principal = (struct principal){.kind = PRINCIPAL_KIND_API_KEY, .roles = ROLE_ADMIN};
     call->deadline_ms = calls->core->now_ms + patience_ms;
     if (call->write)
-        call->request_id = fresh_id (calls->core);
+        call->request_id = fresh_id (calls->core, call_token (calls, call));
     return call;
 }
 

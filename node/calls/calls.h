@@ -76,6 +76,7 @@ struct call {
     uint64_t remote_call; /* the client's or the peer's call id; in a lookup, the token of its write */
     struct fanout *fanout;
     struct common *common;   /* CALL_OWN: find_common.c */
+    struct ask *asks;        /* CALL_OWN: those that wait for its answer (asks.c) */
     struct attempt *attempt; /* NULL: costs no hash */
     struct held_body *held;  /* NULL: not held */
     uint64_t held_until_ms;  /* 0: it never was */
@@ -136,7 +137,9 @@ struct calls {
     struct read_barrier *barrier;       /* searches that wait for the leaders' positions; NULL before the first one */
     bool barrier_due;                   /* it has something to do */
     struct ask *asks_first, *asks_last; /* of shards led here, from this turn */
-    uint32_t held;                      /* calls that wait for a leader ... */
+    struct ask *tells[CORE_SHARDS];     /* those for events.Tell instead, by the shard that is told */
+    bool has_tells;
+    uint32_t held; /* calls that wait for a leader ... */
     size_t held_bytes;
     bool held_again; /* ... and there may be one now */
     uint64_t checked_ms;

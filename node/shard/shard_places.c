@@ -11,6 +11,7 @@
 #include "schemas/runtime/placement_hash.h"
 
 #define EVERY_MS 200 /* so long what happens is gathered: nobody waits for it */
+#define BUSY_EVERY_MS 400
 #define PATIENCE_MS 5000
 #define AGAIN_MS 1000 /* after a shard did not answer */
 #define EVENTS_A_TURN 500
@@ -27,6 +28,12 @@ struct shard_pending {
     uint32_t shard;
     bool asked;
 };
+
+/* The same moment in all shards of a node, which joins their asks (node/calls/asks.c). */
+static uint64_t next_round_ms (const struct shard *self)
+{
+    return shard_next_check_ms (self, shard_is_busy (self) ? BUSY_EVERY_MS : EVERY_MS);
+}
 
 static size_t slot_of (const struct id *who)
 {
@@ -186,15 +193,14 @@ void shard_places_step (struct shard *self)
             ask (self, places->pending[i].shard);
     keep (self);
     if (places->walking || places->next <= last)
-        places->next_ms = self->now_ms + EVERY_MS;
+        places->next_ms = shard_next_check_ms (self, EVERY_MS);
     else if (told (places) > places->kept)
-        places->next_ms =
-            places->kept_ms + KEEP_MS > self->now_ms ? places->kept_ms + KEEP_MS : self->now_ms + EVERY_MS;
+        places->next_ms = next_round_ms (self);
 }
 
 void shard_places_look (struct shard *self)
 {
-    uint64_t soon_ms = self->now_ms + EVERY_MS;
+    uint64_t soon_ms = next_round_ms (self);
     if (self->status.role == RAFT_LEADER && self->shard != 0 && soon_ms < self->places.next_ms)
         self->places.next_ms = soon_ms;
 }
@@ -218,7 +224,7 @@ void shard_places_answered (struct shard *self, const struct shard_event *event)
         places->pending[left++] = *pending;
     }
     places->count = left;
-    uint64_t next_ms = self->now_ms + (status == STATUS_OK ? EVERY_MS : AGAIN_MS);
+    uint64_t next_ms = status == STATUS_OK ? next_round_ms (self) : self->now_ms + AGAIN_MS;
     if (next_ms < places->next_ms)
         places->next_ms = next_ms;
 }

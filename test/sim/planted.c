@@ -115,6 +115,7 @@ static const struct planted_entry entries[PLANTED_COUNT] = {
         "who was asked to be told counts as told: a kill forgets him"),
     ENTRY (PLACES_REFUSAL_HEARD, "places", SHARD_WITH ("90"),
         "a shard that refuses to hear is taken for one that has heard"),
+    ENTRY (PLACES_JOINED_AS_ONE, "places", SHARD_WITH ("90"), "a call for several shards names only the first"),
     ENTRY (PLACES_TABLES_SKIPPED, "places", SHARD_WITH ("8000000"), "of what is older than the feed nobody is told"),
     ENTRY (FEED_FREED_UNHEARD, "feed", UNIT ("test_services_events"), "what is free again is no event"),
     ENTRY (NODE_WRONG_ROW_IN_MEMORY, "node", NODES, "a leader uses a row that has changed in its memory"),

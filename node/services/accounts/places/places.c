@@ -32,17 +32,24 @@ static bool find_news (struct service_call *call, struct key *keys, uint64_t *co
     *count = 0;
     if (!is_node (call))
         return false;
-    if (request->shard > call->config->shard_count) {
-        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "NO_SUCH_SHARD", "the cluster has no such shard", "shard");
+    if (request->has_shards && request->shards_count != request->principals_count) {
+        service_refuse_field (
+            call, STATUS_INVALID_ARGUMENT, "NO_SUCH_SHARD", "give one shard for each principal", "shards");
         return false;
     }
     for (size_t i = 0; i < request->principals_count; i++) {
+        uint64_t shard = request->has_shards ? request->shards[i] : request->shard;
+        if (shard > call->config->shard_count) {
+            service_refuse_field (
+                call, STATUS_INVALID_ARGUMENT, "NO_SUCH_SHARD", "the cluster has no such shard", "shard");
+            return false;
+        }
         if (!service_is_local (call, &request->principals[i])) {
             service_refuse_field (call, STATUS_INVALID_ARGUMENT, "WRONG_PLACEMENT",
                 "this principal is another shard's: tell that one", "principals");
             return false;
         }
-        keys[*count] = place_key (&request->principals[i], (uint32_t) request->shard);
+        keys[*count] = place_key (&request->principals[i], (uint32_t) shard);
         *count += !service_exists (call, &keys[*count]);
     }
     return true;
