@@ -11,6 +11,7 @@
 #define FRAME_BYTES_MAX (12 * 1024 * 1024) /* two of the greatest items and a frame of small ones */
 #define QUEUE_MAX 1024
 #define BULK_QUEUE_MAX 8
+#define LISTENER_HEARTBEAT_MS 2000 /* only frees a dead connection: the end that dialled has replaced it by then */
 
 static zsock_t *listen_on (struct transport *transport, const char *endpoint, uint32_t queue_max,
     struct strangers *strangers, char *bound, enum status *status, char *error, size_t error_size)
@@ -20,7 +21,7 @@ static zsock_t *listen_on (struct transport *transport, const char *endpoint, ui
         .send_queue_max = 16,
         .receive_queue_max = queue_max,
         .frame_bytes_max = FRAME_BYTES_MAX,
-        .heartbeat_ms = TRANSPORT_HEARTBEAT_MS,
+        .heartbeat_ms = LISTENER_HEARTBEAT_MS,
         .zap_domain = zap_domain_name (ZAP_PEER),
         .public_key = transport->curve ? transport->public_key : NULL,
         .secret_key = transport->curve ? transport->secret_key : NULL,

@@ -10,6 +10,7 @@
 #include "node/upkeep/upkeep.h"
 
 #define CHECK_MS 50
+#define IDLE_CHECK_MS 500
 #define RETRY_MS 1000   /* after the disk had no room */
 #define CHUNK_MS 600    /* a snapshot's chunk that found the disk taken has come again by then (SNAPSHOT_RESEND_MS) */
 #define SWEEP_MS 1000   /* from one sweep to the next: a node that comes back takes in snapshots of many shards */
@@ -396,19 +397,33 @@ static bool waits_for_merging (const struct upkeep *upkeep)
     return stats.merging_lags && !memory_presses (upkeep);
 }
 
+static bool is_wanted (const struct core *core)
+{
+    for (uint32_t shard = 0; shard <= core->config.shards; shard++)
+        if (core->replicas[shard] != NULL && core->replicas[shard]->wanted > core->replicas[shard]->written)
+            return true;
+    return false;
+}
+
+/* Choosing visits every replica, which an idle node need seldom do. */
+static bool is_check_due (const struct upkeep *upkeep)
+{
+    const struct core *core = upkeep->core;
+    uint64_t since_ms = core->now_ms - upkeep->flush_checked_ms;
+    return since_ms >= IDLE_CHECK_MS ||
+           (since_ms >= CHECK_MS && (core->now_ms < core->synced_ms + IDLE_CHECK_MS || is_wanted (core)));
+}
+
 /* Whether something waits for the present round, or the next one will soon be due. */
 static bool is_urgent (const struct upkeep *upkeep)
 {
     const struct core *core = upkeep->core;
     struct store_stats stats;
-    for (uint32_t shard = 0; shard <= core->config.shards; shard++) {
-        if (core->replicas[shard] != NULL && core->replicas[shard]->wanted > core->replicas[shard]->written)
-            return true;
-    }
+
     store_stats (core->store, &stats);
     return stats.turn_bytes - upkeep->flush_seen_bytes > core->config.limits.flush_bytes / ROUNDS * 3 / 4 ||
-           core->draining || upkeep->log_damaged || upkeep->mending != MEND_NONE || receiving (core) ||
-           waits_for_chunk (upkeep) || memory_presses (upkeep);
+           is_wanted (core) || core->draining || upkeep->log_damaged || upkeep->mending != MEND_NONE ||
+           receiving (core) || waits_for_chunk (upkeep) || memory_presses (upkeep);
 }
 
 /* At full speed, a round occupies a core for a third of a second, and bookings slow down meanwhile. */
@@ -442,8 +457,7 @@ void flush_step (struct upkeep *upkeep)
         hand_over (upkeep); /* the same batches once more */
         return;
     }
-    if (upkeep->mending != MEND_NONE || upkeep->flushing_count > 0 ||
-        core->now_ms < upkeep->flush_checked_ms + CHECK_MS)
+    if (upkeep->mending != MEND_NONE || upkeep->flushing_count > 0 || !is_check_due (upkeep))
         return;
     /* On a slow disk one round after the other would keep snapshots out until their sender gives up. */
     if (waits_for_chunk (upkeep) || waits_for_merging (upkeep))
