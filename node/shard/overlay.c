@@ -49,7 +49,9 @@ static bool is_at (const struct overlay *self, size_t at, struct bytes key)
 
 static void insert (struct overlay *self, struct overlay_row *row)
 {
-    size_t at = lower_bound (self, row_key (row));
+    /* The rows of an entry, and those of another overlay, come in order. */
+    bool is_last = self->count == 0 || bytes_compare (row_key (self->rows[self->count - 1]), row_key (row)) < 0;
+    size_t at = is_last ? self->count : lower_bound (self, row_key (row));
     if (is_at (self, at, row_key (row))) {
         free (self->rows[at]);
     } else {

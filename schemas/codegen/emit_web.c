@@ -39,6 +39,14 @@ static const char *literal (const char *doc)
     return out.data;
 }
 
+static size_t member_number (const struct rule *rule, const char *name)
+{
+    for (size_t i = 0; i < rule->members_count; i++)
+        if (strcmp (rule->members[i].name, name) == 0)
+            return i + 1;
+    return 0;
+}
+
 /* The maps of a web route, each after those that it uses. */
 static void add_type (
     const struct model *model, const struct rule *rule, const struct rule **done, size_t *count, struct text *out)
@@ -63,8 +71,8 @@ static void add_type (
                 gen_fail (rule->source->path, member->line, "%s and %s are written alike", member->name,
                     rule->members[j].name);
         }
-        text_add (out, "    {.name = \"%s\", .doc = %s, .form = %s", web_name (model, rule, member),
-            literal (member->doc), web_form (model, rule, member));
+        text_add (out, "    {.name = \"%s\", .name_len = %zu, .doc = %s, .form = %s", web_name (model, rule, member),
+            strlen (web_name (model, rule, member)), literal (member->doc), web_form (model, rule, member));
         if (set != NULL)
             text_add (out, ", .set = &%s_enum", set->name_c);
         if (member->shape.kind == SHAPE_MAP)
@@ -73,8 +81,10 @@ static void add_type (
     }
     if (rule->members_count > 0)
         text_add (out, "};");
-    text_add (out, "\nstatic const struct web_type %s_web = {&%s_type, %s%s, %s};\n", rule->name_c, rule->name_c,
-        rule->members_count > 0 ? rule->name_c : "NULL", rule->members_count > 0 ? "_fields" : "", literal (rule->doc));
+    text_add (out, "\nstatic const struct web_type %s_web = {&%s_type, %s%s, %s, %zu, %zu, %zu};\n", rule->name_c,
+        rule->name_c, rule->members_count > 0 ? rule->name_c : "NULL", rule->members_count > 0 ? "_fields" : "",
+        literal (rule->doc), member_number (rule, "bucket_kind"), member_number (rule, "offer"),
+        member_number (rule, "entity"));
 }
 
 static void add_route (const struct rule *rule, struct text *out)

@@ -178,9 +178,11 @@ static const uint8_t *skip_unknown (struct decoder *decoder, const uint8_t *at, 
     return problem == NULL ? at : refuse (decoder, problem);
 }
 
-/* The index of the field with this key, or field_count. Keys mostly count from 1. */
-CODEC_INLINE size_t find_field (const struct codec_type *type, uint64_t key)
+/* The index of the field with this key, or field_count. Keys mostly count from 1, or follow the one before `next`. */
+CODEC_INLINE size_t find_field (const struct codec_type *type, uint64_t key, size_t next)
 {
+    if (next < type->field_count && type->fields[next].key == key)
+        return next;
     if (key - 1 < type->field_count && type->fields[key - 1].key == key)
         return (size_t) key - 1;
     const struct codec_field *field = codec_field_by_key (type, key);
@@ -230,7 +232,7 @@ static const uint8_t *decode_map (
         at = expect (decoder, at, CODEC_ITEM_UINT, "has a key that is not an unsigned integer", &key);
         if (at == NULL)
             return NULL;
-        size_t index = find_field (type, key);
+        size_t index = find_field (type, key, seen.end);
         if (index == type->field_count)
             at = skip_unknown (decoder, at, &unknown, key);
         else

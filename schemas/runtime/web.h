@@ -27,7 +27,8 @@ struct web_type;
 
 struct web_field {
     const char *name; /* in JSON */
-    const char *doc;  /* for people; "" when there is none */
+    size_t name_len;
+    const char *doc; /* for people; "" when there is none */
     enum web_form form;
     const struct codec_enum *set; /* WEB_SET */
     const struct web_type *type;  /* of a map */
@@ -37,6 +38,8 @@ struct web_type {
     const struct codec_type *codec;
     const struct web_field *fields; /* codec->field_count, in the same order */
     const char *doc;
+    /* The fields with these names, which say how its buckets are counted: each one's index plus one, or 0. */
+    uint8_t bucket_kind, offer, entity;
 };
 
 /* One door to a method. What it does not use is NULL. */

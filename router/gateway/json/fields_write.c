@@ -17,22 +17,9 @@ static uint64_t number_at (const void *value, const struct codec_field *field)
     return number;
 }
 
-/* A type with those of its fields that say how its buckets are counted (NULL: it has no such field). They are looked
- * up once for all elements of an array. */
-struct layout {
-    const struct web_type *type;
-    const struct codec_field *bucket_kind, *offer, *entity;
-};
-
-static void write_map (struct fields_context *context, const struct layout *layout, const void *value,
-    const struct codec_field_set *fields, struct writer *out);
-
-static struct layout layout_of (const struct web_type *type)
+static const struct codec_field *numbered (const struct codec_type *type, unsigned number)
 {
-    return (struct layout){.type = type,
-        .bucket_kind = fields_find (type->codec, "bucket_kind", NULL),
-        .offer = fields_find (type->codec, "offer", NULL),
-        .entity = fields_find (type->codec, "entity", NULL)};
+    return number != 0 ? &type->fields[number - 1] : NULL;
 }
 
 static bool take_id (const struct codec_field *field, const void *value, struct id *out)
@@ -44,10 +31,10 @@ static bool take_id (const struct codec_field *field, const void *value, struct 
 }
 
 /* How the buckets of this map are counted, and on whose clocks. */
-static struct kind kind_here (struct fields_context *context, const struct layout *layout, const void *value)
+static struct kind kind_here (struct fields_context *context, const struct web_type *web, const void *value)
 {
-    const struct codec_type *type = layout->type->codec;
-    const struct codec_field *own = layout->bucket_kind;
+    const struct codec_type *type = web->codec;
+    const struct codec_field *own = numbered (type, web->bucket_kind);
     const struct kind *found = NULL;
     struct kind kind = {0};
     struct id offer;
@@ -58,7 +45,8 @@ static struct kind kind_here (struct fields_context *context, const struct layou
         const struct codec_field *start = fields_find (type, "start_minute", NULL);
         kind.start_minute = start != NULL && fields_has (start, value) ? (uint8_t) number_at (value, start) : 0;
         (void) take_id (fields_find (type, "provider", NULL), value, &kind.provider);
-    } else if (take_id (layout->offer, value, &offer) || take_id (layout->entity, value, &offer)) {
+    } else if (take_id (numbered (type, web->offer), value, &offer) ||
+               take_id (numbered (type, web->entity), value, &offer)) {
         found = fields_kind (context, &offer);
     } else if (context->around != NULL) {
         return *context->around;
@@ -232,14 +220,8 @@ static void write_array (struct fields_context *context, const struct codec_fiel
         return;
     }
     writer_begin_array (out);
-    if (web->form == WEB_PLAIN && field->kind == CODEC_MAP && count > 0) {
-        struct layout layout = layout_of (web->type);
-        for (size_t i = 0; i < count; i++)
-            write_map (context, &layout, fields_at (elements, i * field->element_size), NULL, out);
-    } else {
-        for (size_t i = 0; i < count; i++)
-            write_element (context, field, web, kind, fields_at (elements, i * field->element_size), out);
-    }
+    for (size_t i = 0; i < count; i++)
+        write_element (context, field, web, kind, fields_at (elements, i * field->element_size), out);
     writer_end_array (out);
 }
 
@@ -253,17 +235,16 @@ static bool is_replaced (const struct web_type *type, uint32_t index, const void
     return false;
 }
 
-static void write_map (struct fields_context *context, const struct layout *layout, const void *value,
+void fields_write_to (struct fields_context *context, const struct web_type *type, const void *value,
     const struct codec_field_set *fields, struct writer *out)
 {
-    const struct web_type *type = layout->type;
     struct kind kind = {0}; /* looked up when the first bucket comes */
     bool known = false;
     uint64_t first = 0;
     const struct kind *around = context->around;
     struct kind own;
-    if (layout->bucket_kind != NULL) { /* prices of an offer have its days */
-        own = kind_here (context, layout, value);
+    if (type->bucket_kind != 0) { /* prices of an offer have its days */
+        own = kind_here (context, type, value);
         context->around = &own;
     }
     writer_begin_object (out);
@@ -279,12 +260,12 @@ static void write_map (struct fields_context *context, const struct layout *layo
         if (web->form == WEB_TIME && !field->array && number_at (value, field) == UINT64_MAX)
             continue; /* never */
         if (web->form >= WEB_BUCKET && !known) {
-            kind = kind_here (context, layout, value);
+            kind = kind_here (context, type, value);
             known = true;
         }
         if (web->form == WEB_FROM)
             first = number_at (value, field);
-        writer_name_word (out, web->name);
+        writer_name_word (out, bytes_of (web->name, web->name_len));
         if (web->form == WEB_TO_BY_COUNT) {
             uint64_t end = first + (has ? number_at (value, field) : 1);
             write_element (context, field, web, &kind, &end, out);
@@ -298,13 +279,6 @@ static void write_map (struct fields_context *context, const struct layout *layo
     }
     writer_end_object (out);
     context->around = around;
-}
-
-void fields_write_to (struct fields_context *context, const struct web_type *type, const void *value,
-    const struct codec_field_set *fields, struct writer *out)
-{
-    struct layout layout = layout_of (type);
-    write_map (context, &layout, value, fields, out);
 }
 
 json_t *fields_write_some (struct fields_context *context, const struct web_type *type, const void *value,

@@ -100,16 +100,24 @@ static void text_end (struct writer *writer, char bracket)
     writer->at = at;
 }
 
-static inline void text_word (struct writer *writer, const char *word, char follows)
+static inline void text_word (struct writer *writer, struct bytes word, char follows)
 {
-    size_t len = strlen (word);
+    size_t len = word.len;
     if (!text_reserve (writer, len + 3))
         return;
     char *at = writer->at;
     writer->at = at + len + 3;
     at[0] = at[len + 1] = '"';
     at[len + 2] = follows;
-    memcpy (at + 1, word, len); /* NOLINT(bugprone-not-null-terminated-result) */
+    if (len < 4 || len > 16) {
+        memcpy (at + 1, word.data, len);
+    } else if (len < 8) { /* two moves that overlap are much quicker than a call */
+        memcpy (at + 1, word.data, 4);
+        memcpy (at + 1 + len - 4, word.data + len - 4, 4);
+    } else {
+        memcpy (at + 1, word.data, 8);
+        memcpy (at + 1 + len - 8, word.data + len - 8, 8);
+    }
 }
 
 /* RFC 8259, section 7. */
@@ -199,10 +207,10 @@ void writer_end_array (struct writer *writer)
         text_end (writer, ']');
 }
 
-void writer_name_word (struct writer *writer, const char *word)
+void writer_name_word (struct writer *writer, struct bytes word)
 {
     if (writer->form == WRITER_TREE)
-        writer->name = bytes_text (word);
+        writer->name = word;
     else
         text_word (writer, word, ':');
 }
@@ -220,7 +228,7 @@ void writer_word (struct writer *writer, const char *word)
     if (writer->form == WRITER_TREE)
         tree_add (writer, json_string_nocheck (word));
     else
-        text_word (writer, word, ',');
+        text_word (writer, bytes_text (word), ',');
 }
 
 void writer_string (struct writer *writer, struct bytes text)

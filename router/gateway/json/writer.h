@@ -43,7 +43,7 @@ void writer_begin_array (struct writer *writer);
 void writer_end_array (struct writer *writer);
 
 /* A word has no character that JSON escapes: it is a name from the schema, an id, a date or the like. */
-void writer_name_word (struct writer *writer, const char *word);
+void writer_name_word (struct writer *writer, struct bytes word);
 void writer_name (struct writer *writer, struct bytes name);
 
 void writer_word (struct writer *writer, const char *word);
