@@ -234,8 +234,7 @@ static bool awaits_mark (struct service_call *call, const struct id *id)
     deletion.stage = DELETION_STAGE_CHECKING; /* so the visits change nothing */
     if (!payment_load (call, id, &payment))
         return is_providers_alone (call, &deletion.provider, id) && visit_booking (call, &deletion, id) == NULL;
-    return id_equal (&payment.provider, &deletion.provider) && visit_payment (call, &deletion, id, false) == NULL &&
-           visit_booking (call, &deletion, &payment.about) == NULL;
+    return id_equal (&payment.provider, &deletion.provider) && visit_payment (call, &deletion, id, false) == NULL;
 }
 
 bool business_admit (struct service_call *call)
