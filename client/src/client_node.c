@@ -42,7 +42,6 @@ static bool set_options (struct maitre *client, struct client_node *node)
 {
     void *socket = node->socket;
     int64_t reply_max = CLIENT_REPLY_MAX;
-
     int queue_max = (int) (client->outstanding_max + CLIENT_OWN_CALLS) * 2;
     bool fine = set_int (socket, ZMQ_LINGER, 0) && set_int (socket, ZMQ_RECONNECT_IVL, RENEW_MS) &&
                 set_int (socket, ZMQ_RECONNECT_IVL_MAX, 200) && set_int (socket, ZMQ_CONNECT_TIMEOUT, 1000) &&

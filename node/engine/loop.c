@@ -242,7 +242,6 @@ static bool stopping (struct engine *engine)
 
 static void poll_and_turn (struct engine *engine, long patience)
 {
-
     if (!poller_wait (&engine->core.poller, patience))
         node_halt ("sockets cannot be polled: %s", strerror (errno));
     turn (engine);
@@ -265,7 +264,6 @@ static void say_goodbye (struct engine *engine)
 enum node_exit engine_run (struct engine *engine)
 {
     struct core *core = &engine->core;
-
     fill_wait (engine);
     core->now_us = clock_us ();
     core->now_ms = core->now_us / 1000;

@@ -246,6 +246,7 @@ void raft_role_follow (struct raft *raft, uint64_t term, uint64_t leader, struct
 void raft_role_lead (struct raft *raft, struct raft_effects *effects);
 uint64_t raft_random (struct raft *raft, uint64_t bound);
 #define RAFT_QUICK_STEPS 4 /* time for votes to be synced and to arrive */
+#define RAFT_APPLY_LAG 256 /* entries: a few milliseconds, but a node may be this far behind in dozens of shards */
 /* The election timer: after a lost link to the leader short and staggered by rank, otherwise random. */
 void raft_role_arm (struct raft *raft);
 /* How many take turns at standing for election: the voters. Post: > 0. */

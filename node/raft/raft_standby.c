@@ -5,6 +5,7 @@
 #include "node/raft/raft_internal.h"
 
 #define SLACK_MS 5
+#define HELD_ENTRIES_MAX 32 /* far below the lag at which a replica counts as behind */
 #define HELD_BYTES_MAX (UINT64_C (64) * 1024)
 
 void raft_standby_sent (const struct raft *raft, struct raft_peer *peer)
@@ -25,11 +26,13 @@ void raft_standby_acknowledged (const struct raft *raft, struct raft_peer *peer)
         raft_standby_sent (raft, peer);
 }
 
+/* Only the chosen follower can win the next election, so it must be ready to lead. */
 static bool is_in_step (const struct raft *raft, uint32_t member)
 {
     const struct raft_peer *peer = &raft->peers[member];
     return (int) member != raft->self && raft_is_voter (raft, member) && peer->state == RAFT_PEER_REPLICATE &&
-           !peer->link_down && !peer->suspect && !peer->amnesia && peer->next > raft->log.snapshot_index;
+           !peer->link_down && !peer->suspect && !peer->amnesia && peer->next > raft->log.snapshot_index &&
+           peer->fitness == RAFT_FIT && raft->commit <= peer->applied + RAFT_APPLY_LAG;
 }
 
 /* How long it takes at least to acknowledge an entry. */
@@ -64,21 +67,22 @@ static bool has_unsent (const struct raft *raft)
 void raft_standby_choose (struct raft *raft, bool busy, bool stands_by[RAFT_MEMBERS_MAX])
 {
     bool chosen[RAFT_MEMBERS_MAX] = {false};
-    bool may = busy && !raft->heartbeat_sent && raft->transfer_target == 0 &&
-               raft->now_ms >= raft->followers_read_until_ms && raft_role_turns (raft) == 3;
+    bool followers_read = raft->now_ms < raft->followers_read_until_ms;
+    bool may =
+        busy && !raft->heartbeat_sent && raft->transfer_target == 0 && !followers_read && raft_role_turns (raft) == 3;
     uint64_t limit_ms = may && has_unsent (raft) ? choose (raft, chosen) : 0, last = raft_log_last (&raft->log);
     raft->heartbeat_sent = false;
     raft->standby_deadline_ms = UINT64_MAX;
     for (uint32_t i = 0; i < raft->configuration.count; i++) {
         struct raft_peer *peer = &raft->peers[i];
-        peer->stood_by = peer->stood_by && is_in_step (raft, i);
+        peer->stood_by = peer->stood_by && !followers_read && is_in_step (raft, i);
         if (limit_ms == 0 || !is_in_step (raft, i))
             continue;
         uint64_t late_ms = (peer->timed_index != 0 ? peer->timed_ms : raft->now_ms) + limit_ms;
         if (chosen[i] && peer->match < last && late_ms < raft->standby_deadline_ms)
             raft->standby_deadline_ms = late_ms;
-        stands_by[i] =
-            !chosen[i] && peer->next <= last && raft_log_bytes (&raft->log, peer->next - 1, last) < HELD_BYTES_MAX;
+        stands_by[i] = !chosen[i] && peer->next <= last && last - peer->next < HELD_ENTRIES_MAX &&
+                       raft_log_bytes (&raft->log, peer->next - 1, last) < HELD_BYTES_MAX;
         if (stands_by[i] && !peer->stood_by) {
             peer->stood_by = true;
             peer->standby_commit = raft->commit;

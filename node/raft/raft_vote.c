@@ -2,8 +2,7 @@
 #include "node/raft/raft_internal.h"
 
 #define SPLIT_TRIES_MAX 4
-#define SOON_TRIES 2  /* repeated before the next rank has its turn */
-#define APPLY_LAG 256 /* entries: a few milliseconds, but a node may be this far behind in dozens of shards */
+#define SOON_TRIES 2 /* repeated before the next rank has its turn */
 
 /* Own log as a candidate shows it. */
 static void describe_log (const struct raft *raft, struct raft_message *message)
@@ -81,7 +80,7 @@ void raft_vote_link_down (struct raft *raft)
     uint64_t rank = rank_without_leader (raft);
     /* A leader answers nobody until it has applied what is committed: who came back just now may need longer for that than the others
      * for their turns. */
-    if (raft->commit > raft->applied + APPLY_LAG || raft->fitness != RAFT_FIT)
+    if (raft->commit > raft->applied + RAFT_APPLY_LAG || raft->fitness != RAFT_FIT)
         rank += raft_role_turns (raft);
     uint64_t tries_ms = rank * raft->options.quick_step_ms / 3; /* of those before it, which try more than once */
     uint64_t deadline = raft->now_ms + raft_quick_wait_ms (raft, rank) + tries_ms;

@@ -11,7 +11,8 @@
 #define FRAME_BYTES_MAX (12 * 1024 * 1024) /* two of the greatest items and a frame of small ones */
 #define QUEUE_MAX 1024
 #define BULK_QUEUE_MAX 8
-#define LISTENER_HEARTBEAT_MS 2000 /* only frees a dead connection: the end that dialled has replaced it by then */
+/* Within the dialler's timeout of three intervals: on a slow link, its own pings wait behind its data. */
+#define LISTENER_HEARTBEAT_MS (2 * TRANSPORT_HEARTBEAT_MS)
 
 static zsock_t *listen_on (struct transport *transport, const char *endpoint, uint32_t queue_max,
     struct strangers *strangers, char *bound, enum status *status, char *error, size_t error_size)

@@ -419,7 +419,6 @@ static bool is_urgent (const struct upkeep *upkeep)
 {
     const struct core *core = upkeep->core;
     struct store_stats stats;
-
     store_stats (core->store, &stats);
     return stats.turn_bytes - upkeep->flush_seen_bytes > core->config.limits.flush_bytes / ROUNDS * 3 / 4 ||
            is_wanted (core) || core->draining || upkeep->log_damaged || upkeep->mending != MEND_NONE ||

@@ -348,6 +348,7 @@ static void run (struct gateway *gateway, int signals)
         presence_tick (&presence, gateway_now_us ());
         metrics_publish (gateway, gateway_now_us ());
     }
+    maitre_batch_end (gateway->client);
     presence_stop (&presence);
 }
 

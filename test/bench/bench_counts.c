@@ -181,7 +181,7 @@ static const struct workload {
     {"booking", book, {36484900, 9205, 785544, 588300, 4000, 1297400, 76000}},
     {"read", read_booking, {9634487, 0, 0, 0, 2000, 41444, 254000}},
     {"search", search, {118159157, 0, 0, 0, 2000, 42000, 2183000}},
-    {"booking_under_load", book_under_load, {35042817, 8000, 695000, 593338, 2126, 1269006, 76000}},
+    {"booking_under_load", book_under_load, {35628300, 8000, 695000, 593338, 2160, 1269800, 76000}},
 };
 
 static bool count_row (void *argument, struct bytes key, struct bytes value)

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
-# A node learns the leaders of the shards that it has no replica of, however many there are.
+# A node learns the leaders of the shards that it has no replica of, however many there are, and joins the reports
+# that its shards make to each other.
 load helpers
 
 teardown() {
@@ -17,6 +18,19 @@ knows_all_leaders() { [ "$(maitre cluster status --node 4 --json | jq .leaderles
   cluster stop 4
   MAITRED_FAILPOINTS=receive.gossip=drop cluster start 4
   until_true 20 knows_all_leaders
+}
+
+@test "new customers cost a node at most five more writes a second for each shard" {
+  cluster_files 1 16
+  cluster up
+  cluster_use
+  local began=$SECONDS bookings writes
+  bookings=$(maitre bench guest --clients 64 --seconds 4 --warmup 0 --json | json ops)
+  sleep 1.2 # for the next page of metrics
+  writes=$(metric 1 writes_total)
+  echo "$writes writes for $bookings bookings in $((SECONDS - began)) s"
+  # The hotels take 3,000 writes, the calls in flight at the end are not counted, and a report has 128 customers at most.
+  [ $((writes - bookings)) -le $((3100 + bookings / 64 + 5 * 16 * (SECONDS - began + 1))) ]
 }
 
 # bats test_tags=long

@@ -47,7 +47,6 @@ static void test_raft_standby__the_other_gets_one_message_with_the_heartbeat (vo
     for (uint64_t index = 2; index <= 4; index++) {
         assert_int_equal (propose (&rig, "booking"), TO (2));
         assert_int_equal (rig_ack (&rig, 2, index), STATUS_OK);
-
         assert_int_equal (end_turn (&rig, true), 0);
         assert_int_equal (rig_status (&rig).commit, index);
     }
@@ -118,9 +117,24 @@ static void test_raft_standby__after_silence_the_longer_log_does_not_wait_for_it
     rig_close (&rig);
 }
 
+static void test_raft_standby__a_follower_that_could_lead_is_never_far_behind (void **state)
+{
+    (void) state;
+    struct rig rig;
+    lead (&rig, 3);
+    for (int held = 0; held <= 32; held++)
+        assert_int_equal (propose (&rig, "booking"), held < 32 ? TO (2) : TO (2) | TO (3));
+    struct raft_message reply = rig_message (&rig, RAFT_HEARTBEAT_REPLY, 2, 1);
+    reply.flags = RAFT_UNCHECKED;
+    assert_int_equal (rig_receive (&rig, reply), STATUS_OK);
+    assert_int_equal (propose (&rig, "booking"), TO (2) | TO (3));
+    rig_close (&rig);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test (test_raft_standby__a_follower_that_could_lead_is_never_far_behind),
         cmocka_unit_test (test_raft_standby__after_silence_the_longer_log_does_not_wait_for_its_turn),
         cmocka_unit_test (test_raft_standby__the_other_gets_one_message_with_the_heartbeat),
         cmocka_unit_test (test_raft_standby__a_silent_follower_is_replaced_long_before_the_heartbeat),

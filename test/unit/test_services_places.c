@@ -66,6 +66,29 @@ static void test_services_places__what_was_told_is_known_and_telling_again_is_no
     world_close (w);
 }
 
+static void test_services_places__one_call_names_a_shard_for_each_person (void **state)
+{
+    struct world *w = new_world ();
+    struct principal node = world_admin ();
+    struct id both[] = {local (7), local (8)};
+    struct events_tell_request request = {.to = both[0],
+        .shard = 2,
+        .principals = both,
+        .principals_count = 2,
+        .has_shards = true,
+        .shards = (uint64_t[]){2, ELSEWHERE},
+        .shards_count = 1};
+    (void) state;
+    assert_refused (world_call (w, METHOD_NUMBER_EVENTS_TELL, &node, &request), STATUS_INVALID_ARGUMENT, "BAD_REQUEST");
+    request.shards_count = 2;
+    assert_int_equal (world_call (w, METHOD_NUMBER_EVENTS_TELL, &node, &request), STATUS_OK);
+    for (uint64_t shard = 2; shard <= ELSEWHERE; shard++) {
+        assert_int_equal (tell (w, &node, &both[1], 1, shard), STATUS_OK);
+        assert_int_equal (news (w), shard != ELSEWHERE);
+    }
+    world_close (w);
+}
+
 /* A repeat costs no entry of the log. */
 static void test_services_places__what_is_known_is_answered_without_the_log (void **state)
 {
@@ -219,6 +242,7 @@ static void test_services_places__a_restored_cluster_tells_everybody_again (void
 int main (void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test (test_services_places__one_call_names_a_shard_for_each_person),
         cmocka_unit_test (test_services_places__what_was_told_is_known_and_telling_again_is_nothing),
         cmocka_unit_test (test_services_places__what_is_known_is_answered_without_the_log),
         cmocka_unit_test (test_services_places__only_nodes_tell_and_only_who_is_concerned_hears),

@@ -34,14 +34,14 @@ static bool find_news (struct service_call *call, struct key *keys, uint64_t *co
         return false;
     if (request->has_shards && request->shards_count != request->principals_count) {
         service_refuse_field (
-            call, STATUS_INVALID_ARGUMENT, "NO_SUCH_SHARD", "give one shard for each principal", "shards");
+            call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST", "give one shard for each principal", "shards");
         return false;
     }
     for (size_t i = 0; i < request->principals_count; i++) {
         uint64_t shard = request->has_shards ? request->shards[i] : request->shard;
         if (shard > call->config->shard_count) {
-            service_refuse_field (
-                call, STATUS_INVALID_ARGUMENT, "NO_SUCH_SHARD", "the cluster has no such shard", "shard");
+            service_refuse_field (call, STATUS_INVALID_ARGUMENT, "NO_SUCH_SHARD", "the cluster has no such shard",
+                request->has_shards ? "shards" : "shard");
             return false;
         }
         if (!service_is_local (call, &request->principals[i])) {
