@@ -15,7 +15,7 @@ extern "C" {
 
 /* Calls that are started from now on may be held back until the batch ends. They remain independent calls, and their
  * deadlines run from their start. The batch ends with maitre_batch_end, maitre_process or any blocking function.
- * Under load, the last two may hold it for another millisecond. Inside a callback, both functions do nothing. */
+ * Under load, the last two may hold it for up to 2 ms more. Inside a callback, both functions do nothing. */
 MAITRE_API void maitre_batch_begin (struct maitre *client);
 
 /* Sends what was held back. It does nothing if no batch has begun. */

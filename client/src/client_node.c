@@ -13,7 +13,7 @@
 #include "client/src/client.h"
 #include "schemas/runtime/packed.h"
 
-#define LINGER_US 1000
+#define LINGER_US 2000
 #define BUSY_CALLS_MIN 16
 #define BUSY_RECENT_US 20000
 #define RENEW_MS 10        /* as ZeroMQ's own pause: a node that closes every connection is not asked all the time */

@@ -85,7 +85,7 @@ struct raft_peer {
     bool check_waiting;             /* entries were outstanding then */
     bool heard;                     /* answered within the window */
     uint64_t timed_index, timed_ms; /* an entry that it has not acknowledged, and when that was sent; 0: none */
-    uint64_t round_trip_ms;         /* of the last such entry */
+    uint64_t round_trips_ms;        /* of such entries, as a decaying sum */
     uint64_t standby_commit;        /* the commit index when it began to stand by */
     bool stood_by;                  /* since its last append */
     uint64_t replied_ms, pulse_ms;

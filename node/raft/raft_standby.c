@@ -4,7 +4,9 @@
  */
 #include "node/raft/raft_internal.h"
 
-#define SLACK_MS 5
+#define SLOWER_MS 5 /* beyond twice the other follower's mean round trip, for the mean */
+#define LATE_MS 20  /* likewise, for a single entry */
+#define SAMPLES 8
 #define HELD_ENTRIES_MAX 32 /* far below the lag at which a replica counts as behind */
 #define HELD_BYTES_MAX (UINT64_C (64) * 1024)
 
@@ -20,7 +22,7 @@ void raft_standby_acknowledged (const struct raft *raft, struct raft_peer *peer)
 {
     if (peer->timed_index == 0 || peer->match < peer->timed_index)
         return;
-    peer->round_trip_ms = raft->now_ms - peer->timed_ms;
+    peer->round_trips_ms = peer->round_trips_ms * (SAMPLES - 1) / SAMPLES + (raft->now_ms - peer->timed_ms);
     peer->timed_index = 0;
     if (peer->next > peer->match + 1)
         raft_standby_sent (raft, peer);
@@ -35,11 +37,9 @@ static bool is_in_step (const struct raft *raft, uint32_t member)
            peer->fitness == RAFT_FIT && raft->commit <= peer->applied + RAFT_APPLY_LAG;
 }
 
-/* How long it takes at least to acknowledge an entry. */
-static uint64_t delay_ms (const struct raft *raft, const struct raft_peer *peer)
+static uint64_t waiting_since_ms (const struct raft *raft, const struct raft_peer *peer)
 {
-    uint64_t waited_ms = peer->timed_index != 0 ? raft->now_ms - peer->timed_ms : 0;
-    return waited_ms > peer->round_trip_ms ? waited_ms : peer->round_trip_ms;
+    return peer->timed_index != 0 ? peer->timed_ms : raft->now_ms;
 }
 
 /* Marks the followers that get new entries at once, and returns the delay at which one is replaced. 0: all are needed. */
@@ -48,11 +48,12 @@ static uint64_t choose (const struct raft *raft, bool chosen[RAFT_MEMBERS_MAX])
     bool quick[RAFT_MEMBERS_MAX] = {false};
     uint64_t least_ms = raft->options.election_min_ms;
     for (uint32_t i = 0; i < raft->configuration.count; i++)
-        if (is_in_step (raft, i) && delay_ms (raft, &raft->peers[i]) < least_ms)
-            least_ms = delay_ms (raft, &raft->peers[i]);
-    uint64_t limit_ms = 2 * least_ms + SLACK_MS;
+        if (is_in_step (raft, i) && raft->peers[i].round_trips_ms / SAMPLES < least_ms)
+            least_ms = raft->peers[i].round_trips_ms / SAMPLES;
+    uint64_t limit_ms = 2 * least_ms + LATE_MS;
     for (uint32_t i = 0; i < raft->configuration.count; i++)
-        quick[i] = is_in_step (raft, i) && delay_ms (raft, &raft->peers[i]) < limit_ms;
+        quick[i] = is_in_step (raft, i) && raft->peers[i].round_trips_ms / SAMPLES < 2 * least_ms + SLOWER_MS &&
+                   raft->now_ms < waiting_since_ms (raft, &raft->peers[i]) + limit_ms;
     return raft_quorum_choose (raft, quick, chosen) ? limit_ms : 0;
 }
 
@@ -78,7 +79,7 @@ void raft_standby_choose (struct raft *raft, bool busy, bool stands_by[RAFT_MEMB
         peer->stood_by = peer->stood_by && !followers_read && is_in_step (raft, i);
         if (limit_ms == 0 || !is_in_step (raft, i))
             continue;
-        uint64_t late_ms = (peer->timed_index != 0 ? peer->timed_ms : raft->now_ms) + limit_ms;
+        uint64_t late_ms = waiting_since_ms (raft, peer) + limit_ms;
         if (chosen[i] && peer->match < last && late_ms < raft->standby_deadline_ms)
             raft->standby_deadline_ms = late_ms;
         stands_by[i] = !chosen[i] && peer->next <= last && last - peer->next < HELD_ENTRIES_MAX &&

@@ -57,13 +57,13 @@ static void test_raft_standby__the_other_gets_one_message_with_the_heartbeat (vo
     rig_close (&rig);
 }
 
-static void test_raft_standby__a_silent_follower_is_replaced_long_before_the_heartbeat (void **state)
+static void test_raft_standby__a_silent_follower_is_replaced_before_the_heartbeat (void **state)
 {
     (void) state;
     struct rig rig;
     lead (&rig, 3);
     assert_int_equal (propose (&rig, "one"), TO (2));
-    assert_in_range (wait_for_deadline (&rig), 1, 10);
+    assert_in_range (wait_for_deadline (&rig), 1, 20);
     assert_int_equal (end_turn (&rig, true), TO (3));
     assert_int_equal (rig_ack (&rig, 3, 2), STATUS_OK);
     assert_int_equal (rig_status (&rig).commit, 2);
@@ -131,13 +131,29 @@ static void test_raft_standby__a_follower_that_could_lead_is_never_far_behind (v
     rig_close (&rig);
 }
 
+static void test_raft_standby__a_follower_that_is_always_slower_is_replaced (void **state)
+{
+    (void) state;
+    struct rig rig;
+    unsigned writes = 0;
+    lead (&rig, 3);
+    for (; writes < 20 && propose (&rig, "booking") == TO (2); writes++) {
+        rig.now_ms += 12;
+        assert_int_equal (rig_ack (&rig, 2, rig_status (&rig).last_index), STATUS_OK);
+    }
+    assert_in_range (writes, 2, 8);
+    assert_int_equal (propose (&rig, "booking"), TO (3));
+    rig_close (&rig);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test (test_raft_standby__a_follower_that_is_always_slower_is_replaced),
         cmocka_unit_test (test_raft_standby__a_follower_that_could_lead_is_never_far_behind),
         cmocka_unit_test (test_raft_standby__after_silence_the_longer_log_does_not_wait_for_its_turn),
         cmocka_unit_test (test_raft_standby__the_other_gets_one_message_with_the_heartbeat),
-        cmocka_unit_test (test_raft_standby__a_silent_follower_is_replaced_long_before_the_heartbeat),
+        cmocka_unit_test (test_raft_standby__a_silent_follower_is_replaced_before_the_heartbeat),
         cmocka_unit_test (test_raft_standby__a_follower_whose_link_breaks_is_replaced_at_once),
         cmocka_unit_test (test_raft_standby__nobody_stands_by_where_it_would_cost_more),
     };
