@@ -5,11 +5,14 @@
 #include "schemas/generated/avail.h"
 
 #define PATIENCE_MS 250 /* for a leader's answer; then each search asks that shard itself, until its own deadline */
+#define REPORT_PATIENCE_MS 50                 /* then the leaders are asked */
+#define REPORT_BYTES (2 + SHARD_REPORT_BYTES) /* behind the shard's number */
 #define ASKED_MAX 64
 #define CALLS_SHARE 8 /* a round takes at most one in so many of the node's calls */
 
 struct position {
     bool known;
+    bool awaits_report;
     uint8_t bytes[SHARD_POSITION_BYTES];
 };
 
@@ -18,6 +21,8 @@ struct read_barrier {
     uint64_t *tokens;
     uint32_t first, count, released, covered;
     uint32_t next_shard, asked;
+    uint32_t reports_asked;
+    bool after_reports;          /* the round asks for the shards that the reports have left open */
     struct position positions[]; /* by shard */
 };
 
@@ -54,6 +59,82 @@ bool read_barrier_join (struct calls *calls, const struct call *call)
     return true;
 }
 
+/* ---- one call for each peer: a node's own avail.Search for shard 0, from cluster version 5 on */
+
+static struct shard *sound_shard (struct core *core, uint32_t shard)
+{
+    const struct replica *replica = replica_of (core, shard);
+    return replica != NULL && !replica->dead && !replica->damaged ? replica->core : NULL;
+}
+
+bool read_barrier_report (struct calls *calls, struct call *call)
+{
+    struct core *core = calls->core;
+    if (call->method->number != METHOD_NUMBER_AVAIL_SEARCH || call->shard != 0 ||
+        !shard_is_nodes_own (&call->principal))
+        return false;
+    arena_reset (&core->arena);
+    uint8_t *reports = arena_alloc (&core->arena, (size_t) core->config.shards * REPORT_BYTES), *at = reports;
+    maitre_assert (reports != NULL);
+    for (uint32_t number = 1; number <= core->config.shards; number++) {
+        const struct shard *shard = sound_shard (core, number);
+        bytes_put_u16 (at, (uint16_t) number);
+        if (shard != NULL && shard_search_report (shard, core->now_ms, core->wall_median_ms, at + 2))
+            at += REPORT_BYTES;
+    }
+    call_answer (calls, call, &(struct route_answer){.body = bytes_of (reports, (size_t) (at - reports))});
+    return true;
+}
+
+static void take_reports (void *asker, struct call *call, const struct route_answer *answer)
+{
+    struct calls *calls = asker;
+    struct core *core = calls->core;
+    (void) call;
+    for (size_t at = 0; answer->status == STATUS_OK && at + REPORT_BYTES <= answer->body.len; at += REPORT_BYTES) {
+        uint32_t number = bytes_get_u16 (answer->body.data + at);
+        const struct shard *shard = sound_shard (core, number);
+        struct position *position = shard != NULL ? &calls->barrier->positions[number] : NULL;
+        if (position != NULL && position->awaits_report && !position->known)
+            position->known = shard_search_is_current (
+                shard, answer->body.data + at + 2, core->now_ms, core->wall_median_ms, position->bytes);
+    }
+    calls->barrier->reports_asked--;
+    calls->barrier_due = true;
+}
+
+static void ask_report (struct calls *calls, uint32_t node)
+{
+    struct call *call = call_own (calls, METHOD_NUMBER_AVAIL_SEARCH, REPORT_PATIENCE_MS, take_reports, calls);
+    if (call != NULL && forward_send (calls, call, BYTES_LITERAL ("\xa0"), node, 1))
+        calls->barrier->reports_asked++;
+    else if (call != NULL)
+        call_free (calls, call);
+}
+
+/* The peers that lead this node's replicas mostly follow its leaders, too. */
+static void begin_round (struct calls *calls)
+{
+    struct core *core = calls->core;
+    struct read_barrier *self = calls->barrier;
+    bool leads[CLUSTER_NODES_MAX + 1] = {false};
+    self->covered = self->count;
+    self->next_shard = 1;
+    self->after_reports = false;
+    for (uint32_t number = 1; number <= core->config.shards; number++) {
+        const struct shard *shard = sound_shard (core, number);
+        bool awaits = core->rules >= RULES_5 && shard != NULL && shard_search_seems_current (shard);
+        self->positions[number] = (struct position){.awaits_report = awaits};
+        if (awaits && core->replicas[number]->leader_node <= CLUSTER_NODES_MAX)
+            leads[core->replicas[number]->leader_node] = true;
+    }
+    for (uint32_t node = 1; node <= core->config.nodes.node_count; node++)
+        if (leads[node] && node != core->config.node)
+            ask_report (calls, node);
+}
+
+/* ---- one call for each of the other shards */
+
 static void take_position (void *asker, struct call *call, const struct route_answer *answer)
 {
     struct calls *calls = asker;
@@ -68,8 +149,9 @@ static void take_position (void *asker, struct call *call, const struct route_an
 /* A leader answers a node's own avail.Search with its position: shard_search_open. */
 static void ask_position (struct calls *calls, uint32_t shard, struct bytes body)
 {
-    calls->barrier->positions[shard].known = false;
-    if (replica_of (calls->core, shard) == NULL || replica_majority_lost (calls->core, shard))
+    const struct position *position = &calls->barrier->positions[shard];
+    if (position->known || position->awaits_report != calls->barrier->after_reports ||
+        replica_of (calls->core, shard) == NULL || replica_majority_lost (calls->core, shard))
         return;
     struct call *call = call_own (calls, METHOD_NUMBER_AVAIL_SEARCH, PATIENCE_MS, take_position, calls);
     if (call == NULL)
@@ -98,13 +180,17 @@ void read_barrier_pump (struct calls *calls)
     struct read_barrier *self = calls->barrier;
     if (!calls->barrier_due)
         return;
-    if (self->released == 0 && self->covered == 0) {
-        self->covered = self->count;
-        self->next_shard = 1;
-    }
+    if (self->released == 0 && self->covered == 0 && self->count > 0)
+        begin_round (calls);
     if (self->covered > 0)
         ask_positions (calls);
-    if (self->covered > 0 && self->asked == 0) {
+    if (self->covered > 0 && !self->after_reports && self->reports_asked == 0 &&
+        self->next_shard > calls->core->config.shards) {
+        self->after_reports = true;
+        self->next_shard = 1;
+        ask_positions (calls);
+    }
+    if (self->covered > 0 && self->asked == 0 && self->reports_asked == 0) {
         self->released = self->covered;
         self->covered = 0;
     }

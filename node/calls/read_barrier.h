@@ -2,6 +2,8 @@
  * each shard for its position: how far it has applied the log, after confirming its leadership as for any read. All
  * calls that arrived before the round began share it.
  *
+ * Most shards have no write in flight. For those it is enough to ask each peer once where its logs end (R17).
+ *
  * Module: node/calls, not pure. The reactor's thread alone.
  *
  * Invariants
@@ -27,6 +29,8 @@ struct call *read_barrier_take (struct calls *calls);
 /* For a released call: SHARD_POSITION_BYTES for shard_search_open, or NULL. */
 const uint8_t *read_barrier_position (const struct calls *calls, uint32_t shard);
 
+/* Answers the call if it is a peer's question where the logs end. */
+bool read_barrier_report (struct calls *calls, struct call *call);
 void read_barrier_close (struct calls *calls);
 
 #endif

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "node/engine/engine_internal.h"
+#include "node/calls/read_barrier.h"
 #include "node/services/actor.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/common.h"
@@ -477,7 +478,7 @@ void door_forwarded (struct engine *engine, uint32_t node, struct bytes item)
     call->principal = actor_principal (&forward.actor);
     call->request_id = forward.request_id;
     call->deadline_ms = core->now_ms + forward.remaining_ms;
-    if (!call_admit_share (calls, call) ||
+    if (!call_admit_share (calls, call) || read_barrier_report (calls, call) ||
         (method->number == METHOD_NUMBER_CLUSTER_PLACEMENT && placement_record_tell (&engine->membership, call)))
         return;
     if (method->class == METHOD_LOCAL)

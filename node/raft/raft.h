@@ -348,6 +348,15 @@ struct raft_status {
 };
 void raft_status (const struct raft *raft, struct raft_status *status);
 
+/* Where a replica's log ends. */
+struct raft_log_end {
+    uint64_t replica, term, index; /* the term is the replica's present one */
+};
+/* False if it may have lost entries. */
+bool raft_log_end (const struct raft *raft, struct raft_log_end *end);
+/* R17: whether nothing beyond `index`, a committed entry, had been committed when another replica reported that end. */
+bool raft_is_current (const struct raft *raft, uint64_t index, const struct raft_log_end *other);
+
 /* A leader's view of one peer; false when it is not the leader or does not know the replica. */
 struct raft_peer_status {
     uint64_t match;

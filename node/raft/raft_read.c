@@ -147,3 +147,24 @@ void raft_read_refuse_all (struct raft *raft, struct raft_effects *effects)
     raft->reads_assigned = 0;
     raft->reads_head = 0;
 }
+
+bool raft_log_end (const struct raft *raft, struct raft_log_end *end)
+{
+    *end = (struct raft_log_end){
+        .replica = raft->options.replica, .term = raft->term, .index = raft_log_last (&raft->log)};
+    return !raft->suspect;
+}
+
+/* Whatever members later entries name, the first commit beyond `index` needs a majority of the present voters, or of
+ * one half of joint ones. Each such majority includes one of the two replicas. */
+bool raft_is_current (const struct raft *raft, uint64_t index, const struct raft_log_end *other)
+{
+    bool both[RAFT_MEMBERS_MAX] = {false};
+    int place = raft_configuration_place (&raft->configuration, other->replica);
+    maitre_assert (index <= raft->commit);
+    if (raft->suspect || raft->self < 0 || place < 0 || other->term != raft->term ||
+        raft_log_last (&raft->log) > index || (other->index > index && !PLANTED (R17_LONGER_LOG_IGNORED)))
+        return false;
+    both[raft->self] = both[place] = true;
+    return raft_quorum_of (&raft->configuration, both);
+}

@@ -412,7 +412,6 @@ struct services_reply *shard_reply_keep (const struct services_reply *reply);
 /* shard_calls.c */
 /* Leads and is not handing over, and everything before its term is applied. */
 bool shard_ready (const struct shard *self);
-bool shard_is_nodes_own (const struct principal *principal);
 void shard_calls_start (struct shard *self, const struct shard_call *call);
 bool shard_is_read (const struct method *method);
 /* False, with nothing done, if the write needs more than the budget. */

@@ -25,6 +25,46 @@ static struct avail_source source_at (struct shard *self, uint64_t time_ms)
         .time_ms = time_ms};
 }
 
+static void write_position (const struct shard *self, uint64_t time_ms, uint8_t position[SHARD_POSITION_BYTES])
+{
+    bytes_put_u64 (position, self->applied);
+    bytes_put_u64 (position + sizeof (uint64_t), time_ms);
+}
+
+static uint64_t leader_time_ms (const struct shard *self, uint64_t now_ms, uint64_t wall_median_ms)
+{
+    return shard_ready (self) ? log_time_now (&self->log_time, now_ms, wall_median_ms) : 0;
+}
+
+bool shard_search_report (
+    const struct shard *self, uint64_t now_ms, uint64_t wall_median_ms, uint8_t report[SHARD_REPORT_BYTES])
+{
+    struct raft_log_end end;
+    if (self->fatal || !raft_log_end (self->raft, &end))
+        return false;
+    bytes_put_u64 (report, end.replica);
+    bytes_put_u64 (report + 8, end.term);
+    bytes_put_u64 (report + 16, end.index);
+    bytes_put_u64 (report + 24, leader_time_ms (self, now_ms, wall_median_ms));
+    return true;
+}
+
+bool shard_search_seems_current (const struct shard *self)
+{
+    return self->applied == self->status.last_index && raft_configuration (self->raft)->count == 3;
+}
+
+bool shard_search_is_current (const struct shard *self, const uint8_t report[SHARD_REPORT_BYTES], uint64_t now_ms,
+    uint64_t wall_median_ms, uint8_t position[SHARD_POSITION_BYTES])
+{
+    struct raft_log_end other = {bytes_get_u64 (report), bytes_get_u64 (report + 8), bytes_get_u64 (report + 16)};
+    uint64_t time_ms = bytes_get_u64 (report + 24);
+    if (time_ms == 0)
+        time_ms = leader_time_ms (self, now_ms, wall_median_ms);
+    write_position (self, time_ms, position);
+    return time_ms != 0 && !self->fatal && raft_is_current (self->raft, self->applied, &other);
+}
+
 bool shard_search_asks_position (const struct shard_call *call)
 {
     return call->method->number == METHOD_NUMBER_AVAIL_SEARCH && shard_is_nodes_own (&call->principal);
@@ -46,8 +86,7 @@ void shard_search_read (
     if (shard_search_asks_position (call)) {
         uint8_t *position = arena_alloc (self->scratch, SHARD_POSITION_BYTES);
         maitre_assert (position != NULL);
-        bytes_put_u64 (position, self->applied);
-        bytes_put_u64 (position + sizeof (uint64_t), time_ms);
+        write_position (self, time_ms, position);
         *reply = (struct services_reply){.body = bytes_of (position, SHARD_POSITION_BYTES)};
         return;
     }

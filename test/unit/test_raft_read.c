@@ -248,9 +248,31 @@ static void test_raft_read__queue_is_bounded (void **state)
     rig_close (&rig);
 }
 
+/* R17 */
+static void test_raft_read__two_logs_without_later_entries_show_that_a_follower_is_current (void **state)
+{
+    (void) state;
+    for (unsigned voters = 3; voters <= 5; voters += 2) {
+        struct rig rig;
+        rig_open (&rig, voters);
+        assert_int_equal (rig_append (&rig, 2, 1, 0, 0, 2, (uint64_t[]){1, 1}, 2), STATUS_OK);
+        assert_int_equal (raft_is_current (rig.raft, 2, &(struct raft_log_end){2, 1, 2}), voters == 3);
+        assert_false (raft_is_current (rig.raft, 2, &(struct raft_log_end){2, 1, 3})); /* the other has more */
+        assert_false (raft_is_current (rig.raft, 1, &(struct raft_log_end){3, 1, 1})); /* this one has more */
+        assert_false (raft_is_current (rig.raft, 2, &(struct raft_log_end){2, 2, 2})); /* another term */
+        assert_false (raft_is_current (rig.raft, 2, &(struct raft_log_end){1, 1, 2})); /* itself */
+        assert_false (raft_is_current (rig.raft, 2, &(struct raft_log_end){9, 1, 2})); /* no member */
+        assert_int_equal (rig_step (&rig, (struct raft_event){.type = RAFT_DOUBT, .sequence = 11}), STATUS_OK);
+        assert_false (raft_is_current (rig.raft, 2, &(struct raft_log_end){2, 1, 2}));
+        assert_false (raft_log_end (rig.raft, &(struct raft_log_end){0}));
+        rig_close (&rig);
+    }
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test (test_raft_read__two_logs_without_later_entries_show_that_a_follower_is_current),
         cmocka_unit_test (test_raft_read__waits_for_a_round_of_the_quorum),
         cmocka_unit_test (test_raft_read__asks_who_answers),
         cmocka_unit_test (test_raft_read__notes_the_commit_index_before_the_round),

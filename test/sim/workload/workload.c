@@ -3,6 +3,7 @@
 
 #include "test/sim/workload/sim_work.h"
 #include "test/sim/workload/operator.h"
+#include "test/sim/workload/searches.h"
 
 #define CLIENTS_MAX 6
 
@@ -68,6 +69,8 @@ void workload_start (void)
         all_calls_start ();
     for (uint64_t count = sim_between (1, CLIENTS_MAX); count > 0; count--)
         os_thread_new (fleet.clients, run_client, NULL);
+    if (simulation.options.seed % 3 == 0 && !sim_has (SIM_MANY_SHARDS))
+        os_thread_new (fleet.clients, searches_run, &paused);
 }
 
 void workload_pause (bool pauses)
