@@ -5,10 +5,11 @@
 #include "schemas/generated/avail.h"
 
 #define PATIENCE_MS 250 /* for a leader's answer; then each search asks that shard itself, until its own deadline */
-#define REPORT_PATIENCE_MS 50                 /* then the leaders are asked */
+#define REPORT_PATIENCE_MS 50                 /* then the leaders are asked, */
+#define REPORTS_PAUSE_MS 2000                 /* and for so long only they */
 #define REPORT_BYTES (2 + SHARD_REPORT_BYTES) /* behind the shard's number */
 #define ASKED_MAX 64
-#define CALLS_SHARE 8 /* a round takes at most one in so many of the node's calls */
+#define CALLS_SHARE 8 /* each kind of a round's calls takes at most one in so many of the node's calls */
 
 struct position {
     bool known;
@@ -22,6 +23,7 @@ struct read_barrier {
     uint32_t first, count, released, covered;
     uint32_t next_shard, asked;
     uint32_t reports_asked;
+    uint64_t reports_from_ms;
     bool after_reports;          /* the round asks for the shards that the reports have left open */
     struct position positions[]; /* by shard */
 };
@@ -91,6 +93,8 @@ static void take_reports (void *asker, struct call *call, const struct route_ans
     struct calls *calls = asker;
     struct core *core = calls->core;
     (void) call;
+    if (answer->status != STATUS_OK)
+        calls->barrier->reports_from_ms = core->now_ms + REPORTS_PAUSE_MS;
     for (size_t at = 0; answer->status == STATUS_OK && at + REPORT_BYTES <= answer->body.len; at += REPORT_BYTES) {
         uint32_t number = bytes_get_u16 (answer->body.data + at);
         const struct shard *shard = sound_shard (core, number);
@@ -123,13 +127,14 @@ static void begin_round (struct calls *calls)
     self->after_reports = false;
     for (uint32_t number = 1; number <= core->config.shards; number++) {
         const struct shard *shard = sound_shard (core, number);
-        bool awaits = core->rules >= RULES_5 && shard != NULL && shard_search_seems_current (shard);
+        bool awaits = core->rules >= RULES_5 && core->now_ms >= self->reports_from_ms && shard != NULL &&
+                      shard_search_seems_current (shard);
         self->positions[number] = (struct position){.awaits_report = awaits};
         if (awaits && core->replicas[number]->leader_node <= CLUSTER_NODES_MAX)
             leads[core->replicas[number]->leader_node] = true;
     }
     for (uint32_t node = 1; node <= core->config.nodes.node_count; node++)
-        if (leads[node] && node != core->config.node)
+        if (leads[node] && node != core->config.node && self->reports_asked < core->config.limits.calls / CALLS_SHARE)
             ask_report (calls, node);
 }
 

@@ -350,7 +350,7 @@ void raft_status (const struct raft *raft, struct raft_status *status);
 
 /* Where a replica's log ends. */
 struct raft_log_end {
-    uint64_t replica, term, index; /* the term is the replica's present one */
+    uint64_t replica, term, index, life; /* term and life are the replica's present ones */
 };
 /* False if it may have lost entries. */
 bool raft_log_end (const struct raft *raft, struct raft_log_end *end);

@@ -150,8 +150,10 @@ void raft_read_refuse_all (struct raft *raft, struct raft_effects *effects)
 
 bool raft_log_end (const struct raft *raft, struct raft_log_end *end)
 {
-    *end = (struct raft_log_end){
-        .replica = raft->options.replica, .term = raft->term, .index = raft_log_last (&raft->log)};
+    *end = (struct raft_log_end){.replica = raft->options.replica,
+        .term = raft->term,
+        .index = raft_log_last (&raft->log),
+        .life = raft->options.life};
     return !raft->suspect;
 }
 
@@ -165,6 +167,9 @@ bool raft_is_current (const struct raft *raft, uint64_t index, const struct raft
     if (raft->suspect || raft->self < 0 || place < 0 || other->term != raft->term ||
         raft_log_last (&raft->log) > index || (other->index > index && !PLANTED (R17_LONGER_LOG_IGNORED)))
         return false;
+    if (raft->role == RAFT_LEADER &&
+        (!raft_peer_counts (&raft->peers[place]) || other->life != raft->peers[place].life))
+        return false; /* as for a reply to a heartbeat (R11, R12) */
     both[raft->self] = both[place] = true;
     return raft_quorum_of (&raft->configuration, both);
 }

@@ -22,7 +22,8 @@ void raft_standby_acknowledged (const struct raft *raft, struct raft_peer *peer)
 {
     if (peer->timed_index == 0 || peer->match < peer->timed_index)
         return;
-    peer->round_trips_ms = peer->round_trips_ms * (SAMPLES - 1) / SAMPLES + (raft->now_ms - peer->timed_ms);
+    uint64_t took_ms = raft->now_ms - peer->timed_ms, most_ms = raft->options.election_min_ms; /* longer is an outage */
+    peer->round_trips_ms = peer->round_trips_ms * (SAMPLES - 1) / SAMPLES + (took_ms < most_ms ? took_ms : most_ms);
     peer->timed_index = 0;
     if (peer->next > peer->match + 1)
         raft_standby_sent (raft, peer);

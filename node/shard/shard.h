@@ -357,11 +357,11 @@ void shard_status_get (const struct shard *self, struct shard_status *status);
 bool shard_is_nodes_own (const struct principal *principal);
 
 /* What any replica reports of itself: struct raft_log_end, and its log time if it leads or else 0, each as a u64. */
-#define SHARD_REPORT_BYTES 32
+#define SHARD_REPORT_BYTES 40
 /* False if it has nothing reliable to report. */
 bool shard_search_report (
     const struct shard *self, uint64_t now_ms, uint64_t wall_median_ms, uint8_t report[SHARD_REPORT_BYTES]);
-/* Whether it is one of three voters and has applied its whole log, so that one report may be enough. */
+/* Whether it is one of three replicas and has applied its whole log, so that one report may be enough. */
 bool shard_search_seems_current (const struct shard *self);
 /* True, with its own position, if another replica's report shows that it lacks no write. One of the two must lead. */
 bool shard_search_is_current (const struct shard *self, const uint8_t report[SHARD_REPORT_BYTES], uint64_t now_ms,

@@ -45,7 +45,8 @@ bool shard_search_report (
     bytes_put_u64 (report, end.replica);
     bytes_put_u64 (report + 8, end.term);
     bytes_put_u64 (report + 16, end.index);
-    bytes_put_u64 (report + 24, leader_time_ms (self, now_ms, wall_median_ms));
+    bytes_put_u64 (report + 24, end.life);
+    bytes_put_u64 (report + 32, leader_time_ms (self, now_ms, wall_median_ms));
     return true;
 }
 
@@ -57,8 +58,9 @@ bool shard_search_seems_current (const struct shard *self)
 bool shard_search_is_current (const struct shard *self, const uint8_t report[SHARD_REPORT_BYTES], uint64_t now_ms,
     uint64_t wall_median_ms, uint8_t position[SHARD_POSITION_BYTES])
 {
-    struct raft_log_end other = {bytes_get_u64 (report), bytes_get_u64 (report + 8), bytes_get_u64 (report + 16)};
-    uint64_t time_ms = bytes_get_u64 (report + 24);
+    struct raft_log_end other = {
+        bytes_get_u64 (report), bytes_get_u64 (report + 8), bytes_get_u64 (report + 16), bytes_get_u64 (report + 24)};
+    uint64_t time_ms = bytes_get_u64 (report + 32);
     if (time_ms == 0)
         time_ms = leader_time_ms (self, now_ms, wall_median_ms);
     write_position (self, time_ms, position);

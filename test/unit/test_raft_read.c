@@ -267,6 +267,12 @@ static void test_raft_read__two_logs_without_later_entries_show_that_a_follower_
         assert_false (raft_log_end (rig.raft, &(struct raft_log_end){0}));
         rig_close (&rig);
     }
+    struct rig rig;
+    rig_open (&rig, 3);
+    rig_lead (&rig);
+    assert_true (raft_is_current (rig.raft, 1, &(struct raft_log_end){2, 1, 1, .life = 1}));
+    assert_false (raft_is_current (rig.raft, 1, &(struct raft_log_end){2, 1, 1, .life = 2}));
+    rig_close (&rig);
 }
 
 int main (void)
