@@ -14,8 +14,9 @@ function checkBench (report) {
   assert.ok (errors === 0 && (refused === 0 || workload === "pair"), `some calls failed: ${report}`);
 }
 
+/** Its timeouts do not count, because it is paused while the other cluster is filled. */
 function checkWrk (report) {
-  assert.ok (report.includes ("Requests/sec") && !/Non-2xx|Socket errors/.test (report), `some requests failed: ${report}`);
+  assert.ok (report.includes ("Requests/sec") && !/Non-2xx|(connect|read|write) [1-9]/.test (report), `some requests failed: ${report}`);
 }
 
 function wrk (cluster, connections, script, ...words) {
