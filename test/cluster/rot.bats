@@ -10,7 +10,7 @@ book() { maitre bench reserve --clients 8 --seconds 1 --warmup 0 --log "$BATS_TE
 read_back() { maitre bench verify "$BATS_TEST_TMPDIR/$1.jsonl" --json; }
 free() { flock -n "$CLUSTER/data-2/LOCK" true; }
 largest() { find "$1" -name '*.log' -printf '%s %p\n' | sort -n | tail -n 1 | cut -d' ' -f2; }
-# record FILE WHICH: where the head, middle or last but one record of a write-ahead file begins, and how long it is.
+# record FILE WHICH: where the head, middle or last but one record of a write-ahead file begins, and its length in that block.
 record() {
   od -An -v -tu1 -w1 "$1" | awk -v which="$2" '
     {byte[NR - 1] = $1}
@@ -19,7 +19,9 @@ record() {
       for (at = 0; at + 7 <= NR;) {
         if (32768 - at % 32768 < 7) {at += 32768 - at % 32768; continue}
         if (byte[at + 6] == 0) break # the zeros that are written ahead
-        size = 7 + byte[at + 4] + 256 * byte[at + 5]; begin[n] = at; long[n++] = size; at += size
+        size = 7 + byte[at + 4] + 256 * byte[at + 5]
+        if (byte[at + 6] <= 2) {begin[n] = at; long[n++] = size} # types 3 and 4 continue a record in the next block
+        at += size
       }
       i = which == "head" ? 0 : which == "middle" ? int(n / 2) : n - 2
       print begin[i], long[i]
