@@ -53,7 +53,7 @@ struct local_search {
     struct avail_search search;
     const struct principal *principal;
     struct avail_source *sources;
-    size_t count, page_size;
+    size_t count;
     struct arena *arena;
     bool complete;
 };
@@ -61,8 +61,8 @@ struct local_search {
 static void run_local (void *argument)
 {
     struct local_search *local = argument;
-    local->complete = avail_search_sources (
-        &local->search, local->principal, local->sources, local->count, local->page_size, local->arena);
+    local->complete =
+        avail_search_sources (&local->search, local->principal, local->sources, local->count, local->arena);
 }
 
 void fanout_search_here (struct calls *calls, struct fanout *fanout)
@@ -74,7 +74,6 @@ void fanout_search_here (struct calls *calls, struct fanout *fanout)
         .search = {.request = fanout->request, .ranking = &search->ranking, .rank_max = UINT64_MAX},
         .principal = &fanout->principal,
         .sources = arena_alloc (&core->arena, core->config.shards * sizeof *local.sources),
-        .page_size = search->page_size,
         .arena = &core->arena};
     fanout->shards = malloc (core->config.shards * sizeof *fanout->shards);
     maitre_assert (local.sources != NULL && fanout->shards != NULL);

@@ -1,5 +1,5 @@
 /* What a booking, a read and a search cost on three replicas in memory, in numbers that no machine's load changes.
- * It fails if one of them is a tenth away from its recorded value. */
+ * It fails if one of them is more than 2 % away from its recorded value. */
 #include <inttypes.h>
 #include <stdio.h>
 
@@ -179,8 +179,8 @@ static const struct workload {
     uint64_t recorded[COUNTS]; /* for all of its calls */
 } workloads[] = {
     {"booking", book, {36484900, 9205, 785544, 588300, 4000, 1297400, 76000}},
-    {"read", read_booking, {9634487, 0, 0, 0, 2000, 41444, 254000}},
-    {"search", search, {118159157, 0, 0, 0, 2000, 42000, 2183000}},
+    {"read", read_booking, {9608300, 0, 0, 0, 2000, 41444, 254000}},
+    {"search", search, {49992394, 0, 0, 0, 2000, 42000, 2183000}},
     {"booking_under_load", book_under_load, {35628300, 8000, 695000, 593338, 2160, 1269800, 76000}},
 };
 
@@ -214,7 +214,7 @@ static bool measure (struct group *group, const struct workload *workload)
     printf ("}\n");
     for (size_t k = 0; k < COUNTS; k++) {
         uint64_t count = after[k] - before[k], recorded = workload->recorded[k];
-        if (count * 10 <= recorded * 11 && count * 10 >= recorded * 9)
+        if (count * 100 <= recorded * 102 && count * 100 >= recorded * 98)
             continue;
         fprintf (stderr, "%s: %s is %" PRIu64 ", but bench_counts.c records %" PRIu64 "\n", workload->name,
             count_names[k], count, recorded);

@@ -424,11 +424,41 @@ static void test_services_search_index__is_built_in_steps_and_then_spares_most_o
     close_world ();
 }
 
+static size_t accesses_for_price (uint64_t price_minor)
+{
+    const struct avail_search_request request = {.from = TODAY,
+        .has_price_min_minor = true,
+        .price_min_minor = price_minor,
+        .has_page_size = true,
+        .page_size = 20};
+    accesses = 0;
+    assert_int_equal (search_indexed (&callers[0], &request).results[0].option.total_minor, price_minor);
+    return accesses;
+}
+
+static void test_services_search_index__keeps_the_latest_records_when_they_do_not_all_fit (void **state)
+{
+    (void) state;
+    open_world (ROOMY);
+    for (uint64_t price_minor = 1000; price_minor < 1800; price_minor++) {
+        struct put_offer_request offer = room (price_minor);
+        world_put_offer (w, &offer);
+        overlay_commit (&writes);
+    }
+    for (uint64_t price_minor = 1000; price_minor < 1780; price_minor += 20)
+        (void) accesses_for_price (price_minor);
+    size_t first = accesses_for_price (1780);
+    (void) accesses_for_price (1780); /* the cache may have started over during the first */
+    assert_true (accesses_for_price (1780) < first);
+    close_world ();
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test (test_services_search_index__answers_as_the_plain_scan_through_changes),
         cmocka_unit_test (test_services_search_index__is_built_in_steps_and_then_spares_most_offers),
+        cmocka_unit_test (test_services_search_index__keeps_the_latest_records_when_they_do_not_all_fit),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

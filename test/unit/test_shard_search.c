@@ -70,7 +70,7 @@ static int search_follower (void)
         return -1;
     avail_ranking_init (&ranking, &request, 10);
     arena_reset (&w->scratch);
-    assert_true (avail_search_sources (&search, &nobody, &source, 1, 10, &w->scratch) && source.searched);
+    assert_true (avail_search_sources (&search, &nobody, &source, 1, &w->scratch) && source.searched);
     return (int) ranking.count;
 }
 

@@ -3,7 +3,6 @@
 #define LOOKUP_WORK 30
 #define DECODED_BYTE_WORK 3
 #define SLOTS 256
-#define RECORDS_BYTES ((size_t) 256 * 1024)
 
 struct cached_record {
     const struct codec_type *type; /* NULL: the slot is empty */
@@ -15,7 +14,9 @@ struct record_cache {
     struct state view;
     struct state *below;
     struct arena records; /* once it is full, further records are not cached */
+    bool is_full;
     struct cached_record slots[SLOTS];
+    uint64_t memory[];
 };
 
 static bool view_get (void *context, struct bytes key, struct bytes *value)
@@ -50,12 +51,27 @@ static bool view_failed (void *context)
 static const struct state_ops view_ops = {
     .get = view_get, .scan = view_scan, .put = view_put, .remove = view_remove, .failed = view_failed};
 
+struct record_cache *record_cache_init (void *memory)
+{
+    struct record_cache *self = memset (memory, 0, sizeof *self);
+    self->view = (struct state){.ops = &view_ops, .context = self};
+    arena_init (&self->records, self->memory, RECORD_CACHE_BYTES - sizeof *self);
+    return self;
+}
+
 struct record_cache *record_cache_new (struct service_call *call)
 {
-    struct record_cache *self = service_zero (call, sizeof *self);
-    self->view = (struct state){.ops = &view_ops, .context = self};
-    arena_init (&self->records, service_alloc (call, RECORDS_BYTES), RECORDS_BYTES);
-    return self;
+    return record_cache_init (service_alloc (call, RECORD_CACHE_BYTES));
+}
+
+bool record_cache_takes (uint8_t table)
+{
+    return table == TABLE_OFFER || table == TABLE_PROVIDER;
+}
+
+bool record_cache_is_full (const struct record_cache *self)
+{
+    return self->is_full;
 }
 
 struct state *record_cache_over (struct record_cache *self, struct state *below)
@@ -82,14 +98,14 @@ static const void *decode (struct record_cache *self, const struct key *key, con
 bool record_cache_load (struct state *state, const struct key *key, const struct codec_type *type, void *value)
 {
     struct id id;
-    if (state->ops != &view_ops || (key->b[0] != TABLE_OFFER && key->b[0] != TABLE_PROVIDER) ||
-        !key_read_id (key_of (key), 1, &id))
+    if (state->ops != &view_ops || !record_cache_takes (key->b[0]) || !key_read_id (key_of (key), 1, &id))
         return false;
     meter_charge (LOOKUP_WORK);
     struct record_cache *self = state->context;
     struct cached_record *slot = &self->slots[(id.b[ID_SIZE - 1] ^ id.b[ID_SIZE - 2]) % SLOTS];
     if (slot->type != type || !id_equal (&slot->id, &id)) {
         const void *decoded = decode (self, key, type);
+        self->is_full = self->is_full || decoded == NULL;
         if (decoded == NULL)
             return false;
         *slot = (struct cached_record){.type = type, .id = id, .value = decoded};

@@ -8,7 +8,7 @@ static uint64_t serial = 1000000000; /* the highest price of the newest search, 
 static uint64_t committed[FLEET_SHARDS_MAX];
 
 SIMULATED (bool, avail_search_sources, struct avail_search *search, const struct principal *principal,
-    struct avail_source *sources, size_t count, size_t terms_count, struct arena *arena)
+    struct avail_source *sources, size_t count, struct arena *arena)
 {
     for (size_t i = 0; i < count && search->request->price_max_minor == serial; i++) {
         uint32_t shard = sources[i].config->shard;
@@ -17,7 +17,7 @@ SIMULATED (bool, avail_search_sources, struct avail_search *search, const struct
             sim_fail ("shard %u: a search reads entry %" PRIu64 " on node %u, after %" PRIu64 " was committed (R17)",
                 shard, applied, node_running ()->number, committed[shard]);
     }
-    return avail_search_sources (search, principal, sources, count, terms_count, arena);
+    return avail_search_sources (search, principal, sources, count, arena);
 }
 
 void *searches_run (void *paused)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "node/services/accounts/contact/contact_find.h"
+#include "node/services/base/record_cache.h"
 #include "node/services/catalog/catalog.h"
 #include "node/services/inventory/avail/avail_bounds.h"
 #include "node/services/inventory/stock/calendar.h"
@@ -39,6 +40,7 @@ static void free_index (struct avail_index *self)
     drop_pages (self, 0, 0);
     free (self->words);
     free (self->offers);
+    free (self->records);
     free (self);
 }
 
@@ -57,6 +59,23 @@ struct avail_index *avail_index_hourly (struct avail_index *self)
     if (self->hourly != NULL)
         self->hourly->is_hourly = true;
     return self->hourly;
+}
+
+static void drop_records (struct avail_index *self)
+{
+    free (self->records);
+    self->records = NULL;
+}
+
+struct record_cache *avail_index_records (struct avail_index *self)
+{
+    if (self->records != NULL && record_cache_is_full (self->records))
+        drop_records (self);
+    void *memory =
+        self->records == NULL && RECORD_CACHE_BYTES <= self->bytes_max / 2 ? malloc (RECORD_CACHE_BYTES) : NULL;
+    if (memory != NULL)
+        self->records = record_cache_init (memory);
+    return self->records;
 }
 
 /* ---- changes */
@@ -92,6 +111,8 @@ static void note_change (struct avail_index *self, struct bytes key)
 {
     uint8_t table = key.data[0];
     struct id id;
+    if (record_cache_takes (table))
+        drop_records (self);
     if (table == TABLE_OFFER_HEAD || table == TABLE_SUSPENDED)
         self->listed = false;
     if (table != TABLE_COUNTER && table != TABLE_OFFER && table != TABLE_OFFER_HEAD && table != TABLE_OFFER_DAYS &&

@@ -1,5 +1,5 @@
 /* A cache of one replica's offers by the night: for each night, a price that no booking undercuts and a number of units
- * that no booking exceeds. A search uses it to decide which offers are worth pricing. It never supplies a result.
+ * that no booking exceeds. A search uses it to decide which offers are worth pricing. Results come from the rules.
  * A second one has the offers by the hour or slot: its "nights" are the hours of each provider's own clock.
  *
  * Module: node/services/inventory/avail, pure. One thread at a time. The index owns its heap memory at every moment, so a failed
@@ -9,7 +9,7 @@
  *   1. The owner reports every row that is written to the state, and destroys the index when the state is replaced.
  *   2. After avail_index_prepare, the offers and the pages of those nights agree with the state.
  *   3. Prices and units come from the functions that bookings use, and depend neither on the caller nor on the time.
- *   4. Offers, words and pages take at most bytes_max in each of the two.
+ *   4. Offers, words and pages take at most bytes_max in each of the two. Decoded records take at most half as much.
  */
 #ifndef MAITRED_NODE_SERVICES_AVAIL_AVAIL_INDEX_H
 #define MAITRED_NODE_SERVICES_AVAIL_AVAIL_INDEX_H
@@ -59,6 +59,7 @@ struct avail_index {
     struct avail_index *hourly;      /* NULL until a search needs it; so are the words */
     struct avail_index_words *words; /* of each block */
     bool has_words;                  /* of all offers */
+    struct record_cache *records;    /* NULL until an offer is priced */
     bool arranged;
     bool listed;                      /* no head was written since `offers` was filled */
     bool too_large;                   /* the shard has more offers than can be listed or kept */
@@ -85,6 +86,9 @@ bool avail_index_prepare_words (struct avail_index *self, struct service_call *c
 
 /* NULL without memory. */
 struct avail_index *avail_index_hourly (struct avail_index *self);
+
+/* Decoded offers and providers, which last from one search to the next. Each call may drop them. NULL without room. */
+struct record_cache *avail_index_records (struct avail_index *self);
 
 static inline size_t avail_index_blocks (const struct avail_index *self)
 {

@@ -94,6 +94,7 @@ void avail_item_lengthen (const struct offer_head *head, struct reserve_item *it
 struct trial {
     struct service_call call;
     struct services_reply reply;
+    struct reservation reservation; /* priced, if the item can be booked */
 };
 
 /* Staff book for many customers, so their own bookings do not count against a customer's limit. */
@@ -121,11 +122,11 @@ static bool check_price (struct service_call *call, const struct offer_head *hea
     return bill_check_total (call, verdict == RESERVE_BILL_FINE ? reservation->total_minor : UINT64_MAX, "items");
 }
 
-/* False after refusing the call, which is a trial's. */
-static bool try_item (
-    struct service_call *call, const struct offer_head *head, struct avail_option *option, bool with_units)
+/* False after refusing the trial's call. */
+static bool try_item (struct trial *trial, const struct offer_head *head, struct avail_option *option, bool with_units)
 {
-    struct reservation reservation = {.state = RESERVE_STATE_CONFIRMED, .items = &option->item, .items_count = 1};
+    struct service_call *call = &trial->call;
+    struct reservation *reservation = &trial->reservation;
     struct sale sale = {.kind = SALE_BOOKING,
         .customer = &call->principal.id,
         .head = head,
@@ -140,10 +141,10 @@ static bool try_item (
     basket->heads[0] = *head;
     if (!sale_check (call, &sale) || !check_stock (call, head, &option->item) ||
         !seating_pacing_check (call, &option->item, 1, NULL) || !reserve_guest_may_take (call, basket, NULL) ||
-        !check_price (call, head, &reservation) || (with_units && !reserve_units_check (call, &reservation)))
+        !check_price (call, head, reservation) || (with_units && !reserve_units_check (call, reservation)))
         return false;
-    option->total_minor = reservation.total_minor;
-    bool pays_first = option->total_minor > 0 && reserve_pays_first (call, &reservation, &head->provider);
+    option->total_minor = reservation->total_minor;
+    bool pays_first = option->total_minor > 0 && reserve_pays_first (call, reservation, &head->provider);
     option->mode = sale.kind == SALE_REQUEST ? RESERVE_MODE_REQUEST
                    : pays_first              ? RESERVE_MODE_HOLD
                                              : RESERVE_MODE_BOOK;
@@ -153,28 +154,27 @@ static bool try_item (
 static bool run_trial (struct service_call *call, const struct offer_head *head, struct avail_option *option,
     bool with_units, struct trial *trial)
 {
-    *trial = (struct trial){.call = *call};
+    *trial = (struct trial){
+        .call = *call, .reservation = {.state = RESERVE_STATE_CONFIRMED, .items = &option->item, .items_count = 1}};
     trial->call.reply = &trial->reply;
-    bool bookable = try_item (&trial->call, head, option, with_units);
+    bool bookable = try_item (trial, head, option, with_units);
     if (trial->call.damaged)
         service_damage (call);
     return bookable && !call->damaged;
 }
 
+/* Leaves the trial's data in the arena. */
 static bool make_option (struct service_call *call, const struct offer_head *head, const struct reserve_item *item,
-    bool with_units, struct avail_option *option)
+    bool with_units, struct avail_option *option, struct trial *trial)
 {
-    size_t mark = call->arena->used;
-    struct trial trial;
     *option = (struct avail_option){.item = *item, .currency = bytes_of (head->currency, sizeof head->currency)};
     option->decimals = offer_decimals (option->currency);
     option->free = avail_units_throughout (call, head, item->first, reserve_item_count (item));
     /* Where every table is taken, a party at joined tables may still make room by taking fewer. */
     uint64_t quantity = reserve_item_quantity (item);
     bool bookable =
-        (option->free >= quantity || units_are_tables (head)) && run_trial (call, head, option, with_units, &trial);
+        (option->free >= quantity || units_are_tables (head)) && run_trial (call, head, option, with_units, trial);
     option->free = bookable && option->free < quantity ? quantity : option->free;
-    call->arena->used = mark;
     return bookable;
 }
 
@@ -251,49 +251,60 @@ uint32_t avail_table_rank (struct service_call *call, const struct offer_head *h
                                                : units_table_rank (head->people, 1, false);
 }
 
-uint32_t avail_option_make_table (struct service_call *call, const struct offer_head *head,
-    const struct reserve_item *item, uint32_t below, struct units_failures *failures, struct avail_option *option)
+static uint32_t make_table (struct service_call *call, const struct offer_head *head, const struct reserve_item *item,
+    uint32_t below, struct units_failures *failures, struct avail_option *option, struct trial *trial)
 {
     const struct units_demand demand = demand_of (item);
     bool named = gets_named_table (call, head, item);
-    if (!make_option (call, head, item, !named, option))
+    if (!make_option (call, head, item, !named, option, trial))
         return UINT32_MAX;
     return named ? units_join_predict (call, &demand, below, failures) : units_table_rank (head->people, 1, false);
 }
 
+uint32_t avail_option_make_table (struct service_call *call, const struct offer_head *head,
+    const struct reserve_item *item, uint32_t below, struct units_failures *failures, struct avail_option *option)
+{
+    size_t mark = call->arena->used;
+    struct trial trial;
+    uint32_t rank = make_table (call, head, item, below, failures, option, &trial);
+    call->arena->used = mark;
+    return rank;
+}
+
 /* ---- any offer */
+
+struct reservation *avail_option_price (struct service_call *call, const struct offer_head *head,
+    const struct reserve_item *item, struct avail_option *option)
+{
+    struct trial *trial = service_alloc (call, sizeof *trial);
+    bool is_table =
+        call->index == 0 && units_are_tables (head) && item->people > 0 && reserve_item_quantity (item) == 1;
+    bool bookable = is_table ? make_table (call, head, item, UINT32_MAX, NULL, option, trial) != UINT32_MAX
+                             : make_option (call, head, item, true, option, trial);
+    return bookable ? &trial->reservation : NULL;
+}
 
 bool avail_option_make (struct service_call *call, const struct offer_head *head, const struct reserve_item *item,
     struct avail_option *option)
 {
-    if (call->index == 0 && units_are_tables (head) && item->people > 0 && reserve_item_quantity (item) == 1)
-        return avail_option_make_table (call, head, item, UINT32_MAX, NULL, option) != UINT32_MAX;
-    return make_option (call, head, item, true, option);
+    size_t mark = call->arena->used;
+    bool bookable = avail_option_price (call, head, item, option) != NULL;
+    call->arena->used = mark;
+    return bookable;
 }
 
-void avail_option_add_terms (struct service_call *call, struct avail_result *result)
+void avail_option_add_terms (struct service_call *call, struct reservation *priced, struct avail_result *result)
 {
-    struct reserve_cancel_period *periods = service_alloc (call, AVAIL_RESULT_CANCELLATION_COUNT_MAX * sizeof *periods);
-    size_t mark = call->arena->used;
-    struct reservation booked = {.state = RESERVE_STATE_CONFIRMED,
-        .stage = RESERVE_STAGE_CONFIRMED,
-        .items = &result->option.item,
-        .items_count = 1,
-        .currency = result->option.currency,
-        .created_ms = call->time_ms};
-    struct offer_head head;
-    if (!offer_head_load (call, &result->option.item.offer, &head) || !check_price (call, &head, &booked))
-        return; /* it has just been priced, so the data is corrupt, and that has been reported */
-    struct reserve_conditions conditions = reserve_terms_conditions (call, &booked);
+    priced->stage = RESERVE_STAGE_CONFIRMED;
+    priced->currency = result->option.currency;
+    priced->created_ms = call->time_ms;
+    struct reserve_conditions conditions = reserve_terms_conditions (call, priced);
     maitre_assert (conditions.periods_count <= AVAIL_RESULT_CANCELLATION_COUNT_MAX);
     result->has_deposit_minor = result->has_no_show_minor = result->has_cancellation = true;
     result->deposit_minor = conditions.deposit_minor;
     result->no_show_minor = conditions.no_show_minor;
-    result->cancellation = periods;
-    for (result->cancellation_count = 0; result->cancellation_count < conditions.periods_count;
-         result->cancellation_count++)
-        periods[result->cancellation_count] = conditions.periods[result->cancellation_count];
-    call->arena->used = mark;
+    result->cancellation = conditions.periods;
+    result->cancellation_count = conditions.periods_count;
 }
 
 struct avail_obstacle avail_option_obstacle (

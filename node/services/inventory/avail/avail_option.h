@@ -49,8 +49,12 @@ const char *avail_option_try (struct service_call *call, const struct offer_head
 /* Runs a read that tries many items. Unless `without` is NULL, it sees the state without that reservation of the caller's. */
 void avail_answer (struct service_call *call, const struct id *without, service_apply *handler);
 
+/* avail_option_make that leaves the priced reservation in the arena. NULL: the caller cannot reserve the item. */
+struct reservation *avail_option_price (struct service_call *call, const struct offer_head *head,
+    const struct reserve_item *item, struct avail_option *option);
+
 /* Adds the deposit, the no-show amount and the cancellation periods of the result's option, in the arena. */
-void avail_option_add_terms (struct service_call *call, struct avail_result *result);
+void avail_option_add_terms (struct service_call *call, struct reservation *priced, struct avail_result *result);
 
 /* Why avail_option_make was false for the item. The texts are static or in the arena. */
 struct avail_obstacle avail_option_obstacle (

@@ -142,7 +142,8 @@ static bool rank_item (struct service_call *call, struct avail_search *search, c
         item.rate_plan = plan->code;
         result.rate_plan_name = plan->name;
     }
-    if (!avail_option_make (call, head, &item, &result.option) || !total_matches (request, result.option.total_minor))
+    struct reservation *priced = avail_option_price (call, head, &item, &result.option);
+    if (priced == NULL || !total_matches (request, result.option.total_minor))
         return true;
     avail_ranking_key (search->ranking, &result.option, key);
     if (memcmp (key, search->cursor, sizeof key) <= 0 || !avail_ranking_admits (search->ranking, key))
@@ -157,6 +158,7 @@ static bool rank_item (struct service_call *call, struct avail_search *search, c
     result.provider_short_name = provider->short_name;
     result.has_photo = gallery_cover (call, &head->offer, &result.photo);
     result.has_provider_photo = gallery_cover (call, &head->provider, &result.provider_photo);
+    avail_option_add_terms (call, priced, &result);
     avail_ranking_add (search->ranking, &result);
     return true;
 }
@@ -206,7 +208,7 @@ static bool search_index (struct service_call *call, struct avail_search search,
     struct avail_source source = {
         .config = call->config, .state = call->state, .index = index, .rules = call->rules, .time_ms = call->time_ms};
     return index != NULL && avail_search_is_indexed (search.request) &&
-           avail_search_sources (&search, &call->principal, &source, 1, 0, call->arena) && source.searched;
+           avail_search_sources (&search, &call->principal, &source, 1, call->arena) && source.searched;
 }
 
 void avail_search_answer (struct service_call *call, struct avail_index *index)
@@ -237,8 +239,6 @@ void avail_search_answer (struct service_call *call, struct avail_index *index)
     reply.results = service_alloc (call, search.ranking->limit * sizeof *reply.results);
     for (; reply.results_count < search.ranking->count; reply.results_count++)
         reply.results[reply.results_count] = search.ranking->order[reply.results_count]->result;
-    for (size_t i = 0; i < reply.results_count && !call->damaged; i++)
-        avail_option_add_terms (call, &reply.results[i]);
     service_reply_ok (call, &avail_search_reply_type, &reply);
 }
 

@@ -49,11 +49,11 @@ bool avail_search_is_indexed (const struct avail_search_request *request);
 
 uint64_t avail_search_rank (const struct avail_ranking *ranking, const uint8_t key[AVAIL_KEY_BYTES]);
 
-/* Fills the empty ranking from the sources whose indexes are ready, and adds the terms of its first `terms_count`
- * results. False, with an empty ranking, when too many offers would have to be priced or a state is corrupt.
+/* Fills the empty ranking from the sources whose indexes are ready. False, with an empty ranking, when too many
+ * offers would have to be priced or a state is corrupt.
  * Precondition: avail_search_is_indexed. */
 bool avail_search_sources (struct avail_search *search, const struct principal *principal, struct avail_source *sources,
-    size_t count, size_t terms_count, struct arena *arena);
+    size_t count, struct arena *arena);
 
 /* ---- avail_search.c */
 

@@ -8,7 +8,6 @@
 #include "node/services/inventory/avail/avail_index.h"
 #include "node/services/inventory/avail/avail_option.h"
 #include "node/services/inventory/units/units_join.h"
-#include "schemas/runtime/placement_hash.h"
 
 #define TOTAL_BITS 40
 #define TOTAL_MAX ((UINT64_C (1) << TOTAL_BITS) - 1)
@@ -229,7 +228,7 @@ static void collect (struct shortlist *list, const struct avail_source *sources,
 struct reader {
     struct service_call call;
     struct offer_head recent_head;
-    struct record_cache *records; /* NULL while the indexes are prepared */
+    struct record_cache *records; /* for indexes that have no room for their own */
     struct avail_source *sources;
     size_t count;
 };
@@ -237,10 +236,18 @@ struct reader {
 static struct service_call *read_from (struct reader *reader, const struct avail_source *source)
 {
     reader->call.config = source->config;
-    reader->call.state = reader->records != NULL ? record_cache_over (reader->records, source->state) : source->state;
+    reader->call.state = source->state;
     reader->call.rules = source->rules;
     reader->call.time_ms = source->time_ms;
     return &reader->call;
+}
+
+static struct service_call *read_cached (struct reader *reader, const struct avail_source *source)
+{
+    struct service_call *call = read_from (reader, source);
+    struct record_cache *kept = avail_index_records (source->index);
+    call->state = record_cache_over (kept != NULL ? kept : reader->records, source->state);
+    return call;
 }
 
 static bool is_too_late (const struct avail_ranking *ranking, const struct candidate *candidate)
@@ -267,30 +274,13 @@ static bool rank_candidates (struct reader *reader, struct avail_search *search,
                 return true;
             reader->recent_head = *list->done.head;
             if (search->offers_seen++ >= AVAIL_OFFERS_PER_READ_MAX ||
-                !avail_search_offer (read_from (reader, list->done.source), search, &list->done.offer))
+                !avail_search_offer (read_cached (reader, list->done.source), search, &list->done.offer))
                 return false;
             arena->used = mark;
         }
         if (list->count < list->limit)
             return true;
     }
-}
-
-static void add_terms (struct reader *reader, struct avail_ranked *ranked)
-{
-    size_t mark = reader->call.arena->used;
-    struct avail_result *result = &ranked->result;
-    uint32_t shard = placement_shard (id_hash (&result->option.item.offer), reader->call.config->shard_count);
-    const struct avail_source *source = reader->sources;
-    while (source->config->shard != shard) {
-        source++;
-        maitre_assert (source < reader->sources + reader->count);
-    }
-    avail_option_add_terms (read_from (reader, source), result);
-    for (size_t i = 0; i < result->cancellation_count; i++)
-        ranked->cancellation[i] = result->cancellation[i];
-    result->cancellation = ranked->cancellation;
-    reader->call.arena->used = mark;
 }
 
 static void prepare_sources (struct reader *reader, struct shortlist *list)
@@ -314,7 +304,7 @@ static void prepare_sources (struct reader *reader, struct shortlist *list)
 }
 
 bool avail_search_sources (struct avail_search *search, const struct principal *principal, struct avail_source *sources,
-    size_t count, size_t terms_count, struct arena *arena)
+    size_t count, struct arena *arena)
 {
     const struct avail_search_request *request = search->request;
     struct avail_ranking *ranking = search->ranking;
@@ -335,8 +325,6 @@ bool avail_search_sources (struct avail_search *search, const struct principal *
     prepare_sources (&reader, &list);
     reader.records = record_cache_new (&reader.call);
     bool complete = !reader.call.damaged && rank_candidates (&reader, search, &list);
-    for (size_t i = 0; complete && i < terms_count && i < ranking->count; i++)
-        add_terms (&reader, ranking->order[i]);
     complete = complete && !reader.call.damaged;
     for (size_t i = 0; i < count; i++)
         complete = complete && !state_failed (sources[i].state);
