@@ -22,6 +22,7 @@ option(MAITRED_TESTS "build the tests" ON)
 option(MAITRED_SMOKE_TESTS "in a Quick build without the tests: add the target smoke_tests, for scripts/test" OFF)
 set(MAITRED_FUZZ OFF CACHE STRING "build the libFuzzer targets (clang only): ON with AddressSanitizer and UBSan, PLAIN quicker without")
 option(MAITRED_COVERAGE "count lines and branches (gcc; see scripts/coverage)" OFF)
+set(MAITRED_PROFILE "" CACHE STRING "profile-guided optimisation: generate or use (gcc; see scripts/optimise)")
 option(MAITRED_VALGRIND "run the tests' programs under valgrind" OFF)
 set(MAITRED_SANITIZE "" CACHE STRING "sanitizers, for example address,undefined or thread")
 option(MAITRED_SHORT_TESTS "optimise only the services in which short tests spend their time" OFF)
@@ -80,6 +81,20 @@ if(MAITRED_COVERAGE)
   # gcc guesses about lengths at -O0 that it knows at -O2.
   add_compile_options(--coverage -O0 -fprofile-abs-path -Wno-format-truncation)
   add_link_options(--coverage)
+endif()
+
+if(MAITRED_PROFILE AND NOT (CMAKE_C_COMPILER_ID STREQUAL "GNU" AND MAITRED_PROFILE MATCHES "^(generate|use)$"))
+  message(FATAL_ERROR "MAITRED_PROFILE needs gcc, and must be generate or use")
+elseif(MAITRED_PROFILE STREQUAL "generate")
+  add_compile_options(-fprofile-generate)
+  add_link_options(-fprofile-generate)
+  install(CODE "message(FATAL_ERROR \"a build with counters is not for installing\")" ALL_COMPONENTS)
+elseif(MAITRED_PROFILE STREQUAL "use")
+  # Code that the workloads did not reach, or that has changed since, is optimised as usual. Profiles differ from run to
+  # run, and so would the optimiser's warnings.
+  set(profile_flags -fprofile-use -fprofile-correction -fprofile-partial-training -Wno-coverage-mismatch -w)
+  add_compile_options(${profile_flags})
+  add_link_options(${profile_flags})
 endif()
 
 find_package(PkgConfig REQUIRED)
