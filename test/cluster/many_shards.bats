@@ -20,13 +20,15 @@ knows_all_leaders() { [ "$(maitre cluster status --node 4 --json | jq .leaderles
   until_true 20 knows_all_leaders
 }
 
+has_written() { [ "$(metric 1 writes_total)" -ge "$1" ]; }
+
 @test "new customers cost a node at most five more writes a second for each shard" {
   cluster_files 1 16
   cluster up
   cluster_use
   local began=$SECONDS bookings writes
   bookings=$(maitre bench guest --clients 64 --seconds 4 --warmup 0 --json | json ops)
-  sleep 1.2 # for the next page of metrics
+  until_true 10 has_written $((bookings + 3000))
   writes=$(metric 1 writes_total)
   echo "$writes writes for $bookings bookings in $((SECONDS - began)) s"
   # The hotels take 3,000 writes, the calls in flight at the end are not counted, and a report has 128 customers at most.
