@@ -49,16 +49,29 @@ load helpers
 }
 
 @test "scripts/bench --against: a ratio within its interval, for bookings of new customers" {
-  run --separate-stderr "$ROOT/scripts/bench" guest:8 --seconds 2 --warmup 0 --no-curve --shards 8 --bin "$BIN" --against "$BIN"
+  run --separate-stderr "$ROOT/scripts/bench" guest:8 --window 250 --seconds 2 --warmup 0 --no-curve --shards 8 --bin "$BIN" --against "$BIN"
   same 0 "$status" "exit code ($stderr)"
   node --input-type=module --eval "
     import assert from 'node:assert/strict';
     import { ratioOf } from '$ROOT/test/bench/paired/ratio.mjs';
     const { windows, ops_per_s, against_ops_per_s, ratio, interval } = $output;
-    assert.ok (windows === 4 && ops_per_s > 0 && against_ops_per_s > 0 && interval[0] <= ratio && ratio <= interval[1]);
+    assert.ok (windows === 8 && ops_per_s > 0 && against_ops_per_s > 0 && interval[0] <= ratio && ratio <= interval[1]);
     // The mean is 1.2, its standard error 0.1 / sqrt 3, and t is 4.30.
     assert.deepEqual (Object.values (ratioOf ([[11, 10], [12, 10], [13, 10]])).map (x => x.toFixed (2)), ['1.20', '0.95', '1.45']);"
   same "" "$(find "$TMPDIR" -name 'maitred-bench.*')" "folders left"
+}
+
+@test "scripts/bench --budget: a sample belongs to its innermost stage, but all of an apply to Apply" {
+  node --input-type=module --eval "
+    import assert from 'node:assert/strict';
+    import { readFileSync } from 'node:fs';
+    import { stageOf } from '$ROOT/test/bench/paired/stages.mjs';
+    const frame = (file, name) => (assert.ok (readFileSync ('$ROOT/' + file, 'utf8').includes (name + ' (')), file + ' ' + name);
+    const turn = [frame ('node/shard/shard.c', 'shard_turn_end'), frame ('node/engine/loop.c', 'turn')];
+    const service = frame ('node/services/base/feed/events_add.c', 'events_add');
+    const propose = frame ('node/shard/shard_propose.c', 'run'), apply = frame ('node/shard/shard_apply.c', 'apply_one');
+    assert.deepEqual ([[], [propose], [service, propose], [service, apply]].map (inner => stageOf ('maitred', [...inner, ...turn])),
+      ['Node: Raft and shard turns', 'Node: Rows and entry', 'Node: Services', 'Node: Apply']);"
 }
 
 @test "scripts/bench: rounds take turns with the other command, and tell what was written" {

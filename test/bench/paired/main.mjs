@@ -1,6 +1,7 @@
 // What `scripts/bench --against` and `--budget` run. The words after the workload are options for `scripts/cluster up`.
 //
-//   main.mjs --bin DIR --port N [--bin DIR --port N] --dir DIR --nodes N --seconds N --warmup N --rounds N -- WORKLOAD ...
+//   main.mjs --bin DIR --port N [--bin DIR --port N --window MS] --dir DIR --nodes N
+//     --seconds N --warmup N --rounds N -- WORKLOAD ...
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { printBudget } from "./budget.mjs";
@@ -10,7 +11,7 @@ import { workloadOf } from "./workloads.mjs";
 
 const one = { type: "string" }, several = { type: "string", multiple: true };
 const { values, positionals: [name, ...options] } = parseArgs ({ allowPositionals: true,
-  options: { bin: several, port: several, dir: one, nodes: one, seconds: one, warmup: one, rounds: one } });
+  options: { bin: several, port: several, dir: one, nodes: one, seconds: one, warmup: one, rounds: one, window: one } });
 const workload = workloadOf (name, values.bin[0]), blocks = [];
 
 /** A cluster for each build, with its load paused. */
