@@ -12,5 +12,5 @@ export function ratioOf (pairs) {
   const ratio = total (pairs, 0) / total (pairs, 1), count = pairs.length;
   const variance = pairs.reduce ((sum, [ours, theirs]) => sum + (ours - ratio * theirs) ** 2, 0) / (count - 1);
   const margin = t95 (count - 1) * Math.sqrt (variance * count) / total (pairs, 1);
-  return { ratio, low: ratio - margin, high: ratio + margin };
+  return { ratio, low: Math.max (0, ratio - margin), high: ratio + margin };
 }
