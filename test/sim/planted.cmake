@@ -14,6 +14,6 @@ endforeach()
 add_test(NAME sim_planted_catalogue COMMAND maitred_sim --plants)
 if(NOT MAITRED_PLANTED AND NOT MAITRED_SANITIZE AND NOT MAITRED_VALGRIND)
   add_test(NAME sim_planted_quick
-    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/planted_run --quick --seconds 60 --tree ${CMAKE_BINARY_DIR}/planted)
-  set_tests_properties(sim_planted_quick PROPERTIES TIMEOUT 1200 LABELS long COST 100)
+    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/planted_run --quick --seconds 120 --tree ${CMAKE_BINARY_DIR}/planted)
+  set_tests_properties(sim_planted_quick PROPERTIES TIMEOUT 2400 LABELS long COST 100)
 endif()

@@ -9,13 +9,19 @@
 #include "schemas/runtime/checksum.h"
 #include "schemas/runtime/placement_hash.h"
 
+static void committed (uint32_t shard, const struct committed_entry *entry)
+{
+    work_money_committed (shard, entry);
+    work_places_committed (shard);
+}
+
 struct sim_work *work_of (void)
 {
     static struct sim_work *work;
     if (work)
         return work;
     work = sim_zeroed (sizeof *work);
-    history_on_commit = work_money_committed;
+    history_on_commit = committed;
     history_on_followed = work_across_followed;
     for (uint32_t shard = 1; shard <= fleet.busy_shards; shard++) {
         struct work_shard *self = &work->shards[shard];

@@ -147,6 +147,7 @@ struct work_shard {
     size_t provider_request, offer_requests[WORK_OFFERS], talk_request, units_request; /* index + 1 */
     struct work_slot slots[WORK_BUCKETS];
     uint64_t stock_sure;
+    uint64_t told_checked; /* the last event that work_places_committed has seen */
     uint64_t customers_sure[WORK_CUSTOMERS];
     bool slow_clock; /* its log time is behind the clients' clocks: all clocks were wrong */
 };
@@ -226,6 +227,7 @@ void work_feed_noted (uint64_t token);
 void work_feed_answered (const struct work_request *request, const struct sim_answer *answer);
 
 /* sim_work_places.c */
+void work_places_committed (uint32_t shard);
 void work_places_final (void);
 
 /* sim_work_units.c: the request that names the shard's rooms; 0: not this time */

@@ -2,6 +2,7 @@
  * those lacks nothing. */
 #include "test/sim/workload/sim_work.h"
 
+#include "node/services/base/feed/events_add.h"
 #include "node/services/base/keys.h"
 #include "schemas/runtime/placement_hash.h"
 
@@ -28,7 +29,28 @@ static void check (const struct id *who, uint32_t where, const char *what)
         return;
     simulation.counts.places++;
     if (!knows (home, who, where))
-        sim_fail ("in the end shard %u has %s of somebody, and his own shard %u does not know", where, what, home);
+        sim_fail ("shard %u has %s of somebody, and his own shard %u does not know", where, what, home);
+}
+
+/* The next leader goes on behind the events that count as told, so their customers' shards must know by now. */
+void work_places_committed (uint32_t shard)
+{
+    static uint64_t memory[FEED_EVENT_ARENA_MAX / sizeof (uint64_t) + 1];
+    const struct services_config config = history_services (shard);
+    uint64_t told, *checked = &work_of ()->shards[shard].told_checked;
+    if (shard == 0 || !services_told (&config, history_state (shard), &told))
+        return;
+    while (*checked < told) {
+        struct key key = event_key (++*checked);
+        struct bytes stored;
+        struct feed_event event;
+        struct arena arena;
+        arena_init (&arena, memory, sizeof memory);
+        if (state_get (history_state (shard), key_of (&key), &stored) &&
+            codec_decode (&feed_event_type, stored, CODEC_STRICT, &arena, &event, NULL) == STATUS_OK &&
+            event.has_customer)
+            check (&event.customer, shard, "reported an event");
+    }
 }
 
 void work_places_final (void)
