@@ -61,7 +61,7 @@ struct observed_replica {
     bool marked_suspect; /* as it has asked its node to store */
     struct {
         uint64_t term, vote, index, kept;
-    } writing[RAFT_PERSISTS_MAX * 2]; /* by persist sequence */
+    } writing[2048]; /* by persist sequence; a slow disk leaves many batches unsynced */
     uint64_t synced_sequence;
     uint64_t unarchived, archived_ms; /* what it had written back before it knew of an archive; how far that has come */
     uint64_t slept_ms;

@@ -28,11 +28,16 @@ void observer_log_writes (struct observed_replica *self, const struct shard_effe
     self->archived_ms = sim_max (self->archived_ms, self->replica->log_keep.archived_ms);
     if (effects->persist.sequence == 0)
         return;
+    if (effects->persist.sequence - self->synced_sequence > SIM_COUNT (self->writing))
+        sim_fail ("shard %u: node %u has more unsynced batches than the observer can record", self->shard,
+            self->node->number);
     struct history_replica *synced = history_replica (self->shard, self->replica->id);
     uint64_t kept = effects->persist.truncate ? effects->persist.first_index - 1 : self->status.last_index;
     synced->kept = sim_min (synced->kept, kept);
-    for (size_t i = 0; i < SIM_COUNT (self->writing); i++)
-        self->writing[i].kept = sim_min (self->writing[i].kept, kept);
+    for (uint64_t sequence = self->synced_sequence + 1; sequence < effects->persist.sequence; sequence++) {
+        uint64_t *earlier = &self->writing[sequence % SIM_COUNT (self->writing)].kept;
+        *earlier = sim_min (*earlier, kept);
+    }
     self->writing[at].term = self->status.term;
     self->writing[at].vote = self->status.vote;
     self->writing[at].index = self->writing[at].kept = self->status.last_index;
