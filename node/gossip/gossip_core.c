@@ -184,7 +184,8 @@ static void merge_message (struct gossip *gossip, const struct gossip_message *m
     struct gossip_slot *slot = gossip_members_find (gossip, sender);
     maitre_assert (slot != gossip->self);
     /* Another life of its folder has told more than it knows. Its address may be the other one's: only this way reaches it. */
-    if (slot != NULL && message->self.incarnation < slot->member.incarnation)
+    if (slot != NULL && (message->self.incarnation < slot->member.incarnation ||
+                            gossip_record_is_duplicate (&slot->member, &message->self)))
         gossip_send_back (gossip, effects, slot);
     if (slot != NULL) {
         slot->member.heard_ms = gossip->now_ms;

@@ -176,6 +176,8 @@ enum gossip_source {
 void gossip_merge (struct gossip *gossip, struct gossip_effects *effects, const struct gossip_record *record,
     enum gossip_source source, const struct id *sender);
 bool gossip_record_valid (const struct gossip_record *record);
+/* Whether the record has the member's incarnation at another address: two copies have refuted the same suspicion. */
+bool gossip_record_is_duplicate (const struct gossip_member *member, const struct gossip_record *record);
 
 /* Takes over a record of a greater incarnation, all but its state. */
 void gossip_member_adopt (struct gossip_member *member, const struct gossip_record *record);

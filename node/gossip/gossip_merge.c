@@ -87,20 +87,27 @@ void gossip_accuse (
     maitre_assert (slot->member.state == GOSSIP_SUSPECT);
 }
 
+bool gossip_record_is_duplicate (const struct gossip_member *member, const struct gossip_record *record)
+{
+    return record->incarnation == member->incarnation &&
+           !bytes_equal (record->gossip_endpoint, bytes_text (member->gossip_endpoint));
+}
+
 /* Somebody says something about this node. */
 static void hear_about_self (struct gossip *gossip, struct gossip_effects *effects, const struct gossip_record *record)
 {
     struct gossip_member *member = &gossip->self->member;
     if (record->incarnation < member->incarnation || gossip->leaving)
         return;
-    if (record->state == GOSSIP_ALIVE && record->incarnation == member->incarnation)
+    bool is_other = record->incarnation > member->incarnation || gossip_record_is_duplicate (member, record);
+    if (record->state == GOSSIP_ALIVE && !is_other)
         return;
     if (record->incarnation >= GOSSIP_INCARNATION_MAX) {
         gossip_effects_count (effects, GOSSIP_COUNT_INVALID); /* nobody gets there by refuting: 2^48 of them */
         return;
     }
     /* Also one from the future: the data folder went back in time (S1), or lives twice. */
-    if (record->incarnation > member->incarnation) {
+    if (is_other) {
         const struct gossip_notice notice = {
             .type = GOSSIP_NOTICE_TWIN, .uuid = member->uuid, .node = member->node, .incarnation = record->incarnation};
         gossip_effects_notice (effects, &notice);

@@ -90,6 +90,20 @@ static void test_gossip_merge__overtakes_its_own_future (void **state)
     fixture_close (&f);
 }
 
+static void test_gossip_merge__notices_a_duplicate_with_its_own_incarnation (void **state)
+{
+    (void) state;
+    struct fixture f;
+    struct gossip_record copy = record_of (SELF, 5, GOSSIP_ALIVE);
+    copy.gossip_endpoint = BYTES_LITERAL ("tcp://elsewhere");
+    fixture_open (&f);
+    meet (&f, 2);
+    hear (&f, 2, GOSSIP_KIND_UPDATE, copy);
+    assert_state (&f, SELF, GOSSIP_ALIVE, 6);
+    assert_int_equal (f.output->notices[0].type, GOSSIP_NOTICE_TWIN);
+    fixture_close (&f);
+}
+
 /* S2: the other half's table calls half of the cluster dead; nobody dies of it before a chance to refute. */
 static void test_gossip_merge__takes_a_tables_dead_for_suspects (void **state)
 {
@@ -214,6 +228,7 @@ int main (void)
         cmocka_unit_test (test_gossip_merge__tells_each_change_once),
         cmocka_unit_test (test_gossip_merge__refutes_what_is_said_about_itself),
         cmocka_unit_test (test_gossip_merge__overtakes_its_own_future),
+        cmocka_unit_test (test_gossip_merge__notices_a_duplicate_with_its_own_incarnation),
         cmocka_unit_test (test_gossip_merge__who_lives_twice_is_told_where_it_speaks),
         cmocka_unit_test (test_gossip_merge__takes_a_tables_dead_for_suspects),
         cmocka_unit_test (test_gossip_merge__refuses_invalid_records),
