@@ -13,7 +13,7 @@ target_link_libraries(all_calls PUBLIC shard services tree placement ring genera
 if(NOT MAITRED_TESTS)
   return()
 endif()
-add_executable(maitred_calls calls_main.c laws.c laws_changes.c laws_desk.c laws_hotel.c laws_items.c
+add_executable(maitred_calls calls_main.c laws.c laws_account.c laws_account_story.c laws_changes.c laws_desk.c laws_hotel.c laws_items.c
   laws_story.c ${PROJECT_SOURCE_DIR}/test/sim/planted.c)
 target_link_libraries(maitred_calls PRIVATE all_calls)
 add_dependencies(planted_simulators maitred_calls)

@@ -78,6 +78,7 @@ static void run_world (struct calls_world *world, uint64_t seed, uint64_t steps)
     calls_world_reset (world, seed);
     calls_populate (world);
     laws_begin ();
+    laws_account_begin ();
     while (calls_position.step < steps) {
         calls_position.step++;
         calls_step (world);

@@ -256,7 +256,8 @@ static void raise_version (struct calls_shard *shard, uint64_t version)
     struct services_reply reply;
     arena_reset (&shard->world->service_arena);
     if (services_encode_raise (version, payload, sizeof payload, &len) != STATUS_OK ||
-        apply_next (shard, &shard->rows, bytes_of (payload, len), &reply) != STATUS_OK)
+        apply_next (shard, shard->world->savepoints > 0 ? &shard->state : &shard->rows, bytes_of (payload, len),
+            &reply) != STATUS_OK)
         calls_fail ("the cluster version cannot be raised", NULL);
 }
 

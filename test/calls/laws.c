@@ -184,5 +184,6 @@ void laws_step (struct calls_world *world)
         experiments[calls_below (world, CALLS_COUNT (experiments))](&booking);
         calls_roll_back (world, saved);
     }
+    laws_account_step (world);
     world->reliable = false;
 }

@@ -1,4 +1,4 @@
-/* The ten laws of money, checked within the worlds of the all-calls generator.
+/* The laws of money, checked within the worlds of the all-calls generator.
  *
  * A story tells the same changes to three bookings at equal hotels: alone, with another provider of the same shard, and
  * with one of another shard. They must cost the same, and a plain story must cost what test/support/money_model.h says.
@@ -14,7 +14,16 @@
  *   L8   Taking back a mistake restores what was owed.
  *   L9   Invoices equal the folio for each VAT rate. No mandatory extra enters a fee, and a no-show owes no city tax.
  *   L10  Documents and folio entries never change (calls_check_money.c), nor do the reports of past nights.
- */
+ *
+ * A further story takes one booking or order through payments, invoices, refunds and changes, for the laws of accounts:
+ *
+ *   L11  Money received less money handed back is what the till and the bills have.
+ *   L12  One payer's money never pays another's lines, unless the desk says so.
+ *   L13  Refunding a charge's own payment and voiding the charge commute.
+ *   L14  Without goodwill or completed refunds, cancelling and reinstating restores every balance.
+ *   L15  Renaming and reordering change no amount, and adding reverses no invoice.
+ *   L16  Once all is invoiced and paid, invoices, receipts and the folio agree for each VAT rate.
+ *   L17  An upgrade changes no amount and issues no document. */
 #ifndef MAITRED_TEST_CALLS_LAWS_H
 #define MAITRED_TEST_CALLS_LAWS_H
 
@@ -24,7 +33,26 @@
 #define LAWS_ROUNDING 16 /* minor units: each change rounds the fee of each stay down */
 #define LAWS_RATES_MAX 32
 
-enum law { LAW_MODEL = 1, LAW_2, LAW_3, LAW_4, LAW_5, LAW_6, LAW_7, LAW_8, LAW_9, LAW_10, LAW_END };
+enum law {
+    LAW_MODEL = 1,
+    LAW_2,
+    LAW_3,
+    LAW_4,
+    LAW_5,
+    LAW_6,
+    LAW_7,
+    LAW_8,
+    LAW_9,
+    LAW_10,
+    LAW_11,
+    LAW_12,
+    LAW_13,
+    LAW_14,
+    LAW_15,
+    LAW_16,
+    LAW_17,
+    LAW_END
+};
 
 struct laws_items {
     size_t count;
@@ -113,5 +141,37 @@ void laws_hotels_open (struct calls_world *world, struct laws_hotels *hotels);
 void laws_begin (void);
 /* Returns the id of one of its bookings. */
 struct id laws_story_step (struct calls_world *world);
+
+/* ---- laws_account_story.c: its booking, and what the desk does with it */
+
+struct laws_account {
+    struct calls_world *world;
+    struct laws_hotels hotels;
+    struct id id, dishes[2];
+    bool is_order, has_code;
+    int64_t till_minor; /* what the desk has taken and not handed back, for all its bookings */
+    uint64_t charges;   /* the number of the last one */
+};
+
+void laws_account_begin (void);
+void laws_account_step (struct calls_world *world);
+void *laws_account_call (struct laws_account *story, uint32_t method, void *request);
+bool laws_account_is_current (const struct laws_account *story);
+const struct pay_bill_reply *laws_account_bill (struct laws_account *story);
+const struct invoice_list_reply *laws_account_invoices (struct laws_account *story);
+/* With their numbers. */
+struct laws_items laws_account_items (struct laws_account *story);
+bool laws_account_move (struct laws_account *story, struct laws_items items);
+bool laws_account_charge (struct laws_account *story, const char *name, uint64_t price_minor);
+/* `buyer` is NULL for the guest, and `line` 0 for all. Returns its number, or 0 if it is refused. */
+uint64_t laws_account_invoice (struct laws_account *story, const char *buyer, uint64_t line);
+void laws_account_pay_invoice (struct laws_account *story, uint64_t number, uint64_t amount_minor);
+/* Returns how much the desk had to hand back. */
+int64_t laws_account_hand_back (struct laws_account *story);
+
+/* ---- laws_account.c */
+
+/* Checks L11, and makes one experiment. */
+void laws_account_check (const struct laws_account *story);
 
 #endif

@@ -121,6 +121,7 @@ enum table {
     TABLE_PAID_PART,           /* reservation, part            empty: an ended part with payments */
     TABLE_CARD_ACCOUNT,        /* provider                     card-account */
     TABLE_CARD_MARK,           /* account                      card-mark; the system shard's */
+    TABLE_FOLIO_ACCOUNT,       /* booking, provider                 folio-account */
     TABLE_UNIT = 150,          /* offer, number u32            unit: units.h */
     TABLE_UNIT_NAME,           /* provider, name               offer, number u32 */
     TABLE_UNIT_LAYOUT,         /* offer                        the sizes of its units, packed */

@@ -36,6 +36,8 @@ enum right {
     RIGHT_DELIVER = 64,    /* claim its orders */
     RIGHT_REPORTS = 128,   /* read its reports, and its lists of all payments, receipts and invoices */
     RIGHT_ROOMS = 256,     /* see which rooms are in use, and mark them as clean or dirty */
+    RIGHT_CORRECT = 512,   /* refund, take payments back and lower bills */
+    RIGHT_REGISTER = 1024, /* read and change its guest register */
 };
 
 /* What the caller may do for the provider. */
@@ -46,6 +48,10 @@ static inline bool rights_may (struct service_call *call, const struct id *provi
 {
     return (rights_of (call, provider) & right) != 0;
 }
+
+/* False after refusing (NOT_YOURS) a waiter from whom the owner has taken RIGHT_CORRECT or RIGHT_REGISTER. The caller
+ * checks everybody else. */
+bool rights_check_waiter (struct service_call *call, const struct id *provider, enum right right, const char *field);
 
 /* True when the provider requires a second factor, and the caller is a user who logged in without one. */
 bool rights_lacks_factor (struct service_call *call, const struct id *provider);

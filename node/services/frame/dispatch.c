@@ -234,6 +234,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_ORDER_PLACE] = {.apply = order_place_apply},
     [METHOD_NUMBER_ORDER_ADVANCE] = {.apply = order_advance_apply},
     [METHOD_NUMBER_ORDER_CHANGE] = {.apply = order_change_apply},
+    [METHOD_NUMBER_ORDER_STRIKE] = {.apply = order_strike_apply},
     [METHOD_NUMBER_ORDER_UPDATE] = {.apply = person_update_order_apply},
     [METHOD_NUMBER_ORDER_GET] = {.read = order_get_read},
     [METHOD_NUMBER_ORDER_LIST] = {.read = order_list_read},

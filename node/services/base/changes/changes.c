@@ -6,7 +6,9 @@
 
 #define PRICES_MAX 512 /* of one offer */
 
-_Static_assert(CHANGE_RECORD_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a change is a value of the state");
+_Static_assert(CHANGE_RECORD_ENCODED_MAX - BOOKING_PRICES_ENCODED_MAX <= STATE_VALUE_BYTES_MAX &&
+                   BOOKING_PRICES_ENCODED_MAX + 1024 <= STATE_VALUE_BYTES_MAX,
+    "a change of an offer, or of a booking, is a value of the state");
 
 struct key changes_key (const struct id *provider, uint64_t at_ms)
 {

@@ -1,6 +1,7 @@
 #include "node/services/base/recount/tables.h"
 
 #include "node/services/base/keys.h"
+#include "schemas/generated/account.h"
 #include "schemas/generated/address.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/business.h"
@@ -139,6 +140,7 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_PAYMENT] = {1 + ID_SIZE, &payment_type},
     [TABLE_PAYMENT_OF] = {1 + 2 * ID_SIZE, .owners = {SECOND}},
     [TABLE_PAYMENT_STEP] = {1 + 1 + 8 + ID_SIZE, .owners = {NOBODY}},
+    [TABLE_FOLIO_ACCOUNT] = {1 + 2 * ID_SIZE, &folio_account_type, .owners = {FIRST, SECOND}},
     [TABLE_BILL] = {1 + ID_SIZE, &bills_type},
     [TABLE_ACCOUNT] = {1 + ID_SIZE + 1 + CURRENCY_LEN, &account_type},
     [TABLE_LEDGER] = {1 + ID_SIZE + 1 + CURRENCY_LEN + 8, &ledger_entry_type},

@@ -19,10 +19,10 @@
 _Static_assert(RESERVATION_PRICES_MINOR_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX, "a price for each item");
 /* All parts together have no more items, and no more freed items, than the schema allows each of them. */
 #define IMPOSSIBLE_ITEMS (2 * (RESERVATION_PARTS_COUNT_MAX - 1) * RESERVATION_ITEMS_COUNT_MAX)
-/* The line of an item, which is the longest, has neither the two times of a charge nor the rule of a tax. With an
- * agreed price, it has no party_minor. */
+/* The line of an item, which is the longest, has neither the two times and the tip of a charge nor the rule of a tax.
+ * With an agreed price, it has no party_minor. */
 #define IMPOSSIBLE_LINE_BYTES                                                                                          \
-    ((18 + 12 + CITY_TAX_RULE_ENCODED_MAX) *                                                                           \
+    ((22 + 12 + CITY_TAX_RULE_ENCODED_MAX) *                                                                           \
         (RESERVATION_LINES_COUNT_MAX + RESERVATION_PARTS_COUNT_MAX * RESERVATION_PART_LINES_COUNT_MAX))
 #define NEVER_STORED_BYTES                                                                                             \
     (RESERVATION_ASSIGNMENTS_COUNT_MAX * UNIT_ASSIGNMENT_ENCODED_MAX +                                                 \
@@ -31,6 +31,7 @@ _Static_assert(RESERVATION_PRICES_MINOR_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX
         RESERVATION_METADATA_COUNT_MAX * METADATA_ENTRY_ENCODED_MAX +                                                  \
         RESERVATION_SOLD_TERMS_COUNT_MAX * SOLD_TERMS_ENCODED_MAX +                                                    \
         RESERVATION_MOVE_FEES_COUNT_MAX * RESERVATION_FEE_ENCODED_MAX +                                                \
+        RESERVATION_TERMS_COUNT_MAX * RESERVE_TERMS_ENCODED_MAX +                                                      \
         RESERVATION_CANCELLATION_COUNT_MAX * RESERVE_CANCEL_PERIOD_ENCODED_MAX)
 _Static_assert(RESERVATION_ENCODED_MAX - IMPOSSIBLE_ITEMS * RESERVE_ITEM_ENCODED_MAX - IMPOSSIBLE_LINE_BYTES -
                        NEVER_STORED_BYTES <=

@@ -311,6 +311,7 @@ void order_reply (struct service_call *call, const struct order *order);
 
 /* ---- handlers */
 service_apply order_change_apply;
+service_apply order_strike_apply;
 service_apply order_place_apply;
 service_apply order_quote_read;
 service_apply order_advance_apply;
