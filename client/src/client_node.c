@@ -316,7 +316,7 @@ static bool send_request (struct maitre *client, struct client_node *node, const
     struct bytes body, uint64_t now_us)
 {
     uint8_t buffer[REQUEST_HEADER_ENCODED_MAX];
-    struct bytes header = bytes_of (buffer, 0);
+    struct bytes header = {.data = buffer};
     enum status status = codec_encode (&request_header_type, fields, buffer, sizeof buffer, &header.len);
     maitre_assert (status == STATUS_OK);
     size_t bytes = header.len + body.len + PACKED_OVERHEAD_MAX;
