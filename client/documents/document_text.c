@@ -55,6 +55,8 @@ static const char *const cluster_texts[][LANGUAGES] = {
     {"Tip", "Trinkgeld", "Pourboire", "Propina"},
     {"The booking was changed or cancelled.", "Die Buchung wurde geändert oder storniert.",
         "La réservation a été modifiée ou annulée.", "La reserva se ha modificado o cancelado."},
+    {"The goodwill refund has changed.", "Die Kulanzerstattung hat sich geändert.",
+        "Le geste commercial a été modifié.", "El reembolso de cortesía ha cambiado."},
     {NULL},
 };
 

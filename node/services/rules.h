@@ -30,7 +30,10 @@
 
 /* Release 0.5.0, not released yet:
  *   - the links of a revoked API key are listed and handed over (accounts/key_links)
- *   - a change of time zone warns of shifted bookings, or asks first */
+ *   - a change of time zone warns of shifted bookings, or asks first
+ *   - a booking that is paid or invoiced has an account row (billing/account), with tips, advances and refunds of a line
+ *   - dishes are struck; lowered bills, refunds and floats are recorded as changes
+ *   - owners limit what waiters may do */
 #define RULES_5 5
 
 #define RULES_NEWEST RULES_5

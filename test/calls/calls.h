@@ -31,7 +31,7 @@
  *  11. A provider's short name is registered to it, only owners change photos, a photo's file never changes, and
  *      customers book within the sale window (calls_check_presentation.c).
  *  12. A read that runs in slices gives the same reply as one that does not (calls_check_slices.c).
- *  13. The ten laws of money hold, and the services agree with the model of their rules (laws.h).
+ *  13. The laws of money and of accounts hold, and the services agree with the model of their rules (laws.h).
  *  14. No resource has two uses at one instant, buffers included (calls_venues.c).
  *  15. An undo equals its preview. Nothing remains of a deleted provider, no other one loses anything, and invariants 1
  *      and 2 hold after every step of the deletion (calls_business.c).
@@ -125,6 +125,7 @@ struct calls_world {
     const struct calls_known *latest[UINT8_MAX + 1]; /* of each table, the record that changed last */
     const char *latest_login;                        /* that a request named */
     size_t known_count, changes_count, favours_count;
+    uint32_t hidden_hash;           /* random calls do not learn the ids with this placement hash */
     const struct calls_call *cause; /* the client's call that is being carried out; NULL during the shards' own work */
     struct id takeaway_dishes[3];
     struct long_read *long_read;

@@ -153,9 +153,12 @@ void calls_check_invoices (struct calls_shard *shard, const struct calls_call *c
     if (invoice->number > 1 && calls_row (shard, document_key (&invoice->provider, invoice->number - 1)).data == NULL)
         calls_fail ("the numbers of a provider's invoices have a gap", &invoice->provider);
     check_sums (invoice);
-    bool has_all =
-        invoice->kind == INVOICE_KIND_INVOICE && !((const struct invoice_create_request *) call->request)->has_lines;
-    if (invoice->has_label && invoice->due_minor != unpaid_minor (shard, invoice))
+    bool has_all = invoice->kind == INVOICE_KIND_INVOICE && call != NULL &&
+                   call->method->number == METHOD_NUMBER_INVOICE_CREATE &&
+                   !((const struct invoice_create_request *) call->request)->has_lines;
+    /* These calls can make several changes, so a later one can outdate the invoice of an earlier one. */
+    bool is_last = call == NULL || !calls_name_in (call->method->name, "catalog.UndoChanges pay.Reverse");
+    if (is_last && invoice->has_label && invoice->due_minor != unpaid_minor (shard, invoice))
         calls_fail ("a new invoice asks for another amount than is unpaid", &invoice->about);
     check_booking (shard, &invoice->about, has_all ? invoice : NULL);
     for (size_t i = 1; i < invoice->bookings_count; i++)

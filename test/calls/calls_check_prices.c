@@ -246,11 +246,14 @@ static void check_change (struct calls_world *world, const struct calls_call *ca
     const struct id *id = &after->reservation;
     const char *name = call != NULL ? call->method->name : "";
     bool waited = before != NULL && before->stage == RESERVE_STAGE_WAITING;
-    bool charges = calls_name_in (name, "reserve.PostCharge reserve.VoidCharge reserve.WaiveFee");
+    bool charges = calls_name_in (name, "reserve.PostCharge reserve.VoidCharge reserve.WaiveFee catalog.UndoChanges");
+    for (size_t i = 0; i < after->lines_count; i++)
+        charges = charges || (after->lines[i].tip && calls_name_in (name, "pay.Create pay.Reverse pay.Cancel"));
     for (size_t i = 0; call != NULL && !after->has_whole && !waited && i < after->lines_count; i++) {
         const struct reserve_line *line = &after->lines[i];
-        bool posted = charges && line->kind == RESERVE_LINE_KIND_CHARGE &&
-                      (i >= before->lines_count || line->has_voided_ms != before->lines[i].has_voided_ms);
+        bool posted =
+            charges && line->kind == RESERVE_LINE_KIND_CHARGE &&
+            (before == NULL || i >= before->lines_count || line->has_voided_ms != before->lines[i].has_voided_ms);
         if ((posted || agreed_units (after, &line->offer) > agreed_units (before, &line->offer)) &&
             !is_desk (world, call->caller, &line->offer))
             calls_fail ("somebody else than its provider agreed a price or changed a charge", id);

@@ -128,6 +128,7 @@ static bool find_booking (struct calls_shard *shard, const struct calls_change *
     case TABLE_ORDER:
     case TABLE_BILL:
     case TABLE_INVOICE_COVERAGE:
+    case TABLE_FOLIO_ACCOUNT:
         return key_read_id (change->key, 1, about);
     case TABLE_RECEIPT:
         *about = ((struct receipt *) calls_decode (shard->world, &receipt_type, change->after))->about;

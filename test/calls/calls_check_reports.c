@@ -2,6 +2,7 @@
 #include <inttypes.h>
 
 #include "node/services/booking/reserve/reserve_price.h"
+#include "node/services/billing/receipt/receipt.h"
 #include "node/services/pricing/pricing_discount.h"
 #include "schemas/zone/zone.h"
 #include "test/calls/calls.h"
@@ -159,6 +160,23 @@ static void note_parties (struct checking *checking, const void *record)
     }
 }
 
+/* Before cluster version 5, only the receipts' balance says so. */
+static int64_t refunded_tips (struct checking *checking, const struct order *order)
+{
+    struct calls_shard *shard = checking->shard;
+    const struct bill bill = {order->order, BILL_KIND_ORDER, .provider = order->provider, .currency = order->currency};
+    const struct receipt_balance *balance =
+        calls_decode (shard->world, &receipt_balance_type, calls_row (shard, receipt_balance_key (&bill)));
+    const struct folio_account *account = calls_decode (shard->world, &folio_account_type,
+        calls_row (shard, key_pair (TABLE_FOLIO_ACCOUNT, &order->order, &order->provider)));
+    uint64_t sum = 0;
+    for (size_t i = 0; balance != NULL && i < balance->lines_count; i++)
+        sum += bytes_equal (balance->lines[i].name, BYTES_LITERAL ("Tip")) ? balance->lines[i].waived_minor : 0;
+    for (size_t i = 0; account != NULL && i < account->lines_count; i++)
+        sum += account->lines[i].shown.kind == INVOICE_LINE_KIND_EXTRA ? account_allowed (&account->lines[i]) : 0;
+    return (int64_t) sum;
+}
+
 static void note_order (struct checking *checking, const void *record)
 {
     const struct order *order = record;
@@ -199,7 +217,8 @@ static void note_order (struct checking *checking, const void *record)
     if (!checking->by_offer && !checking->too_large && order->delivery_minor + order->tip_minor > 0)
         note (checking, (struct fact){.day = day,
                             .currency = order->currency,
-                            .amounts = {[4] = (int64_t) order->delivery_minor, [5] = (int64_t) order->tip_minor}});
+                            .amounts = {[4] = (int64_t) order->delivery_minor,
+                                [5] = (int64_t) order->tip_minor - refunded_tips (checking, order)}});
 }
 
 static void note_receipt (struct checking *checking, const void *record)

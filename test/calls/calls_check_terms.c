@@ -145,7 +145,7 @@ static void check_waivers (struct calls_world *world, const struct reservation *
         const struct id *to = &before->fees[i].to;
         const struct provider *provider = calls_load (world, TABLE_PROVIDER, to);
         if (fee_of (after, to) >= fee_of (before, to) || provider == NULL || !provider->has_members ||
-            (before->has_commitments && after->updates == before->updates))
+            ((before->has_commitments || before->has_change_fees) && after->updates == before->updates))
             continue;
         uint64_t role = world->cause != NULL ? calls_role_at (world, to, world->cause->caller) : 0;
         if (world->cause == NULL ||
@@ -164,7 +164,8 @@ void calls_check_terms (struct calls_shard *shard, const struct calls_change *ch
     if (!before->has_stays && !after->has_stays)
         return;
     /* A part may hear of a move and of the cancellation after it in one entry. */
-    if (!after->has_whole && after->fee_minor > before->fee_minor + before->total_minor)
+    if (!after->has_whole && after->updates == before->updates &&
+        after->fee_minor > before->fee_minor + before->total_minor)
         calls_fail ("a fee is higher than the price", &after->reservation);
     if (no_show_fees (after) > after->total_minor && no_show_fees (after) != no_show_fees (before))
         calls_fail ("a no-show fee is higher than the price", &after->reservation);

@@ -1,5 +1,6 @@
 /* Requests about invoices, which random values would seldom make valid. */
 #include "node/services/billing/invoice/invoice.h"
+#include "node/services/base/rows.h"
 #include "test/calls/calls.h"
 
 static void draw_create (struct calls_world *world, struct invoice_create_request *request)
@@ -41,18 +42,19 @@ static void draw_settings (struct calls_world *world, struct invoice_settings *s
     settings->tax_currency = BYTES_LITERAL ("EUR");
 }
 
-/* Replaces the two by those of an open invoice, if there is one. */
+/* Replaces the two by those of a booking's newest invoice, if there is one. */
 static void draw_open (struct calls_world *world, struct id *provider, uint64_t *number, struct calls_subject *subject)
 {
     for (size_t i = world->known_count; i-- > 0;) {
         const struct id *id = &world->known[i].id;
-        struct bytes row = calls_row (calls_shard_of (world, id), key_entity (TABLE_INVOICE_COVERAGE, id));
-        if (row.data == NULL || calls_chance (world, 30))
+        struct calls_shard *shard = calls_shard_of (world, id);
+        struct key prefix = key_entity (TABLE_INVOICE_OF, id), at = prefix;
+        key_after_prefix (&at);
+        if (!rows_previous (&shard->rows, &prefix, &at) || calls_chance (world, 30) ||
+            !key_read_id (key_of (&at), prefix.len, provider))
             continue;
-        const struct invoice_coverage *coverage = calls_decode (world, &invoice_coverage_type, row);
-        const struct invoice_covered *covered = &coverage->invoices[calls_below (world, coverage->invoices_count)];
-        *provider = subject->provider = covered->provider;
-        *number = covered->number;
+        subject->provider = *provider;
+        *number = bytes_get_u64 (at.b + at.len - 8);
         return;
     }
 }

@@ -1,5 +1,6 @@
 /* A takeaway with delivery zones, tips, a promotion code and refunds of dishes, and its part of invariant 10. */
 #include "node/services/rules.h"
+#include "schemas/runtime/merge.h"
 #include "test/calls/calls.h"
 
 #define QUARTER_MS 900000
@@ -185,12 +186,14 @@ static void check_discount (const struct order *order)
 /* The total falls by the portions' price after the discount, to within one minor unit. */
 static void check_refund (struct calls_world *world, const struct order *before, const struct order *order)
 {
-    if (before == NULL || world->cause == NULL || world->cause->method->number != METHOD_NUMBER_PAY_REFUND)
+    if (before == NULL || world->cause == NULL ||
+        !calls_name_in (world->cause->method->name, "pay.Refund order.Strike"))
         calls_fail ("the refunded dishes of an order have changed without a refund", &order->order);
-    const struct pay_refund_request *refund = world->cause->request;
-    const struct order_line *line = &order->lines[refund->line - 1];
+    struct order_strike_request asked = {0};
+    (void) merge_fields (&order_strike_request_type, &asked, world->cause->method->request, world->cause->request);
+    const struct order_line *line = &order->lines[asked.line - 1];
     uint64_t price = line->unit_price_minor * line->quantity - line->discount_minor;
-    uint64_t least = price * (refund->has_quantity ? refund->quantity : 1) / line->quantity;
+    uint64_t least = price * (asked.has_quantity ? asked.quantity : 1) / line->quantity;
     if (line->refunded > line->quantity || before->total_minor - order->total_minor - least > 1)
         calls_fail ("a refund is not the price of its dish", &order->order);
 }
@@ -202,9 +205,12 @@ void calls_check_orders (struct calls_shard *shard, const struct calls_change *c
     const struct order *before = calls_decode (shard->world, &order_type, change->before),
                        *order = calls_decode (shard->world, &order_type, change->after);
     check_discount (order);
+    const struct calls_call *cause = shard->world->cause;
+    bool may_tip =
+        cause != NULL && calls_name_in (cause->method->name, "pay.Create pay.Reverse pay.Cancel catalog.UndoChanges");
     if (before == NULL)
         check_new (shard->world, order);
-    else if (before->tip_minor != order->tip_minor || before->delivery_minor != order->delivery_minor)
+    else if ((before->tip_minor != order->tip_minor && !may_tip) || before->delivery_minor != order->delivery_minor)
         calls_fail ("an order's tip or delivery fee has changed", &order->order);
     if (order->refunded_minor != (before != NULL ? before->refunded_minor : 0))
         check_refund (shard->world, before, order);

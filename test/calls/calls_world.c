@@ -211,7 +211,8 @@ static void learn (struct calls_world *world, const struct calls_change *change)
 {
     struct calls_known found = {.table = change->key.data[0]};
     if (change->after.data == NULL || (calls_record_type (found.table) == NULL && found.table != TABLE_SESSION) ||
-        !key_read_id (change->key, change->key.len - ID_SIZE, &found.id))
+        !key_read_id (change->key, change->key.len - ID_SIZE, &found.id) ||
+        (world->hidden_hash != 0 && id_hash (&found.id) == world->hidden_hash))
         return;
     size_t i = 0;
     while (
@@ -403,6 +404,7 @@ void calls_world_reset (struct calls_world *world, uint64_t seed)
     world->random.state = codec_random_next (&world->random);
     world->now_ms = START_MS + calls_below (world, 7 * CALLS_DAY_MS);
     world->attempts = world->reads = world->known_count = world->favours_count = 0;
+    world->hidden_hash = 0;
     world->latest_login = "ann";
     memset ((void *) world->latest, 0, sizeof world->latest);
     arena_reset (&world->step_arena);

@@ -147,7 +147,7 @@ struct id laws_story_step (struct calls_world *world);
 struct laws_account {
     struct calls_world *world;
     struct laws_hotels hotels;
-    struct id id, dishes[2];
+    struct id id, previous, dishes[2];
     bool is_order, has_code;
     int64_t till_minor; /* what the desk has taken and not handed back, for all its bookings */
     uint64_t charges;   /* the number of the last one */

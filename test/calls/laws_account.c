@@ -1,6 +1,8 @@
 /* The laws of accounts, L11 to L17. They read only replies, so they know nothing of how an account is stored. */
 #include "test/calls/laws.h"
 
+#include "node/services/billing/invoice/invoice.h"
+
 #define WINE_MINOR 5000
 
 /* What an auditor would note. */
@@ -117,23 +119,35 @@ static void try_reinstating (struct laws_account *story)
         LAW_14, "what firms owe", (int64_t) now.separate_due_minor, (int64_t) was->bill.separate_due_minor);
 }
 
+/* Changes when pricing shares a fixed discount out anew, as it can in any move. */
+static uint64_t discount_print (struct laws_account *story)
+{
+    const struct reservation *stored = calls_load (story->world, TABLE_RESERVATION, &story->id);
+    uint64_t print = 0;
+    for (size_t i = 0; i < stored->lines_count; i++)
+        print += stored->lines[i].discount_minor * stored->lines[i].discount_minor;
+    return print;
+}
+
 static void try_reordering_and_adding (struct laws_account *story)
 {
     if (story->is_order || !laws_account_is_current (story))
         return;
     const struct balances was = balances_of (story);
+    const uint64_t discounts = discount_print (story);
     struct laws_items items = laws_account_items (story), reversed = items;
     for (size_t i = 0; i < items.count; i++)
         reversed.list[i] = items.list[items.count - 1 - i];
     (void) laws_account_call (story, METHOD_NUMBER_CATALOG_PATCH_OFFER,
         &(struct patch_offer_request){.offer = items.list->offer, .has_name = true, .name = BYTES_LITERAL ("Bar")});
-    if (!laws_account_move (story, reversed) || laws_account_bill (story)->bill.owed_minor != was.bill.owed_minor)
+    if (!laws_account_move (story, reversed) || laws_account_bill (story)->bill.owed_minor != was.bill.owed_minor ||
+        discount_print (story) != discounts)
         return;
     expect_same (LAW_15, story, &was);
     items.list->count++;
-    /* The night must not come back in place of a fee, or join two stays. */
-    if (laws_get (story->world, &story->id)->fee_minor == 0 && (items.count == 1 || story->hotels.plain) &&
-        laws_account_move (story, items))
+    /* The night must not come back in place of a fee, join two stays, or move a discount to another rate. */
+    if (!(story->has_code && items.list->extras_count > 0) && laws_get (story->world, &story->id)->fee_minor == 0 &&
+        (items.count == 1 || story->hotels.plain) && laws_account_move (story, items))
         laws_expect_equal (
             LAW_15, "the number of invoices after adding a night", balances_of (story).documents, was.documents);
 }
@@ -143,9 +157,11 @@ static void try_documents (struct laws_account *story)
     struct laws_sums against_receipts = {0};
     settle (story);
     const struct invoice_list_reply *list = laws_account_invoices (story);
-    for (const struct invoice *invoice = list->invoices; invoice < list->invoices + list->invoices_count; invoice++)
-        for (size_t i = 0; i < invoice->taxes_count; i++)
-            laws_sums_add (&against_receipts, invoice->taxes[i].tax_rate, invoice->taxes[i].amount_minor);
+    for (struct invoice *invoice = list->invoices; invoice < list->invoices + list->invoices_count; invoice++) {
+        invoice_narrow (invoice, &story->id);
+        for (size_t i = 0; i < invoice->lines_count; i++)
+            laws_sums_add (&against_receipts, invoice->lines[i].tax_rate, invoice->lines[i].amount_minor);
+    }
     struct laws_sums against_folio = against_receipts;
     const struct pay_receipts_reply *paid = receipts_of (story);
     for (const struct receipt *receipt = paid->receipts; receipt < paid->receipts + paid->receipts_count; receipt++)

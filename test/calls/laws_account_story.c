@@ -126,6 +126,10 @@ uint64_t laws_account_invoice (struct laws_account *story, const char *buyer, ui
         .has_lines = line > 0,
         .lines = &line,
         .lines_count = line > 0};
+    request.has_also =
+        line == 0 && story->world->savepoints == 0 && actions_done > ACTIONS_PER_BOOKING && below (story, 2) == 0;
+    request.also = &story->previous;
+    request.also_count = request.has_also;
     const struct invoice_reply *reply = laws_account_call (story, METHOD_NUMBER_INVOICE_CREATE, &request);
     return reply != NULL ? reply->number : 0;
 }
@@ -236,6 +240,20 @@ static void refund (struct laws_account *story)
         story->till_minor -= (int64_t) left;
 }
 
+/* Of the last few actions. A payment that was reversed is entered again. */
+static void undo (struct laws_account *story)
+{
+    struct undo_changes_request request = {.provider = story->hotels.providers[0],
+        .actor = story->hotels.owner.principal.id,
+        .starts_ms = story->world->now_ms - 2000,
+        .ends_ms = story->world->now_ms};
+    const struct changes_reply *reply = laws_account_call (story, METHOD_NUMBER_CATALOG_UNDO_CHANGES, &request);
+    for (const struct provider_change *change = reply->changes; change < reply->changes + reply->changes_count;
+         change++)
+        if (change->kind == CHANGE_KIND_REVERSED_PAYMENT && change->outcome == UNDO_OUTCOME_UNDONE)
+            story->till_minor += (int64_t) change->before_minor;
+}
+
 /* ---- the story */
 
 static void open_hotel (struct laws_account *story)
@@ -243,6 +261,7 @@ static void open_hotel (struct laws_account *story)
     struct calls_world *world = story->world;
     laws_hotels_open (world, &story->hotels);
     story->till_minor = 0;
+    world->hidden_hash = id_hash (story->hotels.providers);
     (void) laws_must (world, &calls_node, METHOD_NUMBER_PAY_ENTER,
         &(struct pay_enter_request){
             .owner = story->hotels.owner.principal.id, .amount_minor = 9000000, .currency = BYTES_LITERAL ("GBP")});
@@ -302,8 +321,8 @@ void laws_account_begin (void)
 
 void laws_account_step (struct calls_world *world)
 {
-    static void (*const actions[]) (struct laws_account *) = {
-        pay, pay, invoice, invoice, refund, refund, change, change, change, charge, attend, attend, credit, hand_back};
+    static void (*const actions[]) (struct laws_account *) = {pay, pay, invoice, invoice, refund, refund, change,
+        change, change, charge, attend, attend, credit, hand_back, undo};
     static const struct calls_known *latest[CALLS_COUNT (world->latest)];
     struct laws_account *story = &the_story;
     const size_t known = world->known_count;
@@ -312,9 +331,11 @@ void laws_account_step (struct calls_world *world)
     if (actions_done % (ACTIONS_PER_BOOKING * BOOKINGS_PER_HOTEL) == 0)
         open_hotel (story);
     if (actions_done % ACTIONS_PER_BOOKING == 0) {
+        story->previous = story->id;
         story->id = calls_new_id (world, id_hash (story->hotels.providers));
         story->is_order = below (story, 6) == 0;
         story->charges = 0;
+        calls_add_favour (world, &story->id, story->hotels.providers);
         (story->is_order ? order : book) (story);
     }
     for (int i = 0; i < ACTIONS_PER_STEP; i++, actions_done++) {

@@ -82,6 +82,15 @@ static bool mistake_charge (const struct laws_booking *booking)
     return desk_call (booking, METHOD_NUMBER_RESERVE_VOID_CHARGE, &request) != NULL;
 }
 
+/* Goodwill above a price lapses for good, so only what is left during the mistake comes back. */
+static uint64_t goodwill_left_minor;
+
+static bool note_goodwill (const struct laws_booking *booking)
+{
+    goodwill_left_minor = laws_bill (booking->world, &booking->id).given_minor;
+    return true;
+}
+
 static bool mistake_price (const struct laws_booking *booking)
 {
     struct laws_items items = booking->items;
@@ -95,18 +104,19 @@ static bool mistake_price (const struct laws_booking *booking)
         (int64_t) laws_get (booking->world, &booking->id)->fee_minor,
         (int64_t) booking->shown->fee_minor + LAWS_ROUNDING);
     items.list->agreed_price_minor = first->agreed_price_minor;
-    return first->has_agreed_price_minor && laws_move (booking, booking->desk, items);
+    return first->has_agreed_price_minor && note_goodwill (booking) && laws_move (booking, booking->desk, items);
 }
 
 static bool mistake_no_show (const struct laws_booking *booking)
 {
-    return await_arrival (booking) && attend (booking, METHOD_NUMBER_RESERVE_NO_SHOW) &&
+    return await_arrival (booking) && attend (booking, METHOD_NUMBER_RESERVE_NO_SHOW) && note_goodwill (booking) &&
            attend (booking, METHOD_NUMBER_RESERVE_UNDO);
 }
 
 static bool mistake_cancellation (const struct laws_booking *booking)
 {
-    return laws_cancel (booking, booking->desk) && attend (booking, METHOD_NUMBER_RESERVE_REINSTATE);
+    return laws_cancel (booking, booking->desk) && note_goodwill (booking) &&
+           attend (booking, METHOD_NUMBER_RESERVE_REINSTATE);
 }
 
 void laws_try_mistakes (const struct laws_booking *booking)
@@ -116,12 +126,13 @@ void laws_try_mistakes (const struct laws_booking *booking)
     struct bill before = laws_bill (booking->world, &booking->id);
     for (size_t i = 0; i < CALLS_COUNT (mistakes); i++) {
         struct calls_savepoint saved = calls_save (booking->world);
+        goodwill_left_minor = before.given_minor;
         if (mistakes[i](booking)) {
             struct bill after = laws_bill (booking->world, &booking->id);
             laws_expect_equal (
                 LAW_8, "the bill after taking a mistake back", (int64_t) after.owed_minor, booking->owed_minor);
             laws_expect_equal (LAW_8, "the goodwill after taking a mistake back", (int64_t) after.given_minor,
-                (int64_t) before.given_minor);
+                (int64_t) goodwill_left_minor);
         }
         calls_roll_back (booking->world, saved);
     }

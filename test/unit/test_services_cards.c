@@ -196,9 +196,9 @@ static void test_cards__a_disputed_amount_is_due_again_and_never_kept_twice (voi
     assert_int_equal (net_tax (&order, 1900), 0);
     struct id cash = take_payment (&order, PAY_WAY_DESK, 2800);
     dispute (&payment, 2800, true);
-    assert_int_equal (get (&cash).step.kind, PAY_STEP_KIND_REFUND);
-    struct pay_resolve_request by_hand = {.payment = cash, .step = 3, .has_by_hand = true, .by_hand = true};
-    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_RESOLVE, &desk, &by_hand), STATUS_OK);
+    assert_false (get (&cash).has_step);
+    assert_int_equal (get (&payment).step.kind, PAY_STEP_KIND_REFUND);
+    report_done (&payment, get (&payment).step.number);
     assert_int_equal (balance (ACCOUNT_KIND_PROVIDER) + balance (ACCOUNT_KIND_DESK), 2800);
     assert_int_equal (net_tax (&order, 700), 46);
     assert_int_equal (net_tax (&order, 1900), 335);

@@ -508,18 +508,19 @@ static void test_invoice__shows_the_refund_for_a_shorter_stay_behind_another_pen
     assert_int_equal (invoice.due_minor, 0);
 }
 
-static void test_invoice__stays_open_after_a_refund_which_its_replacement_deducts (void **state)
+static void test_invoice__is_replaced_after_a_refund_by_one_that_deducts_it (void **state)
 {
     (void) state;
     struct id stay = book (&alice, &twin, today + 10, 2), payment = take_payment (&stay, PAY_WAY_CARD, 22000);
     (void) issue (&stay);
     refund (&payment, 1100);
-    assert_false (get (1).has_credited_by);
+    assert_int_equal (get (1).credited_by, 2);
+    assert_int_equal (get (3).total_minor, 20900);
     struct reserve_item items[] = {world_item (&twin, today + 10, 2, 1), world_item (&twin, today + 20, 1, 1)};
     assert_int_equal (world_move (w, &desk, &stay, items, 2), STATUS_OK);
     assert_int_equal (issue (&stay).total_minor, 11000); /* the refund was for the first invoice */
-    assert_int_equal (credit (&desk, 1), STATUS_OK);
-    assert_int_equal (credit (&desk, 2), STATUS_OK);
+    assert_int_equal (credit (&desk, 3), STATUS_OK);
+    assert_int_equal (credit (&desk, 4), STATUS_OK);
     struct invoice invoice = issue (&stay);
     assert_int_equal (invoice.total_minor, 31900);
     assert_int_equal (invoice.tax_minor, 2900);
@@ -546,7 +547,7 @@ int main (void)
         TEST (test_invoice__deducts_a_goodwill_refund_at_the_rates_of_its_credit_note),
         TEST (test_invoice__deducts_and_shows_a_goodwill_refund_that_is_pending),
         TEST (test_invoice__shows_the_refund_for_a_shorter_stay_behind_another_pending_one),
-        TEST (test_invoice__stays_open_after_a_refund_which_its_replacement_deducts),
+        TEST (test_invoice__is_replaced_after_a_refund_by_one_that_deducts_it),
         TEST (test_invoice__lists_by_dates_and_numbers),
         TEST (test_invoice__is_exported_and_outlives_erasure),
     };

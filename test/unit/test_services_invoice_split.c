@@ -325,11 +325,12 @@ static void test_invoices__have_numbers_that_name_one_document (void **state)
     assert_int_equal (create (all_of (&stay)), STATUS_OK);
     assert_text (get (1).label, label);
     refund (&payment, 1100);
+    label = date_format ((int64_t) today * 86400, "R%Y/003", text);
     assert_text (last_receipt (&payment).invoices[0], label);
     assert_int_equal (set ((struct invoice_settings){.has_number_prefix = true}), STATUS_OK);
     assert_int_equal (move_to (&stay, today + 12), STATUS_OK);
-    assert_text (get (2).credits_label, label);
-    assert_text (get (1).credited_by_label, "002");
+    assert_text (get (4).credits_label, label);
+    assert_text (get (3).credited_by_label, "004");
 }
 
 static void test_invoices__say_what_they_lack (void **state)
@@ -469,13 +470,13 @@ static void test_invoices__keep_pending_goodwill_with_its_party (void **state)
     assert_int_equal (move_to (&stay, today + 10), STATUS_OK);
     assert_int_equal (create (room_only (&stay)), STATUS_OK);
     assert_int_equal (create (all_of (&stay)), STATUS_OK);
-    assert_int_equal (get (5).total_minor, 9900);
-    assert_int_equal (get (6).total_minor, 580);
+    assert_int_equal (get (7).total_minor, 9900);
+    assert_int_equal (get (8).total_minor, 580);
     hand_back (&guests);
     assert_int_equal (payment_of (&guests).step.amount_minor, 1080);
     hand_back (&guests);
-    assert_int_equal (get (5).unpaid_minor, 4900);
-    assert_int_equal (get (6).unpaid_minor, 0);
+    assert_int_equal (get (7).unpaid_minor, 4900);
+    assert_int_equal (get (8).unpaid_minor, 0);
     assert_int_equal (sum_of_goodwill (rate).amount_minor, -500);
 }
 

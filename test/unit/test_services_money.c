@@ -276,11 +276,11 @@ static void test_money__counts_only_in_its_currency (void **state)
     assert_int_equal (move_to (&boss, &booking, &euro_room, 1), STATUS_OK);
     lead ();
     struct bill bill = bill_for (&ann, &booking).bill;
-    assert_int_equal (bill_missing (&bill, bill.price_minor), PRICE);
+    assert_int_equal (bill.due_minor, PRICE);
     assert_int_equal (balance (&ann.id), PRICE);
 }
 
-static void test_money__goodwill_refund_returns_with_its_currency (void **state)
+static void test_money__goodwill_lapses_with_its_currency (void **state)
 {
     (void) state;
     struct id euro_room = put_offer (OFFER_KIND_ROOM, PRICE, "EUR", false), booking = paid_stay (1);
@@ -291,12 +291,12 @@ static void test_money__goodwill_refund_returns_with_its_currency (void **state)
         lead ();
         assert_int_equal (bill_for (&ann, &booking).bill.given_minor, 0);
         assert_refused (move_to (&ann, &booking, &room, 1), STATUS_FAILED_PRECONDITION, "NOT_PAID");
-        assert_int_equal (w->refusal.due_minor, PRICE - 1000);
+        assert_int_equal (w->refusal.due_minor, PRICE);
         assert_int_equal (move_to (&boss, &booking, &room, 1), STATUS_OK);
         assert_int_equal (pay (&ann, &booking, PAY_WAY_WALLET, 0), STATUS_OK);
         lead ();
-        assert_int_equal (balance (&ann.id), 1000);
-        assert_int_equal (balance (&hotel), PRICE - 1000);
+        assert_int_equal (balance (&ann.id), 0);
+        assert_int_equal (balance (&hotel), PRICE);
     }
 }
 
@@ -434,7 +434,7 @@ int main (void)
         cmocka_unit_test_setup_teardown (
             test_money__removed_clerk_loses_the_payments_that_they_entered, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_money__counts_only_in_its_currency, set_up, tear_down),
-        cmocka_unit_test_setup_teardown (test_money__goodwill_refund_returns_with_its_currency, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (test_money__goodwill_lapses_with_its_currency, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_money__a_booking_has_no_wallet, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_money__total_too_large_is_refused, set_up, tear_down),
         cmocka_unit_test_setup_teardown (test_money__goodwill_refund_outlasts_changes, set_up, tear_down),

@@ -29,6 +29,8 @@ static const struct allowed allowed[] = {
     A (ACCEPTED, CANCEL, CANCELLED, "pscom"),
     A (PREPARING, READY, READY, "psom"),
     A (PREPARING, CANCEL, CANCELLED, "psom"),
+    A (READY, CANCEL, CANCELLED, "psom"),
+    A (FAILED, CANCEL, CANCELLED, "psom"),
     A (READY, COLLECT, COLLECTED, "psom"),
     A (READY, PICK_UP, IN_TRANSIT, "dom"),
     A (IN_TRANSIT, DELIVER, DELIVERED, "dom"),

@@ -180,6 +180,7 @@ static void test_services_stage__a_stay_from_the_door_to_the_door (void **state)
     assert_int_equal (attend (CHECK_OUT, &desk, &id), STATUS_OK);
     assert_int_equal (stage (&id), RESERVE_STAGE_COMPLETED);
     assert_refused (attend (CHECK_IN, &desk, &id), STATUS_FAILED_PRECONDITION, "COMPLETED");
+    longer.count++;
     assert_refused (world_move (w, &desk, &id, &longer, 1), STATUS_FAILED_PRECONDITION, "COMPLETED");
     assert_refused (world_resolve (w, CANCEL, &desk, &id), STATUS_FAILED_PRECONDITION, "COMPLETED");
     assert_int_equal (world_bucket (w, &room, today + 1).confirmed, 0); /* the guest left early */

@@ -282,7 +282,7 @@ static struct id add_music (const struct id *id, uint64_t attempt)
     return ask.about;
 }
 
-static void test_services_txn__a_goodwill_refund_counts_once_when_its_provider_returns (void **state)
+static void test_services_txn__goodwill_lapses_when_its_provider_leaves (void **state)
 {
     (void) state;
     struct id first, id = make (RESERVE_MODE_BOOK, &first);
@@ -294,14 +294,11 @@ static void test_services_txn__a_goodwill_refund_counts_once_when_its_provider_r
     drop_music (&id);
     does (&refund.payment, PAY_STEP_KIND_REFUND, 380);
     struct id second = add_music (&id, 2);
-    assert_int_equal (bill_in (o, &second).bill.given_minor, 120);
-    drop_music (&id); /* unpaid */
-    struct id third = add_music (&id, 3), payment = pay_part (&third, 380);
+    assert_int_equal (bill_in (o, &second).bill.given_minor, 0);
     assert_int_equal (bill_in (o, &first).bill.given_minor, 0);
+    struct id payment = pay_part (&second, 500);
     drop_music (&id);
-    does (&payment, PAY_STEP_KIND_REFUND, 380);
-    struct id fourth = add_music (&id, 4);
-    (void) pay_part (&fourth, 380);
+    does (&payment, PAY_STEP_KIND_REFUND, 500);
 }
 
 static void test_services_txn__a_part_that_has_left_stays_on_the_bill_if_it_was_paid (void **state)
@@ -365,7 +362,7 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_services_txn__late_news_does_not_undo_a_reinstatement, setup, teardown),
         TEST (a_part_is_paid_in_its_shard__and_keeps_its_late_fee),
         TEST (a_prepaid_part_is_not_booked_unpaid),
-        TEST (a_goodwill_refund_counts_once_when_its_provider_returns),
+        TEST (goodwill_lapses_when_its_provider_leaves),
         TEST (a_part_that_has_left_stays_on_the_bill_if_it_was_paid),
         TEST (nobody_waits_for_what_cannot_be_a_part),
     };

@@ -5,7 +5,7 @@
 
 #define RIGHTS_ALL                                                                                                     \
     (RIGHT_MANAGE | RIGHT_STOCK | RIGHT_BOOKINGS | RIGHT_APPROVE | RIGHT_FOR_OTHERS | RIGHT_ORDERS | RIGHT_DELIVER |   \
-        RIGHT_REPORTS | RIGHT_ROOMS)
+        RIGHT_REPORTS | RIGHT_ROOMS | RIGHT_CORRECT | RIGHT_REGISTER)
 
 /* Who delivers is asked for by role or membership alone: an owner does not claim what a courier is waiting for. */
 static const unsigned rights_of_role[] = {
@@ -69,12 +69,21 @@ bool rights_lacks_factor (struct service_call *call, const struct id *provider)
     return call->principal.kind == PRINCIPAL_KIND_USER && !call->principal.second_factor && service_exists (call, &key);
 }
 
-static unsigned rights_of_member (const struct member *member)
+static unsigned denied_to_waiters (struct service_call *call, const struct id *id)
+{
+    struct key key = key_entity (TABLE_PROVIDER, id);
+    struct provider provider = {0};
+    (void) service_load (call, &key, &provider_type, &provider);
+    return RIGHT_REPORTS | (provider.has_waiters_correct && !provider.waiters_correct ? RIGHT_CORRECT : 0U) |
+           (provider.has_waiters_see_guests && !provider.waiters_see_guests ? RIGHT_REGISTER : 0U);
+}
+
+static unsigned rights_of_member (struct service_call *call, const struct member *member)
 {
     maitre_assert (member->role < sizeof rights_of_role / sizeof *rights_of_role);
     unsigned rights = rights_of_role[member->role];
     return !member->has_job                  ? rights
-           : member->job == STAFF_JOB_WAITER ? rights & ~(unsigned) RIGHT_REPORTS
+           : member->job == STAFF_JOB_WAITER ? rights & ~denied_to_waiters (call, &member->provider)
                                              : RIGHT_ROOMS;
 }
 
@@ -88,7 +97,7 @@ static unsigned find_rights (struct service_call *call, const struct id *provide
     if (caller->kind == PRINCIPAL_KIND_ANONYMOUS)
         return 0;
     if (rights_load_member (call, provider, &caller->id, &member))
-        return rights_lacks_factor (call, provider) ? 0 : rights | rights_of_member (&member);
+        return rights_lacks_factor (call, provider) ? 0 : rights | rights_of_member (call, &member);
     struct key key = key_entity (TABLE_PROVIDER, provider);
     struct provider stored;
     bool exists = service_load (call, &key, &provider_type, &stored);
@@ -96,8 +105,8 @@ static unsigned find_rights (struct service_call *call, const struct id *provide
         return rights;
     rights |= rights_of_roles (call);
     if (exists && stored.has_owner && id_equal (&stored.owner, &caller->id))
-        rights |=
-            RIGHT_MANAGE | RIGHT_STOCK | RIGHT_BOOKINGS | RIGHT_APPROVE | RIGHT_ORDERS | RIGHT_REPORTS | RIGHT_ROOMS;
+        rights |= RIGHT_MANAGE | RIGHT_STOCK | RIGHT_BOOKINGS | RIGHT_APPROVE | RIGHT_ORDERS | RIGHT_REPORTS |
+                  RIGHT_ROOMS | RIGHT_CORRECT | RIGHT_REGISTER;
     return rights;
 }
 
@@ -108,6 +117,17 @@ unsigned rights_of (struct service_call *call, const struct id *provider)
     maitre_assert (mark <= call->arena->used);
     call->arena->used = mark;
     return rights;
+}
+
+bool rights_check_waiter (struct service_call *call, const struct id *provider, enum right right, const char *field)
+{
+    if ((rights_of (call, provider) & (RIGHT_BOOKINGS | right)) != RIGHT_BOOKINGS)
+        return true;
+    service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+        right == RIGHT_CORRECT ? "the owner does not let waiters give money back or lower a bill; ask the front desk"
+                               : "the owner does not let waiters use the guest register; ask the front desk",
+        field);
+    return false;
 }
 
 bool rights_is_member (struct service_call *call, const struct provider *provider)

@@ -76,6 +76,7 @@ struct service_call {
     uint64_t waiting_work; /* spent on waiting lists so far: reserve/waiting.h */
     bool is_trial;         /* its writes are discarded */
     bool for_portal;       /* it books what a portal has sold already, so it does not wait for a waiting list */
+    bool takes_tip;        /* it adds a tip to a bill, and then the payment for it */
     bool has_room;         /* something that people wait for: counter_freed */
     bool damaged;          /* see service_damage */
     bool answered;

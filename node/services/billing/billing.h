@@ -15,10 +15,8 @@
  *   CAPTURED --. refund, again and again, up to what was captured
  *       ^------'
  *
- * Nobody commands captures and refunds. A bill says what a provider is owed for a booking by now, and bills_settle starts the steps that are
- * missing:
- * nothing is owed for a hold, the price once it is confirmed, the fee when it was cancelled late. So whatever ends a booking, however
- * often it is changed, and whichever step comes back when, money follows.
+ * Nobody commands captures and refunds. A bill says what a provider is owed for a booking by now: nothing for a hold, the price once
+ * it is confirmed, the fee when it was cancelled late. Its account (account/account.h) decides which steps follow from that.
  *
  * Invariants (money_recount)
  *   1. A payment has one step at a time. Its number names it for ever, so that doing or reporting it again changes nothing.
@@ -67,11 +65,20 @@ bool payment_is_stuck (const struct payment *payment);
 /* Its pending refund, and the one that is queued behind it. */
 uint64_t payment_refunding (const struct payment *payment);
 
+/* Captured or being captured, less what has been refunded. */
+uint64_t payment_held (const struct payment *payment);
+/* The same, less what is to be refunded. */
+uint64_t payment_kept (const struct payment *payment);
+/* Its pending refund at the desk, if that may still shrink. */
+uint64_t payment_credit (const struct payment *payment);
 /* True when the person made the payment, or it was made for their booking. */
 bool payment_is_of_person (const struct payment *payment, const struct id *person);
 
 /* The payments for one booking or wallet, the oldest first, at most PAYMENTS_MAX of them; in the arena. */
 size_t payments_of (struct service_call *call, const struct id *about, enum bill_kind kind, struct payment **payments);
+
+/* Those to the bill's provider. */
+size_t payments_to (struct service_call *call, const struct bill *bill, struct payment **payments);
 
 /* ---- bills: bill.c. A booking has one for each provider that somebody has paid for it. */
 
@@ -81,43 +88,17 @@ bool bills_exist (struct service_call *call, const struct id *about);
 /* As they are stored, with room for one more; false and none where nobody pays. */
 bool bills_load (struct service_call *call, const struct id *about, struct bills *bills);
 
-/* For who stores a booking that has bills: what it costs at a provider and what he is owed has changed. The rest of *now is not looked at.
- * Then come bills_settle. */
-void bill_follow (struct service_call *call, struct bill *bill, const struct bill *now);
-
-/* Starts the steps that are missing, and stores the bills. */
-void bills_settle (struct service_call *call, struct bills *bills);
-
-/* Refunds as much of the amount as the payment has left, after its pending refund if need be. Returns how much. */
-uint64_t bill_return (struct service_call *call, struct payment *payment, uint64_t amount_minor);
-
-/* Starts the steps of one bill, and refunds `returned_minor` more, which is then due again. */
-void bill_settle (struct service_call *call, const struct bill *bill, uint64_t returned_minor);
-
 void bills_store (struct service_call *call, struct bills *bills);
 
 /* The provider's among them; NULL: he was never paid. */
 struct bill *bill_of (const struct bills *bills, const struct id *provider);
 
-/* What its payments make of it. */
+/* Sets what its payments make of it, down to due_minor, refunding_minor and credit_minor, but none of their flags. */
 void bill_count (struct service_call *call, struct bill *bill);
 
-/* For the recount: a step that bills_settle would have begun, in words; NULL: none. */
-const char *bill_left_undone (struct service_call *call, const struct bill *bill);
-
-/* What is missing to `price`, where everything that is authorised counts. */
-uint64_t bill_missing (const struct bill *bill, uint64_t price_minor);
-
-/* What is missing to the price of a counted bill. What is being refunded is not paid. */
-uint64_t bill_unpaid (struct service_call *call, const struct bill *bill);
-
-/* The same for a booking that may have no bill, or is about to change its currency. */
+/* What is missing to that price, for a booking that may have no bill, or is about to change its price or currency. */
 uint64_t bill_due (struct service_call *call, const struct id *about, const struct id *provider, uint64_t price_minor,
     struct bytes currency);
-
-/* What has been paid and is still to be refunded: the refunds in progress, and those that wait for them. Only the bill's
- * booking, provider and currency are read. */
-uint64_t bill_refunding (struct service_call *call, const struct bill *bill);
 
 /* What replies report as due_minor. Only the bill's booking, provider, price and currency are read. */
 uint64_t bill_left_to_pay (struct service_call *call, const struct bill *bill);

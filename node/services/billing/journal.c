@@ -5,6 +5,8 @@
 #include "node/services/base/ids.h"
 #include "node/services/billing/billing.h"
 #include "node/services/inventory/stock/days.h"
+
+#include "node/services/inventory/stock/hours.h"
 #include "node/services/inventory/stock/price.h"
 #include "schemas/zone/zone.h"
 
@@ -33,28 +35,6 @@ static struct summary summary_of (struct folio_booking booking)
     const struct reserve_event *last = &booked->history[booked->history_count - 1];
     return (struct summary){booked->reservation, last->actor, booked->version, booked->updates, last->at_ms,
         booked->has_contact ? booked->contact : (struct contact){0}};
-}
-
-static void add_provider (const struct id *provider, struct id *providers, size_t *count)
-{
-    for (size_t i = 0; i < *count; i++)
-        if (id_equal (&providers[i], provider))
-            return;
-    providers[(*count)++] = *provider;
-}
-
-#define PROVIDERS_MAX (2 * RESERVE_PAYEES_MAX + BILLS_BILLS_COUNT_MAX)
-
-static size_t add_providers (
-    struct service_call *call, struct folio_booking booking, struct id *providers, size_t count)
-{
-    struct id payees[RESERVE_PAYEES_MAX];
-    if (booking.order != NULL)
-        add_provider (&booking.order->provider, providers, &count);
-    for (size_t i = 0, all = booking.order == NULL ? reserve_payees (call, booking.reservation, payees) : 0; i < all;
-         i++)
-        add_provider (&payees[i], providers, &count);
-    return count;
 }
 
 /* ---- composing an entry */
@@ -110,8 +90,9 @@ static void post_money (struct folio_entry *entry, struct folio_line line)
 static bool continues (const struct folio_posting *old, const struct folio_posting *posting)
 {
     if (folio_is_sum (&old->line))
-        return old->line.kind == posting->line.kind && old->line.tax_rate == posting->line.tax_rate;
-    return old->print == posting->print && old->last_used_day == posting->last_used_day;
+        return old->line.kind == posting->line.kind && old->line.tax_rate == posting->line.tax_rate &&
+               old->month == posting->month;
+    return old->print == posting->print && old->month == posting->month && old->last_used_day == posting->last_used_day;
 }
 
 /* A line's VAT is what it adds to that of the booking's sum at its rate, which is how an invoice rounds. */
@@ -229,17 +210,17 @@ static bool compose_opening (
     struct service_call *call, struct folio_booking booking, uint64_t number, struct folio_entry *entry)
 {
     struct summary summary = summary_of (booking);
-    struct id providers[PROVIDERS_MAX];
+    struct folio_providers providers = {0};
     struct bills bills = {0};
     struct folio folio;
-    size_t count = add_providers (call, booking, providers, 0);
+    folio_add_providers (call, &providers, booking);
     if (bills_exist (call, &summary.id) && !ids_is_shared (call, &summary.id))
         (void) bills_load (call, &summary.id, &bills);
     for (size_t i = 0; i < bills.bills_count; i++)
-        add_provider (&bills.bills[i].provider, providers, &count);
-    if (number > count)
+        folio_add_provider (&providers, &bills.bills[i].provider);
+    if (number > providers.count)
         return false;
-    folio_open (call, booking, &providers[number - 1], &folio);
+    folio_open_by_month (call, booking, &providers.ids[number - 1], &folio);
     *entry = begin_entry (call, &folio.bill, &summary);
     entry->number = number;
     entry->has_call = false;
@@ -300,17 +281,6 @@ static void store (struct service_call *call, const struct id *booking, const st
     }
 }
 
-/* For invoice/goodwill.c, which goes on from there. */
-static void note_goodwill (struct service_call *call, const struct id *booking, const struct folio_entry *opening)
-{
-    if (opening->lines_count == 0 || opening->lines[opening->lines_count - 1].kind != FOLIO_LINE_KIND_GOODWILL)
-        return;
-    struct key key = key_pair (TABLE_FOLIO_GOODWILL, booking, &opening->provider);
-    struct goodwill_share share = {.amount_minor = opening->lines[opening->lines_count - 1].amount_minor};
-    service_store (call, &key, &posted_goodwill_type,
-        &(struct posted_goodwill){.currency = opening->currency, .shares = &share, .shares_count = 1});
-}
-
 /* Stores the opening entries of a booking that has none yet. Returns the number of its last entry. */
 static uint64_t open_journal (struct service_call *call, struct folio_booking booking)
 {
@@ -322,16 +292,10 @@ static uint64_t open_journal (struct service_call *call, struct folio_booking bo
     for (size_t mark = call->arena->used; compose_opening (call, booking, last + 1, &opening) && !call->damaged;
          call->arena->used = mark) {
         store (call, &id, &opening);
-        note_goodwill (call, &id, &opening);
+
         last++;
     }
     return last;
-}
-
-void journal_open (struct service_call *call, struct folio_booking booking)
-{
-    if (!call->is_trial)
-        (void) open_journal (call, booking);
 }
 
 static void append (struct service_call *call, struct folio_booking before, struct folio_entry *entry)
@@ -349,8 +313,8 @@ void journal_begin (struct service_call *call, struct folio_booking booking)
     for (size_t i = 0; booking.order == NULL && booked->state == RESERVE_STATE_CONFIRMED && i < booked->items_count;
          i++)
         is_undated = is_undated || offer_head_of (call, &booked->items[i].offer).bucket_kind == BUCKET_KIND_POOL;
-    if (is_undated)
-        journal_open (call, booking);
+    if (is_undated && !call->is_trial)
+        (void) open_journal (call, booking);
 }
 
 static void keep_contacts (struct service_call *call, const struct summary *before, const struct summary *after)
@@ -367,12 +331,22 @@ static void keep_contacts (struct service_call *call, const struct summary *befo
     service_store (call, &key, &contact_changes_type, &all);
 }
 
+/* What a restaurant sells after midnight belongs to the evening before, as in its sales report. */
+static uint64_t business_day (struct service_call *call, const struct id *id)
+{
+    struct key key = key_entity (TABLE_PROVIDER, id);
+    struct provider provider = {0};
+    (void) service_load (call, &key, &provider_type, &provider);
+    return amount_min (hours_business_day (&provider, call->time_ms), DAY_NUMBER_MAX);
+}
+
 void journal_change (struct service_call *call, struct folio_booking before, struct folio_booking after)
 {
     struct summary old = summary_of (before), change = summary_of (after);
-    struct id providers[PROVIDERS_MAX];
-    size_t count = add_providers (call, after, providers, add_providers (call, before, providers, 0)),
-           mark = call->arena->used;
+    struct folio_providers providers = {0};
+    folio_add_providers (call, &providers, before);
+    folio_add_providers (call, &providers, after);
+    size_t mark = call->arena->used;
     bool contact_changed = differ (call, &contact_type, &old.contact, &change.contact);
     change.at_ms = call->time_ms;
     if (change.updates != old.updates) /* it is no event of the history */
@@ -383,11 +357,11 @@ void journal_change (struct service_call *call, struct folio_booking before, str
         service_remove (call, &contacts);
     else if (contact_changed)
         keep_contacts (call, &old, &change);
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < providers.count; i++) {
         struct folio was, now;
         call->arena->used = mark;
-        folio_open (call, before, &providers[i], &was);
-        folio_open (call, after, &providers[i], &now);
+        folio_open_by_month (call, before, &providers.ids[i], &was);
+        folio_open_by_month (call, after, &providers.ids[i], &now);
         struct folio_entry entry = begin_entry (call, &now.bill, &change);
         entry.before = values_of (call, before, &was.bill);
         entry.after = values_of (call, after, &now.bill);
@@ -397,6 +371,8 @@ void journal_change (struct service_call *call, struct folio_booking before, str
             reverse_charge (call, &entry, &was, call->charge);
         else
             post_difference (&entry, &was, &now);
+        if (after.order != NULL && entry.lines_count > 0)
+            entry.day = business_day (call, &entry.provider);
         if (keep_differences (call, &entry.before, &entry.after) || entry.lines_count > 0 || entry.contact_changed)
             append (call, before, &entry);
     }
@@ -405,12 +381,11 @@ void journal_change (struct service_call *call, struct folio_booking before, str
     call->arena->used = mark;
 }
 
-void journal_money (struct service_call *call, const struct bill *bill, const struct folio_line *lines, size_t count,
-    const struct id *actor)
+void journal_money (struct service_call *call, struct folio_booking booking, const struct bill *bill,
+    const struct folio_line *lines, size_t count, const struct id *actor)
 {
     size_t mark = call->arena->used;
-    struct folio_booking booking;
-    if (call->is_trial || !folio_load (call, &bill->about, bill->kind, &booking))
+    if (call->is_trial)
         return;
     struct summary change = {.version = summary_of (booking).version, .at_ms = call->time_ms};
     if (actor != NULL)
@@ -431,9 +406,9 @@ void journal_set_fee_tax_rate (
         .version = summary_of (booking).version, .at_ms = call->time_ms, .actor = call->principal.id};
     struct folio was, now;
     (void) open_journal (call, booking);
-    folio_open (call, booking, provider, &was);
+    folio_open_by_month (call, booking, provider, &was);
     folio_set_fee_tax_rate (call, &was.bill.about, provider, tax_rate);
-    folio_open (call, booking, provider, &now);
+    folio_open_by_month (call, booking, provider, &now);
     struct folio_entry entry = begin_entry (call, &now.bill, &change);
     post_difference (&entry, &was, &now);
     if (entry.lines_count > 0)
@@ -451,13 +426,14 @@ bool journal_read (struct service_call *call, struct folio_booking booking, uint
            (!has_entries (call, &id) && compose_opening (call, booking, number, entry));
 }
 
-/* Invariant 2, for the lines of the sale and the goodwill. */
+/* Invariant 2. An opening entry lacks the payments in other currencies, so money is counted only in one. */
 static void recount_booking (struct service_call *call, struct recount *recount, const struct id *id)
 {
     struct folio_booking booking;
     struct folio_entry entry;
-    struct id providers[PROVIDERS_MAX];
-    uint64_t sum = 0;
+    struct folio_providers providers = {0};
+    uint64_t sum = 0, money = 0;
+    bool has_one_currency = true;
     if (!has_entries (call, id) || ids_is_shared (call, id) || !folio_load (call, id, 0, &booking))
         return;
     size_t mark = call->arena->used;
@@ -466,20 +442,27 @@ static void recount_booking (struct service_call *call, struct recount *recount,
             struct key key = index_key (id, &entry, i);
             if (!service_exists (call, &key))
                 recount_drift (recount, "a line of a folio is not listed under its day", id);
-            sum += entry.lines[i].kind <= FOLIO_LINE_KIND_GOODWILL ? (uint64_t) entry.lines[i].amount_minor : 0;
+            *(entry.lines[i].kind <= FOLIO_LINE_KIND_GOODWILL ? &sum : &money) +=
+                (uint64_t) entry.lines[i].amount_minor;
+            has_one_currency = has_one_currency && (booking.order != NULL || bytes_equal (entry.lines[i].currency,
+                                                                                 booking.reservation->currency));
         }
-    for (size_t i = add_providers (call, booking, providers, 0); i-- > 0;) {
+    folio_add_providers (call, &providers, booking);
+    for (size_t i = providers.count; i-- > 0;) {
         struct bill bill;
-        folio_bill (call, booking, &providers[i], &bill);
+        folio_bill (call, booking, &providers.ids[i], &bill);
         if (bill.owed_minor == MINOR_UNITS_MAX) /* an order from before cluster version 3 can cost more than it owes */
             return;
         sum -= bill.owed_minor;
     }
     struct bills bills;
     (void) bills_load (call, id, &bills);
-    for (size_t i = 0; i < bills.bills_count; i++)
+    for (size_t i = 0; i < bills.bills_count; i++) {
+        bill_count (call, &bills.bills[i]);
+        money += bills.bills[i].paid_minor;
         sum += amount_min (bills.bills[i].given_minor, bills.bills[i].owed_minor);
-    if (sum != 0)
+    }
+    if (sum != 0 || (has_one_currency && money != 0))
         recount_drift (recount, "the lines of a folio differ from what is owed", id);
 }
 

@@ -22,15 +22,12 @@
 /* After a new booking has been stored. */
 void journal_begin (struct service_call *call, struct folio_booking booking);
 
-/* Stores the opening entries, unless that is done. It comes before any change to what they follow from. */
-void journal_open (struct service_call *call, struct folio_booking booking);
-
 /* Records a change of a stored booking. Its bills have not followed yet. */
 void journal_change (struct service_call *call, struct folio_booking before, struct folio_booking after);
 
 /* Records money, before the stored payment or bill shows it. `actor` is NULL if the cluster acts by itself. */
-void journal_money (struct service_call *call, const struct bill *bill, const struct folio_line *lines, size_t count,
-    const struct id *actor);
+void journal_money (struct service_call *call, struct folio_booking booking, const struct bill *bill,
+    const struct folio_line *lines, size_t count, const struct id *actor);
 
 /* Sets the VAT rate of the provider's fees, and records that. */
 void journal_set_fee_tax_rate (

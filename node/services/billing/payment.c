@@ -122,6 +122,7 @@ void payment_end (
     *ended = payment->step;
     ended->due_ms = call->time_ms;
     ended->has_result = true;
+    ended->has_credit = false;
     ended->result = result;
     ended->has_receipt = receipt > 0;
     ended->receipt = receipt;
@@ -185,10 +186,41 @@ size_t payments_of (struct service_call *call, const struct id *about, enum bill
     return call->damaged ? 0 : gathering.count;
 }
 
+size_t payments_to (struct service_call *call, const struct bill *bill, struct payment **payments)
+{
+    size_t count = payments_of (call, &bill->about, (enum bill_kind) bill->kind, payments), kept = 0;
+    for (size_t i = 0; i < count; i++)
+        if (id_equal (&(*payments)[i].provider, &bill->provider))
+            (*payments)[kept++] = (*payments)[i];
+    return kept;
+}
+
 uint64_t payment_refunding (const struct payment *payment)
 {
     if (!payment->has_step || payment->step.kind != PAY_STEP_KIND_REFUND)
         return 0;
     uint64_t left_minor = amount_less (payment->captured_minor - payment->refunded_minor, payment->step.amount_minor);
     return payment->step.amount_minor + amount_min (payment->queued_minor, left_minor);
+}
+
+uint64_t payment_held (const struct payment *payment)
+{
+    bool captures = payment->state == PAY_STATE_AUTHORIZED && payment->has_step &&
+                    payment->step.kind == PAY_STEP_KIND_CAPTURE && !payment_is_stuck (payment);
+    return captures ? payment->step.amount_minor : payment->captured_minor - payment->refunded_minor;
+}
+
+uint64_t payment_kept (const struct payment *payment)
+{
+    return amount_less (payment_held (payment), amount_max (payment_refunding (payment), payment->queued_minor));
+}
+
+/* Cluster version 4 has no mark for it. Each change takes a step's number, and enough are kept for handing it back. */
+uint64_t payment_credit (const struct payment *payment)
+{
+    bool is_credit =
+        payment->step.has_credit ? payment->step.credit : payment->given_minor + payment->queued_minor == 0;
+    return payment->way == PAY_WAY_DESK && is_credit && payment->step.number < UINT16_MAX / 2
+               ? payment_refunding (payment)
+               : 0;
 }

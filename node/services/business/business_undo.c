@@ -7,10 +7,14 @@
 #include "node/services/base/outcomes/outcomes.h"
 #include "node/services/base/trial/draft.h"
 #include "node/services/base/trial/trial.h"
+#include "node/services/billing/settlement/audit.h"
+#include "node/services/billing/pay_calls/pay.h"
+#include "node/services/billing/settlement/settlement.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/catalog/catalog.h"
 #include "node/services/inventory/stock/days.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
+#include "node/services/ordering/order/order.h"
 #include "schemas/runtime/merge.h"
 
 #define UNDO_CHANGES_MAX 20 /* in one call */
@@ -38,6 +42,29 @@ static void set_result (struct provider_change *shown, struct services_reply rep
                                                    : reply.message);
 }
 
+struct restoration {
+    struct reserve_attend_request reinstate; /* first, because it is the call's request too */
+    uint64_t *stages;
+};
+
+static void restore (struct service_call *call)
+{
+    units_reinstate (call, ((const struct restoration *) call->request)->stages);
+}
+
+/* Those of the items before the cancellation. NULL if the guest was expected. */
+static uint64_t *stages_before (
+    struct service_call *call, const struct change_record *change, const struct reservation *booked)
+{
+    if (change->has_stages && change->stages_count == booked->items_count)
+        return change->stages;
+    uint64_t *stages =
+        folio_is_cancelled_no_show (booked) ? service_alloc (call, booked->items_count * sizeof *stages) : NULL;
+    for (size_t i = 0; stages != NULL && i < booked->items_count; i++)
+        stages[i] = RESERVE_STAGE_NO_SHOW;
+    return stages;
+}
+
 static void undo_cancellation (
     struct service_call *call, const struct change_record *change, struct provider_change *shown)
 {
@@ -50,8 +77,63 @@ static void undo_cancellation (
         set_problem (shown, UNDO_OUTCOME_CONFLICT, "SEVERAL_SHARDS",
             "the booking includes other providers; reinstate it by itself, or book your items again");
     else
-        set_result (shown, draft_run (call, METHOD_NUMBER_RESERVE_REINSTATE, units_reinstate_apply,
-                               &(struct reserve_attend_request){.reservation = change->subject}));
+        set_result (
+            shown, draft_run (call, METHOD_NUMBER_RESERVE_REINSTATE, restore,
+                       &(struct restoration){{.reservation = change->subject}, stages_before (call, change, &booked)}));
+}
+
+static void undo_lowered_bill (
+    struct service_call *call, const struct change_record *change, struct provider_change *shown)
+{
+    struct reservation booked;
+    if (!reserve_load (call, &change->subject, &booked) || booked.has_parts ||
+        audit_print (call, &booked) != change->print) {
+        set_problem (shown, UNDO_OUTCOME_CONFLICT, "STALE_VERSION", "the booking has changed since; look at it");
+        return;
+    }
+    const bool is_spent = booked.promotion.spent; /* somebody else may have used the code since */
+    for (size_t i = 0; i < booking_prices_type.field_count; i++)
+        (void) merge_remove (&reservation_type, &booked, bytes_text (booking_prices_type.fields[i].name));
+    (void) merge_fields (&reservation_type, &booked, &booking_prices_type, &change->booking);
+    booked.promotion.has_spent = booked.promotion.spent = is_spent;
+    reserve_store_update (call, &booked);
+    struct id payees[RESERVE_PAYEES_MAX];
+    struct settlement *settlement = change->has_lapsed && reserve_payees (call, &booked, payees) == 1
+                                        ? settlement_load (call, &change->subject, BILL_KIND_RESERVATION, payees)
+                                        : NULL;
+    if (settlement != NULL) {
+        settlement_restore_lapsed (settlement, change);
+        settlement_close (settlement);
+    }
+}
+
+/* The payment is entered again, unless something else has paid in its place. */
+static void undo_reversal (struct service_call *call, const struct change_record *change, struct provider_change *shown)
+{
+    struct folio_booking booking;
+    struct payment payment, *all;
+    struct bill bill;
+    if (!payment_load (call, &change->payment, &payment) ||
+        !folio_load (call, &payment.about, payment.kind, &booking)) {
+        service_damage (call);
+        return;
+    }
+    folio_bill (call, booking, &payment.provider, &bill);
+    bool is_replaced = change->before_minor != payment.captured_minor || change->before_minor == 0;
+    for (size_t i = payments_to (call, &bill, &all); i-- > 0;)
+        is_replaced = is_replaced || (all[i].created_ms >= change->at_ms && all[i].created_ms < call->time_ms &&
+                                         all[i].state <= PAY_STATE_CAPTURED && !all[i].has_reversed_ms);
+    struct pay_create_request again = {0};
+    (void) merge_fields (&pay_create_request_type, &again, &payment_type, &payment);
+    again.has_guest_only = true;
+    again.amount_minor = amount_less (change->before_minor, payment.tip_minor);
+    again.advance = again.advance || again.guest_only ||
+                    again.amount_minor > bill_left_to_pay (call, &bill); /* it gets no change */
+    if (is_replaced)
+        set_problem (shown, UNDO_OUTCOME_CONFLICT, "STALE_VERSION",
+            "other money has been paid or refunded for the booking; look at its bill");
+    else
+        set_result (shown, pay_create_at_desk (call, &again, payment.invoice));
 }
 
 /* False if nothing can be restored. */
@@ -134,6 +216,13 @@ static void undo (
     shown->outcome = UNDO_OUTCOME_UNDONE;
     if (change->kind == CHANGE_KIND_CANCELLATION)
         undo_cancellation (call, change, shown);
+    else if (change->has_booking)
+        undo_lowered_bill (call, change, shown);
+    else if (change->kind == CHANGE_KIND_REVERSED_PAYMENT)
+        undo_reversal (call, change, shown);
+    else if (change->has_before_minor)
+        set_problem (shown, UNDO_OUTCOME_CONFLICT, "BY_HAND",
+            "this changed more than a booking's prices; check it, and correct it yourself");
     else if (!catalog_offer_load (call, &change->subject, &offer))
         service_damage (call);
     else if (change->has_old_currency || !bytes_equal (offer.currency, change->currency))
@@ -153,15 +242,18 @@ static void describe (struct service_call *call, const struct id *provider, cons
     struct key key = key_pair (TABLE_CHANGE_ACTOR, provider, &change->actor);
     struct member member = {0};
     struct reservation booked;
+    struct order order;
     struct offer offer;
     shown->has_actor_login = service_load (call, &key, &member_type, &member);
     shown->actor_login = member.login;
-    if (change->kind == CHANGE_KIND_CANCELLATION) {
+    if (change->kind == CHANGE_KIND_CANCELLATION ||
+        (change->has_before_minor && change->kind != CHANGE_KIND_TILL_FLOAT)) {
         shown->has_reference = true;
         shown->reference = reserve_reference (call, &change->subject);
-        if (reserve_load (call, &change->subject, &booked) && reserve_items_at (call, &booked, provider) != 0) {
+        if (reserve_load (call, &change->subject, &booked) && reserve_items_at (call, &booked, provider) != 0)
             shown->name = booked.contact.name;
-        }
+        else if (order_load (call, &change->subject, &order))
+            shown->name = order.contact.name;
     } else if (catalog_offer_load (call, &change->subject, &offer)) {
         shown->name = offer.name;
         changes_show_prices (call, change, shown);

@@ -271,6 +271,12 @@ static bool check_owner (
     struct service_call *call, const struct put_provider_request *request, const struct provider *present)
 {
     bool kept = present != NULL && present->has_owner && id_equal (&present->owner, &request->owner);
+    if (request->has_owner && !kept && present != NULL && present->has_owner &&
+        !id_equal (&present->owner, &call->principal.id) && !service_is_operator (call)) {
+        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+            "only the main owner and operators name another main owner; ask one of them", "owner");
+        return false;
+    }
     if (!request->has_owner || !id_is_zero (&request->owner) || kept)
         return true;
     service_refuse_field (
@@ -328,6 +334,10 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
         .short_name = exists ? present.short_name : bytes_of (NULL, 0),
         .has_suspended_ms = exists && present.has_suspended_ms,
         .suspended_ms = exists ? present.suspended_ms : 0,
+        .has_waiters_correct = request->has_waiters_correct,
+        .waiters_correct = request->waiters_correct,
+        .has_waiters_see_guests = request->has_waiters_see_guests,
+        .waiters_see_guests = request->waiters_see_guests,
         .has_owner = true,
         .owner = call->principal.id,
         .version = (exists ? present.version : 0) + 1,

@@ -33,7 +33,7 @@
 static service_recount *const parts[] = {outcomes_recount, outcomes_keys_recount, auth_recount, members_recount,
     catalog_recount, photo_recount, short_name_recount, signup_recount, contact_retention_recount, reserve_recount,
     units_recount, resource_recount, portal_recount, tables_recount, promotion_recount, txn_recount, order_recount,
-    money_recount, pay_recount, invoice_recount, receipt_recount, message_recount, events_recount, places_recount,
+    money_recount, account_recount, invoice_recount, receipt_recount, message_recount, events_recount, places_recount,
     work_recount, menu_recount, address_recount};
 
 bool services_check (

@@ -107,6 +107,8 @@ uint64_t pricing_lineage_last_number (const struct reservation *reservation);
 
 /* Whether the caller is the desk of the offer's provider. */
 bool pricing_is_desk (struct service_call *call, const struct id *offer);
+/* False after refusing a waiter who may not lower the bills of the offer's provider. */
+bool pricing_check_waiter (struct service_call *call, const struct id *offer, const char *field);
 
 /* ---- pricing_items.c */
 

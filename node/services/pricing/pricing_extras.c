@@ -290,7 +290,9 @@ static void add_once (struct pricing_work *work, const struct pricing_stay *stay
     if (!nightly)
         drafted += draft_old (work, stay, extra, bucket, wanted + children - drafted, true);
     wanted -= drafted < wanted ? drafted : wanted;
-    if (wanted > 0 && unchanged && !only_owed)
+    /* The desk charges a mandatory extra that is newer than the booking by naming it. */
+    if (wanted > 0 && unchanged && !only_owed &&
+        !(choice != NULL && extra->mandatory && pricing_is_desk (work->call, &stay->item->offer)))
         wanted -= waive (work, stay, demand, bucket, wanted);
     if (!nightly && choice != NULL && !extra->mandatory && wanted < demand->quantity)
         work->result->covered[stay->index] |= UINT32_C (1) << (choice - stay->item->extras);

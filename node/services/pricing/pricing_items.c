@@ -120,6 +120,9 @@ static bool check_authority (struct service_call *call, const struct reservation
     if (!was_agreed && !item->has_agreed_price_minor)
         return true;
     if (pricing_is_desk (call, &item->offer)) {
+        bool is_new = item->has_agreed_price_minor && !(was_agreed && item->agreed_price_minor == agreed.price_minor);
+        if (is_new && !pricing_check_waiter (call, &item->offer, "items"))
+            return false;
         if (was_agreed && !item->has_agreed_price_minor && !item->has_rate_plan) {
             item->has_agreed_price_minor = true;
             item->agreed_price_minor = agreed.price_minor;
@@ -148,6 +151,8 @@ static bool check_exempt (
             "tax_exempt");
         return false;
     }
+    if (item->tax_exempt > had && !pricing_check_waiter (call, &item->offer, "items"))
+        return false;
     if (item->tax_exempt > amount_max (had, item->people)) {
         refuse (call, STATUS_INVALID_ARGUMENT, "BAD_GUESTS",
             "more guests are exempt from city tax than the item has; give the number of guests, or exempt fewer", i,

@@ -43,6 +43,12 @@ bool pricing_is_desk (struct service_call *call, const struct id *offer)
     return offer_head_load (call, offer, &head) && rights_may (call, &head.provider, RIGHT_BOOKINGS);
 }
 
+bool pricing_check_waiter (struct service_call *call, const struct id *offer, const char *field)
+{
+    struct offer_head head;
+    return !offer_head_load (call, offer, &head) || rights_check_waiter (call, &head.provider, RIGHT_CORRECT, field);
+}
+
 static bool has_same_extras (const struct reserve_item *a, const struct reserve_item *b)
 {
     size_t shared = 0;

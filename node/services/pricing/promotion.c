@@ -67,7 +67,7 @@ bool promotion_applies (struct service_call *call, const struct reservation *res
 static bool takes_use (struct service_call *call, const struct reservation *reservation)
 {
     return (reservation->state == RESERVE_STATE_HELD || reservation->state == RESERVE_STATE_CONFIRMED ||
-               reservation->stage == RESERVE_STAGE_WAITING) &&
+               reservation->stage == RESERVE_STAGE_WAITING || reservation->promotion.spent) &&
            promotion_applies (call, reservation);
 }
 
@@ -86,8 +86,8 @@ static bool load_used (struct service_call *call, const struct promotion_use *us
 bool promotion_may_resume (struct service_call *call, const struct reservation *reservation)
 {
     struct promotion promotion;
-    return !promotion_applies (call, reservation) || !load_used (call, &reservation->promotion, &promotion) ||
-           has_use_left (call, &promotion);
+    return !promotion_applies (call, reservation) || reservation->promotion.spent ||
+           !load_used (call, &reservation->promotion, &promotion) || has_use_left (call, &promotion);
 }
 
 void promotion_follow (struct service_call *call, const struct reservation *reservation)

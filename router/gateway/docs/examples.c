@@ -207,6 +207,7 @@ static const struct {
 
     {"quote_order", "{'provider': " HOTEL ", 'lines': [{'offer': " SOUP ", 'quantity': 2}]}"},
     {"place_order", "{'provider': " HOTEL ", 'lines': [{'offer': " SOUP ", 'quantity': 2}], 'note': 'to room 7'}"},
+    {"strike_dish", "{'id': " ORDER ", 'line': 1, 'quantity': 1}"},
     {"update_order", "{'id': " ORDER ", 'contact': {'telephone': '01632 960001'}, 'metadata': {'till': '7'}}"},
     {"change_order",
         "{'id': " ORDER ", 'version': 1, 'lines': [{'offer': " SOUP ", 'quantity': 3}], 'total_minor': 1350}"},

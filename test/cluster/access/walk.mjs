@@ -345,6 +345,11 @@ const walk = [
   ["order.Advance", "coa", async () => ({ order: await ordered (), event: "cancel" })],
   ["order.Change", "cmoa", async () => ({ order: await ordered (), version: 1, lines: [{ offer: soup, quantity: 1 }], total_minor: 100 })],
   ["order.Update", "cmoa", async () => ({ order: await ordered (), contact: { name: "Walk" } })],
+  ["order.Strike", "moa", async () => {
+    const order = await ordered ();
+    await good (tokens.o, "order.Advance", { order, event: "accept" });
+    return { order, line: 1 };
+  }],
   ["order.Get", "cmoa", async () => ({ order: await ordered () })],
   ["order.ListDue", "moa", () => ({ provider: hotel })],
   ["order.Find", "cmoa", async () => {

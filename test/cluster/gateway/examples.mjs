@@ -217,12 +217,13 @@ test ("every example does what it says", async () => {
   assert.deepEqual ((await send ("list_invoices")).json.invoices.map ((/** @type {any} */ one) => one.total_minor), [900, -900]);
   await send ("close_shift");
   assert.equal ((await send ("list_shifts")).json.shifts[0].counted_minor, 15900);
-  await pay (100, "authorized");
+  await pay (100, "captured");
   await send ("cancel_payment");
   await send ("reverse_payment");
   await good ("POST", `/v1/payments/${paid}/reverse`, { token, body: {} });
   for (const name of ["set_invoice_settings", "get_invoice_settings", "create_invoice", "send_invoice", "pay_invoice", "report_lines"])
     await send (name);
+  assert.equal ((await send ("strike_dish")).json.total_minor, 900);
   assert.equal ((await send ("list_folio")).json.entries[0].opening, true);
   real.set (put (parameter_of ("get_user", "id")), (await send ("who_am_i")).json.id);
   await send ("enter_money", admin);

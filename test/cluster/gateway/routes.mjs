@@ -480,6 +480,12 @@ const routes = {
     wrong: { body: {}, field: "minutes" }, check: (json) => assert.ok (json.menu.paused_until_at) }),
   update_order: async () => ({ path: `/v1/orders/${await ordered ()}`, token: ann.token, body: { metadata: { till: "7" } },
     wrong: { body: { contact: { email: "ann.example.com" } }, field: "contact.email" }, check: (json) => assert.equal (json.version, 2) }),
+  strike_dish: async () => {
+    const id = await ordered ();
+    await good ("POST", `/v1/orders/${id}/accept`, { token: admin });
+    return { path: `/v1/orders/${id}/strike`, token: admin, body: { line: 1 }, wrong: { body: { line: 0 }, field: "line" },
+      check: (json) => assert.equal (json.lines[0].refunded, 1) };
+  },
   change_order: async () => {
     const lines = [{ offer: at.soup, quantity: 1 }], id = await ordered ();
     return { path: `/v1/orders/${id}/lines`, token: ann.token, body: { version: 1, lines, total_minor: 700 },

@@ -144,9 +144,9 @@ void contact_metadata_show_reservation (struct service_call *call, struct reserv
     reservation->has_metadata = contact_metadata_load (
         call, &reservation->reservation, &party, &reservation->metadata, &reservation->metadata_count);
     const struct guest_list list = contact_guests_load (call, &reservation->reservation, &party);
-    reservation->has_guests = list.guests_count > 0;
+    reservation->has_guests = list.guests_count > 0 && rights_may (call, &party, RIGHT_REGISTER);
     reservation->guests = list.guests;
-    reservation->guests_count = list.guests_count;
+    reservation->guests_count = reservation->has_guests ? list.guests_count : 0;
 }
 
 void contact_metadata_show_order (struct service_call *call, struct order *order)

@@ -67,7 +67,8 @@ void person_update_reservation_apply (struct service_call *call)
         return;
     if (request->has_guests) {
         const struct guest_list list = {.guests = request->guests, .guests_count = request->guests_count};
-        if (!contact_guests_check (call, &reservation, &party, &list))
+        if (!rights_check_waiter (call, &party, RIGHT_REGISTER, "guests") ||
+            !contact_guests_check (call, &reservation, &party, &list))
             return;
         contact_guests_store (call, &reservation.reservation, &party, &list);
     }

@@ -37,6 +37,16 @@ void changes_add (struct service_call *call, const struct id *provider, struct c
         service_store (call, &key, &member_type, &member); /* the name outlasts the membership */
 }
 
+void changes_add_amount (struct service_call *call, const struct id *provider, struct change_record change,
+    uint64_t before_minor, uint64_t after_minor)
+{
+    change.has_before_minor = change.has_after_minor = true;
+    change.before_minor = before_minor;
+    change.after_minor = after_minor;
+    if (call->rules >= RULES_5)
+        changes_add (call, provider, change);
+}
+
 /* ---- which prices differ */
 
 struct comparison {

@@ -1,4 +1,4 @@
-/* The record of a provider's cancellations and price changes. business/business_undo.c reads it.
+/* The record of a provider's cancellations, price changes and corrections. business/business_undo.c reads it.
  *
  * Module: node/services/base/changes, pure; internal to the services.
  */
@@ -16,6 +16,9 @@ struct key changes_key (const struct id *provider, uint64_t at_ms);
 /* Records a change by the caller. */
 void changes_add (struct service_call *call, const struct id *provider, struct change_record change);
 
+/* The same for the kinds that have two amounts, from cluster version 5 on. */
+void changes_add_amount (struct service_call *call, const struct id *provider, struct change_record change,
+    uint64_t before_minor, uint64_t after_minor);
 /* Records the fields in which a price differs, if there are any. */
 void changes_add_prices (struct service_call *call, const struct offer *before, const struct offer *after);
 

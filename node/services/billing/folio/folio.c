@@ -48,9 +48,20 @@ void folio_bill (struct service_call *call, struct folio_booking booking, const 
     call->arena->used = mark;
 }
 
-bool folio_same_line (const struct invoice_line *a, const struct invoice_line *b)
+void folio_add_provider (struct folio_providers *providers, const struct id *provider)
 {
-    return a->amount_minor == b->amount_minor && a->kind == b->kind && a->first_day == b->first_day &&
-           a->last_day == b->last_day && a->quantity == b->quantity && a->tax_rate == b->tax_rate &&
-           bytes_equal (a->name, b->name);
+    for (size_t i = 0; i < providers->count; i++)
+        if (id_equal (&providers->ids[i], provider))
+            return;
+    providers->ids[providers->count++] = *provider;
+}
+
+void folio_add_providers (struct service_call *call, struct folio_providers *providers, struct folio_booking booking)
+{
+    struct id payees[RESERVE_PAYEES_MAX];
+    if (booking.order != NULL)
+        folio_add_provider (providers, &booking.order->provider);
+    for (size_t i = 0, count = booking.order == NULL ? reserve_payees (call, booking.reservation, payees) : 0;
+         i < count; i++)
+        folio_add_provider (providers, &payees[i]);
 }

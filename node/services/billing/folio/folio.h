@@ -11,6 +11,7 @@
 #define MAITRED_NODE_SERVICES_FOLIO_FOLIO_H
 
 #include "node/services/booking/stay/stay.h"
+#include "schemas/generated/account.h"
 #include "schemas/generated/invoice.h"
 #include "schemas/generated/order.h"
 #include "schemas/generated/pay.h"
@@ -23,13 +24,25 @@ struct folio_booking {
     const struct order *order;
 };
 
+/* These are stored in accounts. */
+enum folio_trait {
+    FOLIO_NIGHTLY = 1,    /* its quantity is spread evenly over its days */
+    FOLIO_DIVISIBLE = 2,  /* it is an amount, and not a number of things */
+    FOLIO_ROOM_PRICE = 4, /* an item or an extra that its rate plan includes: what a fee replaces */
+    FOLIO_TIP = 8,
+    FOLIO_CITY_TAX = 16,
+    FOLIO_SURPLUS = 32, /* no posting has it: money that has paid for nothing */
+};
+
 struct folio_posting {
     struct invoice_line line;
+    struct line_source source;
     uint64_t print;                  /* the same as long as the same thing is sold at the same price */
     uint64_t discount_minor;         /* its share of the discount lines */
     const struct id *offer;          /* NULL for a fee, and for all of an order but its dishes */
     const struct reserve_line *sold; /* the line of a reservation that it comes from, or NULL */
     uint64_t last_used_day;          /* if the guest has left before line.last_day; otherwise 0 */
+    uint64_t month; /* the last day of the month whose nights it has, if later ones were cut off; otherwise 0 */
 };
 
 struct folio {
@@ -49,6 +62,11 @@ void folio_open (
 void folio_open_in (struct service_call *call, struct folio_booking booking, const struct id *provider,
     const struct time_zone *zone, struct folio *folio);
 
+/* The same, but a reservation with `by_month` has a posting for the nights of each month, if the folio has room. */
+void folio_open_by_month (
+    struct service_call *call, struct folio_booking booking, const struct id *provider, struct folio *folio);
+/* Whether that may make a difference. */
+bool folio_crosses_month (const struct reservation *reservation);
 /* Only the bill, which is quicker. */
 void folio_bill (struct service_call *call, struct folio_booking booking, const struct id *provider, struct bill *bill);
 
@@ -58,11 +76,8 @@ static inline bool folio_is_sum (const struct invoice_line *line)
     return line->kind == INVOICE_LINE_KIND_FEE || line->kind == INVOICE_LINE_KIND_DISCOUNT;
 }
 
-/* The print that this charge, or sum of charges, has in a folio. */
-uint64_t folio_charge_print (const struct reserve_line *charge);
-
-/* Whether a document would show both lines alike. */
-bool folio_same_line (const struct invoice_line *a, const struct invoice_line *b);
+/* The source and print that this charge, or sum of charges, has in a folio. */
+struct folio_posting folio_charge (const struct reserve_line *charge);
 
 void folio_set_fee_tax_rate (
     struct service_call *call, const struct id *reservation, const struct id *provider, uint64_t tax_rate);
@@ -84,6 +99,14 @@ uint64_t folio_saved_by_no_show (struct service_call *call, const struct reserva
 
 /* The desk frees the room of a no-show by cancelling the booking. */
 bool folio_is_cancelled_no_show (const struct reservation *reservation);
+
+/* The providers of a booking before and after a change, and those that it has paid. It begins zeroed. */
+struct folio_providers {
+    size_t count;
+    struct id ids[2 * RESERVE_PAYEES_MAX + BILLS_BILLS_COUNT_MAX];
+};
+void folio_add_provider (struct folio_providers *providers, const struct id *provider);
+void folio_add_providers (struct service_call *call, struct folio_providers *providers, struct folio_booking booking);
 
 /* ---- orders */
 

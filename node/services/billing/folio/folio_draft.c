@@ -37,6 +37,7 @@ void folio_draft_add (struct folio_draft *draft, struct folio_posting posting)
         folio->postings[folio->count - 1].line.amount_minor += line->amount_minor;
         return;
     }
+    posting.source.traits |= posting.source.item == 0 ? FOLIO_DIVISIBLE : 0;
     posting.print = folio_print_line (posting.print, line);
     folio->postings[folio->count++] = posting;
 }

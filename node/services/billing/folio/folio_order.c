@@ -98,7 +98,8 @@ struct basket {
         uint64_t price_minor;    /* as ordered, so that a refund does not move the VAT of the delivery fee */
         uint64_t discount_minor; /* of the portions that are not refunded */
     } rates[ORDER_LINES_COUNT_MAX];
-    size_t count;
+    size_t count, dishes_count;
+    uint64_t dishes[ORDER_LINES_COUNT_MAX]; /* the code of each line so far */
     uint64_t day;
 };
 
@@ -130,6 +131,9 @@ static void add_dish (struct folio_draft *draft, struct basket *basket, const st
         .offer = &sold->offer};
     for (size_t k = 0; k < sold->options_count; k++)
         posting.print = checksum64 (posting.print, sold->options[k]);
+    posting.source.code = basket->dishes[basket->dishes_count++] = posting.print;
+    for (size_t k = 0; k < basket->dishes_count; k++)
+        posting.source.item += basket->dishes[k] == posting.source.code;
     if (quantity > 0)
         folio_draft_add (draft, posting);
     struct subtotal *subtotal = subtotal_at (basket, posting.line.tax_rate);
@@ -142,7 +146,9 @@ static void add_amount (struct folio_draft *draft, const struct basket *basket, 
     line.first_day = line.last_day = basket->day;
     line.quantity = 1;
     if (line.amount_minor != 0)
-        folio_draft_add (draft, (struct folio_posting){.line = line, .print = line.tax_rate});
+        folio_draft_add (draft, (struct folio_posting){.line = line,
+                                    .print = line.tax_rate,
+                                    .source.traits = line.kind == INVOICE_LINE_KIND_EXTRA ? FOLIO_TIP : 0});
 }
 
 /* The delivery fee is taxed in proportion to the basket, so it has a line for each of the basket's rates. */

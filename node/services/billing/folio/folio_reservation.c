@@ -68,16 +68,19 @@ static struct folio_posting posting_of (const struct reserve_line *stored, const
             .quantity = sold->kind == RESERVE_LINE_KIND_DISCOUNT ? 1 : sold->count * sold->quantity,
             .amount_minor = sold->amount_minor,
             .tax_rate = sold->tax_rate},
+        .source = {.code = sold->sum << 16 | sold->number,
+            .traits = (sold->tip ? FOLIO_TIP : 0U) | (sold->city_tax ? FOLIO_CITY_TAX : 0U)},
         .print = sold->sum << 16 | sold->number, /* a charge stays the same one when the stay moves */
         .discount_minor = sold->discount_minor,
         .offer = &stored->offer,
         .sold = stored};
 }
 
-uint64_t folio_charge_print (const struct reserve_line *charge)
+struct folio_posting folio_charge (const struct reserve_line *charge)
 {
     struct folio_posting posting = posting_of (charge, charge);
-    return folio_print_line (posting.print, &posting.line);
+    posting.print = folio_print_line (posting.print, &posting.line);
+    return posting;
 }
 
 static uint64_t last_used_day (
@@ -101,8 +104,16 @@ static void add_sold (struct folio_draft *draft, const struct reservation *reser
         if (sold->has_sum)
             posting.line.last_day = amount_max (posting.line.last_day, folio_day (draft->zone, sold->posted_ms / 1000));
         uint64_t print = checksum64 (checksum64 (0, id_bytes (&sold->offer)), sold->code);
+        if (sold->kind != RESERVE_LINE_KIND_CHARGE && head->bucket_kind == BUCKET_KIND_NIGHT)
+            posting.source.traits |= FOLIO_NIGHTLY;
         if (sold->kind != RESERVE_LINE_KIND_CHARGE)
             posting.print = folio_print (folio_print (print, sold->first), sold->count);
+        if (sold->has_item)
+            posting.source = (struct line_source){.item = reserve_item_number (reservation->items, sold->item),
+                .code = sold->kind == RESERVE_LINE_KIND_EXTRA ? checksum64 (0, sold->code) : 0,
+                .product = print,
+                .traits = posting.source.traits |
+                          (sold->kind == RESERVE_LINE_KIND_ITEM || sold->included ? FOLIO_ROOM_PRICE : 0U)};
     }
     folio_draft_add (draft, posting);
 }
@@ -158,7 +169,7 @@ uint64_t folio_saved_by_no_show (struct service_call *call, const struct reserva
     return saved;
 }
 
-/* What the no-shows among the items owe. True if that is a fee below their price, and takes the place of their lines. */
+/* What the no-shows among the items owe. True if that is a fee, which takes the place of their lines. */
 static bool find_no_show_fees (
     struct service_call *call, const struct reservation *reservation, uint32_t items, struct fee_rates *fees)
 {
@@ -171,8 +182,9 @@ static bool find_no_show_fees (
         const struct stay *stay = &list->stays[s];
         if (!stay->is_no_show || (stay->items & items) == 0)
             continue;
-        stay_split_fee (stay, owed_if_absent (stay), &owed);
-        replaces = replaces || (stay->sold.has_no_show_fee_minor && owed_if_absent (stay) < total_of (stay));
+        stay_split_fee (stay, owed_if_absent (stay), false, &owed);
+        replaces = replaces ||
+                   (stay->sold.has_no_show_fee_minor && (stay->sold.as_fee || owed_if_absent (stay) < total_of (stay)));
     }
     if (replaces)
         *fees = owed;
@@ -207,7 +219,7 @@ static void apply_fee_tax_rate (struct folio_draft *draft, struct fee_rates *fee
 static void add_fees (
     struct folio_draft *draft, const struct reservation *reservation, struct fee_rates *fees, struct invoice_line model)
 {
-    for (size_t i = 0; i < reservation->fees_count; i++) {
+    for (size_t i = 0, charges = 0; i < reservation->fees_count; i++) {
         const struct reservation_fee *fee = &reservation->fees[i];
         struct invoice_line line = model;
         if (!id_equal (&fee->to, &draft->folio->bill.provider) || fee->fee_minor == 0)
@@ -217,7 +229,9 @@ static void add_fees (
         line.tax_rate = fee->has_tax_rate ? fee->tax_rate : model.tax_rate;
         line.amount_minor = (int64_t) fee->fee_minor;
         if (fee->cause == FEE_CAUSE_CHARGE)
-            folio_draft_add (draft, (struct folio_posting){.line = line, .print = checksum64 (0, line.name)});
+            folio_draft_add (
+                draft, (struct folio_posting){
+                           .line = line, .print = checksum64 (0, line.name), .source.code = UINT64_MAX - charges++});
         else
             fee_rates_add (fees, line.tax_rate, line.amount_minor);
     }
@@ -309,7 +323,7 @@ void folio_draft_reservation (
     if (sum > MINOR_UNITS_MAX &&
         folio->postings != NULL) { /* from before cluster version 3, and never charged in full */
         fee.amount_minor = MINOR_UNITS_MAX;
-        folio->postings[0] = (struct folio_posting){.line = fee};
+        folio->postings[0] = (struct folio_posting){.line = fee, .source.traits = FOLIO_DIVISIBLE};
         folio->count = 1;
     }
     folio->count = reservation->state == RESERVE_STATE_HELD ? 0 : folio->count;

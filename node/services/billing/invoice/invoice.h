@@ -13,7 +13,7 @@
  *   4. An invoice has at most one credit note, whose amounts are the opposite of its own.
  *   5. Each line of an open invoice is a line of its booking and is on no other open invoice. The open invoices of a
  *      provider add up to at most what the booking owes it. Goodwill refunds are the exception: they are an invoice's
- *      last lines, and its coverage does not count them, so a later refund reverses no invoice.
+ *      last lines. When they change, the invoice is reversed and issued again.
  *   6. An invoice of several bookings is open in all of them or in none. Invariant 5 holds for each booking's lines.
  *   7. The digits that end a label are the document's number, so no two labels are the same.
  *   8. An open invoice that has a label and is unpaid in a booking has a row in TABLE_INVOICE_UNPAID. Others may too.
@@ -24,10 +24,6 @@
 #include "node/services/billing/billing.h"
 #include "node/services/billing/folio/folio.h"
 #include "schemas/generated/invoice.h"
-
-service_recount invoice_recount;
-
-/* ---- stored documents: invoice_store.c */
 
 struct invoice_ref {
     struct id provider;
@@ -81,53 +77,20 @@ struct invoice_settings invoice_settings_load (struct service_call *call, const 
 /* Sets `mailed_to`. */
 void invoice_show_mails (struct service_call *call, struct invoice *invoice);
 
-/* The booking's open invoices, with room for one more. */
-void invoice_coverage_load (struct service_call *call, const struct id *about, struct invoice_coverage *coverage);
-void invoice_coverage_store (
-    struct service_call *call, const struct id *about, const struct invoice_coverage *coverage);
-
-/* The position of an invoice in the coverage, or the number of its invoices. */
-size_t invoice_coverage_find (const struct invoice_coverage *coverage, const struct id *provider, uint64_t number);
-
 /* Sets the subtotals and totals from the lines. */
 void invoice_add_up (struct service_call *call, struct invoice *invoice);
 
-/* ---- what is paid: invoice_due.c */
-
-/* Divides what the booking has paid among the provider's open invoices, and sets what is unpaid of each. One with the
- * number 0 is about to be issued, and gets its passed_minor. It renews kept_minor in memory. */
-void invoice_due_divide (struct service_call *call, const struct bill *bill, struct invoice_coverage *coverage,
-    uint64_t unpaid_minor[INVOICE_COVERAGE_INVOICES_COUNT_MAX]);
-
-/* What is unpaid of an open invoice's lines in one of its bookings. */
-uint64_t invoice_due_in (struct service_call *call, const struct invoice *invoice, const struct id *about);
-
-/* A new invoice takes over the payments of the reversed invoices that it replaces. */
-void invoice_due_inherit (struct service_call *call, const struct bill *bill, const struct invoice_covered *covered);
-
+/* Sets paid_minor from the total, due_minor and refunding_minor. */
+void invoice_set_paid (struct invoice *invoice);
+/* Sets converted_tax_minor, if it has an exchange rate. False if that is too large. */
+bool invoice_convert_tax (struct invoice *invoice);
+/* Loads an invoice of the bill's provider, narrowed to the bill's booking. */
+bool invoice_load_part (struct service_call *call, const struct bill *bill, uint64_t number, struct invoice *invoice);
+/* The number of a narrowed invoice's lines before those of its goodwill. */
+size_t invoice_sold_lines (const struct invoice *part, const struct invoice_covered *covered);
+/* The key of a row of TABLE_INVOICE_UNPAID. */
 struct key invoice_due_key (const struct invoice_ref *ref, const struct id *about);
-
-/* Keeps invariant 8 and stores each kept_minor, after the booking's money or invoices have changed. */
-void invoice_due_follow (struct service_call *call, const struct id *about);
-
-/* invoice_surplus.c. `before` and `unpaid_minor` are from before the change. It uses the changed folio up. */
-void invoice_surplus_refund (struct service_call *call, struct folio *folio, const struct invoice_coverage *before,
-    const uint64_t *unpaid_minor);
-
-/* ---- what is invoiced: invoice_coverage.c */
-
-/* Issues the credit note for an open invoice, and takes the invoice out of its bookings' coverage. */
+/* Issues the credit note for an open invoice. The caller takes the invoice out of its accounts. */
 struct invoice invoice_reverse (struct service_call *call, const struct invoice *invoice, struct bytes note);
-
-/* Takes what the invoice lists out of the folio, and its total off `owed_minor`. False, and the folio is unchanged, if some
- * of it is not there. */
-bool invoice_coverage_match (struct service_call *call, struct folio *folio, const struct invoice_covered *covered);
-
-/* A bit for each of the open invoices that no longer matches the stored booking. */
-uint32_t invoice_coverage_outdated (
-    struct service_call *call, const struct id *about, const struct invoice_coverage *coverage);
-
-/* Reverses the invoices that the stored reservation or order has outdated. */
-void invoice_follow (struct service_call *call, const struct id *about);
 
 #endif

@@ -26,6 +26,13 @@ struct key invoice_index_key (const struct id *subject, const struct invoice_ref
     return key;
 }
 
+struct key invoice_due_key (const struct invoice_ref *ref, const struct id *about)
+{
+    struct key key = invoice_key (TABLE_INVOICE_UNPAID, ref);
+    key_id (&key, about);
+    return key;
+}
+
 bool invoice_load (struct service_call *call, const struct invoice_ref *ref, struct invoice *invoice)
 {
     struct key key = invoice_key (TABLE_INVOICE, ref);
@@ -192,6 +199,22 @@ void invoice_narrow (struct invoice *invoice, const struct id *about)
         invoice->total_minor += invoice->lines[i].amount_minor;
 }
 
+bool invoice_load_part (struct service_call *call, const struct bill *bill, uint64_t number, struct invoice *invoice)
+{
+    if (!invoice_load (call, &(struct invoice_ref){bill->provider, number}, invoice))
+        return false;
+    invoice_narrow (invoice, &bill->about);
+    return true;
+}
+
+size_t invoice_sold_lines (const struct invoice *part, const struct invoice_covered *covered)
+{
+    size_t count = part->lines_count;
+    for (int64_t total_minor = part->total_minor; count > 1 && total_minor < (int64_t) covered->total_minor;)
+        total_minor -= part->lines[--count].amount_minor;
+    return count;
+}
+
 void invoice_show_mails (struct service_call *call, struct invoice *invoice)
 {
     struct key key = key_entity (TABLE_INVOICE_MAIL, &invoice->about);
@@ -203,35 +226,6 @@ void invoice_show_mails (struct service_call *call, struct invoice *invoice)
         if (all.mails[i].number == invoice->number && id_equal (&all.mails[i].provider, &invoice->provider))
             invoice->mailed_to[invoice->mailed_to_count++] = all.mails[i].email;
     invoice->has_mailed_to = invoice->mailed_to_count > 0;
-}
-
-void invoice_coverage_load (struct service_call *call, const struct id *about, struct invoice_coverage *coverage)
-{
-    struct key key = key_entity (TABLE_INVOICE_COVERAGE, about);
-    struct invoice_covered *room = service_alloc (call, (INVOICE_COVERAGE_INVOICES_COUNT_MAX + 1) * sizeof *room);
-    if (service_load (call, &key, &invoice_coverage_type, coverage))
-        memcpy (room, coverage->invoices, coverage->invoices_count * sizeof *room);
-    else
-        *coverage = (struct invoice_coverage){0};
-    coverage->invoices = room;
-}
-
-void invoice_coverage_store (struct service_call *call, const struct id *about, const struct invoice_coverage *coverage)
-{
-    struct key key = key_entity (TABLE_INVOICE_COVERAGE, about);
-    if (coverage->invoices_count > 0)
-        service_store (call, &key, &invoice_coverage_type, coverage);
-    else
-        service_remove (call, &key);
-}
-
-size_t invoice_coverage_find (const struct invoice_coverage *coverage, const struct id *provider, uint64_t number)
-{
-    size_t at = 0;
-    while (at < coverage->invoices_count &&
-           (coverage->invoices[at].number != number || !id_equal (&coverage->invoices[at].provider, provider)))
-        at++;
-    return at;
 }
 
 static struct invoice_tax *subtotal_of (struct invoice *invoice, uint64_t tax_rate)
@@ -262,4 +256,58 @@ void invoice_add_up (struct service_call *call, struct invoice *invoice)
         invoice->tax_minor += subtotal->tax_minor;
         invoice->total_minor += subtotal->amount_minor;
     }
+}
+
+void invoice_set_paid (struct invoice *invoice)
+{
+    invoice->due_minor = amount_min (invoice->due_minor, (uint64_t) invoice->total_minor);
+    uint64_t paid_minor = (uint64_t) invoice->total_minor - invoice->due_minor;
+    invoice->refunding_minor = amount_min (invoice->refunding_minor, MINOR_UNITS_MAX - paid_minor);
+    invoice->has_refunding_minor = invoice->refunding_minor > 0;
+    invoice->has_paid_minor = invoice->has_due_minor = true;
+    invoice->paid_minor = paid_minor + invoice->refunding_minor;
+}
+
+bool invoice_convert_tax (struct invoice *invoice)
+{
+    static const int64_t units[] = {1, 10, 100, 1000};
+    if (!invoice->has_exchange_millionths)
+        return true;
+    signed_wide product = (signed_wide) invoice->tax_minor * invoice->exchange_millionths *
+                          units[offer_decimals (invoice->tax_currency)],
+                divisor = (signed_wide) 1000000 * units[invoice->decimals],
+                size = ((product < 0 ? -product : product) + divisor / 2) / divisor;
+    invoice->has_converted_tax_minor = size <= MINOR_UNITS_MAX;
+    invoice->converted_tax_minor = invoice->has_converted_tax_minor ? (int64_t) (product < 0 ? -size : size) : 0;
+    return invoice->has_converted_tax_minor;
+}
+
+struct invoice invoice_reverse (struct service_call *call, const struct invoice *invoice, struct bytes note)
+{
+    maitre_assert (invoice->kind == INVOICE_KIND_INVOICE && !invoice->has_credited_by);
+    struct invoice credit = *invoice;
+    credit.kind = INVOICE_KIND_CREDIT_NOTE;
+
+    credit.has_credits = credit.has_credits_label = credit.has_credits_day = true;
+    credit.credits_label = invoice_label (call, invoice);
+    credit.credits_day = invoice->day;
+    credit.converted_tax_minor = -invoice->converted_tax_minor;
+    credit.credits = invoice->number;
+    credit.has_paid_minor = credit.has_due_minor = credit.has_refunding_minor = credit.has_due_day = false;
+    credit.has_note = note.len > 0;
+    credit.note = note;
+    credit.lines = service_alloc (call, invoice->lines_count * sizeof *credit.lines);
+    for (size_t i = 0; i < invoice->lines_count; i++) {
+        credit.lines[i] = invoice->lines[i];
+        credit.lines[i].amount_minor = -invoice->lines[i].amount_minor;
+    }
+    invoice_add_up (call, &credit);
+    invoice_date (call, &credit);
+    invoice_issue (call, &credit);
+
+    struct key key = invoice_key (TABLE_INVOICE_CREDITED, &(struct invoice_ref){invoice->provider, invoice->number});
+    uint8_t number[8];
+    bytes_put_u64 (number, credit.number);
+    state_put (call->state, key_of (&key), bytes_of (number, sizeof number));
+    return credit;
 }

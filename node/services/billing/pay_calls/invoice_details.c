@@ -50,12 +50,20 @@ void invoice_answer (struct service_call *call, const struct invoice *issued)
 
 /* ---- a new invoice */
 
-static bool set_parties (
-    struct service_call *call, const struct provider *provider, uint64_t kind, struct invoice *invoice)
+struct bytes invoice_buyer_name (struct service_call *call, const struct invoice *invoice, uint64_t kind)
 {
     const struct invoice_create_request *request = call->request;
     struct receipt named = {.provider = invoice->provider, .about = invoice->about, .kind = kind};
+    struct bytes name;
     contact_show_receipt (call, &named);
+    if (!invoice_trim (request->has_buyer_name, request->buyer_name, &name))
+        (void) invoice_trim (named.has_customer_name, named.customer_name, &name);
+    return name;
+}
+
+static bool set_parties (struct service_call *call, const struct provider *provider, struct invoice *invoice)
+{
+    const struct invoice_create_request *request = call->request;
     invoice->seller_name = provider->name;
     TAKE (invoice, seller_tax_number, provider, tax_number);
     TAKE (invoice, buyer_address, request, buyer_address);
@@ -65,8 +73,7 @@ static bool set_parties (
     if (!invoice_trim (provider->has_address, provider->address, &invoice->seller_address))
         service_refuse (call, STATUS_FAILED_PRECONDITION, "NO_SELLER_ADDRESS",
             "an invoice must show the seller's address, and the provider has none; ask its owner to set one", NULL);
-    else if (!invoice_trim (request->has_buyer_name, request->buyer_name, &invoice->buyer_name) &&
-             !invoice_trim (named.has_customer_name, named.customer_name, &invoice->buyer_name))
+    else if (invoice->buyer_name.len == 0)
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "NO_BUYER",
             "the booking has no name to put on the invoice; give the buyer's name", "buyer_name");
     else if (request->has_buyer_country && !country_is_known (request->buyer_country))
@@ -77,7 +84,7 @@ static bool set_parties (
 /* Directive 2006/112/EC, article 230: the VAT is also stated in the national currency. False after refusing. */
 static bool convert_tax (struct service_call *call, const struct invoice_settings *settings, struct invoice *invoice)
 {
-    static const int64_t units[] = {1, 10, 100, 1000};
+
     const struct invoice_create_request *request = call->request;
     invoice->tax_currency = settings->tax_currency;
     invoice->has_tax_currency = settings->has_tax_currency && !bytes_equal (settings->tax_currency, invoice->currency);
@@ -86,16 +93,10 @@ static bool convert_tax (struct service_call *call, const struct invoice_setting
     if (!invoice->has_tax_currency)
         return invoice_refuse_detail (
             call, "exchange_millionths", "the provider has no other tax currency; set one, or leave the rate out");
-    signed_wide product = (signed_wide) invoice->tax_minor * request->exchange_millionths *
-                          units[offer_decimals (invoice->tax_currency)],
-                divisor = (signed_wide) 1000000 * units[invoice->decimals],
-                size = ((product < 0 ? -product : product) + divisor / 2) / divisor;
-    if (size > MINOR_UNITS_MAX)
-        return invoice_refuse_detail (call, "exchange_millionths", "the converted VAT is too large; check the rate");
-    invoice->has_exchange_millionths = invoice->has_converted_tax_minor = true;
+    invoice->has_exchange_millionths = true;
     invoice->exchange_millionths = request->exchange_millionths;
-    invoice->converted_tax_minor = (int64_t) (product < 0 ? -size : size);
-    return true;
+    return invoice_convert_tax (invoice) ||
+           invoice_refuse_detail (call, "exchange_millionths", "the converted VAT is too large; check the rate");
 }
 
 /* Article 226. Small sums and some countries need less, so nothing of this is refused. */
@@ -123,8 +124,7 @@ bool invoice_set_details (struct service_call *call, struct folio_booking bookin
     struct provider provider;
     invoice_date (call, invoice);
     if (call->damaged || !service_load (call, &key, &provider_type, &provider) ||
-        !set_parties (call, &provider, booking.order != NULL ? BILL_KIND_ORDER : BILL_KIND_RESERVATION, invoice) ||
-        !convert_tax (call, &settings, invoice))
+        !set_parties (call, &provider, invoice) || !convert_tax (call, &settings, invoice))
         return false;
     if (call->rules < RULES_4)
         return true;

@@ -41,7 +41,7 @@ void invoice_credit_apply (struct service_call *call)
         !is_open (call, &invoice))
         return;
     (void) invoice_trim (request->has_note, request->note, &note);
-    struct invoice credit = invoice_reverse (call, &invoice, note);
+    struct invoice credit = settlement_credit (call, &invoice, note);
     invoice_answer (call, &credit);
 }
 
@@ -50,7 +50,7 @@ void invoice_credit_apply (struct service_call *call)
 /* A payment that has just been entered is not counted yet, but must not be entered twice. */
 static uint64_t left_to_enter (struct service_call *call, const struct invoice *invoice, const struct id *about)
 {
-    uint64_t left = invoice_due_in (call, invoice, about);
+    uint64_t left = settlement_unpaid (call, invoice, about);
     struct key order = key_entity (TABLE_ORDER, about);
     struct payment *payments;
     for (size_t i = payments_of (
@@ -65,26 +65,17 @@ static uint64_t left_to_enter (struct service_call *call, const struct invoice *
 static struct id enter_payment (struct service_call *draft, const struct id *about, uint64_t amount_minor)
 {
     const struct invoice_pay_request *request = draft->request;
-    uint64_t unique = checksum64 (draft->meta->events_last, id_bytes (&draft->request_id)) >> 16;
-    const struct pay_create_request create = {.payment = id_make (draft->time_ms, id_hash (about), unique),
-        .about = *about,
-        .way = PAY_WAY_DESK,
+    struct pay_create_request create = {.about = *about,
         .has_amount_minor = true,
         .amount_minor = amount_minor,
         .has_provider = true,
         .provider = request->provider,
         .has_tender = true,
-        .tender = request->tender};
-    const struct services_reply reply = draft_run (draft, METHOD_NUMBER_PAY_CREATE, pay_create_apply, &create);
-    struct key key = key_entity (TABLE_PAYMENT, &create.payment);
-    struct payment payment;
-    if (reply.status != STATUS_OK) {
+        .tender = request->tender,
+        .advance = request->advance};
+    const struct services_reply reply = pay_create_at_desk (draft, &create, request->number);
+    if (reply.status != STATUS_OK)
         draft_refuse (draft, &reply);
-    } else if (payment_load (draft, &create.payment, &payment)) {
-        payment.has_invoice = true;
-        payment.invoice = request->number;
-        service_store (draft, &key, &payment_type, &payment);
-    }
     return create.payment;
 }
 
@@ -94,10 +85,19 @@ static void pay_bookings (struct service_call *draft, const struct invoice *invo
     struct id payments[INVOICE_BOOKINGS_COUNT_MAX];
     struct invoice_pay_reply reply = {.payments = payments, .currency = invoice->currency};
     uint64_t most_minor = request->has_amount_minor ? request->amount_minor : MINOR_UNITS_MAX;
+    uint64_t left[INVOICE_BOOKINGS_COUNT_MAX] = {0}, surplus_minor = request->advance ? request->amount_minor : 0;
+    size_t last = 0; /* the booking that gets the surplus */
+    for (size_t i = 0, mark = draft->arena->used; i < invoice_bookings_count (invoice);
+         i++, draft->arena->used = mark) {
+        left[i] = left_to_enter (draft, invoice, invoice_about (invoice, i));
+        surplus_minor = amount_less (surplus_minor, left[i]);
+        last = left[i] > 0 ? i : last;
+    }
+    left[last] += surplus_minor;
     for (size_t i = 0, mark = draft->arena->used; i < invoice_bookings_count (invoice);
          i++, draft->arena->used = mark) {
         const struct id *about = invoice_about (invoice, i);
-        uint64_t amount_minor = amount_min (left_to_enter (draft, invoice, about), most_minor - reply.amount_minor);
+        uint64_t amount_minor = amount_min (left[i], most_minor - reply.amount_minor);
         if (amount_minor > 0 && draft_has_room (draft))
             payments[reply.payments_count++] = enter_payment (draft, about, amount_minor);
         if (draft->answered || draft->damaged)
@@ -110,7 +110,7 @@ static void pay_bookings (struct service_call *draft, const struct invoice *invo
             draft, STATUS_FAILED_PRECONDITION, "NOTHING_DUE", "this invoice is paid; check the number", &refusal);
     else if (request->has_amount_minor && reply.amount_minor < most_minor)
         service_refuse (draft, STATUS_FAILED_PRECONDITION, "TOO_MUCH",
-            "this is more than is unpaid of the invoice; enter less", &refusal);
+            "this is more than is unpaid of the invoice; enter less, or take the rest as an advance", &refusal);
     else
         service_reply_ok (draft, &invoice_pay_reply_type, &reply);
 }

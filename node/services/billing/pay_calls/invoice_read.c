@@ -4,6 +4,7 @@
 #include "node/services/base/rights.h"
 #include "node/services/billing/pay_calls/pay.h"
 #include "node/services/billing/numbering.h"
+#include "node/services/billing/settlement/settlement.h"
 
 #define CURSOR_BYTES (ID_SIZE + 8) /* the provider and number of the last document that was looked at */
 #define SCANNED_MAX 1000
@@ -22,7 +23,7 @@ static void show (struct service_call *call, struct invoice *invoice, bool with_
         return;
     invoice->has_unpaid_minor = invoice->kind == INVOICE_KIND_INVOICE && !invoice->has_credited_by;
     for (size_t i = 0; invoice->has_unpaid_minor && i < invoice_bookings_count (invoice); i++)
-        invoice->unpaid_minor += invoice_due_in (call, invoice, invoice_about (invoice, i));
+        invoice->unpaid_minor += settlement_unpaid (call, invoice, invoice_about (invoice, i));
     if (rights_may (call, &invoice->provider, RIGHT_BOOKINGS))
         invoice_show_mails (call, invoice);
     if (with_logo)
@@ -95,23 +96,16 @@ static bool matches (const struct listing *list, const struct invoice *invoice)
 static bool awaits_invoice (struct service_call *call, const struct invoice *reversed, const struct id *about)
 {
     struct invoice_ref ref = {reversed->provider, reversed->credited_by};
-    struct invoice_coverage coverage;
-    struct folio_booking booking;
+
     struct invoice later;
-    struct bill bill;
+
     for (size_t mark = call->arena->used;
          invoice_next_of (call, about, &ref) && id_equal (&ref.provider, &reversed->provider); call->arena->used = mark)
         if (invoice_load (call, &ref, &later) && later.kind == INVOICE_KIND_INVOICE &&
             later.separate == reversed->separate)
             return false;
-    if (!folio_load (call, about, 0, &booking))
-        return false;
-    folio_bill (call, booking, &reversed->provider, &bill);
-    invoice_coverage_load (call, about, &coverage);
-    for (size_t i = 0; i < coverage.invoices_count; i++)
-        if (id_equal (&coverage.invoices[i].provider, &reversed->provider))
-            bill.owed_minor = amount_less (bill.owed_minor, coverage.invoices[i].total_minor);
-    return bill.owed_minor > 0;
+    const struct settlement *settlement = settlement_load (call, about, 0, &reversed->provider);
+    return settlement != NULL && account_sum (&settlement->account, ACCOUNT_ON_INVOICE (0), account_price) > 0;
 }
 
 static bool is_to_replace (struct service_call *call, struct listing *list, const struct invoice *invoice)

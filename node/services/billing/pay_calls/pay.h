@@ -7,7 +7,7 @@
 
 #include "node/services/billing/billing.h"
 #include "node/services/billing/invoice/invoice.h"
-#include "node/services/billing/invoice/settlement.h"
+#include "node/services/billing/settlement/settlement.h"
 #include "node/services/billing/receipt/receipt.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "schemas/generated/order.h"
@@ -59,7 +59,8 @@ bool invoice_refuse_detail (struct service_call *call, const char *field, const 
 bool invoice_set_details (struct service_call *call, struct folio_booking booking, struct invoice *invoice);
 
 void invoice_answer (struct service_call *call, const struct invoice *issued);
-service_recount pay_recount;
+/* The one that the request names, or else the name in the booking. Empty if there is none. */
+struct bytes invoice_buyer_name (struct service_call *call, const struct invoice *invoice, uint64_t kind);
 
 /* ---- for leaders: pay_leader.c. A shard's own leader sees to what needs nobody outside (node/shard/shard_pay.c) */
 
@@ -70,14 +71,6 @@ size_t pay_asks (const struct services_config *config, struct state *state, uint
 /* The report of what a wallet answered. */
 struct pay_ask pay_reported (
     const struct services_config *config, const struct pay_ask *asked, struct bytes answer, struct arena *arena);
-
-/* ---- pay_goodwill.c: for a part that has no stored bill of the provider yet */
-
-/* The provider's goodwill refunds on earlier parts of the same booking that count for this bill. */
-uint64_t pay_goodwill_left (struct service_call *call, const struct reservation *part, const struct bill *bill);
-
-/* The bill is about to be stored with that amount: takes it out of the earlier parts' bills. */
-void pay_goodwill_take (struct service_call *call, const struct reservation *part, const struct bill *bill);
 
 /* ---- pay_about.c: what is paid for */
 
@@ -128,8 +121,21 @@ bool pay_open_desk (struct service_call *call, const struct id *id, struct payme
 
 void pay_answer (struct service_call *call, const struct payment *payment);
 
-/* Goes on with what the payment is for. */
-void pay_settle (struct service_call *call, struct payment *payment);
+/* The account of a payment that is about to change. NULL for one that fills a wallet. */
+struct settlement *pay_settlement (struct service_call *call, const struct payment *payment);
+/* After the payment was stored: goes on with what it is for, and brings *payment up to date. */
+void pay_settle (struct service_call *call, struct settlement *settlement, struct payment *payment);
+/* What payers with separate invoices have yet to pay the provider. */
+uint64_t pay_separate_due (struct service_call *call, const struct pay_about *about, const struct id *provider);
+
+/* ---- pay_create.c, pay_tip.c */
+
+/* Runs pay.Create for a desk payment within another call, and gives the request its id. `invoice` may be 0. */
+struct services_reply pay_create_at_desk (
+    struct service_call *call, struct pay_create_request *request, uint64_t invoice);
+/* Adds the tip of a new payment to its booking. False after refusing. */
+bool pay_tip_add (struct service_call *call, struct pay_about *about, struct payment *payment);
+void pay_tip_remove (struct service_call *call, struct pay_about *about, const struct payment *payment);
 
 /* ---- pay_confirm.c */
 
@@ -142,7 +148,7 @@ void pay_confirm_hold (struct service_call *call, struct payment *payment);
 void pay_step_refused (struct service_call *call, struct payment *payment, const struct pay_report_request *report);
 
 /* The step is done: state, ledger, receipt. The caller stores. */
-void pay_done (struct service_call *call, struct payment *payment);
+void pay_done (struct service_call *call, struct settlement *settlement, struct payment *payment);
 
 /* False after refusing (OPERATORS_ONLY) a caller who may not speak for the card processor. */
 bool pay_check_reporter (struct service_call *call);
@@ -151,7 +157,7 @@ bool pay_check_reporter (struct service_call *call);
 void pay_owe_refund (struct service_call *call, struct payment *payment, uint64_t amount_minor, struct bytes problem);
 
 /* After money has come back: books what the reversals could not take before. The caller stores. */
-void pay_book_reversals (struct service_call *call, struct payment *payment);
+void pay_book_reversals (struct service_call *call, struct settlement *settlement, struct payment *payment);
 
 /* ---- pay_lost.c */
 

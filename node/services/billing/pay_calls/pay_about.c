@@ -2,7 +2,8 @@
 #include "node/services/billing/pay_calls/pay.h"
 
 #include "node/services/base/rights.h"
-#include "node/services/billing/invoice/goodwill.h"
+#include "node/services/base/rows.h"
+#include "node/services/billing/settlement/convert.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/booking/reserve/reserve_deposit.h"
 #include "node/services/messaging/events/events.h"
@@ -92,11 +93,25 @@ void pay_about_bill (
     folio_bill (call, pay_about_booking (about), provider, bill);
     if (!bills_load (call, &about->id, &bills) || bill_of (&bills, provider) == NULL) {
         if (about->kind == BILL_KIND_RESERVATION)
-            bill->given_minor = pay_goodwill_left (call, &about->reservation, bill);
+            bill->given_minor = convert_part_goodwill (call, &about->reservation, bill);
+        bill->due_minor = amount_less (bill->price_minor, bill->given_minor);
         return;
     }
     bill->given_minor = bill_of (&bills, provider)->given_minor;
     bill_count (call, bill);
+}
+
+uint64_t pay_separate_due (struct service_call *call, const struct pay_about *about, const struct id *provider)
+{
+    size_t mark = call->arena->used;
+    struct key at = key_entity (TABLE_INVOICE_OF, &about->id);
+    if (!rows_next (call->state, at, &at))
+        return 0;
+    const struct account_state *account = &settlement_open (call, pay_about_booking (about), provider)->account;
+    uint64_t due_minor = account_sum (account, ACCOUNT_SOLD, account_due) -
+                         account_sum (account, ACCOUNT_OF_PAYER (ACCOUNT_GUEST), account_due);
+    call->arena->used = mark;
+    return due_minor;
 }
 
 uint64_t pay_deposit_due (struct service_call *call, const struct pay_about *about, const struct id *provider)
@@ -187,17 +202,18 @@ void pay_answer (struct service_call *call, const struct payment *payment)
     service_reply_ok (call, &pay_reply_type, &reply);
 }
 
-void pay_settle (struct service_call *call, struct payment *payment)
+struct settlement *pay_settlement (struct service_call *call, const struct payment *payment)
 {
-    struct bills bills;
-    if (payment->kind != BILL_KIND_WALLET) {
-        if (!bills_load (call, &payment->about, &bills)) {
-            service_damage (call);
-            return;
-        }
-        bills_settle (call, &bills);
-        invoice_due_follow (call, &payment->about);
-        goodwill_follow (call, &payment->about, payment->has_reversed_ms ? &call->principal.id : NULL);
+    return payment->kind != BILL_KIND_WALLET
+               ? settlement_load (call, &payment->about, payment->kind, &payment->provider)
+               : NULL;
+}
+
+void pay_settle (struct service_call *call, struct settlement *settlement, struct payment *payment)
+{
+    if (settlement != NULL) {
+        (void) settlement_update (settlement, payment);
+        settlement_close (settlement);
     } else if (payment->state == PAY_STATE_AUTHORIZED && !payment->has_step) {
         payment_begin (call, payment, PAY_STEP_KIND_CAPTURE, payment->amount_minor);
         payment_store (call, payment, NULL);

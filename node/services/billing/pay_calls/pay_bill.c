@@ -1,6 +1,7 @@
 /* pay.Bill, and txn.Bills, by which it reads the bills of parts in other shards. */
 #include "node/services/billing/pay_calls/pay.h"
 
+#include "node/services/base/ids.h"
 #include "node/services/base/trial/trial.h"
 #include "node/services/booking/txn/txn.h"
 #include "node/services/inventory/stock/offer.h"
@@ -30,16 +31,23 @@ static void add_up (const struct bill *bill, struct bill *all)
     all->has_deposit_due_minor = all->deposit_due_minor > 0;
     add_amount (&all->refunding_minor, bill->refunding_minor);
     all->has_refunding_minor = all->refunding_minor > 0;
+    add_amount (&all->credit_minor, bill->credit_minor);
+    all->has_credit_minor = all->has_credit_minor || bill->has_credit_minor;
+    add_amount (&all->separate_due_minor, bill->separate_due_minor);
+    all->has_separate_due_minor = all->separate_due_minor > 0;
     all->open = all->open || bill->open;
 }
 
 static void show_due (struct service_call *call, struct bill *bill)
 {
+    if (bill->payments > 0 && ids_is_shared (call, &bill->about)) {
+        bill->due_minor = bill->price_minor;
+        bill->refunding_minor = bill->credit_minor = 0;
+    }
     bill->has_due_minor = bill->has_decimals = true;
-    bill->due_minor = bill->has_provider ? bill_left_to_pay (call, bill) : 0;
     bill->decimals = offer_decimals (bill->currency);
-    bill->refunding_minor = bill->has_provider ? bill_refunding (call, bill) : 0;
     bill->has_refunding_minor = bill->refunding_minor > 0;
+    bill->has_credit_minor = bill->credit_minor > 0 && call->rules >= RULES_5;
 }
 
 static bool refuse_many (struct service_call *call)
@@ -62,6 +70,9 @@ static bool add_bills (struct service_call *call, const struct pay_about *about,
         show_due (call, bill);
         bill->deposit_due_minor = pay_deposit_due (call, about, &bill->provider);
         bill->has_deposit_due_minor = bill->deposit_due_minor > 0;
+        bill->separate_due_minor =
+            call->rules >= RULES_5 && bill->due_minor > 0 ? pay_separate_due (call, about, &bill->provider) : 0;
+        bill->has_separate_due_minor = bill->separate_due_minor > 0;
     }
     return true;
 }
@@ -88,6 +99,54 @@ static void add_payments (struct service_call *call, const struct pay_about *abo
     for (size_t i = 0; i < count; i++)
         if (pay_may_see (call, about, &reply->payments[i].provider))
             reply->payments[reply->payments_count++] = reply->payments[i];
+}
+
+static struct bytes payer_name (struct service_call *call, const struct bill *bill, uint64_t payer)
+{
+    uint8_t *name = service_alloc (call, NAME_TEXT_LEN_MAX);
+    size_t mark = call->arena->used, len = 0;
+    struct invoice first;
+    if (payer != ACCOUNT_GUEST && invoice_load_part (call, bill, payer, &first))
+        memcpy (name, first.buyer_name.data, len = first.buyer_name.len);
+    call->arena->used = mark;
+    return bytes_of (name, len);
+}
+
+/* False after refusing. */
+static bool add_lines (struct settlement *settlement, struct pay_bill_reply *reply)
+{
+    struct service_call *call = settlement->call;
+    const struct account_state *account = &settlement->account;
+    if (reply->lines_count + account->lines_count > PAY_BILL_REPLY_LINES_COUNT_MAX)
+        return refuse_many (call);
+    for (size_t i = 0; i < account->lines_count && account->lines[i]->sold; i++) {
+        const struct account_line *line = account->lines[i];
+        struct bill_line *shown = &reply->lines[reply->lines_count++];
+        *shown = (struct bill_line){.provider = account->bill.provider,
+            .number = line->id,
+            .name = line->shown.name,
+            .first_day = line->shown.first_day,
+            .last_day = line->shown.last_day,
+            .quantity = line->shown.quantity,
+            .amount_minor = account_price (line),
+            .tax_rate = line->shown.tax_rate,
+            .has_invoice = line->invoice != 0,
+            .invoice = line->invoice,
+            .paid_minor = account_paid (line),
+            .given_minor = account_allowed (line),
+            .due_minor = account_due (line),
+            .payments = service_alloc (call, account->funds_count * sizeof *shown->payments)};
+        shown->has_tip = shown->tip = (line->source.traits & FOLIO_TIP) != 0;
+        shown->payer = i > 0 && account->lines[i - 1]->payer == line->payer
+                           ? shown[-1].payer
+                           : payer_name (call, &account->bill, line->payer);
+        shown->has_payer = shown->payer.len > 0;
+        for (size_t f = 1; f < account->funds_count; f++)
+            if (line->paid[f] > 0)
+                shown->payments[shown->payments_count++] =
+                    (struct bill_share){settlement->payments[f - 1].payment, line->paid[f]};
+    }
+    return true;
 }
 
 /* False after refusing. */
@@ -140,6 +199,12 @@ void pay_bill_read (struct service_call *call)
         .parts = billed.parts,
         .parts_count = billed.count};
     add_payments (call, about, &reply);
+    reply.has_lines = request->with_lines;
+    reply.lines = service_alloc (call, reply.has_lines ? PAY_BILL_REPLY_LINES_COUNT_MAX * sizeof *reply.lines : 0);
+    for (size_t i = 0; reply.has_lines && i < about->payees_count; i++)
+        if (pay_may_see (call, about, &about->payees[i]) &&
+            !add_lines (settlement_open (call, pay_about_booking (about), &about->payees[i]), &reply))
+            return;
     if (!call->damaged)
         service_reply_ok (call, &pay_bill_reply_type, &reply);
 }

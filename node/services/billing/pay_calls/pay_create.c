@@ -2,10 +2,12 @@
 #include "node/services/billing/pay_calls/pay.h"
 
 #include "node/services/base/ids.h"
-#include "node/services/billing/invoice/goodwill.h"
-#include "node/services/billing/journal.h"
+#include "node/services/base/meta.h"
+#include "node/services/base/trial/draft.h"
+#include "node/services/billing/settlement/convert.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "schemas/runtime/assert.h"
+#include "schemas/runtime/checksum.h"
 
 static bool check_id (struct service_call *call, const struct pay_create_request *request)
 {
@@ -76,6 +78,9 @@ static bool check_way (struct service_call *call, const struct pay_create_reques
     else if (request->has_tender && request->way != PAY_WAY_DESK)
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_WAY",
             "cash, terminal payments and bank transfers are recorded by the desk; choose the method desk", "tender");
+    else if ((request->advance || request->has_tip_minor) && request->way != PAY_WAY_DESK)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_WAY",
+            "advances and tips are recorded by the desk; choose the method desk", "way");
     else if (request->has_tender && request->tender == PAY_TENDER_IMPORTED &&
              (about->kind != BILL_KIND_RESERVATION || !about->reservation.imported))
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_WAY",
@@ -125,23 +130,13 @@ static struct under_way under_way (struct service_call *call, const struct bill 
     return all;
 }
 
-/* The desk gives change at once. The rest stays in its till until it is refunded, whatever becomes of the bill. */
-static uint64_t without_change (struct service_call *call, const struct bill *bill, uint64_t amount_minor)
-{
-    size_t mark = call->arena->used;
-    struct under_way begun = under_way (call, bill);
-    uint64_t due = amount_less (bill_unpaid (call, bill), begun.sum_minor - begun.pages_minor);
-    call->arena->used = mark;
-    return amount_min (amount_minor, due);
-}
-
 /* The desk takes money that a customer had begun to pay by card. Closes the pages for more than is left to pay then. */
 static void close_pages (struct service_call *call, const struct bill *bill, uint64_t taken_minor)
 {
     const struct pay_create_request *request = call->request;
     size_t mark = call->arena->used;
     struct under_way pending = under_way (call, bill);
-    uint64_t due = bill_unpaid (call, bill), covered = taken_minor + pending.sum_minor - pending.pages_minor;
+    uint64_t due = bill->due_minor, covered = taken_minor + pending.sum_minor - pending.pages_minor;
     uint64_t left = request->has_amount_minor && due > covered ? due - covered : 0;
     struct payment *payments;
     size_t count = payments_of (call, &bill->about, (enum bill_kind) bill->kind, &payments);
@@ -184,17 +179,34 @@ static bool find_failed (struct service_call *call, const struct bill *bill, str
     return found;
 }
 
-/* How much; false after refusing. `replaces`: the payment takes the place of a failed one. */
+/* Sets its amounts, and what it is for; false after refusing. `replaces`: the payment takes the place of a failed one. */
 static bool choose_amount (struct service_call *call, const struct pay_create_request *request,
-    const struct pay_about *about, const struct bill *bill, bool replaces, uint64_t *amount_minor)
+    const struct pay_about *about, const struct bill *bill, bool replaces, struct payment *payment)
 {
-    uint64_t due = bill_unpaid (call, bill);
+    const uint64_t separate = payment->has_invoice ? 0 : pay_separate_due (call, about, &bill->provider);
+    const bool guest_only = request->has_guest_only
+                                ? request->guest_only
+                                : request->advance || (separate > 0 && !request->has_amount_minor &&
+                                                          !pay_may_handle (call, about, &bill->provider));
+    uint64_t due = amount_less (bill->due_minor, guest_only ? separate : 0);
     struct under_way begun = under_way (call, bill);
     uint64_t pending = begun.sum_minor - (request->way == PAY_WAY_DESK ? begun.pages_minor : 0);
     bool page_is_open = begun.pages_minor > 0 && due > 0 && request->way != PAY_WAY_DESK;
     uint64_t deposit = pay_deposit_due (call, about, &bill->provider), next = deposit > 0 ? deposit : due;
     due = due > pending ? due - pending : 0;
-    *amount_minor = request->has_amount_minor ? request->amount_minor : next > pending ? next - pending : 0;
+    const uint64_t amount_minor = request->has_amount_minor ? request->amount_minor : amount_less (next, pending);
+    /* Only cash against an amount due gives change. All else stays in the till until it is refunded. */
+    const bool gives_change = request->tender <= PAY_TENDER_CASH && !request->advance && due > 0;
+    payment->amount_minor = amount_minor + request->tip_minor;
+    payment->has_taken_minor = request->way == PAY_WAY_DESK;
+    payment->taken_minor =
+        payment->has_taken_minor ? payment->amount_minor - (gives_change ? amount_less (amount_minor, due) : 0) : 0;
+    if (call->rules >= RULES_5) {
+        payment->has_guest_only = payment->guest_only =
+            !payment->has_invoice && (guest_only || separate == 0 || amount_minor + separate <= due);
+        payment->has_advance = payment->advance =
+            request->advance || (request->way == PAY_WAY_DESK && due == 0 && amount_minor > 0);
+    }
     bool full = begun.count == PAYMENTS_MAX && !replaces;
     struct refusal refusal = {.has_due_minor = true, .due_minor = due, .has_limit = full, .limit = PAYMENTS_MAX};
     if (request->has_currency && !bytes_equal (request->currency, bill->currency))
@@ -203,18 +215,18 @@ static bool choose_amount (struct service_call *call, const struct pay_create_re
     else if (full)
         service_refuse (call, STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_PAYMENTS",
             "there are too many payments for this booking; pay the rest at the desk", &refusal);
-    else if (*amount_minor == 0 || (due == 0 && !bill->open))
+    else if (payment->amount_minor == 0 || (due == 0 && amount_minor > 0 && !bill->open))
         service_refuse (call, STATUS_FAILED_PRECONDITION, "NOTHING_DUE",
             page_is_open ? "a card payment page is open for this amount; finish that payment, or cancel it first"
                          : "nothing is to be paid here, or it is being paid just now; read the bill",
             &refusal);
-    else if (*amount_minor > MINOR_UNITS_MAX - bill->paid_minor - bill->authorized_minor)
+    else if (payment->amount_minor + bill->paid_minor + bill->authorized_minor > MINOR_UNITS_MAX)
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOTAL_TOO_LARGE",
             "this is more than can be charged; pay less", "amount_minor");
     return !call->answered;
 }
 
-static bool open_fill (struct service_call *call, const struct pay_create_request *request, struct bill *bill)
+static bool open_fill (struct service_call *call, const struct pay_create_request *request, const struct bill *bill)
 {
     if (!request->has_amount_minor || !request->has_currency)
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
@@ -222,7 +234,7 @@ static bool open_fill (struct service_call *call, const struct pay_create_reques
     else if (fills_already (call, &bill->about))
         service_refuse (call, STATUS_FAILED_PRECONDITION, "NOTHING_DUE",
             "the wallet is being filled already; finish that payment, or cancel it", NULL);
-    bill->currency = request->currency;
+
     return !call->answered;
 }
 
@@ -233,30 +245,54 @@ static void keep_bill (struct service_call *call, const struct pay_about *about,
 {
     struct bills bills;
     (void) bills_load (call, &bill->about, &bills);
-    struct bill *stored = bill_of (&bills, &bill->provider);
-    if (stored == NULL) {
-        maitre_assert (bills.bills_count < BILLS_BILLS_COUNT_MAX);
-        stored = &bills.bills[bills.bills_count++];
-        if (bill->given_minor > 0) {
-            journal_open (call, pay_about_booking (about));
-            pay_goodwill_take (call, &about->reservation, bill);
-        }
-    }
-    uint64_t fees_given_minor = stored->fees_given_minor;
-    *stored = *bill;
-    stored->has_fees_given_minor = fees_given_minor > 0;
-    stored->fees_given_minor = fees_given_minor;
+    if (bill_of (&bills, &bill->provider) != NULL)
+        return;
+    maitre_assert (bills.bills_count < BILLS_BILLS_COUNT_MAX);
+    folio_bill (call, pay_about_booking (about), &bill->provider, &bills.bills[bills.bills_count++]);
     bills_store (call, &bills);
-    if (bill->given_minor > 0)
-        goodwill_follow (call, &bill->about, NULL);
+    if (bill->given_minor == 0)
+        return;
+    struct settlement *settlement = settlement_open (call, pay_about_booking (about), &bill->provider);
+    convert_part_inherit (settlement, bill->given_minor);
+    settlement_close (settlement);
 }
 
-void pay_create_apply (struct service_call *call)
+static struct payment payment_for (
+    struct service_call *call, const struct pay_about *about, const struct bill *bill, uint64_t invoice)
+{
+    const struct pay_create_request *request = call->request;
+    bool confirms = request->confirm && about->kind == BILL_KIND_RESERVATION &&
+                    about->reservation.stage == RESERVE_STAGE_HELD &&
+                    id_equal (&about->reservation.customer, &call->principal.id);
+    return (struct payment){.payment = request->payment,
+        .about = request->about,
+        .kind = bill->kind,
+        .has_provider = bill->has_provider,
+        .provider = bill->provider,
+        .customer = bill->customer,
+        .payer = call->principal.id,
+        .way = request->way,
+        .has_confirm = confirms,
+        .confirm = confirms,
+        .has_tender = request->has_tender,
+        .tender = request->tender,
+        .amount_minor = request->amount_minor,
+        .has_tip_minor = request->has_tip_minor,
+        .tip_minor = request->tip_minor,
+        .has_invoice = invoice > 0,
+        .invoice = invoice,
+        .currency = about->kind == BILL_KIND_WALLET ? request->currency : bill->currency,
+        .created_ms = call->time_ms,
+        .has_return_url = request->has_return_url && request->way == PAY_WAY_CARD,
+        .return_url = request->return_url};
+}
+
+static void create (struct service_call *call, uint64_t invoice)
 {
     const struct pay_create_request *request = call->request;
     struct pay_about *about = service_alloc (call, sizeof *about);
     struct bill bill = {.about = request->about, .kind = BILL_KIND_WALLET, .customer = request->about, .open = true};
-    uint64_t amount_minor = request->amount_minor;
+
     if (!check_return_url (call, request) || !check_id (call, request) ||
         !pay_about_open (call, &request->about, about))
         return;
@@ -275,12 +311,13 @@ void pay_create_apply (struct service_call *call)
         return;
     struct id failed = {{0}};
     bool replaces = find_failed (call, &bill, &failed);
-    if (fills ? !open_fill (call, request, &bill)
-              : !choose_amount (call, request, about, &bill, replaces, &amount_minor))
+    struct payment payment = payment_for (call, about, &bill, invoice);
+    if (fills ? !open_fill (call, request, &bill) : !choose_amount (call, request, about, &bill, replaces, &payment))
         return;
-    const uint64_t taken_minor = request->way == PAY_WAY_DESK ? without_change (call, &bill, amount_minor) : 0;
+    if (request->has_tip_minor && !pay_tip_add (call, about, &payment))
+        return;
     if (request->way == PAY_WAY_DESK)
-        close_pages (call, &bill, amount_minor);
+        close_pages (call, &bill, payment.amount_minor - payment.tip_minor);
     if (replaces) { /* it stays in the lists of its customer and provider */
         struct key key = key_pair (TABLE_PAYMENT_OF, &request->about, &failed);
         service_remove (call, &key);
@@ -289,28 +326,7 @@ void pay_create_apply (struct service_call *call)
     if (about->kind == BILL_KIND_RESERVATION && about->reservation.state == RESERVE_STATE_HELD &&
         !about->reservation.has_whole)
         reserve_hold_on (call, &about->reservation, PAY_HOLD_MS);
-    bool confirms = request->confirm && about->kind == BILL_KIND_RESERVATION &&
-                    about->reservation.stage == RESERVE_STAGE_HELD &&
-                    id_equal (&about->reservation.customer, &call->principal.id);
-    struct payment payment = {.payment = request->payment,
-        .about = request->about,
-        .kind = bill.kind,
-        .has_provider = bill.has_provider,
-        .provider = bill.provider,
-        .customer = bill.customer,
-        .payer = call->principal.id,
-        .way = request->way,
-        .has_confirm = confirms,
-        .confirm = confirms,
-        .has_tender = request->has_tender,
-        .tender = request->tender,
-        .amount_minor = amount_minor,
-        .currency = bill.currency,
-        .created_ms = call->time_ms,
-        .has_return_url = request->has_return_url && request->way == PAY_WAY_CARD,
-        .return_url = request->return_url};
-    payment.taken_minor = taken_minor;
-    payment.has_taken_minor = taken_minor > 0;
+
     pay_card_account_assign (call, &payment);
     if (was_lost)
         pay_lost_enter (call, &lost, &payment);
@@ -318,4 +334,28 @@ void pay_create_apply (struct service_call *call)
     if (!fills)
         keep_bill (call, about, &bill);
     pay_answer (call, &payment);
+}
+
+void pay_create_apply (struct service_call *call)
+{
+    create (call, 0);
+}
+
+struct desk_request {
+    struct pay_create_request create; /* first, because it is the call's request too */
+    uint64_t invoice;
+};
+
+static void create_at_desk (struct service_call *call)
+{
+    create (call, ((const struct desk_request *) call->request)->invoice);
+}
+
+struct services_reply pay_create_at_desk (
+    struct service_call *call, struct pay_create_request *request, uint64_t invoice)
+{
+    uint64_t unique = checksum64 (call->meta->events_last, id_bytes (&call->request_id)) >> 16;
+    request->payment = id_make (call->time_ms, id_hash (&request->about), unique);
+    request->way = PAY_WAY_DESK;
+    return draft_run (call, METHOD_NUMBER_PAY_CREATE, create_at_desk, &(struct desk_request){*request, invoice});
 }

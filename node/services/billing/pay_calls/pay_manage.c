@@ -1,7 +1,8 @@
 /* What people do to a payment: Cancel, Refund, Reverse, Resolve. */
 #include "node/services/billing/pay_calls/pay.h"
 
-#include "node/services/billing/invoice/invoice.h"
+#include "node/services/base/changes/changes.h"
+#include "node/services/base/rights.h"
 #include "node/services/booking/reserve/reserve_deposit.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/ordering/order/order.h"
@@ -21,8 +22,31 @@ static bool is_idle (struct service_call *call, const struct payment *payment)
     if (!payment->has_step)
         return true;
     refuse_state (call, payment, STATUS_ABORTED, "UNDER_WAY",
-        "something is being done about this payment just now; read it again, then decide");
+        payment->way == PAY_WAY_DESK && payment_is_stuck (payment)
+            ? "an earlier refund of this payment is pending; hand that back first"
+            : "something is being done about this payment just now; read it again, then decide");
     return false;
+}
+
+/* Lists it among the provider's changes. */
+static void record (struct service_call *call, const struct payment *payment, enum change_kind kind,
+    uint64_t before_minor, uint64_t after_minor)
+{
+    const struct change_record change = {.kind = kind,
+        .subject = payment->about,
+        .currency = payment->currency,
+        .has_payment = true,
+        .payment = payment->payment};
+    changes_add_amount (call, &payment->provider, change, before_minor, after_minor);
+}
+
+static void promise_refund (struct settlement *settlement, size_t fund, uint64_t amount_minor)
+{
+    settlement->actor = &settlement->call->principal.id;
+    account_refund (&settlement->account, fund, amount_minor);
+    settlement_close (settlement);
+    if (!settlement->call->damaged)
+        pay_answer (settlement->call, &settlement->payments[fund - 1]);
 }
 
 void pay_cancel_apply (struct service_call *call)
@@ -38,6 +62,11 @@ void pay_cancel_apply (struct service_call *call)
     const struct pay_step was = payment.step;
     bool had = payment.has_step;
     bool waits = payment.state == PAY_STATE_ACTION_REQUIRED || payment_is_stuck (&payment);
+    if (payment_credit (&payment) == payment.amount_minor) { /* an advance that has paid for nothing */
+        struct settlement *settlement = settlement_open (call, pay_about_booking (&about), &payment.provider);
+        promise_refund (settlement, settlement_fund (settlement, &payment.payment), payment.amount_minor);
+        return;
+    }
     if (payment.state > PAY_STATE_AUTHORIZED) {
         refuse_state (call, &payment, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
             "this payment has ended, or was captured; the provider can refund it, or reverse it if the desk entered it "
@@ -50,10 +79,15 @@ void pay_cancel_apply (struct service_call *call)
     }
     if (!waits && !is_idle (call, &payment))
         return;
+    if (payment.way == PAY_WAY_DESK && !rights_check_waiter (call, &payment.provider, RIGHT_CORRECT, "payment"))
+        return;
+    if (payment.way == PAY_WAY_DESK && about.desk)
+        record (call, &payment, CHANGE_KIND_REFUND, payment.amount_minor, 0);
     if (had)
         payment_end (call, &payment, PAY_RESULT_REFUSED, 0, BYTES_LITERAL ("cancelled"));
     payment_begin (call, &payment, PAY_STEP_KIND_VOID, payment.amount_minor);
     payment_store (call, &payment, had ? &was : NULL);
+    pay_tip_remove (call, &about, &payment);
     pay_answer (call, &payment);
 }
 
@@ -64,7 +98,8 @@ static void refund_dish (struct service_call *call, struct payment *payment, str
     const struct pay_refund_request *request = call->request;
     struct order *order = &about->order;
     struct bill bill;
-    if (about->kind != BILL_KIND_ORDER || !request->has_line || request->has_amount_minor) {
+    if (about->kind != BILL_KIND_ORDER || !request->has_line || request->has_amount_minor || request->has_bill_line ||
+        request->tip) {
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
             "a refund is for an amount, or for portions of one line of an order; give one of the two", "line");
         return;
@@ -75,19 +110,51 @@ static void refund_dish (struct service_call *call, struct payment *payment, str
         !order_refund (call, order, request->line, request->has_quantity ? request->quantity : 1))
         return;
     uint64_t amount_minor = total_minor - order->total_minor;
-    if (bill_unpaid (call, &bill) > 0)
+    if (bill.due_minor > 0)
         service_refuse_field (call, STATUS_FAILED_PRECONDITION, "NOT_PAID",
-            "the order is not paid in full; take the rest first, or refund an amount", "line");
-    else if (amount_minor == 0 || left == 0 || amount_minor + bill.given_minor > bill.owed_minor)
+            "the order is not paid in full; strike the dish from its bill instead, or refund an amount", "line");
+    else if (amount_minor == 0 || left == 0)
         service_refuse_field (call, STATUS_FAILED_PRECONDITION, "TOO_MUCH",
-            "this dish was free, or less than its price is left to refund; refund an amount instead", "line");
+            "this dish was free, or nothing is left of this payment; choose another dish or payment", "line");
     if (call->answered)
         return;
-    payment_begin (call, payment, PAY_STEP_KIND_REFUND, amount_min (amount_minor, left));
-    payment_store (call, payment, NULL);
-    order_store (call, order);
-    if (!call->damaged)
+    order_store_refunding (call, order, &payment->payment);
+    if (!call->damaged && payment_load (call, &payment->payment, payment))
         pay_answer (call, payment);
+}
+
+/* 0 after refusing. */
+static uint64_t choose_refund (struct service_call *call, uint64_t most_minor, const char *message)
+{
+    const struct pay_refund_request *request = call->request;
+    if (most_minor > 0 && request->amount_minor <= most_minor)
+        return request->has_amount_minor ? request->amount_minor : most_minor;
+    struct refusal refusal = {
+        .has_field = true, .field = BYTES_LITERAL ("amount_minor"), .has_due_minor = true, .due_minor = most_minor};
+    service_refuse (call, STATUS_FAILED_PRECONDITION, "TOO_MUCH", message, &refusal);
+    return 0;
+}
+
+static void refund_amount (
+    struct service_call *call, const struct payment *payment, const struct pay_about *about, uint64_t amount_minor)
+{
+    const struct pay_refund_request *request = call->request;
+    struct settlement *settlement = settlement_open (call, pay_about_booking (about), &payment->provider);
+    struct account_state *account = &settlement->account;
+    const size_t fund = settlement_fund (settlement, &payment->payment);
+    const struct account_scope lines = {.id = request->bill_line, .with = request->tip ? FOLIO_TIP : 0};
+    const bool names_lines = request->has_bill_line || request->tip,
+               is_goodwill = names_lines || amount_minor > payment_credit (payment);
+    maitre_assert (fund > 0);
+    if (names_lines)
+        amount_minor = account_allow (account, fund, lines,
+            choose_refund (call, account_paid_by (account, lines, fund),
+                "this payment has paid less than that for this line or tip; refund less, or choose another payment"));
+    if (call->answered || (is_goodwill && !rights_check_waiter (call, &payment->provider, RIGHT_CORRECT, "payment")))
+        return;
+    if (is_goodwill)
+        record (call, payment, CHANGE_KIND_REFUND, payment_held (payment), payment_held (payment) - amount_minor);
+    promise_refund (settlement, fund, amount_minor);
 }
 
 void pay_refund_apply (struct service_call *call)
@@ -97,28 +164,27 @@ void pay_refund_apply (struct service_call *call)
     struct pay_about about;
     if (!pay_open_desk (call, &request->payment, &payment, &about))
         return;
-    uint64_t left = payment.captured_minor - payment.refunded_minor;
     if (payment.state != PAY_STATE_CAPTURED) {
         refuse_state (call, &payment, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
             "nothing of this payment was captured; cancel it instead");
         return;
     }
-    if (!is_idle (call, &payment))
+    if (payment_credit (&payment) == 0 && !is_idle (call, &payment))
         return;
     if (request->has_line || request->has_quantity) {
-        refund_dish (call, &payment, &about);
+        if (rights_check_waiter (call, &payment.provider, RIGHT_CORRECT, "line"))
+            refund_dish (call, &payment, &about);
         return;
     }
-    uint64_t amount_minor = request->has_amount_minor ? request->amount_minor : left;
-    if (amount_minor > left || left == 0) {
-        struct refusal refusal = {
-            .has_field = true, .field = BYTES_LITERAL ("amount_minor"), .has_due_minor = true, .due_minor = left};
-        service_refuse (call, STATUS_FAILED_PRECONDITION, "TOO_MUCH",
-            "no more can be given back than is left of the payment; refund less", &refusal);
-        return;
-    }
-    if (settlement_refund (call, &payment, amount_minor))
+    uint64_t amount_minor = choose_refund (
+        call, payment_held (&payment), "no more can be given back than is left of the payment; refund less");
+    if (amount_minor > 0 && about.kind != BILL_KIND_WALLET) {
+        refund_amount (call, &payment, &about, amount_minor);
+    } else if (amount_minor > 0) { /* a top-up has no account */
+        payment_begin (call, &payment, PAY_STEP_KIND_REFUND, amount_minor);
+        payment_store (call, &payment, NULL);
         pay_answer (call, &payment);
+    }
 }
 
 /* No money has moved, so nothing waits to be handed back. The event names the document that takes the receipt back. */
@@ -132,30 +198,38 @@ void pay_reverse_apply (struct service_call *call)
     const struct pay_step was = payment.step;
     bool had = payment.has_step, captured = payment.state == PAY_STATE_CAPTURED;
     uint64_t left = captured ? payment.captured_minor - payment.refunded_minor : payment.amount_minor;
-    if (payment.way != PAY_WAY_DESK)
+    if (payment.way != PAY_WAY_DESK) {
         refuse_state (call, &payment, STATUS_FAILED_PRECONDITION, "BAD_WAY",
             "this money was really paid, by card or from a wallet; cancel or refund the payment");
-    else if (payment.state > PAY_STATE_CAPTURED || payment.has_reversed_ms || (left == 0 && payment.given_minor == 0))
+        return;
+    }
+    struct settlement *settlement = settlement_open (call, pay_about_booking (&about), &payment.provider);
+    const size_t fund = settlement_fund (settlement, &payment.payment);
+    if (payment.state > PAY_STATE_CAPTURED || payment.has_reversed_ms ||
+        (left == 0 && account_allowed_by (&settlement->account, fund) == 0))
         refuse_state (call, &payment, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
             "nothing is left of this payment; check which one is meant");
     if (call->answered || (!payment_is_stuck (&payment) && !is_idle (call, &payment)) ||
-        !settlement_give (call, &payment, -(int64_t) payment.given_minor))
+        !rights_check_waiter (call, &payment.provider, RIGHT_CORRECT, "payment"))
         return;
+    record (call, &payment, CHANGE_KIND_REVERSED_PAYMENT, left, 0);
+    settlement->actor = &call->principal.id;
+    account_revoke (&settlement->account, fund);
     payment.has_reversed_ms = true;
     payment.reversed_ms = call->time_ms;
     if (had)
         payment_end (call, &payment, PAY_RESULT_REFUSED, 0, BYTES_LITERAL ("the payment was entered by mistake"));
     if (left > 0) {
         payment_begin (call, &payment, captured ? PAY_STEP_KIND_REFUND : PAY_STEP_KIND_VOID, left);
-        pay_done (call, &payment);
+        pay_done (call, settlement, &payment);
     }
     payment_store_reversal (
         call, &payment, had ? &was : NULL, left > 0 ? payment.steps[payment.steps_count - 1].receipt : 0, false);
-    pay_settle (call, &payment);
+    pay_settle (call, settlement, &payment);
     if (call->damaged)
         return;
-    invoice_follow (call, &payment.about);
-    receipt_follow (call, &payment.about);
+    if (!had || was.kind != PAY_STEP_KIND_VOID)
+        pay_tip_remove (call, &about, &payment);
     pay_answer (call, &payment);
 }
 
@@ -183,6 +257,21 @@ void pay_resolve_apply (struct service_call *call)
             "this is for somebody at the desk to do; do it, then say by_hand");
         return;
     }
+    if (request->has_tender &&
+        (!by_hand || request->tender == PAY_TENDER_IMPORTED || payment.kind == BILL_KIND_WALLET ||
+            (payment.way != PAY_WAY_DESK && was.kind != PAY_STEP_KIND_REFUND))) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_WAY",
+            "the desk hands money back in cash, at its terminal or by transfer; choose one of these, with by_hand",
+            "tender");
+        return;
+    }
+    if (by_hand && payment.has_provider && !rights_check_waiter (call, &payment.provider, RIGHT_CORRECT, "by_hand"))
+        return;
+    if (request->has_tender && payment.way == PAY_WAY_DESK &&
+        request->tender != amount_max (payment.tender, PAY_TENDER_CASH))
+        record (call, &payment, CHANGE_KIND_REFUND, amount_max (payment_held (&payment), was.amount_minor),
+            amount_less (payment_held (&payment), was.amount_minor));
+    struct settlement *settlement = pay_settlement (call, &payment);
     /* The processor remembers the refusal under the step's number, so whatever happens next needs another one. */
     if (payment.way == PAY_WAY_CARD && payment_is_stuck (&payment)) {
         payment_end (call, &payment, PAY_RESULT_REFUSED, 0, was.problem);
@@ -190,13 +279,15 @@ void pay_resolve_apply (struct service_call *call)
         payment.step.has_by_hand = payment.step.by_hand = by_hand && was.kind == PAY_STEP_KIND_REFUND;
     }
     if (by_hand) {
-        pay_done (call, &payment);
+        payment.step.has_tender = request->has_tender;
+        payment.step.tender = request->tender;
+        pay_done (call, settlement, &payment);
     } else {
         payment.step.has_result = payment.step.has_problem = false;
         payment.step.due_ms = call->time_ms;
     }
     payment_store (call, &payment, &was);
-    pay_settle (call, &payment);
+    pay_settle (call, settlement, &payment);
     if (!call->damaged)
         pay_answer (call, &payment);
 }

@@ -40,14 +40,27 @@ struct listing {
     struct pay_list_reply reply;
 };
 
-static bool takes_long (const struct service_call *call, const struct payment *payment)
+/* Nobody has to hand an advance back while the guest is still there. */
+static bool is_open_advance (struct service_call *call, const struct payment *payment)
 {
+    struct bills bills;
+    const struct bill *bill =
+        payment->advance && payment_credit (payment) > 0 && bills_load (call, &payment->about, &bills)
+            ? bill_of (&bills, &payment->provider)
+            : NULL;
+    return bill != NULL && bill->open;
+}
+
+static bool takes_long (struct service_call *call, const struct payment *payment)
+{
+    if (is_open_advance (call, payment))
+        return false;
     return payment_is_stuck (payment) ||
            (payment->has_step && payment->state != PAY_STATE_ACTION_REQUIRED &&
                call->time_ms > payment->step.since_ms && call->time_ms - payment->step.since_ms > PAY_STUCK_MS);
 }
 
-static bool matches (const struct service_call *call, const struct listing *list, const struct payment *payment)
+static bool matches (struct service_call *call, const struct listing *list, const struct payment *payment)
 {
     const struct pay_list_request *request = list->request;
     bool cards = request->has_cards && request->cards;

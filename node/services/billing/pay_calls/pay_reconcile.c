@@ -16,25 +16,22 @@
 #define BY_HAND_MS                                                                                                     \
     UINT64_C (604800000) /* for so long, a refund of the same amount is the one that the desk has marked */
 
-static uint64_t least (uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
-
 /* Books as much of the reversal's rest as the payment has left. */
-static void withdraw (struct service_call *call, struct payment *payment, struct pay_reversal *reversal)
+static void withdraw (
+    struct service_call *call, struct settlement *settlement, struct payment *payment, struct pay_reversal *reversal)
 {
     uint64_t booked =
-        least (reversal->amount_minor - reversal->booked_minor, payment->captured_minor - payment->refunded_minor);
-    uint64_t covered = payment->has_step ? least (booked, payment->step.amount_minor) : 0;
+        amount_min (reversal->amount_minor - reversal->booked_minor, payment->captured_minor - payment->refunded_minor);
+    uint64_t covered = payment->has_step ? amount_min (booked, payment->step.amount_minor) : 0;
     reversal->booked_minor += booked;
-    if (booked == 0 || (reversal->kind == REVERSAL_KIND_REFUND && !reversal->lost &&
-                           !settlement_give (call, payment, (int64_t) (booked - covered))))
+    if (booked == 0)
         return;
+    if (reversal->kind == REVERSAL_KIND_REFUND && !reversal->lost && settlement != NULL)
+        account_refund (&settlement->account, settlement_fund (settlement, &payment->payment), booked);
     struct pay_step step = {.kind = PAY_STEP_KIND_REFUND, .amount_minor = booked};
     payment->refunded_minor += booked;
     ledger_enter_step (call, payment, &step);
-    reversal->receipt = settlement_money_moved (call, payment, &step);
+    reversal->receipt = settlement_money_moved (settlement, payment, &step);
     reversal->has_receipt = reversal->receipt > 0;
     if (payment->has_step && covered == payment->step.amount_minor)
         payment_end (call, payment, PAY_RESULT_REFUSED, 0, payment->step.problem);
@@ -50,8 +47,8 @@ static bool replace_step_by_hand (struct service_call *call, struct payment *pay
         if (!step->by_hand || step->result != PAY_RESULT_DONE || step->amount_minor != reversal->amount_minor ||
             call->time_ms > step->due_ms + BY_HAND_MS)
             continue;
-        till_move_refund_to_card (call, payment, least (step->amount_minor, payment->from_till_minor));
-        ledger_enter_till_refund (call, payment, -(int64_t) least (step->amount_minor, payment->from_till_minor));
+        till_move_refund_to_card (call, payment, amount_min (step->amount_minor, payment->from_till_minor));
+        ledger_enter_till_refund (call, payment, -(int64_t) amount_min (step->amount_minor, payment->from_till_minor));
         reversal->booked_minor = step->amount_minor;
         reversal->has_receipt = step->has_receipt;
         reversal->receipt = step->receipt;
@@ -64,14 +61,15 @@ static bool replace_step_by_hand (struct service_call *call, struct payment *pay
     return false;
 }
 
-void pay_book_reversals (struct service_call *call, struct payment *payment)
+void pay_book_reversals (struct service_call *call, struct settlement *settlement, struct payment *payment)
 {
     for (size_t i = 0; i < payment->reversals_count && !call->damaged; i++)
         if (!payment->reversals[i].has_returned_ms)
-            withdraw (call, payment, &payment->reversals[i]);
+            withdraw (call, settlement, payment, &payment->reversals[i]);
 }
 
-static void reinstate (struct service_call *call, struct payment *payment, struct pay_reversal *reversal)
+static void reinstate (
+    struct service_call *call, struct settlement *settlement, struct payment *payment, struct pay_reversal *reversal)
 {
     struct pay_step step = {.kind = PAY_STEP_KIND_CAPTURE,
         .amount_minor = reversal->booked_minor,
@@ -83,9 +81,10 @@ static void reinstate (struct service_call *call, struct payment *payment, struc
         return;
     payment->refunded_minor -= step.amount_minor;
     ledger_enter_step (call, payment, &step);
-    (void) settlement_money_moved (call, payment, &step);
+
     if (reversal->kind == REVERSAL_KIND_REFUND)
         pay_owe_refund (call, payment, step.amount_minor, BYTES_LITERAL ("the card's bank has sent the money back"));
+    (void) settlement_money_moved (settlement, payment, &step);
 }
 
 static bool open_payment (struct service_call *call, struct payment *payment)
@@ -142,11 +141,12 @@ void pay_reconcile_apply (struct service_call *call)
         pay_answer (call, &payment);
         return;
     }
+    struct settlement *settlement = pay_settlement (call, &payment);
     const struct pay_step was = payment.step;
     bool had = payment.has_step, known = false;
     if (returned) {
-        reinstate (call, &payment, reversal);
-        pay_book_reversals (call, &payment);
+        reinstate (call, settlement, &payment, reversal);
+        pay_book_reversals (call, settlement, &payment);
     } else {
         *reversal = (struct pay_reversal){.kind = request->kind,
             .reference = request->reference,
@@ -159,15 +159,13 @@ void pay_reconcile_apply (struct service_call *call)
         /* A stuck refund of that amount is the likelier cause. */
         known = !(had && was.amount_minor == reversal->amount_minor) && replace_step_by_hand (call, &payment, reversal);
         if (!known)
-            withdraw (call, &payment, reversal);
+            withdraw (call, settlement, &payment, reversal);
     }
     bool mailed = !returned && !known && reversal->kind == REVERSAL_KIND_REFUND;
     payment_store_reversal (call, &payment, had ? &was : NULL, mailed ? reversal->receipt : 0,
         !returned && reversal->kind == REVERSAL_KIND_DISPUTE);
-    pay_settle (call, &payment);
-    /* The document above was written before it was known which refunds would follow. */
-    if (payment.has_provider && !call->damaged)
-        receipt_follow (call, &payment.about);
+    pay_settle (call, settlement, &payment);
+
     if (!call->damaged)
         pay_answer (call, &payment);
 }

@@ -5,7 +5,7 @@
 #define AGAIN_MS 1000  /* where the report does not say */
 #define ACTION_MS 5000 /* so often a customer's doings are looked at */
 
-void pay_done (struct service_call *call, struct payment *payment)
+void pay_done (struct service_call *call, struct settlement *settlement, struct payment *payment)
 {
     const struct pay_step step = payment->step;
     bool refund = step.kind == PAY_STEP_KIND_REFUND;
@@ -33,7 +33,7 @@ void pay_done (struct service_call *call, struct payment *payment)
         ledger_enter_step (call, payment, &step);
         if (step.by_hand && payment->has_provider)
             ledger_enter_till_refund (call, payment, (int64_t) step.amount_minor);
-        receipt = settlement_money_moved (call, payment, &step);
+        receipt = settlement_money_moved (settlement, payment, &step);
     }
     payment_end (call, payment, PAY_RESULT_DONE, receipt, (struct bytes){0});
 }
@@ -62,7 +62,8 @@ static bool is_other_capture (const struct payment *payment, const struct pay_re
            (payment->step.kind == PAY_STEP_KIND_CAPTURE || payment->step.kind == PAY_STEP_KIND_VOID);
 }
 
-static void take (struct service_call *call, struct payment *payment, const struct pay_report_request *report)
+static void take (struct service_call *call, struct settlement *settlement, struct payment *payment,
+    const struct pay_report_request *report)
 {
     /* Two workers may each have opened a payment page. The customer may be on the first one already. */
     if (report->result == PAY_RESULT_ACTION && payment->has_action_url && payment->has_reference &&
@@ -83,7 +84,7 @@ static void take (struct service_call *call, struct payment *payment, const stru
             report->captured_minor < payment->amount_minor ? report->captured_minor : payment->amount_minor;
     }
     if (report->result == PAY_RESULT_DONE || captured)
-        pay_done (call, payment);
+        pay_done (call, settlement, payment);
     else if (report->result == PAY_RESULT_REFUSED)
         pay_step_refused (call, payment, report);
     else
@@ -91,8 +92,8 @@ static void take (struct service_call *call, struct payment *payment, const stru
 }
 
 /* Money that was given back has come again, days later: the account is closed, say. Somebody has to find another way. */
-static bool take_failed_refund (
-    struct service_call *call, struct payment *payment, const struct pay_report_request *report)
+static bool take_failed_refund (struct service_call *call, struct settlement *settlement, struct payment *payment,
+    const struct pay_report_request *report)
 {
     size_t at = 0;
     while (at < payment->steps_count && payment->steps[at].number != report->step)
@@ -107,9 +108,10 @@ static bool take_failed_refund (
     back.kind = PAY_STEP_KIND_CAPTURE;
     payment->refunded_minor -= failed->amount_minor;
     ledger_enter_step (call, payment, &back);
-    (void) settlement_money_moved (call, payment, failed);
+
     pay_owe_refund (call, payment, failed->amount_minor, report->has_problem ? report->problem : (struct bytes){0});
-    pay_book_reversals (call, payment);
+    (void) settlement_money_moved (settlement, payment, failed);
+    pay_book_reversals (call, settlement, payment);
     return true;
 }
 
@@ -134,17 +136,17 @@ void pay_report_apply (struct service_call *call)
             "nodes see to wallets and desks themselves; report payments by card", NULL);
         return;
     }
+    struct settlement *settlement = pay_settlement (call, &payment);
     const struct pay_step was = payment.step;
     bool waits = payment.has_step && (payment.step.number == report->step || PLANTED (MONEY_REPORTED_TWICE)) &&
                  !payment_is_stuck (&payment);
     bool had = payment.has_step;
     if (waits)
-        take (call, &payment, report);
-    if (waits || take_failed_refund (call, &payment, report)) {
+        take (call, settlement, &payment, report);
+    if (waits || take_failed_refund (call, settlement, &payment, report)) {
         payment_store (call, &payment, had ? &was : NULL);
-        pay_settle (call, &payment);
-        if (!waits && payment.reversals_count > 0 && payment.has_provider && !call->damaged)
-            receipt_follow (call, &payment.about); /* as after pay.Reconcile */
+        pay_settle (call, settlement, &payment);
+
         pay_confirm_hold (call, &payment);
     }
     if (!call->damaged)

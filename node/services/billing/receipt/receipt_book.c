@@ -16,6 +16,7 @@ _Static_assert(INVOICE_LINES_COUNT_MAX + RECEIPT_LINES_COUNT_MAX <= RECEIPT_BALA
 
 struct receipt_book_line *receipt_book_find (const struct receipt_book *book, struct bytes name, uint64_t tax_rate)
 {
+    meter_charge (book->count);
     for (size_t i = 0; i < book->count; i++)
         if (book->lines[i].stored.tax_rate == tax_rate && bytes_equal (book->lines[i].stored.name, name))
             return &book->lines[i];
@@ -36,7 +37,7 @@ struct receipt_book_line *receipt_book_line (struct receipt_book *book, struct b
 /* ---- what is sold */
 
 /* A dish with its options can be longer than a name. It is cut between two characters. */
-static struct bytes shortened (struct bytes name, uint8_t text[NAME_TEXT_LEN_MAX])
+struct bytes receipt_label (struct bytes name, uint8_t text[NAME_TEXT_LEN_MAX])
 {
     size_t len = NAME_TEXT_LEN_MAX - (sizeof ELLIPSIS - 1);
     if (name.len <= NAME_TEXT_LEN_MAX)
@@ -48,18 +49,28 @@ static struct bytes shortened (struct bytes name, uint8_t text[NAME_TEXT_LEN_MAX
     return bytes_of (text, len + sizeof ELLIPSIS - 1);
 }
 
-static void add_sold (struct receipt_book *book, const struct folio_posting *posting)
+/* The sold lines, or the credit on those that the book has. */
+static void add_lines (
+    struct receipt_book *book, const struct account_state *account, const struct receipt_movement *movement, bool sold)
 {
-    const struct invoice_line *sold = &posting->line;
-    const int64_t price_minor = sold->amount_minor - (int64_t) posting->discount_minor;
-    uint8_t text[NAME_TEXT_LEN_MAX];
-    if (price_minor <= 0)
-        return;
-    struct receipt_book_line *line = receipt_book_line (book, shortened (sold->name, text), sold->tax_rate);
-    int64_t room = (int64_t) MINOR_UNITS_MAX - line->price_minor; /* older orders can cost more than is charged */
-    line->quantity += sold->quantity;
-    line->is_city_tax = posting->sold != NULL && posting->sold->city_tax;
-    line->price_minor += price_minor < room ? price_minor : room;
+    for (size_t i = 0; i < account->lines_count; i++) {
+        const struct account_line *from = account->lines[i];
+        uint8_t text[NAME_TEXT_LEN_MAX];
+        if (from->sold != sold || (sold && account_price (from) == 0))
+            continue;
+        const struct bytes name = receipt_label (from->shown.name, text);
+        struct receipt_book_line *line = sold ? receipt_book_line (book, name, from->shown.tax_rate)
+                                              : receipt_book_find (book, name, from->shown.tax_rate);
+        if (line == NULL)
+            continue;
+        for (size_t f = 0; f < account->funds_count; f++)
+            *(sold ? &line->allocated_minor : &line->credit_minor) += account->funds[f].is_captured ? from->paid[f] : 0;
+        line->share_minor +=
+            movement != NULL && (sold || movement->step->kind == PAY_STEP_KIND_REFUND) ? movement->shares[i] : 0;
+        line->quantity += sold ? from->shown.quantity : 0;
+        line->price_minor += (int64_t) account_price (from);
+        line->allowed_minor += sold ? account_allowed (from) : 0;
+    }
 }
 
 static void add_days (struct receipt_balance *balance, const struct invoice_line *sold, bool first)
@@ -85,24 +96,13 @@ static void add_departure (struct receipt_book *book, const struct reservation *
     }
 }
 
-static void add_sale (struct receipt_book *book)
+static void add_dates (struct receipt_book *book, struct folio_booking booking, const struct account_state *account)
 {
-    struct folio_booking booking;
-    struct folio folio;
-    bool dated = false;
-    if (!folio_load (book->call, &book->bill.about, book->bill.kind, &booking))
-        return;
-    folio_open (book->call, booking, &book->bill.provider, &folio);
-    if (book->call->damaged || !bytes_equal (folio.bill.currency, book->bill.currency))
-        return;
-    for (const struct folio_posting *sold = folio.postings; sold < folio.postings + folio.count; sold++) {
-        add_sold (book, sold);
-        if (sold->line.kind == INVOICE_LINE_KIND_ITEM) {
-            add_days (&book->balance, &sold->line, !dated);
-            dated = true;
-        }
-    }
-    if (dated && booking.reservation != NULL)
+    size_t items = 0;
+    for (size_t i = 0; i < account->lines_count; i++)
+        if (account->lines[i]->sold && account->lines[i]->shown.kind == INVOICE_LINE_KIND_ITEM)
+            add_days (&book->balance, &account->lines[i]->shown, items++ == 0);
+    if (items > 0 && booking.reservation != NULL)
         add_departure (book, booking.reservation);
 }
 
@@ -134,17 +134,17 @@ static struct receipt_book_line *line_within_limits (struct receipt_book *book, 
 static struct receipt_book_line *replay_rate (
     struct receipt_book *book, const struct receipt *receipt, const struct receipt_tax *subtotal, int sign)
 {
-    struct receipt_split split = {.amount = (int64_t) subtotal->amount_minor};
+    struct amount_split split = {.amount = subtotal->amount_minor};
     struct receipt_book_line *line = NULL;
     for (size_t i = 0; i < receipt->lines_count; i++)
-        split.total += receipt->lines[i].tax_rate == subtotal->tax_rate ? (int64_t) receipt->lines[i].amount_minor : 0;
+        split.total += receipt->lines[i].tax_rate == subtotal->tax_rate ? receipt->lines[i].amount_minor : 0;
     for (size_t i = 0; i < receipt->lines_count && split.total > 0; i++) {
         const struct receipt_line *listed = &receipt->lines[i];
         if (listed->tax_rate != subtotal->tax_rate)
             continue;
         line = receipt->has_reference ? receipt_book_line (book, listed->name, listed->tax_rate)
                                       : line_within_limits (book, listed->name, listed->tax_rate);
-        line->moved_minor += sign * receipt_split_next (&split, (int64_t) listed->amount_minor);
+        line->moved_minor += sign * (int64_t) amount_split_next (&split, listed->amount_minor);
         if (line->stored.quantity == 0) {
             line->stored.quantity = listed->quantity;
             line->stored.price_minor = listed->partial ? 0 : listed->amount_minor;
@@ -152,7 +152,7 @@ static struct receipt_book_line *replay_rate (
     }
     if (line == NULL) {
         line = line_within_limits (book, EARLIER_PAYMENT, subtotal->tax_rate);
-        line->moved_minor += sign * split.amount;
+        line->moved_minor += sign * (int64_t) split.amount;
     }
     return line;
 }
@@ -176,9 +176,9 @@ static int64_t replay (struct receipt_book *book, uint64_t number, int sign, boo
     return sum;
 }
 
-int64_t receipt_book_replay (struct receipt_book *book, uint64_t number, int sign)
+int64_t receipt_book_replay (struct receipt_book *book, uint64_t number)
 {
-    return replay (book, number, sign, false);
+    return replay (book, number, 1, false);
 }
 
 /* ---- receipts from before cluster version 3 */
@@ -188,22 +188,23 @@ int64_t receipt_book_replay (struct receipt_book *book, uint64_t number, int sig
 static void settle_rate (struct receipt_book *book, size_t first)
 {
     const uint64_t rate = book->lines[first].stored.tax_rate;
-    struct receipt_split split = {0};
+    struct amount_split split = {0};
     int64_t paid = 0, tax = 0;
     for (size_t i = first; i < book->count; i++) {
         if (book->lines[i].stored.tax_rate != rate)
             continue;
         paid += book->lines[i].moved_minor;
         tax += book->lines[i].stored.rounding_minor;
-        split.total += book->lines[i].price_minor;
+        split.total += (uint64_t) book->lines[i].price_minor;
     }
-    split.amount = paid < 0 ? 0 : paid < split.total ? paid : split.total;
-    int64_t left = paid - split.amount;
+    split.amount = paid < 0 ? 0 : amount_min ((uint64_t) paid, split.total);
+    int64_t left = paid - (int64_t) split.amount;
     for (size_t i = first; i < book->count; i++) {
         struct receipt_book_line *line = &book->lines[i];
         if (line->stored.tax_rate != rate)
             continue;
-        int64_t share = receipt_split_next (&split, line->price_minor), beyond = line->moved_minor - share;
+        int64_t share = (int64_t) amount_split_next (&split, (uint64_t) line->price_minor),
+                beyond = line->moved_minor - share;
         beyond = beyond < 0 || left < 0 ? 0 : beyond < left ? beyond : left;
         left -= beyond;
         line->stored.paid_minor = share + beyond;
@@ -229,19 +230,13 @@ static void import_payment (struct receipt_book *book, const struct payment *pay
     book->balance.tender = payment->tender;
 }
 
-static bool is_counted (const struct bill *bill, const struct payment *payment)
-{
-    return id_equal (&payment->provider, &bill->provider) && bytes_equal (payment->currency, bill->currency) &&
-           payment->state == PAY_STATE_CAPTURED;
-}
-
 static void import (struct receipt_book *book)
 {
     size_t mark = book->call->arena->used, sold = book->count;
     struct payment *payments;
-    size_t count = payments_of (book->call, &book->bill.about, (enum bill_kind) book->bill.kind, &payments);
+    size_t count = payments_to (book->call, &book->bill, &payments);
     for (size_t i = 0; i < count; i++)
-        if (is_counted (&book->bill, &payments[i]))
+        if (payments[i].state == PAY_STATE_CAPTURED && bytes_equal (payments[i].currency, book->bill.currency))
             import_payment (book, &payments[i]);
     release (book, sold, mark);
     for (size_t i = 0; i < book->count; i++) {
@@ -255,72 +250,34 @@ static void import (struct receipt_book *book)
 
 /* ---- the book */
 
-/* Reads the bill's voluntary refunds and the refunds in progress. False if nothing was ever captured. */
-static bool read_money (struct receipt_book *book, const struct payment *moving)
+bool receipt_book_open (struct service_call *call, struct folio_booking booking, const struct account_state *account,
+    const struct receipt_movement *movement, struct receipt_book *book)
 {
-    size_t mark = book->call->arena->used;
-    struct bills bills;
-    struct payment *payments;
-    bool captured = false;
-    (void) bills_load (book->call, &book->bill.about, &bills);
-    const struct bill *bill = bill_of (&bills, &book->bill.provider);
-    book->bill.given_minor = bill != NULL && bytes_equal (bill->currency, book->bill.currency) ? bill->given_minor : 0;
-    size_t count = payments_of (book->call, &book->bill.about, (enum bill_kind) book->bill.kind, &payments);
-    for (size_t i = 0; i < count; i++) {
-        const struct payment *payment = &payments[i];
-        if (!is_counted (&book->bill, payment))
-            continue;
-        captured = true;
-        book->refunding_minor += payment_refunding (payment);
-        if (moving != NULL && id_equal (&payment->payment, &moving->payment) && payment_refunding (payment) > 0)
-            book->refunding_minor -= payment->step.amount_minor;
-    }
-    book->call->arena->used = mark;
-    return captured;
-}
-
-bool receipt_book_open (
-    struct service_call *call, const struct bill *bill, const struct payment *moving, struct receipt_book *book)
-{
-    struct key key = receipt_balance_key (bill);
-    *book = (struct receipt_book){.call = call, .bill = *bill};
-    if (!read_money (book, moving) && moving == NULL)
-        return false;
+    *book = (struct receipt_book){.call = call, .bill = account->bill, .keeps_waivers = account->keeps_waivers};
+    book->bill.currency = movement != NULL ? movement->payment->currency : book->bill.currency;
     book->lines = service_alloc (call, RECEIPT_BOOK_LINES_MAX * sizeof *book->lines);
-    bool stored = service_load (call, &key, &receipt_balance_type, &book->balance);
-    size_t mark = call->arena->used;
-    if (!stored)
-        book->balance = (struct receipt_balance){0};
-    add_sale (book);
-    release (book, 0, mark);
-    for (size_t i = 0; i < book->balance.lines_count; i++) {
+    const struct key key = receipt_balance_key (&book->bill);
+    const bool stored = service_load (call, &key, &receipt_balance_type, &book->balance);
+    if (bytes_equal (account->bill.currency, book->bill.currency)) {
+        add_lines (book, account, movement, true);
+        add_dates (book, booking, account);
+    }
+    for (size_t i = 0; stored && i < book->balance.lines_count; i++) {
         const struct receipt_balance_line *line = &book->balance.lines[i];
         receipt_book_line (book, line->name, line->tax_rate)->stored = *line;
     }
     if (!stored)
         import (book);
-    if (moving != NULL) {
-        book->balance.payment = moving->payment;
-        book->balance.way = moving->way;
-        book->is_mistake = moving->has_reversed_ms;
-        book->balance.has_tender = moving->has_tender;
-        book->balance.tender = moving->tender;
+    add_lines (book, account, movement, false);
+    if (movement != NULL) {
+        const bool by_hand = movement->step->has_tender;
+        book->is_advance = movement->payment->advance;
+        book->balance.payment = movement->payment->payment;
+        book->balance.way = by_hand ? PAY_WAY_DESK : movement->payment->way;
+        book->balance.has_tender = by_hand || movement->payment->has_tender;
+        book->balance.tender = by_hand ? movement->step->tender : movement->payment->tender;
     }
     return !call->damaged;
-}
-
-void receipt_book_set_invoices (struct receipt_book *book, const struct receipt_invoices *invoices)
-{
-    uint8_t text[NAME_TEXT_LEN_MAX];
-    book->invoices = *invoices;
-    for (size_t i = 0; i < book->count; i++)
-        book->lines[i].invoiced_minor = 0;
-    for (size_t i = 0; i < invoices->lines_count; i++) {
-        const struct invoice_line *invoiced = &invoices->lines[i];
-        struct receipt_book_line *line = receipt_book_find (book, shortened (invoiced->name, text), invoiced->tax_rate);
-        if (line != NULL && invoiced->amount_minor > 0)
-            line->invoiced_minor += invoiced->amount_minor;
-    }
 }
 
 void receipt_book_store (struct receipt_book *book)
@@ -329,6 +286,8 @@ void receipt_book_store (struct receipt_book *book)
     struct receipt_balance balance = book->balance;
     balance.lines = service_alloc (book->call, book->count * sizeof *balance.lines);
     balance.lines_count = 0;
+    for (size_t i = 0; i < book->count; i++)
+        book->lines[i].stored.waived_minor = book->keeps_waivers ? book->lines[i].allowed_minor : 0;
     for (size_t i = 0; i < book->count; i++)
         if (book->lines[i].stored.paid_minor != 0 || book->lines[i].stored.waived_minor != 0)
             balance.lines[balance.lines_count++] = book->lines[i].stored;
@@ -339,12 +298,4 @@ void receipt_book_store (struct receipt_book *book)
     }
     if (!book->call->damaged)
         service_store (book->call, &key, &receipt_balance_type, &balance);
-}
-
-int64_t receipt_split_next (struct receipt_split *split, int64_t weight)
-{
-    int64_t before = split->shared;
-    split->weighed += weight;
-    split->shared = split->total > 0 ? (int64_t) ((signed_wide) split->amount * split->weighed / split->total) : 0;
-    return split->shared - before;
 }

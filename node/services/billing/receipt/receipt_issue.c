@@ -100,8 +100,9 @@ static void store (struct receipt_book *book, struct receipt *receipt)
     receipt->amount_minor = 0;
 }
 
-uint64_t receipt_issue (struct receipt_book *book, bool refund, bool correction)
+uint64_t receipt_issue (struct receipt_book *book, bool refund, struct receipt_movement *movement)
 {
+    const bool correction = movement == NULL, is_mistake = !correction && movement->payment->has_reversed_ms;
     struct service_call *call = book->call;
     size_t mark = call->arena->used;
     struct key key = key_entity (TABLE_PROVIDER, &book->bill.provider);
@@ -131,11 +132,11 @@ uint64_t receipt_issue (struct receipt_book *book, bool refund, bool correction)
         .taxes = service_alloc (call, RECEIPT_TAXES_COUNT_MAX * sizeof *receipt.taxes),
         .has_correction = correction,
         .correction = correction,
-        .has_mistake = book->is_mistake && !correction,
-        .mistake = book->is_mistake && !correction,
-        .has_invoices = book->invoices.count > 0,
-        .invoices = book->invoices.labels,
-        .invoices_count = book->invoices.count,
+        .has_mistake = is_mistake,
+        .mistake = is_mistake,
+        .has_invoices = !correction && movement->labels_count > 0,
+        .invoices = correction ? NULL : movement->labels,
+        .invoices_count = correction ? 0 : movement->labels_count,
         .has_reference = true,
         .reference = reserve_reference (call, &book->bill.about),
         .has_departure = book->balance.has_departure,

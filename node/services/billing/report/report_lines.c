@@ -64,6 +64,8 @@ static void add_row (struct listing *list, struct report_line row)
 static uint64_t method_of (struct service_call *call, const struct folio_line *line)
 {
     struct payment payment;
+    if (line->has_tender)
+        return POSTING_KIND_CASH + line->tender - PAY_TENDER_CASH;
     if (!payment_load (call, &line->payment, &payment)) {
         service_damage (call);
         return POSTING_KIND_CASH;

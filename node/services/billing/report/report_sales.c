@@ -1,6 +1,7 @@
 /* report.Sales: the orders that are owed for, on the business day that they were for. */
 #include "node/services/billing/report/report.h"
 
+#include "node/services/billing/settlement/settlement.h"
 #include "node/services/inventory/stock/price.h"
 #include "node/services/ordering/order/order_lookup.h"
 
@@ -68,6 +69,17 @@ static void keep_delivery_tax (struct report *report, const struct order *order,
     }
 }
 
+static int64_t refunded_tips (struct report *report, const struct order *order)
+{
+    struct bills bills;
+    if (!bills_load (report->call, &order->order, &bills) || bills.bills[0].given_minor == 0)
+        return 0;
+    const struct settlement *settlement =
+        settlement_open (report->call, (struct folio_booking){.order = order}, &order->provider);
+    report->steps += settlement->account.funds_count * settlement->account.lines_count;
+    return (int64_t) account_sum (&settlement->account, (struct account_scope){.with = FOLIO_TIP}, account_allowed);
+}
+
 static void add_order (struct report *report, const struct order *order)
 {
     const struct report_sales_request *request = report->call->request;
@@ -88,7 +100,8 @@ static void add_order (struct report *report, const struct order *order)
             report_add (report, report->first_day, &group,
                 (int64_t[REPORT_SUMS]){[DELIVERY] = line->amount_minor, [DELIVERY_TAX] = tax_of (&folio, i)});
         else if (!request->by_offer && line->kind == INVOICE_LINE_KIND_EXTRA)
-            report_add (report, report->first_day, &group, (int64_t[REPORT_SUMS]){[TIPS] = line->amount_minor});
+            report_add (report, report->first_day, &group,
+                (int64_t[REPORT_SUMS]){[TIPS] = line->amount_minor - refunded_tips (report, order)});
     }
     if (order->refunded_minor > 0 && order->delivery_minor > 0 && !report->too_large)
         keep_delivery_tax (report, order, &folio);

@@ -74,6 +74,7 @@ static void count_at_desk (struct service_call *call, const struct payment *paym
         moved.reversed_minor = amount_minor;
     } else {
         moved.clerk = call->principal.id;
+        moved.tender = step->has_tender ? step->tender : moved.tender;
         moved.refunded_minor = step->has_receipt ? -amount_minor : amount_minor;
     }
     count (call, payment, moved);

@@ -1,6 +1,7 @@
 /* till.Close and till.List. */
 #include "node/services/billing/till/till.h"
 
+#include "node/services/base/changes/changes.h"
 #include "node/services/base/rights.h"
 
 static bool check_desk (struct service_call *call, const struct id *provider)
@@ -37,6 +38,14 @@ static void add_logins (struct service_call *call, struct till_shift *shift)
 static void store_closed (struct service_call *call, const struct till_close_request *request, struct till_shift *shift)
 {
     struct key key = key_entity (TABLE_TILL_CLOSED, &request->provider);
+    shift->inherited_minor = shift->float_minor;
+    shift->has_inherited_minor = call->rules >= RULES_5 && request->has_float_minor &&
+                                 request->float_minor != shift->float_minor && service_last_number (call, key) > 0;
+    if (shift->has_inherited_minor)
+        changes_add_amount (call, &request->provider,
+            (struct change_record){
+                .kind = CHANGE_KIND_TILL_FLOAT, .subject = request->provider, .currency = shift->currency},
+            shift->float_minor, request->float_minor);
     if (request->has_float_minor)
         shift->float_minor = request->float_minor;
     uint64_t usual_minor = shift->float_minor < request->counted_minor ? shift->float_minor : request->counted_minor;

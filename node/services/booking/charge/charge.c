@@ -69,7 +69,9 @@ static bool describe (struct service_call *call, struct reserve_line *line)
         }
         if (extra->city_tax) {
             service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_CHARGE",
-                "a city tax follows from the nights and guests of a booking; change those instead", "extra");
+                "a city tax follows from the nights and guests of a booking; change those, or name the tax among the "
+                "extras of a move",
+                "extra");
             return false;
         }
         uint64_t today = zone_day (days_zone (call, &offer.provider), (int64_t) (call->time_ms / 1000));
@@ -124,7 +126,7 @@ static bool append (struct service_call *call, struct reservation *booked, struc
     return bill_check_total (call, fits ? booked->total_minor + booked->fee_minor : UINT64_MAX, "price_minor");
 }
 
-static void post (struct service_call *call)
+static void post (struct service_call *call, bool is_tip)
 {
     const struct reserve_post_charge_request *request = call->request;
     struct reservation booked;
@@ -144,6 +146,8 @@ static void post (struct service_call *call)
         .count = 1,
         .quantity = request->has_quantity ? request->quantity : 1,
         .has_number = true,
+        .has_tip = is_tip,
+        .tip = is_tip,
         .has_posted_ms = true,
         .posted_ms = call->time_ms};
     if (!describe (call, &line) || !append (call, &booked, &line))
@@ -152,9 +156,26 @@ static void post (struct service_call *call)
     reserve_answer (call, &booked);
 }
 
+static void post_charge (struct service_call *call)
+{
+    post (call, false);
+}
+
+static void post_tip (struct service_call *call)
+{
+    post (call, true);
+}
+
 void charge_post_apply (struct service_call *call)
 {
-    reserve_charges_with_room (call, &((const struct reserve_post_charge_request *) call->request)->reservation, post);
+    reserve_charges_with_room (
+        call, &((const struct reserve_post_charge_request *) call->request)->reservation, post_charge);
+}
+
+void charge_tip_apply (struct service_call *call)
+{
+    reserve_charges_with_room (
+        call, &((const struct reserve_post_charge_request *) call->request)->reservation, post_tip);
 }
 
 /* ---- VoidCharge */
@@ -182,6 +203,8 @@ void charge_void_apply (struct service_call *call)
             "this charge has been voided already; post it again if it is owed", "number");
         return;
     }
+    if (!pricing_check_waiter (call, &line->offer, "number"))
+        return;
     booked.total_minor -= (uint64_t) line->amount_minor;
     line->amount_minor = 0;
     line->has_voided_ms = true;

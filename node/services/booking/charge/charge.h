@@ -13,6 +13,7 @@
 #include "node/services/base/service_call.h"
 
 service_apply charge_post_apply;
+service_apply charge_tip_apply; /* the same, for a tip */
 service_apply charge_tax_change_apply;
 service_apply charge_void_apply;
 service_apply charge_waive_fee_apply;

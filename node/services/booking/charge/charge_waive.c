@@ -49,8 +49,11 @@ static bool waive (struct service_call *call, struct waiver *waiver)
             "the booking is in another currency; give the amount in that one", "currency");
         return false;
     }
-    for (size_t i = 0; i < waiver->count; i++)
+    for (size_t i = 0; i < waiver->count; i++) {
+        if (!rights_check_waiter (call, &waiver->providers[i], RIGHT_CORRECT, "reservation"))
+            return false;
         waived += stay_waive (call, &waiver->booked, &waiver->providers[i], most - waived);
+    }
     if (waived == 0)
         service_refuse_field (call, STATUS_FAILED_PRECONDITION, "NO_FEE",
             "the booking has no fee of yours; to lower its price, move it to an agreed price or void a charge",

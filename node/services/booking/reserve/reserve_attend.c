@@ -95,6 +95,9 @@ static bool bring_on (
             early = &booked->items[i];
             continue;
         }
+        if (((const struct reserve_attend_request *) call->request)->waive_fee &&
+            !pricing_check_waiter (call, &booked->items[i].offer, "waive_fee"))
+            return false;
         stages[i] = stage;
         brought++;
     }
@@ -232,7 +235,7 @@ static void record (struct service_call *call, struct reservation *booked, uint6
     maitre_assert (!call->answered);
     stay_attend (call, booked, stages, ((const struct reserve_attend_request *) call->request)->waive_fee);
     reserve_stages_put (booked, stages);
-    stay_upgrade_drop_used (call, booked);
+    stay_upgrade_drop_used (call, NULL, booked);
     reserve_enter (call, booked, RESERVE_STATE_CONFIRMED, &call->principal.id);
     booked->history[booked->history_count - 1].stage = stage; /* of the caller's part, whatever the others' is */
     reserve_store (call, booked);

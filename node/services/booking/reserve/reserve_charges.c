@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "node/services/billing/invoice/invoice.h"
+#include "node/services/billing/settlement/settlement.h"
 #include "node/services/billing/receipt/receipt.h"
 #include "node/services/booking/stay/stay_upgrade.h"
 
@@ -40,26 +40,13 @@ void reserve_charges_store (struct service_call *call, const struct id *reservat
 
 /* ---- summing */
 
-/* The open invoice that has this line, or NULL. */
-static struct invoice_covered *invoice_of (const struct invoice_coverage *coverage, const struct reserve_line *line)
+static void add_to_sum (
+    struct service_call *call, struct reservation *booked, struct settlement *settlement, struct reserve_line charge)
 {
-    uint64_t print = folio_charge_print (line);
-    for (size_t i = 0; i < coverage->invoices_count; i++) {
-        meter_charge (coverage->invoices[i].prints_count);
-        for (size_t k = 0; k < coverage->invoices[i].prints_count; k++)
-            if (coverage->invoices[i].prints[k] == print)
-                return &coverage->invoices[i];
-    }
-    return NULL;
-}
-
-static void add_to_sum (struct service_call *call, struct reservation *booked, const struct invoice_coverage *coverage,
-    struct reserve_line charge)
-{
-    struct invoice_covered *invoice = invoice_of (coverage, &charge);
+    const uint64_t group = settlement_charge_group (settlement, &charge);
     struct reserve_line *sum = booked->lines, *end = sum + booked->lines_count;
     while (sum < end && (!sum->has_sum || sum->tax_rate != charge.tax_rate || !id_equal (&sum->offer, &charge.offer) ||
-                            (!charge.has_voided_ms && invoice_of (coverage, sum) != invoice)))
+                            (!charge.has_voided_ms && settlement_charge_group (settlement, sum) != group)))
         sum++;
     if (sum == end)
         booked->lines[booked->lines_count++] = (struct reserve_line){.kind = RESERVE_LINE_KIND_CHARGE,
@@ -72,33 +59,34 @@ static void add_to_sum (struct service_call *call, struct reservation *booked, c
             .has_posted_ms = true,
             .has_sum = true,
             .sum = charge.number};
-    uint64_t sum_print = folio_charge_print (sum), charge_print = folio_charge_print (&charge);
+
     sum->amount_minor += charge.amount_minor;
     sum->unit_price_minor = (uint64_t) sum->amount_minor;
     sum->posted_ms = charge.posted_ms;
-    for (size_t i = 0; invoice != NULL && i < invoice->prints_count; i++)
-        if (invoice->prints[i] == sum_print || invoice->prints[i] == charge_print)
-            invoice->prints[i] = folio_charge_print (sum);
+    settlement_sum_charge (settlement, &charge, sum);
     charge.has_sum = true;
     charge.sum = sum->sum;
     reserve_charges_store (call, &booked->reservation, &charge);
 }
 
-static void sum_oldest (struct service_call *call, struct reservation *booked)
+static void sum_oldest (struct service_call *call, struct reservation *booked, const struct id *provider)
 {
     struct key key = key_entity (TABLE_RESERVATION, &booked->reservation);
-    struct invoice_coverage coverage;
+    struct settlement *settlement = settlement_open (call, (struct folio_booking){.reservation = booked}, provider);
     size_t count = booked->lines_count, summed = 0;
-    invoice_coverage_load (call, &booked->reservation, &coverage);
     booked->lines_count = 0;
-    for (size_t i = 0; i < count; i++)
-        if (booked->lines[i].has_number && summed++ < RESERVE_CHARGES_SUMMED_MAX)
-            add_to_sum (call, booked, &coverage, booked->lines[i]);
+    for (size_t i = 0; i < count; i++) {
+        const struct reserve_line line = booked->lines[i];
+        const struct offer_head head = offer_head_of (call, &line.offer);
+        if (line.has_number && !line.tip && id_equal (&head.provider, provider) &&
+            summed++ < RESERVE_CHARGES_SUMMED_MAX)
+            add_to_sum (call, booked, settlement, line);
         else
-            booked->lines[booked->lines_count++] = booked->lines[i];
+            booked->lines[booked->lines_count++] = line;
+    }
     service_store (call, &key, &reservation_type, booked);
-    invoice_coverage_store (call, &booked->reservation, &coverage);
-    receipt_follow_sums (call, &booked->reservation, SUM_NAME);
+    receipt_follow (call, settlement->booking, &settlement->account, SUM_NAME);
+    settlement_close (settlement);
 }
 
 /* Few charges are not what fills the lines. */
@@ -119,9 +107,12 @@ void reserve_charges_with_room (struct service_call *call, const struct id *rese
     if (!call->answered || call->reply->status == STATUS_OK || strcmp (call->reply->reason, "TOO_MANY_PRICES") != 0 ||
         !reserve_load (call, reservation, &booked) || !has_many_charges (&booked))
         return;
-    call->arena->used = mark;
-    if (reserve_load (call, reservation, &booked))
-        sum_oldest (call, &booked);
+    struct id payees[RESERVE_PAYEES_MAX];
+    for (size_t i = reserve_payees (call, &booked, payees); i-- > 0;) {
+        call->arena->used = mark;
+        if (reserve_load (call, reservation, &booked))
+            sum_oldest (call, &booked, &payees[i]);
+    }
     call->arena->used = mark;
     call->answered = false;
     *call->reply = unanswered;

@@ -3,7 +3,7 @@
  * Module: node/services/booking/reserve, pure; internal to the services.
  *
  * Invariants
- *   1. A sum is a charge without a number. Its charges have one offer and VAT rate, and are on one open invoice or on none.
+ *   1. A sum is a charge without a number. Its charges have one offer, VAT rate, payer and invoice.
  *   2. Each of them has a row of TABLE_CHARGE, so that it can still be voided, and keeps its entry in the folio.
  *   3. Summing changes no amount and no version, and issues no document.
  */

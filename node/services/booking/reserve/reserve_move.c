@@ -98,8 +98,9 @@ static uint64_t units_at (struct service_call *call, const struct id *provider, 
     return units;
 }
 
-/* True when the request gives back some of what the provider of item i has in the booking, and adds nothing to it. */
-static bool shortens (struct service_call *call, const struct reservation *old, size_t i)
+/* True when the request adds no night to what the provider of item i has in the booking. It may give some back, and after
+ * a check-out it may only correct prices, guests and extras. */
+static bool adds_nothing (struct service_call *call, const struct reservation *old, size_t i)
 {
     const struct reserve_move_request *request = call->request;
     struct reserve_item items[RESERVATION_ITEMS_COUNT_MAX];
@@ -109,7 +110,8 @@ static bool shortens (struct service_call *call, const struct reservation *old, 
         return false;
     uint64_t had = units_at (call, &head.provider, old->items, old->items_count, items, &count);
     uint64_t kept = units_at (call, &head.provider, request->items, request->items_count, items, &count);
-    return kept > 0 && kept < had && reserve_parts_within (old, items, count);
+    return kept > 0 && (kept < had || reserve_item_stage (old, i) == RESERVE_STAGE_COMPLETED) &&
+           reserve_parts_within (old, items, count);
 }
 
 /* The units of the offer in that bucket whose stay is over. */
@@ -168,7 +170,8 @@ static bool postpones (struct service_call *call, const struct reservation *old,
     return count > 0;
 }
 
-/* A request is answered first. After the check-in only the desk changes a stay, and once it is over only shortens it. */
+/* A request is answered first. After the check-in only the desk changes a stay, and once it is over only
+ * shortens or corrects it. */
 static bool may_move (struct service_call *call, const struct reservation *old, const struct reserve_part *part)
 {
     struct reservation mine, others;
@@ -183,7 +186,7 @@ static bool may_move (struct service_call *call, const struct reservation *old, 
             continue;
         if ((stage != RESERVE_STAGE_CHECKED_IN &&
                 !(reserve_stage_is_over (stage) &&
-                    (shortens (call, &mine, i) || changes_other_stay (call, &mine, i)))) ||
+                    (adds_nothing (call, &mine, i) || changes_other_stay (call, &mine, i)))) ||
             !reserve_has_right (call, &mine.items[i], 1, RIGHT_BOOKINGS)) {
             reserve_refuse_stage (call, &mine, stage);
             return false;
@@ -269,6 +272,10 @@ static void move (struct service_call *call)
     if (!reserve_can_be_paid (call, &moved) ||
         (old.state == RESERVE_STATE_CONFIRMED && !reserve_move_is_paid (call, &moved, basket)))
         return;
+    for (size_t i = 0;
+         old.state == RESERVE_STATE_CONFIRMED && moved.total_minor < old.total_minor && i < old.items_count; i++)
+        if (!pricing_check_waiter (call, &old.items[i].offer, "items"))
+            return;
     bool cut = limit_hold (call, &old, basket, &moved);
     reserve_keep_note (call, &old, &moved);
     reserve_enter (call, &moved, (enum reserve_state) old.state, &call->principal.id);

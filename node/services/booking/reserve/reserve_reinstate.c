@@ -7,6 +7,8 @@
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/booking/reserve/reserve_units.h"
+#include "node/services/inventory/seating/seating.h"
+#include "node/services/inventory/stock/calendar.h"
 #include "node/services/pricing/promotion.h"
 
 /* False after refusing. */
@@ -89,7 +91,23 @@ static bool take_parts (struct service_call *call, struct reservation *booked)
            reserve_parts_add (call, &shares, booked);
 }
 
-bool reserve_reinstate (struct service_call *call, struct reservation *booked)
+/* A no-show's table is on sale. */
+static void restore_stages (struct service_call *call, struct reservation *booked, uint64_t *stages)
+{
+    struct counter_plan *plan = counter_plan_new (call, &booked->customer);
+    reserve_stages_put (booked, stages);
+    for (size_t i = 0; i < booked->items_count; i++) {
+        const struct offer_head head = offer_head_of (call, &booked->items[i].offer);
+        if (stages[i] == RESERVE_STAGE_NO_SHOW)
+            booked->history[booked->history_count - 1].stage = stages[i];
+        if (stages[i] == RESERVE_STAGE_NO_SHOW && calendar_bucket_s (&head) > 0 && seating_is_table (&head))
+            reserve_freed_add (call, booked, i, 0);
+    }
+    if (booked->has_freed && reserve_freed_plan (call, plan, booked, -1))
+        counter_plan_commit (plan);
+}
+
+bool reserve_reinstate (struct service_call *call, struct reservation *booked, uint64_t *stages)
 {
     const struct reserve_attend_request *request = call->request;
     struct reserve_part part;
@@ -101,8 +119,10 @@ bool reserve_reinstate (struct service_call *call, struct reservation *booked)
     if (reserve_reinstate_open (call, booked, plan) == NULL || !reserve_units_check (call, booked))
         return false;
     counter_plan_commit (plan);
-    stay_reinstate (call, booked);
+    stay_reinstate (call, booked, stages != NULL);
     reserve_enter (call, booked, RESERVE_STATE_CONFIRMED, &call->principal.id);
+    if (stages != NULL)
+        restore_stages (call, booked, stages);
     reserve_price_follow_tax (call, booked);
     reserve_store (call, booked);
     return true;

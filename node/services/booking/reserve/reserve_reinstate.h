@@ -11,7 +11,8 @@
 struct reserve_basket *reserve_reinstate_open (
     struct service_call *call, const struct reservation *cancelled, struct counter_plan *plan);
 
-/* Does the work of reserve.Reinstate, and leaves the answer to the caller. False after refusing. */
-bool reserve_reinstate (struct service_call *call, struct reservation *booked);
+/* Does the work of reserve.Reinstate, and leaves the answer to the caller. With `stages`, the items get these instead
+ * of being expected again. False after refusing. */
+bool reserve_reinstate (struct service_call *call, struct reservation *booked, uint64_t *stages);
 
 #endif

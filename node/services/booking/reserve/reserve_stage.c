@@ -80,7 +80,8 @@ void reserve_refuse_stage (struct service_call *call, const struct reservation *
         break;
     case RESERVE_STAGE_COMPLETED:
         reason = "COMPLETED";
-        message = "the guest has checked out; the provider can shorten the stay, or undo the check-out";
+        message =
+            "the guest has checked out; the provider can shorten the stay, correct its prices, or undo the check-out";
         break;
     case RESERVE_STAGE_NO_SHOW:
         reason = "NO_SHOW";

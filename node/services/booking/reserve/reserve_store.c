@@ -2,7 +2,8 @@
 #include "node/services/base/feed/events_add.h"
 #include "node/services/base/changes/changes.h"
 #include "node/services/base/rights.h"
-#include "node/services/billing/invoice/settlement.h"
+#include "node/services/billing/settlement/audit.h"
+#include "node/services/billing/settlement/settlement.h"
 #include "node/services/billing/journal.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/pricing/promotion.h"
@@ -113,8 +114,12 @@ static void record_cancellation (
         if ((ended || reserve_items_at (call, after, &provider) == 0) &&
             (rights_of (call, &provider) & (RIGHT_BOOKINGS | RIGHT_FOR_OTHERS)) != 0)
             changes_add (call, &provider,
-                (struct change_record){
-                    .kind = CHANGE_KIND_CANCELLATION, .subject = after->reservation, .currency = after->currency});
+                (struct change_record){.kind = CHANGE_KIND_CANCELLATION,
+                    .subject = after->reservation,
+                    .currency = after->currency,
+                    .has_stages = before->has_stages && call->rules >= RULES_5,
+                    .stages = before->stages,
+                    .stages_count = before->stages_count});
     }
 }
 
@@ -143,10 +148,12 @@ void reserve_store (struct service_call *call, const struct reservation *reserva
     contact_retention_queue_reservation (call, reservation);
     reserve_lookup_store (call, reservation);
     if (reservation->version > 1 && !call->damaged)
-        settlement_follow (
-            call, (struct folio_booking){.reservation = &before}, (struct folio_booking){.reservation = reservation});
+        settlement_follow (call, (struct folio_booking){.reservation = &before},
+            (struct folio_booking){.reservation = reservation}, NULL);
     else if (!call->damaged)
         journal_begin (call, (struct folio_booking){.reservation = reservation});
+    if (reservation->version == 1 && !call->damaged)
+        audit_new_booking (call, (struct folio_booking){.reservation = reservation});
     call->arena->used = mark;
 }
 
@@ -196,6 +203,8 @@ void reserve_enter (
     maitre_assert (count < RESERVATION_HISTORY_COUNT_MAX);
     reservation->state = state;
     reserve_stage_follow (reservation);
+    if (call->rules >= RULES_5 && folio_crosses_month (reservation))
+        reservation->has_by_month = reservation->by_month = true;
     history[count++] = (struct reserve_event){.at_ms = call->time_ms,
         .state = state,
         .actor = *actor,

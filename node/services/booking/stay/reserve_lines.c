@@ -163,5 +163,6 @@ void reserve_price_describe (
     described->lines = service_alloc (call, count * sizeof *described->lines);
     described->lines_count = reserve_price_old_lines (call, part, described->lines);
     for (size_t i = 0; i < described->lines_count; i++) /* the other shard may be at cluster version 3 */
-        described->lines[i].has_city_tax = described->lines[i].has_rule = described->lines[i].has_sum = false;
+        described->lines[i].has_city_tax = described->lines[i].has_rule = described->lines[i].has_sum =
+            described->lines[i].has_tip = false;
 }

@@ -139,12 +139,14 @@ uint64_t stay_chain_rooms (const struct stay *stay, size_t c, size_t i, uint64_t
                                  : stay->chains.list[c].quantity;
 }
 
-void stay_split_fee (const struct stay *stay, uint64_t fee_minor, struct fee_rates *rates)
+void stay_split_fee (const struct stay *stay, uint64_t fee_minor, bool owes_price, struct fee_rates *rates)
 {
     struct fee_rates rooms = {0};
     for (size_t i = 0; i < stay->all->lines_count; i++) {
         const struct reserve_line *line = &stay->all->lines[i];
-        if (is_of_items (line, stay->items) && line->kind == RESERVE_LINE_KIND_ITEM)
+        if (is_of_items (line, stay->items) &&
+            (line->kind == RESERVE_LINE_KIND_ITEM ||
+                (owes_price && net_of (line) > 0 && (line->included || !line->mandatory))))
             fee_rates_add (&rooms, line->tax_rate, (int64_t) amount_max (net_of (line), 1));
     }
     uint64_t weight = (uint64_t) fee_rates_sum (&rooms);

@@ -73,8 +73,8 @@ void stay_find_chains (struct stay *stay);
 /* Chain c has the rooms of item i from *skipped on. Returns their number. */
 uint64_t stay_chain_rooms (const struct stay *stay, size_t c, size_t i, uint64_t *skipped);
 
-/* Divides a fee by the VAT rates of the stay's rooms. */
-void stay_split_fee (const struct stay *stay, uint64_t fee_minor, struct fee_rates *rates);
+/* Divides a fee by the VAT rates of the stay's rooms. If it takes the place of the whole price, the extras' count too. */
+void stay_split_fee (const struct stay *stay, uint64_t fee_minor, bool owes_price, struct fee_rates *rates);
 
 /* ---- stay_charge.c */
 

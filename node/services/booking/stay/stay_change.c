@@ -310,6 +310,7 @@ static void keep_no_show_fees (const struct commitment_change *change, struct st
                 stay->first < old->first || stay->first >= old->end)
                 continue;
             stay->sold.has_no_show_fee_minor = true;
+            stay->sold.has_as_fee = stay->sold.as_fee = old->sold.as_fee;
             stay->sold.no_show_fee_minor = amount_min (change->covered_minor[s], old->sold.no_show_fee_minor);
         }
     }
@@ -327,7 +328,8 @@ static void round_fee (struct commitment_change *change, const struct summary *o
     if (change->fees.count > 0)
         change->fees.list[change->fees.count - 1].amount_minor += exact - sum;
     else if (exact > 0)
-        stay_split_fee (old->last, (uint64_t) exact, &change->fees);
+        stay_split_fee (old->last, (uint64_t) exact, old->last->is_no_show && !old->last->sold.has_no_show_fee_minor,
+            &change->fees);
 }
 
 /* False after refusing. */
@@ -337,6 +339,9 @@ static bool charge (
     struct service_call *call = after->call;
     struct summary old = summarise (change->before, &change->provider);
     change->by_desk = rights_may (call, &change->provider, RIGHT_BOOKINGS);
+    if (fees.waived && old.cancel_minor > 0 &&
+        !rights_check_waiter (call, &change->provider, RIGHT_CORRECT, "waive_fee"))
+        return false;
     if (change->by_desk && (fees.waived || (fees.withdrawal && old.no_shows == 0)))
         change->waiver = COMMITMENT_WAIVES_CHANGE;
     if ((old.cancel_minor > 0 || changed->has_commitments) && !commitment_follow (change, changed)) {
@@ -385,6 +390,6 @@ bool stay_change (const struct stay_list *before, const struct pricing_input *in
     }
     stay_list_store (after, changed);
     stay_keep_charges (call, before->reservation, changed);
-    stay_upgrade_drop_used (call, changed);
+    stay_upgrade_drop_used (call, NULL, changed);
     return !call->damaged;
 }

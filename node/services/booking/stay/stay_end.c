@@ -2,6 +2,7 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/booking/stay/stay_discount.h"
+#include "node/services/booking/stay/stay_upgrade.h"
 #include "schemas/runtime/assert.h"
 
 _Static_assert(STAY_STEPS_MAX == (SALE_TERMS_CANCELLATION_COUNT_MAX + 1) * STAYS_MAX + 1, "all levels, and the end");
@@ -22,8 +23,22 @@ void stay_refuse_closed (struct service_call *call, const struct id *offer, uint
 static void charge (const struct stay *stay, enum fee_cause cause, uint64_t fee_minor, struct reservation *reservation)
 {
     struct fee_rates rates = {0};
-    stay_split_fee (stay, fee_minor, &rates);
+    stay_split_fee (stay, fee_minor, stay->is_no_show && !stay->sold.has_no_show_fee_minor, &rates);
     fee_post (stay->all->call, reservation, &stay->head.provider, cause, &rates);
+}
+
+/* Whether the fee would be higher without the amount of a promotion code. */
+static bool has_lowered_fee (const struct stay *stay, uint64_t fee_minor)
+{
+    const struct stay_list *all = stay->all;
+    bool is_discounted = false;
+    for (size_t i = 0; all->reservation->promotion.discount.has_amount_minor && i < all->lines_count; i++)
+        is_discounted =
+            is_discounted || (all->lines[i].discount_minor > 0 && reserve_has_item (stay->items, all->lines[i].item));
+    if (!is_discounted)
+        return false;
+    const struct stay_charge now = stay_charge_now (stay, 0);
+    return fee_minor > 0 && (!now.flat || fee_minor >= stay->price_minor);
 }
 
 bool stay_cancel (
@@ -36,7 +51,9 @@ bool stay_cancel (
         if (fee == 0 && !closed)
             continue;
         bool is_desk = rights_may (call, &stay->head.provider, RIGHT_BOOKINGS);
-        if (fees.waived && !fee_check_waiver (call, is_desk))
+        if (fees.waived &&
+            (!fee_check_waiver (call, is_desk) ||
+                (fee > 0 && !rights_check_waiter (call, &stay->head.provider, RIGHT_CORRECT, "waive_fee"))))
             return false;
         if (closed && !is_desk && !fees.withdrawal) {
             stay_refuse_closed (call, &stay->sold.offer, stay->first);
@@ -45,7 +62,11 @@ bool stay_cancel (
         /* Reinstating does not bring back a provider that has left the others. */
         bool leaves = reserve_items_at (call, after, &stay->head.provider) == 0;
         charge (stay, leaves ? FEE_CAUSE_CHANGE : FEE_CAUSE_CANCELLATION, fees.waived ? 0 : fee, after);
+        if (call->rules >= RULES_5 && !leaves && !fees.waived && has_lowered_fee (stay, fee))
+            after->promotion.has_spent = after->promotion.spent = true;
     }
+    if (!fees.waived && !fees.withdrawal)
+        stay_upgrade_drop_used (call, list, after);
     return !call->damaged;
 }
 
@@ -139,14 +160,15 @@ void stay_vacate (struct service_call *call, struct reservation *part)
         service_damage (call);
 }
 
-void stay_reinstate (struct service_call *call, struct reservation *booked)
+void stay_reinstate (struct service_call *call, struct reservation *booked, bool keeps_no_shows)
 {
     for (size_t i = 0; i < booked->fees_count; i++)
         if (booked->fees[i].cause == FEE_CAUSE_CANCELLATION && booked->fees[i].fee_minor > 0 &&
             !PLANTED (LAW_8_FEE_OUTLIVES_REINSTATING))
             (void) fee_waive (call, booked, &booked->fees[i].to, FEE_CAUSE_CANCELLATION, UINT64_MAX);
+    booked->promotion.has_spent = booked->promotion.spent = false;
     booked->stays = service_clone (call, booked->stays, booked->stays_count, 0, sizeof *booked->stays);
-    for (size_t i = 0; i < booked->stays_count; i++)
+    for (size_t i = 0; i < booked->stays_count && !keeps_no_shows; i++)
         booked->stays[i].has_no_show_fee_minor = false;
 }
 
@@ -209,6 +231,7 @@ void stay_attend (struct service_call *call, struct reservation *booked, const u
         if (absent && stay->is_no_show)
             continue;
         stay->sold.has_no_show_fee_minor = absent && (waive || stay->sold.terms.has_no_show);
+        stay->sold.has_as_fee = stay->sold.as_fee = stay->sold.has_no_show_fee_minor && call->rules >= RULES_5;
         stay->sold.no_show_fee_minor = stay->sold.has_no_show_fee_minor && !waive
                                            ? stay_no_show_fee (stay) / (1 + PLANTED (LAW_4_NO_SHOW_IS_CHEAPER))
                                            : 0;
@@ -263,6 +286,8 @@ uint64_t stay_waive (
             stay_discount_restore (&change, booked);
     }
     restore_levels (call, booked, provider, for_changes);
+    if (booked->promotion.spent && fee_of (booked, &booked->promotion.provider) == 0)
+        booked->promotion.has_spent = booked->promotion.spent = false;
     return most_minor - left;
 }
 

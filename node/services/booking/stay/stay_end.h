@@ -24,7 +24,7 @@ bool stay_cancel (
 void stay_cancel_part (struct service_call *call, struct reservation *part, uint64_t charged_minor);
 
 /* Takes a cancellation back. */
-void stay_reinstate (struct service_call *call, struct reservation *booked);
+void stay_reinstate (struct service_call *call, struct reservation *booked, bool keeps_no_shows);
 
 /* Makes a cancelled part what a move in one shard would have left: confirmed, with its fees and commitments and no items. */
 void stay_vacate (struct service_call *call, struct reservation *part);

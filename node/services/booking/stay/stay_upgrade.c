@@ -157,16 +157,20 @@ bool reserve_load (struct service_call *call, const struct id *id, struct reserv
 
 /* ---- fees for moves under cluster version 3 */
 
-/* By how much the recorded nights cost less now; UINT64_MAX unless the guest is checked in for all of them. */
-static uint64_t shortfall (const struct stay_list *list, const struct offer_head *head, const struct change_fee *record)
+/* By how much the recorded nights cost less now; UINT64_MAX unless the booking has all of them. Sets what the guest
+ * owes for their stays at least. */
+static uint64_t shortfall (
+    const struct stay_list *list, const struct offer_head *head, const struct change_fee *record, uint64_t *bound_minor)
 {
     uint64_t price = 0;
     uint32_t items = 0;
     struct chains chains;
     for (const struct stay *stay = list->stays; stay < list->stays + list->count; stay++) {
-        if (!stay_offers_are_alike (&stay->head, head) ||
-            reserve_item_stage (list->reservation, (size_t) __builtin_ctz (stay->items)) != RESERVE_STAGE_CHECKED_IN)
+        if (!stay_offers_are_alike (&stay->head, head) || stay->end <= record->first || stay->first >= record->end)
             continue;
+        bool has_come =
+            reserve_item_stage (list->reservation, (size_t) __builtin_ctz (stay->items)) == RESERVE_STAGE_CHECKED_IN;
+        *bound_minor += has_come ? MINOR_UNITS_MAX : stay_cancel_fee (stay);
         items |= stay->items;
         price += stay_price (stay, stay->items, record->first, record->end);
     }
@@ -179,11 +183,11 @@ static uint64_t shortfall (const struct stay_list *list, const struct offer_head
     return amount_less (record->price_minor, price);
 }
 
-void stay_upgrade_drop_used (struct service_call *call, struct reservation *booked)
+void stay_upgrade_drop_used (struct service_call *call, const struct stay_list *cancelled, struct reservation *booked)
 {
     if (!booked->has_change_fees)
         return;
-    const struct stay_list *list = stay_list_open (call, booked);
+    const struct stay_list *list = cancelled != NULL ? cancelled : stay_list_open (call, booked);
     booked->change_fees =
         service_clone (call, booked->change_fees, booked->change_fees_count, 0, sizeof *booked->change_fees);
     for (size_t i = 0; i < booked->change_fees_count; i++) {
@@ -194,7 +198,10 @@ void stay_upgrade_drop_used (struct service_call *call, struct reservation *book
             left += id_equal (&booked->fees[k].to, &head.provider) && !booked->fees[k].has_tax_rate
                         ? booked->fees[k].fee_minor
                         : 0;
-        uint64_t dropped = amount_less (amount_min (record->fee_minor, left), shortfall (list, &head, record));
+        uint64_t bound = 0,
+                 dropped = amount_less (amount_min (record->fee_minor, left), shortfall (list, &head, record, &bound));
+        if (bound < dropped)
+            dropped = cancelled != NULL ? bound : 0;
         record->fee_minor -= fee_waive (call, booked, &head.provider, FEE_CAUSE_CHANGE, dropped);
     }
 }

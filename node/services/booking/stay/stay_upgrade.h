@@ -16,8 +16,9 @@ bool reserve_load (struct service_call *call, const struct id *id, struct reserv
 /* Does nothing to a reservation that is in the present form. */
 void stay_upgrade (struct service_call *call, struct reservation *reservation);
 
-/* A fee for a move under cluster version 3 has no commitments. It is dropped as it was promised then: once the guest is
- * checked in and has all its nights again, except for what these now cost less. */
-void stay_upgrade_drop_used (struct service_call *call, struct reservation *booked);
+/* Drops the fees from cluster version 3 for nights that are booked again, once the guest owes as much for these: after a
+ * check-in, or by their terms. `cancelled` is NULL, or has the stays that have just been charged for cancelling. */
+
+void stay_upgrade_drop_used (struct service_call *call, const struct stay_list *cancelled, struct reservation *booked);
 
 #endif

@@ -184,7 +184,7 @@ static void reinstate (
     }
     /* If its provider had just taken it out, only the whole has the fee. Both must drop the same sum. */
     stay_cancel_part (call, &prepared.part, request->present.fee_minor);
-    stay_reinstate (call, &prepared.part);
+    stay_reinstate (call, &prepared.part, false);
     prepared.part.state = RESERVE_STATE_CONFIRMED;
     reserve_stage_follow (&prepared.part);
     reserve_price_follow_tax (call, &prepared.part);

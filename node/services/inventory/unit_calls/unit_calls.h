@@ -70,5 +70,7 @@ bool units_adoption_is_due (struct state *state);
 void units_adoption_step (struct service_call *call);
 
 service_apply units_reinstate_apply;
+/* The same, with the stages of reserve_reinstate. */
+void units_reinstate (struct service_call *call, uint64_t *stages);
 
 #endif

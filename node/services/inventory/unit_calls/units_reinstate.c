@@ -24,8 +24,13 @@ static void restore_units (struct service_call *call, const struct id *reservati
 
 void units_reinstate_apply (struct service_call *call)
 {
+    units_reinstate (call, NULL);
+}
+
+void units_reinstate (struct service_call *call, uint64_t *stages)
+{
     struct reservation booked;
-    if (!reserve_reinstate (call, &booked))
+    if (!reserve_reinstate (call, &booked, stages))
         return;
     restore_units (call, &booked.reservation);
     reserve_answer (call, &booked);

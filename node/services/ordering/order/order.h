@@ -21,6 +21,7 @@
  *     v        deliver [d]                return [p, c]       |
  *   IN_TRANSIT -----------> DELIVERED ------------------------'
  *      `------ fail [d] --> FAILED
+ *   The front desk writes a READY or FAILED order off with cancel.
  *   All of it by order.Advance, order_advance.c, from the table in order_table.c.
  *
  * Invariants (order_recount)
@@ -29,7 +30,7 @@
  *   2. Every order has one row in the customer's and the provider's index, one in the courier's when it is claimed, and one
  *      in TABLE_ORDER_DUE while it is PLACED and has an accept_by_ms; no other rows exist.
  *   3. version is 1 when placed and grows by one with every change.
- *   4. history is in order of time and holds every change but those of order.Update (`updates`); there are too few transitions to pass its bound.
+ *   4. history is in order of time and holds every change but those of order.Update and of its bill (`updates`); there are too few transitions to pass its bound.
  *   5. An order with a number has one row in TABLE_ORDER_NUMBER, and one in TABLE_ORDER_OPEN until it is finished.
  *   6. While keeps_stock is set, a line with a stock_day or quota_day stands for its quantity in TABLE_DISH_DAY.
  *   7. An order that was placed without an account has one row in TABLE_GUEST_ORDER while it is PLACED.
@@ -78,6 +79,8 @@ bool order_event_open_to (uint64_t event, unsigned parts);
 
 bool order_load (struct service_call *call, const struct id *id, struct order *order);
 void order_store (struct service_call *call, const struct order *order);
+/* The same, but what was taken off its bill is refunded from this payment first. */
+void order_store_refunding (struct service_call *call, const struct order *order, const struct id *payment);
 
 /* What the caller is to this order. */
 unsigned order_parts (struct service_call *call, const struct order *order);

@@ -1,4 +1,5 @@
 #include "node/services/messaging/events/events.h"
+#include "node/services/base/rights.h"
 #include "node/services/ordering/order/order.h"
 
 #include "schemas/runtime/assert.h"
@@ -176,8 +177,13 @@ void order_advance_apply (struct service_call *call)
     maitre_assert (!request->has_version || request->version == order.version);
     const struct order_transition *transition = order_transition_find (request->event, order.state);
     const struct order before = order;
+    const bool writes_off = request->event == ORDER_EVENT_KIND_CANCEL &&
+                            (order.state == ORDER_STATE_READY || order.state == ORDER_STATE_FAILED);
     if (transition == NULL)
         refuse_event (call, &order);
+    else if (writes_off && !rights_may (call, &order.provider, RIGHT_CORRECT))
+        service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
+            "only the provider's owner and front desk, and operators write an order off; ask them", "event");
     else if (is_paid (call, &order, transition) && promise (call, &order, parts))
         advance (call, &before, &order, transition);
 }

@@ -4,7 +4,7 @@
 #include "node/services/accounts/contact/contact_metadata.h"
 #include "node/services/accounts/contact/contact_retention.h"
 #include "node/services/base/rights.h"
-#include "node/services/billing/invoice/settlement.h"
+#include "node/services/billing/settlement/settlement.h"
 #include "node/services/billing/journal.h"
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/messaging/events/events.h"
@@ -22,7 +22,7 @@ bool order_load (struct service_call *call, const struct id *id, struct order *o
     return service_load (call, &key, &order_type, order);
 }
 
-static void publish (struct service_call *call, const struct order *order)
+static void publish (struct service_call *call, const struct order *order, bool is_update)
 {
     struct id provider = order->provider;
     struct feed_event event = {
@@ -37,7 +37,7 @@ static void publish (struct service_call *call, const struct order *order)
         .customer = order->customer,
         .actor = order->history[order->history_count - 1].actor,
     };
-    if (call->method != NULL && call->method->number == METHOD_NUMBER_ORDER_UPDATE) {
+    if (is_update) {
         event.has_details_only = event.details_only = true;
         event.actor = call->principal.id;
     }
@@ -46,10 +46,15 @@ static void publish (struct service_call *call, const struct order *order)
 
 void order_store (struct service_call *call, const struct order *order)
 {
+    order_store_refunding (call, order, NULL);
+}
+
+void order_store_refunding (struct service_call *call, const struct order *order, const struct id *payment)
+{
     size_t mark = call->arena->used;
     struct order before;
     bool changes = order->version > 1 && order_load (call, &order->order, &before);
-    publish (call, order);
+    publish (call, order, changes && before.updates != order->updates);
     struct key key = key_entity (TABLE_ORDER, &order->order);
     service_store (call, &key, &order_type, order);
     contact_retention_queue_order (call, order);
@@ -57,7 +62,8 @@ void order_store (struct service_call *call, const struct order *order)
     if (order->has_promotion)
         promotion_set_use (call, &order->promotion, &order->order, !folio_order_is_void (order));
     if (changes)
-        settlement_follow (call, (struct folio_booking){.order = &before}, (struct folio_booking){.order = order});
+        settlement_follow (
+            call, (struct folio_booking){.order = &before}, (struct folio_booking){.order = order}, payment);
     else
         journal_begin (call, (struct folio_booking){.order = order});
     call->arena->used = mark;

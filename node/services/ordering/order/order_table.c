@@ -19,6 +19,8 @@ static const struct order_transition table[] = {
     ROW (CANCEL, PLACED, CANCELLED, C | O, true),
     ROW (CANCEL, ACCEPTED, CANCELLED, C | P | O, true),
     ROW (CANCEL, PREPARING, CANCELLED, P | O, false),
+    ROW (CANCEL, READY, CANCELLED, P | O, false),
+    ROW (CANCEL, FAILED, CANCELLED, P | O, false),
     ROW (PREPARE, ACCEPTED, PREPARING, P | O, false),
     ROW (READY, PREPARING, READY, P | O, false),
     ROW (PICK_UP, READY, IN_TRANSIT, D | O, false),

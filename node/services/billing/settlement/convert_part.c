@@ -1,11 +1,11 @@
-/* Goodwill refunds of parts in other shards than their booking.
+/* Goodwill that earlier releases kept for parts in other shards than their booking.
  *
  * A provider who leaves a booking and returns gets a new part, and with it a new bill. What the earlier parts were refunded
  * beyond what they owe counts for the new one. It stays in their bills until the first payment stores the new bill.
  */
-#include "node/services/billing/pay_calls/pay.h"
+#include "node/services/billing/settlement/convert.h"
 
-#include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/stay/stay_upgrade.h"
 
 #define ID_TIME_BYTES 6
 #define CANDIDATES_MAX 64
@@ -51,7 +51,7 @@ static uint64_t unused (const struct bill *bill)
     return bill->given_minor > bill->owed_minor ? bill->given_minor - bill->owed_minor : 0;
 }
 
-uint64_t pay_goodwill_left (struct service_call *call, const struct reservation *part, const struct bill *bill)
+uint64_t convert_part_goodwill (struct service_call *call, const struct reservation *part, const struct bill *bill)
 {
     struct candidates candidates;
     uint64_t left = 0, fees = 0; /* fees that have no stored bill use it first */
@@ -74,10 +74,17 @@ uint64_t pay_goodwill_left (struct service_call *call, const struct reservation 
     return left < most ? left : most;
 }
 
-void pay_goodwill_take (struct service_call *call, const struct reservation *part, const struct bill *bill)
+void convert_part_inherit (struct settlement *settlement, uint64_t given_minor)
 {
+    struct service_call *call = settlement->call;
+    const struct account_state *account = &settlement->account;
+    const struct reservation *part = settlement->booking.reservation;
+    const struct bill *bill = &account->bill;
+    struct amount_split split = amount_split_of (given_minor, account_sum (account, ACCOUNT_SOLD, account_due));
+    for (size_t i = 0; i < account->lines_count; i++)
+        account->lines[i]->allowed[0] += amount_split_next (&split, account_due (account->lines[i]));
     struct candidates candidates;
-    uint64_t wanted = bill->given_minor;
+    uint64_t wanted = given_minor;
     size_t mark = call->arena->used;
     find_candidates (call, part, &candidates);
     for (size_t i = 0; i < candidates.count && wanted > 0; i++, call->arena->used = mark) {

@@ -1,5 +1,5 @@
 /* The invariants of invoice.h, for services_check. */
-#include "node/services/billing/invoice/invoice.h"
+#include "node/services/billing/settlement/settlement.h"
 
 #include "node/services/base/deleted/deleted.h"
 #include "node/services/billing/numbering.h"
@@ -13,30 +13,17 @@ static bool adds_up (struct service_call *call, const struct invoice *invoice)
                (int64_t) (invoice->paid_minor - invoice->refunding_minor + invoice->due_minor) == invoice->total_minor);
 }
 
-static int64_t total_before_goodwill (const struct invoice *invoice, const struct invoice_covered *covered)
-{
-    int64_t total_minor = invoice->total_minor;
-    for (size_t i = covered->prints_count; i < invoice->lines_count; i++)
-        total_minor -= invoice->lines[i].kind == INVOICE_LINE_KIND_DISCOUNT ? invoice->lines[i].amount_minor : 0;
-    return total_minor;
-}
-
 static void recount_booking (
     struct service_call *call, struct recount *recount, const struct invoice *invoice, const struct id *about)
 {
     size_t mark = call->arena->used;
     struct key key = invoice_due_key (&(struct invoice_ref){invoice->provider, invoice->number}, about);
-    struct invoice part = *invoice;
-    struct invoice_coverage coverage;
-    invoice_narrow (&part, about);
-    invoice_coverage_load (call, about, &coverage);
-    size_t at = invoice_coverage_find (&coverage, &invoice->provider, invoice->number);
-    bool is_covered = at < coverage.invoices_count && (int64_t) coverage.invoices[at].total_minor ==
-                                                          total_before_goodwill (&part, &coverage.invoices[at]);
-    if (is_covered == invoice->has_credited_by)
+    struct settlement *settlement = settlement_load (call, about, 0, &invoice->provider);
+    const struct account_invoice *open =
+        settlement != NULL ? account_find_invoice (&settlement->account, invoice->number) : NULL;
+    if (open == NULL || open->is_outdated)
         recount_drift (recount, "a booking's list of open invoices is wrong", about);
-    else if (is_covered && invoice->has_label && !service_exists (call, &key) &&
-             invoice_due_in (call, invoice, about) > 0)
+    else if (invoice->has_label && !service_exists (call, &key) && settlement_unpaid (call, invoice, about) > 0)
         recount_drift (recount, "an unpaid invoice is not listed as unpaid", about);
     call->arena->used = mark;
 }
@@ -65,7 +52,8 @@ static void recount_document (struct service_call *call, struct recount *recount
         recount_drift (recount, "an invoice does not add up", &invoice->about);
     if (invoice->kind == INVOICE_KIND_CREDIT_NOTE)
         recount_credit_note (call, recount, invoice);
-    bool has_bookings = invoice->kind == INVOICE_KIND_INVOICE && !deleted_has (call->state, &invoice->provider);
+    bool has_bookings = invoice->kind == INVOICE_KIND_INVOICE && !invoice->has_credited_by &&
+                        !deleted_has (call->state, &invoice->provider);
     for (size_t i = 0; has_bookings && i < invoice_bookings_count (invoice); i++)
         recount_booking (call, recount, invoice, invoice_about (invoice, i));
 }
@@ -88,24 +76,9 @@ static void recount_provider (struct service_call *call, struct recount *recount
     }
 }
 
-static void recount_coverage (struct service_call *call, struct recount *recount, const struct id *about)
-{
-    struct invoice_coverage coverage;
-    invoice_coverage_load (call, about, &coverage);
-    for (size_t i = 0; i < coverage.invoices_count; i++) {
-        const struct invoice_covered *covered = &coverage.invoices[i];
-        struct key key = invoice_key (TABLE_INVOICE, &(struct invoice_ref){covered->provider, covered->number});
-        if (!service_exists (call, &key))
-            recount_drift (recount, "a booking lists an invoice that does not exist", about);
-    }
-    if (invoice_coverage_outdated (call, about, &coverage) != 0)
-        recount_drift (recount, "an open invoice lists something that is not sold", about);
-}
-
 void invoice_recount (struct service_call *call, struct recount *recount)
 {
     recount_index_table (recount, TABLE_INVOICE_OF);
     recount_index_table (recount, TABLE_INVOICE_CREDITED);
     recount_each (call, recount, TABLE_PROVIDER, recount_provider);
-    recount_each (call, recount, TABLE_INVOICE_COVERAGE, recount_coverage);
 }

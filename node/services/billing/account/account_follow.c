@@ -1,0 +1,203 @@
+/* After a change, discounts, allowances and money pass from the old lines to their heirs. */
+#include "node/services/billing/account/account_match.h"
+
+/* ---- discounts */
+
+static bool is_invoiced (struct account_state *account, const struct account_line *line)
+{
+    const struct account_invoice *invoice = line->invoice != 0 ? account_find_invoice (account, line->invoice) : NULL;
+    return invoice != NULL && !invoice->is_outdated;
+}
+
+/* A fixed discount is shared out anew in each change. Invoiced lines keep theirs if the other lines at that rate can
+ * make up the difference: first those that have a share themselves, then the guest's others and those that did so before. */
+static void share_discount (struct account_state *account, const struct account_match *match, uint64_t tax_rate)
+{
+    uint64_t usual = 0, given = 0;
+    for (size_t i = 0; i < account->lines_count; i++) {
+        usual += account->lines[i]->shown.tax_rate == tax_rate ? match->parts[i].usual_discount_minor : 0;
+        given += account->lines[i]->shown.tax_rate == tax_rate ? account->lines[i]->discount_minor : 0;
+    }
+    for (size_t k = 0; k < 2 * account->lines_count && given != usual; k++) {
+        struct account_line *line = account->lines[k % account->lines_count];
+        if (line->shown.tax_rate != tax_rate || is_invoiced (account, line) ||
+            (line->discount_minor == 0 &&
+                (k < account->lines_count ||
+                    (line->payer != ACCOUNT_GUEST && !match->parts[k % account->lines_count].had_discount))))
+            continue;
+        given -= line->discount_minor;
+        line->discount_minor = amount_min (amount_less (usual, given), (uint64_t) line->shown.amount_minor);
+        given += line->discount_minor;
+    }
+    for (size_t i = 0; i < account->lines_count && given != usual; i++) {
+        struct account_line *line = account->lines[i];
+        if (line->shown.tax_rate != tax_rate || line->discount_minor == match->parts[i].usual_discount_minor)
+            continue;
+        account_outdate (account, line->invoice);
+        line->discount_minor = match->parts[i].usual_discount_minor;
+    }
+}
+
+static void share_discounts (struct account_state *account, struct account_match *match)
+{
+    for (size_t i = 0; i < account->lines_count; i++) {
+        match->parts[i].had_discount = account->lines[i]->discount_minor > 0;
+        if (!is_invoiced (account, account->lines[i]))
+            account->lines[i]->discount_minor = match->parts[i].usual_discount_minor;
+    }
+    for (size_t i = 0; i < account->lines_count; i++)
+        if (account->lines[i]->discount_minor != match->parts[i].usual_discount_minor)
+            share_discount (account, match, account->lines[i]->shown.tax_rate);
+}
+
+/* ---- allowances */
+
+/* Moves at most so much between two lists of amounts by fund, the oldest payment first. */
+static void pour (uint64_t *from, uint64_t *to, size_t count, uint64_t most)
+{
+    for (size_t f = 0; f < count; f++)
+        most -= amount_move (&from[f], &to[f], most);
+}
+
+static uint64_t own_allowance (const struct account_line *line)
+{
+    return account_allowed (line) - line->carried_minor;
+}
+
+static void pass_allowance (struct account_line *from, struct account_line *to)
+{
+    pour (from->allowed, to->allowed, to->allowed_count, amount_less (account_price (to), own_allowance (to)));
+}
+
+static void lapse (struct account_line *line, uint64_t kept_minor)
+{
+    for (size_t f = 0; f < line->allowed_count; f++) {
+        line->allowed[f] = amount_min (line->allowed[f], kept_minor);
+        kept_minor -= line->allowed[f];
+    }
+}
+
+static bool are_room_prices (const struct account_line *a, const struct account_line *b)
+{
+    return (a->source.traits & b->source.traits & FOLIO_ROOM_PRICE) != 0;
+}
+
+/* An allowance follows its item, not its nights. Of a dish, the portions that are taken off have it first. */
+static void pass_to_item (struct account_state *account, const struct account_origin *origin)
+{
+    struct account_line *old = origin->line;
+    if (account->bill.kind == BILL_KIND_ORDER && old->shown.kind == INVOICE_LINE_KIND_ITEM)
+        lapse (old,
+            amount_less (own_allowance (old), amount_share (account_price (old), origin->left, old->shown.quantity)));
+    for (const struct account_heir *heir = origin->heirs; heir != NULL; heir = heir->next) {
+        pass_allowance (old, heir->line);
+        (void) amount_move (&old->carried_minor, &heir->line->carried_minor, account_price (heir->line));
+    }
+    old->carried_minor = 0;
+    for (size_t i = 0; old->source.item != 0 && i < account->lines_count && own_allowance (old) > 0; i++) {
+        struct account_line *line = account->lines[i];
+        if (line->payer == old->payer && line->source.item == old->source.item &&
+            (account_same_source (line, old) || are_room_prices (line, old)))
+            pass_allowance (old, line);
+    }
+    if (old->sold)
+        lapse (old, origin->fee_minor);
+}
+
+/* Fees carry what is left, those of the same payer first. If one has fallen, its share passes to the nights that have
+ * taken its place. The rest lapses. */
+static void carry (
+    struct account_state *account, const struct account_match *match, struct account_line *old, uint64_t *room)
+{
+    const uint64_t all = own_allowance (old);
+    uint64_t left = all;
+    for (size_t k = 0; k < 2 * account->lines_count && left > 0; k++) {
+        size_t i = k % account->lines_count;
+        if (k != i || account->lines[i]->payer == old->payer)
+            left -= amount_move (&room[i], &account->lines[i]->carried_minor, left);
+    }
+    for (size_t i = 0; i < account->lines_count && left > 0; i++) {
+        struct account_line *line = account->lines[i];
+        if (match->parts[i].is_changed && are_room_prices (line, old) && line->payer == old->payer)
+            pour (old->allowed, line->allowed, account->funds_count,
+                amount_min (own_allowance (old) - (all - left), account_price (line) - own_allowance (line)));
+    }
+    lapse (old, all - left);
+}
+
+static void pass_allowances (struct account_state *account, const struct account_match *match)
+{
+    uint64_t room[ACCOUNT_SOLD_MAX] = {0};
+    for (size_t i = 0; i < match->count; i++)
+        pass_to_item (account, &match->origins[i]);
+    for (size_t i = 0; i < account->lines_count; i++) {
+        struct account_line *line = account->lines[i];
+        lapse (line, account_price (line));
+        room[i] = amount_min (line->carried_minor, account_price (line) - own_allowance (line));
+        line->carried_minor = 0;
+    }
+    for (size_t i = 0; i < match->count; i++)
+        carry (account, match, match->origins[i].line, room);
+}
+
+/* ---- money */
+
+/* What remains of an old line is unsold. */
+static void retire (struct account_state *account, const struct account_origin *origin, bool passes_money)
+{
+    struct account_line *old = origin->line;
+    for (const struct account_heir *heir = origin->heirs; heir != NULL && passes_money && old->sold; heir = heir->next)
+        pour (old->paid, heir->line->paid, account->funds_count, account_due (heir->line));
+    old->fee_minor = old->sold ? origin->fee_minor : amount_share (old->fee_minor, origin->left, old->shown.quantity);
+    old->sold = false;
+    const bool is_voided = old->shown.kind == INVOICE_LINE_KIND_CHARGE && origin->heirs == NULL;
+    old->shown.quantity = (old->source.traits & FOLIO_DIVISIBLE) != 0 ? is_voided : origin->left;
+    old->shown.amount_minor = 0;
+    old->id = old->invoice = old->discount_minor = 0;
+    account->lines[account->lines_count++] = old;
+}
+
+/* A larger discount or allowance frees the newest payments. */
+static void free_excess (struct account_state *account, struct account_line *line)
+{
+    uint64_t excess = amount_less (account_paid (line) + account_allowed (line), account_price (line));
+    for (size_t f = account->funds_count; f-- > 0 && excess > 0;)
+        excess -= amount_move (&line->paid[f], &account_credit_line (account, line)->paid[f], excess);
+}
+
+static void sort_and_number (struct account_state *account)
+{
+    for (size_t i = 1; i < account->lines_count; i++) {
+        struct account_line *line = account->lines[i], **at = &account->lines[i];
+        for (; at > account->lines &&
+               (at[-1]->position != line->position ? at[-1]->position > line->position
+                                                   : at[-1]->shown.first_day > line->shown.first_day);
+             at--)
+            at[0] = at[-1];
+        *at = line;
+    }
+    for (size_t i = 0; i < account->lines_count; i++)
+        account->lines[i]->id = account->lines[i]->id != 0 ? account->lines[i]->id : ++account->last_id;
+}
+
+void account_follow (struct account_state *account, const struct folio *folio)
+{
+    const bool same_currency = bytes_equal (account->bill.currency, folio->bill.currency);
+    struct account_match match;
+    account_match (account, folio, &match);
+    account->bill = folio->bill;
+    share_discounts (account, &match);
+    for (size_t i = 0; i < match.count && !same_currency; i++)
+        lapse (match.origins[i].line, 0);
+    pass_allowances (account, &match);
+    sort_and_number (account);
+    const size_t sold = account->lines_count;
+    size_t older = 0; /* the first origin that was unsold already */
+    while (older < match.count && match.origins[older].line->sold)
+        older++;
+    for (size_t i = 0; i < match.count; i++)
+        retire (account, &match.origins[(older + i) % match.count], same_currency);
+    for (size_t i = 0; i < sold; i++)
+        free_excess (account, account->lines[i]);
+    account_compact (account);
+}

@@ -1,0 +1,366 @@
+/* Old lines claim the units of the new postings, the closest first. New fees go to the payers of what was given up, and
+ * whatever else is left goes to the guest. */
+#include "node/services/billing/account/account_match.h"
+
+/* A posting while it is divided into lines. */
+struct piece {
+    struct account_line whole;
+    uint64_t units, left;
+    uint64_t first_day, last_day; /* of the units that are left */
+    bool has_line, is_new;        /* new: no sold line had its source */
+};
+
+struct matching {
+    struct account_state *account;
+    struct account_match *match;
+    struct piece *pieces;
+    size_t count;
+    size_t spare; /* how many more lines than postings there may be */
+    bool same_currency;
+};
+
+enum likeness { SOURCE = 1, DAYS = 2, PRICE = 4, NEW = 8, SOLD = 16, INVOICED = 32 };
+
+static bool has_trait (const struct account_line *line, enum folio_trait trait)
+{
+    return (line->source.traits & trait) != 0;
+}
+
+static uint64_t amount_of (const struct account_line *line)
+{
+    return (uint64_t) line->shown.amount_minor;
+}
+
+static uint64_t units_of (const struct account_line *line)
+{
+    return has_trait (line, FOLIO_DIVISIBLE) ? amount_of (line) : line->shown.quantity;
+}
+
+/* Its units in each night, rounded up. */
+static uint64_t rooms_of (const struct account_line *line)
+{
+    uint64_t nights = line->shown.last_day - line->shown.first_day + 1;
+    return (line->shown.quantity + nights - 1) / nights;
+}
+
+/* The part of the amount for `units` more, when `left` of `all` are left. */
+static uint64_t next_share (uint64_t amount, uint64_t units, uint64_t left, uint64_t all)
+{
+    return amount_share (amount, left, all) - amount_share (amount, left - units, all);
+}
+
+/* ---- dividing a posting */
+
+/* The position of the piece's line for that payer and invoice. A full account uses one that the piece has already. */
+static size_t find_line (struct matching *work, struct piece *piece, const struct account_line *like)
+{
+    struct account_state *account = work->account;
+    size_t other = 0;
+    meter_charge (account->lines_count);
+    for (size_t i = 0; piece->has_line && i < account->lines_count; i++) {
+        if (account->lines[i]->position != piece->whole.position)
+            continue;
+        if (account->lines[i]->payer == like->payer && account->lines[i]->invoice == like->invoice)
+            return i;
+        other = i;
+    }
+    if (piece->has_line && work->spare == 0) {
+        account_outdate (account, account->lines[other]->invoice);
+        account_outdate (account, like->invoice);
+        return other;
+    }
+    work->spare -= piece->has_line;
+    piece->has_line = true;
+    struct account_line *line = account_add_line (account, &piece->whole);
+    line->payer = like->payer;
+    line->invoice = like->invoice;
+    line->shown.first_day = DAY_NUMBER_MAX;
+    line->shown.last_day = line->shown.quantity = line->discount_minor = 0;
+    line->shown.amount_minor = 0;
+    work->match->parts[account->lines_count - 1] = (struct account_part){.is_changed = true};
+    return account->lines_count - 1;
+}
+
+static bool is_taken (const struct matching *work, const struct piece *piece, uint64_t day)
+{
+    uint64_t rooms = 0;
+    meter_charge (work->account->lines_count);
+    for (size_t i = 0; i < work->account->lines_count; i++) {
+        const struct account_line *line = work->account->lines[i];
+        if (line->position == piece->whole.position && line->shown.first_day <= day && day <= line->shown.last_day)
+            rooms += line->shown.quantity / (line->shown.last_day - line->shown.first_day + 1);
+    }
+    return rooms >= rooms_of (&piece->whole);
+}
+
+/* Gives units of the piece, on these days, to the payer and invoice of `like`. */
+static struct account_line *take (struct matching *work, struct piece *piece, const struct account_line *like,
+    uint64_t units, uint64_t first_day, uint64_t last_day)
+{
+    const struct account_line *whole = &piece->whole;
+    size_t at = find_line (work, piece, like);
+    struct account_line *line = work->account->lines[at];
+    line->shown.amount_minor += (int64_t) next_share (amount_of (whole), units, piece->left, piece->units);
+    work->match->parts[at].usual_discount_minor += next_share (whole->discount_minor, units, piece->left, piece->units);
+    line->shown.quantity = has_trait (whole, FOLIO_DIVISIBLE) ? 1 : line->shown.quantity + units;
+    line->shown.first_day = amount_min (line->shown.first_day, first_day);
+    line->shown.last_day = amount_max (line->shown.last_day, last_day);
+    if (units_of (line) == piece->units)
+        line->shown = whole->shown;
+    piece->left -= units;
+    while (has_trait (whole, FOLIO_NIGHTLY) && piece->left > 0 && piece->first_day < piece->last_day) {
+        if (is_taken (work, piece, piece->first_day))
+            piece->first_day++;
+        else if (is_taken (work, piece, piece->last_day))
+            piece->last_day--;
+        else
+            break;
+    }
+    return line;
+}
+
+/* ---- claims */
+
+/* Of a posting that has not changed. */
+static bool is_part_of (const struct account_line *old, const struct piece *piece)
+{
+    return old->sold && old->print == piece->whole.print && account_same_source (old, &piece->whole);
+}
+
+static unsigned likeness_of (const struct account_line *old, const struct piece *piece)
+{
+    const struct account_line *now = &piece->whole;
+    const bool same_code = old->source.code == now->source.code, is_divisible = has_trait (old, FOLIO_DIVISIBLE);
+    if (old->shown.kind != now->shown.kind || (!same_code && old->shown.kind == INVOICE_LINE_KIND_EXTRA))
+        return 0;
+    /* An equal print means the same time, although a change of time zone may have given it another day. */
+    bool same_days =
+        is_part_of (old, piece) ||
+        (has_trait (old, FOLIO_NIGHTLY)
+                ? old->shown.first_day <= piece->last_day && piece->first_day <= old->shown.last_day
+                : is_divisible || old->print == now->print ||
+                      (piece->first_day <= old->shown.first_day && old->shown.last_day <= piece->last_day));
+    bool same_price = old->source.product == now->source.product && old->shown.tax_rate == now->shown.tax_rate &&
+                      (wide) amount_of (old) * piece->units == (wide) amount_of (now) * units_of (old);
+    return (account_same_source (old, now) ? SOURCE : 0U) | (same_code && same_days ? DAYS : 0U) |
+           (same_price ? PRICE : 0U) | (piece->is_new ? NEW : 0U) | (old->sold ? SOLD : 0U) |
+           (old->invoice != 0 ? INVOICED : 0U);
+}
+
+/* The first of these nights that the line has not passed on yet, or the last. */
+static uint64_t first_unclaimed (const struct account_origin *origin, uint64_t first_day, uint64_t last_day)
+{
+    for (const struct account_heir *heir = origin->heirs; heir != NULL; heir = heir->next)
+        if (heir->line->shown.first_day <= first_day && rooms_of (heir->line) >= rooms_of (origin->line))
+            first_day = amount_max (first_day, heir->line->shown.last_day + 1);
+    return amount_min (first_day, last_day);
+}
+
+static void claim (
+    struct matching *work, struct account_origin *origin, struct piece *piece, unsigned rank, uint64_t most)
+{
+    struct account_line *old = origin->line;
+    uint64_t units = amount_min (most, piece->left), first_day = piece->first_day, last_day = piece->last_day;
+    if (has_trait (old, FOLIO_NIGHTLY) && is_part_of (old, piece)) {
+        first_day = old->shown.first_day;
+        last_day = old->shown.last_day;
+    } else if (has_trait (old, FOLIO_NIGHTLY) && has_trait (&piece->whole, FOLIO_NIGHTLY)) {
+        uint64_t rooms = amount_min (rooms_of (&piece->whole), old->sold ? rooms_of (old) : units);
+        first_day = (rank & DAYS) != 0 ? amount_max (first_day, old->shown.first_day) : first_day;
+        last_day = amount_min (last_day, (rank & DAYS) != 0 ? old->shown.last_day : first_day + (units - 1) / rooms);
+        units = (rank & DAYS) != 0 ? amount_min (units, (last_day - first_day + 1) * rooms) : units;
+        if ((rank & DAYS) != 0 && origin->heirs != NULL) {
+            first_day = first_unclaimed (origin, first_day, last_day - (units - 1) / rooms);
+            last_day = first_day + (units - 1) / rooms;
+        }
+    }
+    const uint64_t amount =
+        (rank & DAYS) != 0 ? next_share (amount_of (&piece->whole), units, piece->left, piece->units) : 0;
+    struct account_line *line = take (work, piece, old, units, first_day, last_day);
+    line->discount_minor += next_share (old->discount_minor, units, origin->left, units_of (old));
+    if (line->id == 0)
+        (void) amount_move (&old->id, &line->id, UINT64_MAX);
+    origin->left -= units;
+    origin->stayed_minor += amount;
+    if ((rank & (DAYS | PRICE)) != (DAYS | PRICE))
+        account_outdate (work->account, old->invoice);
+    struct account_heir **end = &origin->heirs;
+    while (*end != NULL)
+        end = &(*end)->next;
+    *end = account_alloc (work->account, sizeof **end);
+    (*end)->line = line;
+}
+
+/* Claims from the pieces that have all of `rank` in common with the line, until `rest` of its units are left. */
+static void claim_all (struct matching *work, struct account_origin *origin, unsigned rank, uint64_t rest)
+{
+    meter_charge (origin->left > rest ? 4 * work->count : 0);
+    for (struct piece *piece = work->pieces; piece < work->pieces + work->count && origin->left > rest; piece++)
+        if (piece->left > 0 && (likeness_of (origin->line, piece) & rank) == rank)
+            claim (work, origin, piece, rank, origin->left - rest);
+}
+
+static bool is_fee (const struct account_line *line)
+{
+    return line->shown.kind == INVOICE_LINE_KIND_FEE;
+}
+
+static void claim_in_turn (struct matching *work, bool fees)
+{
+    static const unsigned ranks[] = {
+        SOLD | SOURCE | DAYS | PRICE | INVOICED,
+        SOLD | SOURCE | DAYS | PRICE,
+        SOLD | SOURCE | DAYS, /* another price, rate plan or room type */
+        SOLD | SOURCE,        /* other dates */
+        SOLD | DAYS | PRICE,  /* items were split or joined */
+        SOLD | DAYS,
+        SOLD | NEW | PRICE, /* replaced by something else */
+        SOLD | NEW,
+    };
+    for (size_t r = 0; r < sizeof ranks / sizeof *ranks; r++)
+        for (size_t i = 0; i < work->match->count; i++)
+            if (is_fee (work->match->origins[i].line) == fees)
+                claim_all (work, &work->match->origins[i], ranks[r], 0);
+}
+
+/* ---- fees */
+
+/* A fee that has fallen is taken off the payers whose nights have come back. */
+static void claim_fees (struct matching *work)
+{
+    const struct account_match *match = work->match;
+    uint64_t *dropped = account_alloc (work->account, match->count * sizeof *dropped);
+    for (const struct account_origin *back = match->origins; back < match->origins + match->count; back++) {
+        const struct account_line *night = back->line;
+        uint64_t left = amount_share (night->fee_minor, units_of (night) - back->left, units_of (night));
+        for (size_t k = 2 * match->count; k-- > 0 && left > 0;) { /* those at its rate first */
+            const size_t i = k % match->count;
+            const struct account_line *fee = match->origins[i].line;
+            if (is_fee (fee) && fee->payer == night->payer && (k == i || fee->shown.tax_rate == night->shown.tax_rate))
+                (void) amount_move (&left, &dropped[i], amount_of (fee) - dropped[i]);
+        }
+    }
+    for (size_t i = 0; i < match->count; i++)
+        if (is_fee (match->origins[i].line))
+            claim_all (work, &match->origins[i], SOLD | SOURCE | DAYS | PRICE, dropped[i]);
+    claim_in_turn (work, true);
+}
+
+/* What a fee is most likely for, in this order. */
+enum fee_base { ROOMS_AT_ITS_RATE, ALL_ROOMS, EXTRAS_AT_ITS_RATE, FEE_BASES };
+
+/* The price of what the line has given up, less the fees that it has got for that. */
+static uint64_t released (const struct account_origin *origin, const struct piece *fee, enum fee_base base)
+{
+    const struct account_line *old = origin->line;
+    const bool same_rate = old->shown.tax_rate == fee->whole.shown.tax_rate;
+    bool counts = base == EXTRAS_AT_ITS_RATE
+                      ? same_rate && old->source.item != 0 && !has_trait (old, FOLIO_CITY_TAX)
+                      : has_trait (old, FOLIO_ROOM_PRICE) &&
+                            (same_rate || base == ALL_ROOMS || old->shown.kind == INVOICE_LINE_KIND_EXTRA);
+    uint64_t lost = counts ? amount_less (amount_of (old), origin->stayed_minor) : 0;
+    return amount_less (amount_share (account_price (old), lost, amount_of (old)), origin->fee_minor);
+}
+
+static void divide_fee (struct matching *work, struct piece *fee, enum fee_base base)
+{
+    const struct account_match *match = work->match;
+    uint64_t all = 0;
+    meter_charge (8 * match->count);
+    for (size_t i = 0; i < match->count; i++)
+        all += released (&match->origins[i], fee, base);
+    struct amount_split split = amount_split_of (fee->left, all);
+    for (struct account_origin *origin = match->origins; origin < match->origins + match->count; origin++) {
+        uint64_t share = amount_split_next (&split, released (origin, fee, base));
+        origin->fee_minor += share;
+        if (share > 0)
+            take (work, fee, &(struct account_line){.payer = origin->line->payer}, share, fee->first_day, fee->last_day)
+                ->carried_minor += share;
+    }
+}
+
+/* ---- all of it */
+
+static void open_pieces (struct matching *work, const struct folio *folio)
+{
+    uint64_t room = MINOR_UNITS_MAX; /* an order from before cluster version 3 can cost more than it owes */
+    work->pieces = account_alloc (work->account, folio->count * sizeof *work->pieces);
+    for (size_t i = 0; i < folio->count; i++) {
+        const struct folio_posting *posting = &folio->postings[i];
+        if (posting->line.kind == INVOICE_LINE_KIND_DISCOUNT)
+            continue;
+        struct piece *piece = &work->pieces[work->count++];
+        piece->whole = account_line_of (folio, i);
+        piece->whole.shown.amount_minor =
+            (int64_t) amount_min (amount_of (&piece->whole), room + posting->discount_minor);
+        room -= account_price (&piece->whole);
+        piece->units = piece->left = units_of (&piece->whole);
+        piece->first_day = posting->line.first_day;
+        piece->last_day = posting->line.last_day;
+        piece->is_new = true;
+    }
+    work->spare = ACCOUNT_SOLD_MAX - work->count;
+}
+
+/* True if the line is still a whole posting, and has stayed in the account with its money. */
+static bool keep (struct matching *work, struct account_line *old)
+{
+    bool is_kept = false;
+    meter_charge (work->count);
+    for (struct piece *piece = work->pieces; old->sold && piece < work->pieces + work->count; piece++) {
+        if (!account_same_source (old, &piece->whole))
+            continue;
+        piece->is_new = false;
+        if (is_kept || piece->has_line || !work->same_currency || old->print != piece->whole.print ||
+            units_of (old) != piece->units)
+            continue;
+        old->shown = piece->whole.shown;
+        old->position = piece->whole.position;
+        work->match->parts[work->account->lines_count] = (struct account_part){piece->whole.discount_minor};
+        work->account->lines[work->account->lines_count++] = old;
+        piece->left = 0;
+        is_kept = piece->has_line = true;
+    }
+    return is_kept;
+}
+
+/* What is new is the guest's, but a voided charge comes back to its payer. */
+static uint64_t payer_of_rest (const struct account_match *match, const struct piece *piece)
+{
+    for (size_t i = 0; i < match->count && piece->whole.shown.kind == INVOICE_LINE_KIND_CHARGE && !piece->has_line; i++)
+        if (account_same_source (match->origins[i].line, &piece->whole))
+            return match->origins[i].line->payer;
+    return ACCOUNT_GUEST;
+}
+
+void account_match (struct account_state *account, const struct folio *folio, struct account_match *match)
+{
+    struct matching work = {
+        account, match, .same_currency = bytes_equal (account->bill.currency, folio->bill.currency)};
+    const size_t count = account->lines_count;
+    open_pieces (&work, folio);
+    match->origins = account_alloc (account, count * sizeof *match->origins);
+    match->count = account->lines_count = 0;
+    for (size_t i = 0; i < count; i++) {
+        struct account_line *old = account->lines[i];
+        if (!keep (&work, old))
+            match->origins[match->count++] = (struct account_origin){.line = old, .left = units_of (old)};
+    }
+    claim_in_turn (&work, false);
+    for (size_t i = match->count; i-- > 0;) /* what was given up comes back, the latest first */
+        if (!match->origins[i].line->sold)
+            claim_all (&work, &match->origins[i], SOURCE | DAYS, 0);
+    claim_fees (&work);
+    for (enum fee_base base = ROOMS_AT_ITS_RATE; base < FEE_BASES; base++)
+        for (struct piece *piece = work.pieces; piece < work.pieces + work.count; piece++)
+            if (is_fee (&piece->whole) && piece->left > 0)
+                divide_fee (&work, piece, base);
+    for (struct piece *piece = work.pieces; piece < work.pieces + work.count; piece++)
+        if (piece->left > 0 || !piece->has_line)
+            (void) take (&work, piece, &(struct account_line){.payer = payer_of_rest (match, piece)}, piece->left,
+                piece->first_day, piece->last_day);
+    for (const struct account_origin *origin = match->origins; origin < match->origins + match->count; origin++)
+        if (origin->heirs == NULL || origin->left > 0 || origin->stayed_minor != amount_of (origin->line) ||
+            !work.same_currency)
+            account_outdate (account, origin->line->invoice);
+}

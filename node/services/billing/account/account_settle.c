@@ -1,0 +1,250 @@
+/* Which lines money pays, and so what is captured and what is refunded. */
+#include "node/services/billing/account/account.h"
+
+static uint64_t credit_of (const struct account_state *account, size_t fund)
+{
+    return account_paid_by (account, ACCOUNT_UNSOLD, fund);
+}
+
+static uint64_t free_credit (const struct account_state *account, size_t fund)
+{
+    return account->funds[fund].is_foreign
+               ? 0
+               : amount_less (credit_of (account, fund), account->funds[fund].promised_minor);
+}
+
+/* ---- onto lines and off them; each function returns how much of the amount it has moved */
+
+/* In proportion to what is due. */
+static uint64_t pay (struct account_state *account, size_t fund, struct account_scope scope, uint64_t amount)
+{
+    struct amount_split split = amount_split_of (amount, amount > 0 ? account_sum (account, scope, account_due) : 0);
+    for (size_t i = 0; i < account->lines_count && split.amount > 0; i++)
+        if (account_has (scope, account->lines[i]))
+            account->lines[i]->paid[fund] += amount_split_next (&split, account_due (account->lines[i]));
+    return split.amount;
+}
+
+/* The invoices from the oldest on, and then what is not invoiced. */
+static uint64_t pay_in_order (struct account_state *account, size_t fund, struct account_scope scope, uint64_t amount)
+{
+    uint64_t paid = 0;
+    scope.by_invoice = true;
+    for (size_t i = 0; i <= account->invoices_count; i++) {
+        scope.invoice = i < account->invoices_count ? account->invoices[i].covered.number : 0;
+        paid += pay (account, fund, scope, amount - paid);
+    }
+    return paid;
+}
+
+static uint64_t pay_with_new_money (struct account_state *account, size_t f, uint64_t amount)
+{
+    const struct account_fund *fund = &account->funds[f];
+    if (fund->is_foreign)
+        return 0;
+    uint64_t paid = pay (account, f, (struct account_scope){.by_payer = true, .by_invoice = true, .with = FOLIO_TIP},
+        amount_min (amount, fund->tip_minor));
+    paid += fund->invoice != 0 ? pay (account, f, ACCOUNT_ON_INVOICE (fund->invoice), amount - paid) : 0;
+    paid += pay_in_order (account, f, ACCOUNT_OF_PAYER (fund->payer), amount - paid);
+    return paid + (fund->pays_others ? pay_in_order (account, f, ACCOUNT_SOLD, amount - paid) : 0);
+}
+
+enum destination { AWAY, TO_CREDIT, TO_ALLOWANCE };
+
+/* In proportion to what the fund has paid. */
+static uint64_t unpay (
+    struct account_state *account, size_t fund, struct account_scope scope, uint64_t amount, enum destination to)
+{
+    struct amount_split split = amount_split_of (amount, amount > 0 ? account_paid_by (account, scope, fund) : 0);
+    for (size_t i = 0; i < account->lines_count && split.amount > 0; i++) {
+        struct account_line *line = account->lines[i];
+        uint64_t share = account_has (scope, line) ? amount_split_next (&split, line->paid[fund]) : 0;
+        line->paid[fund] -= share;
+        line->allowed[fund] += to == TO_ALLOWANCE ? share : 0;
+        if (to != AWAY && share > 0)
+            account_credit_line (account, line)->paid[fund] += share;
+    }
+    return split.amount;
+}
+
+/* Refunds are made in the order in which their credit arose, and an advance stays longest. Credit that pays something
+ * is taken from the other end. */
+static uint64_t take_credit (
+    struct account_state *account, size_t fund, struct account_scope scope, uint64_t amount, bool is_refund)
+{
+    const size_t count = account->lines_count;
+    uint64_t taken = 0;
+    for (size_t k = 0; k < 2 * count && taken < amount; k++) {
+        size_t at = is_refund ? k : 2 * count - 1 - k;
+        struct account_line *line = account->lines[at % count];
+        if (account_has (scope, line) && ((line->source.traits & FOLIO_SURPLUS) != 0) == (at >= count))
+            (void) amount_move (&line->paid[fund], &taken, amount - taken);
+    }
+    return taken;
+}
+
+/* ---- events */
+
+uint64_t account_allow (struct account_state *account, size_t fund, struct account_scope scope, uint64_t amount_minor)
+{
+    return unpay (account, fund, scope, amount_minor, TO_ALLOWANCE);
+}
+
+/* A tip is the staff's money and a city tax the town's, so goodwill reaches them last. */
+void account_refund (struct account_state *account, size_t fund, uint64_t amount_minor)
+{
+    static const unsigned spared[] = {FOLIO_TIP | FOLIO_CITY_TAX, FOLIO_CITY_TAX, 0};
+    uint64_t left = amount_less (amount_minor, credit_of (account, fund));
+    for (size_t i = 0; i < sizeof spared / sizeof *spared; i++)
+        left -= account_allow (account, fund, (struct account_scope){.without = spared[i]}, left);
+    account->funds[fund].promised_minor = amount_minor;
+}
+
+void account_revoke (struct account_state *account, size_t fund)
+{
+    for (size_t i = 0; i < account->lines_count; i++)
+        account->lines[i]->allowed[fund] = 0;
+}
+
+void account_balance (struct account_state *account, size_t fund)
+{
+    const uint64_t held = account->funds[fund].held_minor, promised = account->funds[fund].promised_minor,
+                   credit = credit_of (account, fund), all = credit + account_paid_by (account, ACCOUNT_SOLD, fund);
+    if (held > all) { /* a refund that has come back is still promised */
+        uint64_t paid = pay_with_new_money (account, fund, amount_less (held - all, amount_less (promised, credit)));
+        account_surplus_line (account, fund)->paid[fund] += held - all - paid;
+    } else if (held < all) {
+        (void) unpay (account, fund, ACCOUNT_SOLD,
+            all - held - take_credit (account, fund, ACCOUNT_UNSOLD, all - held, true), AWAY);
+    }
+}
+
+void account_invoice (struct account_state *account, const struct invoice_covered *covered, uint64_t payer)
+{
+    const struct account_scope guests = {.by_payer = true, .by_invoice = true, .invoice = covered->number},
+                               uninvoiced = {.by_payer = true, .payer = payer, .by_invoice = true};
+    /* What the guest has paid for lines that somebody else takes over pays the guest's other lines first. */
+    for (size_t f = account->funds_count; f-- > 0 && payer != ACCOUNT_GUEST;)
+        (void) unpay (account, f, guests,
+            pay_in_order (account, f, ACCOUNT_OF_PAYER (ACCOUNT_GUEST), account_paid_by (account, guests, f)), AWAY);
+    for (size_t i = 0; i < account->lines_count; i++)
+        account->lines[i]->payer = account->lines[i]->invoice == covered->number ? payer : account->lines[i]->payer;
+    for (size_t f = 0; f < account->funds_count; f++)
+        (void) unpay (account, f, uninvoiced,
+            pay (account, f, ACCOUNT_ON_INVOICE (covered->number), account_paid_by (account, uninvoiced, f)), AWAY);
+    account->invoices[account->invoices_count++] = (struct account_invoice){*covered, covered->goodwill_minor};
+}
+
+void account_replace_invoice (struct account_state *account, uint64_t number, uint64_t successor)
+{
+    struct account_invoice *invoice = account_find_invoice (account, number);
+    if (invoice == NULL)
+        return;
+    for (size_t i = 0; i < account->lines_count; i++)
+        account->lines[i]->invoice = account->lines[i]->invoice == number ? successor : account->lines[i]->invoice;
+    for (size_t f = 0; f < account->funds_count && successor != 0; f++)
+        account->funds[f].invoice = account->funds[f].invoice == number ? successor : account->funds[f].invoice;
+    invoice->covered.number = successor;
+    if (successor == 0)
+        memmove (
+            invoice, invoice + 1, (size_t) (account->invoices + --account->invoices_count - invoice) * sizeof *invoice);
+}
+
+/* ---- settling */
+
+/* Credit pays again for what it paid before, and then for its payer's other lines. */
+static void use_credit (struct account_state *account, size_t fund, bool same_source, unsigned spared)
+{
+    uint64_t left = free_credit (account, fund), done = UINT64_MAX;
+    for (size_t i = account->lines_count; i-- > 0 && left > 0 && !account->lines[i]->sold;) {
+        struct account_line *credit = account->lines[i];
+        meter_charge (account->lines_count);
+        for (size_t k = 0; same_source && credit->paid[fund] > 0 && account->lines[k]->sold; k++) {
+            struct account_line *line = account->lines[k];
+            if (line->payer == credit->payer && account_same_source (line, credit) &&
+                (line->source.traits & spared) == 0)
+                left -= amount_move (&credit->paid[fund], &line->paid[fund], amount_min (left, account_due (line)));
+        }
+        if (same_source || credit->paid[fund] == 0 || credit->payer == done)
+            continue;
+        const struct account_scope own = {.unsold = true, .by_payer = true, .payer = credit->payer};
+        uint64_t used = pay_in_order (account, fund,
+            (struct account_scope){.by_payer = true, .payer = credit->payer, .without = spared},
+            amount_min (left, account_paid_by (account, own, fund)));
+        left -= take_credit (account, fund, own, used, false);
+        done = credit->payer;
+    }
+}
+
+/* True if it has left the tips to a payment that brings one. */
+static bool use_all_credit (struct account_state *account)
+{
+    unsigned spared = 0;
+    for (size_t f = 0; f < account->funds_count; f++)
+        spared |= account->funds[f].brings_tip ? FOLIO_TIP : 0U;
+    for (size_t k = 0; k < 2 * account->funds_count; k++)
+        use_credit (account, k % account->funds_count, k < account->funds_count, spared);
+    return spared != 0;
+}
+
+/* Exchanges another fund's credit for a dish against what the refunding fund has paid for the same payer. */
+static void redirect_refund (struct account_state *account, size_t fund)
+{
+    const size_t to = account->refunding_fund;
+    uint64_t left = fund != to ? free_credit (account, fund) : 0;
+    for (size_t i = account->lines_count; i-- > 0 && left > 0 && !account->lines[i]->sold;) {
+        struct account_line *dish = account->lines[i];
+        for (size_t k = 0; dish->shown.kind == INVOICE_LINE_KIND_ITEM && account->lines[k]->sold; k++) {
+            struct account_line *line = account->lines[k];
+            uint64_t most = line->payer == dish->payer ? amount_min (left, line->paid[to]) : 0;
+            left -= amount_move (
+                &line->paid[to], &line->paid[fund], amount_move (&dish->paid[fund], &dish->paid[to], most));
+        }
+    }
+}
+
+static void capture (struct account_state *account, size_t f)
+{
+    struct account_fund *fund = &account->funds[f];
+    const bool is_confirmed =
+        account->bill.open && account->bill.owed_minor == account->bill.price_minor && !fund->is_foreign;
+    uint64_t paid = pay_with_new_money (account, f, fund->authorized_minor);
+    fund->brings_tip = false;
+    if (paid == 0 && (!is_confirmed || fund->taken_minor == 0))
+        return;
+    fund->held_minor = fund->capture_minor = amount_max (paid, fund->taken_minor);
+    fund->authorized_minor = 0;
+    account_balance (account, f);
+}
+
+/* A payment for a reversed invoice passes to the open one that it pays now. */
+static void rename_invoice (struct account_state *account, size_t f)
+{
+    struct account_fund *fund = &account->funds[f];
+    for (size_t i = 0; fund->invoice != 0 && i < account->lines_count; i++)
+        if (account->lines[i]->invoice != 0 && account->lines[i]->paid[f] > 0 &&
+            account_find_invoice (account, fund->invoice) == NULL)
+            fund->invoice = account->lines[i]->invoice;
+}
+
+void account_settle (struct account_state *account, const struct folio *folio)
+{
+    if (folio != NULL)
+        account_follow (account, folio);
+    for (size_t f = 1; f < account->funds_count; f++) {
+        account_balance (account, f);
+        (void) unpay (account, f, ACCOUNT_SOLD, amount_less (account->funds[f].promised_minor, credit_of (account, f)),
+            TO_CREDIT);
+        if (account->refunding_fund != 0)
+            redirect_refund (account, f);
+    }
+    const bool has_spared_tips = use_all_credit (account);
+    for (size_t f = 1; f < account->funds_count; f++) {
+        if (account->funds[f].authorized_minor > 0)
+            capture (account, f);
+        rename_invoice (account, f);
+    }
+    if (has_spared_tips)
+        (void) use_all_credit (account);
+    account_compact (account);
+}

@@ -1,0 +1,64 @@
+/* Cuts the nights of a stay at the end of each month, so that the accounting lines of a month have the nights that its
+ * reports have. */
+#include "node/services/billing/folio/folio.h"
+
+/* Years are counted from 1 March of the year 0, so that a leap day is the last of its year. */
+static uint64_t last_of_month (uint64_t day)
+{
+    const uint64_t of_era = (day + 719468) % 146097,
+                   year = (of_era - of_era / 1460 + of_era / 36524 - of_era / 146096) / 365,
+                   of_year = of_era - (365 * year + year / 4 - year / 100), month = (5 * of_year + 2) / 153;
+    const bool is_leap = year % 4 == 3 && (year % 100 != 99 || year == 399);
+    return day - of_year + (month == 11 ? 364U + is_leap : (153 * (month + 1) + 2) / 5 - 1);
+}
+
+/* Hours and slots have far higher numbers than nights. */
+bool folio_crosses_month (const struct reservation *reservation)
+{
+    for (const struct reserve_item *item = reservation->items; item < reservation->items + reservation->items_count;
+         item++)
+        if (item->count > 1 && item->first < UINT16_MAX && reserve_item_end (item) - 1 > last_of_month (item->first))
+            return true;
+    return false;
+}
+
+/* Nights after an early check-out count on the day of departure. */
+static bool crosses_month (const struct folio_posting *posting)
+{
+    return (posting->source.traits & FOLIO_NIGHTLY) != 0 &&
+           last_of_month (posting->line.first_day) <
+               (posting->last_used_day > 0 ? posting->last_used_day : posting->line.last_day);
+}
+
+/* Takes the nights of its first month off the posting, and returns them. */
+static struct folio_posting cut (struct folio_posting *rest)
+{
+    struct folio_posting first = *rest;
+    first.month = first.line.last_day = last_of_month (rest->line.first_day);
+    const uint64_t nights = first.month - rest->line.first_day + 1,
+                   all = rest->line.last_day - rest->line.first_day + 1;
+    first.last_used_day = 0;
+    first.line.amount_minor = rest->line.amount_minor * (int64_t) nights / (int64_t) all;
+    rest->line.amount_minor -= first.line.amount_minor;
+    rest->line.first_day = first.month + 1;
+    if (rest->line.kind != INVOICE_LINE_KIND_DISCOUNT) {
+        first.line.quantity = rest->line.quantity * nights / all;
+        rest->line.quantity -= first.line.quantity;
+        rest->print += first.month; /* it is another line than the whole was */
+    }
+    return first;
+}
+
+void folio_open_by_month (
+    struct service_call *call, struct folio_booking booking, const struct id *provider, struct folio *folio)
+{
+    folio_open (call, booking, provider, folio);
+    for (size_t i = 0;
+         booking.order == NULL && booking.reservation->by_month && i < folio->count && folio->count < FOLIO_LINES_MAX;
+         i++) {
+        if (!crosses_month (&folio->postings[i]))
+            continue;
+        memmove (&folio->postings[i + 1], &folio->postings[i], (folio->count++ - i) * sizeof *folio->postings);
+        folio->postings[i] = cut (&folio->postings[i + 1]);
+    }
+}

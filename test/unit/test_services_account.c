@@ -1,0 +1,457 @@
+/* Payers, credit, goodwill and corrections, each in a story with known amounts. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "node/services/base/keys.h"
+#include "test/support/books_rig.h"
+
+#define CALL(who, name, type, ...) world_call (w, METHOD_NUMBER_##name, who, &(struct type##_request){__VA_ARGS__})
+#define DO(...) assert_int_equal (CALL (&desk, __VA_ARGS__), STATUS_OK)
+#define SET(field, value) .has_##field = true, .field = (value)
+
+/* The reply is valid until the next one is decoded. */
+static void ask (uint32_t method, const void *request, void *reply)
+{
+    assert_int_equal (world_read (w, method, &admin, request), STATUS_OK);
+    world_reply (w, method_by_number (method)->reply, reply);
+}
+
+static struct bill bill (struct id about)
+{
+    struct pay_bill_reply reply;
+    ask (METHOD_NUMBER_PAY_BILL, &(struct pay_bill_request){.about = about, SET (with_lines, true)}, &reply);
+    return reply.bill;
+}
+
+static struct pay_step step_of (struct id payment)
+{
+    struct pay_get_reply reply;
+    ask (METHOD_NUMBER_PAY_GET, &(struct pay_get_request){payment}, &reply);
+    return reply.payment.has_step ? reply.payment.step : (struct pay_step){0};
+}
+
+static struct invoice invoice (uint64_t number)
+{
+    struct invoice_get_reply reply;
+    ask (METHOD_NUMBER_INVOICE_GET, &(struct invoice_get_request){hotel, number}, &reply);
+    return reply.invoice;
+}
+
+static struct id capture (struct id payment)
+{
+    report_done (&payment, 1);
+    report_done (&payment, 2);
+    return payment;
+}
+
+static struct id pay (struct pay_create_request request)
+{
+    request.payment = world_id (w);
+    request.way = PAY_WAY_DESK;
+    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_CREATE, &desk, &request), STATUS_OK);
+    return capture (request.payment);
+}
+#define PAY(...) pay ((struct pay_create_request){.about = __VA_ARGS__})
+
+/* A payer of its own gets the first line that is on no invoice, and pays it. */
+static struct id pay_separately (struct id about, const char *buyer, uint64_t number)
+{
+    struct invoice_pay_reply reply;
+    uint64_t first = 1;
+    DO (INVOICE_CREATE, invoice_create, .about = about, SET (buyer_name, bytes_text (buyer)), SET (separate, true),
+        SET (lines, &first), .lines_count = 1);
+    DO (INVOICE_PAY, invoice_pay, .provider = hotel, .number = number, .tender = PAY_TENDER_TRANSFER);
+    world_reply (w, &invoice_pay_reply_type, &reply);
+    return capture (reply.payments[0]);
+}
+
+static uint64_t hand_back (struct id payment)
+{
+    const struct pay_step step = step_of (payment);
+    DO (PAY_RESOLVE, pay_resolve, .payment = payment, .step = step.number, SET (by_hand, true),
+        SET (tender, PAY_TENDER_CASH));
+    return step.amount_minor;
+}
+
+static void charge (struct id about, const char *name, uint64_t price_minor)
+{
+    DO (RESERVE_POST_CHARGE, reserve_post_charge, .reservation = about, SET (name, bytes_text (name)),
+        SET (price_minor, price_minor));
+}
+
+static void undo_desk (void)
+{
+    assert_int_equal (CALL (&admin, CATALOG_UNDO_CHANGES, undo_changes, .provider = hotel, .actor = desk.id,
+                          .ends_ms = w->now_ms + 1),
+        STATUS_OK);
+}
+
+static void test_account__returns_a_refunded_and_voided_charge_once (void **state)
+{
+    (void) state;
+    const struct id stay = book (&alice, &twin, today + 10, 1);
+    (void) PAY (stay);
+    charge (stay, "Wine", 5000);
+    const struct id payment = PAY (stay);
+    DO (PAY_REFUND, pay_refund, .payment = payment);
+    assert_int_equal (hand_back (payment), 5000);
+    DO (RESERVE_VOID_CHARGE, reserve_void_charge, .reservation = stay, .number = 1);
+    assert_int_equal (bill (stay).refunding_minor + bill (stay).due_minor, 0);
+}
+
+static void test_account__refunds_the_payer_of_the_room_that_is_given_up (void **state)
+{
+    (void) state;
+    const struct reserve_item rooms[] = {world_item (&twin, today + 10, 1, 1), world_item (&twin, today + 10, 1, 1)};
+    for (uint64_t kept = 0; kept < 2; kept++) {
+        const struct id stay = book_items (&alice, rooms, 2);
+        struct id payments[2];
+        payments[0] = pay_separately (stay, "Ann", 3 * kept + 1);
+        payments[1] = pay_separately (stay, "Bob", 3 * kept + 2);
+        const struct reserve_item item = world_reservation (w, &stay).items[kept];
+        assert_int_equal (world_move (w, &desk, &stay, &item, 1), STATUS_OK);
+        assert_int_equal (step_of (payments[kept]).amount_minor, 0);
+        assert_int_equal (step_of (payments[1 - kept]).amount_minor, 11000);
+    }
+}
+
+static void test_account__keeps_a_firms_money_from_its_guests_lines (void **state)
+{
+    (void) state;
+    const struct id stay = book (&alice, &twin, today + 10, 2), firms = pay_separately (stay, "Acme", 1);
+    charge (stay, "Bar", 3000);
+    assert_int_equal (move (&desk, &stay, &twin, today + 10, 3), STATUS_OK);
+    assert_false (invoice (1).has_credited_by);
+    assert_int_equal (move (&desk, &stay, &twin, today + 10, 1), STATUS_OK);
+    assert_int_equal (hand_back (firms), 11000);
+    assert_int_equal (bill (stay).due_minor, 3000);
+}
+
+static void test_account__keeps_an_overpayment_as_credit_for_later_charges (void **state)
+{
+    (void) state;
+    const struct id stay = book (&alice, &twin, today + 10, 1);
+    const struct id payment = PAY (stay, SET (amount_minor, 16000), SET (tender, PAY_TENDER_TRANSFER));
+    assert_int_equal (bill (stay).credit_minor, 5000);
+    charge (stay, "Bar", 3000);
+    assert_int_equal (bill (stay).due_minor, 0);
+    assert_int_equal (hand_back (payment), 2000);
+}
+
+static void test_account__refunds_a_tip_last_or_alone (void **state)
+{
+    (void) state;
+    const struct id order = dine (1), payment = PAY (order, SET (tip_minor, 300));
+    assert_int_equal (bill (order).paid_minor, 3100);
+    DO (PAY_REFUND, pay_refund, .payment = payment, SET (amount_minor, 1000));
+    assert_int_equal (hand_back (payment), 1000);
+    DO (PAY_REFUND, pay_refund, .payment = payment, SET (tip, true));
+    assert_int_equal (hand_back (payment), 300);
+}
+
+static void test_account__lets_the_desk_strike_a_dish_and_write_an_order_off (void **state)
+{
+    (void) state;
+    const struct id order = dine (2);
+    DO (ORDER_STRIKE, order_strike, .order = order, .line = 1);
+    assert_int_equal (bill (order).due_minor, 2800);
+    advance (&order, ORDER_EVENT_KIND_PREPARE);
+    advance (&order, ORDER_EVENT_KIND_READY);
+    advance (&order, ORDER_EVENT_KIND_CANCEL);
+    assert_int_equal (bill (order).due_minor, 0);
+}
+
+static void test_account__undoes_a_price_that_was_lowered_after_check_out (void **state)
+{
+    (void) state;
+    const struct id stay = book (&alice, &twin, today, 1);
+    struct reserve_item item = {.offer = twin, .first = today, SET (agreed_price_minor, 4000)};
+    (void) PAY (stay);
+    assert_int_equal (attend (CHECK_IN, &desk, &stay), STATUS_OK);
+    assert_int_equal (attend (CHECK_OUT, &desk, &stay), STATUS_OK);
+    assert_int_equal (world_move (w, &desk, &stay, &item, 1), STATUS_OK);
+    assert_int_equal (bill (stay).credit_minor, 7000);
+    undo_desk ();
+    assert_int_equal (bill (stay).owed_minor, 11000);
+    assert_int_equal (bill (stay).credit_minor + bill (stay).due_minor, 0);
+}
+
+static void test_account__keeps_a_no_show_when_its_cancellation_is_undone (void **state)
+{
+    (void) state;
+    const struct id stay = book (&alice, &twin, today, 2);
+    assert_int_equal (attend (NO_SHOW, &desk, &stay), STATUS_OK);
+    assert_int_equal (world_resolve (w, CANCEL, &desk, &stay), STATUS_OK);
+    undo_desk ();
+    assert_int_equal (world_reservation (w, &stay).stage, RESERVE_STAGE_NO_SHOW);
+}
+
+static void test_account__lets_waiters_correct_only_with_the_owners_leave (void **state)
+{
+    (void) state;
+    struct new_member waiter = {.role = MEMBER_ROLE_STAFF, SET (member, desk.id), SET (job, STAFF_JOB_WAITER)};
+    assert_int_equal (
+        CALL (&admin, CATALOG_ADD_MEMBERS, add_members, .provider = hotel, .members = &waiter, .members_count = 1),
+        STATUS_OK);
+    patch_provider ((struct patch_provider_request){.provider = hotel, SET (waiters_correct, false)});
+    const struct id order = dine (2), payment = PAY (order);
+    assert_int_equal (CALL (&desk, PAY_REVERSE, pay_cancel, payment), STATUS_PERMISSION_DENIED);
+    assert_int_equal (CALL (&desk, PAY_REFUND, pay_refund, .payment = payment), STATUS_PERMISSION_DENIED);
+    assert_int_equal (CALL (&desk, ORDER_STRIKE, order_strike, .order = order, .line = 1), STATUS_PERMISSION_DENIED);
+    const struct id stay = book (&alice, &twin, today + 10, 2),
+                    transfer = PAY (stay, SET (amount_minor, 50000), SET (tender, PAY_TENDER_TRANSFER));
+    assert_int_equal (move (&desk, &stay, &twin, today + 10, 1), STATUS_PERMISSION_DENIED);
+    assert_int_equal (CALL (&desk, PAY_RESOLVE, pay_resolve, .payment = transfer, .step = 3, SET (by_hand, true),
+                          SET (tender, PAY_TENDER_CASH)),
+        STATUS_PERMISSION_DENIED);
+    patch_provider ((struct patch_provider_request){.provider = hotel, SET (waiters_correct, true)});
+    DO (PAY_REVERSE, pay_cancel, payment);
+    struct changes_reply reply;
+    ask (METHOD_NUMBER_CATALOG_LIST_CHANGES, &(struct list_changes_request){.provider = hotel}, &reply);
+    assert_int_equal (reply.changes[0].kind, CHANGE_KIND_REVERSED_PAYMENT);
+    assert_true (id_equal (&reply.changes[0].actor, &desk.id));
+}
+
+static void test_account__counts_an_old_change_fee_towards_the_cancellation (void **state)
+{
+    (void) state;
+    world_close (w);
+    (void) books_setup_under (RULES_3);
+    const struct id stay = book (&alice, &twin, today + 1, 1);
+    assert_int_equal (move (&alice, &stay, &twin, today + 20, 1), STATUS_OK);
+    assert_int_equal (move (&alice, &stay, &twin, today + 1, 1), STATUS_OK);
+    world_raise (w, RULES_5);
+    assert_int_equal (bill (stay).owed_minor, 13200);
+    assert_int_equal (world_resolve (w, CANCEL, &alice, &stay), STATUS_OK);
+    assert_int_equal (bill (stay).owed_minor, 2200);
+}
+
+static void test_account__stays_with_the_main_owner (void **state)
+{
+    (void) state;
+    patch_provider ((struct patch_provider_request){.provider = hotel, SET (owner, alice.id)});
+    world_member (w, &hotel, &desk, MEMBER_ROLE_OWNER);
+    assert_int_equal (CALL (&desk, CATALOG_PATCH_PROVIDER, patch_provider, .provider = hotel, SET (owner, desk.id)),
+        STATUS_PERMISSION_DENIED);
+    assert_int_equal (
+        CALL (&alice, CATALOG_PATCH_PROVIDER, patch_provider, .provider = hotel, SET (owner, desk.id)), STATUS_OK);
+}
+
+static void test_account__takes_goodwill_off_with_the_portion (void **state)
+{
+    (void) state;
+    const struct id order = dine (2), payment = PAY (order);
+    DO (PAY_REFUND, pay_refund, .payment = payment, SET (bill_line, 1), SET (amount_minor, 700));
+    assert_int_equal (hand_back (payment), 700);
+    DO (ORDER_STRIKE, order_strike, .order = order, .line = 1);
+    assert_int_equal (bill (order).refunding_minor + bill (order).due_minor, 0);
+}
+
+static void test_account__enters_a_reversed_tip_again_once (void **state)
+{
+    (void) state;
+    const struct id stay = book (&alice, &twin, today, 1), payment = PAY (stay, SET (tip_minor, 500));
+    DO (PAY_REVERSE, pay_cancel, payment);
+    undo_desk ();
+    assert_int_equal (bill (stay).owed_minor, 11500);
+}
+
+static void test_account__lets_an_advance_pay_for_everybody (void **state)
+{
+    (void) state;
+    const struct id stay = book (&alice, &twin, today, 1);
+    DO (INVOICE_CREATE, invoice_create, .about = stay, SET (buyer_name, BYTES_LITERAL ("Acme")), SET (separate, true));
+    (void) PAY (stay, SET (amount_minor, 12000), SET (advance, true), SET (guest_only, false));
+    assert_int_equal (bill (stay).credit_minor, 1000);
+}
+
+static void test_account__keeps_an_invoice_when_another_tip_comes (void **state)
+{
+    (void) state;
+    const struct id order = dine (1);
+    (void) PAY (order, SET (tip_minor, 300));
+    DO (INVOICE_CREATE, invoice_create, .about = order, SET (buyer_name, BYTES_LITERAL ("Acme")));
+    (void) PAY (order, SET (tip_minor, 200));
+    assert_false (invoice (1).has_credited_by);
+    DO (INVOICE_CREATE, invoice_create, .about = order, SET (buyer_name, BYTES_LITERAL ("Ann")));
+    assert_int_equal (invoice (2).total_minor, 200);
+}
+
+static void test_account__lists_an_agreed_price_for_a_longer_or_new_stay (void **state)
+{
+    (void) state;
+    const struct id stay = book (&alice, &twin, today, 1);
+    struct reserve_item item = {.offer = twin, .first = today, SET (count, 3), SET (agreed_price_minor, 5000)};
+    struct changes_reply reply;
+    assert_int_equal (world_move (w, &desk, &stay, &item, 1), STATUS_OK);
+    (void) book_items (&desk, &item, 1);
+    ask (METHOD_NUMBER_CATALOG_LIST_CHANGES, &(struct list_changes_request){.provider = hotel}, &reply);
+    assert_int_equal (reply.changes_count, 2);
+    for (size_t i = 0; i < 2; i++)
+        assert_int_equal (reply.changes[i].before_minor - reply.changes[i].after_minor, 18000);
+}
+
+static void test_account__pays_a_tip_from_its_own_payment (void **state)
+{
+    (void) state;
+    const struct id stay = book (&alice, &twin, today, 1), order = dine (1);
+    for (int i = 0; i < 2; i++) {
+        const struct id about = i == 0 ? stay : order;
+        const struct id advance = PAY (about, SET (amount_minor, 20000), SET (advance, true));
+        const uint64_t credit_minor = step_of (advance).amount_minor;
+        (void) PAY (about, SET (tip_minor, 500));
+        assert_int_equal (step_of (advance).amount_minor, credit_minor);
+    }
+}
+
+static void test_account__gives_a_restored_charge_back_to_its_payer (void **state)
+{
+    (void) state;
+    const struct id stay = book (&alice, &twin, today + 10, 1);
+    charge (stay, "Bar", 3000);
+    (void) pay_separately (stay, "Acme", 1);
+    (void) pay_separately (stay, "Acme", 2);
+    DO (RESERVE_VOID_CHARGE, reserve_void_charge, .reservation = stay, .number = 1);
+    undo_desk ();
+    assert_int_equal (bill (stay).refunding_minor + bill (stay).due_minor, 0);
+}
+
+static void test_account__rounds_the_vat_of_goodwill_again (void **state)
+{
+    (void) state;
+    const struct id stay = book (&alice, &twin, today, 1), payment = PAY (stay);
+    struct reserve_item item = {.offer = twin, .first = today, SET (agreed_price_minor, 18000)};
+    struct report_lines_reply reply;
+    int64_t tax_minor = 0;
+    DO (PAY_REFUND, pay_refund, .payment = payment, SET (amount_minor, 2000));
+    assert_int_equal (world_move (w, &desk, &stay, &item, 1), STATUS_OK);
+    ask (METHOD_NUMBER_REPORT_LINES,
+        &(struct report_lines_request){.provider = hotel, .first_day = today, .last_day = today}, &reply);
+    for (size_t i = 0; i < reply.lines_count; i++)
+        tax_minor += reply.lines[i].tax_minor;
+    assert_int_equal (tax_minor, 1455);
+}
+
+static void test_account__gets_its_goodwill_back_in_an_undo (void **state)
+{
+    (void) state;
+    const struct id stay = book (&alice, &twin, today, 1);
+    struct reserve_item item = {.offer = twin, .first = today, SET (agreed_price_minor, 1000)};
+    charge (stay, "Wine", 5000);
+    const struct id payment = PAY (stay);
+    DO (PAY_REFUND, pay_refund, .payment = payment, SET (amount_minor, 8000));
+    (void) hand_back (payment);
+    DO (RESERVE_VOID_CHARGE, reserve_void_charge, .reservation = stay, .number = 1);
+    assert_int_equal (world_move (w, &desk, &stay, &item, 1), STATUS_OK);
+    undo_desk ();
+    assert_int_equal (bill (stay).given_minor, 8000);
+    assert_int_equal (bill (stay).refunding_minor + bill (stay).due_minor, 0);
+}
+
+static void test_account__counts_nights_in_their_own_month (void **state)
+{
+    (void) state;
+    const uint64_t july = 20270; /* 1 July 2025 */
+    struct report_lines_reply reply;
+    (void) book (&alice, &twin, july - 2, 3);
+    ask (METHOD_NUMBER_REPORT_LINES,
+        &(struct report_lines_request){.provider = hotel, .first_day = today, .last_day = july - 1}, &reply);
+    assert_int_equal (reply.lines_count, 1);
+    assert_int_equal (reply.lines[0].amount_minor, 22000);
+}
+
+static void test_account__is_reported_by_the_recount_if_it_is_wrong (void **state)
+{
+    (void) state;
+    static uint8_t memory[SERVICES_CHECK_ARENA_BYTES], encoded[4096];
+    const struct id stay = book (&alice, &twin, today + 10, 1);
+    const struct key key = key_pair (TABLE_FOLIO_ACCOUNT, &stay, &hotel);
+    struct folio_account row;
+    struct arena arena;
+    struct bytes value;
+    char drift[200];
+    (void) PAY (stay);
+    arena_init (&arena, memory, sizeof memory);
+    assert_true (state_get (&w->state, key_of (&key), &value));
+    assert_int_equal (codec_decode (&folio_account_type, value, CODEC_STRICT, &arena, &row, NULL), STATUS_OK);
+    row.lines[0].paid[1]--;
+    assert_int_equal (codec_encode (&folio_account_type, &row, encoded, sizeof encoded, &value.len), STATUS_OK);
+    state_put (&w->state, key_of (&key), bytes_of (encoded, value.len));
+    arena_reset (&arena);
+    assert_false (machine_rules (&w->state)->check (&w->config, &w->state, &arena, drift, sizeof drift));
+    assert_non_null (strstr (drift, "account"));
+}
+
+/* As many lines, payments and invoices as a booking can have, with long names. It ends at version 5 either way. */
+static void fill_and_cancel (uint64_t rules)
+{
+    world_close (w);
+    (void) books_setup_under (rules);
+    patch_provider ((struct patch_provider_request){.provider = hotel, SET (address, BYTES_LITERAL ("1 Quay"))});
+    const struct id stay = book (&alice, &twin, today + 10, 2);
+    struct id payment = {0};
+    char name[NAME_TEXT_LEN_MAX + 1];
+    w->unchecked = true;
+    for (unsigned i = 1; i <= 310; i++) {
+        snprintf (name, sizeof name, "%0120u", i);
+        charge (stay, name, 1000000);
+        if (i > 140 && i <= 172)
+            payment = PAY (stay, SET (amount_minor, 1000000));
+    }
+    for (uint64_t i = 0, lines[] = {1, 2, 3, 4, 5}; i < 32; i++)
+        DO (INVOICE_CREATE, invoice_create, .about = stay, SET (buyer_name, bytes_text (name + i)),
+            SET (separate, i % 2 == 0), SET (lines, lines), .lines_count = 5);
+    w->unchecked = false;
+    DO (PAY_REFUND, pay_refund, .payment = payment);
+    if (rules < RULES_5)
+        world_raise (w, RULES_5);
+    assert_int_equal (hand_back (payment), 1000000);
+    DO (RESERVE_VOID_CHARGE, reserve_void_charge, .reservation = stay, .number = 140);
+    undo_desk ();
+    assert_int_equal (world_resolve (w, CANCEL, &desk, &stay), STATUS_OK);
+    assert_int_equal (bill (stay).owed_minor, 310000000);
+    assert_int_equal (bill (stay).paid_minor, 31000000);
+}
+
+static void test_account__fits_its_row_and_its_memory_at_the_limits (void **state)
+{
+    (void) state;
+    fill_and_cancel (RULES_5);
+    fill_and_cancel (RULES_4);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown (name, books_setup, teardown)
+
+int main (void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST (test_account__returns_a_refunded_and_voided_charge_once),
+        TEST (test_account__refunds_the_payer_of_the_room_that_is_given_up),
+        TEST (test_account__keeps_a_firms_money_from_its_guests_lines),
+        TEST (test_account__keeps_an_overpayment_as_credit_for_later_charges),
+        TEST (test_account__refunds_a_tip_last_or_alone),
+        TEST (test_account__lets_the_desk_strike_a_dish_and_write_an_order_off),
+        TEST (test_account__undoes_a_price_that_was_lowered_after_check_out),
+        TEST (test_account__keeps_a_no_show_when_its_cancellation_is_undone),
+        TEST (test_account__lets_waiters_correct_only_with_the_owners_leave),
+        TEST (test_account__counts_an_old_change_fee_towards_the_cancellation),
+        TEST (test_account__stays_with_the_main_owner),
+        TEST (test_account__takes_goodwill_off_with_the_portion),
+        TEST (test_account__enters_a_reversed_tip_again_once),
+        TEST (test_account__lets_an_advance_pay_for_everybody),
+        TEST (test_account__keeps_an_invoice_when_another_tip_comes),
+        TEST (test_account__lists_an_agreed_price_for_a_longer_or_new_stay),
+        TEST (test_account__pays_a_tip_from_its_own_payment),
+        TEST (test_account__gives_a_restored_charge_back_to_its_payer),
+        TEST (test_account__rounds_the_vat_of_goodwill_again),
+        TEST (test_account__gets_its_goodwill_back_in_an_undo),
+        TEST (test_account__counts_nights_in_their_own_month),
+        TEST (test_account__is_reported_by_the_recount_if_it_is_wrong),
+        TEST (test_account__fits_its_row_and_its_memory_at_the_limits),
+    };
+    return cmocka_run_group_tests (tests, NULL, NULL);
+}
