@@ -67,7 +67,11 @@ open_room() {
   bill_says() { maitre pay bill "Ann Daly" | grep -F "$1"; }
   until_true 20 bill_says "change: GBP 46.00 of the GBP 150.00 given"
   maitre pay create "Ann Daly" desk --amount "GBP 50.00" >/dev/null
-  until_true 20 bill_says "held as an advance"
+  until_true 20 bill_says "credit GBP 50.00"
+  matches '*with a tip of GBP 5.00*' "$(maitre pay create "Ann Daly" desk --tip "GBP 5.00")"
+  matches '*1 x Tip*guest*GBP 5.00*credit GBP 50.00*' "$(maitre pay bill "Ann Daly" --with-lines)"
+  matches '*refund of GBP 50.00*' "$(maitre pay cancel "Ann Daly")"
+  matches '*lowered the bill of*GBP 200.00 -> GBP 104.00*' "$(maitre catalog changes Egret)"
 }
 
 @test "a customer is told what a move costs, and removes guests without paying first" {

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "client/cli/accounting/accounting.h"
+#include "schemas/formats/money.h"
 
 static void add_clerk (struct grid *grid, const struct id *clerk, struct bytes login)
 {
@@ -63,6 +64,11 @@ static void print_shift (struct directory *directory, const json_t *object)
     print_lines (shift);
     putchar ('\n');
     print_cash (shift);
+    if (shift->has_inherited_minor) {
+        char code[4], money[MONEY_TEXT_SIZE];
+        snprintf (code, sizeof code, "%.3s", currency);
+        printf ("The float was changed: the last shift left %s.\n", money_show (shift->inherited_minor, code, money));
+    }
     free (shift);
 }
 

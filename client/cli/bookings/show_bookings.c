@@ -562,6 +562,7 @@ bool show_bookings (struct directory *directory, const struct method *method, co
     case METHOD_NUMBER_ORDER_ADVANCE:
     case METHOD_NUMBER_ORDER_CHANGE:
     case METHOD_NUMBER_ORDER_UPDATE:
+    case METHOD_NUMBER_ORDER_STRIKE:
         return show_ordered (directory, reply);
     case METHOD_NUMBER_ORDER_QUOTE:
         show_order_quote (directory, reply);

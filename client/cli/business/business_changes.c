@@ -17,14 +17,14 @@
     "  --by WHO   a member's login, or the id of an account or API key\n"
 
 static const char changes_usage[] = "maitre catalog changes PROVIDER [FROM [UNTIL]] [--by WHO]\n\n"
-                                    "Lists who cancelled bookings and changed prices, newest first.\n" PERIOD_HELP
+                                    "Lists who cancelled bookings, changed prices, lowered bills, refunded or\n"
+                                    "reversed payments, or changed the float of the till, newest first.\n" PERIOD_HELP
                                     "\nExample: maitre catalog changes Seaview 2027-06-05\n";
 
-static const char undo_usage[] =
-    "maitre catalog undo PROVIDER FROM [UNTIL] --by WHO [--yes]\n\n"
-    "Undoes one account's or key's cancellations and price changes, and lists what\n"
-    "no longer fits.\n" PERIOD_HELP "  --yes      do it; without this, only show what would happen\n\n"
-    "Example: maitre catalog undo Seaview '2027-06-05 14:00' --by bob --yes\n";
+static const char undo_usage[] = "maitre catalog undo PROVIDER FROM [UNTIL] --by WHO [--yes]\n\n"
+                                 "Undoes one account's or key's changes, and lists what no longer fits.\n" PERIOD_HELP
+                                 "  --yes      do it; without this, only show what would happen\n\n"
+                                 "Example: maitre catalog undo Seaview '2027-06-05 14:00' --by bob --yes\n";
 
 static void print_amount (FILE *out, uint64_t part, bool has, int64_t amount, struct bytes currency)
 {
@@ -72,8 +72,17 @@ static void add_row (struct grid *grid, const struct time_zone *zone, const stru
     print_text (grid_begin (grid), "", change->has_actor_login ? change->actor_login : bytes_text (digits));
     grid_end (grid);
     FILE *out = grid_begin (grid);
-    print_text (out, "cancelled ", change->reference);
+    static const char *const kinds[] = {"", "cancelled ", "", "", "lowered the bill of ", "reversed a payment for ",
+        "refunded a payment for ", "changed the float"};
+    fputs (change->kind < sizeof kinds / sizeof *kinds ? kinds[change->kind] : "", out);
+    print_text (out, "", change->reference);
     print_text (out, change->has_reference ? ", " : "", change->name);
+    if (change->has_before_minor) {
+        fputs (": ", out);
+        print_amount (out, PRICE_PART_BASE, true, (int64_t) change->before_minor, change->currency);
+        fputs (" -> ", out);
+        print_amount (out, PRICE_PART_BASE, true, (int64_t) change->after_minor, change->currency);
+    }
     for (size_t i = 0; i < change->prices_count; i++)
         print_price (out, change, &change->prices[i]);
     if (change->has_more_prices)

@@ -155,7 +155,8 @@ int cli_invoke (struct cli *cli, const struct method *method, json_t *request, c
             code = calendars_fill_request (&directory, method, request);
         if (code == CLI_OK && verb != NULL)
             code = resolve_request (&directory, method->request, request, verb->make);
-        if (code == CLI_OK && verb != NULL && method->number == METHOD_NUMBER_PAY_REFUND)
+        if (code == CLI_OK && verb != NULL &&
+            (method->number == METHOD_NUMBER_PAY_REFUND || method->number == METHOD_NUMBER_ORDER_STRIKE))
             code = order_words_resolve_line (&directory, request);
         if (code == CLI_OK && cli->expected_currency[0] != '\0')
             code = check_expected_currency (&directory, request);

@@ -8,6 +8,7 @@
 #include "client/cli/catalog/catalog.h"
 #include "client/cli/catalog/show_menu.h"
 #include "client/cli/commands/show_reply.h"
+#include "client/cli/payments/payments.h"
 #include "client/formats/date_show.h"
 #include "schemas/formats/money.h"
 #include "client/formats/prices.h"
@@ -141,28 +142,29 @@ static struct reserve_rate rate_of (const struct reservation *row, size_t i)
         .price_minor = i < row->prices_minor_count ? row->prices_minor[i] : 0};
 }
 
-/* What the total has besides the units' prices, so that the rows of a booking add up to it. */
-static void add_rest (
-    struct grid *grid, struct directory *directory, const struct reservation *row, uint64_t units_minor)
+static void add_signed (struct grid *grid, int64_t minor, struct bytes currency)
 {
-    char code[4], amount[MONEY_TEXT_SIZE], digits[ID_TEXT_LEN + 1];
+    char code[4], text[MONEY_TEXT_SIZE];
+    snprintf (code, sizeof code, "%.*s", (int) currency.len, (const char *) currency.data);
+    grid_addf (grid, "%s%s", minor < 0 ? "-" : "", money_write ((uint64_t) llabs (minor), code, text));
+}
+
+/* A row that makes those of a booking add up to its total, or to its bill. */
+static void add_rest (struct grid *grid, struct directory *directory, const struct reservation *row, const char *what,
+    int64_t total_minor, int64_t due_minor)
+{
+    char digits[ID_TEXT_LEN + 1];
     const struct known *offer = directory_get (directory, &row->items[0].offer);
-    bool open = row->state == RESERVE_STATE_HELD || row->state == RESERVE_STATE_CONFIRMED;
-    const char *sign = row->total_minor < units_minor ? "-" : "";
-    snprintf (code, sizeof code, "%.*s", (int) row->currency.len, (const char *) row->currency.data);
-    money_write (sign[0] == '-' ? units_minor - row->total_minor : row->total_minor - units_minor, code, amount);
+
     add_known_bucket (grid, directory, offer, row->items[0].first);
     grid_add (grid, "");
     grid_add (grid, offer != NULL ? directory_name (directory, &offer->provider, digits) : "");
-    grid_add (grid, "Extras, charges and discounts");
+    grid_add (grid, what);
     grid_add (grid, "");
     grid_add (grid, "");
-    grid_addf (grid, "%s%s", sign, amount);
+    add_signed (grid, total_minor, row->currency);
     add_amount (grid, 0, row->currency);
-    if (open)
-        grid_addf (grid, "%s%s", sign, amount);
-    else
-        add_amount (grid, 0, row->currency);
+    add_signed (grid, due_minor, row->currency);
     add_text (grid, true, row->currency);
     grid_add (grid, show_stage (row));
     add_guest (grid, &row->contact, row->note);
@@ -170,8 +172,31 @@ static void add_rest (
     add_ref (grid, &row->reservation);
 }
 
-/* A line for each price. `due` is what is to be paid: the price of what is held or confirmed, the fee of what was cancelled. */
-static void add_reservation (struct grid *grid, struct directory *directory, const struct reservation *row)
+/* False if the bill could not be read. Only a booking that has ended, at least in part, can owe another amount than its price. */
+static bool add_correction (
+    struct grid *grid, struct directory *directory, const struct reservation *row, uint64_t listed_minor)
+{
+    struct pay_bill_reply *replies[PAYMENT_BILLS_MAX];
+    const struct bill *bills;
+    int64_t difference = -(int64_t) listed_minor;
+    size_t count = 0;
+    if (row->stage != RESERVE_STAGE_NO_SHOW && row->state != RESERVE_STATE_CANCELLED && !row->has_stages &&
+        !row->has_unowed_tax_minor)
+        return true;
+    if (!payment_bills (directory, &row->reservation, replies, &count))
+        return false;
+    while (count-- > 0) {
+        for (size_t i = payment_bills_in (replies[count], &bills); i-- > 0;)
+            difference += (int64_t) (bills[i].open ? bills[i].price_minor : bills[i].owed_minor);
+        free (replies[count]);
+    }
+    if (difference != 0)
+        add_rest (grid, directory, row, "Adjustment to the bill", 0, difference);
+    return true;
+}
+
+/* A line for each price. `due` adds up to the bill before any payment. */
+static bool add_reservation (struct grid *grid, struct directory *directory, const struct reservation *row)
 {
     char digits[ID_TEXT_LEN + 1];
     bool open = row->state == RESERVE_STATE_HELD || row->state == RESERVE_STATE_CONFIRMED;
@@ -197,8 +222,12 @@ static void add_reservation (struct grid *grid, struct directory *directory, con
         add_ref (grid, &row->reservation);
         units_minor += total;
     }
-    if (row->items_count > 0 && units_minor != row->total_minor)
-        add_rest (grid, directory, row, units_minor);
+    if (row->items_count == 0)
+        return true;
+    const int64_t rest_minor = (int64_t) row->total_minor - (int64_t) units_minor;
+    if (rest_minor != 0)
+        add_rest (grid, directory, row, "Extras, charges and discounts", rest_minor, open ? rest_minor : 0);
+    return add_correction (grid, directory, row, (open ? row->total_minor : 0) + row->fee_minor);
 }
 
 static void add_order (struct grid *grid, struct directory *directory, const struct order *row)
@@ -368,11 +397,11 @@ static const struct list {
     {"rows", &avail_row_type, avail_titles, sizeof avail_titles / sizeof *avail_titles},
 };
 
-static void add_struct (struct grid *grid, struct directory *directory, const struct codec_type *type, const void *row)
+static bool add_struct (struct grid *grid, struct directory *directory, const struct codec_type *type, const void *row)
 {
     if (type == &reservation_type)
-        add_reservation (grid, directory, row);
-    else if (type == &order_type)
+        return add_reservation (grid, directory, row);
+    if (type == &order_type)
         add_order (grid, directory, row);
     else if (type == &offer_type)
         add_offer (grid, directory, row);
@@ -384,6 +413,7 @@ static void add_struct (struct grid *grid, struct directory *directory, const st
         add_option (grid, directory, row);
     else
         add_avail (grid, directory, row);
+    return true;
 }
 
 /* The free days of one offer. */
@@ -487,9 +517,12 @@ int show_csv (struct directory *directory, const struct method *method, const js
         json_array_foreach (rows, index, row)
         {
             void *memory = show_struct (list->type, row);
-            if (memory != NULL)
-                add_struct (&grid, directory, list->type, memory);
+            const bool is_complete = memory == NULL || add_struct (&grid, directory, list->type, memory);
             free (memory);
+            if (!is_complete) {
+                grid_close (&grid);
+                return cli_failed (directory->cli, maitre_error (directory->client));
+            }
         }
     }
     write_grid (&grid);

@@ -34,7 +34,7 @@ struct directory {
     bool warned;           /* the user was told so */
     bool has_home_id;      /* the request names the provider by its id */
     bool archived_first;   /* a name means an archived offer, if one has it */
-    bool uncaptured_first; /* a name means a payment that is not captured, if the booking has one */
+    bool uncaptured_first; /* a name means a payment that has paid for nothing, if the booking has one */
     struct id home_id;
     const struct known *home; /* names of offers mean those of this provider; NULL: of all */
 };

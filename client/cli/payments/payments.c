@@ -60,8 +60,9 @@ static int pay_bill (struct directory *directory, const struct bill *bill, const
     id_format (&payment, digits[0]);
     id_format (&bill->about, digits[1]);
     id_format (&bill->provider, digits[2]);
-    json_t *one = json_pack ("{s:s, s:s, s:s, s:O, s:O*}", "payment", digits[0], "about", digits[1], "provider",
-        digits[2], "way", json_object_get (request, "way"), "tender", json_object_get (request, "tender"));
+    json_t *one = json_pack ("{s:s, s:s, s:s, s:O, s:O*, s:O*}", "payment", digits[0], "about", digits[1], "provider",
+        digits[2], "way", json_object_get (request, "way"), "tender", json_object_get (request, "tender"), "guest_only",
+        json_object_get (request, "guest_only"));
     int code = cli_call_json (directory, method, one, &seed, false, &answer);
     if (code == CLI_OK && !directory->cli->json) {
         text_print (stdout, directory_name (directory, &bill->provider, name));
@@ -108,9 +109,12 @@ bool payment_each (struct directory *directory, const json_t *request, int *exit
         !payment_bills (directory, &about, replies, &count))
         return false;
     bool several = replies[0]->has_bills || replies[0]->has_parts;
-    if (several && directory->cli->has_request_id)
-        *exit_code = cli_complain (CLI_USAGE,
-            "this booking is paid to several providers: --request-id goes with one of them, --provider NAME");
+    const char *single = directory->cli->has_request_id           ? "--request-id"
+                         : json_object_get (request, "tip_minor") ? "--tip"
+                                                                  : NULL;
+    if (several && single != NULL)
+        *exit_code = cli_complain (
+            CLI_USAGE, "this booking is paid to several providers: %s goes with one of them, --provider NAME", single);
     else if (several)
         *exit_code = pay_all (directory, replies, count, request);
     while (count > 0)

@@ -61,6 +61,8 @@ static void print_change (const struct payment *payment)
         printf ("  change: %s of the %s given was not due and is not recorded\n",
             money_of (payment->amount_minor - payment->captured_minor, payment->currency, change),
             money_of (payment->amount_minor, payment->currency, given));
+    else if (payment->has_step && payment->step.credit)
+        puts ("  until it is handed back, that is credit, which pays for later charges");
     else if (payment->state == PAY_STATE_AUTHORIZED && !payment->has_step)
         puts ("  nothing is owed now, so this is held as an advance and has no receipt yet;\n"
               "  to hand it back, run maitre pay cancel with the id below");
@@ -99,6 +101,8 @@ static void print_payment (struct directory *directory, const struct payment *pa
         money_of (payment->state == PAY_STATE_CAPTURED ? payment->captured_minor : payment->amount_minor,
             payment->currency, money),
         method_of (payment->way, payment->tender));
+    if (payment->tip_minor > 0)
+        printf (", with a tip of %s", money_of (payment->tip_minor, payment->currency, money));
     if (payment->has_reversed_ms)
         fputs (", entered by mistake", stdout);
     else if (payment->refunded_minor > 0)
@@ -218,6 +222,9 @@ static void print_due (const struct bill *bill)
     char money[MONEY_TEXT_SIZE];
     printf (", due %s\n", bill->has_due_minor ? money_of (bill->due_minor, bill->currency, money)
                                               : "unknown until the upgrade is finished");
+    if (bill->separate_due_minor > 0)
+        printf ("  of which %s from payers with their own invoices\n",
+            money_of (bill->separate_due_minor, bill->currency, money));
     if (bill->has_deposit_due_minor)
         printf ("  of which a deposit of %s before it is confirmed\n",
             money_of (bill->deposit_due_minor, bill->currency, money));
@@ -232,8 +239,10 @@ static void print_bill (const struct bill *bill)
         printf (", goodwill %s", money_of (bill->given_minor, bill->currency, money));
     if (bill->authorized_minor > 0)
         printf (", authorised %s", money_of (bill->authorized_minor, bill->currency, money));
-    if (bill->has_refunding_minor)
-        printf (", refund pending %s", money_of (bill->refunding_minor, bill->currency, money));
+    if (bill->credit_minor > 0)
+        printf (", credit %s", money_of (bill->credit_minor, bill->currency, money));
+    if (bill->refunding_minor > bill->credit_minor)
+        printf (", refund pending %s", money_of (bill->refunding_minor - bill->credit_minor, bill->currency, money));
     print_due (bill);
 }
 
@@ -264,12 +273,34 @@ static void print_several (struct directory *directory, struct pay_bill_reply **
     }
 }
 
+static void print_lines (const struct pay_bill_reply *reply)
+{
+    static const char *const titles[] = {"Line", "Item", "Payer", "Amount", "Goodwill", "Due"};
+    struct grid grid = {
+        .right = {true, false, false, true, true, true}, .whole = {true, false, false, true, true, true}};
+    show_titles (&grid, titles, sizeof titles / sizeof *titles);
+    for (size_t i = 0; i < reply->lines_count; i++) {
+        const struct bill_line *line = &reply->lines[i];
+        const struct bytes payer = line->has_payer ? line->payer : BYTES_LITERAL ("guest");
+        grid_addf (&grid, "%llu", (unsigned long long) line->number);
+        grid_addf (&grid, "%llu x %.*s", (unsigned long long) line->quantity, (int) line->name.len,
+            (const char *) line->name.data);
+        grid_addf (&grid, "%.*s", (int) payer.len, (const char *) payer.data);
+        show_money (&grid, line->amount_minor, reply->bill.currency);
+        show_money (&grid, line->given_minor, reply->bill.currency);
+        show_money (&grid, line->due_minor, reply->bill.currency);
+    }
+    show_table (&grid, NULL, "lines");
+}
+
 static bool show_bill (struct directory *directory, const json_t *reply)
 {
     struct pay_bill_reply *answer = show_struct (&pay_bill_reply_type, reply), *replies[PAYMENT_BILLS_MAX];
     size_t count = 0;
     if (answer == NULL)
         return false;
+    if (answer->has_lines)
+        print_lines (answer);
     if ((answer->has_bills || answer->has_parts) && payment_bills (directory, &answer->bill.about, replies, &count)) {
         print_several (directory, replies, count);
     } else {

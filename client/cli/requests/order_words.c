@@ -111,15 +111,19 @@ static int find_line (const struct order *order, const char *name, json_t *reque
 int order_words_resolve_line (struct directory *directory, json_t *request)
 {
     const char *name = json_string_value (json_object_get (request, "line"));
-    const char *digits = json_string_value (json_object_get (request, "payment"));
-    struct pay_get_request payment;
+    const json_t *payment = json_object_get (request, "payment");
+    const char *digits = json_string_value (payment != NULL ? payment : json_object_get (request, "order"));
+    struct order_get_request order = {0};
     void *memory;
-    if (name == NULL || digits == NULL || id_parse (bytes_text (digits), &payment.payment) != STATUS_OK)
+    if (name == NULL || digits == NULL || id_parse (bytes_text (digits), &order.order) != STATUS_OK)
         return CLI_OK;
-    if (cli_ask (directory->client, METHOD_NUMBER_PAY_GET, &payment, NULL, &memory) != MAITRE_OK)
-        return cli_failed (directory->cli, maitre_error (directory->client));
-    struct order_get_request order = {.order = ((const struct pay_get_reply *) memory)->payment.about};
-    free (memory);
+    if (payment != NULL) {
+        if (cli_ask (directory->client, METHOD_NUMBER_PAY_GET, &(struct pay_get_request){order.order}, NULL, &memory) !=
+            MAITRE_OK)
+            return cli_failed (directory->cli, maitre_error (directory->client));
+        order.order = ((const struct pay_get_reply *) memory)->payment.about;
+        free (memory);
+    }
     if (cli_ask (directory->client, METHOD_NUMBER_ORDER_GET, &order, NULL, &memory) != MAITRE_OK)
         return cli_failed (directory->cli, maitre_error (directory->client));
     int code = find_line (&((const struct order_get_reply *) memory)->order, name, request);

@@ -12,6 +12,12 @@ static bool counts (const struct payment *payment)
     return payment->has_step || (payment->state != PAY_STATE_VOIDED && payment->state != PAY_STATE_DECLINED);
 }
 
+static bool is_unused (const struct payment *payment)
+{
+    return payment->state < PAY_STATE_CAPTURED ||
+           (payment->has_step && payment->step.amount_minor == payment->amount_minor);
+}
+
 static void list (const struct pay_bill_reply *bill)
 {
     char digits[ID_TEXT_LEN + 1], money[MONEY_TEXT_SIZE], code[4];
@@ -37,9 +43,9 @@ int payment_find (struct directory *directory, const char *word, struct id *foun
     const struct pay_bill_reply *bill = memory;
     bool only_uncaptured = false;
     for (size_t i = 0; i < bill->payments_count && directory->uncaptured_first; i++)
-        only_uncaptured = only_uncaptured || bill->payments[i].state < PAY_STATE_CAPTURED;
+        only_uncaptured = only_uncaptured || is_unused (&bill->payments[i]);
     for (size_t i = 0; i < bill->payments_count; i++) {
-        if (!counts (&bill->payments[i]) || (only_uncaptured && bill->payments[i].state >= PAY_STATE_CAPTURED))
+        if (!counts (&bill->payments[i]) || (only_uncaptured && !is_unused (&bill->payments[i])))
             continue;
         *found = bill->payments[i].payment;
         count++;
