@@ -381,7 +381,7 @@ task ("H7: a bank transfer is recorded, and its pending refund is on the folio a
   await button (page, "Refund").waitFor ();
   await api ("POST", `/v1/reservations/${ann.id}/move`, { items: [{ offer: inn.double, from: date (9), to: date (10) }] });
   await page.getByText ("Transfer £90.00 back to the guest's bank account.").waitFor ();
-  assert.match (await page.getByRole ("region", { name: "Folio" }).innerText (), /Paid\s+£180\.00\s+Refund pending\s+-£90\.00/);
+  assert.match (await page.getByRole ("region", { name: "Folio" }).innerText (), /Paid\s+£180\.00\s+Credit\s+-£90\.00/);
   await api ("POST", `/v1/reservations/${ann.id}/assign`, { units: [(await stored (ann)).assignments[0].units[0] === "11" ? "12" : "11"] });
   await page.getByText (/Moved from room \d+ to room 1[12]/).waitFor ();
   await checkPage (page, "desk-booking-transfer");

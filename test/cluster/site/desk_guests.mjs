@@ -25,6 +25,35 @@ task ("D1, D4: a payment is taken back, and the history says who changed what", 
   await checkPage (page, "desk-history");
 }, { sample: true });
 
+task ("a firm owes the room, and its guest pays the bar with a tip, too much, and gets both back in cash", async () => {
+  const inn = await hotel ({ role: "owner" }), booking = await inn.book ("Ann Daly", 0, 2);
+  await api ("POST", "/v1/invoices", { about: booking.id, buyer_name: "Acme", separate: true });
+  await api ("POST", `/v1/reservations/${booking.id}/charges`, { name: "Bar", price_minor: 3000 });
+  const page = await inn.open (`/bookings/${booking.id}`);
+  await button (page, "Take payment").click ();
+  await field (page, "Amount received").fill ("50");
+  await field (page, "Of which a tip").fill ("5");
+  await field (page, "Bank transfer").check ();
+  await checkPage (page, "desk-tip");
+  await button (page, "Record £50.00 by bank transfer").click ();
+  await page.getByText ("£15.00 is credit").waitFor ();
+  assert.match (await region (page, "Folio").innerText (), /Acme · £180\.00\s+£180\.00/);
+  await checkPage (page, "desk-payers");
+  await button (page, "Hand back in cash").click ();
+  await button (page, "Yes, £15.00 is handed back").click ();
+  await button (page, "Refund").click ();
+  await field (page, "Refund for").selectOption ("Tip (£5.00)");
+  await field (page, "Amount to refund").fill ("5");
+  await field (page, "Hand back in cash").check ();
+  await button (page, "Refund £5.00").click ();
+  await page.getByText ("£20.00 refunded").waitFor ();
+  const { bill } = await api ("GET", `/v1/bills/${booking.id}`);
+  assert.equal ((await api ("GET", `/v1/providers/${bill.provider}/shifts`)).shifts[0].cash_minor, -2000);
+  await page.goto (`/staff/${bill.provider}/settings/changes`);
+  await page.getByText ("£50.00 → £35.00").waitFor ();
+  await checkPage (page, "changes-money");
+}, { sample: true });
+
 task ("D6: a city tax in percent with a cap, an exempt guest, their report, and a change of VAT", async () => {
   const inn = await hotel ({ role: "owner" });
   const page = await inn.open (`/settings/offers/${inn.double}`);

@@ -110,8 +110,20 @@ task ("T5: a tip and a promotion code, other VAT for eating in, and the refund o
   assert.deepEqual (linesOf (receipt), [[1, "Soup", 540, 700], [2, "Wine", 900, 1900], [1, "Tip", 200, 0]]);
   assert.deepEqual (linesOf (credit), [[1, "Wine", 450, 1900]]);
   const german = await visit (`/orders/${id}`, { user, locale: "de-DE" });
-  for (const text of ["Rabatt", "Trinkgeld", "Erstattete Gerichte", "11,90"]) await see (german, text);
+  for (const text of ["Rabatt", "Trinkgeld", "Gestrichene Gerichte", "11,90"]) await see (german, text);
 
   const seated = await order (house, "Ben Okri", [soup], { table: "5" });
   assert.equal ((await api ("GET", `/v1/orders/${seated.id}`)).lines[0].tax_rate, 1900);
+
+  const left = await order (house, "Cy Young", [soup, soup]);
+  for (const event of ["accept", "prepare", "ready"]) await api ("POST", `/v1/orders/${left.id}/${event}`, {});
+  await owner.goto (`${house.staff}/orders/${left.id}`);
+  await press (owner, "Strike a dish");
+  await save (owner, {}, "Strike 1 × Soup");
+  await see (owner, "Taken off: 1");
+  assert.equal ((await api ("GET", `/v1/orders/${left.id}`)).due_minor, 600);
+  await press (owner, "Write off #3");
+  await press (owner, "Not collected");
+  await save (owner, {}, "Write off");
+  assert.equal ((await api ("GET", `/v1/orders/${left.id}`)).state, "cancelled");
 }, { sample: true });

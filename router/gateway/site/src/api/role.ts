@@ -31,4 +31,10 @@ export async function readRole(provider: string, session: Session): Promise<Role
 
 export const RoleContext = createContext<Role>("staff");
 
-export const useRole = () => useContext(RoleContext);
+export const useIsWaiter = () => useContext(RoleContext) === "waiter";
+
+/** A waiter gets the pages of the front desk. */
+export function useRole() {
+  const role = useContext(RoleContext);
+  return role === "waiter" ? "staff" : role;
+}

@@ -55,7 +55,7 @@ function Workplace({ provider, role }: { provider: Provider; role: Role }) {
   if (!section && tabs[0]) return <Redirect to={tabs[0][0]} />;
   return (
     <ProviderContext.Provider value={provider}>
-      <RoleContext.Provider value={role === "waiter" ? "staff" : role}>
+      <RoleContext.Provider value={role}>
         <div class="staff-bar no-print">
           <a class="staff-name" href={businessUrl(provider)}>
             {provider.name}

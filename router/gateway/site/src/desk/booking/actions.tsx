@@ -123,7 +123,7 @@ export function StageButtons({ booking, onTask, inRow = false }: Props) {
       ],
       [change, button(t("Undo check-in"), () => undo(version))],
     ],
-    completed: [[button(t("Undo check-out"), () => undo(version))], []],
+    completed: [[button(t("Undo check-out"), () => undo(version))], [change]],
     no_show: [
       [button(t("Came after all"), arrive)],
       [button(t("Undo no-show"), () => undo(version)), change, task(t("Free the {noun}", word), "cancel")],

@@ -98,7 +98,13 @@ function ChangeForm({ booking, offers, onClose }: TaskProps & { offers: Offer[] 
       disabled={!quote}
     >
       <div class="stack" ref={fields}>
-        <ItemEditor isBooked items={items} offers={[...offers, ...new Set(sold)]} onChange={setItems} />
+        <ItemEditor
+          isBooked
+          sold={booking.lines}
+          items={items}
+          offers={[...offers, ...new Set(sold)]}
+          onChange={setItems}
+        />
       </div>
       {summary}
     </Form>

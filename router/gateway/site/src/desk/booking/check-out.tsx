@@ -120,7 +120,7 @@ export function CheckOut({ booking, onClose }: TaskProps) {
       )}
       {folio.data?.payments.filter(needsAttention).map(payment => (
         <ul key={payment.id} class="plain-list">
-          <PaymentRow payment={payment} />
+          <PaymentRow payment={payment} lines={folio.data?.lines} />
         </ul>
       ))}
       {(booking.assignments?.length ?? 0) > 1 && <small>{t("This checks out everybody in the booking.")}</small>}
@@ -131,7 +131,11 @@ export function CheckOut({ booking, onClose }: TaskProps) {
         disabled={folio.loading}
       />
       {paying && folio.data && (
-        <TakePayment bill={{ ...folio.data.bill, due_minor: due }} onClose={() => setPaying(false)} />
+        <TakePayment
+          bill={{ ...folio.data.bill, due_minor: due }}
+          hasLines={folio.data.lines !== undefined}
+          onClose={() => setPaying(false)}
+        />
       )}
     </>
   );

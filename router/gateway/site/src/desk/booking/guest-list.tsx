@@ -2,6 +2,7 @@
 import { useMemo, useState } from "preact/hooks";
 import { write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
+import { useIsWaiter } from "@/api/role";
 import type { Schemas } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { nouns } from "@/owner/parts/nouns";
@@ -72,6 +73,7 @@ function EditGuests({ booking, onClose }: TaskProps) {
 export function GuestList({ booking }: { booking: Booking }) {
   const provider = useProvider();
   const [editing, setEditing] = useState(false);
+  if (useIsWaiter() && provider.waiters_see_guests === false) return null;
   const details = (guest: Guest) => {
     const item = itemOfGuest(booking, guest);
     return [

@@ -1,20 +1,30 @@
 // The money of a reservation or an order, as its provider's desk handles it.
 import { useState } from "preact/hooks";
-import { read } from "@/api/client";
+import { isRefusal, read } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Loaded } from "@/ui/page";
+import { BillLines } from "./bill-lines";
 import { Invoices } from "./invoices";
 import { PaymentRow } from "./payment-row";
 import { TakePayment } from "./take-payment";
 import "./folio.css";
 
-/** This provider's bill and payments. Somebody who works for several providers is also sent those of the others. */
+/**
+ * This provider's bill and payments. Somebody who works for several providers is also sent those of the others.
+ * There are no `lines` before cluster version 5, and neither are there advances, tips at the desk or refunds of a line.
+ */
 export async function readBill(about: string, provider: string) {
-  const { bill, bills, payments } = await read("/v1/bills/{about}", { about });
+  const { bill, bills, payments, lines } = await read("/v1/bills/{about}", { about, with_lines: true }).catch(
+    (error: unknown) => {
+      if (!isRefusal(error, "UPGRADE_PENDING")) throw error;
+      return read("/v1/bills/{about}", { about });
+    },
+  );
   return {
+    lines: lines?.filter(line => line.provider === provider),
     bill: bills?.find(one => one.provider === provider) ?? bill,
     payments: payments.filter(payment => payment.provider === provider),
   };
@@ -28,8 +38,8 @@ export function Folio({ about, isHold }: { about: string; isHold?: boolean }) {
     <section class="card stack" aria-label={t("Folio")}>
       <h2>{t("Folio")}</h2>
       <Loaded query={query}>
-        {({ bill, payments }) => {
-          const { currency, due_minor: due = 0 } = bill;
+        {({ bill, payments, lines }) => {
+          const { currency, due_minor: due = 0, credit_minor: credit = 0, refunding_minor: refunding = 0 } = bill;
           const row = (name: string, minor: number, classes?: string) => (
             <>
               <dt class={classes}>{name}</dt>
@@ -42,16 +52,21 @@ export function Folio({ about, isHold }: { about: string; isHold?: boolean }) {
                 {row(t("Total"), bill.open ? bill.price_minor : bill.owed_minor)}
                 {bill.given_minor > 0 && row(t("Goodwill refunds"), -bill.given_minor)}
                 {row(t("Paid"), bill.paid_minor)}
-                {bill.refunding_minor ? row(t("Refund pending"), -bill.refunding_minor) : null}
+                {refunding > credit && row(t("Refund pending"), credit - refunding)}
+                {credit > 0 && row(t("Credit ## of a guest"), -credit)}
                 {bill.authorized_minor > 0 && row(t("Authorised"), bill.authorized_minor)}
                 {bill.deposit_due_minor ? row(t("Deposit due"), bill.deposit_due_minor) : null}
                 {row(t("Balance ## of a booking"), due, "folio-total")}
               </dl>
+              {lines?.some(line => line.payer) && <BillLines lines={lines} currency={currency} />}
               <div class="row no-print">
                 {due > 0 && (
                   <button class="primary" onClick={() => setPaying(true)}>
                     {t("Take payment")}
                   </button>
+                )}
+                {due === 0 && bill.open && lines && (
+                  <button onClick={() => setPaying(true)}>{t("Take an advance or a tip")}</button>
                 )}
                 {payments.some(payment => payment.captured_minor > 0) && (
                   <a class="button" href={`/receipts/${about}`}>
@@ -62,12 +77,19 @@ export function Folio({ about, isHold }: { about: string; isHold?: boolean }) {
               {payments.length > 0 && (
                 <ul class="plain-list folio-list" aria-label={t("Payments")}>
                   {payments.map(payment => (
-                    <PaymentRow key={payment.id} payment={payment} />
+                    <PaymentRow key={payment.id} payment={payment} lines={lines} />
                   ))}
                 </ul>
               )}
               <Invoices about={about} canIssue={bill.owed_minor > 0} />
-              {paying && <TakePayment bill={bill} isHold={isHold} onClose={() => setPaying(false)} />}
+              {paying && (
+                <TakePayment
+                  bill={bill}
+                  hasLines={lines !== undefined}
+                  isHold={isHold}
+                  onClose={() => setPaying(false)}
+                />
+              )}
             </>
           );
         }}

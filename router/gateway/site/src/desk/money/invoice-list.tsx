@@ -12,7 +12,7 @@ import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ActionButton, Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
-import { MoneyField, RadioGroup, TextField, useDraft } from "@/ui/fields";
+import { Checkbox, MoneyField, RadioGroup, TextField, useDraft } from "@/ui/fields";
 import { Badge } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
@@ -47,11 +47,15 @@ function PayInvoice({ invoice, onClose }: Props) {
     tender: "transfer",
     amount_minor: unpaid,
   });
+  const [keepsRest, setKeepsRest] = useState(false);
+  const rest = (draft.amount_minor ?? 0) - unpaid;
   const pay = async () => {
+    if (rest > 0 && !keepsRest) throw new InputError(t("Only {amount} is due.", { amount: money(unpaid, currency) }));
     if (!draft.amount_minor) throw new InputError(t("Enter the amount."));
-    if (draft.amount_minor > unpaid)
-      throw new InputError(t("Only {amount} is due.", { amount: money(unpaid, currency) }));
-    await write("post", "/v1/invoices/{provider}/{number}/pay", keyOf(invoice), draft);
+    await write("post", "/v1/invoices/{provider}/{number}/pay", keyOf(invoice), {
+      ...draft,
+      advance: (rest > 0 && keepsRest) || undefined,
+    });
     onClose();
   };
   return (
@@ -63,6 +67,7 @@ function PayInvoice({ invoice, onClose }: Props) {
           options={tenders.map(tender => [tender, methodName({ way: "desk", tender })] as const)}
           {...bind("tender")}
         />
+        {rest > 0 && <Checkbox label={t("Keep the rest as credit")} value={keepsRest} onChange={setKeepsRest} />}
       </Form>
     </Dialog>
   );

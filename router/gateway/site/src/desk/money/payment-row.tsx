@@ -7,10 +7,11 @@ import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ActionButton, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
-import { MoneyField } from "@/ui/fields";
+import { Checkbox, MoneyField, SelectField } from "@/ui/fields";
 import { Badge } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
+import { lineText, type BillLine } from "./bill-lines";
 import { methodName, needsAttention, type Payment } from "./methods";
 
 const stateNames = (): Partial<Record<Payment["state"], string>> => ({
@@ -21,8 +22,13 @@ const stateNames = (): Partial<Record<Payment["state"], string>> => ({
   declined: t("Declined"),
 });
 
-const resolve = (id: string, step: number, by_hand: boolean) =>
-  write("post", "/v1/payments/{id}/resolve", { id }, { step, by_hand });
+type Props = { payment: Payment; lines?: BillLine[] };
+
+const resolve = (id: string, step: number, by_hand: boolean, inCash = false) =>
+  write("post", "/v1/payments/{id}/resolve", { id }, { step, by_hand, tender: inCash ? "cash" : undefined });
+
+const mayChooseCash = ({ payment: { tender }, lines }: Props) =>
+  lines !== undefined && (tender === "transfer" || tender === "terminal");
 
 /** What the desk has to do for a refund. */
 function byHand(tender: Payment["tender"], amount: string): string {
@@ -33,16 +39,26 @@ function byHand(tender: Payment["tender"], amount: string): string {
     : t("Hand {amount} back to the guest.", { amount });
 }
 
-function Refund({ payment, onClose }: { payment: Payment; onClose: () => void }) {
+function Refund({ payment, lines, onClose }: Props & { onClose: () => void }) {
   const { id, currency } = payment;
-  const left = payment.captured_minor - payment.refunded_minor;
+  const [number, setNumber] = useState(0);
+  const [inCash, setInCash] = useState(false);
+  const shareOf = (line: BillLine) => line.payments.find(share => share.payment === id)?.amount_minor ?? 0;
+  const paid = lines?.filter(shareOf) ?? [];
+  const line = paid.find(one => one.number === number);
+  const left = line ? shareOf(line) : payment.captured_minor - payment.refunded_minor;
   const [amount, setAmount] = useState<number | undefined>(undefined);
   const refund = async () => {
     if (!amount || amount > left)
       throw new InputError(t("Enter an amount of at most {amount}.", { amount: money(left, currency) }));
-    const { step } = await write("post", "/v1/payments/{id}/refund", { id }, { amount_minor: amount });
+    const { step } = await write(
+      "post",
+      "/v1/payments/{id}/refund",
+      { id },
+      { amount_minor: amount, bill_line: number || undefined },
+    );
     onClose(); // if the next write fails, the folio still asks for the money to be handed back
-    if (payment.way === "desk" && step) await resolve(id, step.number, true);
+    if (payment.way === "desk" && step) await resolve(id, step.number, true, inCash);
     toast(
       payment.way === "desk"
         ? t("The refund of {amount} is recorded.", { amount: money(amount, currency) })
@@ -56,6 +72,17 @@ function Refund({ payment, onClose }: { payment: Payment; onClose: () => void })
         submit={amount ? t("Refund {amount}", { amount: money(amount, currency) }) : t("Refund ## verb")}
         danger
       >
+        {paid.length > 1 && (
+          <SelectField<number>
+            label={t("Refund for")}
+            options={[
+              [0, t("Everything that it paid")],
+              ...paid.map(one => [one.number, `${lineText(one)} (${money(shareOf(one), currency)})`] as const),
+            ]}
+            value={number}
+            onChange={setNumber}
+          />
+        )}
         <MoneyField
           label={t("Amount to refund")}
           hint={t("At most {amount}.", { amount: money(left, currency) })}
@@ -64,12 +91,15 @@ function Refund({ payment, onClose }: { payment: Payment; onClose: () => void })
           value={amount}
           onChange={setAmount}
         />
+        {mayChooseCash({ payment, lines }) && (
+          <Checkbox label={t("Hand back in cash")} value={inCash} onChange={setInCash} />
+        )}
         <p>
           {payment.way === "desk"
-            ? byHand(payment.tender, t("the amount"))
+            ? byHand(inCash ? "cash" : payment.tender, t("the amount"))
             : t("The amount goes back the way it was paid.")}{" "}
           {t(
-            "The guest will not owe it again. If you cancel something or void a charge instead, its refund starts by itself. An invoice that is already issued stays as it is: reverse it and issue a new one to show the refund.",
+            "The guest will not owe it again. If you cancel something or void a charge instead, its refund starts by itself. An invoice that is already issued is replaced by one that shows the refund.",
           )}
         </p>
       </Form>
@@ -77,11 +107,13 @@ function Refund({ payment, onClose }: { payment: Payment; onClose: () => void })
   );
 }
 
-function Attention({ payment: { id, way, tender, step, currency } }: { payment: Payment }) {
+function Attention(props: Props) {
+  const { id, way, tender, step, currency, advance } = props.payment;
   if (!step) return null;
   const amount = money(step.amount_minor, currency);
   const isReturn = step.kind === "refund" || step.kind === "void";
-  const settle = async () => {
+  const isAdvance = advance && step.credit;
+  const settle = async (inCash: boolean) => {
     const question = {
       title: t("Has the guest received {amount}?", { amount }),
       button: t("Yes, {amount} is handed back", { amount }),
@@ -89,16 +121,21 @@ function Attention({ payment: { id, way, tender, step, currency } }: { payment: 
     const text =
       way === "card" &&
       t("If you refunded it in Stripe's dashboard, go back. That refund arrives by itself, and would count twice.");
-    if (await confirm({ ...question, text })) await resolve(id, step.number, true);
+    if (await confirm({ ...question, text })) await resolve(id, step.number, true, inCash);
   };
   return (
-    <div class="notice warning row between">
+    <div class={`notice ${isAdvance ? "info" : "warning"} row between`}>
       <span>
-        {way === "desk"
-          ? byHand(tender, amount)
-          : isReturn
-            ? t("The refund of {amount} failed: {problem}.", { amount, problem: step.problem ?? t("it was refused") })
-            : t("The payment of {amount} failed: {problem}.", { amount, problem: step.problem ?? t("it was refused") })}
+        {isAdvance
+          ? t("{amount} is credit, which pays for later charges.", { amount })
+          : way === "desk"
+            ? byHand(tender, amount)
+            : isReturn
+              ? t("The refund of {amount} failed: {problem}.", { amount, problem: step.problem ?? t("it was refused") })
+              : t("The payment of {amount} failed: {problem}.", {
+                  amount,
+                  problem: step.problem ?? t("it was refused"),
+                })}
       </span>
       {way !== "desk" && (
         <ActionButton class="small" onClick={() => resolve(id, step.number, false)}>
@@ -106,8 +143,13 @@ function Attention({ payment: { id, way, tender, step, currency } }: { payment: 
         </ActionButton>
       )}
       {isReturn && (
-        <ActionButton class="small" onClick={settle}>
+        <ActionButton class="small" onClick={() => settle(false)}>
           {t("Mark as handed back")}
+        </ActionButton>
+      )}
+      {isReturn && mayChooseCash(props) && (
+        <ActionButton class="small" onClick={() => settle(true)}>
+          {t("Hand back in cash")}
         </ActionButton>
       )}
     </div>
@@ -138,7 +180,7 @@ function Reversals({ payment: { reversals = [], currency } }: { payment: Payment
   });
 }
 
-export function PaymentRow({ payment }: { payment: Payment }) {
+export function PaymentRow({ payment, lines }: Props) {
   const { zone } = useProvider();
   const [refunding, setRefunding] = useState(false);
   const { id, currency, state, step, captured_minor: captured, refunded_minor: refunded } = payment;
@@ -169,6 +211,7 @@ export function PaymentRow({ payment }: { payment: Payment }) {
           <br />
           <small>
             {formatShortDay(payment.created_at, zone)}, {formatClock(payment.created_at, zone)}
+            {payment.tip_minor ? ` · ${t("Tip")} ${money(payment.tip_minor, currency)}` : null}
             {payment.reversed_at && ` · ${t("entered by mistake, and taken back")}`}
             {refunded > 0 &&
               !payment.reversed_at &&
@@ -196,8 +239,8 @@ export function PaymentRow({ payment }: { payment: Payment }) {
         )}
       </div>
       <Reversals payment={payment} />
-      {needsAttention(payment) && <Attention payment={payment} />}
-      {refunding && <Refund payment={payment} onClose={() => setRefunding(false)} />}
+      {needsAttention(payment) && <Attention payment={payment} lines={lines} />}
+      {refunding && <Refund payment={payment} lines={lines} onClose={() => setRefunding(false)} />}
     </li>
   );
 }

@@ -1,3 +1,4 @@
+import { useState } from "preact/hooks";
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import type { Schemas } from "@/api/types";
@@ -15,37 +16,60 @@ const phrases = {
   transfer: (amount: string) => t("Record {amount} by bank transfer", { amount }),
 };
 
-type Draft = { method: keyof typeof phrases; amount: number | undefined; confirms: boolean };
+type Draft = {
+  method: keyof typeof phrases;
+  amount: number | undefined;
+  tip?: number;
+  keepsRest: boolean;
+  forAll: boolean;
+  confirms: boolean;
+};
 
-/** Records money that the desk has taken. Cash beyond the balance is change, and is not recorded. */
+/** Records money that the desk has taken. Cash beyond the balance is change, unless it is kept as credit. */
 export function TakePayment({
   bill,
   isHold = false,
+  hasLines = false,
   onClose,
 }: {
   bill: Schemas["Bill"];
   isHold?: boolean;
+  /** See readBill. */
+  hasLines?: boolean;
   onClose: () => void;
 }) {
   const provider = useProvider();
-  const { about, currency, due_minor: due = 0 } = bill;
-  const { draft, bind } = useDraft<Draft>({ method: "cash", amount: bill.deposit_due_minor || due, confirms: true });
+  const { about, currency, due_minor: total = 0, separate_due_minor: others = 0 } = bill;
+  const { draft, bind } = useDraft<Draft>({
+    method: "cash",
+    amount: bill.deposit_due_minor || total - others || undefined,
+    keepsRest: false,
+    forAll: false,
+    confirms: true,
+  });
+  const due = draft.forAll ? total : total - others;
+  const [isAdvance] = useState(due === 0); // if somebody else takes the balance meanwhile, this must not become one
   const isCash = draft.method === "cash";
-  const given = draft.amount ?? 0;
-  const amount = Math.min(given, due);
-  const change = given > due && isCash ? t("Give {amount} in change.", { amount: money(given - due, currency) }) : "";
+  const tip = draft.tip ?? 0;
+  const given = (draft.amount ?? 0) - tip;
+  const rest = money(given - due, currency);
+  const mayGiveChange = isCash && given > due && due > 0;
+  const change = mayGiveChange && !draft.keepsRest ? t("Give {amount} in change.", { amount: rest }) : "";
+  const amount = change ? due : given;
   const record = async () => {
-    if (amount === 0) throw new InputError(due === 0 ? t("Nothing is due any more.") : t("Enter the amount."));
-    if (!isCash && given > due) throw new InputError(t("Only {amount} is due.", { amount: money(due, currency) }));
+    if (due === 0 && !isAdvance) throw new InputError(t("Nothing is due any more."));
+    if (amount < 0 || (amount === 0 && (due > 0 || tip === 0)))
+      throw new InputError(tip > 0 ? t("The amount must be more than the tip.") : t("Enter the amount."));
     const payment = {
       about,
       provider: provider.id,
-      amount_minor: amount,
+      amount_minor: amount || undefined,
       currency,
       tender: isCash ? undefined : draft.method,
+      ...(hasLines && { tip_minor: tip || undefined, advance: amount > due, guest_only: !draft.forAll }),
     };
     await write("post", "/v1/payments", {}, { ...payment, way: "desk" });
-    toast(t("{amount} is recorded. {change}", { amount: money(amount, currency), change }));
+    toast(t("{amount} is recorded. {change}", { amount: money(amount + tip, currency), change }));
     onClose();
     if (isHold && draft.confirms)
       await write("post", "/v1/reservations/{id}/confirm", { id: about }, {}).catch((error: unknown) =>
@@ -54,7 +78,7 @@ export function TakePayment({
   };
   return (
     <Dialog title={t("Take payment")} onClose={onClose}>
-      <Form onSubmit={record} submit={phrases[draft.method](money(amount, currency))}>
+      <Form onSubmit={record} submit={phrases[draft.method](money(amount + tip, currency))}>
         <MoneyField
           label={t("Amount received")}
           hint={t("The balance is {amount}.", { amount: money(due, currency) })}
@@ -62,6 +86,15 @@ export function TakePayment({
           required
           {...bind("amount")}
         />
+        {others > 0 && (
+          <Checkbox
+            label={t("Also pay the {amount} that others owe", { amount: money(others, currency) })}
+            {...bind("forAll")}
+          />
+        )}
+        {hasLines && bill.owed_minor > 0 && (
+          <MoneyField label={t("Of which a tip")} currency={currency} {...bind("tip")} />
+        )}
         <RadioGroup<Draft["method"]>
           label={t("Payment method")}
           options={[
@@ -74,7 +107,11 @@ export function TakePayment({
         {isHold && (
           <Checkbox label={t("Also confirm the booking, so that its hold does not run out")} {...bind("confirms")} />
         )}
+        {hasLines && mayGiveChange && <Checkbox label={t("Keep the rest as credit")} {...bind("keepsRest")} />}
         {change && <p class="notice info">{change}</p>}
+        {amount > due && (
+          <p class="notice info">{t("{amount} becomes credit, which pays for later charges.", { amount: rest })}</p>
+        )}
       </Form>
     </Dialog>
   );

@@ -34,6 +34,7 @@ function Takings({ shift, title }: { shift: Shift; title: string }) {
     ["amount_minor", t("Takings")],
   ] as const;
   const sums = [
+    [t("Left by the last shift"), shift.inherited_minor],
     [t("Float"), shift.float_minor],
     [t("Cash takings"), shift.cash_minor],
     [t("Expected cash"), shift.expected_minor],
@@ -164,6 +165,7 @@ function ClosedShift({ shift, open }: { shift: Shift; open: boolean }) {
       <summary>
         <strong>{title}</strong> · {formatTime(opened_at, zone)} – {formatTime(closed_at, zone)} · <Clerk of={shift} />{" "}
         {difference_minor !== 0 && <Badge tone="warning">{money(difference_minor, currency)}</Badge>}
+        {shift.inherited_minor !== undefined && <Badge tone="warning">{t("Float changed")}</Badge>}
       </summary>
       <div class="stack">
         <Takings shift={shift} title={title} />

@@ -97,7 +97,7 @@ async function saveOrders({ zone }: Provider, span: Span) {
     [t("Discount"), row => csvAmount(row.discount_minor, row.currency)],
     [t("Delivery fee"), row => csvAmount(row.delivery_minor, row.currency)],
     [t("Tip"), row => csvAmount(row.tip_minor, row.currency)],
-    [t("Refunded dishes"), row => csvAmount(row.refunded_minor, row.currency)],
+    [t("Dishes taken off"), row => csvAmount(row.refunded_minor, row.currency)],
   ];
   const orders = await readSpan<Order>(
     span,

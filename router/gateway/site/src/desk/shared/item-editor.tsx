@@ -116,10 +116,28 @@ function Guests({ item, offer, onChange }: { item: Item; offer: Offer; onChange:
   );
 }
 
-function Extras({ item, offer, onChange }: { item: Item; offer: Offer; onChange: (changes: Partial<Item>) => void }) {
+/** The lines of the booking that is being changed. */
+type Sold = { offer: string; code?: string }[];
+
+function Extras({
+  item,
+  offer,
+  sold = [],
+  onChange,
+}: {
+  item: Item;
+  offer: Offer;
+  sold?: Sold;
+  onChange: (changes: Partial<Item>) => void;
+}) {
   const included = offer.rate_plans?.find(plan => plan.code === item.rate_plan)?.includes ?? [];
   const chosen = item.extras ?? [];
-  const optional = offer.extras?.filter(extra => !extra.mandatory && !included.includes(extra.code)) ?? [];
+  const codes = sold.filter(line => line.offer === offer.id).map(line => line.code);
+  const isNewerThanBooking = (code: string) => codes.length > 0 && !codes.includes(code);
+  const optional =
+    offer.extras?.filter(
+      extra => (!extra.mandatory || isNewerThanBooking(extra.code)) && !included.includes(extra.code),
+    ) ?? [];
   return (
     <>
       {optional.map(({ code, name, price_minor }) => (
@@ -139,11 +157,12 @@ interface FieldsProps {
   offers: Offer[];
   legend: string | undefined;
   isBooked: boolean;
+  sold?: Sold;
   onChange: (item: Item) => void;
   onRemove?: () => void;
 }
 
-function ItemFields({ item, offers, legend, isBooked, onChange, onRemove }: FieldsProps) {
+function ItemFields({ item, offers, legend, isBooked, sold, onChange, onRemove }: FieldsProps) {
   const provider = useProvider();
   const free = useFree(item);
   const offer = offers.find(({ id }) => id === item.offer);
@@ -217,7 +236,7 @@ function ItemFields({ item, offers, legend, isBooked, onChange, onRemove }: Fiel
         </div>
       </div>
       <div class="row">
-        <Extras item={item} offer={offer} onChange={change} />
+        <Extras item={item} offer={offer} sold={sold} onChange={change} />
         <ExtraCounts item={item} offer={offer} onChange={change} />
         {onRemove && (
           <button type="button" class="quiet small" onClick={onRemove}>
@@ -233,6 +252,7 @@ export function ItemEditor(props: {
   items: Item[];
   offers: Offer[];
   isBooked?: boolean;
+  sold?: Sold;
   onChange: (items: Item[]) => void;
 }) {
   const { items, offers, isBooked = false, onChange } = props;
@@ -246,6 +266,7 @@ export function ItemEditor(props: {
           item={item}
           offers={offers}
           isBooked={isBooked}
+          sold={props.sold}
           legend={items.length > 1 ? t("Item {number}", { number: index + 1 }) : undefined}
           onChange={next => onChange(items.with(index, next))}
           onRemove={items.length > 1 ? () => onChange(items.filter(other => other !== item)) : undefined}

@@ -64,9 +64,13 @@ function UnderWay({ payment }: { payment: Payment }) {
   );
 }
 
+/** Without what a payer with a separate invoice owes. */
+const guestsDue = ({ due_minor = 0, separate_due_minor = 0 }: Bill) => due_minor - separate_due_minor;
+
 export function PayBill({ bill, required, confirms, later, name }: Options & { bill: Bill; name?: string }) {
   const { cards } = useSession();
-  const { about, provider, currency, due_minor: due = 0, deposit_due_minor: deposit = 0 } = bill;
+  const { about, provider, currency, deposit_due_minor: deposit = 0 } = bill;
+  const due = guestsDue(bill);
   const balance = useWalletBalance(currency);
   const [inFull, setInFull] = useState(false);
   const [started, setStarted] = useState<string | undefined>(undefined);
@@ -174,6 +178,7 @@ export function PayBills({ bills, ...options }: Options & { bills: Bill[] }) {
           [authorisedLabel(bill.payments), authorised],
           [t("Refund pending"), bill.refunding_minor ?? 0],
           [t("Refunded"), refunded],
+          [t("Invoiced separately"), bill.separate_due_minor ?? 0],
         ];
         return (
           <div class="stack" key={`${bill.about} ${bill.provider}`}>
@@ -195,7 +200,7 @@ export function PayBills({ bills, ...options }: Options & { bills: Bill[] }) {
                     : t("Your wallet was not charged.")}
                 </p>
               )}
-            {(bill.due_minor ?? 0) > 0 && <PayBill bill={bill} name={name} {...options} />}
+            {guestsDue(bill) > 0 && <PayBill bill={bill} name={name} {...options} />}
           </div>
         );
       })}

@@ -78,11 +78,32 @@ function What({
   );
 }
 
+function Amounts({
+  change: { kind, reference = "", name, currency, before_minor = 0, after_minor = 0 },
+}: {
+  change: Change;
+}) {
+  const titles: Partial<Record<Change["kind"], string>> = {
+    lowered_bill: t("Lowered the bill of {reference}", { reference }),
+    reversed_payment: t("Took back a payment for {reference}", { reference }),
+    refund: t("Refunded a payment for {reference}", { reference }),
+    till_float: t("Float changed"),
+  };
+  return (
+    <>
+      <strong>{titles[kind]}</strong>
+      <div>{name}</div>
+      <div>{`${money(before_minor, currency)} → ${money(after_minor, currency)}`}</div>
+    </>
+  );
+}
+
 function why(reason: string, message?: string): string {
   if (reason === "STALE_VERSION") return t("What was changed again since stays as it is.");
   if (reason === "SOLD_OUT") return t("It is no longer free. Please contact the guest.");
   if (reason === "SEVERAL_SHARDS")
     return t("It includes other businesses. Reinstate it on its own page, or book it again.");
+  if (reason === "BY_HAND") return t("This has to be put right by hand.");
   if (reason === "CURRENCY_MIXED") return t("The currency has changed.");
   return explainObstacle({ reason, message });
 }
@@ -117,7 +138,7 @@ export function ChangeTable({ label, changes, preview }: { label: string; change
               <div class="muted">{formatTime(change.at, zone)}</div>
             </td>
             <td>
-              <What change={change} />
+              {change.before_minor === undefined ? <What change={change} /> : <Amounts change={change} />}
               <Outcome change={change} preview={preview} />
             </td>
           </tr>

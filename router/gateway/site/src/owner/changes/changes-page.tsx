@@ -88,7 +88,7 @@ function Content() {
       <div class="row">
         <ActionButton onClick={showPreview}>{t("Preview an undo")}</ActionButton>
       </div>
-      <PagedList pages={pages} empty={t("No cancellations or price changes in this period.")}>
+      <PagedList pages={pages} empty={t("No changes in this period.")}>
         {changes => <ChangeTable label={t("Changes")} changes={changes} />}
       </PagedList>
       {newest && (
@@ -118,7 +118,10 @@ function Content() {
 
 export default function ChangesPage() {
   return (
-    <SettingsPage title={t("Changes")} subtitle={t("Cancellations and price changes by your staff and programs.")}>
+    <SettingsPage
+      title={t("Changes")}
+      subtitle={t("Cancellations, price changes and corrections by your staff and programs.")}
+    >
       <Content />
     </SettingsPage>
   );

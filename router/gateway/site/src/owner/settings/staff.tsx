@@ -8,12 +8,12 @@ import { formatDay } from "@/lib/dates";
 import { sentences, t } from "@/lib/i18n";
 import { ActionButton, Form, useAction, ErrorMessage } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
-import { RadioGroup, SelectField, TextField, useDraft } from "@/ui/fields";
+import { Checkbox, RadioGroup, SelectField, TextField, useDraft } from "@/ui/fields";
 import { Loaded, Table } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { linkWarning } from "../parts/link";
-import { Section } from "../parts/section";
+import { FormSection, Section } from "../parts/section";
 import { Invitations, RequireFactor } from "../privacy/access";
 import { SettingsPage } from "./frame";
 
@@ -157,6 +157,17 @@ function AddMember() {
   );
 }
 
+function WaiterRights() {
+  const { id, waiters_correct = true, waiters_see_guests = true } = useProvider();
+  const { draft, bind } = useDraft({ waiters_correct, waiters_see_guests });
+  return (
+    <FormSection title={t("What waiters may do")} onSave={() => write("patch", "/v1/providers/{id}", { id }, draft)}>
+      <Checkbox label={t("Refund, take payments back and lower bills")} {...bind("waiters_correct")} />
+      <Checkbox label={t("Read and change the guest register")} {...bind("waiters_see_guests")} />
+    </FormSection>
+  );
+}
+
 export default function StaffPage() {
   const { id, kind } = useProvider();
   const query = useQuery(() => read("/v1/providers/{id}/members", { id }), [id]);
@@ -193,6 +204,7 @@ export default function StaffPage() {
       </Section>
       <Invitations invitations={query.data?.invitations} roles={rolesAt(kind)} />
       <AddMember />
+      {query.data?.members.some(({ job }) => job === "waiter") && <WaiterRights />}
       {query.data && <RequireFactor required={query.data.factor_required} />}
     </SettingsPage>
   );

@@ -10,6 +10,7 @@ import { t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
 import { RadioGroup, TextField, useDraft } from "@/ui/fields";
 import { Loaded, Page } from "@/ui/page";
+import { toast } from "@/ui/toast";
 import { ZoneField } from "../parts/fields";
 import { Section } from "../parts/section";
 import { kindOptions } from "../parts/words";
@@ -27,8 +28,14 @@ function BusinessForm({ signup: { may_open, application } }: { signup: Signup })
     note: "",
   });
   const { kind, name, zone, note } = draft;
-  const open = async () =>
-    navigate(`/setup/${(await write("post", "/v1/signup/providers", {}, { kind, name, zone })).id}`, true);
+  const open = async () => {
+    const { id } = await write("post", "/v1/signup/providers", {}, { kind, name, zone });
+    // The business exists now, so a failure must not lead to a second one.
+    await write("patch", "/v1/providers/{id}", { id }, { waiters_correct: false, waiters_see_guests: false }).catch(
+      () => toast(t("Waiters are not restricted yet. Check that under Staff when you add one."), { danger: true }),
+    );
+    navigate(`/setup/${id}`, true);
+  };
   const apply = () => write("post", "/v1/signup/applications", {}, { kind, name, note: note || undefined });
   return (
     <Section

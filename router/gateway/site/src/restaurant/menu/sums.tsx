@@ -27,7 +27,7 @@ export function Sums({ of, lacksPostcode }: { of: Priced; lacksPostcode?: boolea
       {row(t("Discount"), less(of.discount_minor))}
       {row(t("Delivery fee"), lacksPostcode ? t("Depends on the postcode") : amount(of.delivery_minor))}
       {row(t("Tip"), amount(of.tip_minor))}
-      {row(t("Refunded dishes"), less(of.refunded_minor))}
+      {row(t("Dishes taken off"), less(of.refunded_minor))}
       {row(t("Total"), amount(of.total_minor), "basket-total")}
     </>
   );

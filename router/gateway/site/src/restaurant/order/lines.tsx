@@ -16,7 +16,7 @@ export const lineName = (line: OrderLine) => line.name ?? t("Dish");
 export const lineDate = ({ at }: OrderLine, zone?: string) => (at?.includes("-") ? formatTime(at, zone) : undefined);
 
 export const RefundedBadge = ({ line }: { line: OrderLine }) =>
-  line.refunded ? <Badge tone="warning">{t("Refunded: {count}", { count: line.refunded })}</Badge> : null;
+  line.refunded ? <Badge tone="warning">{t("Taken off: {count}", { count: line.refunded })}</Badge> : null;
 
 export function OrderLines({ order, zone }: { order: Order; zone?: string }) {
   return (

@@ -40,7 +40,7 @@ function StaffOrder({ order }: { order: Order }) {
       </Page>
     );
   const actions = (
-    <OrderSteps order={order}>
+    <OrderSteps order={order} mayWriteOff={isDesk}>
       {isChangeable && (
         <a class="button" href={withQuery(url, { change: 1 })}>
           {t("Change dishes")}
@@ -53,7 +53,7 @@ function StaffOrder({ order }: { order: Order }) {
       )}
       {isDesk && isRefundable(order) && (
         <button type="button" onClick={() => setRefunding(true)}>
-          {t("Refund a dish")}
+          {order.due_minor ? t("Strike a dish") : t("Refund a dish")}
         </button>
       )}
       <button type="button" onClick={() => print()}>

@@ -1,4 +1,4 @@
-// Refunds portions of one dish. The server works out the amount and its VAT.
+// Refunds portions of one dish, or strikes them from an unpaid bill. The server works out the amount and its VAT.
 import { write } from "@/api/client";
 import { useQuery } from "@/api/query";
 import type { Order } from "@/api/types";
@@ -20,9 +20,7 @@ const dishesOf = (order: Order) =>
     .filter(dish => dish.left > 0);
 
 export const isRefundable = (order: Order) =>
-  order.due_minor === 0 &&
-  !["placed", "declined", "cancelled", "expired"].includes(order.state) &&
-  dishesOf(order).length > 0;
+  !["placed", "declined", "cancelled", "expired"].includes(order.state) && dishesOf(order).length > 0;
 
 export function RefundDish({ order, onClose }: { order: Order; onClose: () => void }) {
   const dishes = dishesOf(order);
@@ -36,6 +34,30 @@ export function RefundDish({ order, onClose }: { order: Order; onClose: () => vo
     toast(payment.way === "desk" ? t("The folio shows how much to hand back.") : t("The refund is on its way."));
     onClose();
   };
+  const strike = async () => {
+    await write("post", "/v1/orders/{id}/strike", { id: order.id }, draft);
+    onClose();
+  };
+  const fields = (
+    <>
+      <SelectField<number> label={t("Dish")} options={dishes.map(({ line, name }) => [line, name])} {...bind("line")} />
+      <NumberField label={t("Portions")} min={1} max={dish?.left} required {...bind("quantity")} />
+    </>
+  );
+  if (order.due_minor)
+    return (
+      <Dialog title={t("Strike a dish")} onClose={onClose}>
+        <Form
+          onSubmit={strike}
+          submit={t("Strike {quantity} × {name}", { quantity: draft.quantity ?? 1, name: dish?.name })}
+          danger
+          disabled={!dish}
+        >
+          {fields}
+          <p>{t("This cannot be undone.")}</p>
+        </Form>
+      </Dialog>
+    );
   return (
     <Dialog title={t("Refund a dish")} onClose={onClose}>
       <Form
@@ -44,12 +66,7 @@ export function RefundDish({ order, onClose }: { order: Order; onClose: () => vo
         danger
         disabled={!payment || !dish}
       >
-        <SelectField<number>
-          label={t("Dish")}
-          options={dishes.map(({ line, name }) => [line, name])}
-          {...bind("line")}
-        />
-        <NumberField label={t("Portions")} min={1} max={dish?.left} required {...bind("quantity")} />
+        {fields}
         <p>
           {t(
             "The guest gets back what they paid for it after any discount, with a refund receipt. This cannot be undone.",

@@ -55,7 +55,7 @@ export function PromiseDialog({ order, event, text, onClose }: Props) {
 
 const usualReasons = (): Partial<Record<OrderEvent, string[]>> => ({
   decline: [t("We are too busy"), t("A dish has sold out"), t("We are about to close")],
-  cancel: [t("The guest asked us to"), t("A dish has sold out")],
+  cancel: [t("The guest asked us to"), t("A dish has sold out"), t("Not collected")],
   fail: [t("Nobody was in"), t("The address is wrong")],
 });
 
@@ -95,7 +95,11 @@ export function ReasonDialog({ order, event, text, onClose }: Props) {
 
 function PaymentDialog({ order, onClose }: Pick<Props, "order" | "onClose">) {
   const query = useQuery(() => readBill(order.id, order.provider), [order.id]);
-  return <Loaded query={query}>{({ bill }) => <TakePayment bill={bill} onClose={onClose} />}</Loaded>;
+  return (
+    <Loaded query={query}>
+      {({ bill, lines }) => <TakePayment bill={bill} hasLines={lines !== undefined} onClose={onClose} />}
+    </Loaded>
+  );
 }
 
 /** Only the desk can record a payment. Cooks and couriers are told to pass the money on. */

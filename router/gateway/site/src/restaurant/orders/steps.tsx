@@ -14,6 +14,8 @@ import { HandOverDialog, PromiseDialog, ReasonDialog } from "./step-dialogs";
 interface Step {
   event: OrderEvent;
   text: string;
+  /** A shorter text. */
+  button?: string;
   asks?: "time" | "reason" | "money";
 }
 
@@ -33,7 +35,7 @@ function courierSteps(order: Order, user: string | undefined): Step[] {
 
 /** The usual step first. */
 function restaurantSteps(order: Order): Step[] {
-  const cancel: Step = { event: "cancel", text: t("Cancel order"), asks: "reason" };
+  const cancel: Step = { event: "cancel", text: t("Cancel order"), button: t("Cancel"), asks: "reason" };
   const decline: Step = { event: "decline", text: t("Decline"), asks: "reason" };
   switch (order.state) {
     case "placed":
@@ -56,11 +58,21 @@ function restaurantSteps(order: Order): Step[] {
 
 const dialogs = { time: PromiseDialog, reason: ReasonDialog, money: HandOverDialog };
 
-export function OrderSteps({ order, children }: { order: Order; children?: ComponentChildren }) {
+export function OrderSteps({
+  order,
+  mayWriteOff,
+  children,
+}: {
+  order: Order;
+  mayWriteOff?: boolean;
+  children?: ComponentChildren;
+}) {
   const role = useRole();
   const { user } = useSession();
   const [asked, setAsked] = useState<Step | undefined>(undefined);
   const steps = role === "courier" ? courierSteps(order, user) : restaurantSteps(order);
+  if (mayWriteOff && (order.state === "ready" || order.state === "failed"))
+    steps.push({ event: "cancel", text: t("Write off"), asks: "reason" });
   const promising = steps.find(({ event }) => event === "accept" || event === "prepare");
   const take = (step: Step) =>
     step.asks === "reason" || (step.asks === "money" && order.due_minor) ? setAsked(step) : advance(order, step.event);
@@ -71,7 +83,7 @@ export function OrderSteps({ order, children }: { order: Order; children?: Compo
       label={`${step.text} ${numberOf(order)}`}
       onClick={() => take(step)}
     >
-      {step.event === "cancel" ? t("Cancel") : step.text}
+      {step.button ?? step.text}
     </ActionButton>
   );
   const Asking = asked?.asks && dialogs[asked.asks];
