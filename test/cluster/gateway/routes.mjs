@@ -53,13 +53,13 @@ const stay = () => {
   night += 2;
   return [{ offer: at.room, from: day (night - 2), to: day (night) }];
 };
-/** A payment at the desk for a booking of Ann's, in this state: more than it costs stays authorised. */
-const paid = async (/** @type {number | undefined} */ amount_minor = undefined, state = "captured") => {
+/** A payment at the desk for a booking of Ann's. With an amount, it is an advance on top of the price. */
+const paid = async (/** @type {number | undefined} */ amount_minor = undefined) => {
   const about = await booked ();
   let id = "";
   for (const amount of amount_minor ? [undefined, amount_minor] : [undefined]) {
     ({ json: { id } } = await good ("POST", "/v1/payments", { token: admin, body: { about, way: "desk", amount_minor: amount } }));
-    while ((await good ("GET", `/v1/payments/${id}`, { token: admin })).json.state !== (amount ? state : "captured"))
+    while ((await good ("GET", `/v1/payments/${id}`, { token: admin })).json.state !== "captured")
       await new Promise (resolve => setTimeout (resolve, 20));
   }
   return id;
@@ -502,7 +502,7 @@ const routes = {
   get_payment: async () => ({ path: `/v1/payments/${await paid ()}`, token: ann.token, wrong: { path: `/v1/payments/${nowhere}`, code: 404 },
     check: (json) => assert.equal (json.state, "captured") }),
   list_payments: async () => ({ path: "/v1/payments", token: ann.token, wrong: { path: "/v1/payments?stuck=maybe", field: "stuck" } }),
-  cancel_payment: async () => ({ path: `/v1/payments/${await paid (500, "authorized")}/cancel`, token: admin,
+  cancel_payment: async () => ({ path: `/v1/payments/${await paid (500)}/cancel`, token: admin,
     wrong: { path: `/v1/payments/${await paid ()}/cancel`, code: 409 } }),
   refund_payment: async () => ({ path: `/v1/payments/${await paid ()}/refund`, token: admin, body: { amount_minor: 100 },
     wrong: { body: { amount_minor: 9e9 }, code: 409 } }),

@@ -353,14 +353,16 @@ task ("H7: a charge, cash and terminal payments, a refund and a company's invoic
   await button (page, "Void Minibar").click ();
   await button (page, "Void £9.00").click ();
   await link (page, "Print credit note 2").waitFor ();
-  await page.getByText ("Hand £9.00 back to the guest.").waitFor ();
+  // Both payments had paid for it, and the goodwill has returned 0.48 already.
+  await page.getByText ("Refund £4.29 at your card terminal.").waitFor ();
+  await page.getByText ("Hand £4.23 back to the guest.").waitFor ();
   await checkPage (page, "desk-booking");
   await link (page, "Today").click ();
-  await link (page, "£9.00").click ();
-  await button (page, "Mark as handed back").click ();
-  await button (page, "Yes, £9.00 is handed back").click ();
-  await page.getByText ("Hand £9.00 back to the guest.").waitFor ({ state: "detached" });
-  assert.equal ((await api ("GET", `/v1/bills/${ann.id}`)).bill.paid_minor, 17000);
+  await link (page, "£4.23").click ();
+  await button (payments.filter ({ hasText: "Hand £4.23" }), "Mark as handed back").click ();
+  await button (page, "Yes, £4.23 is handed back").click ();
+  await page.getByText ("Hand £4.23 back to the guest.").waitFor ({ state: "detached" });
+  assert.equal ((await api ("GET", `/v1/bills/${ann.id}`)).bill.paid_minor, 17477);
 });
 
 task ("H7: the refund of a terminal payment is made at the terminal", async () => {
