@@ -7,7 +7,8 @@
 #include "client/chaos/check/check.h"
 
 enum { HELD = 1, CONFIRMED = 2, RELEASED = 3, CANCELLED = 5 };
-enum { PLACED = 1 };
+enum { PLACED = 1, READY = 7 };
+enum { CANCEL = 3 };
 
 /* order.h of the services: event, from, to, gives the stock back. */
 static const uint8_t transitions[][4] = {
@@ -16,6 +17,8 @@ static const uint8_t transitions[][4] = {
     {3, 1, 4, 1},    /* cancel */
     {3, 2, 4, 1},    /* */
     {3, 6, 4, 0},    /* */
+    {3, 7, 4, 0},    /* write off */
+    {3, 11, 4, 0},   /* */
     {4, 2, 6, 0},    /* prepare */
     {5, 6, 7, 0},    /* ready */
     {6, 7, 8, 0},    /* pick_up */
@@ -239,6 +242,10 @@ static uint64_t do_advance (struct check_world *world, const struct history_op *
         return HISTORY_RESULT (CODE_NOT_FOUND, 0, 0);
     if (op->expect != 0 && op->expect != entity.version)
         return tells (&entity, CODE_STALE);
+    const struct check_told *told = &world->told[op->id];
+    if (op->event == CANCEL && entity.state >= READY && told->mask != 0 &&
+        ((told->result ^ tells (&entity, CODE_STATE)) & told->mask) == 0)
+        return tells (&entity, CODE_STATE); /* a leader of a release before 0.5.0 writes no order off */
     for (size_t i = 0; i < sizeof transitions / sizeof transitions[0]; i++) {
         if (transitions[i][0] != op->event || transitions[i][1] != entity.state)
             continue;

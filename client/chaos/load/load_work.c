@@ -184,7 +184,7 @@ static bool on_thing (struct load_client *client, struct load_call *call, enum h
 static bool make_advance (struct load_client *client, struct load_call *call)
 {
     static const uint8_t next[13][3] = {{1, 3, 2}, {1, 3, 2}, {4, 3, 4}, {2, 3, 1}, {3, 1, 3}, {1, 1, 1}, {5, 3, 5},
-        {6, 7, 6}, {8, 9, 8}, {10, 7, 10}, {10, 8, 10}, {9, 10, 9}, {10, 3, 1}};
+        {6, 7, 3}, {8, 9, 8}, {10, 7, 10}, {10, 8, 10}, {9, 10, 3}, {10, 3, 1}};
     const struct load_thing *thing = any_thing (client);
     if (thing == NULL || !thing->of_order)
         return false;
