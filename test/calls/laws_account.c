@@ -157,24 +157,29 @@ static void try_documents (struct laws_account *story)
     struct laws_sums against_receipts = {0};
     settle (story);
     const struct invoice_list_reply *list = laws_account_invoices (story);
-    for (struct invoice *invoice = list->invoices; invoice < list->invoices + list->invoices_count; invoice++) {
+    for (size_t k = 0; k < list->invoices_count; k++) {
+        struct invoice *invoice = &list->invoices[k];
         invoice_narrow (invoice, &story->id);
         for (size_t i = 0; i < invoice->lines_count; i++)
             laws_sums_add (&against_receipts, invoice->lines[i].tax_rate, invoice->lines[i].amount_minor);
     }
     struct laws_sums against_folio = against_receipts;
     const struct pay_receipts_reply *paid = receipts_of (story);
-    for (const struct receipt *receipt = paid->receipts; receipt < paid->receipts + paid->receipts_count; receipt++)
+    for (size_t k = 0; k < paid->receipts_count; k++) {
+        const struct receipt *receipt = &paid->receipts[k];
         for (size_t i = 0; i < receipt->taxes_count; i++)
             laws_sums_add (&against_receipts, receipt->taxes[i].tax_rate,
                 (receipt->refund ? 1 : -1) * (int64_t) receipt->taxes[i].amount_minor);
+    }
     laws_expect_zero (LAW_16, "the difference between invoices and receipts", &against_receipts);
     const struct pay_folio_reply *folio =
         laws_account_call (story, METHOD_NUMBER_PAY_FOLIO, &(struct pay_folio_request){.about = story->id});
-    for (const struct folio_entry *entry = folio->entries; entry < folio->entries + folio->entries_count; entry++)
+    for (size_t k = 0; k < folio->entries_count; k++) {
+        const struct folio_entry *entry = &folio->entries[k];
         for (size_t i = 0; i < entry->lines_count; i++)
             if (entry->lines[i].has_tax_rate)
                 laws_sums_add (&against_folio, entry->lines[i].tax_rate, -entry->lines[i].amount_minor);
+    }
     if (!folio->has_page_token)
         laws_expect_zero (LAW_16, "the difference between invoices and folio", &against_folio);
 }

@@ -195,8 +195,8 @@ int64_t laws_account_hand_back (struct laws_account *story)
     int64_t sum = 0;
     for (int round = 0; round < 2; round++) { /* the second is for queued refunds */
         const struct pay_bill_reply *bill = laws_account_bill (story);
-        for (const struct payment *payment = bill->payments; payment < bill->payments + bill->payments_count;
-             payment++) {
+        for (size_t i = 0; i < bill->payments_count; i++) {
+            const struct payment *payment = &bill->payments[i];
             struct pay_resolve_request request = {.payment = payment->payment,
                 .step = payment->step.number,
                 .has_by_hand = true,
@@ -248,10 +248,9 @@ static void undo (struct laws_account *story)
         .starts_ms = story->world->now_ms - 2000,
         .ends_ms = story->world->now_ms};
     const struct changes_reply *reply = laws_account_call (story, METHOD_NUMBER_CATALOG_UNDO_CHANGES, &request);
-    for (const struct provider_change *change = reply->changes; change < reply->changes + reply->changes_count;
-         change++)
-        if (change->kind == CHANGE_KIND_REVERSED_PAYMENT && change->outcome == UNDO_OUTCOME_UNDONE)
-            story->till_minor += (int64_t) change->before_minor;
+    for (size_t i = 0; i < reply->changes_count; i++)
+        if (reply->changes[i].kind == CHANGE_KIND_REVERSED_PAYMENT && reply->changes[i].outcome == UNDO_OUTCOME_UNDONE)
+            story->till_minor += (int64_t) reply->changes[i].before_minor;
 }
 
 /* ---- the story */

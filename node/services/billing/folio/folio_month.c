@@ -15,10 +15,11 @@ static uint64_t last_of_month (uint64_t day)
 /* Hours and slots have far higher numbers than nights. */
 bool folio_crosses_month (const struct reservation *reservation)
 {
-    for (const struct reserve_item *item = reservation->items; item < reservation->items + reservation->items_count;
-         item++)
+    for (size_t i = 0; i < reservation->items_count; i++) {
+        const struct reserve_item *item = &reservation->items[i];
         if (item->count > 1 && item->first < UINT16_MAX && reserve_item_end (item) - 1 > last_of_month (item->first))
             return true;
+    }
     return false;
 }
 
