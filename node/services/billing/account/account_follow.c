@@ -9,21 +9,41 @@ static bool is_invoiced (struct account_state *account, const struct account_lin
     return invoice != NULL && !invoice->is_outdated;
 }
 
-/* A fixed discount is shared out anew in each change. Invoiced lines keep theirs if the other lines at that rate can
- * make up the difference: first those that have a share themselves, then the guest's others and those that did so before. */
+/* Whether the discount at that rate, and the price of every line that shares in it, are as before. */
+static bool keeps_shares (const struct account_state *account, const struct account_match *match, uint64_t tax_rate)
+{
+    uint64_t usual = 0, inherited = 0;
+    meter_charge (account->lines_count);
+    for (size_t i = 0; i < account->lines_count; i++) {
+        const struct account_line *line = account->lines[i];
+        if (line->shown.tax_rate != tax_rate || line->discount_minor + match->parts[i].usual_discount_minor == 0)
+            continue;
+        if (match->parts[i].inherited_minor != (uint64_t) line->shown.amount_minor)
+            return false;
+        usual += match->parts[i].usual_discount_minor;
+        inherited += line->discount_minor;
+    }
+    return inherited == usual;
+}
+
+/* Invoiced lines keep their shares if the other lines at that rate can make up the difference: first those that have a
+ * share themselves, and then the guest's others. */
 static void share_discount (struct account_state *account, const struct account_match *match, uint64_t tax_rate)
 {
     uint64_t usual = 0, given = 0;
     for (size_t i = 0; i < account->lines_count; i++) {
-        usual += account->lines[i]->shown.tax_rate == tax_rate ? match->parts[i].usual_discount_minor : 0;
-        given += account->lines[i]->shown.tax_rate == tax_rate ? account->lines[i]->discount_minor : 0;
+        struct account_line *line = account->lines[i];
+        if (line->shown.tax_rate != tax_rate)
+            continue;
+        if (!is_invoiced (account, line))
+            line->discount_minor = match->parts[i].usual_discount_minor;
+        usual += match->parts[i].usual_discount_minor;
+        given += line->discount_minor;
     }
     for (size_t k = 0; k < 2 * account->lines_count && given != usual; k++) {
         struct account_line *line = account->lines[k % account->lines_count];
         if (line->shown.tax_rate != tax_rate || is_invoiced (account, line) ||
-            (line->discount_minor == 0 &&
-                (k < account->lines_count ||
-                    (line->payer != ACCOUNT_GUEST && !match->parts[k % account->lines_count].had_discount))))
+            (line->discount_minor == 0 && (k < account->lines_count || line->payer != ACCOUNT_GUEST)))
             continue;
         given -= line->discount_minor;
         line->discount_minor = amount_min (amount_less (usual, given), (uint64_t) line->shown.amount_minor);
@@ -38,16 +58,14 @@ static void share_discount (struct account_state *account, const struct account_
     }
 }
 
-static void share_discounts (struct account_state *account, struct account_match *match)
+static void share_discounts (struct account_state *account, const struct account_match *match)
 {
     for (size_t i = 0; i < account->lines_count; i++) {
-        match->parts[i].had_discount = account->lines[i]->discount_minor > 0;
-        if (!is_invoiced (account, account->lines[i]))
-            account->lines[i]->discount_minor = match->parts[i].usual_discount_minor;
+        const struct account_line *line = account->lines[i];
+        if (line->discount_minor != match->parts[i].usual_discount_minor &&
+            !keeps_shares (account, match, line->shown.tax_rate))
+            share_discount (account, match, line->shown.tax_rate);
     }
-    for (size_t i = 0; i < account->lines_count; i++)
-        if (account->lines[i]->discount_minor != match->parts[i].usual_discount_minor)
-            share_discount (account, match, account->lines[i]->shown.tax_rate);
 }
 
 /* ---- allowances */

@@ -93,9 +93,9 @@ static bool is_taken (const struct matching *work, const struct piece *piece, ui
     return rooms >= rooms_of (&piece->whole);
 }
 
-/* Gives units of the piece, on these days, to the payer and invoice of `like`. */
-static struct account_line *take (struct matching *work, struct piece *piece, const struct account_line *like,
-    uint64_t units, uint64_t first_day, uint64_t last_day)
+/* Gives units of the piece, on these days, to the payer and invoice of `like`. Returns the position of their line. */
+static size_t take (struct matching *work, struct piece *piece, const struct account_line *like, uint64_t units,
+    uint64_t first_day, uint64_t last_day)
 {
     const struct account_line *whole = &piece->whole;
     size_t at = find_line (work, piece, like);
@@ -116,7 +116,7 @@ static struct account_line *take (struct matching *work, struct piece *piece, co
         else
             break;
     }
-    return line;
+    return at;
 }
 
 /* ---- claims */
@@ -176,7 +176,9 @@ static void claim (
     }
     const uint64_t amount =
         (rank & DAYS) != 0 ? next_share (amount_of (&piece->whole), units, piece->left, piece->units) : 0;
-    struct account_line *line = take (work, piece, old, units, first_day, last_day);
+    const size_t at = take (work, piece, old, units, first_day, last_day);
+    struct account_line *line = work->account->lines[at];
+    work->match->parts[at].inherited_minor += next_share (amount_of (old), units, origin->left, units_of (old));
     line->discount_minor += next_share (old->discount_minor, units, origin->left, units_of (old));
     if (line->id == 0)
         (void) amount_move (&old->id, &line->id, UINT64_MAX);
@@ -273,9 +275,11 @@ static void divide_fee (struct matching *work, struct piece *fee, enum fee_base 
     for (struct account_origin *origin = match->origins; origin < match->origins + match->count; origin++) {
         uint64_t share = amount_split_next (&split, released (origin, fee, base));
         origin->fee_minor += share;
-        if (share > 0)
-            take (work, fee, &(struct account_line){.payer = origin->line->payer}, share, fee->first_day, fee->last_day)
-                ->carried_minor += share;
+        if (share == 0)
+            continue;
+        size_t at = take (
+            work, fee, &(struct account_line){.payer = origin->line->payer}, share, fee->first_day, fee->last_day);
+        work->account->lines[at]->carried_minor += share;
     }
 }
 
@@ -316,7 +320,8 @@ static bool keep (struct matching *work, struct account_line *old)
             continue;
         old->shown = piece->whole.shown;
         old->position = piece->whole.position;
-        work->match->parts[work->account->lines_count] = (struct account_part){piece->whole.discount_minor};
+        work->match->parts[work->account->lines_count] =
+            (struct account_part){piece->whole.discount_minor, amount_of (old)};
         work->account->lines[work->account->lines_count++] = old;
         piece->left = 0;
         is_kept = piece->has_line = true;

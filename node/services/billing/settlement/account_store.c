@@ -141,7 +141,7 @@ bool account_store_payment (struct settlement *settlement, size_t fund)
 {
     struct payment *payment = &settlement->payments[fund - 1];
     const struct payment was = *payment;
-    payment->given_minor = has_rows (settlement) ? 0 : account_allowed_by (&settlement->account, fund);
+    payment->given_minor = has_rows (settlement) ? 0 : convert_given (&settlement->account, fund);
     payment->has_given_minor = payment->given_minor > 0;
     if (has_rows (settlement)) {
         payment->step.has_credit = payment->way == PAY_WAY_DESK && payment_refunding (payment) > 0;

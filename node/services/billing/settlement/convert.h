@@ -30,6 +30,9 @@ void convert_unpaid (struct service_call *call, const struct bill *bill, const s
     uint64_t unpaid_minor[ACCOUNT_INVOICES_MAX]);
 /* What that will give for one of the account's invoices, once the account is stored. */
 uint64_t convert_due (const struct account_state *account, size_t position);
+/* The goodwill that the fund's payment can store. All of that counts for the invoice that the payment names. */
+uint64_t convert_given (const struct account_state *account, size_t fund);
+
 /* Writes the account's coverage and posted goodwill, or removes them. */
 void convert_store (struct settlement *settlement, bool removes);
 

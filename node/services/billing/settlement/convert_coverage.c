@@ -176,6 +176,18 @@ void convert_unpaid (struct service_call *call, const struct bill *bill, const s
     divide (coverage, &named, bill->owed_minor, bill_left_to_pay (call, bill), unpaid_minor);
 }
 
+uint64_t convert_given (const struct account_state *account, size_t fund)
+{
+    const struct account_scope named = ACCOUNT_ON_INVOICE (account->funds[fund].invoice);
+    const bool is_unpaid = named.invoice != 0 && account_sum (account, named, account_due) > 0;
+    uint64_t sum = 0;
+    for (size_t i = 0; i < account->lines_count; i++) {
+        const struct account_line *line = account->lines[i];
+        sum += !is_unpaid || !line->sold || account_has (named, line) ? line->allowed[fund] : 0;
+    }
+    return sum;
+}
+
 /* Sets kept_minor and passed_minor so that convert_unpaid comes as near as it can to the account's amounts. */
 static struct named describe_money (const struct account_state *account, struct invoice_coverage *own)
 {
@@ -189,7 +201,7 @@ static struct named describe_money (const struct account_state *account, struct 
     for (size_t f = account->funds_count; f-- > 0;)
         if (account->funds[f].invoice != 0)
             add_named (&named, own, account->funds[f].invoice, account_paid_by (account, ACCOUNT_SOLD, f),
-                account_allowed_by (account, f));
+                convert_given (account, f));
     for (size_t i = 0; i < own->invoices_count; i++) {
         struct invoice_covered *covered = &own->invoices[i];
         uint64_t unpaid = account_sum (account, ACCOUNT_ON_INVOICE (covered->number), account_due);

@@ -151,11 +151,13 @@ static void place_goodwill (struct conversion *work)
     struct service_call *call = work->settlement->call;
     const struct account_state *account = work->account;
 
+    bool is_deducted = false;
     for (size_t i = 0, mark = call->arena->used; i < account->invoices_count; i++, call->arena->used = mark) {
         const struct invoice_covered *covered = &account->invoices[i].covered;
         struct invoice invoice;
         if (covered->goodwill_minor == 0 || !invoice_load_part (call, &account->bill, covered->number, &invoice))
             continue;
+        is_deducted = true;
         for (size_t k = invoice_sold_lines (&invoice, covered); k < invoice.lines_count; k++) {
             struct target target = {
                 ACCOUNT_ON_INVOICE (covered->number), .by_rate = true, .tax_rate = invoice.lines[k].tax_rate};
@@ -164,6 +166,12 @@ static void place_goodwill (struct conversion *work)
         }
     }
     (void) place_waived (work, (struct target){ACCOUNT_ON_INVOICE (0)}, UINT64_MAX);
+    /* An invoice deducts by VAT rate, so it may have taken the waivers of the wrong names. */
+    for (size_t i = 0; is_deducted && i < work->balance.lines_count; i++) {
+        struct receipt_balance_line *line = &work->balance.lines[i];
+        line->waived_minor -= place (
+            work, ALLOWANCE, named (ACCOUNT_ON_INVOICE (0), (struct bytes){0}, line->tax_rate), line->waived_minor);
+    }
     (void) place_waived (work, (struct target){0}, UINT64_MAX);
     (void) place (work, ALLOWANCE, (struct target){0}, UINT64_MAX);
 }
