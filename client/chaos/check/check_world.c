@@ -245,7 +245,7 @@ static uint64_t do_advance (struct check_world *world, const struct history_op *
     const struct check_told *told = &world->told[op->id];
     if (op->event == CANCEL && entity.state >= READY && told->mask != 0 &&
         ((told->result ^ tells (&entity, CODE_STATE)) & told->mask) == 0)
-        return tells (&entity, CODE_STATE); /* a leader of a release before 0.5.0 writes no order off */
+        return tells (&entity, CODE_STATE); /* a cluster before version 5 writes no order off */
     for (size_t i = 0; i < sizeof transitions / sizeof transitions[0]; i++) {
         if (transitions[i][0] != op->event || transitions[i][1] != entity.state)
             continue;

@@ -110,7 +110,8 @@ static bool adds_nothing (struct service_call *call, const struct reservation *o
         return false;
     uint64_t had = units_at (call, &head.provider, old->items, old->items_count, items, &count);
     uint64_t kept = units_at (call, &head.provider, request->items, request->items_count, items, &count);
-    return kept > 0 && (kept < had || reserve_item_stage (old, i) == RESERVE_STAGE_COMPLETED) &&
+    return kept > 0 &&
+           (kept < had || (reserve_item_stage (old, i) == RESERVE_STAGE_COMPLETED && call->rules >= RULES_5)) &&
            reserve_parts_within (old, items, count);
 }
 

@@ -179,7 +179,7 @@ void order_advance_apply (struct service_call *call)
     const struct order before = order;
     const bool writes_off = request->event == ORDER_EVENT_KIND_CANCEL &&
                             (order.state == ORDER_STATE_READY || order.state == ORDER_STATE_FAILED);
-    if (transition == NULL)
+    if (transition == NULL || (writes_off && call->rules < RULES_5))
         refuse_event (call, &order);
     else if (writes_off && !rights_may (call, &order.provider, RIGHT_CORRECT))
         service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
