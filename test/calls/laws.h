@@ -23,7 +23,9 @@
  *   L14  Without goodwill or completed refunds, cancelling and reinstating restores every balance.
  *   L15  Renaming and reordering change no amount, and adding reverses no invoice.
  *   L16  Once all is invoiced and paid, invoices, receipts and the folio agree for each VAT rate.
- *   L17  An upgrade changes no amount and issues no document. */
+ *   L17  An upgrade changes no amount and issues no document.
+ *   L18  Taking back a payment restores the bill, and the till for each tender.
+ *   L19  A tip changes neither what is due nor the credit. */
 #ifndef MAITRED_TEST_CALLS_LAWS_H
 #define MAITRED_TEST_CALLS_LAWS_H
 
@@ -51,6 +53,8 @@ enum law {
     LAW_15,
     LAW_16,
     LAW_17,
+    LAW_18,
+    LAW_19,
     LAW_END
 };
 

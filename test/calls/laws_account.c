@@ -1,4 +1,4 @@
-/* The laws of accounts, L11 to L17. They read only replies, so they know nothing of how an account is stored. */
+/* The laws of accounts, L11 to L19. They read only replies, so they know nothing of how an account is stored. */
 #include "test/calls/laws.h"
 
 #include "node/services/billing/invoice/invoice.h"
@@ -119,13 +119,13 @@ static void try_reinstating (struct laws_account *story)
         LAW_14, "what firms owe", (int64_t) now.separate_due_minor, (int64_t) was->bill.separate_due_minor);
 }
 
-/* Changes when pricing shares a fixed discount out anew, as it can in any move. */
-static uint64_t discount_print (struct laws_account *story)
+/* Changes when pricing moves a fixed discount to another VAT rate. */
+static int64_t discount_print (struct laws_account *story)
 {
     const struct reservation *stored = calls_load (story->world, TABLE_RESERVATION, &story->id);
-    uint64_t print = 0;
+    int64_t print = 0;
     for (size_t i = 0; i < stored->lines_count; i++)
-        print += stored->lines[i].discount_minor * stored->lines[i].discount_minor;
+        print += (int64_t) (stored->lines[i].discount_minor * stored->lines[i].tax_rate);
     return print;
 }
 
@@ -134,7 +134,7 @@ static void try_reordering_and_adding (struct laws_account *story)
     if (story->is_order || !laws_account_is_current (story))
         return;
     const struct balances was = balances_of (story);
-    const uint64_t discounts = discount_print (story);
+    const int64_t discounts = discount_print (story);
     struct laws_items items = laws_account_items (story), reversed = items;
     for (size_t i = 0; i < items.count; i++)
         reversed.list[i] = items.list[items.count - 1 - i];
@@ -194,22 +194,78 @@ static void try_upgrade (struct laws_account *story)
         expect_same (LAW_17, story, &was);
 }
 
-static void check_till (struct laws_account *story)
+/* Of one tender, or with 0 of all. */
+static int64_t in_till (struct laws_account *story, uint64_t tender)
 {
     const struct till_list_reply *till = laws_account_call (
         story, METHOD_NUMBER_TILL_LIST, &(struct till_list_request){.provider = story->hotels.providers[0]});
     int64_t sum = 0;
-    for (size_t i = 0; till->shifts_count > 0 && i < till->shifts->lines_count; i++)
-        sum += till->shifts->lines[i].way == PAY_WAY_DESK ? till->shifts->lines[i].amount_minor : 0;
-    laws_expect_equal (LAW_11, "the money in the till", sum, story->till_minor);
+    for (size_t i = 0; till->shifts_count > 0 && i < till->shifts->lines_count; i++) {
+        const struct till_line *line = &till->shifts->lines[i];
+        sum += line->way == PAY_WAY_DESK && (tender == 0 || line->tender == tender) ? line->amount_minor : 0;
+    }
+    return sum;
+}
+
+static struct pay_create_request transfer (struct laws_account *story, uint64_t amount_minor)
+{
+    story->world->now_ms++;
+    return (struct pay_create_request){.payment = calls_new_id (story->world, id_hash (&story->id)),
+        .about = story->id,
+        .way = PAY_WAY_DESK,
+        .has_tender = true,
+        .tender = PAY_TENDER_TRANSFER,
+        .has_amount_minor = amount_minor > 0,
+        .amount_minor = amount_minor};
+}
+
+static void try_mistake (struct laws_account *story)
+{
+    (void) laws_account_hand_back (story);
+    const struct bill was = laws_account_bill (story)->bill;
+    const int64_t cash = in_till (story, PAY_TENDER_CASH), all = in_till (story, 0);
+    struct pay_create_request pay = transfer (story, was.due_minor + WINE_MINOR);
+    if (!laws_account_is_current (story) || was.due_minor == 0 ||
+        laws_account_call (story, METHOD_NUMBER_PAY_CREATE, &pay) == NULL)
+        return;
+    if (calls_chance (story->world, 50))
+        (void) laws_account_call (story, METHOD_NUMBER_PAY_REFUND,
+            &(struct pay_refund_request){
+                .payment = pay.payment, .has_amount_minor = true, .amount_minor = WINE_MINOR + 1});
+    (void) laws_account_hand_back (story);
+    (void) laws_account_call (story, METHOD_NUMBER_PAY_REVERSE, &(struct pay_cancel_request){pay.payment});
+    expect_same_bill (LAW_18, &laws_account_bill (story)->bill, &was);
+    laws_expect_equal (LAW_18, "the cash in the till", in_till (story, PAY_TENDER_CASH), cash);
+    laws_expect_equal (LAW_18, "the money in the till", in_till (story, 0), all);
+}
+
+static void try_tip (struct laws_account *story)
+{
+    const struct bill was = laws_account_bill (story)->bill;
+    struct pay_create_request tip = transfer (story, 0);
+    tip.has_tip_only = tip.tip_only = tip.has_tip_minor = true;
+    tip.tip_minor = 400;
+    if (laws_account_is_current (story) && laws_account_call (story, METHOD_NUMBER_PAY_CREATE, &tip) != NULL)
+        expect_same_bill (LAW_19, &laws_account_bill (story)->bill, &was);
+}
+
+static void try_advance (struct laws_account *story)
+{
+    settle (story);
+    struct pay_create_request advance = transfer (story, WINE_MINOR);
+    advance.has_advance = advance.advance = true;
+    if (laws_account_is_current (story) && laws_account_call (story, METHOD_NUMBER_PAY_CREATE, &advance) != NULL &&
+        laws_account_charge (story, "Wine", WINE_MINOR) && laws_account_invoice (story, "Newcomer", 0) > 0)
+        laws_expect_equal (LAW_12, "what is left of the guest's advance",
+            (int64_t) laws_account_bill (story)->bill.credit_minor, WINE_MINOR);
 }
 
 void laws_account_check (const struct laws_account *story)
 {
-    static void (*const experiments[]) (struct laws_account *) = {
-        try_other_payer, try_refund_and_void, try_reinstating, try_reordering_and_adding, try_documents, try_upgrade};
+    static void (*const experiments[]) (struct laws_account *) = {try_other_payer, try_refund_and_void, try_reinstating,
+        try_reordering_and_adding, try_documents, try_upgrade, try_mistake, try_tip, try_advance};
     struct laws_account copy = *story;
-    check_till (&copy);
+    laws_expect_equal (LAW_11, "the money in the till", in_till (&copy, 0), story->till_minor);
     struct calls_savepoint saved = calls_save (story->world);
     experiments[calls_below (story->world, CALLS_COUNT (experiments))](&copy);
     calls_roll_back (story->world, saved);

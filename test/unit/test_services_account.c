@@ -386,6 +386,50 @@ static void test_account__is_reported_by_the_recount_if_it_is_wrong (void **stat
     assert_non_null (strstr (drift, "account"));
 }
 
+static void test_account__lets_only_the_main_owners_key_hand_over (void **state)
+{
+    (void) state;
+    patch_provider ((struct patch_provider_request){.provider = hotel, SET (owner, alice.id)});
+    world_member (w, &hotel, &desk, MEMBER_ROLE_OWNER);
+    for (int by_main = 0; by_main < 2; by_main++) {
+        const struct principal key = {.id = world_id (w), .kind = PRINCIPAL_KIND_API_KEY};
+        struct new_member member = {.role = MEMBER_ROLE_OWNER, SET (member, key.id)};
+        assert_int_equal (CALL (by_main ? &alice : &desk, CATALOG_ADD_MEMBERS, add_members, .provider = hotel,
+                              .members = &member, .members_count = 1),
+            STATUS_OK);
+        assert_int_equal (CALL (&key, CATALOG_PATCH_PROVIDER, patch_provider, .provider = hotel, SET (owner, desk.id)),
+            by_main ? STATUS_OK : STATUS_PERMISSION_DENIED);
+    }
+}
+
+static void test_account__makes_new_corrections_wait_for_the_upgrade (void **state)
+{
+    (void) state;
+    world_close (w);
+    (void) books_setup_under (RULES_4);
+    const struct id order = dine (1), stay = book (&alice, &twin, today, 1);
+    struct reserve_item item = {.offer = twin, .first = today, SET (agreed_price_minor, 4000)};
+    advance (&order, ORDER_EVENT_KIND_PREPARE);
+    advance (&order, ORDER_EVENT_KIND_READY);
+    assert_int_equal (CALL (&desk, ORDER_ADVANCE, order_advance, .order = order, .event = ORDER_EVENT_KIND_CANCEL),
+        STATUS_FAILED_PRECONDITION);
+    assert_int_equal (attend (CHECK_IN, &desk, &stay), STATUS_OK);
+    assert_int_equal (attend (CHECK_OUT, &desk, &stay), STATUS_OK);
+    assert_int_equal (world_move (w, &desk, &stay, &item, 1), STATUS_FAILED_PRECONDITION);
+}
+
+static void test_account__enters_a_reversed_payment_again_as_it_was (void **state)
+{
+    (void) state;
+    const struct id stay = book (&alice, &twin, today, 1), payment = PAY (stay);
+    struct pay_bill_reply reply;
+    DO (PAY_REVERSE, pay_cancel, payment);
+    undo_desk ();
+    ask (METHOD_NUMBER_PAY_BILL, &(struct pay_bill_request){.about = stay}, &reply);
+    assert_int_equal (reply.payments_count, 2);
+    assert_false (reply.payments[0].advance || reply.payments[1].advance);
+}
+
 /* As many lines, payments and invoices as a booking can have, with long names. It ends at version 5 either way. */
 static void fill_and_cancel (uint64_t rules)
 {
@@ -440,6 +484,9 @@ int main (void)
         TEST (test_account__lets_waiters_correct_only_with_the_owners_leave),
         TEST (test_account__counts_an_old_change_fee_towards_the_cancellation),
         TEST (test_account__stays_with_the_main_owner),
+        TEST (test_account__lets_only_the_main_owners_key_hand_over),
+        TEST (test_account__makes_new_corrections_wait_for_the_upgrade),
+        TEST (test_account__enters_a_reversed_payment_again_as_it_was),
         TEST (test_account__takes_goodwill_off_with_the_portion),
         TEST (test_account__enters_a_reversed_tip_again_once),
         TEST (test_account__lets_an_advance_pay_for_everybody),

@@ -119,7 +119,7 @@ static void undo_reversal (struct service_call *call, const struct change_record
         return;
     }
     folio_bill (call, booking, &payment.provider, &bill);
-    bool is_replaced = change->before_minor != payment.captured_minor || change->before_minor == 0;
+    bool is_replaced = false;
     for (size_t i = payments_to (call, &bill, &all); i-- > 0;)
         is_replaced = is_replaced || (all[i].created_ms >= change->at_ms && all[i].created_ms < call->time_ms &&
                                          all[i].state <= PAY_STATE_CAPTURED && !all[i].has_reversed_ms);
@@ -127,11 +127,16 @@ static void undo_reversal (struct service_call *call, const struct change_record
     (void) merge_fields (&pay_create_request_type, &again, &payment_type, &payment);
     again.has_guest_only = true;
     again.amount_minor = amount_less (change->before_minor, payment.tip_minor);
-    again.advance = again.advance || again.guest_only ||
-                    again.amount_minor > bill_left_to_pay (call, &bill); /* it gets no change */
-    if (is_replaced)
+    const uint64_t due_minor = account_sum (&settlement_open (call, booking, &payment.provider)->account,
+        again.guest_only ? ACCOUNT_OF_PAYER (ACCOUNT_GUEST) : ACCOUNT_SOLD, account_due);
+    again.advance =
+        again.advance || (payment.tender <= PAY_TENDER_CASH && again.amount_minor > due_minor); /* it gets no change */
+    if (change->before_minor != payment.captured_minor || change->before_minor == 0)
+        set_problem (shown, UNDO_OUTCOME_CONFLICT, "BY_HAND",
+            "this payment was refunded in part, or not captured yet; enter it again yourself");
+    else if (is_replaced)
         set_problem (shown, UNDO_OUTCOME_CONFLICT, "STALE_VERSION",
-            "other money has been paid or refunded for the booking; look at its bill");
+            "other money has been paid for the booking; look at its bill");
     else
         set_result (shown, pay_create_at_desk (call, &again, payment.invoice));
 }

@@ -123,10 +123,15 @@ void account_invoice (struct account_state *account, const struct invoice_covere
 {
     const struct account_scope guests = {.by_payer = true, .by_invoice = true, .invoice = covered->number},
                                uninvoiced = {.by_payer = true, .payer = payer, .by_invoice = true};
-    /* What the guest has paid for lines that somebody else takes over pays the guest's other lines first. */
-    for (size_t f = account->funds_count; f-- > 0 && payer != ACCOUNT_GUEST;)
+    /* What the guest has paid for lines that somebody else takes over pays the guest's other lines first. Only an
+ * advance is surely the guest's own money, and comes off them in full. */
+    for (size_t f = account->funds_count; f-- > 0 && payer != ACCOUNT_GUEST;) {
+        const struct account_fund *fund = &account->funds[f];
         (void) unpay (account, f, guests,
             pay_in_order (account, f, ACCOUNT_OF_PAYER (ACCOUNT_GUEST), account_paid_by (account, guests, f)), AWAY);
+        if (fund->is_advance && !fund->pays_others && fund->invoice == 0)
+            (void) unpay (account, f, guests, UINT64_MAX, TO_CREDIT);
+    }
     for (size_t i = 0; i < account->lines_count; i++)
         account->lines[i]->payer = account->lines[i]->invoice == covered->number ? payer : account->lines[i]->payer;
     for (size_t f = 0; f < account->funds_count; f++)

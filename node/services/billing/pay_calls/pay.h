@@ -150,6 +150,9 @@ void pay_step_refused (struct service_call *call, struct payment *payment, const
 /* The step is done: state, ledger, receipt. The caller stores. */
 void pay_done (struct service_call *call, struct settlement *settlement, struct payment *payment);
 
+/* Takes one of its finished refunds out of the payment and the ledger. settlement_money_moved must follow. */
+void pay_refund_came_back (struct service_call *call, struct payment *payment, struct pay_step *refund);
+
 /* False after refusing (OPERATORS_ONLY) a caller who may not speak for the card processor. */
 bool pay_check_reporter (struct service_call *call);
 

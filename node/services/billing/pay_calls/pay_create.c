@@ -81,6 +81,9 @@ static bool check_way (struct service_call *call, const struct pay_create_reques
     else if ((request->advance || request->has_tip_minor) && request->way != PAY_WAY_DESK)
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_WAY",
             "advances and tips are recorded by the desk; choose the method desk", "way");
+    else if (request->tip_only && (!request->has_tip_minor || request->has_amount_minor))
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_RANGE",
+            "a tip alone has no other amount; give the tip, and leave the amount out", "tip_only");
     else if (request->has_tender && request->tender == PAY_TENDER_IMPORTED &&
              (about->kind != BILL_KIND_RESERVATION || !about->reservation.imported))
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_WAY",
@@ -137,7 +140,7 @@ static void close_pages (struct service_call *call, const struct bill *bill, uin
     size_t mark = call->arena->used;
     struct under_way pending = under_way (call, bill);
     uint64_t due = bill->due_minor, covered = taken_minor + pending.sum_minor - pending.pages_minor;
-    uint64_t left = request->has_amount_minor && due > covered ? due - covered : 0;
+    uint64_t left = (request->has_amount_minor || request->tip_only) && due > covered ? due - covered : 0;
     struct payment *payments;
     size_t count = payments_of (call, &bill->about, (enum bill_kind) bill->kind, &payments);
     for (struct payment *page = payments; page < payments + count; page++) {
@@ -194,7 +197,8 @@ static bool choose_amount (struct service_call *call, const struct pay_create_re
     bool page_is_open = begun.pages_minor > 0 && due > 0 && request->way != PAY_WAY_DESK;
     uint64_t deposit = pay_deposit_due (call, about, &bill->provider), next = deposit > 0 ? deposit : due;
     due = due > pending ? due - pending : 0;
-    const uint64_t amount_minor = request->has_amount_minor ? request->amount_minor : amount_less (next, pending);
+    const uint64_t amount_minor =
+        request->has_amount_minor || request->tip_only ? request->amount_minor : amount_less (next, pending);
     /* Only cash against an amount due gives change. All else stays in the till until it is refunded. */
     const bool gives_change = request->tender <= PAY_TENDER_CASH && !request->advance && due > 0;
     payment->amount_minor = amount_minor + request->tip_minor;

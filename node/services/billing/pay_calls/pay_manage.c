@@ -187,6 +187,27 @@ void pay_refund_apply (struct service_call *call)
     }
 }
 
+static bool is_in_other_tender (const struct payment *payment, const struct pay_step *step)
+{
+    return step->kind == PAY_STEP_KIND_REFUND && step->result == PAY_RESULT_DONE && step->has_tender &&
+           step->tender != amount_max (payment->tender, PAY_TENDER_CASH);
+}
+
+/* Refunds are a part of the mistake, and each tender must end as it began. Returns what the payment holds again. */
+static uint64_t take_back_refunds (struct settlement *settlement, struct payment *payment)
+{
+    uint64_t sum = 0;
+    for (size_t i = 0; i < payment->steps_count; i++) {
+        struct pay_step *refund = &payment->steps[i];
+        if (!is_in_other_tender (payment, refund))
+            continue;
+        pay_refund_came_back (settlement->call, payment, refund);
+        (void) settlement_money_moved (settlement, payment, refund);
+        sum += refund->amount_minor;
+    }
+    return sum;
+}
+
 /* No money has moved, so nothing waits to be handed back. The event names the document that takes the receipt back. */
 void pay_reverse_apply (struct service_call *call)
 {
@@ -205,8 +226,10 @@ void pay_reverse_apply (struct service_call *call)
     }
     struct settlement *settlement = settlement_open (call, pay_about_booking (&about), &payment.provider);
     const size_t fund = settlement_fund (settlement, &payment.payment);
-    if (payment.state > PAY_STATE_CAPTURED || payment.has_reversed_ms ||
-        (left == 0 && account_allowed_by (&settlement->account, fund) == 0))
+    bool has_effect = left > 0 || account_allowed_by (&settlement->account, fund) > 0;
+    for (size_t i = 0; i < payment.steps_count; i++)
+        has_effect = has_effect || is_in_other_tender (&payment, &payment.steps[i]);
+    if (payment.state > PAY_STATE_CAPTURED || payment.has_reversed_ms || !has_effect)
         refuse_state (call, &payment, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
             "nothing is left of this payment; check which one is meant");
     if (call->answered || (!payment_is_stuck (&payment) && !is_idle (call, &payment)) ||
@@ -215,6 +238,7 @@ void pay_reverse_apply (struct service_call *call)
     record (call, &payment, CHANGE_KIND_REVERSED_PAYMENT, left, 0);
     settlement->actor = &call->principal.id;
     account_revoke (&settlement->account, fund);
+    left += take_back_refunds (settlement, &payment);
     payment.has_reversed_ms = true;
     payment.reversed_ms = call->time_ms;
     if (had)

@@ -91,6 +91,15 @@ static void take (struct service_call *call, struct settlement *settlement, stru
         wait_on (call, payment, report);
 }
 
+void pay_refund_came_back (struct service_call *call, struct payment *payment, struct pay_step *refund)
+{
+    struct pay_step back = *refund;
+    refund->result = PAY_RESULT_REFUSED;
+    back.kind = PAY_STEP_KIND_CAPTURE;
+    payment->refunded_minor -= refund->amount_minor;
+    ledger_enter_step (call, payment, &back);
+}
+
 /* Money that was given back has come again, days later: the account is closed, say. Somebody has to find another way. */
 static bool take_failed_refund (struct service_call *call, struct settlement *settlement, struct payment *payment,
     const struct pay_report_request *report)
@@ -103,11 +112,8 @@ static bool take_failed_refund (struct service_call *call, struct settlement *se
         payment->has_reversed_ms || payment->steps[at].kind != PAY_STEP_KIND_REFUND ||
         payment->steps[at].result != PAY_RESULT_DONE)
         return false;
-    struct pay_step *failed = &payment->steps[at], back = *failed;
-    failed->result = PAY_RESULT_REFUSED;
-    back.kind = PAY_STEP_KIND_CAPTURE;
-    payment->refunded_minor -= failed->amount_minor;
-    ledger_enter_step (call, payment, &back);
+    struct pay_step *failed = &payment->steps[at];
+    pay_refund_came_back (call, payment, failed);
 
     pay_owe_refund (call, payment, failed->amount_minor, report->has_problem ? report->problem : (struct bytes){0});
     (void) settlement_money_moved (settlement, payment, failed);

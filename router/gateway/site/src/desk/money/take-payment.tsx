@@ -58,15 +58,15 @@ export function TakePayment({
   const amount = change ? due : given;
   const record = async () => {
     if (due === 0 && !isAdvance) throw new InputError(t("Nothing is due any more."));
-    if (amount < 0 || (amount === 0 && (due > 0 || tip === 0)))
-      throw new InputError(tip > 0 ? t("The amount must be more than the tip.") : t("Enter the amount."));
+    if (amount < 0 || amount + tip === 0)
+      throw new InputError(tip > 0 ? t("The amount must include the tip.") : t("Enter the amount."));
     const payment = {
       about,
       provider: provider.id,
       amount_minor: amount || undefined,
       currency,
       tender: isCash ? undefined : draft.method,
-      ...(hasLines && { tip_minor: tip || undefined, advance: amount > due, guest_only: !draft.forAll }),
+      ...(hasLines && { tip_minor: tip || undefined, tip_only: amount === 0, advance: amount > due && (isCash || isAdvance), guest_only: !draft.forAll }),
     };
     await write("post", "/v1/payments", {}, { ...payment, way: "desk" });
     toast(t("{amount} is recorded. {change}", { amount: money(amount + tip, currency), change }));
