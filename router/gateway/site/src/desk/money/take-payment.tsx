@@ -66,7 +66,12 @@ export function TakePayment({
       amount_minor: amount || undefined,
       currency,
       tender: isCash ? undefined : draft.method,
-      ...(hasLines && { tip_minor: tip || undefined, tip_only: amount === 0, advance: amount > due && (isCash || isAdvance), guest_only: !draft.forAll }),
+      ...(hasLines && {
+        tip_minor: tip || undefined,
+        tip_only: amount === 0,
+        advance: amount > due && (isCash || isAdvance),
+        guest_only: !draft.forAll,
+      }),
     };
     await write("post", "/v1/payments", {}, { ...payment, way: "desk" });
     toast(t("{amount} is recorded. {change}", { amount: money(amount + tip, currency), change }));
