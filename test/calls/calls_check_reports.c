@@ -1,8 +1,10 @@
 /* A report equals a plain recomputation from all records of the shard, without indexes, windows or pages. */
 #include <inttypes.h>
+#include <stdio.h>
 
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/billing/receipt/receipt.h"
+#include "node/services/inventory/stock/hours.h"
 #include "node/services/pricing/pricing_discount.h"
 #include "schemas/zone/zone.h"
 #include "test/calls/calls.h"
@@ -139,7 +141,8 @@ static void note_parties (struct checking *checking, const void *record)
         uint64_t seconds = offer != NULL ? zone_bucket_s (offer->bucket_kind, offer->slot_minutes) : 0;
         begins[i] = seconds > 0 ? item->first * seconds : UINT64_MAX;
         ends[i] = seconds > 0 ? begins[i] + (item->has_count ? item->count : 1) * seconds : UINT64_MAX;
-        days[i] = seconds == ZONE_DAY_S || seconds == 0 ? item->first : local_day (checking, begins[i]);
+        days[i] = seconds == ZONE_DAY_S || seconds == 0 ? item->first
+                                                        : hours_business_day (checking->provider, begins[i] * 1000);
     }
     for (size_t i = 0; i < count; i++) {
         struct fact fact = {.day = days[i], .offer = booking->items[i].offer};
@@ -322,8 +325,11 @@ static void compare_rows (const struct checking *checking, const struct kind *ki
             const int64_t *reported_amount = field_of (list->type, row, kind->measures[m]);
             bool is_tax = reported_amount != NULL && strcmp (kind->measures[m], "tax_minor") == 0;
             if (imaxabs (expected[m] - (reported_amount != NULL ? *reported_amount : 0)) >
-                (is_tax ? checking->roundings : 0))
+                (is_tax ? checking->roundings : 0)) {
+                fprintf (stderr, "%s is %" PRId64 ", not %" PRId64 "\n", kind->measures[m],
+                    reported_amount != NULL ? *reported_amount : 0, expected[m]);
                 calls_fail ("a row of a report differs from its recomputation", &checking->provider->provider);
+            }
             sums[m] += expected[m];
         }
     }
