@@ -229,9 +229,10 @@ static void add_fees (
         line.tax_rate = fee->has_tax_rate ? fee->tax_rate : model.tax_rate;
         line.amount_minor = (int64_t) fee->fee_minor;
         if (fee->cause == FEE_CAUSE_CHARGE)
-            folio_draft_add (
-                draft, (struct folio_posting){
-                           .line = line, .print = checksum64 (0, line.name), .source.code = UINT64_MAX - charges++});
+            folio_draft_add (draft, (struct folio_posting){.line = line,
+                                        .print = checksum64 (0, line.name),
+                                        .source = {.code = fee->has_number ? fee->number : UINT64_MAX - charges++,
+                                            .traits = fee->tip ? FOLIO_TIP : 0U}});
         else
             fee_rates_add (fees, line.tax_rate, line.amount_minor);
     }

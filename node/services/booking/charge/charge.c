@@ -108,6 +108,9 @@ static bool append (struct service_call *call, struct reservation *booked, struc
     for (size_t i = 0; i < booked->lines_count; i++)
         if (booked->lines[i].number >= line->number)
             line->number = booked->lines[i].number + 1;
+    for (size_t i = 0; i < booked->fees_count; i++)
+        if (booked->fees[i].number >= line->number)
+            line->number = booked->fees[i].number + 1;
     enum pricing_verdict verdict = PRICING_TOO_MANY;
     if (booked->lines_count < RESERVE_PRICE_LINES_MAX && line->number <= UINT16_MAX) {
         booked->lines[booked->lines_count++] = *line;
@@ -185,7 +188,8 @@ void charge_void_apply (struct service_call *call)
     const struct reserve_void_charge_request *request = call->request;
     struct reservation booked;
     struct reserve_line summed, *line = NULL;
-    if (!open_booking (call, &request->reservation, request->has_version, request->version, &booked))
+    if (charge_void_fee (call) ||
+        !open_booking (call, &request->reservation, request->has_version, request->version, &booked))
         return;
     for (size_t i = 0; i < booked.lines_count; i++)
         if (booked.lines[i].number == request->number && pricing_is_desk (call, &booked.lines[i].offer))

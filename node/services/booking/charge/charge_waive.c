@@ -13,9 +13,9 @@ struct waiver {
 };
 
 /* False after refusing. */
-static bool open_waiver (struct service_call *call, struct waiver *waiver)
+static bool open_waiver (
+    struct service_call *call, const struct reserve_waive_fee_request *request, struct waiver *waiver)
 {
-    const struct reserve_waive_fee_request *request = call->request;
     struct id payees[RESERVE_PAYEES_MAX];
     struct reserve_part part = {0};
     size_t count = 0;
@@ -84,16 +84,43 @@ static void answer_left (struct service_call *call, const struct waiver *waiver)
     service_reply_ok (call, &reserve_reply_type, &reply);
 }
 
-void charge_waive_fee_apply (struct service_call *call)
+static void store_and_answer (struct service_call *call, struct waiver *waiver)
 {
-    const struct reserve_waive_fee_request *request = call->request;
-    struct waiver *waiver = service_zero (call, sizeof *waiver);
-    if (!open_waiver (call, waiver) ||
-        !reserve_has_version (call, &waiver->booked, request->has_version, request->version) || !waive (call, waiver))
-        return;
     reserve_store_update (call, &waiver->booked);
     if (waiver->has_left)
         answer_left (call, waiver);
     else
         reserve_answer (call, &waiver->booked);
+}
+
+void charge_waive_fee_apply (struct service_call *call)
+{
+    const struct reserve_waive_fee_request *request = call->request;
+    struct waiver *waiver = service_zero (call, sizeof *waiver);
+    if (!open_waiver (call, request, waiver) ||
+        !reserve_has_version (call, &waiver->booked, request->has_version, request->version) || !waive (call, waiver))
+        return;
+    store_and_answer (call, waiver);
+}
+
+bool charge_void_fee (struct service_call *call)
+{
+    const struct reserve_void_charge_request *request = call->request;
+    const size_t mark = call->arena->used;
+    struct waiver *waiver = service_zero (call, sizeof *waiver);
+    for (size_t i = reserve_load (call, &request->reservation, &waiver->booked) ? waiver->booked.fees_count : 0;
+         i-- > 0;) {
+        const struct reservation_fee fee = waiver->booked.fees[i];
+        if (fee.number != request->number || fee.fee_minor == 0 || !rights_may (call, &fee.to, RIGHT_BOOKINGS))
+            continue;
+        if (open_waiver (call, &(struct reserve_waive_fee_request){.reservation = request->reservation}, waiver) &&
+            reserve_has_version (call, &waiver->booked, request->has_version, request->version) &&
+            rights_check_waiter (call, &fee.to, RIGHT_CORRECT, "number")) {
+            fee_void (call, &waiver->booked, i);
+            store_and_answer (call, waiver);
+        }
+        return true;
+    }
+    call->arena->used = mark;
+    return false;
 }

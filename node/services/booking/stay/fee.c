@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-/* Beyond so many fees, posted charges lose their names, so that there is room for other recipients. */
+/* Beyond so many fees, posted charges lose their names and numbers, so that there is room for other recipients. */
 #define NAMED_FEES_MAX (RESERVATION_FEES_COUNT_MAX / 2)
 
 static bool goes_to (const struct reservation_fee *fee, const struct id *to)
@@ -53,20 +53,24 @@ static void end_edit (struct reservation *reservation)
 static struct reservation_fee *entry_for (struct reservation *reservation, struct reservation_fee fee)
 {
     size_t nearest = RESERVATION_FEES_COUNT_MAX - 1;
-    if (reservation->fees_count >= NAMED_FEES_MAX)
+    if (reservation->fees_count >= NAMED_FEES_MAX) {
         fee.name = (struct bytes){0};
+        fee.number = 0;
+    }
     for (size_t i = 0; i < reservation->fees_count; i++) {
         struct reservation_fee *entry = &reservation->fees[i];
         if (!goes_to (entry, &fee.to))
             continue;
         if (entry->cause == fee.cause && entry->has_tax_rate == fee.has_tax_rate && entry->tax_rate == fee.tax_rate &&
-            bytes_equal (entry->name, fee.name))
+            bytes_equal (entry->name, fee.name) && entry->number == fee.number && entry->tip == fee.tip)
             return entry;
         nearest = i;
     }
     if (reservation->fees_count == RESERVATION_FEES_COUNT_MAX)
         return &reservation->fees[nearest];
     fee.has_cause = true;
+    fee.has_number = fee.number > 0;
+    fee.has_tip = fee.tip;
     fee.has_name = fee.name.len > 0;
     fee.fee_minor = 0;
     reservation->fees[reservation->fees_count] = fee;
@@ -124,6 +128,14 @@ uint64_t fee_waive (struct service_call *call, struct reservation *reservation, 
     count_waived (reservation, to, waived);
     end_edit (reservation);
     return waived;
+}
+
+void fee_void (struct service_call *call, struct reservation *reservation, size_t at)
+{
+    begin_edit (call, reservation, 0);
+    (void) amount_move (&reservation->fees[at].fee_minor, &reservation->fees[at].waived_minor, UINT64_MAX);
+    reservation->fees[at].has_waived_minor = true;
+    end_edit (reservation);
 }
 
 void fee_rates_add (struct fee_rates *rates, uint64_t tax_rate, int64_t amount_minor)

@@ -32,6 +32,8 @@ void fee_add (struct service_call *call, struct reservation *reservation, struct
 /* Lowers the recipient's fees with that cause by at most `most_minor`, and returns by how much. */
 uint64_t fee_waive (struct service_call *call, struct reservation *reservation, const struct id *to, uint64_t cause,
     uint64_t most_minor);
+/* Drops the fee at that position. */
+void fee_void (struct service_call *call, struct reservation *reservation, size_t at);
 
 /* Amounts by VAT rate, in ascending order of the rates. It begins zeroed. */
 #define FEE_RATES_MAX 32

@@ -188,7 +188,9 @@ void stay_keep_charges (struct service_call *call, const struct reservation *bef
                     .cause = FEE_CAUSE_CHARGE,
                     .has_tax_rate = true,
                     .tax_rate = line->tax_rate,
-                    .name = line->name});
+                    .name = line->name,
+                    .number = call->rules >= RULES_5 ? line->number : 0,
+                    .tip = line->tip});
     }
 }
 
