@@ -303,8 +303,9 @@ void pay_resolve_apply (struct service_call *call)
         payment.step.has_by_hand = payment.step.by_hand = by_hand && was.kind == PAY_STEP_KIND_REFUND;
     }
     if (by_hand) {
-        payment.step.has_tender = request->has_tender;
-        payment.step.tender = request->tender;
+        payment.step.has_tender =
+            request->has_tender || (payment.step.by_hand && payment.has_provider && call->rules >= RULES_5);
+        payment.step.tender = request->has_tender ? request->tender : PAY_TENDER_CASH;
         pay_done (call, settlement, &payment);
     } else {
         payment.step.has_result = payment.step.has_problem = false;

@@ -39,23 +39,32 @@ static void withdraw (
         payment->step.amount_minor -= covered;
 }
 
-/* The reversal takes the place of such a step, with its ledger entry and its credit note. False: there is none. */
-static bool replace_step_by_hand (struct service_call *call, struct payment *payment, struct pay_reversal *reversal)
+/* The reversal takes the place of such a step. False: there is none. */
+static bool replace_step_by_hand (
+    struct service_call *call, struct settlement *settlement, struct payment *payment, struct pay_reversal *reversal)
 {
     for (size_t i = payment->steps_count; i-- > 0 && reversal->kind == REVERSAL_KIND_REFUND;) {
         struct pay_step *step = &payment->steps[i];
         if (!step->by_hand || step->result != PAY_RESULT_DONE || step->amount_minor != reversal->amount_minor ||
             call->time_ms > step->due_ms + BY_HAND_MS)
             continue;
-        till_move_refund_to_card (call, payment, amount_min (step->amount_minor, payment->from_till_minor));
-        ledger_enter_till_refund (call, payment, -(int64_t) amount_min (step->amount_minor, payment->from_till_minor));
+        const uint64_t from_till_minor = amount_min (step->amount_minor, payment->from_till_minor);
+        ledger_enter_till_refund (call, payment, -(int64_t) from_till_minor);
+        step->has_problem = true;
+        step->problem = BYTES_LITERAL ("it was refunded at the processor instead");
+        if (step->has_tender) { /* its refund receipt names the desk */
+            pay_refund_came_back (call, payment, step);
+            pay_owe_refund (call, payment, step->amount_minor, step->problem);
+            (void) settlement_money_moved (settlement, payment, step);
+            withdraw (call, settlement, payment, reversal);
+            return true;
+        }
+        till_move_refund_to_card (call, payment, from_till_minor);
         reversal->booked_minor = step->amount_minor;
         reversal->has_receipt = step->has_receipt;
         reversal->receipt = step->receipt;
         step->has_receipt = false;
         step->result = PAY_RESULT_REFUSED;
-        step->has_problem = true;
-        step->problem = BYTES_LITERAL ("it was refunded at the processor instead");
         return true;
     }
     return false;
@@ -157,7 +166,8 @@ void pay_reconcile_apply (struct service_call *call)
         payment.reversals_count += !listed;
         payment.has_reversals = true;
         /* A stuck refund of that amount is the likelier cause. */
-        known = !(had && was.amount_minor == reversal->amount_minor) && replace_step_by_hand (call, &payment, reversal);
+        known = !(had && was.amount_minor == reversal->amount_minor) &&
+                replace_step_by_hand (call, settlement, &payment, reversal);
         if (!known)
             withdraw (call, settlement, &payment, reversal);
     }
