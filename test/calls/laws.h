@@ -20,7 +20,7 @@
  *   L11  Money received less money handed back is what the till and the bills have.
  *   L12  One payer's money never pays another's lines, unless the desk says so.
  *   L13  Refunding a charge's own payment and voiding the charge commute.
- *   L14  Without goodwill or completed refunds, cancelling and reinstating restores every balance.
+ *   L14  Without completed refunds, undoing a cancellation restores every balance. So does reinstating, without goodwill.
  *   L15  Renaming and reordering change no amount, and adding reverses no invoice.
  *   L16  Once all is invoiced and paid, invoices, receipts and the folio agree for each VAT rate.
  *   L17  An upgrade changes no amount and issues no document.

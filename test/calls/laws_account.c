@@ -105,14 +105,23 @@ static void try_refund_and_void (struct laws_account *story)
 static void try_reinstating (struct laws_account *story)
 {
     const struct pay_bill_reply *was = laws_account_bill (story);
-    if (story->is_order || was->bill.given_minor > 0 || !laws_account_is_current (story) ||
-        laws_get (story->world, &story->id)->stage != RESERVE_STAGE_CONFIRMED || !cancel (story) ||
-        laws_account_call (
-            story, METHOD_NUMBER_RESERVE_REINSTATE, &(struct reserve_attend_request){.reservation = story->id}) == NULL)
+    const uint64_t now_ms = ++story->world->now_ms;
+    if (story->is_order || !laws_account_is_current (story) ||
+        laws_get (story->world, &story->id)->stage != RESERVE_STAGE_CONFIRMED || !cancel (story))
         return;
+    if (was->bill.given_minor == 0)
+        (void) laws_account_call (
+            story, METHOD_NUMBER_RESERVE_REINSTATE, &(struct reserve_attend_request){.reservation = story->id});
+    else
+        (void) laws_account_call (story, METHOD_NUMBER_CATALOG_UNDO_CHANGES,
+            &(struct undo_changes_request){.provider = story->hotels.providers[0],
+                .actor = story->hotels.owner.principal.id,
+                .starts_ms = now_ms,
+                .ends_ms = story->world->now_ms + 1});
     const struct bill now = laws_account_bill (story)->bill;
     /* A fixed discount is shared out anew among lines that are no longer invoiced. */
-    if (now.paid_minor != was->bill.paid_minor || now.owed_minor != was->bill.owed_minor || story->has_code)
+    if (!now.open || now.paid_minor != was->bill.paid_minor || now.owed_minor != was->bill.owed_minor ||
+        story->has_code)
         return;
     expect_same_bill (LAW_14, &now, &was->bill);
     laws_expect_equal (
@@ -146,8 +155,8 @@ static void try_reordering_and_adding (struct laws_account *story)
     expect_same (LAW_15, story, &was);
     items.list->count++;
     /* The night must not come back in place of a fee, join two stays, or move a discount to another rate. */
-    if (!(story->has_code && items.list->extras_count > 0) && laws_get (story->world, &story->id)->fee_minor == 0 &&
-        (items.count == 1 || story->hotels.plain) && laws_account_move (story, items))
+    if (laws_get (story->world, &story->id)->fee_minor == 0 && (items.count == 1 || story->hotels.plain) &&
+        laws_account_move (story, items) && discount_print (story) == discounts)
         laws_expect_equal (
             LAW_15, "the number of invoices after adding a night", balances_of (story).documents, was.documents);
 }
@@ -254,8 +263,14 @@ static void try_advance (struct laws_account *story)
     settle (story);
     struct pay_create_request advance = transfer (story, WINE_MINOR);
     advance.has_advance = advance.advance = true;
-    if (laws_account_is_current (story) && laws_account_call (story, METHOD_NUMBER_PAY_CREATE, &advance) != NULL &&
-        laws_account_charge (story, "Wine", WINE_MINOR) && laws_account_invoice (story, "Newcomer", 0) > 0)
+    if (!laws_account_is_current (story))
+        return;
+    (void) laws_account_call (story, METHOD_NUMBER_PAY_CREATE, &advance);
+    const struct pay_bill_reply *now = laws_account_bill (story);
+    if (now->payments_count == PAY_BILL_REPLY_PAYMENTS_COUNT_MAX)
+        return;
+    laws_expect_equal (LAW_11, "the credit after an advance", (int64_t) now->bill.credit_minor, WINE_MINOR);
+    if (laws_account_charge (story, "Wine", WINE_MINOR) && laws_account_invoice (story, "Newcomer", 0) > 0)
         laws_expect_equal (LAW_12, "what is left of the guest's advance",
             (int64_t) laws_account_bill (story)->bill.credit_minor, WINE_MINOR);
 }

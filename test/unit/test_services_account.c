@@ -430,6 +430,52 @@ static void test_account__enters_a_reversed_payment_again_as_it_was (void **stat
     assert_false (reply.payments[0].advance || reply.payments[1].advance);
 }
 
+static void test_account__keeps_a_tip_after_its_provider_has_left (void **state)
+{
+    (void) state;
+
+    const struct reserve_item items[] = {world_item (&twin, today + 10, 1, 1), world_item (&evening, today + 10, 1, 1)};
+    const struct id stay = book_items (&alice, items, 2),
+                    payment = PAY (stay, SET (provider, hotel), SET (tip_minor, 1000), SET (tip_only, true));
+    const uint64_t bands_minor = bill (stay).due_minor - 11000;
+    assert_int_equal (world_resolve (w, CANCEL, &desk, &stay), STATUS_OK);
+    DO (PAY_REFUND, pay_refund, .payment = payment, SET (tip, true), SET (amount_minor, 100));
+    DO (PAY_REVERSE, pay_cancel, payment);
+    assert_int_equal (bill (stay).due_minor, bands_minor);
+}
+
+static int64_t card_takings (void)
+{
+    struct report_takings_reply reply;
+    int64_t sum = 0;
+    ask (METHOD_NUMBER_REPORT_TAKINGS,
+        &(struct report_takings_request){.provider = hotel, .first_day = today, .last_day = today, SET (by_way, true)},
+        &reply);
+    for (size_t i = 0; i < reply.totals_count; i++)
+        sum += reply.totals[i].way == PAY_WAY_CARD ? reply.totals[i].amount_minor : 0;
+    return sum;
+}
+
+static void test_account__takes_a_failed_card_refund_from_the_cash_takings (void **state)
+{
+    (void) state;
+    const struct id stay = book (&alice, &twin, today + 10, 1), payment = world_id (w);
+    struct pay_reply reply;
+    DO (PAY_CREATE, pay_create, .payment = payment, .about = stay, .way = PAY_WAY_CARD);
+    DO (PAY_REFUND, pay_refund, .payment = capture (payment), SET (amount_minor, 3000));
+    assert_int_equal (
+        CALL (&admin, PAY_REPORT, pay_report, .payment = payment, .step = 3, .result = PAY_RESULT_REFUSED), STATUS_OK);
+    DO (PAY_RESOLVE, pay_resolve, .payment = payment, .step = 3, SET (by_hand, true));
+    world_reply (w, &pay_reply_type, &reply);
+    assert_int_equal (card_takings (), 11000);
+    assert_int_equal (CALL (&admin, PAY_RECONCILE, pay_reconcile, .payment = payment, .version = reply.version,
+                          .kind = REVERSAL_KIND_REFUND, .reference = BYTES_LITERAL ("re_1"), .amount_minor = 3000),
+        STATUS_OK);
+    assert_int_equal (card_takings (), 8000);
+    assert_int_equal (bill (stay).given_minor, 3000);
+    assert_int_equal (bill (stay).paid_minor, 8000);
+}
+
 /* As many lines, payments and invoices as a booking can have, with long names. It ends at version 5 either way. */
 static void fill_and_cancel (uint64_t rules)
 {
@@ -484,6 +530,8 @@ int main (void)
         TEST (test_account__lets_waiters_correct_only_with_the_owners_leave),
         TEST (test_account__counts_an_old_change_fee_towards_the_cancellation),
         TEST (test_account__stays_with_the_main_owner),
+        TEST (test_account__keeps_a_tip_after_its_provider_has_left),
+        TEST (test_account__takes_a_failed_card_refund_from_the_cash_takings),
         TEST (test_account__lets_only_the_main_owners_key_hand_over),
         TEST (test_account__makes_new_corrections_wait_for_the_upgrade),
         TEST (test_account__enters_a_reversed_payment_again_as_it_was),

@@ -97,14 +97,6 @@ static void undo_lowered_bill (
     (void) merge_fields (&reservation_type, &booked, &booking_prices_type, &change->booking);
     booked.promotion.has_spent = booked.promotion.spent = is_spent;
     reserve_store_update (call, &booked);
-    struct id payees[RESERVE_PAYEES_MAX];
-    struct settlement *settlement = change->has_lapsed && reserve_payees (call, &booked, payees) == 1
-                                        ? settlement_load (call, &change->subject, BILL_KIND_RESERVATION, payees)
-                                        : NULL;
-    if (settlement != NULL) {
-        settlement_restore_lapsed (settlement, change);
-        settlement_close (settlement);
-    }
 }
 
 /* The payment is entered again, unless something else has paid in its place. */
@@ -213,8 +205,8 @@ static void undo_offer (struct service_call *call, const struct change_record *c
     service_store (call, &key, &change_record_type, &made);
 }
 
-static void undo (
-    struct service_call *call, const struct key *key, struct change_record *change, struct provider_change *shown)
+static void undo (struct service_call *call, const struct id *provider, const struct key *key,
+    struct change_record *change, struct provider_change *shown)
 {
     struct offer offer;
     shown->has_outcome = true;
@@ -237,8 +229,10 @@ static void undo (
         undo_offer (call, change, &offer, shown);
     change->has_undone_ms = true;
     change->undone_ms = call->time_ms;
-    if (shown->outcome != UNDO_OUTCOME_CONFLICT)
-        service_store (call, key, &change_record_type, change);
+    if (shown->outcome == UNDO_OUTCOME_CONFLICT)
+        return;
+    settlement_restore_lapsed (call, provider, change);
+    service_store (call, key, &change_record_type, change);
 }
 
 static void describe (struct service_call *call, const struct id *provider, const struct change_record *change,
@@ -292,7 +286,7 @@ static void visit (struct service_call *call, struct walk *walk)
     if (wanted)
         (void) merge_fields (&provider_change_type, &shown, &change_record_type, &change);
     if (wanted && walk->undoer != NULL) {
-        undo (walk->undoer, &walk->at, &change, &shown);
+        undo (walk->undoer, &walk->request.provider, &walk->at, &change, &shown);
         call->damaged = call->damaged || walk->undoer->damaged;
         walk->undone++;
     }

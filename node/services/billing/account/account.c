@@ -52,8 +52,10 @@ static struct account_line *find_unsold (const struct account_state *account, co
     for (size_t i = 0; i < account->lines_count; i++) {
         struct account_line *line = account->lines[i];
         if (!line->sold && account_same_source (line, like) && line->payer == like->payer &&
-            line->source.product == like->source.product && line->shown.tax_rate == like->shown.tax_rate &&
-            line->shown.first_day == like->shown.first_day && line->shown.last_day == like->shown.last_day)
+            line->source.product == like->source.product &&
+            ((line->source.traits ^ like->source.traits) & FOLIO_PROMISED) == 0 &&
+            line->shown.tax_rate == like->shown.tax_rate && line->shown.first_day == like->shown.first_day &&
+            line->shown.last_day == like->shown.last_day)
             return line;
     }
     return NULL;

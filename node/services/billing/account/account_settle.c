@@ -13,6 +13,16 @@ static uint64_t free_credit (const struct account_state *account, size_t fund)
                : amount_less (credit_of (account, fund), account->funds[fund].promised_minor);
 }
 
+#define PROMISED ((struct account_scope){.unsold = true, .with = FOLIO_PROMISED})
+
+/* The line for credit from the same source that is promised if this one's is not, and the other way round. */
+static struct account_line *counterpart (struct account_state *account, const struct account_line *line)
+{
+    struct account_line like = *line;
+    like.source.traits ^= FOLIO_PROMISED;
+    return account_credit_line (account, &like);
+}
+
 /* ---- onto lines and off them; each function returns how much of the amount it has moved */
 
 /* In proportion to what is due. */
@@ -62,25 +72,39 @@ static uint64_t unpay (
         line->paid[fund] -= share;
         line->allowed[fund] += to == TO_ALLOWANCE ? share : 0;
         if (to != AWAY && share > 0)
-            account_credit_line (account, line)->paid[fund] += share;
+            (to == TO_ALLOWANCE ? counterpart : account_credit_line) (account, line)->paid[fund] += share;
     }
     return split.amount;
 }
 
+enum use { TO_PAY, TO_REFUND, TO_COUNTERPART };
+
 /* Refunds are made in the order in which their credit arose, and an advance stays longest. Credit that pays something
  * is taken from the other end. */
 static uint64_t take_credit (
-    struct account_state *account, size_t fund, struct account_scope scope, uint64_t amount, bool is_refund)
+    struct account_state *account, size_t fund, struct account_scope scope, uint64_t amount, enum use use)
 {
     const size_t count = account->lines_count;
     uint64_t taken = 0;
     for (size_t k = 0; k < 2 * count && taken < amount; k++) {
-        size_t at = is_refund ? k : 2 * count - 1 - k;
+        size_t at = use != TO_PAY ? k : 2 * count - 1 - k;
         struct account_line *line = account->lines[at % count];
-        if (account_has (scope, line) && ((line->source.traits & FOLIO_SURPLUS) != 0) == (at >= count))
-            (void) amount_move (&line->paid[fund], &taken, amount - taken);
+        if (!account_has (scope, line) || ((line->source.traits & FOLIO_SURPLUS) != 0) != (at >= count))
+            continue;
+        const uint64_t moved = amount_move (&line->paid[fund], &taken, amount - taken);
+        if (use == TO_COUNTERPART && moved > 0)
+            counterpart (account, line)->paid[fund] += moved;
     }
     return taken;
+}
+
+/* Sets the promised credit apart, so that a pending refund stays with the payer whose money it is. */
+static void earmark (struct account_state *account, size_t fund)
+{
+    const uint64_t promised = account->funds[fund].promised_minor, marked = account_paid_by (account, PROMISED, fund);
+    (void) take_credit (account, fund, PROMISED, amount_less (marked, promised), TO_COUNTERPART);
+    (void) take_credit (account, fund, (struct account_scope){.unsold = true, .without = FOLIO_PROMISED},
+        amount_less (promised, marked), TO_COUNTERPART);
 }
 
 /* ---- events */
@@ -114,8 +138,9 @@ void account_balance (struct account_state *account, size_t fund)
         uint64_t paid = pay_with_new_money (account, fund, amount_less (held - all, amount_less (promised, credit)));
         account_surplus_line (account, fund)->paid[fund] += held - all - paid;
     } else if (held < all) {
-        (void) unpay (account, fund, ACCOUNT_SOLD,
-            all - held - take_credit (account, fund, ACCOUNT_UNSOLD, all - held, true), AWAY);
+        uint64_t left = all - held - take_credit (account, fund, PROMISED, all - held, TO_REFUND);
+        left -= take_credit (account, fund, ACCOUNT_UNSOLD, left, TO_REFUND);
+        (void) unpay (account, fund, ACCOUNT_SOLD, left, AWAY);
     }
 }
 
@@ -163,6 +188,8 @@ static void use_credit (struct account_state *account, size_t fund, bool same_so
     uint64_t left = free_credit (account, fund), done = UINT64_MAX;
     for (size_t i = account->lines_count; i-- > 0 && left > 0 && !account->lines[i]->sold;) {
         struct account_line *credit = account->lines[i];
+        if (account_has (PROMISED, credit))
+            continue;
         meter_charge (account->lines_count);
         for (size_t k = 0; same_source && credit->paid[fund] > 0 && account->lines[k]->sold; k++) {
             struct account_line *line = account->lines[k];
@@ -172,11 +199,12 @@ static void use_credit (struct account_state *account, size_t fund, bool same_so
         }
         if (same_source || credit->paid[fund] == 0 || credit->payer == done)
             continue;
-        const struct account_scope own = {.unsold = true, .by_payer = true, .payer = credit->payer};
+        const struct account_scope own = {
+            .unsold = true, .by_payer = true, .payer = credit->payer, .without = FOLIO_PROMISED};
         uint64_t used = pay_in_order (account, fund,
             (struct account_scope){.by_payer = true, .payer = credit->payer, .without = spared},
             amount_min (left, account_paid_by (account, own, fund)));
-        left -= take_credit (account, fund, own, used, false);
+        left -= take_credit (account, fund, own, used, TO_PAY);
         done = credit->payer;
     }
 }
@@ -211,11 +239,11 @@ static void redirect_refund (struct account_state *account, size_t fund)
 static void capture (struct account_state *account, size_t f)
 {
     struct account_fund *fund = &account->funds[f];
-    const bool is_confirmed =
-        account->bill.open && account->bill.owed_minor == account->bill.price_minor && !fund->is_foreign;
+    const bool takes_credit = (account->bill.open || fund->is_advance) &&
+                              account->bill.owed_minor == account->bill.price_minor && !fund->is_foreign;
     uint64_t paid = pay_with_new_money (account, f, fund->authorized_minor);
     fund->brings_tip = false;
-    if (paid == 0 && (!is_confirmed || fund->taken_minor == 0))
+    if (paid == 0 && (!takes_credit || fund->taken_minor == 0))
         return;
     fund->held_minor = fund->capture_minor = amount_max (paid, fund->taken_minor);
     fund->authorized_minor = 0;
@@ -234,6 +262,8 @@ static void rename_invoice (struct account_state *account, size_t f)
 
 void account_settle (struct account_state *account, const struct folio *folio)
 {
+    for (size_t f = 1; f < account->funds_count; f++)
+        earmark (account, f);
     if (folio != NULL)
         account_follow (account, folio);
     for (size_t f = 1; f < account->funds_count; f++) {
@@ -242,6 +272,7 @@ void account_settle (struct account_state *account, const struct folio *folio)
             TO_CREDIT);
         if (account->refunding_fund != 0)
             redirect_refund (account, f);
+        earmark (account, f);
     }
     const bool has_spared_tips = use_all_credit (account);
     for (size_t f = 1; f < account->funds_count; f++) {

@@ -31,7 +31,8 @@ enum folio_trait {
     FOLIO_ROOM_PRICE = 4, /* an item or an extra that its rate plan includes: what a fee replaces */
     FOLIO_TIP = 8,
     FOLIO_CITY_TAX = 16,
-    FOLIO_SURPLUS = 32, /* no posting has it: money that has paid for nothing */
+    FOLIO_SURPLUS = 32,  /* no posting has it: money that has paid for nothing */
+    FOLIO_PROMISED = 64, /* nor this: credit whose refund can no longer be called off */
 };
 
 struct folio_posting {

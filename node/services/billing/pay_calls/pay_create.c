@@ -219,7 +219,7 @@ static bool choose_amount (struct service_call *call, const struct pay_create_re
     else if (full)
         service_refuse (call, STATUS_RESOURCE_EXHAUSTED, "TOO_MANY_PAYMENTS",
             "there are too many payments for this booking; pay the rest at the desk", &refusal);
-    else if (payment->amount_minor == 0 || (due == 0 && amount_minor > 0 && !bill->open))
+    else if (payment->amount_minor == 0 || (due == 0 && amount_minor > 0 && !bill->open && !request->advance))
         service_refuse (call, STATUS_FAILED_PRECONDITION, "NOTHING_DUE",
             page_is_open ? "a card payment page is open for this amount; finish that payment, or cancel it first"
                          : "nothing is to be paid here, or it is being paid just now; read the bill",

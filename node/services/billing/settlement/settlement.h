@@ -93,7 +93,8 @@ service_recount invoice_recount;
 bool settlement_find_lapsed (struct service_call *call, struct folio_booking before, struct folio_booking after,
     const struct id *provider, struct change_record *change);
 
-/* Grants it again. settlement_close must follow. */
-void settlement_restore_lapsed (struct settlement *settlement, const struct change_record *change);
+/* Grants it again. */
+void settlement_restore_lapsed (
+    struct service_call *call, const struct id *provider, const struct change_record *change);
 
 #endif

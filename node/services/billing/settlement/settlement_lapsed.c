@@ -1,4 +1,4 @@
-/* Goodwill that lapses with a lower price, and comes back when the owner undoes that. */
+/* Goodwill that lapses with a lower price or a cancellation, and comes back when the owner undoes that. */
 #include "node/services/billing/settlement/settlement.h"
 
 static uint64_t allowed_for (const struct account_state *account, const struct account_line *like, size_t fund)
@@ -49,20 +49,35 @@ bool settlement_find_lapsed (struct service_call *call, struct folio_booking bef
     return unlisted == 0;
 }
 
-void settlement_restore_lapsed (struct settlement *settlement, const struct change_record *change)
+/* Goodwill that did not lapse may have moved onto the line, and left room elsewhere. */
+enum reach { SAME_LINE, SAME_ITEM, SAME_PAYER };
+
+static void grant (struct settlement *settlement, struct lapsed_goodwill *lapsed, enum reach reach)
 {
     struct account_state *account = &settlement->account;
-    for (size_t k = 0; k < change->lapsed_count; k++) {
-        struct lapsed_goodwill lapsed = change->lapsed[k];
-        const size_t f = settlement_fund (settlement, &lapsed.payment);
-        if (f > 0 && settlement->payments[f - 1].has_reversed_ms)
-            continue;
-        for (size_t i = 0; i < account->lines_count && account->lines[i]->sold; i++) {
-            struct account_line *line = account->lines[i];
-            if (line->print == lapsed.print && line->source.item == lapsed.item && line->payer == lapsed.payer)
-                (void) amount_move (
-                    &lapsed.amount_minor, &line->allowed[f], account_price (line) - account_allowed (line));
-        }
+    const size_t f = settlement_fund (settlement, &lapsed->payment);
+    if (f > 0 && settlement->payments[f - 1].has_reversed_ms)
+        return;
+    for (size_t i = 0; i < account->lines_count && account->lines[i]->sold && lapsed->amount_minor > 0; i++) {
+        struct account_line *line = account->lines[i];
+        if ((reach > SAME_LINE || line->print == lapsed->print) &&
+            (reach > SAME_ITEM || line->source.item == lapsed->item) && line->payer == lapsed->payer)
+            (void) amount_move (
+                &lapsed->amount_minor, &line->allowed[f], account_price (line) - account_allowed (line));
     }
-    settlement->actor = &settlement->call->principal.id;
+}
+
+void settlement_restore_lapsed (
+    struct service_call *call, const struct id *provider, const struct change_record *change)
+{
+    struct settlement *settlement =
+        change->has_lapsed ? settlement_load (call, &change->subject, BILL_KIND_RESERVATION, provider) : NULL;
+    if (settlement == NULL)
+        return;
+    struct lapsed_goodwill *all = service_clone (call, change->lapsed, change->lapsed_count, 0, sizeof *all);
+    for (enum reach reach = SAME_LINE; reach <= SAME_PAYER; reach++)
+        for (size_t i = 0; i < change->lapsed_count; i++)
+            grant (settlement, &all[i], reach);
+    settlement->actor = &call->principal.id;
+    settlement_close (settlement);
 }

@@ -111,15 +111,19 @@ static void record_cancellation (
         if (reserve_has_item (seen, i))
             continue;
         seen |= reserve_items_at (call, before, &provider);
-        if ((ended || reserve_items_at (call, after, &provider) == 0) &&
-            (rights_of (call, &provider) & (RIGHT_BOOKINGS | RIGHT_FOR_OTHERS)) != 0)
-            changes_add (call, &provider,
-                (struct change_record){.kind = CHANGE_KIND_CANCELLATION,
-                    .subject = after->reservation,
-                    .currency = after->currency,
-                    .has_stages = before->has_stages && call->rules >= RULES_5,
-                    .stages = before->stages,
-                    .stages_count = before->stages_count});
+        if ((!ended && reserve_items_at (call, after, &provider) != 0) ||
+            (rights_of (call, &provider) & (RIGHT_BOOKINGS | RIGHT_FOR_OTHERS)) == 0)
+            continue;
+        struct change_record change = {.kind = CHANGE_KIND_CANCELLATION,
+            .subject = after->reservation,
+            .currency = after->currency,
+            .has_stages = before->has_stages && call->rules >= RULES_5,
+            .stages = before->stages,
+            .stages_count = before->stages_count};
+        if (call->rules >= RULES_5)
+            (void) settlement_find_lapsed (call, (struct folio_booking){.reservation = before},
+                (struct folio_booking){.reservation = after}, &provider, &change);
+        changes_add (call, &provider, change);
     }
 }
 
