@@ -100,8 +100,14 @@ static bool are_room_prices (const struct account_line *a, const struct account_
     return (a->source.traits & b->source.traits & FOLIO_ROOM_PRICE) != 0;
 }
 
+static bool has_grown (const struct account_state *account, const struct account_match *match, size_t i)
+{
+    return (uint64_t) account->lines[i]->shown.amount_minor > match->parts[i].inherited_minor;
+}
+
 /* An allowance follows its item, not its nights. Of a dish, the portions that are taken off have it first. */
-static void pass_to_item (struct account_state *account, const struct account_origin *origin)
+static void pass_to_item (
+    struct account_state *account, const struct account_match *match, const struct account_origin *origin)
 {
     struct account_line *old = origin->line;
     if (account->bill.kind == BILL_KIND_ORDER && old->shown.kind == INVOICE_LINE_KIND_ITEM)
@@ -114,8 +120,8 @@ static void pass_to_item (struct account_state *account, const struct account_or
     old->carried_minor = 0;
     for (size_t i = 0; old->source.item != 0 && i < account->lines_count && own_allowance (old) > 0; i++) {
         struct account_line *line = account->lines[i];
-        if (line->payer == old->payer && line->source.item == old->source.item &&
-            (account_same_source (line, old) || are_room_prices (line, old)))
+        if ((old->sold || has_grown (account, match, i)) && line->payer == old->payer &&
+            line->source.item == old->source.item && (account_same_source (line, old) || are_room_prices (line, old)))
             pass_allowance (old, line);
     }
     if (old->sold)
@@ -136,7 +142,7 @@ static void carry (
     }
     for (size_t i = 0; i < account->lines_count && left > 0; i++) {
         struct account_line *line = account->lines[i];
-        if (match->parts[i].is_changed && are_room_prices (line, old) && line->payer == old->payer)
+        if (has_grown (account, match, i) && are_room_prices (line, old) && line->payer == old->payer)
             pour (old->allowed, line->allowed, account->funds_count,
                 amount_min (own_allowance (old) - (all - left), account_price (line) - own_allowance (line)));
     }
@@ -147,7 +153,7 @@ static void pass_allowances (struct account_state *account, const struct account
 {
     uint64_t room[ACCOUNT_SOLD_MAX] = {0};
     for (size_t i = 0; i < match->count; i++)
-        pass_to_item (account, &match->origins[i]);
+        pass_to_item (account, match, &match->origins[i]);
     for (size_t i = 0; i < account->lines_count; i++) {
         struct account_line *line = account->lines[i];
         lapse (line, account_price (line));

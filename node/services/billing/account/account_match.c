@@ -77,7 +77,7 @@ static size_t find_line (struct matching *work, struct piece *piece, const struc
     line->shown.first_day = DAY_NUMBER_MAX;
     line->shown.last_day = line->shown.quantity = line->discount_minor = 0;
     line->shown.amount_minor = 0;
-    work->match->parts[account->lines_count - 1] = (struct account_part){.is_changed = true};
+    work->match->parts[account->lines_count - 1] = (struct account_part){0};
     return account->lines_count - 1;
 }
 

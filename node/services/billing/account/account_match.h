@@ -25,7 +25,6 @@ struct account_origin {
 struct account_part {
     uint64_t usual_discount_minor; /* its share of the posting's. The line itself has the one that it inherits */
     uint64_t inherited_minor;      /* what its units cost before the change */
-    bool is_changed;
 };
 
 struct account_match {
