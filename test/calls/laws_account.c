@@ -109,7 +109,10 @@ static void try_reinstating (struct laws_account *story)
     if (story->is_order || !laws_account_is_current (story) ||
         laws_get (story->world, &story->id)->stage != RESERVE_STAGE_CONFIRMED || !cancel (story))
         return;
-    if (was->bill.given_minor == 0)
+    const bool waives =
+        calls_chance (story->world, 30) && laws_account_call (story, METHOD_NUMBER_RESERVE_WAIVE_FEE,
+                                               &(struct reserve_waive_fee_request){.reservation = story->id}) != NULL;
+    if (was->bill.given_minor == 0 && !waives)
         (void) laws_account_call (
             story, METHOD_NUMBER_RESERVE_REINSTATE, &(struct reserve_attend_request){.reservation = story->id});
     else

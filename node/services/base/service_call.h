@@ -77,8 +77,9 @@ struct service_call {
     bool is_trial;         /* its writes are discarded */
     bool for_portal;       /* it books what a portal has sold already, so it does not wait for a waiting list */
     bool takes_tip;        /* it adds a tip to a bill, and then the payment for it */
-    bool has_room;         /* something that people wait for: counter_freed */
-    bool damaged;          /* see service_damage */
+    struct settlement_undo *undo; /* the change that it takes back, or NULL */
+    bool has_room;                /* something that people wait for: counter_freed */
+    bool damaged;                 /* see service_damage */
     bool answered;
     bool in_doubt; /* the answer depends on what another shard has not decided: it is not recorded */
 };

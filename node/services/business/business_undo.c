@@ -209,6 +209,7 @@ static void undo (struct service_call *call, const struct id *provider, const st
     struct change_record *change, struct provider_change *shown)
 {
     struct offer offer;
+    call->undo = &(struct settlement_undo){provider, change};
     shown->has_outcome = true;
     shown->outcome = UNDO_OUTCOME_UNDONE;
     if (change->kind == CHANGE_KIND_CANCELLATION)
@@ -227,12 +228,11 @@ static void undo (struct service_call *call, const struct id *provider, const st
             "the offer has another currency now; enter its prices again");
     else
         undo_offer (call, change, &offer, shown);
+    call->undo = NULL;
     change->has_undone_ms = true;
     change->undone_ms = call->time_ms;
-    if (shown->outcome == UNDO_OUTCOME_CONFLICT)
-        return;
-    settlement_restore_lapsed (call, provider, change);
-    service_store (call, key, &change_record_type, change);
+    if (shown->outcome != UNDO_OUTCOME_CONFLICT)
+        service_store (call, key, &change_record_type, change);
 }
 
 static void describe (struct service_call *call, const struct id *provider, const struct change_record *change,

@@ -118,7 +118,8 @@ static void pass_to_item (
         (void) amount_move (&old->carried_minor, &heir->line->carried_minor, account_price (heir->line));
     }
     old->carried_minor = 0;
-    for (size_t i = 0; old->source.item != 0 && i < account->lines_count && own_allowance (old) > 0; i++) {
+    for (size_t i = 0; (old->source.item != 0 || !old->sold) && i < account->lines_count && own_allowance (old) > 0;
+         i++) {
         struct account_line *line = account->lines[i];
         if ((old->sold || has_grown (account, match, i)) && line->payer == old->payer &&
             line->source.item == old->source.item && (account_same_source (line, old) || are_room_prices (line, old)))

@@ -178,7 +178,8 @@ static void claim (
         (rank & DAYS) != 0 ? next_share (amount_of (&piece->whole), units, piece->left, piece->units) : 0;
     const size_t at = take (work, piece, old, units, first_day, last_day);
     struct account_line *line = work->account->lines[at];
-    work->match->parts[at].inherited_minor += next_share (amount_of (old), units, origin->left, units_of (old));
+    if (old->print != 0) /* 0: an undo has put it back */
+        work->match->parts[at].inherited_minor += next_share (amount_of (old), units, origin->left, units_of (old));
     line->discount_minor += next_share (old->discount_minor, units, origin->left, units_of (old));
     if (line->id == 0)
         (void) amount_move (&old->id, &line->id, UINT64_MAX);

@@ -195,6 +195,8 @@ void settlement_follow (
             continue;
         struct settlement *settlement = settlement_open (call, before, &providers.ids[i]);
         settlement->booking = after;
+        if (call->undo != NULL)
+            settlement_restore_lapsed (settlement, call->undo);
         settlement->account.funds[0].brings_tip = call->takes_tip;
         settlement->account.refunding_fund = refunding != NULL ? settlement_fund (settlement, refunding) : 0;
         settlement_close (settlement);

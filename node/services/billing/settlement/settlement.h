@@ -89,12 +89,17 @@ service_recount invoice_recount;
 
 /* ---- settlement_lapsed.c */
 
-/* Notes in the record which goodwill the change ends. False if that cannot all be restored. */
+/* Notes in the record which goodwill and fees the change ends. False if that cannot all be restored. */
 bool settlement_find_lapsed (struct service_call *call, struct folio_booking before, struct folio_booking after,
     const struct id *provider, struct change_record *change);
 
-/* Grants it again. */
-void settlement_restore_lapsed (
-    struct service_call *call, const struct id *provider, const struct change_record *change);
+struct settlement_undo {
+    const struct id *provider;
+    const struct change_record *change;
+    bool is_done;
+};
+
+/* Before the account follows the restored booking. Does nothing to another account. */
+void settlement_restore_lapsed (struct settlement *settlement, struct settlement_undo *undo);
 
 #endif

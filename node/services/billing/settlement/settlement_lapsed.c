@@ -1,83 +1,107 @@
-/* Goodwill that lapses with a lower price or a cancellation, and comes back when the owner undoes that. */
+/* What an account forgets when a bill is lowered or cancelled: goodwill, and whose fees they were. An undo puts that back
+ * as old lines, from which the restored folio inherits as after any change. */
 #include "node/services/billing/settlement/settlement.h"
 
-static uint64_t allowed_for (const struct account_state *account, const struct account_line *like, size_t fund)
+static bool is_fee (const struct account_line *line)
 {
-    uint64_t sum = 0;
-    meter_charge (account->lines_count);
-    for (size_t i = 0; i < account->lines_count; i++)
-        if (account_same_source (account->lines[i], like) && account->lines[i]->payer == like->payer)
-            sum += account->lines[i]->allowed[fund];
-    return sum;
+    return line->shown.kind == INVOICE_LINE_KIND_FEE;
+}
+
+static bool are_alike (const struct account_line *a, const struct account_line *b)
+{
+    return account_same_source (a, b) && a->payer == b->payer &&
+           (!is_fee (a) || a->shown.tax_rate == b->shown.tax_rate);
+}
+
+/* Takes what the two lines have in common off both. */
+static void offset (struct account_line *was, struct account_line *now)
+{
+    const int64_t amount_minor =
+        (int64_t) amount_min ((uint64_t) was->shown.amount_minor, (uint64_t) now->shown.amount_minor);
+    uint64_t common = 0;
+    was->shown.amount_minor -= amount_minor;
+    now->shown.amount_minor -= amount_minor;
+    now->carried_minor -= amount_move (&was->carried_minor, &common, now->carried_minor);
+    for (size_t f = 0; f < was->allowed_count; f++)
+        now->allowed[f] -= amount_move (&was->allowed[f], &common, now->allowed[f]);
+}
+
+/* One entry for each payment. `lapsed` has what is left to list of each fund's goodwill. False if the list is full. */
+static bool list (
+    const struct settlement *was, const struct account_line *line, uint64_t *lapsed, struct change_record *change)
+{
+    struct lapsed_line entry = {line->shown, line->source, line->payer, line->carried_minor};
+    entry.shown.name = BYTES_LITERAL ("Goodwill");
+    entry.shown.quantity = 0;
+    entry.shown.amount_minor = is_fee (line) ? line->shown.amount_minor : 0;
+    for (size_t f = 0; f < line->allowed_count; f++) {
+        entry.allowed_minor = 0;
+        entry.has_payment = f > 0;
+        if (amount_move (&lapsed[f], &entry.allowed_minor, line->allowed[f]) == 0 && entry.shown.amount_minor == 0)
+            continue;
+        if (change->lapsed_count == CHANGE_RECORD_LAPSED_COUNT_MAX)
+            return false;
+        if (f > 0)
+            entry.payment = was->payments[f - 1].payment;
+        change->lapsed[change->lapsed_count++] = entry;
+        entry.shown.amount_minor = 0;
+        entry.carried_minor = 0;
+    }
+    return true;
+}
+
+static bool list_all (struct settlement *was, struct folio_booking after, struct change_record *change)
+{
+    struct account_state *old = &was->account,
+                         *now = &settlement_open (was->call, was->booking, &old->bill.provider)->account;
+    uint64_t lapsed[ACCOUNT_FUNDS_MAX] = {0};
+    struct folio folio;
+    folio_open (was->call, after, &old->bill.provider, &folio);
+    account_follow (now, &folio);
+    for (size_t f = 0; f < old->funds_count; f++)
+        lapsed[f] = amount_less (account_allowed_by (old, f), account_allowed_by (now, f));
+    meter_charge (old->lines_count * now->lines_count);
+    for (size_t i = 0; i < old->lines_count; i++) {
+        for (size_t k = 0; k < now->lines_count; k++)
+            if (are_alike (old->lines[i], now->lines[k]))
+                offset (old->lines[i], now->lines[k]);
+        if (!list (was, old->lines[i], lapsed, change))
+            return false;
+    }
+    return true;
 }
 
 bool settlement_find_lapsed (struct service_call *call, struct folio_booking before, struct folio_booking after,
     const struct id *provider, struct change_record *change)
 {
-    struct bills bills;
-    const struct bill *bill = bills_load (call, &change->subject, &bills) ? bill_of (&bills, provider) : NULL;
-    if (bill == NULL || bill->given_minor == 0)
+    if (!bills_exist (call, &change->subject) && !settlement_exists (call, &change->subject, provider))
         return true;
     change->lapsed = service_alloc (call, CHANGE_RECORD_LAPSED_COUNT_MAX * sizeof *change->lapsed);
     const size_t mark = call->arena->used;
-    struct settlement *was = settlement_open (call, before, provider), *now = settlement_open (call, before, provider);
-    struct folio folio;
-    uint64_t unlisted = 0;
-    folio_open (call, after, provider, &folio);
-    account_follow (&now->account, &folio);
-    for (size_t f = 0; f < was->account.funds_count; f++) {
-        uint64_t left = amount_less (account_allowed_by (&was->account, f), account_allowed_by (&now->account, f));
-        for (size_t i = was->account.lines_count;
-             left > 0 && i-- > 0 && change->lapsed_count < CHANGE_RECORD_LAPSED_COUNT_MAX;) {
-            struct account_line *line = was->account.lines[i];
-            struct lapsed_goodwill lapsed = {
-                .print = line->print, .item = line->source.item, .payer = line->payer, .has_payment = f > 0};
-            if (!line->sold || line->allowed[f] == 0)
-                continue;
-            const uint64_t lost =
-                amount_less (allowed_for (&was->account, line, f), allowed_for (&now->account, line, f));
-            left -= amount_move (&line->allowed[f], &lapsed.amount_minor, amount_min (left, lost));
-            if (f > 0)
-                lapsed.payment = was->payments[f - 1].payment;
-            if (lapsed.amount_minor > 0)
-                change->lapsed[change->lapsed_count++] = lapsed;
-        }
-        unlisted += left;
-    }
+    struct settlement *was = settlement_open (call, before, provider);
+    const bool fits = was->account.bill.fees_minor + account_sum (&was->account, ACCOUNT_SOLD, account_allowed) == 0 ||
+                      list_all (was, after, change);
     call->arena->used = mark;
     change->has_lapsed = change->lapsed_count > 0;
-    return unlisted == 0;
+    return fits;
 }
 
-/* Goodwill that did not lapse may have moved onto the line, and left room elsewhere. */
-enum reach { SAME_LINE, SAME_ITEM, SAME_PAYER };
-
-static void grant (struct settlement *settlement, struct lapsed_goodwill *lapsed, enum reach reach)
+void settlement_restore_lapsed (struct settlement *settlement, struct settlement_undo *undo)
 {
     struct account_state *account = &settlement->account;
-    const size_t f = settlement_fund (settlement, &lapsed->payment);
-    if (f > 0 && settlement->payments[f - 1].has_reversed_ms)
+    if (undo->is_done || !id_equal (&undo->change->subject, &account->bill.about) ||
+        !id_equal (undo->provider, &account->bill.provider))
         return;
-    for (size_t i = 0; i < account->lines_count && account->lines[i]->sold && lapsed->amount_minor > 0; i++) {
-        struct account_line *line = account->lines[i];
-        if ((reach > SAME_LINE || line->print == lapsed->print) &&
-            (reach > SAME_ITEM || line->source.item == lapsed->item) && line->payer == lapsed->payer)
-            (void) amount_move (
-                &lapsed->amount_minor, &line->allowed[f], account_price (line) - account_allowed (line));
+    for (size_t i = 0; i < undo->change->lapsed_count; i++) {
+        const struct lapsed_line *entry = &undo->change->lapsed[i];
+        const size_t f = settlement_fund (settlement, &entry->payment);
+        struct account_line *line = account_add_line (account, &(struct account_line){.shown = entry->shown,
+                                                                   .source = entry->source,
+                                                                   .payer = entry->payer,
+                                                                   .sold = entry->shown.amount_minor > 0});
+        line->carried_minor = entry->carried_minor;
+        line->allowed[f] = f == 0 || !settlement->payments[f - 1].has_reversed_ms ? entry->allowed_minor : 0;
     }
-}
-
-void settlement_restore_lapsed (
-    struct service_call *call, const struct id *provider, const struct change_record *change)
-{
-    struct settlement *settlement =
-        change->has_lapsed ? settlement_load (call, &change->subject, BILL_KIND_RESERVATION, provider) : NULL;
-    if (settlement == NULL)
-        return;
-    struct lapsed_goodwill *all = service_clone (call, change->lapsed, change->lapsed_count, 0, sizeof *all);
-    for (enum reach reach = SAME_LINE; reach <= SAME_PAYER; reach++)
-        for (size_t i = 0; i < change->lapsed_count; i++)
-            grant (settlement, &all[i], reach);
-    settlement->actor = &call->principal.id;
-    settlement_close (settlement);
+    settlement->actor = &settlement->call->principal.id;
+    undo->is_done = true;
 }
