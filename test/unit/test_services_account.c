@@ -430,18 +430,58 @@ static void test_account__enters_a_reversed_payment_again_as_it_was (void **stat
     assert_false (reply.payments[0].advance || reply.payments[1].advance);
 }
 
+static struct id book_jointly (uint64_t night)
+{
+    const struct reserve_item items[] = {world_item (&twin, night, 1, 1), world_item (&evening, night, 1, 1)};
+    return book_items (&alice, items, 2);
+}
+
 static void test_account__keeps_a_tip_after_its_provider_has_left (void **state)
 {
     (void) state;
 
-    const struct reserve_item items[] = {world_item (&twin, today + 10, 1, 1), world_item (&evening, today + 10, 1, 1)};
-    const struct id stay = book_items (&alice, items, 2),
+    const struct id stay = book_jointly (today + 10),
                     payment = PAY (stay, SET (provider, hotel), SET (tip_minor, 1000), SET (tip_only, true));
     const uint64_t bands_minor = bill (stay).due_minor - 11000;
     assert_int_equal (world_resolve (w, CANCEL, &desk, &stay), STATUS_OK);
     DO (PAY_REFUND, pay_refund, .payment = payment, SET (tip, true), SET (amount_minor, 100));
     DO (PAY_REVERSE, pay_cancel, payment);
     assert_int_equal (bill (stay).due_minor, bands_minor);
+}
+
+static void test_account__waives_a_fee_but_not_the_charges_of_a_provider_that_has_left (void **state)
+{
+    (void) state;
+    const struct id stay = book_jointly (today + 1);
+    const uint64_t bands_minor = bill (stay).due_minor - 11000;
+    charge (stay, "Bar", 1500);
+    DO (RESERVE_CANCEL, reserve_cancel, .reservation = stay, SET (guests_wish, true));
+    DO (RESERVE_WAIVE_FEE, reserve_waive_fee, .reservation = stay);
+    assert_int_equal (bill (stay).due_minor, bands_minor + 1500);
+}
+
+static void test_account__takes_a_transfer_for_a_provider_that_has_left (void **state)
+{
+    (void) state;
+    const struct id stay = book_jointly (today + 10);
+    DO (RESERVE_CANCEL, reserve_cancel, .reservation = stay);
+    assert_int_equal (
+        hand_back (PAY (stay, SET (provider, hotel), SET (amount_minor, 11000), SET (advance, true))), 11000);
+}
+
+static void test_account__credits_a_firm_that_pays_a_reversed_invoice (void **state)
+{
+    (void) state;
+    const struct id stay = book (&alice, &twin, today + 10, 1);
+    struct invoice_pay_reply reply;
+    DO (INVOICE_CREATE, invoice_create, .about = stay, SET (buyer_name, BYTES_LITERAL ("Acme")), SET (separate, true));
+    charge (stay, "Bar", 1500);
+    DO (RESERVE_CANCEL, reserve_cancel, .reservation = stay);
+    DO (INVOICE_PAY, invoice_pay, .provider = hotel, .number = 1, .tender = PAY_TENDER_TRANSFER,
+        SET (amount_minor, 11000), SET (advance, true));
+    world_reply (w, &invoice_pay_reply_type, &reply);
+    assert_int_equal (hand_back (capture (reply.payments[0])), 11000);
+    assert_int_equal (bill (stay).due_minor, 1500);
 }
 
 static int64_t card_takings (void)
@@ -530,6 +570,9 @@ int main (void)
         TEST (test_account__lets_waiters_correct_only_with_the_owners_leave),
         TEST (test_account__counts_an_old_change_fee_towards_the_cancellation),
         TEST (test_account__stays_with_the_main_owner),
+        TEST (test_account__waives_a_fee_but_not_the_charges_of_a_provider_that_has_left),
+        TEST (test_account__takes_a_transfer_for_a_provider_that_has_left),
+        TEST (test_account__credits_a_firm_that_pays_a_reversed_invoice),
         TEST (test_account__keeps_a_tip_after_its_provider_has_left),
         TEST (test_account__takes_a_failed_card_refund_from_the_cash_takings),
         TEST (test_account__lets_only_the_main_owners_key_hand_over),

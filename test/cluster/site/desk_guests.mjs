@@ -25,6 +25,25 @@ task ("D1, D4: a payment is taken back, and the history says who changed what", 
   await checkPage (page, "desk-history");
 }, { sample: true });
 
+task ("a tip alone leaves the bill due, and a firm's transfer for a reversed invoice is the firm's credit", async () => {
+  const inn = await hotel (), booking = await inn.book ("Ann Daly", 10, 2);
+  await api ("POST", "/v1/invoices", { about: booking.id, buyer_name: "Acme", separate: true });
+  await api ("POST", `/v1/reservations/${booking.id}/charges`, { name: "Bar", price_minor: 3000 });
+  const page = await inn.open (`/bookings/${booking.id}`);
+  await button (page, "Take payment").click ();
+  await field (page, "Amount received").fill ("5");
+  await field (page, "Of which a tip").fill ("5");
+  await button (page, "Record £5.00 in cash").click ();
+  await page.getByText ("£5.00 is recorded").waitFor ();
+  await api ("POST", `/v1/reservations/${booking.id}/cancel`, {});
+  await button (page, "Record overpayment").click ();
+  await field (page, "Amount received").fill ("180");
+  await button (page, "Record £180.00").click ();
+  await page.getByText ("£180.00 is credit").waitFor ();
+  await checkPage (page, "desk-overpayment");
+  assert.equal ((await api ("GET", `/v1/bills/${booking.id}`)).bill.due_minor, 3000);
+});
+
 task ("a firm owes the room, and its guest pays the bar with a tip, too much, and gets both back in cash", async () => {
   const inn = await hotel ({ role: "owner" }), booking = await inn.book ("Ann Daly", 0, 2);
   await api ("POST", "/v1/invoices", { about: booking.id, buyer_name: "Acme", separate: true });

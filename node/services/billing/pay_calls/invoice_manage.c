@@ -89,7 +89,7 @@ static void pay_bookings (struct service_call *draft, const struct invoice *invo
     size_t last = 0; /* the booking that gets the surplus */
     for (size_t i = 0, mark = draft->arena->used; i < invoice_bookings_count (invoice);
          i++, draft->arena->used = mark) {
-        left[i] = left_to_enter (draft, invoice, invoice_about (invoice, i));
+        left[i] = invoice->has_credited_by ? 0 : left_to_enter (draft, invoice, invoice_about (invoice, i));
         surplus_minor = amount_less (surplus_minor, left[i]);
         last = left[i] > 0 ? i : last;
     }
@@ -120,7 +120,7 @@ void invoice_pay_apply (struct service_call *call)
     const struct invoice_pay_request *request = call->request;
     struct invoice invoice;
     if (!load_for_desk (call, (struct invoice_ref){request->provider, request->number}, &invoice) ||
-        !is_open (call, &invoice))
+        (!(request->advance && invoice.has_credited_by) && !is_open (call, &invoice)))
         return;
     struct service_call *draft = draft_begin (call);
     pay_bookings (draft, &invoice);

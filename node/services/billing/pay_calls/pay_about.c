@@ -71,6 +71,20 @@ static void follow_payees (struct service_call *call, struct pay_about *about)
     }
 }
 
+/* A transfer can still reach a provider that has withdrawn unpaid. Nobody else sees its empty bill. */
+static void add_withdrawn (struct service_call *call, struct pay_about *about)
+{
+    for (size_t i = 0; i < about->reservation.withdrawn_count && !about->desk && !about->customer &&
+                       about->payees_count < PAY_PAYEES_MAX;
+         i++) {
+        struct offer_head head;
+        about->desk = offer_head_load (call, &about->reservation.withdrawn[i].offer, &head) &&
+                      rights_may (call, &head.provider, RIGHT_BOOKINGS);
+        if (about->desk)
+            about->payees[about->payees_count++] = head.provider;
+    }
+}
+
 /* `kind` is 0 where a caller has named the id alone. */
 static void find (struct service_call *call, const struct id *id, uint64_t kind, struct pay_about *about)
 {
@@ -82,8 +96,10 @@ static void find (struct service_call *call, const struct id *id, uint64_t kind,
         find_wallet (call, id, about);
     else
         add_former (call, about);
-    if (about->kind == BILL_KIND_RESERVATION)
+    if (about->kind == BILL_KIND_RESERVATION) {
         follow_payees (call, about);
+        add_withdrawn (call, about);
+    }
 }
 
 void pay_about_bill (

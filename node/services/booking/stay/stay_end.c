@@ -277,7 +277,10 @@ uint64_t stay_waive (
     stay_list_store (list, booked);
     left -= fee_waive (call, booked, provider, FEE_CAUSE_CANCELLATION, left);
     uint64_t for_changes = fee_waive (call, booked, provider, FEE_CAUSE_CHANGE, left);
-    left -= for_changes + fee_waive (call, booked, provider, FEE_CAUSE_CHARGE, left - for_changes);
+    left -= for_changes;
+    if (most_minor <= MINOR_UNITS_MAX ||
+        left == most_minor) /* "all fees" does not mean posted charges, if there is a fee */
+        left -= fee_waive (call, booked, provider, FEE_CAUSE_CHARGE, left);
     if (fee_of (booked, provider) == 0) { /* nights that come back have no fee to drop any more */
         struct commitment_change change = {
             .before = list, .after = list, .provider = *provider, .by_desk = true, .waiver = COMMITMENT_WAIVES_ALL};

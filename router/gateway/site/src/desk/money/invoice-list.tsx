@@ -45,9 +45,9 @@ function PayInvoice({ invoice, onClose }: Props) {
   const { currency, unpaid_minor: unpaid = 0 } = invoice;
   const { draft, bind } = useDraft<{ tender: (typeof tenders)[number]; amount_minor?: number }>({
     tender: "transfer",
-    amount_minor: unpaid,
+    amount_minor: unpaid || undefined,
   });
-  const [keepsRest, setKeepsRest] = useState(false);
+  const [keepsRest, setKeepsRest] = useState(unpaid === 0);
   const rest = (draft.amount_minor ?? 0) - unpaid;
   const pay = async () => {
     if (rest > 0 && !keepsRest) throw new InputError(t("Only {amount} is due.", { amount: money(unpaid, currency) }));
@@ -133,7 +133,7 @@ function Row({ invoice }: { invoice: Invoice }) {
         </small>
       </span>
       <span class="row no-print">
-        {Boolean(invoice.unpaid_minor) && button(t("Record payment"), PayInvoice)}
+        {kind === "invoice" && button(invoice.unpaid_minor ? t("Record payment") : t("Record overpayment"), PayInvoice)}
         {button(t("Send by mail"), SendInvoice)}
         <ActionButton class="small" onClick={save}>
           {t("E-invoice")}
