@@ -484,6 +484,26 @@ static void test_account__credits_a_firm_that_pays_a_reversed_invoice (void **st
     assert_int_equal (bill (stay).due_minor, 1500);
 }
 
+static void test_account__divides_an_overpayment_among_an_invoices_bookings (void **state)
+{
+    (void) state;
+    const struct id first = book (&alice, &twin, today + 10, 1);
+    struct id second = book (&alice, &twin, today + 10, 1);
+    DO (INVOICE_CREATE, invoice_create, .about = first, SET (also, &second), .also_count = 1,
+        SET (buyer_name, BYTES_LITERAL ("Acme")), SET (separate, true));
+    DO (RESERVE_CANCEL, reserve_cancel, .reservation = first);
+    for (uint64_t round = 0; round < 2; round++) {
+        struct invoice_pay_reply reply;
+        DO (INVOICE_PAY, invoice_pay, .provider = hotel, .number = 1, .tender = PAY_TENDER_TRANSFER,
+            SET (amount_minor, 22000), SET (advance, true));
+        world_reply (w, &invoice_pay_reply_type, &reply);
+        assert_int_equal (reply.payments_count, 2);
+        const struct id payments[] = {reply.payments[0], reply.payments[1]};
+        assert_int_equal (step_of (capture (payments[0])).amount_minor, 11000);
+        assert_int_equal (step_of (capture (payments[1])).amount_minor, 11000 * round);
+    }
+}
+
 static int64_t card_takings (void)
 {
     struct report_takings_reply reply;
@@ -570,6 +590,7 @@ int main (void)
         TEST (test_account__lets_waiters_correct_only_with_the_owners_leave),
         TEST (test_account__counts_an_old_change_fee_towards_the_cancellation),
         TEST (test_account__stays_with_the_main_owner),
+        TEST (test_account__divides_an_overpayment_among_an_invoices_bookings),
         TEST (test_account__waives_a_fee_but_not_the_charges_of_a_provider_that_has_left),
         TEST (test_account__takes_a_transfer_for_a_provider_that_has_left),
         TEST (test_account__credits_a_firm_that_pays_a_reversed_invoice),

@@ -47,10 +47,28 @@ void invoice_credit_apply (struct service_call *call)
 
 /* ---- invoice.Pay */
 
+static uint64_t total_for (const struct invoice *invoice, const struct id *about)
+{
+    struct invoice part = *invoice;
+    invoice_narrow (&part, about);
+    return (uint64_t) part.total_minor;
+}
+
+/* A reversed invoice has no lines any more, so this is what its buyer owes for the booking. */
+static uint64_t buyers_due (struct service_call *call, const struct invoice *invoice, const struct id *about)
+{
+    const struct settlement *settlement = settlement_load (call, about, 0, &invoice->provider);
+    if (settlement == NULL)
+        return 0;
+    const uint64_t payer =
+        invoice->separate ? settlement_payer (settlement, invoice->buyer_name, invoice->number) : ACCOUNT_GUEST;
+    return account_sum (&settlement->account, ACCOUNT_OF_PAYER (payer), account_due);
+}
+
 /* A payment that has just been entered is not counted yet, but must not be entered twice. */
 static uint64_t left_to_enter (struct service_call *call, const struct invoice *invoice, const struct id *about)
 {
-    uint64_t left = settlement_unpaid (call, invoice, about);
+    uint64_t left = (invoice->has_credited_by ? buyers_due : settlement_unpaid) (call, invoice, about);
     struct key order = key_entity (TABLE_ORDER, about);
     struct payment *payments;
     for (size_t i = payments_of (
@@ -86,13 +104,16 @@ static void pay_bookings (struct service_call *draft, const struct invoice *invo
     struct invoice_pay_reply reply = {.payments = payments, .currency = invoice->currency};
     uint64_t most_minor = request->has_amount_minor ? request->amount_minor : MINOR_UNITS_MAX;
     uint64_t left[INVOICE_BOOKINGS_COUNT_MAX] = {0}, surplus_minor = request->advance ? request->amount_minor : 0;
-    size_t last = 0; /* the booking that gets the surplus */
+    size_t last = 0; /* the booking that gets what exceeds the whole invoice */
     for (size_t i = 0, mark = draft->arena->used; i < invoice_bookings_count (invoice);
          i++, draft->arena->used = mark) {
-        left[i] = invoice->has_credited_by ? 0 : left_to_enter (draft, invoice, invoice_about (invoice, i));
+        left[i] = draft_has_room (draft) ? left_to_enter (draft, invoice, invoice_about (invoice, i)) : 0;
         surplus_minor = amount_less (surplus_minor, left[i]);
         last = left[i] > 0 ? i : last;
     }
+    for (size_t i = 0; i < invoice_bookings_count (invoice); i++)
+        (void) amount_move (
+            &surplus_minor, &left[i], amount_less (total_for (invoice, invoice_about (invoice, i)), left[i]));
     left[last] += surplus_minor;
     for (size_t i = 0, mark = draft->arena->used; i < invoice_bookings_count (invoice);
          i++, draft->arena->used = mark) {
