@@ -119,10 +119,7 @@ static void undo_reversal (struct service_call *call, const struct change_record
     (void) merge_fields (&pay_create_request_type, &again, &payment_type, &payment);
     again.has_guest_only = true;
     again.amount_minor = amount_less (change->before_minor, payment.tip_minor);
-    const uint64_t due_minor = account_sum (&settlement_open (call, booking, &payment.provider)->account,
-        again.guest_only ? ACCOUNT_OF_PAYER (ACCOUNT_GUEST) : ACCOUNT_SOLD, account_due);
-    again.advance =
-        again.advance || (payment.tender <= PAY_TENDER_CASH && again.amount_minor > due_minor); /* it gets no change */
+
     if (change->before_minor != payment.captured_minor || change->before_minor == 0)
         set_problem (shown, UNDO_OUTCOME_CONFLICT, "BY_HAND",
             "this payment was refunded in part, or not captured yet; enter it again yourself");

@@ -255,7 +255,7 @@ static void rename_invoice (struct account_state *account, size_t f)
 {
     struct account_fund *fund = &account->funds[f];
     for (size_t i = 0; fund->invoice != 0 && i < account->lines_count; i++)
-        if (account->lines[i]->invoice != 0 && account->lines[i]->paid[f] > 0 &&
+        if (account->lines[i]->invoice != 0 && account->lines[i]->paid[f] + account->lines[i]->allowed[f] > 0 &&
             account_find_invoice (account, fund->invoice) == NULL)
             fund->invoice = account->lines[i]->invoice;
 }

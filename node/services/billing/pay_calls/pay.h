@@ -130,7 +130,7 @@ uint64_t pay_separate_due (struct service_call *call, const struct pay_about *ab
 
 /* ---- pay_create.c, pay_tip.c */
 
-/* Runs pay.Create for a desk payment within another call, and gives the request its id. `invoice` may be 0. */
+/* Runs pay.Create within another call, for a desk payment without change. It gives the request its id. `invoice` may be 0. */
 struct services_reply pay_create_at_desk (
     struct service_call *call, struct pay_create_request *request, uint64_t invoice);
 /* Adds the tip of a new payment to its booking. False after refusing. */

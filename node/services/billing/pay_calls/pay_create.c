@@ -291,7 +291,7 @@ static struct payment payment_for (
         .return_url = request->return_url};
 }
 
-static void create (struct service_call *call, uint64_t invoice)
+static void create (struct service_call *call, uint64_t invoice, bool is_exact)
 {
     const struct pay_create_request *request = call->request;
     struct pay_about *about = service_alloc (call, sizeof *about);
@@ -318,6 +318,7 @@ static void create (struct service_call *call, uint64_t invoice)
     struct payment payment = payment_for (call, about, &bill, invoice);
     if (fills ? !open_fill (call, request, &bill) : !choose_amount (call, request, about, &bill, replaces, &payment))
         return;
+    payment.taken_minor = is_exact ? payment.amount_minor : payment.taken_minor;
     if (request->has_tip_minor && !pay_tip_add (call, about, &payment))
         return;
     if (request->way == PAY_WAY_DESK)
@@ -342,7 +343,7 @@ static void create (struct service_call *call, uint64_t invoice)
 
 void pay_create_apply (struct service_call *call)
 {
-    create (call, 0);
+    create (call, 0, false);
 }
 
 struct desk_request {
@@ -352,7 +353,7 @@ struct desk_request {
 
 static void create_at_desk (struct service_call *call)
 {
-    create (call, ((const struct desk_request *) call->request)->invoice);
+    create (call, ((const struct desk_request *) call->request)->invoice, true);
 }
 
 struct services_reply pay_create_at_desk (
