@@ -26,8 +26,20 @@ static bool keeps_shares (const struct account_state *account, const struct acco
     return inherited == usual;
 }
 
-/* Invoiced lines keep their shares if the other lines at that rate can make up the difference: first those that have a
- * share themselves, and then the guest's others. */
+/* In which turn a line makes up for the shares of invoiced ones. */
+enum turn { HAS_SHARE, GUESTS_ITEM, GUESTS_OTHER, NEVER };
+
+static enum turn turn_of (const struct account_line *line)
+{
+    if (line->discount_minor > 0)
+        return HAS_SHARE;
+    if (line->payer != ACCOUNT_GUEST || line->shown.kind == INVOICE_LINE_KIND_FEE ||
+        (line->source.traits & FOLIO_TIP) != 0)
+        return NEVER;
+    return line->source.item != 0 ? GUESTS_ITEM : GUESTS_OTHER;
+}
+
+/* Invoiced lines keep their shares if the other lines at that rate can make up the difference. */
 static void share_discount (struct account_state *account, const struct account_match *match, uint64_t tax_rate)
 {
     uint64_t usual = 0, given = 0;
@@ -40,10 +52,10 @@ static void share_discount (struct account_state *account, const struct account_
         usual += match->parts[i].usual_discount_minor;
         given += line->discount_minor;
     }
-    for (size_t k = 0; k < 2 * account->lines_count && given != usual; k++) {
+    for (size_t k = 0; k < NEVER * account->lines_count && given != usual; k++) {
         struct account_line *line = account->lines[k % account->lines_count];
         if (line->shown.tax_rate != tax_rate || is_invoiced (account, line) ||
-            (line->discount_minor == 0 && (k < account->lines_count || line->payer != ACCOUNT_GUEST)))
+            turn_of (line) != k / account->lines_count)
             continue;
         given -= line->discount_minor;
         line->discount_minor = amount_min (amount_less (usual, given), (uint64_t) line->shown.amount_minor);
@@ -122,7 +134,8 @@ static void pass_to_item (
          i++) {
         struct account_line *line = account->lines[i];
         if ((old->sold || has_grown (account, match, i)) && line->payer == old->payer &&
-            line->source.item == old->source.item && (account_same_source (line, old) || are_room_prices (line, old)))
+            line->source.item == old->source.item && (account_same_source (line, old) || are_room_prices (line, old)) &&
+            (old->source.item != 0 || line->shown.tax_rate == old->shown.tax_rate))
             pass_allowance (old, line);
     }
     if (old->sold)

@@ -185,7 +185,7 @@ uint64_t convert_given (const struct account_state *account, size_t fund)
         const struct account_line *line = account->lines[i];
         sum += !is_unpaid || !line->sold || account_has (named, line) ? line->allowed[fund] : 0;
     }
-    return sum;
+    return is_unpaid ? amount_min (sum, account_sum (account, named, account_allowed)) : sum;
 }
 
 /* Sets kept_minor and passed_minor so that convert_unpaid comes as near as it can to the account's amounts. */
