@@ -25,7 +25,8 @@
  *   L16  Once all is invoiced and paid, invoices, receipts and the folio agree for each VAT rate.
  *   L17  An upgrade changes no amount and issues no document.
  *   L18  Taking back a payment restores the bill, and the till for each tender.
- *   L19  A tip changes neither what is due nor the credit. */
+ *   L19  A tip changes neither what is due nor the credit.
+ *   L20  Waiving a fee leaves the posted charges as they are. */
 #ifndef MAITRED_TEST_CALLS_LAWS_H
 #define MAITRED_TEST_CALLS_LAWS_H
 
@@ -55,6 +56,7 @@ enum law {
     LAW_17,
     LAW_18,
     LAW_19,
+    LAW_20,
     LAW_END
 };
 

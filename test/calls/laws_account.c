@@ -1,4 +1,4 @@
-/* The laws of accounts, L11 to L19. They read only replies, so they know nothing of how an account is stored. */
+/* The laws of accounts, L11 to L20. They read only replies, so they know nothing of how an account is stored. */
 #include "test/calls/laws.h"
 
 #include "node/services/billing/invoice/invoice.h"
@@ -278,10 +278,24 @@ static void try_advance (struct laws_account *story)
             (int64_t) laws_account_bill (story)->bill.credit_minor, WINE_MINOR);
 }
 
+static void try_waiving (struct laws_account *story)
+{
+    if (story->is_order || !laws_account_move (story, laws_items_vary (story->world, laws_account_items (story))) ||
+        !laws_account_charge (story, "Wine", WINE_MINOR))
+        return;
+    (void) laws_account_call (
+        story, METHOD_NUMBER_RESERVE_WAIVE_FEE, &(struct reserve_waive_fee_request){.reservation = story->id});
+    const struct reservation *stored = calls_load (story->world, TABLE_RESERVATION, &story->id);
+    int64_t wine = 0;
+    for (size_t i = 0; i < stored->lines_count; i++)
+        wine += stored->lines[i].number == story->charges ? stored->lines[i].amount_minor : 0;
+    laws_expect_equal (LAW_20, "the wine after a waiver", wine, WINE_MINOR);
+}
+
 void laws_account_check (const struct laws_account *story)
 {
     static void (*const experiments[]) (struct laws_account *) = {try_other_payer, try_refund_and_void, try_reinstating,
-        try_reordering_and_adding, try_documents, try_upgrade, try_mistake, try_tip, try_advance};
+        try_reordering_and_adding, try_documents, try_upgrade, try_mistake, try_tip, try_advance, try_waiving};
     struct laws_account copy = *story;
     laws_expect_equal (LAW_11, "the money in the till", in_till (&copy, 0), story->till_minor);
     struct calls_savepoint saved = calls_save (story->world);

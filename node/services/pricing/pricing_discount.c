@@ -299,11 +299,12 @@ void pricing_discount_lower (struct service_call *call, const struct pricing_inp
     const struct pricing_discount_limits *limits, struct reservation *priced)
 {
     struct pricing_result result = {.lines = service_alloc (call, PRICING_LINES_MAX * sizeof *result.lines)};
-    for (; result.count < priced->lines_count && priced->lines[result.count].kind != RESERVE_LINE_KIND_DISCOUNT;
-         result.count++) {
-        result.lines[result.count] = priced->lines[result.count];
+    for (size_t i = 0; i < priced->lines_count; i++) {
+        if (priced->lines[i].kind == RESERVE_LINE_KIND_DISCOUNT)
+            continue;
+        result.lines[result.count] = priced->lines[i];
         result.lines[result.count].has_discount_minor = false;
-        result.lines[result.count].discount_minor = 0;
+        result.lines[result.count++].discount_minor = 0;
     }
     if (!share_out (call, input, by_minor, limits, &result))
         return;
