@@ -142,16 +142,16 @@ static void pass_to_item (
         lapse (old, origin->fee_minor);
 }
 
-/* Fees carry what is left, those of the same payer first. If one has fallen, its share passes to the nights that have
- * taken its place. The rest lapses. */
+/* Fees carry what is left, those of the same payer first, and old fees go on carrying before new ones do. If one has
+ * fallen, its share passes to the nights that have taken its place. The rest lapses. */
 static void carry (
     struct account_state *account, const struct account_match *match, struct account_line *old, uint64_t *room)
 {
     const uint64_t all = own_allowance (old);
     uint64_t left = all;
-    for (size_t k = 0; k < 2 * account->lines_count && left > 0; k++) {
-        size_t i = k % account->lines_count;
-        if (k != i || account->lines[i]->payer == old->payer)
+    for (size_t k = old->sold ? 2 * account->lines_count : 0; k < 4 * account->lines_count && left > 0; k++) {
+const size_t i = k % account->lines_count, round = k / account->lines_count;
+if ((round >= 2 || !has_grown (account, match, i)) && (round % 2 == 1 || account->lines[i]->payer == old->payer))
             left -= amount_move (&room[i], &account->lines[i]->carried_minor, left);
     }
     for (size_t i = 0; i < account->lines_count && left > 0; i++) {
