@@ -149,6 +149,10 @@ bool catalog_clash_check (struct service_call *call, const struct offer *offer, 
         .clash = UINT64_MAX};
     if (check.resources != NULL) {
         check.now = calendar_bucket (draft, &head, call->time_ms);
+        if (head.bucket_kind == BUCKET_KIND_NIGHT && check.now > 0 &&
+            schedule_time_s (check.resources->zone, check.now - 1,
+                resource_day_period (&check.resources->own).to_minute) > call->time_ms / 1000)
+            check.now--; /* yesterday's night or hire is not over */
         if (resource_use_separates (&check.resources->own.use) && offer->units == 0)
             check.times = service_alloc (call, TIMES_MAX * sizeof *check.times);
         for (size_t i = 0; i < coming->count; i++)
