@@ -149,6 +149,15 @@ static bool add_lines (struct settlement *settlement, struct pay_bill_reply *rep
     return true;
 }
 
+/* The other shard may have reached cluster version 5 before this one. */
+static void hide_newer (const struct service_call *call, struct bill *bill)
+{
+    if (call->rules >= RULES_5)
+        return;
+    bill->has_credit_minor = bill->has_separate_due_minor = false;
+    bill->credit_minor = bill->separate_due_minor = 0;
+}
+
 /* False after refusing. */
 static bool add_votes (
     struct service_call *call, const struct txn_billed *billed, uint64_t version, struct txn_bills_reply *all)
@@ -167,8 +176,10 @@ static bool add_votes (
             codec_decode (&txn_bills_reply_type, answer->body, CODEC_STRICT, call->arena, &theirs, NULL) != STATUS_OK ||
             all->bills_count + theirs.bills_count > BILLS_MAX)
             return refuse_many (call);
-        for (size_t k = 0; k < theirs.bills_count; k++)
+        for (size_t k = 0; k < theirs.bills_count; k++) {
             all->bills[all->bills_count++] = theirs.bills[k];
+            hide_newer (call, &all->bills[all->bills_count - 1]);
+        }
     }
     return true;
 }
