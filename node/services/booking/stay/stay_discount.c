@@ -62,7 +62,8 @@ void stay_discount_restore (const struct commitment_change *waiver, struct reser
         .old_lines = booked->lines,
         .old_count = booked->lines_count,
         .promotion = &promotion};
-    if (booked->state != RESERVE_STATE_CONFIRMED || !has_fixed_discount (booked, &waiver->provider))
+    if ((booked->state != RESERVE_STATE_CONFIRMED && booked->state != RESERVE_STATE_CANCELLED) ||
+        !has_fixed_discount (booked, &waiver->provider))
         return;
     for (size_t i = 0; i < same.count; i++)
         same.lineage.continues[i] = (uint8_t) (1 + i);
