@@ -504,6 +504,50 @@ static void test_account__divides_an_overpayment_among_an_invoices_bookings (voi
     }
 }
 
+static void test_account__enters_a_reversed_payment_again_for_its_payer (void **state)
+{
+    (void) state;
+    for (uint64_t number = 1; number <= 2; number++) { /* the second time, it has paid for both */
+        const struct id stay = book (&alice, &twin, today, 1);
+        uint64_t first = 1;
+        if (number == 2)
+            charge (stay, "Bar", 3000);
+        const struct id payment = PAY (stay, SET (amount_minor, 8000));
+        DO (INVOICE_CREATE, invoice_create, .about = stay, SET (buyer_name, BYTES_LITERAL ("Acme")),
+            SET (separate, true), SET (lines, &first), .lines_count = 1);
+        if (number == 1)
+            charge (stay, "Bar", 3000);
+        DO (PAY_REVERSE, pay_cancel, payment);
+        undo_desk ();
+        struct pay_bill_reply reply;
+        ask (METHOD_NUMBER_PAY_BILL, &(struct pay_bill_request){.about = stay}, &reply);
+        (void) capture (reply.payments[reply.payments[0].has_reversed_ms].payment);
+        assert_int_equal (invoice (number).unpaid_minor, 3000 * number);
+    }
+}
+
+static void test_account__gets_its_discount_back_when_a_cancelled_bookings_fees_are_waived (void **state)
+{
+    (void) state;
+    struct cancel_step half = {.kind = TERMS_CHARGE_KIND_PERCENT, .value = 50};
+    struct reserve_item item = world_item (&twin, today + 1, 2, 1);
+    const struct id stay = world_id (w);
+    patch_offer ((struct patch_offer_request){
+        .offer = twin, .has_terms = true, .terms = {SET (cancellation, &half), .cancellation_count = 1}});
+    assert_int_equal (
+        CALL (&admin, CATALOG_PUT_PROMOTION, put_promotion, .provider = hotel, .code = BYTES_LITERAL ("OFF"),
+            .discount = {SET (amount_minor, 5000), SET (currency, twin_request ().currency)}),
+        STATUS_OK);
+    assert_int_equal (CALL (&alice, RESERVE_CREATE, reserve_create, .reservation = stay, .mode = RESERVE_MODE_BOOK,
+                          .items = &item, .items_count = 1, SET (promotion_code, BYTES_LITERAL ("OFF"))),
+        STATUS_OK);
+    assert_int_equal (move (&alice, &stay, &twin, today + 1, 1), STATUS_OK);
+    DO (RESERVE_CANCEL, reserve_cancel, .reservation = stay);
+    DO (RESERVE_WAIVE_FEE, reserve_waive_fee, .reservation = stay);
+    DO (RESERVE_REINSTATE, reserve_attend, .reservation = stay);
+    assert_int_equal (bill (stay).owed_minor, 6000);
+}
+
 static int64_t card_takings (void)
 {
     struct report_takings_reply reply;
@@ -590,6 +634,8 @@ int main (void)
         TEST (test_account__lets_waiters_correct_only_with_the_owners_leave),
         TEST (test_account__counts_an_old_change_fee_towards_the_cancellation),
         TEST (test_account__stays_with_the_main_owner),
+        TEST (test_account__enters_a_reversed_payment_again_for_its_payer),
+        TEST (test_account__gets_its_discount_back_when_a_cancelled_bookings_fees_are_waived),
         TEST (test_account__divides_an_overpayment_among_an_invoices_bookings),
         TEST (test_account__waives_a_fee_but_not_the_charges_of_a_provider_that_has_left),
         TEST (test_account__takes_a_transfer_for_a_provider_that_has_left),

@@ -118,6 +118,7 @@ static void undo_reversal (struct service_call *call, const struct change_record
     struct pay_create_request again = {0};
     (void) merge_fields (&pay_create_request_type, &again, &payment_type, &payment);
     again.has_guest_only = true;
+    again.guest_only = change->has_payer && change->payer == ACCOUNT_GUEST;
     again.amount_minor = amount_less (change->before_minor, payment.tip_minor);
 
     if (change->before_minor != payment.captured_minor || change->before_minor == 0)
@@ -127,7 +128,8 @@ static void undo_reversal (struct service_call *call, const struct change_record
         set_problem (shown, UNDO_OUTCOME_CONFLICT, "STALE_VERSION",
             "other money has been paid for the booking; look at its bill");
     else
-        set_result (shown, pay_create_at_desk (call, &again, payment.invoice));
+        /* a payer is the number of its first invoice */
+        set_result (shown, pay_create_at_desk (call, &again, payment.has_invoice ? payment.invoice : change->payer));
 }
 
 /* False if nothing can be restored. */

@@ -200,6 +200,17 @@ uint64_t account_paid_by (const struct account_state *account, struct account_sc
     return sum;
 }
 
+uint64_t account_payer_of (const struct account_state *account, size_t fund)
+{
+    uint64_t payer = ACCOUNT_GUEST;
+    for (size_t i = 0, seen = 0; i < account->lines_count; i++) {
+        const struct account_line *line = account->lines[i];
+        if (line->paid[fund] > 0 && (line->source.traits & FOLIO_TIP) == 0)
+            payer = seen++ == 0 || payer == line->payer ? line->payer : ACCOUNT_UNKNOWN;
+    }
+    return payer;
+}
+
 uint64_t account_allowed_by (const struct account_state *account, size_t fund)
 {
     uint64_t sum = 0;

@@ -20,7 +20,8 @@
 
 #include "node/services/billing/folio/folio.h"
 
-#define ACCOUNT_GUEST 0 /* the payer of every line that no separate invoice has had */
+#define ACCOUNT_GUEST 0                  /* the payer of every line that no separate invoice has had */
+#define ACCOUNT_UNKNOWN (UINT64_MAX - 1) /* in place of a payer */
 #define ACCOUNT_SOLD_MAX 220
 #define ACCOUNT_LINES_MAX (4 * FOLIO_ACCOUNT_LINES_COUNT_MAX) /* during a change */
 #define ACCOUNT_INVOICES_MAX FOLIO_ACCOUNT_INVOICES_COUNT_MAX
@@ -97,6 +98,8 @@ account_measure account_price, account_paid, account_allowed, account_due; /* th
 uint64_t account_sum (const struct account_state *account, struct account_scope scope, account_measure *measure);
 uint64_t account_paid_by (const struct account_state *account, struct account_scope scope, size_t fund);
 uint64_t account_allowed_by (const struct account_state *account, size_t fund);
+/* Whose money the fund is, apart from tips. ACCOUNT_UNKNOWN if it has several payers. */
+uint64_t account_payer_of (const struct account_state *account, size_t fund);
 /* The credit of the invoice's payer. */
 uint64_t account_invoice_credit (const struct account_state *account, uint64_t number);
 

@@ -28,16 +28,20 @@ static bool is_idle (struct service_call *call, const struct payment *payment)
     return false;
 }
 
-/* Lists it among the provider's changes. */
-static void record (struct service_call *call, const struct payment *payment, enum change_kind kind,
-    uint64_t before_minor, uint64_t after_minor)
+static struct change_record change_of (const struct payment *payment, enum change_kind kind)
 {
-    const struct change_record change = {.kind = kind,
+    return (struct change_record){.kind = kind,
         .subject = payment->about,
         .currency = payment->currency,
         .has_payment = true,
         .payment = payment->payment};
-    changes_add_amount (call, &payment->provider, change, before_minor, after_minor);
+}
+
+/* Lists it among the provider's changes. */
+static void record_refund (
+    struct service_call *call, const struct payment *payment, uint64_t before_minor, uint64_t after_minor)
+{
+    changes_add_amount (call, &payment->provider, change_of (payment, CHANGE_KIND_REFUND), before_minor, after_minor);
 }
 
 static void promise_refund (struct settlement *settlement, size_t fund, uint64_t amount_minor)
@@ -82,7 +86,7 @@ void pay_cancel_apply (struct service_call *call)
     if (payment.way == PAY_WAY_DESK && !rights_check_waiter (call, &payment.provider, RIGHT_CORRECT, "payment"))
         return;
     if (payment.way == PAY_WAY_DESK && about.desk)
-        record (call, &payment, CHANGE_KIND_REFUND, payment.amount_minor, 0);
+        record_refund (call, &payment, payment.amount_minor, 0);
     if (had)
         payment_end (call, &payment, PAY_RESULT_REFUSED, 0, BYTES_LITERAL ("cancelled"));
     payment_begin (call, &payment, PAY_STEP_KIND_VOID, payment.amount_minor);
@@ -153,7 +157,7 @@ static void refund_amount (
     if (call->answered || (is_goodwill && !rights_check_waiter (call, &payment->provider, RIGHT_CORRECT, "payment")))
         return;
     if (is_goodwill)
-        record (call, payment, CHANGE_KIND_REFUND, payment_held (payment), payment_held (payment) - amount_minor);
+        record_refund (call, payment, payment_held (payment), payment_held (payment) - amount_minor);
     promise_refund (settlement, fund, amount_minor);
 }
 
@@ -235,7 +239,10 @@ void pay_reverse_apply (struct service_call *call)
     if (call->answered || (!payment_is_stuck (&payment) && !is_idle (call, &payment)) ||
         !rights_check_waiter (call, &payment.provider, RIGHT_CORRECT, "payment"))
         return;
-    record (call, &payment, CHANGE_KIND_REVERSED_PAYMENT, left, 0);
+    struct change_record change = change_of (&payment, CHANGE_KIND_REVERSED_PAYMENT);
+    change.payer = account_payer_of (&settlement->account, fund);
+    change.has_payer = change.payer != ACCOUNT_UNKNOWN;
+    changes_add_amount (call, &payment.provider, change, left, 0);
     settlement->actor = &call->principal.id;
     account_revoke (&settlement->account, fund);
     left += take_back_refunds (settlement, &payment);
@@ -293,7 +300,7 @@ void pay_resolve_apply (struct service_call *call)
         return;
     if (request->has_tender && payment.way == PAY_WAY_DESK &&
         request->tender != amount_max (payment.tender, PAY_TENDER_CASH))
-        record (call, &payment, CHANGE_KIND_REFUND, amount_max (payment_held (&payment), was.amount_minor),
+        record_refund (call, &payment, amount_max (payment_held (&payment), was.amount_minor),
             amount_less (payment_held (&payment), was.amount_minor));
     struct settlement *settlement = pay_settlement (call, &payment);
     /* The processor remembers the refusal under the step's number, so whatever happens next needs another one. */

@@ -3,7 +3,6 @@
 
 #include "node/services/billing/receipt/receipt.h"
 
-#define UNKNOWN_PAYER (UINT64_MAX - 1)
 #define ALLOWANCE 0 /* in place of a fund */
 
 struct conversion {
@@ -277,7 +276,7 @@ static void place_payments (struct conversion *work)
         struct account_fund *fund = &account->funds[f];
         uint64_t credit = fund->held_minor - account_paid_by (account, ACCOUNT_SOLD, f);
         if (credit > fund->promised_minor && account_sum (account, ACCOUNT_OF_PAYER (fund->payer), account_due) > 0)
-            fund->payer = UNKNOWN_PAYER; /* or it would have paid that */
+            fund->payer = ACCOUNT_UNKNOWN; /* or it would have paid that */
         if (credit > 0)
             account_surplus_line (account, f)->paid[f] = credit;
     }
