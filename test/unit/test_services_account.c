@@ -548,6 +548,25 @@ static void test_account__gets_its_discount_back_when_a_cancelled_bookings_fees_
     assert_int_equal (bill (stay).owed_minor, 6000);
 }
 
+static void test_account__says_when_an_undo_cannot_restore_all_goodwill (void **state)
+{
+    (void) state;
+    const struct reserve_item twins[] = {world_item (&twin, today + 10, 1, 1), world_item (&twin, today + 12, 1, 1),
+        world_item (&twin, today + 14, 1, 1)};
+    const struct id stay = book_items (&alice, twins, 3);
+    struct changes_reply reply;
+    for (int i = 0; i < 22; i++)
+        DO (PAY_REFUND, pay_refund, .payment = PAY (stay, SET (amount_minor, 300)));
+    w->now_ms += 1000;
+    const uint64_t since_ms = w->now_ms;
+    DO (RESERVE_CANCEL, reserve_cancel, .reservation = stay);
+    assert_int_equal (CALL (&admin, CATALOG_UNDO_CHANGES, undo_changes, .provider = hotel, .actor = desk.id,
+                          .starts_ms = since_ms, .ends_ms = w->now_ms + 1),
+        STATUS_OK);
+    world_reply (w, &changes_reply_type, &reply);
+    assert_int_equal (reply.changes[0].outcome, UNDO_OUTCOME_PARTLY);
+}
+
 static int64_t card_takings (void)
 {
     struct report_takings_reply reply;
@@ -634,6 +653,7 @@ int main (void)
         TEST (test_account__lets_waiters_correct_only_with_the_owners_leave),
         TEST (test_account__counts_an_old_change_fee_towards_the_cancellation),
         TEST (test_account__stays_with_the_main_owner),
+        TEST (test_account__says_when_an_undo_cannot_restore_all_goodwill),
         TEST (test_account__enters_a_reversed_payment_again_for_its_payer),
         TEST (test_account__gets_its_discount_back_when_a_cancelled_bookings_fees_are_waived),
         TEST (test_account__divides_an_overpayment_among_an_invoices_bookings),

@@ -80,6 +80,9 @@ static void undo_cancellation (
         set_result (
             shown, draft_run (call, METHOD_NUMBER_RESERVE_REINSTATE, restore,
                        &(struct restoration){{.reservation = change->subject}, stages_before (call, change, &booked)}));
+    if (shown->outcome == UNDO_OUTCOME_UNDONE && change->lapsed_count == CHANGE_RECORD_LAPSED_COUNT_MAX)
+        set_problem (shown, UNDO_OUTCOME_PARTLY, "BY_HAND",
+            "the booking is back, but perhaps without some of its goodwill; check its bill");
 }
 
 static void undo_lowered_bill (
