@@ -7,88 +7,7 @@
 #include <cmocka.h>
 
 #include "node/services/base/keys.h"
-#include "test/support/books_rig.h"
-
-#define CALL(who, name, type, ...) world_call (w, METHOD_NUMBER_##name, who, &(struct type##_request){__VA_ARGS__})
-#define DO(...) assert_int_equal (CALL (&desk, __VA_ARGS__), STATUS_OK)
-#define SET(field, value) .has_##field = true, .field = (value)
-
-/* The reply is valid until the next one is decoded. */
-static void ask (uint32_t method, const void *request, void *reply)
-{
-    assert_int_equal (world_read (w, method, &admin, request), STATUS_OK);
-    world_reply (w, method_by_number (method)->reply, reply);
-}
-
-static struct bill bill (struct id about)
-{
-    struct pay_bill_reply reply;
-    ask (METHOD_NUMBER_PAY_BILL, &(struct pay_bill_request){.about = about, SET (with_lines, true)}, &reply);
-    return reply.bill;
-}
-
-static struct pay_step step_of (struct id payment)
-{
-    struct pay_get_reply reply;
-    ask (METHOD_NUMBER_PAY_GET, &(struct pay_get_request){payment}, &reply);
-    return reply.payment.has_step ? reply.payment.step : (struct pay_step){0};
-}
-
-static struct invoice invoice (uint64_t number)
-{
-    struct invoice_get_reply reply;
-    ask (METHOD_NUMBER_INVOICE_GET, &(struct invoice_get_request){hotel, number}, &reply);
-    return reply.invoice;
-}
-
-static struct id capture (struct id payment)
-{
-    report_done (&payment, 1);
-    report_done (&payment, 2);
-    return payment;
-}
-
-static struct id pay (struct pay_create_request request)
-{
-    request.payment = world_id (w);
-    request.way = PAY_WAY_DESK;
-    assert_int_equal (world_call (w, METHOD_NUMBER_PAY_CREATE, &desk, &request), STATUS_OK);
-    return capture (request.payment);
-}
-#define PAY(...) pay ((struct pay_create_request){.about = __VA_ARGS__})
-
-/* A payer of its own gets the first line that is on no invoice, and pays it. */
-static struct id pay_separately (struct id about, const char *buyer, uint64_t number)
-{
-    struct invoice_pay_reply reply;
-    uint64_t first = 1;
-    DO (INVOICE_CREATE, invoice_create, .about = about, SET (buyer_name, bytes_text (buyer)), SET (separate, true),
-        SET (lines, &first), .lines_count = 1);
-    DO (INVOICE_PAY, invoice_pay, .provider = hotel, .number = number, .tender = PAY_TENDER_TRANSFER);
-    world_reply (w, &invoice_pay_reply_type, &reply);
-    return capture (reply.payments[0]);
-}
-
-static uint64_t hand_back (struct id payment)
-{
-    const struct pay_step step = step_of (payment);
-    DO (PAY_RESOLVE, pay_resolve, .payment = payment, .step = step.number, SET (by_hand, true),
-        SET (tender, PAY_TENDER_CASH));
-    return step.amount_minor;
-}
-
-static void charge (struct id about, const char *name, uint64_t price_minor)
-{
-    DO (RESERVE_POST_CHARGE, reserve_post_charge, .reservation = about, SET (name, bytes_text (name)),
-        SET (price_minor, price_minor));
-}
-
-static void undo_desk (void)
-{
-    assert_int_equal (CALL (&admin, CATALOG_UNDO_CHANGES, undo_changes, .provider = hotel, .actor = desk.id,
-                          .ends_ms = w->now_ms + 1),
-        STATUS_OK);
-}
+#include "test/support/account_rig.h"
 
 static void test_account__returns_a_refunded_and_voided_charge_once (void **state)
 {
@@ -165,31 +84,6 @@ static void test_account__lets_the_desk_strike_a_dish_and_write_an_order_off (vo
     assert_int_equal (bill (order).due_minor, 0);
 }
 
-static void test_account__undoes_a_price_that_was_lowered_after_check_out (void **state)
-{
-    (void) state;
-    const struct id stay = book (&alice, &twin, today, 1);
-    struct reserve_item item = {.offer = twin, .first = today, SET (agreed_price_minor, 4000)};
-    (void) PAY (stay);
-    assert_int_equal (attend (CHECK_IN, &desk, &stay), STATUS_OK);
-    assert_int_equal (attend (CHECK_OUT, &desk, &stay), STATUS_OK);
-    assert_int_equal (world_move (w, &desk, &stay, &item, 1), STATUS_OK);
-    assert_int_equal (bill (stay).credit_minor, 7000);
-    undo_desk ();
-    assert_int_equal (bill (stay).owed_minor, 11000);
-    assert_int_equal (bill (stay).credit_minor + bill (stay).due_minor, 0);
-}
-
-static void test_account__keeps_a_no_show_when_its_cancellation_is_undone (void **state)
-{
-    (void) state;
-    const struct id stay = book (&alice, &twin, today, 2);
-    assert_int_equal (attend (NO_SHOW, &desk, &stay), STATUS_OK);
-    assert_int_equal (world_resolve (w, CANCEL, &desk, &stay), STATUS_OK);
-    undo_desk ();
-    assert_int_equal (world_reservation (w, &stay).stage, RESERVE_STAGE_NO_SHOW);
-}
-
 static void test_account__lets_waiters_correct_only_with_the_owners_leave (void **state)
 {
     (void) state;
@@ -251,15 +145,6 @@ static void test_account__takes_goodwill_off_with_the_portion (void **state)
     assert_int_equal (bill (order).refunding_minor + bill (order).due_minor, 0);
 }
 
-static void test_account__enters_a_reversed_tip_again_once (void **state)
-{
-    (void) state;
-    const struct id stay = book (&alice, &twin, today, 1), payment = PAY (stay, SET (tip_minor, 500));
-    DO (PAY_REVERSE, pay_cancel, payment);
-    undo_desk ();
-    assert_int_equal (bill (stay).owed_minor, 11500);
-}
-
 static void test_account__lets_an_advance_pay_for_everybody (void **state)
 {
     (void) state;
@@ -308,18 +193,6 @@ static void test_account__pays_a_tip_from_its_own_payment (void **state)
     }
 }
 
-static void test_account__gives_a_restored_charge_back_to_its_payer (void **state)
-{
-    (void) state;
-    const struct id stay = book (&alice, &twin, today + 10, 1);
-    charge (stay, "Bar", 3000);
-    (void) pay_separately (stay, "Acme", 1);
-    (void) pay_separately (stay, "Acme", 2);
-    DO (RESERVE_VOID_CHARGE, reserve_void_charge, .reservation = stay, .number = 1);
-    undo_desk ();
-    assert_int_equal (bill (stay).refunding_minor + bill (stay).due_minor, 0);
-}
-
 static void test_account__rounds_the_vat_of_goodwill_again (void **state)
 {
     (void) state;
@@ -334,22 +207,6 @@ static void test_account__rounds_the_vat_of_goodwill_again (void **state)
     for (size_t i = 0; i < reply.lines_count; i++)
         tax_minor += reply.lines[i].tax_minor;
     assert_int_equal (tax_minor, 1455);
-}
-
-static void test_account__gets_its_goodwill_back_in_an_undo (void **state)
-{
-    (void) state;
-    const struct id stay = book (&alice, &twin, today, 1);
-    struct reserve_item item = {.offer = twin, .first = today, SET (agreed_price_minor, 1000)};
-    charge (stay, "Wine", 5000);
-    const struct id payment = PAY (stay);
-    DO (PAY_REFUND, pay_refund, .payment = payment, SET (amount_minor, 8000));
-    (void) hand_back (payment);
-    DO (RESERVE_VOID_CHARGE, reserve_void_charge, .reservation = stay, .number = 1);
-    assert_int_equal (world_move (w, &desk, &stay, &item, 1), STATUS_OK);
-    undo_desk ();
-    assert_int_equal (bill (stay).given_minor, 8000);
-    assert_int_equal (bill (stay).refunding_minor + bill (stay).due_minor, 0);
 }
 
 static void test_account__counts_nights_in_their_own_month (void **state)
@@ -416,18 +273,6 @@ static void test_account__makes_new_corrections_wait_for_the_upgrade (void **sta
     assert_int_equal (attend (CHECK_IN, &desk, &stay), STATUS_OK);
     assert_int_equal (attend (CHECK_OUT, &desk, &stay), STATUS_OK);
     assert_int_equal (world_move (w, &desk, &stay, &item, 1), STATUS_FAILED_PRECONDITION);
-}
-
-static void test_account__enters_a_reversed_payment_again_as_it_was (void **state)
-{
-    (void) state;
-    const struct id stay = book (&alice, &twin, today, 1), payment = PAY (stay);
-    struct pay_bill_reply reply;
-    DO (PAY_REVERSE, pay_cancel, payment);
-    undo_desk ();
-    ask (METHOD_NUMBER_PAY_BILL, &(struct pay_bill_request){.about = stay}, &reply);
-    assert_int_equal (reply.payments_count, 2);
-    assert_false (reply.payments[0].advance || reply.payments[1].advance);
 }
 
 static struct id book_jointly (uint64_t night)
@@ -504,28 +349,6 @@ static void test_account__divides_an_overpayment_among_an_invoices_bookings (voi
     }
 }
 
-static void test_account__enters_a_reversed_payment_again_for_its_payer (void **state)
-{
-    (void) state;
-    for (uint64_t number = 1; number <= 2; number++) { /* the second time, it has paid for both */
-        const struct id stay = book (&alice, &twin, today, 1);
-        uint64_t first = 1;
-        if (number == 2)
-            charge (stay, "Bar", 3000);
-        const struct id payment = PAY (stay, SET (amount_minor, 8000));
-        DO (INVOICE_CREATE, invoice_create, .about = stay, SET (buyer_name, BYTES_LITERAL ("Acme")),
-            SET (separate, true), SET (lines, &first), .lines_count = 1);
-        if (number == 1)
-            charge (stay, "Bar", 3000);
-        DO (PAY_REVERSE, pay_cancel, payment);
-        undo_desk ();
-        struct pay_bill_reply reply;
-        ask (METHOD_NUMBER_PAY_BILL, &(struct pay_bill_request){.about = stay}, &reply);
-        (void) capture (reply.payments[reply.payments[0].has_reversed_ms].payment);
-        assert_int_equal (invoice (number).unpaid_minor, 3000 * number);
-    }
-}
-
 static void test_account__gets_its_discount_back_when_a_cancelled_bookings_fees_are_waived (void **state)
 {
     (void) state;
@@ -546,25 +369,6 @@ static void test_account__gets_its_discount_back_when_a_cancelled_bookings_fees_
     DO (RESERVE_WAIVE_FEE, reserve_waive_fee, .reservation = stay);
     DO (RESERVE_REINSTATE, reserve_attend, .reservation = stay);
     assert_int_equal (bill (stay).owed_minor, 6000);
-}
-
-static void test_account__says_when_an_undo_cannot_restore_all_goodwill (void **state)
-{
-    (void) state;
-    const struct reserve_item twins[] = {world_item (&twin, today + 10, 1, 1), world_item (&twin, today + 12, 1, 1),
-        world_item (&twin, today + 14, 1, 1)};
-    const struct id stay = book_items (&alice, twins, 3);
-    struct changes_reply reply;
-    for (int i = 0; i < 22; i++)
-        DO (PAY_REFUND, pay_refund, .payment = PAY (stay, SET (amount_minor, 300)));
-    w->now_ms += 1000;
-    const uint64_t since_ms = w->now_ms;
-    DO (RESERVE_CANCEL, reserve_cancel, .reservation = stay);
-    assert_int_equal (CALL (&admin, CATALOG_UNDO_CHANGES, undo_changes, .provider = hotel, .actor = desk.id,
-                          .starts_ms = since_ms, .ends_ms = w->now_ms + 1),
-        STATUS_OK);
-    world_reply (w, &changes_reply_type, &reply);
-    assert_int_equal (reply.changes[0].outcome, UNDO_OUTCOME_PARTLY);
 }
 
 static int64_t card_takings (void)
@@ -648,13 +452,9 @@ int main (void)
         TEST (test_account__keeps_an_overpayment_as_credit_for_later_charges),
         TEST (test_account__refunds_a_tip_last_or_alone),
         TEST (test_account__lets_the_desk_strike_a_dish_and_write_an_order_off),
-        TEST (test_account__undoes_a_price_that_was_lowered_after_check_out),
-        TEST (test_account__keeps_a_no_show_when_its_cancellation_is_undone),
         TEST (test_account__lets_waiters_correct_only_with_the_owners_leave),
         TEST (test_account__counts_an_old_change_fee_towards_the_cancellation),
         TEST (test_account__stays_with_the_main_owner),
-        TEST (test_account__says_when_an_undo_cannot_restore_all_goodwill),
-        TEST (test_account__enters_a_reversed_payment_again_for_its_payer),
         TEST (test_account__gets_its_discount_back_when_a_cancelled_bookings_fees_are_waived),
         TEST (test_account__divides_an_overpayment_among_an_invoices_bookings),
         TEST (test_account__waives_a_fee_but_not_the_charges_of_a_provider_that_has_left),
@@ -664,16 +464,12 @@ int main (void)
         TEST (test_account__takes_a_failed_card_refund_from_the_cash_takings),
         TEST (test_account__lets_only_the_main_owners_key_hand_over),
         TEST (test_account__makes_new_corrections_wait_for_the_upgrade),
-        TEST (test_account__enters_a_reversed_payment_again_as_it_was),
         TEST (test_account__takes_goodwill_off_with_the_portion),
-        TEST (test_account__enters_a_reversed_tip_again_once),
         TEST (test_account__lets_an_advance_pay_for_everybody),
         TEST (test_account__keeps_an_invoice_when_another_tip_comes),
         TEST (test_account__lists_an_agreed_price_for_a_longer_or_new_stay),
         TEST (test_account__pays_a_tip_from_its_own_payment),
-        TEST (test_account__gives_a_restored_charge_back_to_its_payer),
         TEST (test_account__rounds_the_vat_of_goodwill_again),
-        TEST (test_account__gets_its_goodwill_back_in_an_undo),
         TEST (test_account__counts_nights_in_their_own_month),
         TEST (test_account__is_reported_by_the_recount_if_it_is_wrong),
         TEST (test_account__fits_its_row_and_its_memory_at_the_limits),

@@ -26,7 +26,7 @@ task ("D1, D4: a payment is taken back, and the history says who changed what", 
 }, { sample: true });
 
 task ("a tip alone leaves the bill due, and a firm's transfer for a reversed invoice is the firm's credit", async () => {
-  const inn = await hotel (), booking = await inn.book ("Ann Daly", 10, 2);
+  const inn = await hotel (), booking = await inn.book ("Ann Daly", 10, 12);
   await api ("POST", "/v1/invoices", { about: booking.id, buyer_name: "Acme", separate: true });
   await api ("POST", `/v1/reservations/${booking.id}/charges`, { name: "Bar", price_minor: 3000 });
   const page = await inn.open (`/bookings/${booking.id}`);

@@ -150,8 +150,9 @@ static void carry (
     const uint64_t all = own_allowance (old);
     uint64_t left = all;
     for (size_t k = old->sold ? 2 * account->lines_count : 0; k < 4 * account->lines_count && left > 0; k++) {
-const size_t i = k % account->lines_count, round = k / account->lines_count;
-if ((round >= 2 || !has_grown (account, match, i)) && (round % 2 == 1 || account->lines[i]->payer == old->payer))
+        const size_t i = k % account->lines_count, round = k / account->lines_count;
+        if ((round >= 2 || !has_grown (account, match, i)) &&
+            (round % 2 == 1 || account->lines[i]->payer == old->payer))
             left -= amount_move (&room[i], &account->lines[i]->carried_minor, left);
     }
     for (size_t i = 0; i < account->lines_count && left > 0; i++) {

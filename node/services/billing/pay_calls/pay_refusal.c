@@ -16,6 +16,15 @@ void pay_step_refused (struct service_call *call, struct payment *payment, const
     payment->step.due_ms = UINT64_MAX; /* nobody tries it again by himself */
 }
 
+void pay_refund_came_back (struct service_call *call, struct payment *payment, struct pay_step *refund)
+{
+    struct pay_step back = *refund;
+    refund->result = PAY_RESULT_REFUSED;
+    back.kind = PAY_STEP_KIND_CAPTURE;
+    payment->refunded_minor -= refund->amount_minor;
+    ledger_enter_step (call, payment, &back);
+}
+
 void pay_owe_refund (struct service_call *call, struct payment *payment, uint64_t amount_minor, struct bytes problem)
 {
     if (payment->has_step)

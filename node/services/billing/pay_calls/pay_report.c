@@ -91,15 +91,6 @@ static void take (struct service_call *call, struct settlement *settlement, stru
         wait_on (call, payment, report);
 }
 
-void pay_refund_came_back (struct service_call *call, struct payment *payment, struct pay_step *refund)
-{
-    struct pay_step back = *refund;
-    refund->result = PAY_RESULT_REFUSED;
-    back.kind = PAY_STEP_KIND_CAPTURE;
-    payment->refunded_minor -= refund->amount_minor;
-    ledger_enter_step (call, payment, &back);
-}
-
 /* Money that was given back has come again, days later: the account is closed, say. Somebody has to find another way. */
 static bool take_failed_refund (struct service_call *call, struct settlement *settlement, struct payment *payment,
     const struct pay_report_request *report)
