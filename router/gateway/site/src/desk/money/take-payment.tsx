@@ -69,7 +69,7 @@ export function TakePayment({
       ...(hasLines && {
         tip_minor: tip || undefined,
         tip_only: amount === 0,
-        advance: amount > due && (isCash || isAdvance),
+        advance: amount > due,
         guest_only: !draft.forAll,
       }),
     };
