@@ -112,10 +112,12 @@ leader() { call cluster where --shard 1 | jq .leader; }
   run maitre cluster keep-replica 1 7
   matches '*node 7 has no replica of shard 1*' "$output"
   same 2 "$(call cluster keep-replica 1 "$node" | jq '.refilled | length')"
-  same equal "$(call call cluster.Compare '{"shard": 1}' --node "$(leader)" | jq -r .outcome)"
+  healthy
+  # They are equal now, and all have the planted row.
+  same '0 ["shard 1: a row belongs to no table that this version knows"]' \
+    "$(maitre cluster reconcile --json | jq -r '"\(.uncompared) \([.drifts[].drift])"')"
   same 0 "$(metric "$node" quarantines_total)"
   same confirmed "$(state_of "$RESERVATION")"
-  healthy
 }
 
 @test "a shard whose followers are stalled takes no writes, and a comparison refills them" {
