@@ -164,7 +164,10 @@ test ("a burst of more than 300 events outlasts a short outage of the receiver",
   await ask ("hook.Put", { hook: beside (other), provider: other, url, kinds: ["offer"] });
   for (let i = 0; i < events; i++)
     await good ("PATCH", `/v1/offers/${room}`, { token: admin, body: { price_minor: 2 + i } });
-  await until (async () => (await ask ("work.List", { provider: other, page_size: 1000 })).tasks.length === events, "all events to wait");
+  const waiting = async () => (await ask ("work.List", { provider: other, page_size: 1000 })).tasks.length;
+  await until (async () => await waiting () === events, "all events to wait").catch (async error => {
+    throw new Error (`${await waiting ()} of ${events} events wait\n${present.log.slice (-2000)}`, { cause: error });
+  });
   down = false;
   await until (() => arrived.size === events, "all events");
 });
