@@ -33,7 +33,9 @@
  *   - a change of time zone warns of shifted bookings, or asks first
  *   - a booking that is paid or invoiced has an account row (billing/account), with tips, advances and refunds of a line
  *   - dishes are struck; lowered bills, refunds and floats are recorded as changes
- *   - owners limit what waiters may do */
+ *   - owners limit what waiters may do
+ *   - sales keep an offer's former resources and hours, and take the named units of its quota; conflicts are listed
+ *   - joint bookings have answers, a conversation, waiting parts, and erasure by each provider */
 #define RULES_5 5
 
 #define RULES_NEWEST RULES_5

@@ -183,4 +183,9 @@ bool services_check (
  * first few. Such a state is consistent and can be restored from a backup, so this is no part of services_check. Slow. */
 bool services_check_ids (struct state *state, char *report, size_t report_size);
 
+/* False when something is booked twice, or somebody waits for what is free. Earlier releases could leave both, and neither
+ * stops anything. `report` then has their numbers and one id of each. The arena is as for services_check. Slow. */
+bool services_check_inventory (
+    const struct services_config *config, struct state *state, struct arena *arena, char *report, size_t report_size);
+
 #endif

@@ -52,7 +52,9 @@ void shard_waiting_step (struct shard *self)
         struct shard_look *look = &waits->looks[i];
         if (is_busy (self, look))
             continue;
-        if (!txn_next_waiting (&self->state, &waits->last))
+        bool may_wrap = i == 0 && !id_is_zero (&waits->last);
+        if (!txn_next_waiting (&self->state, &waits->last) &&
+            !(may_wrap && txn_next_waiting (&self->state, &waits->last)))
             return; /* from the first one again */
         if (is_looked_at (self, &waits->last))
             continue;

@@ -28,7 +28,7 @@ struct recount_job {
     bool over;   /* the fields below are the reactor's */
     enum status status;
     struct backup_error error;
-    char drift[400];
+    char drift[400], conflicts[200];
     struct backup_counts counts;
     struct people people;
 };
@@ -163,6 +163,7 @@ static void recount (struct recounter *recounter, struct recount_job *job)
         struct state *state = table_state (loading.table);
         if (machine_rules (state)->check (&job->services, state, &scratch, job->drift, sizeof job->drift)) {
             (void) services_check_ids (state, job->drift, sizeof job->drift);
+            (void) services_check_inventory (&job->services, state, &scratch, job->conflicts, sizeof job->conflicts);
             find_people (job, state, &scratch);
         }
     } else if (status == STATUS_DATA_LOSS) {
@@ -245,8 +246,11 @@ static struct recount_job *job_new (const struct upkeep *upkeep, struct backup *
 
 static void answer (struct upkeep *upkeep, struct call *call, const struct recount_job *job, const struct id *behind)
 {
-    struct snapshot_recount_reply reply = {
-        .rows = job->counts.rows, .has_drift = job->drift[0] != '\0', .drift = bytes_text (job->drift)};
+    struct snapshot_recount_reply reply = {.rows = job->counts.rows,
+        .has_drift = job->drift[0] != '\0',
+        .drift = bytes_text (job->drift),
+        .has_conflicts = job->conflicts[0] != '\0',
+        .conflicts = bytes_text (job->conflicts)};
     size_t from = 0;
     while (behind != NULL && from < job->people.count && id_compare (&job->people.ids[from], behind) <= 0)
         from++;

@@ -14,7 +14,7 @@ if(NOT MAITRED_TESTS)
   return()
 endif()
 add_executable(maitred_calls calls_main.c laws.c laws_account.c laws_account_story.c laws_changes.c laws_desk.c laws_hotel.c laws_items.c
-  laws_story.c ${PROJECT_SOURCE_DIR}/test/sim/planted.c)
+  laws_story.c joint_story.c joint_view.c things_check.c things_story.c ${PROJECT_SOURCE_DIR}/test/sim/planted.c)
 target_link_libraries(maitred_calls PRIVATE all_calls)
 add_dependencies(planted_simulators maitred_calls)
 
@@ -26,6 +26,9 @@ elseif(MAITRED_SANITIZE)
 endif()
 add_test(NAME calls_seeds COMMAND maitred_calls --seed 1 --steps ${steps})
 set_tests_properties(calls_seeds PROPERTIES TIMEOUT 1200 LABELS "heavy;pure" COST 100)
+math(EXPR stories "${steps} / 1000")
+add_test(NAME calls_stories COMMAND maitred_calls --stories --seeds ${stories})
+set_tests_properties(calls_stories PROPERTIES TIMEOUT 1200 LABELS "heavy;pure")
 add_dependencies(pure_tests maitred_calls)
 # A provider is being deleted, and its payment for a booking that has moved to another provider is refunded.
 add_test(NAME calls_refund_during_deletion COMMAND maitred_calls --seed 2312 --steps 500 --laws 3)

@@ -35,7 +35,8 @@
  *  14. No resource has two uses at one instant, buffers included (calls_venues.c).
  *  15. An undo equals its preview. Nothing remains of a deleted provider, no other one loses anything, and invariants 1
  *      and 2 hold after every step of the deletion (calls_business.c).
- */
+ *  16. No real thing is in two places at once, whatever becomes of the set-up, and nobody waits for a free one (things.h).
+ *  17. A joint booking goes the same way on one shard and on two (joint.h). */
 #ifndef MAITRED_TEST_CALLS_CALLS_H
 #define MAITRED_TEST_CALLS_CALLS_H
 
@@ -201,6 +202,9 @@ void calls_background (struct calls_shard *shard);
 /* Delivers what the shards have to tell each other, and carries out the steps of payments. */
 void calls_settle (struct calls_world *world);
 
+/* The same with the timers and the waiting lists. */
+void calls_catch_up (struct calls_world *world);
+
 /* ---- calls_draw.c, calls_hints.c: requests */
 
 void *calls_draw_request (struct calls_world *world, const struct method *method, struct calls_subject *subject);
@@ -356,7 +360,8 @@ struct calls_position {
     void (*fail) (const char *what); /* reports a failure instead of calls_fail */
     uint64_t seed, step, deletions;
     uint64_t laws; /* the option --laws */
-    bool trace;    /* prints every call, and recounts after every step */
+    bool stories;
+    bool trace; /* prints every call, and recounts after every step */
 };
 extern struct calls_position calls_position;
 

@@ -240,6 +240,19 @@ static bool has_tax_changes (struct calls_world *world, const struct reservation
     return false;
 }
 
+/* The units at an agreed price in the requests for other dates of this booking. */
+static uint64_t agreed_in_requests (struct calls_world *world, const struct id *booking, const struct id *offer)
+{
+    uint64_t units = 0;
+    for (size_t i = 0; i < world->known_count; i++) {
+        const struct calls_known *known = &world->known[i];
+        if (calls_row (calls_shard_of (world, booking), key_pair (TABLE_CHANGE_REQUEST, booking, &known->id)).data !=
+            NULL)
+            units += agreed_units (calls_load (world, TABLE_RESERVATION, &known->id), offer);
+    }
+    return units;
+}
+
 static void check_change (struct calls_world *world, const struct calls_call *call, const struct reservation *before,
     const struct reservation *after)
 {
@@ -255,6 +268,8 @@ static void check_change (struct calls_world *world, const struct calls_call *ca
             charges && line->kind == RESERVE_LINE_KIND_CHARGE &&
             (before == NULL || i >= before->lines_count || line->has_voided_ms != before->lines[i].has_voided_ms);
         if ((posted || agreed_units (after, &line->offer) > agreed_units (before, &line->offer)) &&
+            (posted || agreed_units (after, &line->offer) >
+                           agreed_units (before, &line->offer) + agreed_in_requests (world, id, &line->offer)) &&
             !is_desk (world, call->caller, &line->offer))
             calls_fail ("somebody else than its provider agreed a price or changed a charge", id);
     }
@@ -269,7 +284,8 @@ static void check_change (struct calls_world *world, const struct calls_call *ca
         return;
     }
     if (before == NULL || !before->has_lines || waited || charges || before->items_count != after->items_count ||
-        after->has_whole || calls_name_in (name, "reserve.Move reserve.Confirm calendar.Sync series.Change"))
+        after->has_whole ||
+        calls_name_in (name, "reserve.Decide reserve.Move reserve.Confirm calendar.Sync series.Change"))
         return;
     /* Seating a party early, undoing that, and a new time zone change the times of its lines and nothing else. */
     bool retimed =

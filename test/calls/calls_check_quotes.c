@@ -109,7 +109,10 @@ static void check_sums (const struct reserve_quote_reply *quoted, const struct i
 static uint64_t stored_fee (struct calls_world *world, const struct id *id)
 {
     const struct reservation *stored = calls_load (world, TABLE_RESERVATION, id);
-    return stored != NULL && stored->has_fee_minor ? stored->fee_minor : 0;
+    uint64_t fee = stored != NULL && stored->has_fee_minor ? stored->fee_minor : 0;
+    for (size_t i = 0; stored != NULL && i < stored->fees_count; i++)
+        fee -= stored->fees[i].cause == FEE_CAUSE_CHARGE ? stored->fees[i].fee_minor : 0;
+    return fee;
 }
 
 static bool is_same_refusal (const struct services_reply *a, const struct services_reply *b)

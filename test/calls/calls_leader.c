@@ -371,3 +371,13 @@ void calls_background (struct calls_shard *shard)
         serve_waiting (shard);
     }
 }
+
+void calls_catch_up (struct calls_world *world)
+{
+    for (size_t i = 1; i <= CALLS_SHARDS; i++)
+        run_timers (&world->shards[i]);
+    calls_settle (world);
+    for (size_t i = 1; i <= CALLS_SHARDS; i++)
+        serve_waiting (&world->shards[i]);
+    calls_settle (world);
+}

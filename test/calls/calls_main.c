@@ -5,13 +5,16 @@
 #include <stdlib.h>
 
 #include "test/calls/laws.h"
+#include "test/calls/joint.h"
+#include "test/calls/things.h"
 #include "test/sim/planted.h"
 
 #define WORLD_STEPS 500
 #define RECOUNT_STEPS 125
 
 static const char usage[] =
-    "usage: maitred_calls [--seed N] [--steps N | --seeds N] [--laws N] [--plant NAME] [--trace] [--counts]\n"
+    "usage: maitred_calls [--seed N] [--steps N | --seeds N] [--laws N | --stories] [--plant NAME] [--trace] "
+    "[--counts]\n"
     "\n"
     "Makes any call of the schemas, as any kind of caller, to the services of a few shards in memory, and checks\n"
     "invariants that hold for every feature. Each seed is a world of 500 steps; the next world has the next seed.\n"
@@ -20,6 +23,7 @@ static const char usage[] =
     "  --steps N     how many steps in all (default 100000)\n"
     "  --seeds N     the same, counted in worlds\n"
     "  --laws N      the percentage of steps that also test the laws of money (default 3)\n"
+    "  --stories     in place of random calls, each world tells stories of inventory and of joint bookings\n"
     "  --plant NAME  with that planted bug; needs a build with -DMAITRED_PLANTED=ON\n"
     "  --trace       print every call, and recount the stock after every step\n"
     "  --counts      print how often each call was made, and how often it succeeded\n"
@@ -48,6 +52,8 @@ static bool read_options (char **words, struct options *options)
         bool fine = true;
         if (strcmp (word, "--trace") == 0) {
             calls_position.trace = true;
+        } else if (strcmp (word, "--stories") == 0) {
+            calls_position.stories = true;
         } else if (strcmp (word, "--counts") == 0) {
             options->counts = true;
         } else if (strcmp (word, "--seed") == 0) {
@@ -72,11 +78,25 @@ static bool read_options (char **words, struct options *options)
     return calls_position.plant == NULL || planted_choose (calls_position.plant);
 }
 
+static void tell_stories (struct calls_world *world)
+{
+    for (size_t i = 0; i <= CALLS_SHARDS; i++)
+        calls_upgrade (&world->shards[i]);
+    world->reliable = true;
+    things_story (world);
+    joint_story (world);
+    calls_world_recount (world);
+}
+
 static void run_world (struct calls_world *world, uint64_t seed, uint64_t steps)
 {
     calls_report_world (seed);
     calls_world_reset (world, seed);
     calls_populate (world);
+    if (calls_position.stories) {
+        tell_stories (world);
+        return;
+    }
     laws_begin ();
     laws_account_begin ();
     while (calls_position.step < steps) {
@@ -107,9 +127,11 @@ int main (int argc, char **argv)
     for (uint64_t done = 0, seed = options.seed; done < options.steps; done += WORLD_STEPS, seed++)
         run_world (world, seed, options.steps - done < WORLD_STEPS ? options.steps - done : WORLD_STEPS);
     calls_world_destroy (&world);
-    calls_coverage_print (options.counts);
-    laws_print ();
-    printf ("%" PRIu64 " providers deleted\n", calls_position.deletions);
+    if (!calls_position.stories) {
+        calls_coverage_print (options.counts);
+        laws_print ();
+        printf ("%" PRIu64 " providers deleted\n", calls_position.deletions);
+    }
     printf ("%" PRIu64 " steps from seed %" PRIu64 ": every invariant held\n", options.steps, options.seed);
     return 0;
 }

@@ -105,9 +105,9 @@ static void print_failure (void)
     fputs ("the last calls:\n", stderr);
     for (size_t i = recent_count > RECENT_MAX ? recent_count - RECENT_MAX : 0; i < recent_count; i++)
         print_call (&recent[i % RECENT_MAX]);
-    fprintf (stderr, "again: %s --seed %" PRIu64 " --steps %" PRIu64 " --laws %" PRIu64 "%s%s --trace\n", at->program,
-        at->seed, at->step > 0 ? at->step : 1, at->laws, at->plant != NULL ? " --plant " : "",
-        at->plant != NULL ? at->plant : "");
+    fprintf (stderr, "again: %s --seed %" PRIu64 " --steps %" PRIu64 " --laws %" PRIu64 "%s%s%s --trace\n", at->program,
+        at->seed, at->step > 0 ? at->step : 1, at->laws, at->stories ? " --stories" : "",
+        at->plant != NULL ? " --plant " : "", at->plant != NULL ? at->plant : "");
     fflush (stderr);
 }
 

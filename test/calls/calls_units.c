@@ -207,9 +207,13 @@ static bool is_resource (struct calls_world *world, const struct offer *offer, c
     if (!state_get (&calls_shard_of (world, &offer->provider)->rows, key_of (&key), &row))
         return false;
     const struct resource_users *all = calls_decode (world, &resource_users_type, row);
-    for (const struct resource_user *user = all->users; user < all->users + all->users_count; user++)
-        for (size_t i = 0; i < user->use.resources_count; i++)
-            if (bytes_equal (user->use.resources[i], unit->name))
+    for (size_t k = 0; k < all->users_count; k++)
+        for (size_t i = 0; i < all->users[k].use.resources_count; i++)
+            if (bytes_equal (all->users[k].use.resources[i], unit->name))
+                return true;
+    for (size_t k = 0; k < all->former_count; k++)
+        for (size_t i = 0; i < all->former[k].resources_count; i++)
+            if (bytes_equal (all->former[k].resources[i], unit->name))
                 return true;
     return false;
 }

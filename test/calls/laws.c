@@ -174,8 +174,9 @@ void laws_step (struct calls_world *world)
         laws_try_new_prices, laws_try_no_show, laws_try_mistakes, laws_try_invoice, laws_try_past_report};
     struct laws_booking booking;
     for (size_t i = 0; i <= CALLS_SHARDS; i++)
-        if (services_rules (&world->shards[i].rows) < RULES_4)
-            return;
+        if (services_rules (&world->shards[i].rows) < RULES_4 ||
+            services_rules (&world->shards[i].rows) != services_rules (&world->shards[0].rows))
+            return; /* news waits until its shard has been upgraded */
     world->reliable = true;
     calls_settle (world);
     struct id id = laws_story_step (world);

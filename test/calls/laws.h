@@ -139,6 +139,7 @@ struct laws_hotels {
     bool plain; /* they have nothing that the model lacks */
 };
 
+struct id laws_open_provider (struct calls_world *world, const struct calls_person *owner, uint32_t shard);
 void laws_hotels_open (struct calls_world *world, struct laws_hotels *hotels);
 
 /* ---- laws_story.c */

@@ -44,7 +44,7 @@ static struct sale_terms terms_of (const struct model_rate *rate, struct cancel_
     return terms;
 }
 
-static struct id open_provider (struct calls_world *world, const struct calls_person *owner, uint32_t shard)
+struct id laws_open_provider (struct calls_world *world, const struct calls_person *owner, uint32_t shard)
 {
     struct put_provider_request put = {.kind = PROVIDER_KIND_HOTEL,
         .name = BYTES_LITERAL ("The Harbour"),
@@ -131,12 +131,12 @@ void laws_hotels_open (struct calls_world *world, struct laws_hotels *hotels)
     hotels->plain = calls_chance (world, 50);
     draw_rates (world, hotels->rates);
     for (uint32_t i = 0; i < 2; i++) {
-        promotion.provider = hotels->providers[i] = open_provider (world, &hotels->owner, 1 + i);
+        promotion.provider = hotels->providers[i] = laws_open_provider (world, &hotels->owner, 1 + i);
         hotels->rooms[i][0] = open_room (world, hotels, &hotels->providers[i], &hotels->rates[LAWS_DOUBLE]);
         hotels->rooms[i][1] = open_room (world, hotels, &hotels->providers[i], &hotels->rates[LAWS_SUITE]);
         (void) laws_must (world, &hotels->owner, METHOD_NUMBER_CATALOG_PUT_PROMOTION, &promotion);
     }
-    struct id line = open_provider (world, &world->people[0], 1);
+    struct id line = laws_open_provider (world, &world->people[0], 1);
     struct put_offer_request cabin = room_at (world, &line);
     cabin.price_minor = 6600;
     (void) laws_must (world, &world->people[0], METHOD_NUMBER_CATALOG_PUT_OFFER, &cabin);

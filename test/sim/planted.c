@@ -13,6 +13,7 @@
 #define UNIT(program) program, "" /* a unit test: one run, without seeds */
 #define GOSSIP "maitred_sim_gossip", ""
 #define CALLS "maitred_calls", ""
+#define STORIES "maitred_calls", "--stories"
 #define LAWS "maitred_calls", "--laws 60"
 
 #define ENTRY(name, trap, model, breaks) [PLANTED_##name] = {#name, trap, model, SEEDS, breaks}
@@ -252,6 +253,16 @@ static const struct planted_entry entries[PLANTED_COUNT] = {
     ENTRY (LAW_8_FEE_OUTLIVES_REINSTATING, "calls", LAWS, "a reinstated booking keeps its cancellation fee"),
     ENTRY (LAW_9_CITY_TAX_UNSLEPT, "calls", LAWS, "a no-show owes city tax"),
     ENTRY (LAW_10_PAST_CAPACITY_CHANGES, "calls", LAWS, "a new capacity changes past occupancy"),
+    ENTRY (THING_OVERBOOKED_HOUSE, "calls", STORIES, "with overbooking, all rooms of a let house are sold too"),
+    ENTRY (THING_HOUSE_OCCUPIES_NO_ROOM, "calls", STORIES,
+        "a guest checks in to a room before the house's guests have left"),
+    ENTRY (THING_EDIT_FREES_SALE, "calls", STORIES, "new hours or resources of an offer free what was sold"),
+    ENTRY (THING_LAST_ROOM_FREED, "calls", STORIES, "removing the last named room frees what a house has sold"),
+    ENTRY (THING_SET_UP_SERVES_NOBODY, "calls", STORIES,
+        "a class is called off, and its court does not go to the waiting list"),
+    ENTRY (THING_QUOTA_TAKES_NO_UNIT, "calls", STORIES, "a members' booking takes no named court"),
+    ENTRY (
+        THING_SERIES_BY_FIRST_DATES, "calls", STORIES, "cancelling later dates of a series cancels earlier ones too"),
     ENTRY (ID_OF_PROVIDER_TAKEN, "calls", CALLS, "a booking with a provider's id reaches that provider's payments"),
     ENTRY (ID_OF_BOOKING_TAKEN, "calls", CALLS, "an order and a reservation share an id, and so a bill"),
     ENTRY (LOGOUT_ENDS_OTHERS, "calls", CALLS, "a logout names somebody else's id as the session that ended"),

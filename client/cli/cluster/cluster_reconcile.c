@@ -221,6 +221,9 @@ static enum maitre_status recount (struct reconcile *all, uint32_t shard)
             snprintf (text, sizeof text, "%.*s", (int) reply->drift.len, (const char *) reply->drift.data);
             if (reply->has_drift)
                 note (all, shard, text);
+            if (reply->has_conflicts)
+                fprintf (stderr, "maitre: warning: shard %u: %.*s\n", shard, (int) reply->conflicts.len,
+                    (const char *) reply->conflicts.data);
             all->rows += reply->rows;
         }
         all->people += reply->people_count;

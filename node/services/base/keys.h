@@ -64,6 +64,8 @@ enum table {
     TABLE_GROUP_CUSTOMER,      /* provider, customer            group-customer */
     TABLE_SERIES,              /* series                        series-record */
     TABLE_CHANGE_REQUEST,      /* booking, reservation          empty: reserve_change_request.h */
+    TABLE_RESOURCE_KEPT,       /* offer, former use u32, last bucket u32, first bucket u32, reservation  empty */
+    TABLE_LINKS_CHECKED, /* (nothing)                     the last offer that units_adopt.c has checked; empty: all */
 
     TABLE_GUEST_LIST = 192, /* reservation, provider        guest-list */
     TABLE_CHANGE = 245,     /* provider, time u64, number u32   change-record: changes.h */
@@ -98,6 +100,7 @@ enum table {
     TABLE_NEWS =
         105, /* shard u32, index u64, reservation   its part or whole in that shard, which has not heard of it yet */
     TABLE_WAITING_APART = 106, /* reservation                  empty: it waits for items of several shards */
+    TABLE_WAITING_TURN,        /* reservation                  empty: waiting.h */
     TABLE_CONVERSATION = 112,  /* conversation                 conversation */
     TABLE_TALKER,              /* conversation, person         talker: who is or was in it */
     TABLE_PERSON_CONVERSATION, /* person, conversation         empty */

@@ -9,7 +9,7 @@
  *   - An apply handler checks everything, then puts (invariant 2 of services.h), then answers by exactly one of
  *     service_refuse and service_reply_ok. The frame has already done what all commands share: request id, record, log
  *     time. A read handler is the same without puts.
- *   - Stock is moved through counter.h alone.
+ *   - Inventory is taken and released by inventory_move alone.
  *   - A rule can change freely. What an older leader could not read waits for a cluster version: rules.h.
  *   - A stored value that does not read, or a counter that would go below zero, is damage: service_damage, then return.
  *     The frame then halts the shard (P9); nothing the handler did after that matters.

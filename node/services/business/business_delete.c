@@ -27,7 +27,7 @@
 void business_suspend_apply (struct service_call *call)
 {
     const struct suspend_request *request = call->request;
-    struct key key = key_entity (TABLE_SUSPENDED, &request->provider), at = {.len = 0};
+    struct key key = key_entity (TABLE_SUSPENDED, &request->provider);
     struct deletion_record deletion;
     struct provider provider;
     if (!business_open (call, &request->provider, &provider))
@@ -37,10 +37,6 @@ void business_suspend_apply (struct service_call *call)
         provider.suspended_ms = call->time_ms;
         catalog_provider_store_next (call, &provider);
         (request->resume ? service_remove : service_mark) (call, &key);
-    }
-    while (request->resume && rows_next (call->state, key_entity (TABLE_PROVIDER_OFFER, &request->provider), &at)) {
-        struct id offer = rows_last_id (&at);
-        counter_freed (call, &offer);
     }
     key = key_table (TABLE_DELETION);
     if (request->resume && service_load (call, &key, &deletion_record_type, &deletion) &&

@@ -93,16 +93,12 @@ bool business_leave (struct service_call *call, const struct id *provider, const
             return false;
         end_empty (call, *provider, &rest);
     }
-    if (booked->state == RESERVE_STATE_CONFIRMED && rest.items_count < booked->items_count) {
-        struct reservation own = business_side_of (call, (struct business_side){provider, false}, booked);
-        struct counter_plan *plan = counter_plan_new (call, &booked->customer);
-        if (reserve_plan_items (call, plan, &own, -1))
-            counter_plan_commit (plan);
-    }
     if (booked->has_promotion && !rest.has_promotion)
         promotion_set_use (call, &booked->promotion, &booked->reservation, false);
     reserve_guest_index (call, &rest);
-    reserve_units_follow (call, &rest);
+    struct counter_runs held = {0};
+    reserve_add_runs (call, &held, booked);
+    reserve_units_follow (call, held, &rest);
     rest.version++; /* pacing takes version 1 for a reservation that has no rows yet */
     seating_pacing_store (call, &rest);
     rest.version--;

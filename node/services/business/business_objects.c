@@ -1,6 +1,7 @@
 /* What is a provider's: its objects, their records, and its side of a shared reservation. */
 #include "node/services/business/business.h"
 
+#include "node/services/accounts/contact/contact.h"
 #include "node/services/base/amount.h"
 #include "node/services/base/recount/tables.h"
 #include "node/services/booking/reserve/reserve.h"
@@ -136,6 +137,8 @@ struct reservation business_side_of (
     bool is_first = booked->items_count == 0 ? side.others : ((items & 1) != 0) != side.others;
     if (!(booked->has_note_for ? is_on_side (call, side, &booked->note_for) : is_first))
         kept.has_note = false;
+    if (!side.others && contact_is_forgotten (booked, side.provider))
+        contact_hide (&kept);
     (void) business_keep_side (call, side, &reservation_type, &kept);
     kept.prices_minor_count = kept.items_count;
     kept.fee_minor = fee_of (&kept, NULL) + (is_first ? amount_less (booked->fee_minor, fee_of (booked, NULL)) : 0);

@@ -252,7 +252,7 @@ static void describe (struct service_call *call, const struct id *provider, cons
         shown->has_reference = true;
         shown->reference = reserve_reference (call, &change->subject);
         if (reserve_load (call, &change->subject, &booked) && reserve_items_at (call, &booked, provider) != 0)
-            shown->name = booked.contact.name;
+            shown->name = reserve_guest_name (call, &change->subject, provider);
         else if (order_load (call, &change->subject, &order))
             shown->name = order.contact.name;
     } else if (catalog_offer_load (call, &change->subject, &offer)) {

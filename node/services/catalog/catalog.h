@@ -93,4 +93,10 @@ void catalog_refuse_committed (struct service_call *call, const struct counter_s
 
 void catalog_answer (struct service_call *call, const struct id *id, uint64_t version);
 
+/* Refuses a change of the set-up, and names the bookings that prevent it: those in `blame`, or with NULL those of the
+ * refusal's offer and bucket. */
+struct resource_blame;
+void catalog_refuse_sold (struct service_call *call, const char *reason, const char *message, struct refusal refusal,
+    const struct resource_blame *blame);
+
 #endif

@@ -6,6 +6,7 @@
 #include "node/services/base/trial/draft.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/booking/reserve/reserve_units.h"
+#include "node/services/catalog/catalog.h"
 
 #define SESSION_DAYS 400 /* for which sessions are compared */
 #define TIMES_MAX ((size_t) 2 * CATALOG_USE_RESERVATIONS_MAX)
@@ -51,14 +52,17 @@ struct check {
     uint64_t now, clash;       /* buckets; the earliest clash so far, or UINT64_MAX */
     struct booked_time *times; /* of the items in the offer's stock, if they have to be compared with each other */
     size_t count;
+    struct resource_blame blame; /* for that clash */
 };
 
 static void check_buckets (struct check *check, uint32_t unit, struct range buckets)
 {
     buckets = (struct range){amount_max (buckets.begin, check->now), amount_min (buckets.end, check->clash)};
     uint64_t taken = resources_first_taken (check->resources, unit, buckets);
-    if (taken < buckets.end)
-        check->clash = taken;
+    if (taken >= buckets.end)
+        return;
+    check->clash = taken;
+    check->blame = resources_blame (check->resources, unit, taken);
 }
 
 static void check_stays (struct check *check, const struct id *reservation)
@@ -110,10 +114,14 @@ static void check_distances (struct check *check)
     qsort (check->times, check->count, sizeof *check->times, compare_times);
     for (size_t i = 1, latest = 0; i < check->count; i++) {
         const struct booked_time *before = &check->times[latest], *time = &check->times[i];
-        if (time->buckets.end > check->now && !id_equal (before->reservation, time->reservation) &&
+        if (time->buckets.end > check->now && time->buckets.begin < check->clash &&
+            !id_equal (before->reservation, time->reservation) &&
             range_overlaps (
-                resources_kept_by (check->resources, &check->resources->own, before->buckets), time->buckets))
-            check->clash = amount_min (check->clash, time->buckets.begin);
+                resources_kept_by (check->resources, &check->resources->own, before->buckets), time->buckets)) {
+            check->clash = time->buckets.begin;
+            check->blame = (struct resource_blame){
+                check->resources->own.head.provider, 2, {*before->reservation, *time->reservation}};
+        }
         latest = time->buckets.end > before->buckets.end ? i : latest;
     }
 }
@@ -168,14 +176,15 @@ bool catalog_clash_check (struct service_call *call, const struct offer *offer, 
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOO_MANY",
             "the offer has too many future bookings to check them for this change; try again when it has fewer", "use");
     else if (check.clash != UINT64_MAX)
-        service_refuse (call, STATUS_FAILED_PRECONDITION, "RESOURCE_CLASH",
+        catalog_refuse_sold (call, "RESOURCE_CLASH",
             "two bookings or sessions would then need the same resource at once, buffers included; move or cancel one "
             "of them first",
-            &(struct refusal){.has_field = true,
+            (struct refusal){.has_field = true,
                 .field = BYTES_LITERAL ("use"),
                 .has_offer = true,
                 .offer = offer->offer,
                 .has_bucket = true,
-                .bucket = check.clash});
+                .bucket = check.clash},
+            &check.blame);
     return !call->answered && !call->damaged;
 }

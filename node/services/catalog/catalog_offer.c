@@ -6,6 +6,7 @@
 #include "node/services/base/ids.h"
 #include "node/services/base/outcomes/outcomes.h"
 #include "node/services/base/rights.h"
+#include "node/services/base/rows.h"
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/catalog/catalog_seating.h"
 #include "node/services/catalog/catalog_use.h"
@@ -71,6 +72,7 @@ static void make_offer (struct service_call *call, const struct put_offer_reques
     if (present != NULL) {
         offer->has_archived = present->has_archived;
         offer->archived = present->archived;
+        offer->has_loose_quota = offer->loose_quota = present->has_loose_quota;
     }
     if (request->has_state)
         offer->state = request->state;
@@ -220,11 +222,11 @@ static bool check_shape (struct service_call *call, const struct put_offer_reque
     return false;
 }
 
-static void refuse_in_use (struct service_call *call, const char *field)
+static void refuse_in_use (struct service_call *call, const struct offer *offer, const char *field)
 {
-    maitre_assert (field[0] != '\0');
-    service_refuse_field (call, STATUS_FAILED_PRECONDITION, "IN_USE",
-        "this cannot change while units of the offer are held or confirmed; make a new offer instead", field);
+    catalog_refuse_sold (call, "IN_USE",
+        "this cannot change while units of the offer are held or confirmed; make a new offer instead",
+        (struct refusal){.has_field = true, .field = bytes_text (field), .offer = offer->offer}, NULL);
 }
 
 /* What named units forbid, beyond what the counters know. */
@@ -242,7 +244,7 @@ static bool check_named_units (struct service_call *call, const struct offer *pr
                                                                         : NULL;
     if (period == NULL || !offer->has_units || !units_are_in_use (call, &offer->offer))
         return true;
-    refuse_in_use (call, period);
+    refuse_in_use (call, offer, period);
     return false;
 }
 
@@ -260,10 +262,13 @@ static bool check_commitments (struct service_call *call, const struct offer *pr
         fixed = "slot_minutes";
     else if (present->start_minute != offer->start_minute)
         fixed = "start_minute";
+    else if (present->has_quota && (present->kind == OFFER_KIND_DISH) != (offer->kind == OFFER_KIND_DISH) &&
+             (offer_head_of (call, &present->quota).features & OFFER_HAS_UNITS) != 0)
+        fixed = "kind";
     else if (present->has_quota != offer->has_quota || !id_equal (&present->quota, &offer->quota))
         fixed = "quota";
     if (fixed != NULL && !counter_is_idle (call, &offer->offer)) {
-        refuse_in_use (call, fixed);
+        refuse_in_use (call, offer, fixed);
         return false;
     }
     struct offer_head before, after;
@@ -274,7 +279,8 @@ static bool check_commitments (struct service_call *call, const struct offer *pr
     maitre_assert (id_equal (&after.offer, &offer->offer));
     bool shrinks = after.first > before.first || after.last < before.last || after.capacity < before.capacity ||
                    after.overbooking < before.overbooking;
-    if (!shrinks || counter_fits_head (call, &after, &shortage))
+    if (!shrinks || (counter_fits_head (call, &after, &shortage) &&
+                        (after.overbooking >= before.overbooking || units_fit_overbooking (call, &after, &shortage))))
         return true;
     catalog_refuse_committed (call, &shortage);
     return false;
@@ -327,7 +333,7 @@ void catalog_offer_replace (struct service_call *call, const struct put_offer_re
     struct catalog_seating seating = {0};
     if (!catalog_seating_plan_offer (call, &offer, exists ? &present : NULL, &seating))
         return;
-    struct catalog_use use = {0};
+    struct catalog_use use = {.bookings_follow = request->has_bookings_follow && request->bookings_follow};
     if (!catalog_quota_plan (call, &offer, exists ? &present : NULL) ||
         !catalog_use_plan (call, &offer, exists ? &present : NULL, &use))
         return;
@@ -338,6 +344,9 @@ void catalog_offer_replace (struct service_call *call, const struct put_offer_re
     maitre_assert (id_hash (&offer.offer) == id_hash (&offer.provider));
     maitre_assert (offer.updated_ms == call->time_ms);
     maitre_assert (!offer.has_quota || !id_equal (&offer.quota, &offer.offer));
+    struct key checked = key_table (TABLE_LINKS_CHECKED);
+    if (call->rules >= RULES_5 && !exists && !rows_next (call->state, key_table (TABLE_OFFER), &(struct key){.len = 0}))
+        service_mark (call, &checked); /* the shard has no older offer */
     catalog_offer_store (call, &offer);
     catalog_seating_commit (call, &seating);
     catalog_use_commit (call, &offer, &use);

@@ -8,6 +8,7 @@
 #include "node/services/base/outcomes/outcomes.h"
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/catalog/catalog_seating.h"
+#include "node/services/inventory/gate/inventory.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/dish.h"
 #include "node/services/inventory/stock/hours.h"
@@ -62,7 +63,7 @@ void catalog_offer_store (struct service_call *call, const struct offer *offer)
     service_store (call, &key, &offer_type, offer);
     offer_head_store (call, &head);
     dish_position_store (call, offer);
-    counter_freed (call, &offer->offer); /* there may be more of it, or it is open again */
+    (void) inventory_move (call, &(struct inventory_change){.set_up = &offer->provider, .frees_units = offer->has_use});
 }
 
 void catalog_provider_store_next (struct service_call *call, struct provider *provider)
@@ -73,6 +74,7 @@ void catalog_provider_store_next (struct service_call *call, struct provider *pr
     struct key key = key_entity (TABLE_PROVIDER, &provider->provider);
     publish (call, &event, &provider->provider);
     service_store (call, &key, &provider_type, provider);
+    (void) inventory_move (call, &(struct inventory_change){.set_up = &provider->provider});
 }
 
 void catalog_offer_touch (struct service_call *call, struct offer *offer)
@@ -121,9 +123,9 @@ void catalog_refuse_committed (struct service_call *call, const struct counter_s
         .has_limit = true,
         .limit = shortage->limit,
     };
-    service_refuse (call, STATUS_FAILED_PRECONDITION, "BELOW_COMMITTED",
+    catalog_refuse_sold (call, "BELOW_COMMITTED",
         "more units than that are held or confirmed in the bucket named, limit of them; move or cancel some first",
-        &refusal);
+        refusal, NULL);
 }
 
 static void refuse_not_yours (struct service_call *call)
@@ -384,6 +386,7 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
     struct key key = key_entity (TABLE_PROVIDER, &provider.provider);
     members_follow_owner (call, &provider, exists ? &present : NULL);
     service_store (call, &key, &provider_type, &provider);
+    (void) inventory_move (call, &(struct inventory_change){.set_up = &provider.provider});
     catalog_seating_commit (call, &seating);
     answer_with_cursor (call, reply);
 }

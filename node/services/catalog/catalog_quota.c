@@ -1,4 +1,4 @@
-/* Which offers can draw on which. A link that an earlier release accepted stays, and gets a warning. */
+/* Which offers can draw on which. A link that an earlier release accepted stays (stock/taken_loose.c). */
 #include "node/services/catalog/catalog_use.h"
 
 #include "node/services/catalog/catalog.h"
@@ -8,11 +8,13 @@ const char *catalog_quota_problem (
 {
     if (calendar_bucket_s (head) == 0 || calendar_bucket_s (quota) == 0)
         return NULL;
-    if (calendar_bucket_s (head) != calendar_bucket_s (quota) || calendar_phase_s (head) != calendar_phase_s (quota))
+    if (!taken_same_buckets (head, quota))
         return "an offer and its quota must have the same nights, hours or slots; give both the same resource instead";
     if (!id_is_zero (&quota->quota))
         return "a sale does not reach the quota of its quota; let all these offers draw on the same one";
-    return resource_needs_unit (quota) && units_offer_has_some (call, quota) ? RESOURCE_QUOTA_UNITS_PROBLEM : NULL;
+    return call->rules < RULES_5 && resource_needs_unit (quota) && units_offer_has_some (call, quota)
+               ? RESOURCE_QUOTA_UNITS_PROBLEM
+               : NULL;
 }
 
 static const char *new_problem_as_quota (

@@ -1,6 +1,7 @@
 #include "node/services/catalog/catalog_seating.h"
 
 #include "node/services/booking/lookup/reserve_lookup.h"
+#include "node/services/inventory/gate/inventory.h"
 #include "node/services/inventory/seating/seating.h"
 #include "node/services/inventory/stock/schedule.h"
 
@@ -67,5 +68,5 @@ void catalog_seating_commit (struct service_call *call, const struct catalog_sea
     for (size_t i = 0; i < plan->coming.count && !call->damaged; i++)
         seating_pacing_refresh (call, &plan->coming.ids[i]);
     if (plan->wakes)
-        seating_wake_waiting (call, &plan->provider);
+        (void) inventory_move (call, &(struct inventory_change){.set_up = &plan->provider});
 }

@@ -2,6 +2,7 @@
 
 #include "node/services/base/amount.h"
 #include "node/services/catalog/catalog.h"
+#include "node/services/inventory/gate/inventory.h"
 #include "node/services/inventory/stock/days.h"
 
 static bool sessions_overlap (const struct weekly_period *a, const struct weekly_period *b)
@@ -107,14 +108,15 @@ static bool has_same_use (struct service_call *call, const struct offer *a, cons
 static bool inherit (struct service_call *call, struct offer *offer)
 {
     struct offer quota;
-    struct offer_head head;
+    struct offer_head head, own;
     if (!offer->has_quota || !catalog_offer_load (call, &offer->quota, &quota))
         return true;
     if (offer->has_use && !has_same_use (call, offer, &quota))
         return refuse (
             call, "an offer has the resources, buffers and sessions of its quota; set them there, and clear them here");
     offer_head_make (&quota, &head);
-    if (resources_need_units (resources_open (call, &head, NULL)))
+    offer_head_make (offer, &own);
+    if (!taken_is_hosted (call, &own, &head) && resources_need_units (resources_open (call, &head, NULL)))
         return refuse (call, RESOURCE_QUOTA_UNITS_PROBLEM);
     offer->has_use = quota.has_use;
     offer->use = quota.use;
@@ -133,10 +135,12 @@ static const char *quota_problem (struct service_call *call, const struct offer 
         return "resources do not pass through two quotas; let all these offers draw on the same one";
     for (size_t i = 0; i < offer->use.resources_count; i++)
         if (units_locate (call, &offer->provider, offer->use.resources[i], &owner, &number) &&
-            taken_as_quota (links, &owner))
+            taken_without_units (call, links, &owner))
             return RESOURCE_QUOTA_UNITS_PROBLEM;
-    return is_quota && resources_need_units (resources_open (call, &head, &offer->use)) ? RESOURCE_QUOTA_UNITS_PROBLEM
-                                                                                        : NULL;
+    return taken_without_units (call, links, &offer->offer) &&
+                   resources_need_units (resources_open (call, &head, &offer->use))
+               ? RESOURCE_QUOTA_UNITS_PROBLEM
+               : NULL;
 }
 
 /* Loads an offer with the new use of its quota. False if it has another quota, or that use already. */
@@ -263,7 +267,7 @@ bool catalog_use_plan (
         struct offer_head head;
         offer_head_make (present, &head);
         plan->before = resources_open (call, &head, NULL);
-        plan->changes = !has_same_use (call, offer, present) ||
+        plan->changes = plan->bookings_follow || !has_same_use (call, offer, present) ||
                         (plan->before != NULL && offer->kind != present->kind) ||
                         (offer->has_use && !id_equal (&offer->quota, &present->quota));
     }
@@ -273,7 +277,7 @@ bool catalog_use_plan (
     problem = quota_problem (call, offer, plan->links);
     if (problem != NULL)
         return refuse (call, problem);
-    return plan_users (call, offer, plan) &&
+    return plan_users (call, offer, plan) && catalog_sales_plan (call, offer, present, plan) &&
            (present == NULL || catalog_clash_list (call, &offer->provider, "use", &plan->coming)) &&
            catalog_clash_check (call, offer, plan->links, &plan->coming, !offer->has_quota) &&
            check_heirs (call, offer, plan);
@@ -292,16 +296,17 @@ void catalog_use_commit (struct service_call *call, const struct offer *offer, c
         catalog_offer_touch (call, &heir);
         catalog_offer_store (call, &heir);
     }
-    if (plan->users.users_count > 0)
+    if (plan->users.users_count > 0 || plan->users.has_former)
         service_store (call, &key, &resource_users_type, &plan->users);
     else
         service_remove (call, &key);
     for (size_t i = 0; i < plan->coming.count; i++) {
         struct units_demand demand;
         catalog_clash_demand (call, &plan->coming.ids[i], &demand);
-        resource_items_follow (call, &demand, false);
+        if (plan->keeps)
+            catalog_sales_keep (call, &plan->users, &plan->coming.ids[i]);
+        (void) inventory_move (call, &(struct inventory_change){.demand = &demand, .is_recorded = true});
     }
-    if (plan->before != NULL)
-        resources_tell (plan->before,
-            (struct range){plan->before->own.head.first, plan->before->own.head.last + UINT64_C (1)}, false);
+    (void) inventory_move (call,
+        &(struct inventory_change){.set_up = &offer->provider, .frees_units = true, .former_rivals = plan->before});
 }

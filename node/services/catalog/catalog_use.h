@@ -11,7 +11,9 @@
 #define CATALOG_USE_RESERVATIONS_MAX 5000
 
 struct catalog_use {
+    bool bookings_follow; /* set before it is planned */
     bool changes;
+    bool keeps;                  /* the coming bookings keep the last of the former uses */
     struct resource_users users; /* as they will be */
     struct reserve_ids coming;
     const struct quota_link *links;
@@ -28,6 +30,13 @@ void catalog_use_commit (struct service_call *call, const struct offer *offer, c
 
 /* False after refusing a capacity at which the offer cannot keep its buffers. */
 bool catalog_use_allows_capacity (struct service_call *call, const struct offer *offer, uint64_t capacity);
+
+/* ---- catalog_sales.c */
+
+/* Fills in the former uses that coming bookings will keep. False after refusing. */
+bool catalog_sales_plan (
+    struct service_call *call, const struct offer *offer, const struct offer *present, struct catalog_use *plan);
+void catalog_sales_keep (struct service_call *call, const struct resource_users *users, const struct id *reservation);
 
 /* ---- catalog_quota.c */
 

@@ -69,7 +69,7 @@ static bool shares_no_calendar (struct service_call *call, const struct offer *o
 
 static const char *quota_problem (struct service_call *call, const struct offer *offer)
 {
-    if (!offer->has_quota)
+    if (!offer->has_quota || offer->has_loose_quota)
         return NULL;
     const struct offer_head head = offer_head_of (call, &offer->offer), quota = offer_head_of (call, &offer->quota);
     return catalog_quota_problem (call, &head, &quota);

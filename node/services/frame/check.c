@@ -1,6 +1,9 @@
 /* services_check: one line per service, and the frame around them. */
 #include "node/services/pricing/promotion.h"
 #include "node/services/base/deleted/deleted.h"
+#include "node/services/base/rows.h"
+#include "node/services/booking/conflicts/conflicts.h"
+#include "node/services/booking/reserve/waiting.h"
 #include "node/services/inventory/units/resource.h"
 #include "node/services/services.h"
 
@@ -30,6 +33,9 @@
 #include "node/services/ordering/order/order.h"
 #include "schemas/runtime/assert.h"
 
+#include <inttypes.h>
+#include <stdio.h>
+
 static service_recount *const parts[] = {outcomes_recount, outcomes_keys_recount, auth_recount, members_recount,
     catalog_recount, photo_recount, short_name_recount, signup_recount, contact_retention_recount, reserve_recount,
     units_recount, resource_recount, portal_recount, tables_recount, promotion_recount, txn_recount, order_recount,
@@ -49,4 +55,45 @@ bool services_check (
     call.rules = meta.rules;
     call.time_ms = meta.log_time_ms;
     return recount_run (&call, parts, call.damaged ? 0 : sizeof parts / sizeof *parts, drift, drift_size);
+}
+
+bool services_check_inventory (
+    const struct services_config *config, struct state *state, struct arena *arena, char *report, size_t report_size)
+{
+    struct service_meta meta;
+    struct deleted_view view;
+    struct service_call call = {.config = config,
+        .state = deleted_view_open (&view, state),
+        .arena = arena,
+        .reply = &(struct services_reply){0},
+        .meta = &meta};
+    uint64_t conflicts = 0, forgotten = 0;
+    char provider[ID_TEXT_LEN + 1] = "", waiting[ID_TEXT_LEN + 1] = "";
+    if (!outcomes_meta_load (state, &meta) || meta.rules < RULES_5)
+        return true;
+    call.rules = meta.rules;
+    call.time_ms = meta.log_time_ms;
+    size_t mark = arena->used;
+    for (struct key at = {.len = 0}; rows_next (call.state, key_table (TABLE_PROVIDER), &at);) {
+        const struct id id = rows_last_id (&at);
+        uint64_t count = conflicts_count (&call, &id);
+        conflicts += count;
+        if (count > 0)
+            id_format (&id, provider);
+    }
+    for (struct key at = {.len = 0};
+         hold_first_due (state) > 0 && rows_next (call.state, key_table (TABLE_HOLD_DUE), &at); arena->used = mark) {
+        const struct id id = rows_last_id (&at);
+        struct reservation row;
+        if (!reserve_load (&call, &id, &row) || row.stage != RESERVE_STAGE_WAITING || row.has_wanted || row.has_whole ||
+            row.waits_until_ms <= call.time_ms || !waiting_fits (&call, &row))
+            continue;
+        forgotten++;
+        id_format (&id, waiting);
+    }
+    if (conflicts + forgotten > 0)
+        snprintf (report, report_size, "%" PRIu64 " booked twice%s%s; %" PRIu64 " waiting for what is free%s%s",
+            conflicts, conflicts > 0 ? ", such as at provider " : "", provider, forgotten,
+            forgotten > 0 ? ", such as " : "", waiting);
+    return conflicts + forgotten == 0;
 }

@@ -17,6 +17,7 @@
 #include "node/services/billing/till/till.h"
 #include "node/services/booking/charge/charge.h"
 #include "node/services/booking/closure/closure.h"
+#include "node/services/booking/conflicts/conflicts.h"
 #include "node/services/booking/quote/quote.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/booking/series/series.h"
@@ -169,6 +170,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_AVAIL_SESSIONS] = {.read = avail_sessions_read, .anonymous = true},
     [METHOD_NUMBER_AVAIL_GRID] = {.read = avail_grid_read, .anonymous = true},
     [METHOD_NUMBER_CATALOG_CLOSE] = {.apply = closure_close},
+    [METHOD_NUMBER_CATALOG_CONFLICTS] = {.read = conflicts_read},
     [METHOD_NUMBER_CATALOG_PREVIEW_CLOSE] = {.read = closure_close},
     [METHOD_NUMBER_SERIES_CREATE] = {.apply = series_create},
     [METHOD_NUMBER_SERIES_QUOTE] = {.read = series_create},
@@ -290,6 +292,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
 
     [METHOD_NUMBER_MESSAGE_FIND_PERSON] = {.read = message_find_person_read},
     [METHOD_NUMBER_MESSAGE_START] = {.apply = message_start_apply},
+    [METHOD_NUMBER_MESSAGE_OPEN_BOOKING] = {.apply = message_open_booking_apply},
     [METHOD_NUMBER_MESSAGE_CONTACT_PROVIDER] = {.apply = message_contact_provider_apply},
     [METHOD_NUMBER_MESSAGE_ADD_PEOPLE] = {.apply = message_add_people_apply},
     [METHOD_NUMBER_MESSAGE_LEAVE] = {.apply = message_leave_apply},

@@ -164,7 +164,7 @@ void contact_show_order (struct order *order)
     order->has_contact = add_old_fields (&order->contact, text_if (order->has_note, order->note), (struct bytes){0});
 }
 
-static bool reads_note (struct service_call *call, const struct reservation *reservation, const struct id *provider)
+bool contact_reads_note (struct service_call *call, const struct reservation *reservation, const struct id *provider)
 {
     struct offer_head head;
     if (reservation->has_note_for)
@@ -184,9 +184,9 @@ static struct bytes customer_name (struct service_call *call, const struct recei
     }
     if (receipt->kind != BILL_KIND_RESERVATION || !service_load (call, &key, &reservation_type, &reservation))
         return (struct bytes){0};
-    reservation.has_note = reservation.has_note && reads_note (call, &reservation, &receipt->provider);
+    reservation.has_note = reservation.has_note && contact_reads_note (call, &reservation, &receipt->provider);
     contact_show_reservation (&reservation);
-    return reservation.contact.name;
+    return contact_is_forgotten (&reservation, &receipt->provider) ? (struct bytes){0} : reservation.contact.name;
 }
 
 void contact_show_receipt (struct service_call *call, struct receipt *receipt)
@@ -243,13 +243,15 @@ static void forget_changes (struct service_call *call, const struct id *id)
 
 bool contact_forget_reservation (struct service_call *call, struct reservation *reservation)
 {
+    reservation->has_forgotten_by = false;
+    reservation->forgotten_by_count = 0;
     struct bytes note = reservation->note;
     bool had = contact_clear_personal (&reservation_type, reservation);
     if (PLANTED (ERASE_KEEPS_NOTES)) {
         reservation->has_note = note.len > 0;
         reservation->note = note;
     }
-    had = contact_guests_forget (call, &reservation->reservation) || had;
+    had = contact_guests_forget (call, &reservation->reservation, NULL) || had;
     forget_changes (call, &reservation->reservation);
     return contact_metadata_remove (call, &reservation->reservation, &reservation->customer) || had;
 }

@@ -64,6 +64,8 @@ void contact_show_order (struct order *order);
 struct receipt;
 void contact_show_receipt (struct service_call *call, struct receipt *receipt);
 
+bool contact_reads_note (struct service_call *call, const struct reservation *reservation, const struct id *provider);
+
 /* Puts the contact of a whole into news for one of its parts. */
 void contact_put_news (const struct reservation *whole, struct txn_news *news);
 
@@ -74,5 +76,16 @@ bool contact_take_news (struct service_call *call, const struct txn_news *news, 
  * Returns whether there was anything. */
 bool contact_forget_reservation (struct service_call *call, struct reservation *reservation);
 bool contact_forget_order (struct service_call *call, struct order *order);
+
+/* ---- contact_joint.c: the providers of one shard share a record, but each erases only its own data */
+
+/* Removes the provider's guest register and notes, and hides the contact from it. With the last provider, it is as
+ * contact_forget_reservation, unless the booking goes on in other shards. */
+bool contact_forget_for (struct service_call *call, struct reservation *reservation, const struct id *provider);
+bool contact_is_forgotten (const struct reservation *reservation, const struct id *provider);
+
+/* Whether each provider that the caller works for has erased the contact. */
+bool contact_is_hidden (struct service_call *call, const struct reservation *reservation);
+void contact_hide (struct reservation *shown);
 
 #endif

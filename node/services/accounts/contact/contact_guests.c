@@ -136,10 +136,12 @@ static void keep_countries (struct service_call *call, const struct id *reservat
     call->arena->used = mark;
 }
 
-bool contact_guests_forget (struct service_call *call, const struct id *reservation)
+bool contact_guests_forget (struct service_call *call, const struct id *reservation, const struct id *provider)
 {
     const struct keepers keepers = keepers_of (call, reservation);
     for (size_t i = 0; i < keepers.count; i++) {
+        if (provider != NULL && !id_equal (provider, &keepers.providers[i]))
+            continue;
         keep_countries (call, reservation, &keepers.providers[i]);
         contact_guests_store (call, reservation, &keepers.providers[i], &(struct guest_list){0});
     }

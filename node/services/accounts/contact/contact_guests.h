@@ -28,7 +28,8 @@ size_t contact_guests_item (
     const struct reservation *reservation, uint32_t items, const struct registered_guest *guest);
 
 /* Removes all lists. Returns whether there was one. */
-bool contact_guests_forget (struct service_call *call, const struct id *reservation);
+bool contact_guests_forget (
+    struct service_call *call, const struct id *reservation, const struct id *provider /* NULL: all */);
 
 /* For the statistics: the list, or after its erasure only its items and countries of residence. */
 struct guest_list contact_guests_countries (

@@ -1,6 +1,7 @@
 #include "node/services/accounts/contact/contact_retention.h"
 
 #include "node/services/accounts/contact/contact.h"
+#include "node/services/base/amount.h"
 #include "node/services/base/deleted/deleted.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/inventory/stock/calendar.h"
@@ -100,7 +101,7 @@ static uint64_t due_after (uint64_t end_ms, uint64_t days)
     return (end_ms + days * DAY_MS + HOUR_MS - 1) / HOUR_MS * HOUR_MS;
 }
 
-uint64_t contact_retention_items_end (struct service_call *call, const struct reservation *reservation)
+static uint64_t items_end (struct service_call *call, const struct reservation *reservation, const struct id *provider)
 {
     uint64_t end_ms = 0;
     for (size_t i = 0; i < reservation->items_count; i++) {
@@ -109,6 +110,8 @@ uint64_t contact_retention_items_end (struct service_call *call, const struct re
         struct offer_head head;
         if (!offer_head_load (call, &item->offer, &head))
             return NEVER;
+        if (provider != NULL && !id_equal (&head.provider, provider))
+            continue;
         uint64_t bucket_ms = calendar_bucket_s (&head) * UINT64_C (1000);
         if (bucket_ms == 0 && stage != RESERVE_STAGE_CHECKED_IN && stage != RESERVE_STAGE_COMPLETED &&
             stage != RESERVE_STAGE_NO_SHOW)
@@ -120,41 +123,69 @@ uint64_t contact_retention_items_end (struct service_call *call, const struct re
     return end_ms;
 }
 
-/* The providers of one shard share the record, so the shortest of their periods counts. */
-static uint64_t reservation_days (struct service_call *call, const struct reservation *reservation)
+uint64_t contact_retention_items_end (struct service_call *call, const struct reservation *reservation)
+{
+    return items_end (call, reservation, NULL);
+}
+
+/* Of a whole that has only parts in other shards left: the shortest period of the providers that it had here. */
+static uint64_t days_without_items (struct service_call *call, const struct reservation *reservation)
 {
     uint64_t shortest = 0;
-    if (reservation->items_count == 0 && reservation->has_note_for)
+    if (reservation->has_note_for)
         return days_of (call, &reservation->note_for);
-    bool left = reservation->items_count == 0; /* only parts in other shards remain */
-    const struct reserve_item *items = left ? reservation->withdrawn : reservation->items;
-    for (size_t i = 0; i < (left ? reservation->withdrawn_count : reservation->items_count); i++) {
+    for (size_t i = 0; i < reservation->withdrawn_count; i++) {
         struct offer_head head;
-        uint64_t days = offer_head_load (call, &items[i].offer, &head) ? days_of (call, &head.provider) : 0;
+        uint64_t days =
+            offer_head_load (call, &reservation->withdrawn[i].offer, &head) ? days_of (call, &head.provider) : 0;
         if (days > 0 && (shortest == 0 || days < shortest))
             shortest = days;
     }
     return shortest;
 }
 
-uint64_t contact_retention_reservation_end (struct service_call *call, const struct reservation *reservation)
+uint64_t contact_retention_reservation_end (
+    struct service_call *call, const struct reservation *reservation, const struct id *provider)
 {
+    provider = call->rules >= RULES_5 ? provider : NULL;
     if (reservation->state == RESERVE_STATE_HELD || reservation->stage == RESERVE_STAGE_WAITING ||
         reservation->history_count == 0)
         return NEVER;
     uint64_t end_ms = reservation->history[reservation->history_count - 1].at_ms;
     if (reservation->state == RESERVE_STATE_CONFIRMED) {
-        end_ms = later (end_ms, contact_retention_items_end (call, reservation));
-        for (size_t i = 0; i < reservation->parts_count; i++)
+        end_ms = later (end_ms, items_end (call, reservation, provider));
+        for (size_t i = 0; i < reservation->parts_count && provider == NULL; i++)
             end_ms = later (end_ms, reservation->parts[i].ends_ms);
     }
     return end_ms;
 }
 
+static uint64_t provider_due (
+    struct service_call *call, const struct reservation *reservation, const struct id *provider)
+{
+    uint64_t days = days_of (call, provider);
+    return days == 0 ? NEVER : due_after (contact_retention_reservation_end (call, reservation, provider), days);
+}
+
+/* When the next provider forgets it. Once all have, the record follows at the end of the booking. */
 static uint64_t reservation_due (struct service_call *call, const struct reservation *reservation)
 {
-    uint64_t days = reservation->state == RESERVE_STATE_HELD ? 0 : reservation_days (call, reservation);
-    return days == 0 ? NEVER : due_after (contact_retention_reservation_end (call, reservation), days);
+    uint64_t due_ms = NEVER;
+    bool is_kept = false;
+    if (reservation->state == RESERVE_STATE_HELD)
+        return NEVER;
+    for (size_t i = 0; i < reservation->items_count; i++) {
+        struct offer_head head = {0};
+        if (offer_head_load (call, &reservation->items[i].offer, &head) &&
+            contact_is_forgotten (reservation, &head.provider))
+            continue;
+        due_ms = amount_min (due_ms, provider_due (call, reservation, &head.provider));
+        is_kept = true;
+    }
+    if (is_kept)
+        return due_ms;
+    uint64_t end_ms = contact_retention_reservation_end (call, reservation, NULL);
+    return reservation->items_count > 0 ? end_ms : due_after (end_ms, days_without_items (call, reservation));
 }
 
 uint64_t contact_retention_order_end (const struct order *order)
@@ -193,10 +224,22 @@ static void look_at_reservation (struct service_call *call, const struct id *id)
         return;
     }
     uint64_t due_ms = reservation_due (call, &reservation);
+    bool changed =
+        reservation.items_count == 0 && due_ms <= call->time_ms && contact_forget_reservation (call, &reservation);
+    for (size_t i = 0; i < reservation.items_count && due_ms <= call->time_ms; i++) {
+        const struct id provider = offer_head_of (call, &reservation.items[i].offer).provider;
+        if (!contact_is_forgotten (&reservation, &provider) &&
+            provider_due (call, &reservation, &provider) > call->time_ms)
+            continue;
+        changed = contact_forget_for (call, &reservation, &provider) || changed;
+        if (!reservation.has_forgotten_by)
+            break;
+    }
+    if (changed)
+        reserve_lookup_store (call, &reservation);
+    due_ms = reservation_due (call, &reservation);
     if (due_ms > call->time_ms)
         queue (call, due_ms, id, JOB_RESERVATION);
-    else if (contact_forget_reservation (call, &reservation))
-        reserve_lookup_store (call, &reservation);
 }
 
 static void look_at_order (struct service_call *call, const struct id *id)

@@ -36,7 +36,8 @@ void contact_retention_queue_order (struct service_call *call, const struct orde
 uint64_t contact_retention_items_end (struct service_call *call, const struct reservation *reservation);
 
 /* When the record ends, or CONTACT_RETENTION_OPEN. */
-uint64_t contact_retention_reservation_end (struct service_call *call, const struct reservation *reservation);
+uint64_t contact_retention_reservation_end (
+    struct service_call *call, const struct reservation *reservation, const struct id *provider /* NULL: for all */);
 uint64_t contact_retention_order_end (const struct order *order);
 
 /* The time of the first row of the queue from `from_ms` on; UINT64_MAX if there is none. */

@@ -6,6 +6,7 @@
 #include "node/services/accounts/contact/contact_guests.h"
 #include "node/services/accounts/contact/contact_retention.h"
 #include "node/services/accounts/members/members.h"
+#include "node/services/base/amount.h"
 #include "node/services/billing/billing.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/reserve.h"
@@ -108,6 +109,7 @@ void person_export_booking_read (struct service_call *call)
     if (booking == NULL)
         return;
     struct privacy_export_reply *data = &booking->data;
+    bool is_hidden = contact_is_hidden (call, &data->reservation);
     if (data->has_order) {
         order_show (call, &data->order, order_parts (call, &data->order));
         order_show_due (call, &data->order);
@@ -119,7 +121,7 @@ void person_export_booking_read (struct service_call *call)
     if (booking->is_customer)
         data->guest_lists_count = contact_guests_load_all (call, &request->about, &data->guest_lists);
     data->has_guest_lists = data->guest_lists_count > 0;
-    data->has_contact_changes = service_load (call, &key, &contact_changes_type, &data->contact_changes);
+    data->has_contact_changes = !is_hidden && service_load (call, &key, &contact_changes_type, &data->contact_changes);
     service_reply_ok (call, &privacy_export_reply_type, data);
 }
 
@@ -151,8 +153,13 @@ void person_erase_booking_apply (struct service_call *call)
         return;
     struct reservation *reservation = &booking->data.reservation;
     struct order *order = booking->data.has_order ? &booking->data.order : NULL;
-    if ((order != NULL ? contact_retention_order_end (order) : contact_retention_reservation_end (call, reservation)) >
-        call->time_ms) {
+    bool is_owner = order == NULL && !booking->is_customer && !service_is_operator (call);
+    uint64_t end_ms = is_owner        ? 0
+                      : order != NULL ? contact_retention_order_end (order)
+                                      : contact_retention_reservation_end (call, reservation, NULL);
+    for (size_t i = 0; is_owner && i < booking->providers_count; i++)
+        end_ms = amount_max (end_ms, contact_retention_reservation_end (call, reservation, &booking->providers[i]));
+    if (end_ms > call->time_ms) {
         service_refuse (call, STATUS_FAILED_PRECONDITION, "NOT_ENDED",
             "the provider needs these details until the booking has ended; cancel it, or erase them afterwards", NULL);
         return;
@@ -163,9 +170,14 @@ void person_erase_booking_apply (struct service_call *call)
             "the provider needs these details while an amount is due; pay it, or ask the provider to erase them", NULL);
         return;
     }
+    bool changed = order == NULL && !is_owner && contact_forget_reservation (call, reservation);
+    for (size_t i = 0; is_owner && i < booking->providers_count; i++)
+        changed = contact_forget_for (call, reservation, &booking->providers[i]) || changed;
+    if (reservation->has_forgotten_by)
+        contact_retention_queue_reservation (call, reservation);
     if (order != NULL && contact_forget_order (call, order))
         service_store (call, &key, &order_type, order);
-    else if (order == NULL && contact_forget_reservation (call, reservation))
+    else if (changed)
         reserve_lookup_store (call, reservation);
     record (call, booking, &request->about, PRIVACY_ACTION_GUEST_ERASURE);
     for (size_t i = 0; i < reservation->parts_count && (booking->is_customer || service_is_operator (call)); i++)

@@ -39,7 +39,7 @@ static void empty_reservation (struct service_call *call, struct erasing *erasin
         return;
     }
     if (keeps (call, erasing, (struct folio_booking){.reservation = &row},
-            contact_retention_reservation_end (call, &row)) ||
+            contact_retention_reservation_end (call, &row, NULL)) ||
         !contact_forget_reservation (call, &row))
         return;
     erasing->emptied++;

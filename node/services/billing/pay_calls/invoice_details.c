@@ -118,7 +118,10 @@ static void find_missing (struct service_call *call, struct invoice *invoice)
 bool invoice_set_details (struct service_call *call, struct folio_booking booking, struct invoice *invoice)
 {
     const struct invoice_create_request *request = call->request;
-    const struct contact *contact = booking.order != NULL ? &booking.order->contact : &booking.reservation->contact;
+    const struct contact *contact = booking.order != NULL ? &booking.order->contact
+                                    : contact_is_forgotten (booking.reservation, &invoice->provider)
+                                        ? &(struct contact){0}
+                                        : &booking.reservation->contact;
     const struct invoice_settings settings = invoice_settings_load (call, &invoice->provider);
     struct key key = key_entity (TABLE_PROVIDER, &invoice->provider);
     struct provider provider;

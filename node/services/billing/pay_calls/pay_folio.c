@@ -1,6 +1,7 @@
 /* pay.Folio. */
 #include "node/services/billing/pay_calls/pay.h"
 
+#include "node/services/accounts/contact/contact.h"
 #include "node/services/base/rights.h"
 #include "node/services/billing/journal.h"
 
@@ -51,7 +52,8 @@ void pay_folio_read (struct service_call *call)
     struct key key = key_entity (TABLE_CONTACT_CHANGES, &about->id);
     /* A provider that has left the booking no longer sees who made it. */
     if (about->customer || about->kind == BILL_KIND_ORDER ||
-        reserve_part (call, &about->reservation, RIGHT_BOOKINGS).items != 0)
+        (reserve_part (call, &about->reservation, RIGHT_BOOKINGS).items != 0 &&
+            !contact_is_hidden (call, &about->reservation)))
         (void) service_load (call, &key, &contact_changes_type, &contacts);
     struct pay_folio_reply reply = {.entries = service_alloc (call, (page.limit + 1) * sizeof *reply.entries)};
     uint64_t done = page.cursor.len == 4 ? bytes_get_u32 (page.cursor.data) : 0;

@@ -36,7 +36,7 @@ static uint32_t rooms_taken (struct service_call *call, const struct offer_head 
     uint32_t rooms = 0;
     for (const struct resource_rival *rival = resources != NULL ? resources->rivals : NULL; rival != NULL;
          rival = rival->next)
-        rooms += rival->unit < UNITS_MAX && rival->side->head.kind == head->kind &&
+        rooms += rival->unit < UNITS_MAX && rival->side->former == NULL && rival->side->head.kind == head->kind &&
                  rival->side->head.bucket_kind == BUCKET_KIND_NIGHT;
     return rooms;
 }

@@ -26,6 +26,7 @@ struct affected {
 struct closing {
     const struct closure_request *request;
     const struct time_zone *zone;
+    struct resource_users users;
     struct id offers[OFFERS_MAX];
     struct id series[CHANGED_MAX]; /* of each changed booking; zero: none */
     size_t offers_count, count, changed;
@@ -77,8 +78,11 @@ static bool depends_on (
     struct service_call *call, const struct resource_user *user, const struct resource_side *closed, bool is_named)
 {
     const struct offer_head head = offer_head_of (call, &user->offer);
-    return taken_by_both (&head, &closed->head) != NULL ||
-           (is_named && closed->use.sessions_count == 0 && resource_use_needs (call, &user->use, closed));
+    const struct id host =
+        taken_host (call, &closed->head).offer; /* courts stay open if only their members' offer is closed */
+    return (taken_by_both (&head, &closed->head) != NULL && id_equal (&host, &closed->head.offer)) ||
+           (is_named && closed->use.sessions_count == 0 && id_equal (&host, &closed->head.offer) &&
+               resource_use_needs (call, &user->use, closed));
 }
 
 /* Adds the offers that cannot take place without a closed one. False if they are too many. */
@@ -88,6 +92,7 @@ static bool add_dependents (struct service_call *call, struct closing *closing)
     size_t count = closing->offers_count;
     struct resource_users users;
     resource_users_load (call, &request->provider, &users);
+    closing->users = users;
     closing->reply.dependents = closing->offers + count;
     for (size_t i = 0; i < count; i++) {
         struct resource_side closed = {
@@ -182,15 +187,37 @@ static bool borrows_unit (struct service_call *call, const struct closing *closi
     size_t mark = call->arena->used;
     struct unit_booking booking;
     bool borrows = false;
+    const struct id host = taken_host_of (call, &item->offer);
     units_booking_load (call, reservation, &booking);
     for (size_t i = 0; i < booking.stays_count && !borrows; i++) {
         const struct unit_stay *stay = &booking.stays[i];
-        borrows = id_equal (&units_join_lead (&booking, stay)->offer, &item->offer) &&
-                  stay->begin < reserve_item_end (item) && item->first < stay->end &&
+        borrows = id_equal (&units_join_lead (&booking, stay)->offer, &host) && stay->begin < reserve_item_end (item) &&
+                  item->first < stay->end &&
                   is_among (closing->offers, closing->offers_count, &stay->places[stay->places_count - 1].offer);
     }
     call->arena->used = mark;
     return borrows;
+}
+
+/* Whether the item keeps former hours of its offer that the closure overlaps. */
+static bool keeps_closed_hours (struct service_call *call, const struct closing *closing, const struct id *reservation,
+    const struct reserve_item *item)
+{
+    const struct offer_head head = offer_head_of (call, &item->offer);
+    for (size_t i = 0; offer_is_by_day (&head) && i < closing->users.former_count; i++) {
+        const struct former_use *former = &closing->users.former[i];
+        for (struct resource_kept row = {0};
+             taken_from (&head, &former->offer) &&
+             resource_kept_next (call, former, (struct range){item->first, reserve_item_end (item)}, &row);)
+            for (uint64_t day = row.buckets.begin; day < row.buckets.end && id_equal (&row.reservation, reservation);
+                 day++)
+                if (schedule_time_s (closing->zone, day, former->day_period.from_minute) * 1000 <
+                        closing->request->ends_ms &&
+                    closing->request->starts_ms <
+                        schedule_time_s (closing->zone, day, former->day_period.to_minute) * 1000)
+                    return true;
+    }
+    return false;
 }
 
 /* When the item begins; UINT64_MAX if the closure does not concern it. */
@@ -213,7 +240,8 @@ static uint64_t start_within (
         if (seconds.begin * 1000 < closing->request->ends_ms && closing->request->starts_ms < seconds.end * 1000)
             return seconds.begin;
     }
-    return UINT64_MAX;
+    return keeps_closed_hours (call, closing, &booked->reservation, item) ? closing->request->starts_ms / 1000
+                                                                          : UINT64_MAX;
 }
 
 static bool is_closed (struct service_call *call, const void *closing, const struct reservation *booked, size_t item)
@@ -303,7 +331,6 @@ static void close_booking (struct service_call *call, struct closing *closing, c
     struct reserve_move_request rest = {.reservation = *id, .items = items, .has_waive_fee = true, .waive_fee = true};
     struct closure_booking row = {0};
     struct reservation booked;
-    uint8_t name[NAME_TEXT_LEN_MAX];
     size_t mark = call->arena->used;
     if (!reserve_load (call, id, &booked))
         return;
@@ -322,14 +349,11 @@ static void close_booking (struct service_call *call, struct closing *closing, c
         }
     }
     reply->kept += row.outcome == CLOSURE_OUTCOME_KEPT;
-    row.has_guest = booked.contact.name.len > 0;
-    if (row.has_guest)
-        row.guest =
-            bytes_of (memcpy (name, booked.contact.name.data, booked.contact.name.len), booked.contact.name.len);
     call->arena->used = mark;
     if (!is_listed)
         return;
-    row.guest = service_copy (call, row.guest);
+    row.guest = reserve_guest_name (call, id, &closing->request->provider);
+    row.has_guest = row.guest.len > 0;
     row.reference = reserve_reference (call, id);
     reply->bookings[reply->bookings_count++] = row;
 }

@@ -28,9 +28,17 @@ static bool waits (const struct reservation *reservation)
     return reservation->stage == RESERVE_STAGE_WAITING;
 }
 
+/* A held part ends with its whole. */
+static bool has_rows (const struct reservation *reservation)
+{
+    return !reservation->has_whole || waits (reservation);
+}
+
 static uint64_t due_ms (const struct reservation *reservation)
 {
     maitre_assert (waits (reservation) || reservation->state == RESERVE_STATE_HELD);
+    if (reservation->turn_until_ms > 0)
+        return reservation->turn_until_ms;
     return waits (reservation) ? reservation->waits_until_ms : reservation->hold_expires_ms;
 }
 
@@ -40,13 +48,17 @@ static void each_row (struct service_call *call, const struct reservation *reser
 {
     maitre_assert (reservation->items_count >= 1 || reservation->has_parts);
     maitre_assert (reservation->items_count <= RESERVATION_ITEMS_COUNT_MAX);
-    if (reservation->has_whole)
-        return; /* it ends with its whole */
+    if (!has_rows (reservation))
+        return;
     enum table table = waits (reservation) ? TABLE_COUNTER_WAITING : TABLE_COUNTER_HOLD;
     uint64_t time_ms = waits (reservation) ? reservation->created_ms : reservation->hold_expires_ms;
     struct key key = due_key (due_ms (reservation), &reservation->reservation);
     struct bytes wants = {0};
     row (call, argument, &key, wants);
+    if (reservation->turn_until_ms > 0) {
+        key = key_entity (TABLE_WAITING_TURN, &reservation->reservation);
+        row (call, argument, &key, wants);
+    }
     if (reservation->has_wanted) {
         key = key_entity (TABLE_WAITING_APART, &reservation->reservation);
         row (call, argument, &key, wants);
@@ -126,9 +138,9 @@ uint64_t hold_next_due (struct state *state, uint64_t from_ms)
 void hold_add (struct service_call *call, const struct reservation *reservation)
 {
     each_row (call, reservation, row_put, NULL);
-    if (!reservation->has_whole && due_ms (reservation) < call->meta->next_deadline_ms)
+    if (has_rows (reservation) && due_ms (reservation) < call->meta->next_deadline_ms)
         call->meta->next_deadline_ms = due_ms (reservation);
-    maitre_assert (reservation->has_whole || call->meta->next_deadline_ms <= due_ms (reservation));
+    maitre_assert (!has_rows (reservation) || call->meta->next_deadline_ms <= due_ms (reservation));
 }
 
 void hold_remove (struct service_call *call, const struct reservation *reservation)

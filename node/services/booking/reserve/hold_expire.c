@@ -21,12 +21,6 @@ void hold_expire (struct service_call *call, struct reservation *reservation)
 {
     maitre_assert (reservation->state == RESERVE_STATE_HELD);
     static const struct id nobody = {0};
-    struct counter_plan *plan = counter_plan_new (call, &reservation->customer);
-    if (!reserve_plan_items (call, plan, reservation, -1))
-        return;
-    counter_plan_commit (plan);
-    if (PLANTED (HOLD_EXPIRES_TWICE))
-        counter_plan_commit (plan);
     hold_remove (call, reservation);
     reserve_enter (call, reservation, RESERVE_STATE_EXPIRED, &nobody);
     reserve_store (call, reservation);
@@ -77,12 +71,12 @@ static void expire_rows (struct service_call *call, const struct key *from, cons
             break;
         }
         pages += pages_of (&reservation);
-        if (reservation.stage == RESERVE_STAGE_WAITING)
+        if (reservation.turn_until_ms > 0)
+            waiting_end_turn (call, &reservation);
+        else if (reservation.stage == RESERVE_STAGE_WAITING)
             waiting_end (call, &reservation, &nobody);
         else
             hold_expire (call, &reservation);
-        maitre_assert (
-            call->damaged || (reservation.state != RESERVE_STATE_HELD && reservation.stage != RESERVE_STAGE_WAITING));
         maitre_assert (row_mark_used <= call->arena->used);
         call->arena->used = row_mark_used;
     }

@@ -91,10 +91,24 @@ static inline bool reserve_has_room (const struct reserve_item *item, const stru
 
 /* ---- stored reservations */
 
+/* Its inventory follows: the caller has checked that what it adds fits. */
 void reserve_store (struct service_call *call, const struct reservation *reservation);
+
+/* The same for a part that has been decided. `taken` has the items that were taken when it was prepared. */
+void reserve_store_decided (
+    struct service_call *call, const struct reservation *reservation, const struct reservation *taken);
+
+/* The name in its contact, as the provider knows it; empty if there is none. */
+struct bytes reserve_guest_name (struct service_call *call, const struct id *reservation, const struct id *provider);
 
 /* Stores a new version in which only the contact, metadata or charges changed. It gets no entry in the history. */
 void reserve_store_update (struct service_call *call, struct reservation *reservation);
+
+static inline bool reserve_takes_inventory (const struct reservation *reservation)
+{
+    return (reservation->state == RESERVE_STATE_HELD && !reservation->lent) ||
+           reservation->state == RESERVE_STATE_CONFIRMED;
+}
 
 /* All its items were a deleted provider's. It stays for the other providers' books, and no call returns or changes it. */
 static inline bool reserve_is_emptied (const struct reservation *reservation)
@@ -166,6 +180,9 @@ void reserve_answer_hold (struct service_call *call, const struct reservation *r
 bool reserve_plan_items (
     struct service_call *call, struct counter_plan *plan, const struct reservation *reservation, int sign);
 
+/* Appends the runs that the reservation takes, which are none unless it is held or confirmed. */
+void reserve_add_runs (struct service_call *call, struct counter_runs *runs, const struct reservation *reservation);
+
 /* Makes the index rows of providers of `items`, and removes those of `old` items that are no longer among them. old may be
  * NULL. */
 void reserve_index (struct service_call *call, const struct id *reservation, const struct reserve_item *old,
@@ -194,6 +211,10 @@ bool reserve_move_is_paid (
 /* What the caller must still pay before it can be confirmed. With a basket, only the providers to whose items it adds
  * something count. */
 uint64_t reserve_prepayment (
+    struct service_call *call, const struct reservation *reservation, const struct reserve_basket *basket);
+
+/* The same as a refusal, with the first provider to pay. */
+struct refusal reserve_unpaid (
     struct service_call *call, const struct reservation *reservation, const struct reserve_basket *basket);
 
 /* All of the reservation if `whole` is true, otherwise the items of the caller's providers. */
@@ -232,6 +253,11 @@ void reserve_heard_no (struct service_call *call, struct reservation *request, c
 
 /* ---- how a hold or a booking ends: reserve_resolve.c. All store, the last two answer */
 
+/* Gives a hold these items in place of its own, at its prices unless they name others. False if it lacks some of them,
+ * and then the call may have been refused. It stores nothing. */
+bool reserve_take_part (
+    struct service_call *call, struct reservation *reservation, const struct reserve_item *items, size_t count);
+
 /* What was held becomes *confirmed, which has the same items or a part of them. False when it has more. */
 bool reserve_book_held (
     struct service_call *call, const struct reservation *held, struct reservation *confirmed, const struct id *actor);
@@ -240,6 +266,8 @@ bool reserve_book_held (
 void reserve_end (
     struct service_call *call, struct reservation *reservation, enum reserve_stage stage, const struct id *actor);
 
+/* A cancelled booking needs no other dates. Beyond the latest few, its requests expire. */
+void reserve_end_change_requests (struct service_call *call, const struct reservation *booked);
 void reserve_confirm_held (
     struct service_call *call, const struct reservation *held, const struct reservation *confirmed);
 void reserve_give_back (struct service_call *call, struct reservation *reservation, enum reserve_stage stage);
@@ -302,13 +330,14 @@ struct reserve_basket {
     const struct reserve_item *items;
     size_t count;
     struct offer_head heads[RESERVATION_ITEMS_COUNT_MAX];
-    struct reserve_bill *bill;   /* reserve_price.h */
-    bool asks;                   /* set before it is opened: the provider will approve it or not */
-    struct id customer;          /* set before it is opened, too */
-    uint64_t remainder_minor;    /* of an agreed total: see reserve_bill_add_remainder */
-    struct bytes promotion_code; /* set before it is opened, or empty: a code that the caller has entered */
-    struct id promotion_offer;   /* with a code: an offer of its provider */
-    bool reinstates;             /* set before it is opened: the items are checked, but keep their old lines */
+    struct reserve_bill *bill;        /* reserve_price.h */
+    bool asks;                        /* set before it is opened: the provider will approve it or not */
+    struct id customer;               /* set before it is opened, too */
+    uint64_t remainder_minor;         /* of an agreed total: see reserve_bill_add_remainder */
+    struct bytes promotion_code;      /* set before it is opened, or empty: a code that the caller has entered */
+    struct id promotion_offer;        /* with a code: an offer of its provider */
+    const struct reservation *waited; /* the waiting part that it is to take the place of; or NULL */
+    bool reinstates;                  /* set before it is opened: the items are checked, but keep their old lines */
     bool adds[RESERVATION_ITEMS_COUNT_MAX]; /* the item has units that the old reservation lacks */
 };
 

@@ -1,8 +1,10 @@
 /* The reply to a change of a reservation. */
 #include "node/services/base/rights.h"
+#include "node/services/base/amount.h"
 #include "node/services/booking/reserve/reserve.h"
 
 #include "node/services/booking/reserve/waiting.h"
+#include "node/services/booking/stay/fee.h"
 #include "node/services/messaging/events/events.h"
 
 void reserve_answer (struct service_call *call, const struct reservation *reservation)
@@ -42,13 +44,14 @@ void reserve_answer_hold (struct service_call *call, const struct reservation *r
         .currency = reservation->currency,
         .has_hold_expires_ms = reservation->state == RESERVE_STATE_HELD,
         .hold_expires_ms = reservation->hold_expires_ms,
-        .has_fee_minor = reservation->has_fee_minor,
-        .fee_minor = reservation->fee_minor,
+        .has_fee_minor = reservation->fee_minor > fee_of_charges (reservation),
+        .fee_minor = amount_less (reservation->fee_minor, fee_of_charges (reservation)),
         .has_hold_cut = cut,
         .hold_cut = cut,
         .has_stage = reservation->has_stage,
         .stage = reservation->stage,
-        .has_place = reservation->stage == RESERVE_STAGE_WAITING && !reservation->has_wanted,
+        .has_place =
+            reservation->stage == RESERVE_STAGE_WAITING && (!reservation->has_wanted || call->rules >= RULES_5),
         .has_reference = true,
         .reference = reserve_reference (call, &reservation->reservation),
     };

@@ -3,6 +3,7 @@
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/booking/reserve/reserve_deposit.h"
+#include "node/services/booking/reserve/reserve_joint.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "schemas/runtime/assert.h"
 
@@ -30,10 +31,12 @@ void reserve_answers_put (struct reservation *request, uint64_t *stages)
     request->stages_count = request->items_count;
 }
 
-static bool approves (const struct offer_head *heads, size_t count, const struct id *provider)
+static bool approves (struct service_call *call, const struct reservation *request, const struct offer_head *heads,
+    size_t count, const struct id *provider)
 {
     for (size_t i = 0; i < count; i++)
-        if (heads[i].approval && id_equal (&heads[i].provider, provider))
+        if (id_equal (&heads[i].provider, provider) &&
+            (heads[i].approval || joint_agreed_before (call, request, &heads[i].offer, &(uint64_t){0})))
             return true;
     return false;
 }
@@ -44,10 +47,10 @@ void reserve_ask (struct service_call *call, const struct offer_head *heads, str
     uint64_t *stages = service_alloc (call, count * sizeof *stages);
     maitre_assert (count >= 1);
     for (size_t i = 0; i < count; i++)
-        stages[i] =
-            approves (heads, count, &heads[i].provider) || reserve_pays_first (call, request, &heads[i].provider)
-                ? RESERVE_STAGE_REQUESTED
-                : RESERVE_STAGE_HELD;
+        stages[i] = approves (call, request, heads, count, &heads[i].provider) ||
+                            reserve_pays_first (call, request, &heads[i].provider)
+                        ? RESERVE_STAGE_REQUESTED
+                        : RESERVE_STAGE_HELD;
     reserve_answers_put (request, stages);
     if (request->has_whole || reserve_is_asked (request))
         return;
@@ -69,7 +72,8 @@ static bool deposits_are_paid (struct service_call *call, const struct reservati
 void reserve_heard_payment (struct service_call *call, struct reservation *held, const struct id *actor)
 {
     struct reservation booked = *held;
-    if (!held->pay_later || held->has_replaces || held->state != RESERVE_STATE_HELD)
+    if (!held->pay_later || held->has_replaces || joint_has_offer (held) || held->has_withdrawn ||
+        held->state != RESERVE_STATE_HELD)
         return;
     if (held->has_whole) {
         reserve_store_update (call, held); /* which tells the whole */
@@ -83,7 +87,8 @@ void reserve_heard_payment (struct service_call *call, struct reservation *held,
 
 bool reserve_await_customer (struct service_call *call, struct reservation *approved, const struct id *actor)
 {
-    if (!approved->has_replaces && (!approved->pay_later || deposits_are_paid (call, approved)))
+    if (!approved->has_replaces && !joint_has_offer (approved) &&
+        (!approved->pay_later || deposits_are_paid (call, approved)))
         return false;
     hold_remove (call, approved);
     approved->hold_expires_ms += call->time_ms - approved->created_ms;

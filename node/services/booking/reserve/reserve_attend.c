@@ -127,10 +127,6 @@ static void free_rest (struct service_call *call, struct reservation *booked, co
         bool keeps_current = zone_on_clock (calendar_bucket_s (&head)) && head.kind != OFFER_KIND_TABLE;
         reserve_freed_add (call, booked, i, keeps_current ? now + 1 : now);
     }
-    struct counter_plan *plan = counter_plan_new (call, &booked->customer);
-    if (booked->freed_count > before.freed_count && reserve_freed_plan (call, plan, &before, 1) &&
-        reserve_freed_plan (call, plan, booked, -1) && !counter_plan_grows (plan))
-        counter_plan_commit (plan);
 }
 
 /* False after refusing. */
@@ -167,10 +163,7 @@ static bool take_again (struct service_call *call, struct reservation *booked, u
         counter_refuse (call, &shortage, NULL);
         return false;
     }
-    if (!reserve_units_check (call, &after))
-        return false;
-    counter_plan_commit (plan);
-    return true;
+    return reserve_units_check (call, &after);
 }
 
 /* A no-show who comes after all needs their tables back. They get them as a party that has not arrived yet, which may be
@@ -192,7 +185,7 @@ static bool take_tables_again (struct service_call *call, struct reservation *bo
         return false;
     struct reservation waiting = *booked;
     reserve_stages_put (&waiting, expected);
-    reserve_units_follow (call, &waiting);
+    reserve_units_arrange (call, &waiting);
     return true;
 }
 

@@ -199,13 +199,23 @@ static void find_places (struct service_call *call, const struct reserve_basket 
     places->has_next = places->has_next && (uint64_t) places->next + reserve_item_count (first) <= end;
 }
 
+/* False after refusing. A quote does not wait. */
+static bool comes_after_turns (
+    struct service_call *call, const struct reserve_basket *basket, const struct reservation *own)
+{
+    if (call->is_trial || waiting_leaves_room (call, basket->items, basket->count, own != NULL ? own : basket->waited))
+        return true;
+    waiting_refuse (call);
+    return false;
+}
+
 bool reserve_basket_take (struct service_call *call, const struct reserve_basket *basket, struct counter_plan *plan,
     enum reserve_state state, const struct reservation *own)
 {
     maitre_assert (state == RESERVE_STATE_HELD || state == RESERVE_STATE_CONFIRMED);
     maitre_assert (own == NULL || own->state == state);
     bool held = state == RESERVE_STATE_HELD;
-    for (size_t i = 0; i < basket->count && !(PLANTED (HALF_A_BASKET) && i > 0); i++) {
+    for (size_t i = 0; i < basket->count; i++) {
         const struct reserve_item *item = &basket->items[i];
         int32_t units = (int32_t) reserve_item_quantity (item);
         maitre_assert (units >= 1);
@@ -215,7 +225,7 @@ bool reserve_basket_take (struct service_call *call, const struct reserve_basket
     struct counter_shortage shortage;
     if (call->damaged || counter_plan_check (plan, &shortage) == COUNTER_FITS)
         return !call->damaged && seating_pacing_check (call, basket->items, basket->count, own) &&
-               reserve_guest_may_take (call, basket, own);
+               reserve_guest_may_take (call, basket, own) && comes_after_turns (call, basket, own);
     maitre_assert (shortage.verdict != COUNTER_FITS);
     struct counter_places places = {0};
     if (shortage.verdict == COUNTER_SOLD_OUT)

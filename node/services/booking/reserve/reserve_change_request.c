@@ -1,6 +1,8 @@
 #include "node/services/booking/reserve/reserve_change_request.h"
 
 #include "node/services/base/trial/draft.h"
+#include "node/services/booking/reserve/reserve_parts.h"
+#include "node/services/booking/reserve/reserve_units.h"
 
 struct search {
     const struct change_request_move *move;
@@ -10,24 +12,32 @@ struct search {
 static bool is_approved (const struct service_call *call, const struct reservation *asked)
 {
     const struct reserve_event *last = &asked->history[asked->history_count - 1];
-    if (asked->stage == RESERVE_STAGE_RELEASED && asked->history_count > 1 && id_equal (&last->actor, &asked->customer))
+    /* Before cluster version 5, a move that failed in another shard had released it. */
+    if (call->rules < RULES_5 && asked->stage == RESERVE_STAGE_RELEASED && asked->history_count > 1 &&
+        id_equal (&last->actor, &asked->customer))
         last--;
-    return last->stage == RESERVE_STAGE_HELD && asked->hold_expires_ms > call->time_ms;
+    return (last->stage == RESERVE_STAGE_HELD || asked->stage == RESERVE_STAGE_REQUESTED) &&
+           asked->hold_expires_ms > call->time_ms;
 }
 
-/* Whether the move adds something in this shard, and only what was asked for. */
+/* Whether the move adds something in this shard, and only what was approved. */
 static bool covers (struct service_call *call, const struct reservation *asked, const struct reservation *old,
     const struct change_request_move *move)
 {
     bool adds = false;
+    size_t had = old->state <= RESERVE_STATE_CONFIRMED ? old->items_count : 0;
     for (size_t i = 0; i < move->count; i++) {
         const struct id *offer = &move->items[i].offer;
         for (uint64_t bucket = move->items[i].first;
              bucket < reserve_item_end (&move->items[i]) && service_is_local (call, offer); bucket++) {
             uint64_t added = amount_less (reserve_units_in (move->items, move->count, offer, bucket),
-                reserve_units_in (old->items, old->items_count, offer, bucket));
+                reserve_units_in (old->items, had, offer, bucket));
             if (added > reserve_units_in (asked->items, asked->items_count, offer, bucket))
                 return false;
+            for (size_t k = 0; k < asked->items_count && added > 0; k++)
+                if (id_equal (&asked->items[k].offer, offer) &&
+                    reserve_item_stage (asked, k) == RESERVE_STAGE_REQUESTED)
+                    return false;
             adds = adds || added > 0;
         }
     }
@@ -37,11 +47,13 @@ static bool covers (struct service_call *call, const struct reservation *asked, 
 static enum service_row consider (struct service_call *call, void *argument, const struct id *id)
 {
     struct search *search = argument;
-    struct reservation asked, old;
+    struct reservation asked, old = {0};
+    if (search->move->customer != NULL)
+        old.customer = *search->move->customer;
     if (reserve_load (call, id, &asked) && is_approved (call, &asked) &&
         (id_is_zero (&search->found) || asked.state == RESERVE_STATE_HELD) &&
-        reserve_load (call, &search->move->local, &old) && id_equal (&old.customer, &asked.customer) &&
-        covers (call, &asked, &old, search->move))
+        (search->move->customer != NULL || reserve_load (call, &search->move->local, &old)) &&
+        id_equal (&old.customer, &asked.customer) && covers (call, &asked, &old, search->move))
         search->found = *id;
     return SERVICE_ROW_SKIPPED;
 }
@@ -54,6 +66,35 @@ static void release (struct service_call *call)
         asked.state == RESERVE_STATE_HELD)
         reserve_end (call, &asked, RESERVE_STAGE_RELEASED, &asked.customer);
     call->arena->used = mark;
+}
+
+static void set_lent (struct service_call *call, struct reservation asked, bool lent)
+{
+    struct key key = key_entity (TABLE_RESERVATION, &asked.reservation);
+    struct counter_runs held = {0};
+    reserve_add_runs (call, &held, &asked);
+    asked.has_lent = asked.lent = lent;
+    reserve_units_follow (call, held, &asked);
+    service_store (call, &key, &reservation_type, &asked);
+}
+
+void reserve_change_request_settle (struct service_call *call, const struct id *request, bool is_moved)
+{
+    struct reservation asked;
+    struct counter_shortage shortage;
+    struct units_problem problem;
+    if (!reserve_load (call, request, &asked) || asked.state != RESERVE_STATE_HELD || !asked.lent ||
+        (!is_moved && call->approved != NULL && id_equal (&call->approved->reservation, request)))
+        return; /* it is over, or lends to the next attempt */
+    struct counter_plan *plan = counter_plan_new (call, &asked.customer);
+    struct reservation again = asked;
+    again.lent = false;
+    if (!is_moved && reserve_plan_items (call, plan, &again, 1) &&
+        counter_plan_stock (plan, &shortage) == COUNTER_FITS && reserve_units_fit (call, &again, &problem))
+        set_lent (call, asked, false);
+    else
+        (void) draft_run (
+            call, METHOD_NUMBER_RESERVE_RELEASE, release, &(struct reserve_release_request){.reservation = *request});
 }
 
 void reserve_change_request_run (
@@ -69,12 +110,15 @@ void reserve_change_request_run (
         return;
     }
     struct service_call *draft = draft_begin (call);
-    (void) draft_run (
-        draft, METHOD_NUMBER_RESERVE_RELEASE, release, &(struct reserve_release_request){.reservation = search.found});
     struct reservation approved;
     const struct reserve_line *lines;
     if (!reserve_load (call, &search.found, &approved))
         return;
+    if (call->rules >= RULES_5 && call->method->number == METHOD_NUMBER_TXN_PREPARE)
+        set_lent (draft, approved, true);
+    else
+        (void) draft_run (draft, METHOD_NUMBER_RESERVE_RELEASE, release,
+            &(struct reserve_release_request){.reservation = search.found});
     approved.lines_count = reserve_price_borrow_lines (call, &approved, false, &lines);
     approved.lines = (struct reserve_line *) lines;
     draft->approved = &approved;

@@ -16,10 +16,14 @@ struct change_request_move {
     struct id whole, local; /* the booking, and its reservation in this shard */
     const struct reserve_item *items;
     size_t count;
+    const struct id *customer; /* of a part that is new; otherwise NULL */
 };
 
 /* Runs the handler of the move, with the approval, the stock and the prices of a request that covers it. */
 void reserve_change_request_run (
     struct service_call *call, const struct change_request_move *move, service_apply *handler);
+
+/* The prepared move to which the request had lent its inventory is decided, or has been dropped. */
+void reserve_change_request_settle (struct service_call *call, const struct id *request, bool is_moved);
 
 #endif

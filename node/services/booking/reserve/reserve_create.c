@@ -245,6 +245,8 @@ void reserve_create_apply (struct service_call *call)
     if (waits ? !waiting_begin (call, basket, &reservation) : !reserve_basket_take (call, basket, plan, state, NULL))
         return;
 
+    if (!reserve_parts_lack_nothing (call, &shares, &reservation))
+        return;
     maitre_assert (!call->answered);
     maitre_assert (basket->count == shares.count);
     reservation.has_hold_expires_ms = state == RESERVE_STATE_HELD;
@@ -267,7 +269,6 @@ void reserve_create_apply (struct service_call *call)
     if ((request->has_unit && !reserve_units_check_choice (call, &reservation)) ||
         (!waits && !reserve_units_check (call, &reservation)))
         return;
-    counter_plan_commit (plan);
     contact_metadata_commit (call, &metadata);
     reserve_store (call, &reservation);
     struct key key = key_pair (TABLE_CUSTOMER_RESERVATION, &customer, &reservation.reservation);

@@ -1,6 +1,8 @@
 /* reserve.Decide: a provider approves a request, or declines it. What was asked for is held meanwhile, so its stock is there. */
 #include "node/services/base/rights.h"
 #include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/reserve/reserve_joint.h"
+#include "node/services/booking/reserve/reserve_parts.h"
 #include "schemas/runtime/assert.h"
 
 /* The stages once the caller has approved; how many items wait for that. False after refusing. */
@@ -45,6 +47,79 @@ static bool is_paid (struct service_call *call, const struct reservation *asked)
     return paid;
 }
 
+static uint64_t total_at (struct service_call *call, const struct reservation *asked, const struct id *provider)
+{
+    size_t mark = call->arena->used;
+    struct reservation mine, others;
+    reserve_split (
+        call, asked, &(struct reserve_part){.items = reserve_items_at (call, asked, provider)}, &mine, &others);
+    call->arena->used = mark;
+    return mine.total_minor;
+}
+
+/* The request's items at the caller's prices; NULL if it names none, and none was agreed before. */
+static struct reserve_item *name_prices (struct service_call *call, const struct reservation *asked)
+{
+    const struct reserve_decide_request *request = call->request;
+    struct reserve_item *items = service_clone (call, asked->items, asked->items_count, 0, sizeof *items);
+    size_t found = 0, priced = 0;
+    for (size_t i = 0; i < asked->items_count; i++) {
+        uint64_t price_minor = 0;
+        if (!reserve_has_right (call, &items[i], 1, RIGHT_APPROVE))
+            continue;
+        items[i] = reserve_item_copy (asked->items, i);
+        bool has_price =
+            !items[i].has_agreed_price_minor && joint_agreed_before (call, asked, &items[i].offer, &price_minor);
+        for (size_t k = 0; k < request->prices_count; k++)
+            if (request->prices[k].number == items[i].number) {
+                has_price = true;
+                price_minor = request->prices[k].agreed_price_minor;
+                found++;
+            }
+        if (has_price) {
+            items[i].has_agreed_price_minor = true;
+            items[i].agreed_price_minor = price_minor;
+            priced++;
+        }
+    }
+    if (found < request->prices_count)
+        service_refuse_field (call, STATUS_NOT_FOUND, "NO_ITEM",
+            "the request has no item of yours with this number; read it again", "prices");
+    return priced > 0 ? items : NULL;
+}
+
+/* A provider whose total changes has made an offer. False after refusing. */
+static bool set_prices (struct service_call *call, const struct reservation *asked, struct reservation *approved)
+{
+    const struct reserve_decide_request *request = call->request;
+    const struct reserve_item *items = name_prices (call, asked);
+    if (items == NULL || call->answered)
+        return !call->answered;
+    if (!reserve_take_part (call, approved, items, asked->items_count) && !call->answered)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOTAL_TOO_LARGE",
+            "the items cannot have these prices; lower them", "prices");
+    if (call->answered ||
+        !reserve_parts_add (
+            call, &(struct reserve_shares){.parts = asked->parts, .parts_count = asked->parts_count}, approved) ||
+        !reserve_can_be_paid (call, approved))
+        return false;
+    for (size_t i = 0; i < asked->items_count; i++) {
+        const struct id provider = offer_head_of (call, &asked->items[i].offer).provider;
+        const struct provider_answer offer = {.provider = provider,
+            .kind = ANSWER_KIND_OFFERED,
+            .at_ms = call->time_ms,
+            .has_reason = request->has_reason,
+            .reason = request->reason,
+            .has_asked_minor = true,
+            .asked_minor = total_at (call, asked, &provider),
+            .has_total_minor = true,
+            .total_minor = total_at (call, approved, &provider)};
+        if (offer.asked_minor != offer.total_minor)
+            (void) joint_put_answer (call, approved, offer);
+    }
+    return true;
+}
+
 void reserve_decide_apply (struct service_call *call)
 {
     const struct reserve_decide_request *request = call->request;
@@ -69,18 +144,24 @@ void reserve_decide_apply (struct service_call *call)
         return;
     }
     if (request->decision == RESERVE_DECISION_DECLINE) {
+        joint_answer (call, &asked, &asked, ANSWER_KIND_DECLINED, request->reason);
         reserve_give_back (call, &asked, RESERVE_STAGE_DECLINED);
         return;
     }
-    if (!asked.pay_later && !asked.has_replaces && !is_paid (call, &asked))
-        return;
     struct reservation approved = asked;
+    if (!set_prices (call, &asked, &approved))
+        return;
+    if (!asked.pay_later && !asked.has_replaces && approved.total_minor == asked.total_minor && !is_paid (call, &asked))
+        return;
+    if (request->has_reason)
+        joint_answer (call, &approved, &asked, ANSWER_KIND_APPROVED, request->reason);
+    const struct reservation priced = approved;
     reserve_answers_put (&approved, stages);
     if (!approved.has_whole && !reserve_is_asked (&approved)) {
         if (reserve_await_customer (call, &approved, &call->principal.id))
             reserve_answer (call, &approved);
         else
-            reserve_confirm_held (call, &asked, &asked);
+            reserve_confirm_held (call, &asked, &priced);
         return;
     }
     reserve_enter (call, &approved, RESERVE_STATE_HELD, &call->principal.id);

@@ -85,7 +85,7 @@ static bool adds_to (const struct reserve_basket *basket, const struct id *provi
 
 /* With `exempts_desk`, a provider for whom the caller may approve bookings asks for nothing. */
 static uint64_t prepayment (struct service_call *call, const struct reservation *reservation,
-    const struct reserve_basket *basket, bool exempts_desk)
+    const struct reserve_basket *basket, bool exempts_desk, struct refusal *first)
 {
     struct id payees[RESERVE_PAYEES_MAX];
     uint64_t due_minor = 0;
@@ -106,19 +106,33 @@ static uint64_t prepayment (struct service_call *call, const struct reservation 
             reserve_owes (call, &booked, &payees[i], &bill);
             due_minor += bill_due (call, &reservation->reservation, &payees[i], bill.price_minor, bill.currency);
         }
+        if (first != NULL && !first->has_provider && due_minor > 0 && call->rules >= RULES_5) {
+            first->has_provider = first->has_about = first->has_provider_due_minor = true;
+            first->provider = payees[i];
+            first->about = reservation->reservation;
+            first->provider_due_minor = due_minor;
+        }
     }
     return due_minor;
+}
+
+struct refusal reserve_unpaid (
+    struct service_call *call, const struct reservation *reservation, const struct reserve_basket *basket)
+{
+    struct refusal refusal = {.has_due_minor = true};
+    refusal.due_minor = prepayment (call, reservation, basket, true, &refusal);
+    return refusal;
 }
 
 uint64_t reserve_prepayment (
     struct service_call *call, const struct reservation *reservation, const struct reserve_basket *basket)
 {
-    return prepayment (call, reservation, basket, true);
+    return prepayment (call, reservation, basket, true, NULL);
 }
 
 bool reserve_customer_has_paid (struct service_call *call, const struct reservation *reservation)
 {
-    return total_with_fees (reservation) <= MINOR_UNITS_MAX && prepayment (call, reservation, NULL, false) == 0;
+    return total_with_fees (reservation) <= MINOR_UNITS_MAX && prepayment (call, reservation, NULL, false, NULL) == 0;
 }
 
 /* ---- parts in other shards */

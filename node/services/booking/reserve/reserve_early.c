@@ -115,8 +115,7 @@ static bool move_stay (
             units_refuse (call, &problem);
         return false;
     }
-    counter_plan_commit (plan);
-    reserve_units_follow (call, &waiting);
+    reserve_units_arrange (call, &waiting);
     *booked = after;
     return true;
 }

@@ -1,6 +1,8 @@
 /* A joint booking follows the change that a provider has made to its part in another shard. */
 #include "node/services/booking/reserve/reserve_parts.h"
 
+#include "node/services/base/amount.h"
+#include "node/services/booking/reserve/reserve_joint.h"
 #include "schemas/generated/txn.h"
 
 static bool same_items (const struct reservation_part *a, const struct reservation_part *b)
@@ -24,7 +26,16 @@ static void replace_part (
 {
     uint64_t attempt = part->attempt;
     size_t rates = reserve_parts_count_rates (whole->rates_count, whole->items_count);
+    size_t room = RESERVATION_ITEMS_COUNT_MAX + part->items_count - whole->items_count - joint_items_elsewhere (whole);
     *part = *changed;
+    if (part->items_count > room) { /* desks in two shards have added the last items at once; the total has them all */
+        part->items_count = part->prices_minor_count = room;
+        part->stages_count = amount_min (part->stages_count, room);
+        part->freed_count = amount_min (part->freed_count, room);
+        part->providers_count = amount_min (part->providers_count, room);
+        part->has_rates = part->has_lines = false;
+        part->rates_count = part->lines_count = 0;
+    }
     part->attempt = attempt;
     for (size_t i = 0; i < whole->parts_count; i++)
         rates += reserve_parts_count_rates (whole->parts[i].rates_count, whole->parts[i].items_count);

@@ -3,24 +3,27 @@
 
 #include "schemas/runtime/assert.h"
 
+void reserve_add_runs (struct service_call *call, struct counter_runs *runs, const struct reservation *reservation)
+{
+    if (!reserve_takes_inventory (reservation))
+        return;
+    enum counter_run_kind kind = reservation->state == RESERVE_STATE_HELD ? COUNTER_RUN_HELD : COUNTER_RUN_CONFIRMED;
+    runs->list = service_clone (call, runs->list, runs->count, reservation->items_count, sizeof *runs->list);
+    for (size_t i = 0; i < reservation->items_count; i++) {
+        const struct reserve_item *item = &reservation->items[i];
+        uint32_t count = reserve_item_taken (reservation, item);
+        if (count > 0)
+            runs->list[runs->count++] =
+                (struct counter_run){item->offer, kind, reserve_item_quantity (item), item->first, count};
+    }
+}
+
 bool reserve_plan_items (
     struct service_call *call, struct counter_plan *plan, const struct reservation *reservation, int sign)
 {
-    maitre_assert (sign == 1 || sign == -1);
-    maitre_assert (reservation->state == RESERVE_STATE_HELD || reservation->state == RESERVE_STATE_CONFIRMED);
-    bool held = reservation->state == RESERVE_STATE_HELD;
-    for (size_t i = 0; i < reservation->items_count; i++) {
-        const struct reserve_item *item = &reservation->items[i];
-        struct offer_head head;
-        if (!offer_head_load (call, &item->offer, &head)) {
-            service_damage (call);
-            return false;
-        }
-        int32_t units = sign * (int32_t) reserve_item_quantity (item);
-        uint32_t count = reserve_item_taken (reservation, item);
-        if (count > 0)
-            counter_plan_add (plan, &head, item->first, count, held ? units : 0, held ? 0 : units);
-    }
+    struct counter_runs runs = {0};
+    reserve_add_runs (call, &runs, reservation);
+    counter_plan_runs (plan, runs, sign);
     return !call->damaged;
 }
 

@@ -4,6 +4,7 @@
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/booking/reserve/reserve_change_request.h"
 #include "node/services/booking/reserve/reserve_charges.h"
+#include "node/services/booking/reserve/reserve_joint.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/booking/reserve/reserve_units.h"
@@ -26,14 +27,15 @@ static bool gather (struct service_call *call, const struct reservation *old, co
         return false;
     }
     reserve_split (call, old, part, &mine, &others);
-    if (others.items_count == 0)
-        return true;
     *count += others.items_count;
-    if (*count > RESERVATION_ITEMS_COUNT_MAX) {
+    if (*count + (part->whole && !old->has_whole ? 0 : joint_items_elsewhere (old)) > RESERVATION_ITEMS_COUNT_MAX &&
+        *count > old->items_count) {
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOO_MANY",
             "with the items of the other providers these are too many; leave some out", "items");
         return false;
     }
+    if (others.items_count == 0)
+        return true;
     struct reserve_item *all = service_alloc (call, *count * sizeof *all);
     memcpy (all, others.items, others.items_count * sizeof *all);
     memcpy (all + others.items_count, request->items, request->items_count * sizeof *all);
@@ -236,11 +238,6 @@ static void move (struct service_call *call)
     }
     if (!may_move (call, &old, &part) || !reserve_has_version (call, &old, request->has_version, request->version))
         return;
-    if (old.has_whole && request->items_count > old.items_count) { /* the whole has room for so many */
-        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOO_MANY",
-            "this is a part of a larger booking: move it to no more items than it has", "items");
-        return;
-    }
     struct reserve_shares shares;
     struct reserve_basket *basket = service_zero (call, sizeof *basket);
     basket->asks = false;
@@ -268,7 +265,10 @@ static void move (struct service_call *call)
         (old.items_count + shares.count > 0 &&
             !reserve_basket_take (call, basket, plan, (enum reserve_state) old.state, &old)))
         return;
-    if (!price (call, &old, &part, &shares, basket, &moved) || !reserve_parts_add (call, &shares, &moved))
+    if (!reserve_parts_lack_nothing (call, &shares, &moved) || !price (call, &old, &part, &shares, basket, &moved) ||
+        !reserve_parts_add (call, &shares, &moved))
+        return;
+    if ((request->has_unit && !reserve_units_check_choice (call, &moved)) || !reserve_units_check (call, &moved))
         return;
     if (!reserve_can_be_paid (call, &moved) ||
         (old.state == RESERVE_STATE_CONFIRMED && !reserve_move_is_paid (call, &moved, basket)))
@@ -284,12 +284,9 @@ static void move (struct service_call *call)
             request->has_expected_total_minor ? &request->expected_total_minor : NULL,
             request->has_expected_fee_minor ? &request->expected_fee_minor : NULL))
         return;
-    if ((request->has_unit && !reserve_units_check_choice (call, &moved)) || !reserve_units_check (call, &moved))
-        return;
     maitre_assert (moved.state == old.state);
     maitre_assert (moved.prices_minor_count == moved.items_count);
     maitre_assert (id_equal (&moved.reservation, &old.reservation));
-    counter_plan_commit (plan);
     if (old.state == RESERVE_STATE_HELD)
         hold_remove (call, &old);
     reserve_store (call, &moved);
@@ -308,7 +305,12 @@ static void move_with_room (struct service_call *call)
 void reserve_move_apply (struct service_call *call)
 {
     const struct reserve_move_request *request = call->request;
+    size_t mark = call->arena->used;
+    struct reservation old;
+    const struct id whole =
+        reserve_load (call, &request->reservation, &old) && old.has_whole ? old.whole : request->reservation;
+    call->arena->used = mark;
     reserve_change_request_run (call,
-        &(struct change_request_move){request->reservation, request->reservation, request->items, request->items_count},
+        &(struct change_request_move){whole, request->reservation, request->items, request->items_count},
         move_with_room);
 }

@@ -19,6 +19,10 @@ bool reserve_open_part (
             "there is no such reservation of yours; check the id", "reservation");
         return false;
     }
+    if (reservation->lent && reservation->state == RESERVE_STATE_HELD) {
+        reserve_parts_doubt (call);
+        return false;
+    }
     if (reservation->has_whole)
         return reserve_parts_allow (call, reservation); /* its whole expires, and it follows */
     if (reservation->state == RESERVE_STATE_HELD && reservation->hold_expires_ms <= call->time_ms)

@@ -4,8 +4,11 @@
 #include "node/services/accounts/contact/contact.h"
 #include "node/services/accounts/contact/contact_metadata.h"
 #include "node/services/accounts/legal/legal.h"
+#include "node/services/base/amount.h"
 #include "node/services/base/rights.h"
+#include "node/services/booking/reserve/reserve_joint.h"
 #include "node/services/booking/reserve/reserve_parts.h"
+#include "node/services/booking/stay/fee.h"
 #include "schemas/runtime/assert.h"
 
 _Static_assert(RESERVATION_ITEMS_COUNT_MAX < 32, "a bit for each item");
@@ -117,8 +120,9 @@ static void show_own_fee (struct service_call *call, struct reservation *reserva
 {
     for (size_t i = 0; reservation->has_fee_minor && i < reservation->fees_count; i++) {
         const struct reservation_fee *fee = &reservation->fees[i];
-        if (service_is_local (call, &fee->to) &&
-            (rights_of (call, &fee->to) & (RIGHT_BOOKINGS | RIGHT_FOR_OTHERS)) != 0)
+        if (fee->cause == FEE_CAUSE_CHARGE ||
+            (service_is_local (call, &fee->to) &&
+                (rights_of (call, &fee->to) & (RIGHT_BOOKINGS | RIGHT_FOR_OTHERS)) != 0))
             continue;
         reservation->fee_minor -= fee->fee_minor < reservation->fee_minor ? fee->fee_minor : reservation->fee_minor;
         reservation->has_fee_minor = reservation->fee_minor > 0;
@@ -129,6 +133,10 @@ void reserve_show_part (struct service_call *call, struct reservation *reservati
 {
     struct id reader;
     reserve_show_due (call, reservation, part->whole);
+    joint_show (call, reservation, part->whole);
+    reservation->has_stages = reservation->has_stages && reservation->state <= RESERVE_STATE_CONFIRMED;
+    reservation->fee_minor = amount_less (reservation->fee_minor, fee_of_charges (reservation));
+    reservation->has_fee_minor = reservation->fee_minor > 0;
     if (!part->whole)
         show_own_fee (call, reservation);
     if (part->whole) {
@@ -136,6 +144,8 @@ void reserve_show_part (struct service_call *call, struct reservation *reservati
         return;
     }
     contact_metadata_show_reservation (call, reservation);
+    if (contact_is_hidden (call, reservation))
+        contact_hide (reservation);
     bool reads = (reservation->has_note || reservation->has_email) && note_reader (call, reservation, &reader) &&
                  (rights_of (call, &reader) & (RIGHT_BOOKINGS | RIGHT_FOR_OTHERS)) != 0;
     if (part->items != RESERVE_ALL_ITEMS (reservation->items_count))
@@ -160,4 +170,18 @@ struct reservation reserve_visible_share (struct service_call *call, const struc
     struct reservation mine, others;
     reserve_split (call, reservation, &part, &mine, &others);
     return mine;
+}
+
+struct bytes reserve_guest_name (struct service_call *call, const struct id *reservation, const struct id *provider)
+{
+    size_t mark = call->arena->used, len = 0;
+    uint8_t name[NAME_TEXT_LEN_MAX];
+    struct reservation booked;
+    if (reserve_load (call, reservation, &booked) && booked.contact.name.len > 0 &&
+        !contact_is_forgotten (&booked, provider)) {
+        len = booked.contact.name.len;
+        memcpy (name, booked.contact.name.data, len);
+    }
+    call->arena->used = mark;
+    return service_copy (call, bytes_of (name, len));
 }

@@ -6,6 +6,7 @@
 #include "node/services/accounts/contact/contact_metadata.h"
 #include "node/services/accounts/contact/contact_retention.h"
 #include "node/services/booking/reserve/reserve_deposit.h"
+#include "node/services/booking/reserve/reserve_units.h"
 #include "schemas/generated/txn.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/placement_hash.h"
@@ -28,6 +29,8 @@ static void refuse_as_there (struct service_call *call, const struct txn_refusal
     memcpy (text, refused->reason.data, refused->reason.len);
     memcpy (message, refused->message.data, refused->message.len);
     bool reads = codec_decode (&refusal_type, refused->body, CODEC_STRICT, call->arena, &refusal, NULL) == STATUS_OK;
+    if (call->rules < RULES_5)
+        refusal.has_provider = refusal.has_about = refusal.has_provider_due_minor = false;
     service_refuse (call, (enum status) refused->status, text, message, reads ? &refusal : NULL);
 }
 
@@ -79,7 +82,13 @@ bool reserve_parts_open (struct service_call *call, const struct reserve_item *i
         return false;
     }
     shares->sold_out = waits && votes.has_refused && bytes_equal (votes.refused.reason, BYTES_LITERAL ("SOLD_OUT"));
-    if (votes.has_refused && !shares->sold_out) {
+    bool is_sale =
+        call->method->number == METHOD_NUMBER_RESERVE_CREATE || call->method->number == METHOD_NUMBER_RESERVE_MOVE;
+    if (is_sale && !waits &&
+        (bytes_equal (votes.refused.reason, BYTES_LITERAL ("SOLD_OUT")) ||
+            bytes_equal (votes.refused.reason, BYTES_LITERAL ("NOT_PAID")))) {
+        shares->lacks = service_clone (call, &votes.refused, 1, 0, sizeof votes.refused);
+    } else if (votes.has_refused && !shares->sold_out) {
         refuse_as_there (call, &votes.refused);
         return false;
     }
@@ -97,6 +106,14 @@ bool reserve_parts_open (struct service_call *call, const struct reserve_item *i
     shares->version = votes.version;
     call->order = &call->request_id;
     return true;
+}
+
+bool reserve_parts_lack_nothing (
+    struct service_call *call, const struct reserve_shares *shares, const struct reservation *wanted)
+{
+    if (shares->lacks != NULL && reserve_units_check (call, wanted))
+        refuse_as_there (call, shares->lacks);
+    return shares->lacks == NULL;
 }
 
 void reserve_parts_doubt (struct service_call *call)

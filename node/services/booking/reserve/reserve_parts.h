@@ -24,6 +24,7 @@ struct reserve_shares {
     struct reserve_item *wanted;
     size_t wanted_count;
     bool sold_out;
+    const struct txn_refusal *lacks; /* another shard lacks inventory or a payment; or NULL */
 };
 
 /* True when the items are on several shards, and no more than may take part: the others have to prepare theirs. */
@@ -36,6 +37,11 @@ bool reserve_parts_many (struct service_call *call, const struct reserve_item *i
  * something is sold out, that is no refusal. */
 bool reserve_parts_open (struct service_call *call, const struct reserve_item *items, size_t count, bool waits,
     struct reserve_shares *shares);
+
+/* For a booking or move whose own items fit the counters: false after refusing for what another shard lacks. This shard's
+ * refusals come first, so that nobody pays for what cannot be had. */
+bool reserve_parts_lack_nothing (
+    struct service_call *call, const struct reserve_shares *shares, const struct reservation *wanted);
 
 /* The same for what is moved. Where the caller has only a part of the reservation, the parts in other shards stay as they are. */
 bool reserve_parts_open_move (struct service_call *call, const struct reservation *old, bool whole,
@@ -93,6 +99,9 @@ bool reserve_parts_decided (struct service_call *call, const struct id *part);
 
 /* False after refusing: a part is changed by its own provider alone, who takes it out. */
 bool reserve_parts_allow (struct service_call *call, const struct reservation *reservation);
+
+/* `other`, in another shard, is to hear of this record. */
+void reserve_parts_tell_one (struct service_call *call, const struct id *reservation, const struct id *other);
 
 /* The whole is to hear how its part is. */
 void reserve_parts_report (struct service_call *call, const struct reservation *part);

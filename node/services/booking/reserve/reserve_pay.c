@@ -48,7 +48,7 @@ static bool check_paid (
 {
     if (!reserve_can_be_paid (call, reservation)) /* a place from the waiting list has the prices of that day */
         return false;
-    struct refusal refusal = {.has_due_minor = true, .due_minor = reserve_prepayment (call, reservation, basket)};
+    struct refusal refusal = reserve_unpaid (call, reservation, basket);
     if (refusal.due_minor == 0)
         return true;
     const char *message = describe_unpaid (call, reservation, basket != NULL, &refusal);

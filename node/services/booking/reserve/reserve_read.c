@@ -5,12 +5,14 @@
 #include "node/services/base/rights.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/reserve_find.h"
+#include "node/services/booking/reserve/reserve_joint.h"
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/booking/reserve/reserve_terms.h"
 #include "node/services/booking/reserve/reserve_units.h"
 #include "node/services/booking/reserve/waiting.h"
 #include "node/services/inventory/stock/calendar.h"
 
+#include "node/services/inventory/units/resource.h"
 #include "schemas/generated/order.h"
 #include "schemas/runtime/assert.h"
 
@@ -74,6 +76,7 @@ void reserve_show_row (struct service_call *call, struct reservation *reservatio
     reservation->has_changed_ms = true;
     reservation->changed_ms = reserve_lookup_changed_ms (reservation);
     reserve_units_show (call, reservation);
+    resource_kept_show (call, reservation);
     show_city_tax (call, reservation);
     reservation->has_lines = false;
     reservation->has_stays = reservation->has_fees = false; /* in a form that a shard at cluster version 3 lacks */
@@ -101,6 +104,20 @@ static void show_terms (struct service_call *call, const struct reservation *sha
     shown->cancellation_count = conditions.periods_count;
 }
 
+static void show_replaced (struct service_call *call, struct reservation *request)
+{
+    struct reservation booked;
+    if (call->rules < RULES_5 || !joint_load (call, &request->replaces, &request->customer, &booked))
+        return;
+    const struct reservation share = reserve_visible_share (call, &booked, false);
+    request->has_replaced =
+        share.items_count > 0 && reserve_has_right (call, share.items, share.items_count, RIGHT_BOOKINGS);
+    request->replaced = (struct replaced_booking){.reservation = booked.reservation,
+        .items = share.items,
+        .items_count = share.items_count,
+        .total_minor = share.total_minor};
+}
+
 void reserve_get_read (struct service_call *call)
 {
     const struct reserve_get_request *request = call->request;
@@ -114,13 +131,16 @@ void reserve_get_read (struct service_call *call)
         return;
     }
     struct reservation share = reserve_visible_share (call, &reply.reservation, part.whole);
-    reply.reservation.has_place = reply.reservation.stage == RESERVE_STAGE_WAITING && !reply.reservation.has_wanted;
+    reply.reservation.has_place =
+        reply.reservation.stage == RESERVE_STAGE_WAITING && (!reply.reservation.has_wanted || call->rules >= RULES_5);
     reserve_show_part (call, &reply.reservation, &part);
     if (reply.reservation.has_place)
         reply.reservation.place = waiting_place (call, &reply.reservation);
     reserve_show_row (call, &reply.reservation);
     show_lines (call, &share, &reply.reservation);
     show_terms (call, &share, &reply.reservation);
+    if (reply.reservation.has_replaces)
+        show_replaced (call, &reply.reservation);
     reply.reservation.unit_moves_count = units_moves_read (call, &request->reservation, &reply.reservation.unit_moves);
     reply.reservation.has_unit_moves = reply.reservation.unit_moves_count > 0;
     service_reply_ok (call, &reserve_get_reply_type, &reply);

@@ -35,7 +35,7 @@ static void recount_row (struct service_call *call, struct recount *recount, con
         recount_index (recount, &key);
         uint64_t units = reserve_item_quantity (item);
         uint32_t taken = reserve_item_taken (&row, item);
-        if ((held || confirmed) && taken > 0)
+        if (reserve_takes_inventory (&row) && taken > 0)
             recount_units (
                 recount, &item->offer, item->first, taken, held ? units : 0, held ? 0 : units, &row.customer);
         if (taken < reserve_item_count (item) && reserve_item_stage (&row, i) != RESERVE_STAGE_COMPLETED &&
@@ -63,6 +63,7 @@ void reserve_recount (struct service_call *call, struct recount *recount)
     recount_index_table (recount, TABLE_COUNTER_HOLD);
     recount_index_table (recount, TABLE_COUNTER_WAITING);
     recount_index_table (recount, TABLE_WAITING_APART);
+    recount_index_table (recount, TABLE_WAITING_TURN);
     recount_index_table (recount, TABLE_CUSTOMER_HOLD);
     recount_index_table (recount, TABLE_ARRIVAL);
     recount_index_table (recount, TABLE_GUEST_ITEM);

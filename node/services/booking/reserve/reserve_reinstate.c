@@ -63,7 +63,7 @@ void reserve_reinstate_prepare (struct service_call *call, struct services_prepa
         booked.state != RESERVE_STATE_CANCELLED)
         return;
     struct reserve_part part = reserve_part (call, &booked, RIGHT_BOOKINGS);
-    if (!part.whole && part.items == 0)
+    if (!part.whole && part.items == 0 && booked.items_count > 0)
         return;
     prepare->kind = SERVICES_PREPARE_PARTS;
     prepare->whole = request->reservation;
@@ -94,7 +94,6 @@ static bool take_parts (struct service_call *call, struct reservation *booked)
 /* A no-show's table is on sale. */
 static void restore_stages (struct service_call *call, struct reservation *booked, uint64_t *stages)
 {
-    struct counter_plan *plan = counter_plan_new (call, &booked->customer);
     reserve_stages_put (booked, stages);
     for (size_t i = 0; i < booked->items_count; i++) {
         const struct offer_head head = offer_head_of (call, &booked->items[i].offer);
@@ -103,22 +102,30 @@ static void restore_stages (struct service_call *call, struct reservation *booke
         if (stages[i] == RESERVE_STAGE_NO_SHOW && calendar_bucket_s (&head) > 0 && seating_is_table (&head))
             reserve_freed_add (call, booked, i, 0);
     }
-    if (booked->has_freed && reserve_freed_plan (call, plan, booked, -1))
-        counter_plan_commit (plan);
+}
+
+/* If all items are in other shards, these know the caller's rights. False after refusing. */
+static bool open_cancelled (struct service_call *call, const struct id *id, struct reservation *booked)
+{
+    struct reserve_part part;
+    struct txn_votes votes;
+    bool is_theirs =
+        call->prepared.len > 0 && reserve_load (call, id, booked) && booked->items_count == 0 &&
+        codec_decode (&txn_votes_type, call->prepared, CODEC_STRICT, call->arena, &votes, NULL) == STATUS_OK &&
+        !bytes_equal (votes.refused.reason, BYTES_LITERAL ("NOT_YOURS"));
+    return is_theirs || reserve_open_part (call, id, booked, &part);
 }
 
 bool reserve_reinstate (struct service_call *call, struct reservation *booked, uint64_t *stages)
 {
     const struct reserve_attend_request *request = call->request;
-    struct reserve_part part;
-    if (!reserve_check_attend (call) || !reserve_open_part (call, &request->reservation, booked, &part) ||
+    if (!reserve_check_attend (call) || !open_cancelled (call, &request->reservation, booked) ||
         !reserve_has_version (call, booked, request->has_version, request->version) || !may_reinstate (call, booked) ||
         !take_parts (call, booked))
         return false;
     struct counter_plan *plan = counter_plan_new (call, &booked->customer);
     if (reserve_reinstate_open (call, booked, plan) == NULL || !reserve_units_check (call, booked))
         return false;
-    counter_plan_commit (plan);
     stay_reinstate (call, booked, stages != NULL);
     reserve_enter (call, booked, RESERVE_STATE_CONFIRMED, &call->principal.id);
     if (stages != NULL)

@@ -3,6 +3,7 @@
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/booking/reserve/reserve_deposit.h"
+#include "node/services/booking/reserve/reserve_joint.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/booking/reserve/reserve_units.h"
@@ -26,8 +27,7 @@ static void refuse_part (struct service_call *call)
         "items");
 }
 
-/* Exchanges the items for the part that is confirmed, at the prices of the hold; false when some of it is not held. */
-static bool take_part (
+bool reserve_take_part (
     struct service_call *call, struct reservation *reservation, const struct reserve_item *items, size_t count)
 {
     maitre_assert (reservation->state == RESERVE_STATE_HELD);
@@ -77,7 +77,6 @@ bool reserve_book_held (
         counter_plan_grows (plan))
         return false;
     maitre_assert (confirmed->prices_minor_count == confirmed->items_count);
-    counter_plan_commit (plan);
     hold_remove (call, held);
     maitre_assert (held->state == RESERVE_STATE_HELD);
     confirmed->has_hold_expires_ms = false;
@@ -136,7 +135,7 @@ static void confirm_spread (struct service_call *call, const struct reservation 
     }
     if (!reserve_parts_open_move (call, held, true, request->items, request->items_count, &shares))
         return;
-    if (!take_part (call, &confirmed, shares.items, shares.count)) {
+    if (!reserve_take_part (call, &confirmed, shares.items, shares.count)) {
         refuse_part (call);
         return;
     }
@@ -181,7 +180,7 @@ void reserve_confirm_apply (struct service_call *call)
         return;
     }
     struct reservation confirmed = held;
-    if (request->has_items && !take_part (call, &confirmed, request->items, request->items_count))
+    if (request->has_items && !reserve_take_part (call, &confirmed, request->items, request->items_count))
         refuse_part (call);
     else if (is_for_sale (call, &held, &confirmed) && reserve_is_paid (call, &confirmed))
         reserve_confirm_held (call, &held, &confirmed);
@@ -195,11 +194,6 @@ void reserve_end (
     enum reserve_state state = reserve_state_of (stage);
     maitre_assert ((reservation->state == RESERVE_STATE_HELD && state == RESERVE_STATE_RELEASED) ||
                    (reservation->state == RESERVE_STATE_CONFIRMED && state == RESERVE_STATE_CANCELLED));
-    struct counter_plan *plan = counter_plan_new (call, &reservation->customer);
-    if (!reserve_plan_items (call, plan, reservation, -1))
-        return;
-    if (!PLANTED (UNITS_NOT_RETURNED) && !(stage == RESERVE_STAGE_DECLINED && PLANTED (DECLINED_KEEPS_ITS_PLACE)))
-        counter_plan_commit (plan);
     if (reservation->state == RESERVE_STATE_HELD)
         hold_remove (call, reservation);
     reservation->stage = stage;
@@ -222,9 +216,6 @@ static void withdraw (struct service_call *call, const struct reservation *whole
     maitre_assert (mine->items_count >= 1);
     maitre_assert (others->items_count >= 1 || others->has_parts);
     struct reservation rest = *others;
-    struct counter_plan *plan = counter_plan_new (call, &whole->customer);
-    if (!reserve_plan_items (call, plan, mine, -1))
-        return;
     size_t before = whole->withdrawn_count, count = before + mine->items_count, dropped = 0;
     struct reserve_item *withdrawn = service_alloc (call, count * sizeof *withdrawn);
     if (before > 0)
@@ -238,7 +229,6 @@ static void withdraw (struct service_call *call, const struct reservation *whole
     reserve_keep_note (call, whole, &rest);
     reserve_freed_keep (call, whole, &rest);
     stay_withdraw (call, mine, &rest);
-    counter_plan_commit (plan);
     if (whole->state == RESERVE_STATE_HELD)
         hold_remove (call, whole);
     reserve_enter (call, &rest, (enum reserve_state) whole->state, &call->principal.id);
@@ -276,7 +266,10 @@ void reserve_release_apply (struct service_call *call)
     }
     reserve_split (call, &reservation, &part, &mine, &others);
     bool leaves = others.items_count > 0 || others.has_parts;
-    if (leaves && reservation.stage == RESERVE_STAGE_REQUESTED)
+    bool asked = reservation.stage == RESERVE_STAGE_REQUESTED || reservation.rest.stage == RESERVE_STAGE_REQUESTED;
+    if (request->has_reason || reserve_part_is_one_of_several (&reservation, &part))
+        joint_answer (call, leaves && !asked ? &others : &reservation, &mine, ANSWER_KIND_WITHDREW, request->reason);
+    if ((leaves || reservation.has_whole) && asked)
         reserve_give_back (call, &reservation, RESERVE_STAGE_DECLINED); /* who asks for all of it wants all of it */
     else if (leaves)
         withdraw (call, &reservation, &mine, &others);
@@ -294,17 +287,16 @@ static enum service_row find_open_request (struct service_call *call, void *argu
     return SERVICE_ROW_FULL;
 }
 
-/* A cancelled booking needs no other dates. Further requests, and those in another shard, expire. */
-static void end_change_requests (struct service_call *call, const struct reservation *booked)
+void reserve_end_change_requests (struct service_call *call, const struct reservation *booked)
 {
-    struct key prefix = key_entity (TABLE_CHANGE_REQUEST, &booked->reservation);
+    struct key prefix = key_entity (TABLE_CHANGE_REQUEST, booked->has_whole ? &booked->whole : &booked->reservation);
     size_t mark = call->arena->used;
     for (size_t i = 0; i < CHANGE_REQUESTS_ENDED_MAX; i++, call->arena->used = mark) {
         struct reservation found = {.customer = booked->customer}, asked;
         (void) service_list (call, &(struct service_page){.limit = 1}, &prefix, true, find_open_request, &found);
         if (id_is_zero (&found.reservation) || !reserve_load (call, &found.reservation, &asked))
             return;
-        reserve_end (call, &asked, RESERVE_STAGE_RELEASED, &call->principal.id);
+        reserve_end (call, &asked, RESERVE_STAGE_RELEASED, &booked->customer);
     }
 }
 
@@ -334,10 +326,12 @@ void reserve_cancel_apply (struct service_call *call)
         !reserve_parts_fee (call, &mine, FEE_CAUSE_CANCELLATION, fees.waived, after))
         return;
     stay_keep_charges (call, &mine, after);
+    if (request->has_reason || fees.withdrawal)
+        joint_answer (call, after, &mine, ANSWER_KIND_WITHDREW, request->reason);
     if (!reserve_price_is_expected (call, &mine, after, true, NULL, expected_fee))
         return;
     if (!withdraws && id_equal (&call->principal.id, &reservation.customer))
-        end_change_requests (call, &reservation);
+        reserve_end_change_requests (call, &reservation);
     if (withdraws)
         withdraw (call, &reservation, &mine, &others);
     else

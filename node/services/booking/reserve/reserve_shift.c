@@ -2,6 +2,7 @@
 
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/booking/reserve/reserve_units.h"
+#include "node/services/inventory/gate/inventory.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/units/units_board.h"
 
@@ -72,8 +73,7 @@ static bool shift_stock (const struct shift *shift, const struct reservation *be
         units_refuse (call, &change->problem);
     if (call->answered)
         return false;
-    counter_plan_commit (plan);
-    (void) units_change_commit (change);
+    (void) inventory_move (call, &(struct inventory_change){.arrangement = change});
     return true;
 }
 

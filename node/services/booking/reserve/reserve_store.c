@@ -25,8 +25,11 @@ _Static_assert(RESERVATION_PRICES_MINOR_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX
 #define IMPOSSIBLE_LINE_BYTES                                                                                          \
     ((22 + 12 + CITY_TAX_RULE_ENCODED_MAX) *                                                                           \
         (RESERVATION_LINES_COUNT_MAX + RESERVATION_PARTS_COUNT_MAX * RESERVATION_PART_LINES_COUNT_MAX))
+/* A whole and its parts together have no more rates than the whole alone can have. */
+#define IMPOSSIBLE_RATES (RESERVATION_PARTS_COUNT_MAX * RESERVATION_PART_RATES_COUNT_MAX)
 #define NEVER_STORED_BYTES                                                                                             \
-    (RESERVATION_ASSIGNMENTS_COUNT_MAX * UNIT_ASSIGNMENT_ENCODED_MAX +                                                 \
+    (REPLACED_BOOKING_ENCODED_MAX + RESERVATION_HOURS_COUNT_MAX * SOLD_HOURS_ENCODED_MAX +                             \
+        RESERVATION_ASSIGNMENTS_COUNT_MAX * UNIT_ASSIGNMENT_ENCODED_MAX +                                              \
         RESERVATION_GUESTS_COUNT_MAX * REGISTERED_GUEST_ENCODED_MAX +                                                  \
         RESERVATION_UNIT_MOVES_COUNT_MAX * UNIT_MOVE_ENCODED_MAX +                                                     \
         RESERVATION_METADATA_COUNT_MAX * METADATA_ENTRY_ENCODED_MAX +                                                  \
@@ -34,8 +37,8 @@ _Static_assert(RESERVATION_PRICES_MINOR_COUNT_MAX == RESERVATION_ITEMS_COUNT_MAX
         RESERVATION_MOVE_FEES_COUNT_MAX * RESERVATION_FEE_ENCODED_MAX +                                                \
         RESERVATION_TERMS_COUNT_MAX * RESERVE_TERMS_ENCODED_MAX +                                                      \
         RESERVATION_CANCELLATION_COUNT_MAX * RESERVE_CANCEL_PERIOD_ENCODED_MAX)
-_Static_assert(RESERVATION_ENCODED_MAX - IMPOSSIBLE_ITEMS * RESERVE_ITEM_ENCODED_MAX - IMPOSSIBLE_LINE_BYTES -
-                       NEVER_STORED_BYTES <=
+_Static_assert(RESERVATION_ENCODED_MAX - IMPOSSIBLE_ITEMS * RESERVE_ITEM_ENCODED_MAX -
+                       IMPOSSIBLE_RATES * RESERVE_RATE_ENCODED_MAX - IMPOSSIBLE_LINE_BYTES - NEVER_STORED_BYTES <=
                    STATE_VALUE_BYTES_MAX,
     "a reservation is a value of the state");
 
@@ -129,6 +132,12 @@ static void record_cancellation (
 
 void reserve_store (struct service_call *call, const struct reservation *reservation)
 {
+    reserve_store_decided (call, reservation, NULL);
+}
+
+void reserve_store_decided (
+    struct service_call *call, const struct reservation *reservation, const struct reservation *taken)
+{
     maitre_assert (reservation->prices_minor_count == reservation->items_count);
     maitre_assert (reservation->items_count <= RESERVATION_ITEMS_COUNT_MAX);
     maitre_assert (reservation->history_count >= 1);
@@ -136,12 +145,16 @@ void reserve_store (struct service_call *call, const struct reservation *reserva
     size_t mark = call->arena->used;
     if (reservation->version > 1 && !reserve_load (call, &reservation->reservation, &before))
         service_damage (call);
+    struct counter_runs held = {0};
+    reserve_add_runs (call, &held, &before);
+    if (taken != NULL)
+        reserve_add_runs (call, &held, taken);
+    reserve_units_follow (call, held, reservation);
     if (!(reservation->state == RESERVE_STATE_EXPIRED && PLANTED (FEED_TIME_UNHEARD)))
         publish (call, &before, reservation);
     record_cancellation (call, &before, reservation);
     reserve_parts_tell (call, reservation);
     reserve_limit_index (call, reservation);
-    reserve_units_follow (call, reservation);
     if (reservation->has_promotion)
         promotion_follow (call, reservation);
     seating_pacing_store (call, reservation);

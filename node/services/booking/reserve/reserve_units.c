@@ -1,6 +1,8 @@
 #include "node/services/booking/reserve/reserve_units.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/inventory/gate/inventory.h"
+#include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/units/resource.h"
 #include "node/services/inventory/units/units_join.h"
 #include "schemas/generated/txn.h"
@@ -8,7 +10,7 @@
 static bool has_units (struct service_call *call, const struct reserve_item *item)
 {
     struct offer_head head;
-    return offer_head_load (call, &item->offer, &head) && (head.features & OFFER_HAS_UNITS) != 0;
+    return offer_head_load (call, &item->offer, &head) && (taken_host (call, &head).features & OFFER_HAS_UNITS) != 0;
 }
 
 bool reserve_units_concern (struct service_call *call, const struct reservation *reservation)
@@ -26,10 +28,13 @@ static size_t list_items (struct service_call *call, const struct reservation *r
     for (size_t i = 0; i < reservation->items_count; i++) {
         const struct reserve_item *item = &reservation->items[i];
         struct offer_head head;
-        if (!offer_head_load (call, &item->offer, &head) || (head.features & (OFFER_HAS_UNITS | OFFER_HAS_USE)) == 0)
+        if (!offer_head_load (call, &item->offer, &head))
+            continue;
+        head = taken_host (call, &head);
+        if ((head.features & (OFFER_HAS_UNITS | OFFER_HAS_USE)) == 0)
             continue;
         enum reserve_stage stage = reserve_item_stage (reservation, i);
-        out[count++] = (struct units_item){.offer = item->offer,
+        out[count++] = (struct units_item){.offer = head.offer,
             .number = reserve_item_number (reservation->items, i),
             .begin = item->first,
             .end = item->first + reserve_item_count (item),
@@ -82,6 +87,7 @@ static struct units_set choice_of (struct service_call *call, const struct reser
         (reservation->stage > RESERVE_STAGE_CONFIRMED && reservation->stage != RESERVE_STAGE_REQUESTED))
         return (struct units_set){0};
     struct offer_head head = offer_head_of (call, &reservation->items->offer);
+    head = taken_host (call, &head);
     return reserve_units_may_choose (call, &head) && units_locate (call, &head.provider, name, &offer, &number) &&
                    id_equal (&offer, &head.offer)
                ? units_set_of (number)
@@ -103,8 +109,9 @@ static void make_demand (struct service_call *call, const struct reservation *re
 {
     demand->reservation = reservation->reservation;
     demand->is_new = reservation->version == 0;
-    demand->is_direct =
-        reservation->version <= 1 && reservation->state == RESERVE_STATE_CONFIRMED && !reservation->has_whole;
+    demand->is_direct = reservation->version <= 1 && reservation->state == RESERVE_STATE_CONFIRMED &&
+                        !reservation->has_whole &&
+                        (call->method == NULL || call->method->number != METHOD_NUMBER_RESERVE_MOVE);
     demand->is_part = reservation->has_whole;
     demand->is_chosen = names_items (call);
     demand->is_prepared = demand->is_adopted = false;
@@ -197,7 +204,7 @@ bool reserve_units_demand (
         add_prepared (call, &prepared.part, demand);
     call->arena->used = mark;
     bool concerns = demand->count + demand->prepared_count > 0;
-    if (reservation->state != RESERVE_STATE_HELD && reservation->state != RESERVE_STATE_CONFIRMED)
+    if (!reserve_takes_inventory (reservation))
         demand->count = 0;
     key = key_entity (TABLE_UNIT_BOOKING, &reservation->reservation);
     struct key uses = key_entity (TABLE_RESOURCE_BOOKING, &reservation->reservation);
@@ -219,16 +226,31 @@ static void keep_locked (struct service_call *call, const struct id *reservation
     call->arena->used = mark;
 }
 
-void reserve_units_follow (struct service_call *call, const struct reservation *reservation)
+void reserve_units_follow (struct service_call *call, struct counter_runs held, const struct reservation *reservation)
 {
     struct units_demand demand;
-    if (!reserve_units_demand (call, reservation, &demand))
-        return;
-    if (reservation->state == RESERVE_STATE_CANCELLED && !reservation->has_whole)
+    struct inventory_change change = {.customer = reservation->customer,
+        .held = held,
+        .reservation = &reservation->reservation,
+        .demand = reserve_units_demand (call, reservation, &demand) ? &demand : NULL};
+    reserve_add_runs (call, &change.wanted, reservation);
+    if (change.wanted.count == 0 && (PLANTED (UNITS_NOT_RETURNED) || (reservation->stage == RESERVE_STAGE_DECLINED &&
+                                                                         PLANTED (DECLINED_KEEPS_ITS_PLACE))))
+        change.held.count = 0;
+    if (change.wanted.count > 1 && PLANTED (HALF_A_BASKET))
+        change.wanted.count = 1;
+    if (change.demand != NULL && reservation->state == RESERVE_STATE_CANCELLED)
         keep_locked (call, &reservation->reservation);
-    /* First, so that no overbooked stay gets a unit that these items take. */
-    resource_items_follow (call, &demand, true);
-    units_follow (call, &demand);
+    (void) inventory_move (call, &change);
+    if (reservation->state == RESERVE_STATE_EXPIRED && PLANTED (HOLD_EXPIRES_TWICE))
+        (void) inventory_move (call, &change);
+}
+
+void reserve_units_arrange (struct service_call *call, const struct reservation *reservation)
+{
+    struct units_demand demand;
+    if (reserve_units_demand (call, reservation, &demand))
+        (void) inventory_move (call, &(struct inventory_change){.demand = &demand});
 }
 
 void reserve_units_adopt (struct service_call *call, const struct reservation *reservation)
@@ -237,16 +259,20 @@ void reserve_units_adopt (struct service_call *call, const struct reservation *r
     if (!reserve_units_demand (call, reservation, &demand))
         return;
     demand.is_adopted = true;
-    units_follow (call, &demand);
+    (void) inventory_move (call, &(struct inventory_change){.demand = &demand});
 }
 
-void reserve_units_follow_prepared (struct service_call *call, const struct reservation *part)
+void reserve_units_follow_prepared (struct service_call *call, const struct reservation *taken, bool is_dropped)
 {
     size_t mark = call->arena->used;
     struct reservation present;
-    if (!reserve_load (call, &part->reservation, &present))
-        present = (struct reservation){.reservation = part->reservation, .has_whole = true};
-    reserve_units_follow (call, &present);
+    struct units_demand demand;
+    if (!reserve_load (call, &taken->reservation, &present))
+        present = (struct reservation){.reservation = taken->reservation, .has_whole = true};
+    struct inventory_change change = {
+        .customer = taken->customer, .demand = reserve_units_demand (call, &present, &demand) ? &demand : NULL};
+    reserve_add_runs (call, is_dropped ? &change.held : &change.wanted, taken);
+    (void) inventory_move (call, &change);
     call->arena->used = mark;
 }
 
@@ -262,6 +288,11 @@ static bool may_await_adoption (struct service_call *call, const struct units_de
 void reserve_units_recount (struct service_call *call, const struct reservation *reservation, struct recount *recount)
 {
     struct units_demand demand;
+    for (size_t i = 0; i < reservation->items_count && call->rules >= RULES_5; i++) {
+        const struct offer_head head = offer_head_of (call, &reservation->items[i].offer);
+        if (!id_is_zero (&head.quota) && (offer_head_of (call, &head.quota).features & OFFER_HAS_UNITS) != 0)
+            return; /* before cluster version 5, it got no unit of its quota */
+    }
     if (reserve_units_demand (call, reservation, &demand) && !units_are_current (call, &demand) &&
         !may_await_adoption (call, &demand))
         recount_drift (recount, "the stays of a reservation differ from its items", &reservation->reservation);

@@ -5,7 +5,7 @@
  *
  * Invariants
  *   1. Every path that takes stock for a reservation calls reserve_units_check or reserve_units_fit before it writes.
- *   2. reserve_store calls reserve_units_follow, so every change of items or stages reaches the stays.
+ *   2. reserve_store calls reserve_units_follow, so every change of items or stages reaches the inventory.
  */
 #ifndef MAITRED_NODE_SERVICES_RESERVE_RESERVE_UNITS_H
 #define MAITRED_NODE_SERVICES_RESERVE_RESERVE_UNITS_H
@@ -34,14 +34,17 @@ bool reserve_units_check_prepared (
 /* Before a plan that changes a stored reservation into this one is checked: counts its upgrades where they are. */
 void reserve_units_plan (struct service_call *call, struct counter_plan *plan, const struct reservation *reservation);
 
-/* Before the reservation is stored. */
-void reserve_units_follow (struct service_call *call, const struct reservation *reservation);
+/* Before the reservation is stored: gives it its inventory in place of what was held. */
+void reserve_units_follow (struct service_call *call, struct counter_runs held, const struct reservation *reservation);
+
+/* Gives it only its units, ahead of a stage in which it could no longer change them. */
+void reserve_units_arrange (struct service_call *call, const struct reservation *reservation);
 
 /* The same for a reservation that is older than the units of its offer. */
 void reserve_units_adopt (struct service_call *call, const struct reservation *reservation);
 
-/* After a prepared part was stored or dropped. */
-void reserve_units_follow_prepared (struct service_call *call, const struct reservation *part);
+/* After a prepared part was stored or dropped. `taken` has the items that it takes beyond the stored part. */
+void reserve_units_follow_prepared (struct service_call *call, const struct reservation *taken, bool is_dropped);
 
 /* The stays of the providers whose desk the caller is. The list is in the arena. */
 size_t reserve_units_assignments (

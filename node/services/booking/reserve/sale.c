@@ -65,6 +65,12 @@ static bool is_for_a_stranger (struct service_call *call, const struct sale *sal
            (rights_of (call, &sale->head->provider) & enough) == 0;
 }
 
+static bool has_named_units (struct service_call *call, const struct offer_head *head)
+{
+    const struct offer_head host = taken_host (call, head);
+    return units_offer_has_some (call, &host);
+}
+
 /* An order has no dates of a stay, no cancellation terms and no hold that ends while it is unpaid. */
 static bool needs_booking (const struct offer_head *head)
 {
@@ -132,7 +138,7 @@ static enum rule broken_by_adding (struct service_call *call, const struct sale 
     if (takes_quota_itself (call, sale))
         return RULE_QUOTA_ITSELF;
     if (sale->kind == SALE_ORDER && ((needs_booking (head) && !is_seller (call, sale)) ||
-                                        units_offer_has_some (call, head) || (head->features & OFFER_HAS_USE) != 0))
+                                        has_named_units (call, head) || (head->features & OFFER_HAS_USE) != 0))
         return RULE_BOOKING_ONLY;
     if (sale->kind != SALE_ORDER && dish_has_daily_stock (call, head))
         return RULE_ORDER_ONLY;

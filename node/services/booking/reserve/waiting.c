@@ -73,10 +73,34 @@ bool waiting_begin (struct service_call *call, const struct reserve_basket *bask
     return reserve_guest_may_wait (call, basket);
 }
 
+bool waiting_begin_part (struct service_call *call, struct reservation *part)
+{
+    struct service_call *asking = service_clone (call, call, 1, 0, sizeof *call);
+    struct reserve_basket *basket = service_zero (call, sizeof *basket);
+    struct reserve_bill *bill = reserve_bill_new (asking, NULL);
+    uint64_t added;
+    asking->reply = service_zero (call, sizeof *asking->reply);
+    basket->items = part->items;
+    basket->count = part->items_count;
+    if (!reserve_bill_complete (bill, &basket->items, basket->count))
+        return false;
+    for (size_t i = 0; i < basket->count; i++)
+        if (!offer_head_load (asking, &basket->items[i].offer, &basket->heads[i]) ||
+            offer_is_suspended (asking, &basket->heads[i].provider) ||
+            reserve_bill_add (bill, &basket->heads[i], &basket->items[i], &added) != RESERVE_BILL_FINE)
+            return false;
+    if (reserve_bill_finish (bill) != PRICING_FINE || !waiting_begin (asking, basket, part))
+        return false;
+    part->items = (struct reserve_item *) basket->items;
+    part->currency = bytes_of (basket->heads[0].currency, sizeof basket->heads[0].currency);
+    reserve_bill_put (bill, part);
+    return true;
+}
+
 void waiting_end (struct service_call *call, struct reservation *waiting, const struct id *actor)
 {
     maitre_assert (waiting->stage == RESERVE_STAGE_WAITING);
-    hold_remove (call, waiting);
+    waiting_leave_list (call, waiting);
     waiting->has_waits_until_ms = false;
     waiting->stage = RESERVE_STAGE_LEFT;
     reserve_enter (call, waiting, RESERVE_STATE_RELEASED, actor);
@@ -101,8 +125,8 @@ static bool is_for_sale (
     return false;
 }
 
-/* What it would hold, at today's price; NULL when it does not fit, or not now. */
-static struct counter_plan *plan_hold (struct service_call *call, struct reservation *held, struct hold_limits *limits)
+/* What it would hold, at today's price; false when it does not fit, or not now. */
+static bool plan_hold (struct service_call *call, struct reservation *held, struct hold_limits *limits)
 {
     struct counter_plan *plan = counter_plan_new (call, &held->customer);
     struct reserve_bill *bill = reserve_bill_new (call, NULL);
@@ -112,45 +136,47 @@ static struct counter_plan *plan_hold (struct service_call *call, struct reserva
         struct offer_head head;
         uint64_t added;
         if (!is_for_sale (call, held, i, &head) || reserve_bill_add (bill, &head, item, &added) != RESERVE_BILL_FINE)
-            return NULL;
+            return false;
         hold_limit_answer (limits, &head, WAITING_ANSWER_MS);
         counter_plan_add (
             plan, &head, item->first, reserve_item_count (item), (int32_t) reserve_item_quantity (item), 0);
     }
     if (counter_plan_check (plan, &shortage) != COUNTER_FITS && !PLANTED (WAITING_GETS_WHAT_IS_TAKEN))
-        return NULL;
+        return false;
     if (seating_pacing_of (call, held->items, held->items_count, NULL) != SEATING_PACE_FITS)
-        return NULL;
+        return false;
     struct units_problem problem;
     if (!reserve_guest_fits (call, held) || !reserve_units_fit (call, held, &problem))
-        return NULL;
+        return false;
+    if (held->stage == RESERVE_STAGE_WAITING && !waiting_leaves_room (call, held->items, held->items_count, held))
+        return false;
     if (held->has_promotion) /* it has had its use since it joined the list */
         reserve_bill_promote (bill, &held->promotion);
     if (reserve_bill_finish (bill) != PRICING_FINE)
-        return NULL;
+        return false;
     reserve_bill_put (bill, held);
-    return plan;
+    return true;
 }
 
 /* As the customer would be asked, whoever made room for him. */
-static struct counter_plan *plan_as_customer (
-    struct service_call *call, struct reservation *held, struct hold_limits *limits)
+static bool plan_as_customer (struct service_call *call, struct reservation *held, struct hold_limits *limits)
 {
     const struct principal caller = call->principal;
     call->principal = (struct principal){.id = held->customer, .kind = PRINCIPAL_KIND_USER, .roles = ROLE_CUSTOMER};
-    struct counter_plan *plan = plan_hold (call, held, limits);
+    bool fits = plan_hold (call, held, limits);
     call->principal = caller;
-    return plan;
+    return fits;
 }
 
 /* It has an ordinary hold from now on. */
 static void give_place (struct service_call *call, const struct reservation *waiting, struct reservation *held,
-    struct counter_plan *plan, const struct hold_limits *limits)
+    const struct hold_limits *limits)
 {
     static const struct id nobody = {0};
-    hold_remove (call, waiting);
-    counter_plan_commit (plan);
-    held->has_waits_until_ms = false;
+    struct reservation left = *waiting;
+    waiting_leave_list (call, &left);
+    held->has_waits_until_ms = held->has_turn_until_ms = false;
+    held->turn_until_ms = 0;
     held->has_hold_expires_ms = true;
     held->hold_expires_ms = call->time_ms + limits->usual_ms;
     reserve_enter (call, held, RESERVE_STATE_HELD, &nobody);
@@ -162,7 +188,7 @@ bool waiting_fits (struct service_call *call, const struct reservation *waiting)
 {
     struct hold_limits limits = HOLD_LIMITS_NONE;
     struct reservation held = *waiting;
-    return plan_as_customer (call, &held, &limits) != NULL && !call->damaged;
+    return plan_as_customer (call, &held, &limits) && !call->damaged;
 }
 
 bool waiting_take (struct service_call *call, const struct reservation *waiting, const struct reserve_shares *shares,
@@ -172,20 +198,28 @@ bool waiting_take (struct service_call *call, const struct reservation *waiting,
     *held = *waiting;
     held->has_wanted = false;
     held->wanted_count = 0;
-    struct counter_plan *plan = plan_as_customer (call, held, &limits);
-    if (plan == NULL) {
+    if (!plan_as_customer (call, held, &limits)) {
         service_refuse (call, STATUS_FAILED_PRECONDITION, "SOLD_OUT", "it is not free; wait on", NULL);
         return false;
     }
     reserve_parts_limit (&limits, shares->parts, shares->parts_count);
     if (call->damaged || !reserve_parts_add (call, shares, held))
         return false;
-    give_place (call, waiting, held, plan, &limits);
+    give_place (call, waiting, held, &limits);
     return !call->damaged;
 }
 
-/* Gives the waiting reservation its place, if it fits. */
-static void offer_place (struct service_call *call, const struct id *id)
+static void offer_turn (struct service_call *call, struct reservation *waiting)
+{
+    if (call->rules < RULES_5 || waiting->has_turn_until_ms ||
+        waiting->waits_until_ms <= call->time_ms + WAITING_TURN_MS || !waiting_fits (call, waiting))
+        return;
+    waiting_set_turn (call, waiting, true, call->time_ms + WAITING_TURN_MS);
+    if (waiting->has_whole)
+        reserve_parts_report (call, waiting);
+}
+
+void waiting_offer_place (struct service_call *call, const struct id *id, bool anew)
 {
     struct reservation waiting;
     struct hold_limits limits = HOLD_LIMITS_NONE;
@@ -193,21 +227,25 @@ static void offer_place (struct service_call *call, const struct id *id)
         service_damage (call);
         return;
     }
-    if (waiting.has_wanted)
-        return; /* it is tried together with the others: txn_wait.c */
+    if (waiting.has_wanted || waiting.has_whole) {
+        if (anew && waiting.has_turn_until_ms && waiting.turn_until_ms == 0)
+            waiting_set_turn (call, &waiting, false, 0);
+        offer_turn (call, &waiting);
+        return;
+    }
     struct reservation held = waiting;
-    struct counter_plan *plan = waiting.waits_until_ms > call->time_ms ? plan_as_customer (call, &held, &limits) : NULL;
-    if (plan != NULL && !call->damaged)
-        give_place (call, &waiting, &held, plan, &limits);
+    if (waiting.waits_until_ms > call->time_ms && plan_as_customer (call, &held, &limits) && !call->damaged)
+        give_place (call, &waiting, &held, &limits);
 }
 
 /* ---- whom to ask */
 
-/* A counter's mark is empty, or names who is asked next. The list starts again if they have left meanwhile. */
+/* A counter's mark is empty, or names who is asked next. The list starts again if they have left meanwhile. With a
+ * further byte, nothing was freed, but a turn has passed. */
 static size_t resume_at (struct bytes mark, const struct id *ids, size_t count)
 {
     for (size_t i = 0; i < count; i++)
-        if (bytes_equal (mark, id_bytes (&ids[i])))
+        if (mark.len >= ID_SIZE && memcmp (mark.data, ids[i].b, ID_SIZE) == 0)
             return i;
     return 0;
 }
@@ -226,16 +264,28 @@ void waiting_serve_counter (struct service_call *call, const struct id *offer)
     for (; next < count && call->waiting_work < WAITING_WORK_MAX && !call->damaged; next++) {
         size_t row_used = call->arena->used;
         uint64_t work = meter.used;
-        offer_place (call, &ids[PLANTED (WAITING_LAST_COMES_FIRST) ? count - 1 - next : next]);
+        waiting_offer_place (
+            call, &ids[PLANTED (WAITING_LAST_COMES_FIRST) ? count - 1 - next : next], mark.len <= ID_SIZE);
         call->waiting_work += meter.used - work;
         call->arena->used = row_used;
     }
     if (next < count) {
         /* Giving a place can mark the counter again, and then everybody is asked again. */
-        state_put (call->state, key_of (&key), id_bytes (&ids[service_exists (call, &key) ? 0 : next]));
+        bool again = service_exists (call, &key);
+        uint8_t resume[ID_SIZE + 1] = {0};
+        memcpy (resume, ids[again ? 0 : next].b, ID_SIZE);
+        state_put (call->state, key_of (&key), bytes_of (resume, ID_SIZE + (!again && mark.len > ID_SIZE)));
         call->meta->next_deadline_ms = 0;
     }
     call->arena->used = used;
+}
+
+void waiting_refuse (struct service_call *call)
+{
+    service_refuse (call, STATUS_ABORTED, "IN_DOUBT",
+        "what has become free is being offered to the waiting list first; send the same request id again", NULL);
+    call->in_doubt = true;
+    call->reply->retry_after_ms = 50;
 }
 
 bool waiting_is_served (struct service_call *call, const struct offer_head *head)
@@ -246,10 +296,7 @@ bool waiting_is_served (struct service_call *call, const struct offer_head *head
         struct key key = key_entity (TABLE_COUNTER_FREED, counters[i]);
         if (!state_get (call->state, key_of (&key), &mark) || mark.len == 0)
             continue;
-        service_refuse (call, STATUS_ABORTED, "IN_DOUBT",
-            "what has become free is being offered to the waiting list first; send the same request id again", NULL);
-        call->in_doubt = true;
-        call->reply->retry_after_ms = 50;
+        waiting_refuse (call);
         return false;
     }
     return true;
@@ -340,7 +387,7 @@ bool waiting_is_forgotten (struct service_call *call, const struct reservation *
 {
     /* Near its end a change of the provider's time zone may decide. A payment or a check-in makes room in the guests'
      * share without freeing stock, so nobody is served then. */
-    if (waiting->has_wanted || waiting->waits_until_ms <= call->time_ms + 2 * DAY_MS ||
+    if (waiting->has_wanted || waiting->has_whole || waiting->waits_until_ms <= call->time_ms + 2 * DAY_MS ||
         hold_first_due (call->state) == 0 || reserve_guest_has_share (call, waiting) ||
         has_restrictions (call, waiting))
         return false;

@@ -6,8 +6,9 @@
  * order in which they came, and the first that *fits* as a whole gets it, then the next. A command that opens an offer asks them first, so
  * nobody who comes later overtakes them.
  *
- * Who waits for items of several shards is in the queue of none: a place that is free is given to whom it is enough for. He is tried as a
- * whole, by the leader of his first item's shard: node/services/booking/txn/txn_wait.c.
+ * Whoever waits for items of several shards is in the list of each (txn/txn_queue.c). Where their items become free, they get
+ * a turn: for WAITING_TURN_MS, nobody after them can take these, while the leader of their whole tries to hold all
+ * (txn/txn_wait.c). After a turn has passed, the next one comes only when something is freed again.
  *
  * Invariants
  *   1. A waiting reservation has the rows of a hold (hold.h), in TABLE_COUNTER_WAITING by when it came, and in TABLE_HOLD_DUE by when its
@@ -23,7 +24,8 @@
 #include "node/services/booking/reserve/reserve_parts.h"
 
 #define WAITING_WORK_MAX (10 * METER_MS) /* after which one command asks nobody else */
-#define WAITING_COUNTERS_MAX 1000        /* that one command looks at */
+#define WAITING_TURN_MS 2000
+#define WAITING_COUNTERS_MAX 1000  /* that one command looks at */
 #define WAITING_ANSWER_MS 3600000  /* whoever gets a place has so long to confirm it, unless an offer says otherwise */
 #define WAITING_TTL_MS 2592000000U /* for what has no place in time: 30 days */
 
@@ -33,6 +35,12 @@ bool waiting_is_needed (struct service_call *call, const struct reserve_basket *
 /* Sets until when the new reservation waits; false after refusing (WAITING_FULL). */
 bool waiting_begin (struct service_call *call, const struct reserve_basket *basket, struct reservation *reservation);
 
+/* Prices a new waiting part, and sets until when it waits. False if it cannot wait; the call is not answered. */
+bool waiting_begin_part (struct service_call *call, struct reservation *part);
+
+/* Gives it its place or its turn, if it fits. With `anew`, a turn that has passed does not count. */
+void waiting_offer_place (struct service_call *call, const struct id *id, bool anew);
+
 /* Its waiting is over, without a place: the customer left, or the time has come. The caller answers. */
 void waiting_end (struct service_call *call, struct reservation *waiting, const struct id *actor);
 
@@ -41,6 +49,7 @@ void waiting_serve_counter (struct service_call *call, const struct id *offer);
 
 /* False after refusing (IN_DOUBT), because some who wait for the offer have not been asked yet. */
 bool waiting_is_served (struct service_call *call, const struct offer_head *head);
+void waiting_refuse (struct service_call *call);
 
 /* Serves all counters that were freed, at the end of a command. A timer also goes on with the lists that are begun. */
 void waiting_serve (struct service_call *call, bool is_timer);
@@ -57,5 +66,20 @@ uint64_t waiting_place (struct service_call *call, const struct reservation *wai
 
 /* For services_check: true when it waits although it would fit. */
 bool waiting_is_forgotten (struct service_call *call, const struct reservation *waiting);
+
+/* ---- waiting_turn.c */
+
+void waiting_set_turn (struct service_call *call, struct reservation *waiting, bool has_turn, uint64_t until_ms);
+
+/* Lets those after it try. */
+void waiting_end_turn (struct service_call *call, struct reservation *waiting);
+
+/* Removes its rows, and ends its turn. The caller stores it. */
+void waiting_leave_list (struct service_call *call, struct reservation *waiting);
+
+/* Whether a sale leaves enough for those whose turn it is. `old` is what it changes, or NULL. If that waits, only those
+ * before it count. */
+bool waiting_leaves_room (
+    struct service_call *call, const struct reserve_item *items, size_t count, const struct reservation *old);
 
 #endif

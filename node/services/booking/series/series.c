@@ -8,6 +8,7 @@
 #include "node/services/booking/reserve/sale.h"
 #include "node/services/inventory/stock/days.h"
 #include "node/services/inventory/stock/schedule.h"
+#include "node/services/inventory/stock/taken.h"
 #include "node/services/messaging/events/events.h"
 #include "schemas/runtime/checksum.h"
 
@@ -25,6 +26,7 @@ struct run {
     struct series_reply reply;
     uint8_t currency[CURRENCY_TEXT_LEN_MAX];
     struct series_date dates[DATES_MAX];
+    const struct reserve_item *old; /* with only_changes: what the first date was */
     char messages[DATES_MAX][MESSAGE_BYTES_MAX];
     struct sale_overrides overrides[DATES_MAX];
 };
@@ -254,13 +256,14 @@ static void refuse_missing (struct service_call *call, const char *field)
 }
 
 /* The name of the unit that a booking is locked to, if the caller could choose it again in that offer. */
-static struct bytes locked_unit (struct run *run, const struct id *reservation)
+static struct bytes locked_unit (struct run *run, const struct series_date *date)
 {
     struct unit_assignment *stay;
-    bool kept = reserve_units_assignments (run->draft, reservation, true, &stay) == 1 && stay->locked &&
-                stay->units_count == 1 && id_equal (&stay->offer, &run->head.offer) &&
-                reserve_units_may_choose (run->draft, &run->head);
-    return kept && reserve_item_quantity (run->item) == 1 ? stay->units[0] : (struct bytes){0};
+    const struct offer_head sold = offer_head_of (run->draft, &date->item.offer), host = taken_host (run->draft, &sold);
+    bool kept = reserve_units_assignments (run->draft, &date->reservation, true, &stay) == 1 && stay->locked &&
+                stay->units_count == 1 && id_equal (&stay->offer, &host.offer) &&
+                reserve_units_may_choose (run->draft, &host);
+    return kept && reserve_item_quantity (&date->item) == 1 ? stay->units[0] : (struct bytes){0};
 }
 
 static struct services_reply change_date (struct run *run, struct series_date *date)
@@ -275,7 +278,7 @@ static struct services_reply change_date (struct run *run, struct series_date *d
             &(struct reserve_cancel_request){.reservation = date->reservation,
                 .has_waive_fee = request->waive_fee,
                 .waive_fee = request->waive_fee});
-    struct bytes unit = request->has_unit ? request->unit : locked_unit (run, &date->reservation);
+    struct bytes unit = request->has_unit ? request->unit : locked_unit (run, date);
     return draft_run (run->draft, METHOD_NUMBER_RESERVE_MOVE, reserve_move_apply,
         &(struct reserve_move_request){.reservation = date->reservation,
             .items = &date->item,
@@ -288,26 +291,116 @@ static struct services_reply change_date (struct run *run, struct series_date *d
             .waive_fee = request->waive_fee});
 }
 
-/* Lists the requested booking and the later ones, and gives the rule their new days. Returns whether these are later. */
-static bool plan_changes (struct service_call *call, struct run *run)
+/* When a booking of the series takes place now. */
+struct present_date {
+    struct id reservation;
+    uint64_t day, start_s;
+};
+
+static struct present_date date_of (struct service_call *call, const struct reservation *booked)
+{
+    const struct offer_head head = offer_head_of (call, &booked->items->offer);
+    const struct time_zone *zone = days_zone (call, &head.provider);
+    uint64_t first = booked->items->first;
+    return (struct present_date){booked->reservation, schedule_day (&head, zone, first),
+        schedule_seconds (&head, zone, (struct range){first, first + 1}).begin};
+}
+
+/* The bookings that the caller may see, in the order of their present dates. */
+static size_t list_present (struct service_call *call, const struct series_record *record, struct present_date *dates)
+{
+    size_t count = 0;
+    for (size_t i = 0, mark = call->arena->used; i < record->entries_count; i++, call->arena->used = mark) {
+        struct reservation booked;
+        if (!load_visible (call, &record->entries[i].reservation, &booked))
+            continue;
+        struct present_date date = date_of (call, &booked);
+        size_t at = count++;
+        if (PLANTED (THING_SERIES_BY_FIRST_DATES))
+            date.start_s = (record->entries[i].day + 1) * ZONE_DAY_S;
+        for (; at > 0 && dates[at - 1].start_s > date.start_s; at--)
+            dates[at] = dates[at - 1];
+        dates[at] = date;
+    }
+    return count;
+}
+
+static bool has_same_party (const struct reserve_item *a, const struct reserve_item *b)
+{
+    bool same =
+        a->children_count == b->children_count && (a->has_adults ? a->adults + a->children_count : a->people) ==
+                                                      (b->has_adults ? b->adults + b->children_count : b->people);
+    for (size_t i = 0; same && i < a->children_count; i++)
+        same = a->children[i] == b->children[i];
+    return same;
+}
+
+static bool has_same_extras (const struct reserve_item *a, const struct reserve_item *b)
+{
+    bool same = a->extras_count == b->extras_count;
+    for (size_t i = 0; same && i < a->extras_count; i++)
+        same = bytes_equal (a->extras[i].code, b->extras[i].code) && a->extras[i].quantity == b->extras[i].quantity;
+    return same;
+}
+
+/* Takes out of a later date what the request leaves unchanged in the first. A move keeps what its item does not name. */
+static void keep_own (const struct run *run, struct series_date *date, const struct reserve_item *own, uint64_t days)
+{
+    const struct reserve_item *old = run->old, *wanted = run->item;
+    struct reserve_item *item = &date->item;
+    uint64_t same_time = 0;
+    if (id_equal (&old->offer, &wanted->offer) && id_equal (&old->offer, &own->offer)) {
+        if (schedule_postpone (&run->head, run->zone, old->first, days, &same_time) && same_time == wanted->first)
+            date->has_item = schedule_postpone (&run->head, run->zone, own->first, days, &item->first);
+        item->count = reserve_item_count (reserve_item_count (old) == reserve_item_count (wanted) ? own : wanted);
+        item->has_count = true;
+    }
+    item->quantity =
+        reserve_item_quantity (reserve_item_quantity (old) == reserve_item_quantity (wanted) ? own : wanted);
+    item->has_quantity = true;
+    if (has_same_party (old, wanted)) {
+        item->has_adults = item->has_children = false;
+        item->adults = item->children_count = 0;
+        item->has_people = own->has_people;
+        item->people = own->people;
+    }
+    if (has_same_extras (old, wanted)) {
+        item->has_extras = false;
+        item->extras_count = 0;
+    }
+    if (bytes_equal (old->rate_plan, wanted->rate_plan)) {
+        item->has_rate_plan = false;
+        item->rate_plan.len = 0;
+    }
+    if (old->has_agreed_price_minor && old->agreed_price_minor == wanted->agreed_price_minor) {
+        item->has_agreed_price_minor = false;
+        item->agreed_price_minor = 0;
+    }
+}
+
+/* Lists the requested booking and the later ones, with their new days. Returns whether these are later. */
+static bool plan_changes (struct service_call *call, struct run *run, const struct reservation *first)
 {
     const struct series_change_request *request = call->request;
-    uint64_t old_day = UINT64_MAX;
-    for (size_t i = 0, mark = call->arena->used; i < run->record.entries_count; i++, call->arena->used = mark) {
-        struct series_entry *entry = &run->record.entries[i];
+    const struct present_date from = date_of (call, first);
+    struct present_date dates[DATES_MAX];
+    uint64_t days = run->item != NULL ? run->first_day - from.day : 0; /* modulo 2^64 */
+    run->old = request->only_changes && run->item != NULL ? first->items : NULL;
+    for (size_t i = 0, count = list_present (call, &run->record, dates), mark = call->arena->used; i < count;
+         i++, call->arena->used = mark) {
         struct reservation booked;
-        old_day = id_equal (&entry->reservation, &request->reservation) ? entry->day : old_day;
-        if (old_day == UINT64_MAX)
+        if (dates[i].start_s < from.start_s || !load_visible (call, &dates[i].reservation, &booked) ||
+            booked.stage != RESERVE_STAGE_CONFIRMED)
             continue;
-        if (run->item != NULL)
-            entry->day = amount_min (run->first_day + amount_less (entry->day, old_day), DAY_NUMBER_MAX);
-        if (!load_visible (call, &entry->reservation, &booked) || booked.stage != RESERVE_STAGE_CONFIRMED)
-            continue;
-        struct series_date *date = add_date (run, entry->day, request->skip, request->skip_count);
+        struct series_date *date =
+            add_date (run, amount_min (amount_max (dates[i].day, from.day) + days, DAY_NUMBER_MAX), request->skip,
+                request->skip_count);
         date->has_reservation = true;
-        date->reservation = entry->reservation;
+        date->reservation = booked.reservation;
+        if (run->old != NULL && !id_equal (&booked.reservation, &first->reservation))
+            keep_own (run, date, booked.items, days);
     }
-    return run->first_day > old_day;
+    return run->first_day > from.day;
 }
 
 void series_change (struct service_call *call)
@@ -330,7 +423,7 @@ void series_change (struct service_call *call)
         refuse_missing (call, "reservation"); /* its provider is being deleted */
     if (call->answered || (request->has_item && !open_item (call, run, &request->item)))
         return;
-    bool is_later = plan_changes (call, run);
+    bool is_later = plan_changes (call, run, &first);
     run->draft = draft_begin (call);
     run->draft->series = &first.series;
     for (size_t i = 0, count = run->reply.dates_count; i < count; i++) /* each moves into a time that is free already */
@@ -344,14 +437,14 @@ void series_get_read (struct service_call *call)
 {
     struct run *run = run_new (call, &((const struct series_get_request *) call->request)->series);
     struct key key = key_entity (TABLE_SERIES, &run->reply.series);
-    size_t count = service_load (call, &key, &series_record_type, &run->record) ? run->record.entries_count : 0;
+    struct present_date dates[DATES_MAX];
+    size_t count =
+        service_load (call, &key, &series_record_type, &run->record) ? list_present (call, &run->record, dates) : 0;
     for (size_t i = 0, mark = call->arena->used; i < count; i++, call->arena->used = mark) {
         struct reservation booked;
-        if (!load_visible (call, &run->record.entries[i].reservation, &booked))
+        if (!load_visible (call, &dates[i].reservation, &booked))
             continue;
-        struct offer_head head = offer_head_of (call, &booked.items->offer);
-        struct series_date *date =
-            add_date (run, schedule_day (&head, days_zone (call, &head.provider), booked.items->first), NULL, 0);
+        struct series_date *date = add_date (run, dates[i].day, NULL, 0);
         date->has_reservation = true;
         date->reservation = booked.reservation;
         describe (run, date, &booked);

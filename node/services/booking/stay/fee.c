@@ -31,9 +31,17 @@ uint64_t fee_charged (const struct reservation *reservation, const struct id *to
     return amount_min (fee_of (reservation, to) + fee_waived (reservation, to), MINOR_UNITS_MAX);
 }
 
+uint64_t fee_of_charges (const struct reservation *reservation)
+{
+    uint64_t sum = 0;
+    for (size_t i = 0; i < reservation->fees_count; i++)
+        sum += reservation->fees[i].cause == FEE_CAUSE_CHARGE ? reservation->fees[i].fee_minor : 0;
+    return sum;
+}
+
 uint64_t fee_since (const struct reservation *before, const struct reservation *after)
 {
-    return amount_less (fee_of (after, NULL), fee_of (before, NULL));
+    return amount_less (fee_of (after, NULL) + fee_of_charges (before), fee_of (before, NULL) + fee_of_charges (after));
 }
 
 static void begin_edit (struct service_call *call, struct reservation *reservation, size_t more)

@@ -55,4 +55,7 @@ void fee_post (struct service_call *call, struct reservation *reservation, const
 /* False after refusing (NOT_YOURS) a waiver by somebody who is not the desk. */
 bool fee_check_waiver (struct service_call *call, bool is_desk);
 
+/* The posted charges of providers that have left. They are stored with the fees, and are not shown as such. */
+uint64_t fee_of_charges (const struct reservation *reservation);
+
 #endif

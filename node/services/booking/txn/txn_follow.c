@@ -5,25 +5,15 @@
 #include "node/services/accounts/contact/contact.h"
 #include "node/services/base/deleted/deleted.h"
 #include "node/services/billing/billing.h"
+#include "node/services/booking/reserve/reserve_change_request.h"
+#include "node/services/booking/reserve/reserve_joint.h"
 #include "node/services/booking/reserve/reserve_parts.h"
+#include "node/services/booking/reserve/waiting.h"
+#include "node/services/inventory/unit_calls/unit_calls.h"
+#include "node/services/messaging/message/message.h"
 #include "schemas/runtime/assert.h"
 
 /* ---- a part */
-
-/* Counts what it will have for what it has and what was taken beside that. */
-static void settle_units (
-    struct service_call *call, const struct reservation *present, const struct txn_prepared *prepared)
-{
-    struct reservation taken = txn_taken (prepared);
-    struct counter_plan *plan = counter_plan_new (call, &present->customer);
-    if (!reserve_plan_items (call, plan, present, -1) || !reserve_plan_items (call, plan, &taken, -1) ||
-        !reserve_plan_items (call, plan, &prepared->part, 1))
-        return;
-    if (counter_plan_grows (plan))
-        service_damage (call);
-    else
-        counter_plan_commit (plan);
-}
 
 /* It was decided: from now on it is a reservation like others here, or has its new items. */
 static void become (struct service_call *call, const struct txn_prepared *prepared, const struct txn_news *news)
@@ -42,8 +32,6 @@ static void become (struct service_call *call, const struct txn_prepared *prepar
         service_damage (call);
         return;
     }
-    if (has_units)
-        settle_units (call, &present, prepared);
     if (news->state == (uint64_t) state)
         part.followed = news->version; /* with this it has all of them */
     else if (!moved)
@@ -51,40 +39,48 @@ static void become (struct service_call *call, const struct txn_prepared *prepar
     part.has_hold_expires_ms = state == RESERVE_STATE_HELD;
     part.hold_expires_ms = news->hold_expires_ms;
     part.has_followed = true;
+    if (present.stage == RESERVE_STAGE_WAITING)
+        waiting_leave_list (call, &present);
     if (moved) { /* it may have been erased since it was prepared */
+        part.version = present.version;
+        part.has_updates = present.has_updates;
+        part.updates = present.updates;
+        part.history = present.history;
+        part.history_count = present.history_count;
+        part.has_forgotten_by = present.has_forgotten_by;
+        part.forgotten_by = present.forgotten_by;
+        part.forgotten_by_count = present.forgotten_by_count;
         part.has_contact = present.has_contact;
         part.contact = present.contact;
     }
     (void) contact_take_news (call, news, &part);
+    if (news->has_rest) {
+        part.has_rest = true;
+        part.rest = news->rest;
+    }
     part.has_alone = part.alone = news->alone;
     if (news->state == (uint64_t) state) /* cluster version 2 prepared a part without the fee for its move */
         stay_cancel_part (call, &part, news->fee_minor);
     if (fee_waived (&part, NULL) > fee_waived (&present, NULL))
         reserve_parts_report (call, &part);
     reserve_enter (call, &part, state, news->has_actor ? &news->actor : &part.actor);
-    reserve_store (call, &part);
+    const struct reservation taken = txn_taken (prepared);
+    reserve_store_decided (call, &part, &taken);
     key = key_pair (TABLE_CUSTOMER_RESERVATION, &part.customer, &part.reservation);
     service_mark (call, &key);
     reserve_index (call, &part.reservation, present.items, present.items_count, part.items, part.items_count);
+    if (prepared->has_lender)
+        reserve_change_request_settle (call, &prepared->lender, true);
+    if (prepared->reinstates)
+        units_restore_locked (call, &part.reservation);
 }
 
 /* One step on; its units move with it. */
 static void enter (
     struct service_call *call, struct reservation *part, enum reserve_state state, const struct id *actor)
 {
-    struct counter_plan *plan = counter_plan_new (call, &part->customer);
-    if (!reserve_plan_items (call, plan, part, -1))
-        return;
-    if (state == RESERVE_STATE_CONFIRMED) {
-        struct reservation confirmed = *part;
-        confirmed.state = state;
-        if (!reserve_plan_items (call, plan, &confirmed, 1) || counter_plan_grows (plan)) {
-            service_damage (call);
-            return;
-        }
+    if (state == RESERVE_STATE_CONFIRMED)
         part->has_hold_expires_ms = false;
-    }
-    counter_plan_commit (plan);
     reserve_enter (call, part, state, actor);
     reserve_store (call, part);
 }
@@ -108,7 +104,11 @@ static void follow (struct service_call *call, struct reservation *part, const s
     if (part->state == RESERVE_STATE_HELD && to == RESERVE_STATE_CANCELLED)
         enter (call, part, RESERVE_STATE_CONFIRMED, actor); /* which it was in between */
     if (part->state != to) {
+        if (to == RESERVE_STATE_RELEASED && news->rest.stage == RESERVE_STAGE_DECLINED)
+            part->stage = RESERVE_STAGE_DECLINED;
         enter (call, part, to, actor);
+        if (to == RESERVE_STATE_CANCELLED && news->has_taken && id_equal (actor, &part->customer))
+            reserve_end_change_requests (call, part);
         /* The whole has dropped it, and has to keep it on its bill. */
         if (to >= RESERVE_STATE_RELEASED && !news->has_taken && txn_has_money (call, part))
             reserve_parts_report (call, part);
@@ -126,7 +126,38 @@ static void follow_contact (struct service_call *call, struct reservation *part,
         reserve_store_update (call, part);
 }
 
+static void follow_rest (struct service_call *call, struct reservation *part, const struct txn_news *news)
+{
+    struct key key = key_entity (TABLE_RESERVATION, &part->reservation);
+    if (!news->has_rest || news->rest.version <= part->rest.version)
+        return;
+    size_t count = news->rest.providers_count;
+    bool is_same = count == part->rest.providers_count &&
+                   (count == 0 || memcmp (news->rest.providers, part->rest.providers, count * sizeof (struct id)) == 0);
+    part->has_rest = true;
+    part->rest = news->rest;
+    if (is_same)
+        service_store (call, &key, &reservation_type, part);
+    else
+        reserve_store_update (call, part);
+}
+
 /* ---- a whole */
+
+/* The change that they belong to follows in the same entry. */
+static void follow_answers (struct service_call *call, const struct txn_follow_request *request)
+{
+    struct key key = key_entity (TABLE_RESERVATION, &request->news->to);
+    struct reservation whole;
+    bool changed = false;
+    if (!request->has_answers || !reserve_load (call, &request->news->to, &whole) ||
+        whole.state >= RESERVE_STATE_RELEASED)
+        return;
+    for (size_t i = 0; i < request->answers_count; i++)
+        changed = joint_put_answer (call, &whole, request->answers[i]) || changed;
+    if (changed)
+        service_store (call, &key, &reservation_type, &whole);
+}
 
 /* What a part's own desk has charged or waived. */
 static void follow_fees (struct service_call *call, const struct txn_news *news)
@@ -156,6 +187,11 @@ static void lose (struct service_call *call, struct reservation *whole, const st
         return; /* it has been taken again since */
     if (news->version != 0 && news->version <= whole->parts[at].version)
         return; /* it has been reinstated since */
+    if (whole->has_replaces && id_equal (&news->actor, &whole->customer) &&
+        call->rules >= RULES_5) { /* their move has used it */
+        reserve_end (call, whole, RESERVE_STAGE_RELEASED, &news->actor);
+        return;
+    }
     if (whole->stage == RESERVE_STAGE_REQUESTED && !PLANTED (REQUEST_LOSES_A_PART)) {
         reserve_heard_no (call, whole, &news->actor);
         return;
@@ -205,7 +241,10 @@ void txn_hear (struct service_call *call, const struct txn_news *news)
         struct key key = key_pair (TABLE_PAID_PART, &news->to, &news->from);
         service_mark (call, &key);
     }
-    if (reservation.has_whole && id_equal (&reservation.whole, &news->from)) {
+    if (reservation.stage == RESERVE_STAGE_WAITING) {
+        txn_queue_hear (call, news, NULL, &reservation);
+    } else if (reservation.has_whole && id_equal (&reservation.whole, &news->from)) {
+        follow_rest (call, &reservation, news);
         follow_contact (call, &reservation, news);
         follow (call, &reservation, news);
     } else if (reservation.has_parts) {
@@ -252,6 +291,8 @@ void txn_follow_apply (struct service_call *call)
     struct txn_follow_reply reply = {0};
     if (!txn_from_node (call))
         return;
+    if (request->has_message)
+        message_booking_deliver (call, &request->message);
     reply.news = service_alloc (call, request->news_count * sizeof *reply.news);
     for (size_t i = 0; i < request->news_count && !call->damaged; i++) {
         const struct txn_news *news = &request->news[i];
@@ -259,7 +300,12 @@ void txn_follow_apply (struct service_call *call)
         struct reservation here;
         if (deleted_has (call->state, &news->to))
             continue; /* the other side stays as it is */
+        if (request->has_waits) {
+            txn_queue_hear (call, news, &request->waits, reserve_load (call, &news->to, &here) ? &here : NULL);
+            break;
+        }
         follow_fees (call, news);
+        follow_answers (call, request);
         if (!request->has_part || news->has_customer)
             txn_hear (call, news);
         bool there = !call->damaged && reserve_load (call, &news->to, &here);

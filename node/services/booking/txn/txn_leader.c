@@ -3,14 +3,16 @@
 
 #include "node/services/accounts/contact/contact.h"
 #include "node/services/actor.h"
+#include "node/services/base/rows.h"
 #include "node/services/billing/billing.h"
 #include "node/services/booking/reserve/reserve_deposit.h"
+#include "node/services/booking/reserve/reserve_joint.h"
 #include "node/services/booking/reserve/waiting.h"
 #include "schemas/generated/log.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/placement_hash.h"
 
-static void *room (struct arena *arena, size_t size)
+void *txn_room (struct arena *arena, size_t size)
 {
     void *memory = arena_alloc (arena, size);
     maitre_assert (memory != NULL);
@@ -20,7 +22,7 @@ static void *room (struct arena *arena, size_t size)
 struct bytes txn_encode (struct arena *arena, const struct codec_type *type, const void *value)
 {
     size_t len = 0;
-    uint8_t *out = room (arena, type->encoded_max);
+    uint8_t *out = txn_room (arena, type->encoded_max);
     enum status status = codec_encode (type, value, out, type->encoded_max, &len);
     maitre_assert (status == STATUS_OK);
     return bytes_of (out, len);
@@ -33,21 +35,13 @@ static uint32_t shard_of (const struct services_config *config, const struct id 
 
 /* ---- a transaction */
 
-static const struct reservation_part *part_of (const struct reservation *whole, const struct id *part)
-{
-    for (size_t i = 0; i < whole->parts_count; i++)
-        if (id_equal (&whole->parts[i].reservation, part))
-            return &whole->parts[i];
-    return NULL;
-}
-
 /* What `other` has to know: a part that the whole has no more has ended. */
-static struct txn_news news_of (const struct reservation *reservation, const struct id *other)
+struct txn_news txn_news_of (const struct reservation *reservation, const struct id *other)
 {
     const struct reserve_event *last = &reservation->history[reservation->history_count - 1];
     bool was_held = reservation->state == RESERVE_STATE_HELD ||
                     (reservation->history_count > 1 && last[-1].state == RESERVE_STATE_HELD); /* confirmed in part */
-    const struct reservation_part *part = part_of (reservation, other);
+    const struct reservation_part *part = reserve_parts_find (reservation->parts, reservation->parts_count, other);
     struct txn_news news = {.to = *other,
         .from = reservation->reservation,
         .version = reservation->version,
@@ -74,18 +68,6 @@ static struct txn_news news_of (const struct reservation *reservation, const str
     return news;
 }
 
-/* The same time, in another place. The chance differs by what the whole was before, so that a part which has left it comes back as another.
- * The low 16 bits of the version go before the id's last four bytes, which keeps the whole's reference. */
-static struct id part_id (const struct reservation *whole, const struct id *offer)
-{
-    const unsigned shift = 4;
-    struct id part = whole->reservation;
-    bytes_put_u32 (part.b + 6, id_hash (offer));
-    for (unsigned i = 0; i < 6; i++)
-        part.b[ID_SIZE - 1 - (i + shift) % 6] ^= (uint8_t) (whole->version >> (8 * i));
-    return part;
-}
-
 /* As its customer would ask for it now. */
 static bool read_try (struct service_call *call, struct txn_prepare_request *common, struct reservation *whole,
     struct reserve_item **items, size_t *count)
@@ -108,7 +90,7 @@ static bool read_try (struct service_call *call, struct txn_prepare_request *com
 /* The other shards refuse a customer who would wait in vain, for which they need the booking's currency. */
 static void read_waitlist (struct service_call *call, const struct id *first_offer, struct txn_prepare_request *common)
 {
-    struct offer_head *head = room (call->arena, sizeof *head);
+    struct offer_head *head = txn_room (call->arena, sizeof *head);
     if (!offer_head_load (call, first_offer, head))
         return;
     common->has_waitlist_currency = true;
@@ -178,13 +160,19 @@ static const struct reservation_part *part_in (
     return NULL;
 }
 
-/* A part in that shard which has left the whole and is still owed a fee. It returns, because nights that come back drop their fee. */
-static const struct id *former_part_in (
-    const struct services_config *config, const struct reservation *whole, uint32_t shard)
+/* A part in that shard which has left the whole with a fee or payments. It returns, so that these count as on one shard. */
+static const struct id *former_part_in (struct service_call *call, const struct reservation *whole, uint32_t shard)
 {
     for (size_t i = whole->fees_count; i-- > 0;)
-        if (whole->fees[i].fee_minor > 0 && shard_of (config, &whole->fees[i].to) == shard)
+        if (whole->fees[i].fee_minor > 0 && shard_of (call->config, &whole->fees[i].to) == shard)
             return &whole->fees[i].to;
+    if (services_rules (call->state) < RULES_5)
+        return NULL;
+    for (struct key at = {.len = 0}; rows_next (call->state, key_entity (TABLE_PAID_PART, &whole->reservation), &at);) {
+        const struct id part = rows_last_id (&at);
+        if (shard_of (call->config, &part) == shard)
+            return service_clone (call, &part, 1, 0, sizeof part);
+    }
     return NULL;
 }
 
@@ -225,7 +213,7 @@ void txn_billed_parts (struct service_call *call, const struct reservation *whol
 static size_t ask_for_bills (struct service_call *call, uint64_t *version, struct txn_ask asks[TXN_PARTS_MAX])
 {
     const struct pay_bill_request *request = call->request;
-    struct txn_news *news = room (call->arena, TXN_BILLED_MAX * sizeof *news);
+    struct txn_news *news = txn_room (call->arena, TXN_BILLED_MAX * sizeof *news);
     struct key key = key_entity (TABLE_RESERVATION, &request->about);
     struct reservation whole;
     struct txn_billed billed;
@@ -238,7 +226,7 @@ static size_t ask_for_bills (struct service_call *call, uint64_t *version, struc
         size_t news_count = 0;
         for (size_t i = 0; i < billed.count; i++)
             if (shard_of (call->config, &billed.parts[i]) == billed.shards[count])
-                news[news_count++] = news_of (&whole, &billed.parts[i]);
+                news[news_count++] = txn_news_of (&whole, &billed.parts[i]);
         asks[count] = txn_pass_on (billed.shards[count], news, news_count, call->arena);
         asks[count].method = METHOD_NUMBER_TXN_BILLS;
     }
@@ -257,7 +245,7 @@ size_t txn_asks (const struct services_config *config, struct state *state, cons
     struct reserve_item *items;
     size_t items_count, count = 0;
     bool taken[RESERVE_CREATE_REQUEST_ITEMS_COUNT_MAX] = {false};
-    void *request = room (arena, from->method->request->size);
+    void *request = txn_room (arena, from->method->request->size);
     enum status status = codec_decode (from->method->request, from->body, CODEC_STRICT, arena, request, NULL);
     maitre_assert (status == STATUS_OK);
     call.request = request;
@@ -274,13 +262,13 @@ size_t txn_asks (const struct services_config *config, struct state *state, cons
             continue;
         struct txn_prepare_request prepare = common;
         const struct reservation_part *part = part_in (config, &whole, shard);
-        const struct id *present = part != NULL ? &part->reservation : former_part_in (config, &whole, shard);
-        prepare.part = present != NULL ? *present : part_id (&whole, &items[i].offer);
+        const struct id *present = part != NULL ? &part->reservation : former_part_in (&call, &whole, shard);
+        prepare.part = present != NULL ? *present : joint_part_id (&whole, &items[i].offer);
         prepare.has_present = present != NULL;
         prepare.has_returns = prepare.returns = present != NULL && part == NULL;
         if (present != NULL)
-            prepare.present = news_of (&whole, present);
-        prepare.items = room (arena, items_count * sizeof *prepare.items);
+            prepare.present = txn_news_of (&whole, present);
+        prepare.items = txn_room (arena, items_count * sizeof *prepare.items);
         for (size_t k = i; k < items_count; k++) {
             if (shard_of (config, &items[k].offer) != shard)
                 continue;
@@ -313,7 +301,7 @@ static const struct txn_answer *refusal_of (const struct txn_answer *answers, si
 struct bytes txn_votes (const struct txn_answer *answers, size_t count, uint64_t version, struct arena *arena)
 {
     struct txn_votes votes = {
-        .has_version = version > 0, .version = version, .parts = room (arena, count * sizeof *votes.parts)};
+        .has_version = version > 0, .version = version, .parts = txn_room (arena, count * sizeof *votes.parts)};
     const struct txn_answer *refused = refusal_of (answers, count);
     if (refused != NULL) {
         votes.has_refused = true;
@@ -344,173 +332,6 @@ struct txn_ask txn_give_up (
     struct txn_news news = {
         .to = *part, .from = *part, .has_attempt = true, .attempt = last, .has_taken = true, .taken = first};
     return txn_pass_on (shard_of (config, part), &news, 1, arena);
-}
-
-/* ---- news */
-
-#define NEWS_KEY_BYTES (1 + 4 + 8 + ID_SIZE)
-#define NEWS_ARENA_BYTES_LEFT (4 * STATE_VALUE_BYTES_MAX) /* for one more reservation, and the request */
-
-static struct key news_key (uint32_t shard, uint64_t index, const struct id *reservation)
-{
-    struct key key = key_table (TABLE_NEWS);
-    key_u32 (&key, shard);
-    key_u64 (&key, index);
-    key_id (&key, reservation);
-    return key;
-}
-
-struct row {
-    uint64_t index;
-    struct id reservation, other;
-};
-
-struct rows {
-    struct row row[TXN_FOLLOW_REQUEST_NEWS_COUNT_MAX + 1];
-    size_t count, max;
-    uint32_t shard; /* of the first */
-};
-
-static bool news_visit (void *argument, struct bytes key, struct bytes value)
-{
-    struct rows *rows = argument;
-    if (key.len != NEWS_KEY_BYTES || value.len != ID_SIZE)
-        return false; /* the next apply of it says what is wrong */
-    if (rows->count == 0)
-        rows->shard = bytes_get_u32 (key.data + 1);
-    struct row *row = &rows->row[rows->count++];
-    row->index = bytes_get_u64 (key.data + 5);
-    memcpy (row->reservation.b, key.data + 13, ID_SIZE);
-    memcpy (row->other.b, value.data, ID_SIZE);
-    return rows->count < rows->max;
-}
-
-uint32_t txn_news_shard (struct state *state, uint32_t shard)
-{
-    static const struct id none = {0};
-    struct rows rows = {.max = 1};
-    struct key from = news_key (shard, 0, &none), to = key_table (TABLE_NEWS);
-    key_after_prefix (&to);
-    state_scan (state, key_of (&from), key_of (&to), false, news_visit, &rows);
-    return rows.shard;
-}
-
-/* For the whole: a part as its provider has made it. */
-static bool describe (struct service_call *call, const struct reservation *part, struct txn_follow_request *request)
-{
-    struct offer_head *heads = room (call->arena, part->items_count * sizeof *heads);
-    for (size_t i = 0; i < part->items_count; i++)
-        if (!offer_head_load (call, &part->items[i].offer, &heads[i]))
-            return false;
-    request->has_part = true;
-    reserve_parts_describe (call, part, heads, 0, &request->part);      /* the whole knows the attempt */
-    if (request->part.rates_count > RESERVATION_PART_RATES_COUNT_MAX) { /* the total and the mean prices remain */
-        request->part.has_rates = false;
-        request->part.rates_count = 0;
-    }
-    return true;
-}
-
-bool txn_news (const struct services_config *config, struct state *state, uint32_t shard, struct txn_place *place,
-    uint64_t *heard, uint32_t *told, struct arena *arena, struct txn_ask *ask)
-{
-    struct key from = news_key (shard, place->index, &place->reservation), to = key_table (TABLE_NEWS);
-    struct rows *rows = room (arena, sizeof *rows);
-    struct txn_follow_request request = {
-        .news = room (arena, TXN_FOLLOW_REQUEST_NEWS_COUNT_MAX * sizeof (struct txn_news))};
-    key_bytes (&from, BYTES_LITERAL ("\0"));
-    key_u32 (&to, shard);
-    key_after_prefix (&to);
-    rows->count = 0;
-    rows->max = TXN_FOLLOW_REQUEST_NEWS_COUNT_MAX + 1;
-    state_scan (state, key_of (&from), key_of (&to), false, news_visit, rows);
-    if (rows->count == 0)
-        return false;
-    struct service_call call = {.config = config, .state = state, .arena = arena, .rules = services_rules (state)};
-    size_t count = rows->count < rows->max ? rows->count : rows->max - 1;
-    for (size_t i = 0; i < count; i++) {
-        struct reservation reservation;
-        struct key key = key_entity (TABLE_RESERVATION, &rows->row[i].reservation);
-        if (request.news_count > 0 && arena->size - arena->used < NEWS_ARENA_BYTES_LEFT) {
-            count = i; /* news borrow from their reservations, which may be large: the rest goes in the next batch */
-            break;
-        }
-        if (!service_load (&call, &key, &reservation_type, &reservation) || reservation.history_count == 0)
-            continue;
-        /* What a provider has changed is told by itself, and what may not be there: it is longer. */
-        const struct reservation_part *part = part_of (&reservation, &rows->row[i].other);
-        bool live = reservation.state < RESERVE_STATE_RELEASED, changed = live && reservation.has_whole,
-             unsure = live && part != NULL && part->has_version && part->version == 0;
-        if ((changed || unsure) && request.news_count > 0) {
-            count = i;
-            break;
-        }
-        request.news[request.news_count++] = news_of (&reservation, &rows->row[i].other);
-        struct txn_news *news = &request.news[request.news_count - 1];
-        news->has_paid = news->paid = !live && reservation.has_whole && txn_has_money (&call, &reservation);
-        if (!changed && !unsure)
-            continue;
-        count = i + 1;
-        if (changed)
-            stay_upgrade (&call, &reservation);
-        if (changed && !describe (&call, &reservation, &request))
-            return false; /* damaged: the next apply says so */
-        if (unsure) {
-            request.news[0].has_customer = request.has_part = true;
-            request.news[0].customer = reservation.customer;
-            request.part = *part;
-        }
-        break;
-    }
-    if (request.news_count == 0)
-        return false; /* damaged: the next apply says so */
-    const struct row *last = &rows->row[count - 1];
-    *place = (struct txn_place){last->index, last->reservation};
-    *told = (uint32_t) count;
-    *heard = count < rows->count && rows->row[count].index == last->index ? last->index - 1 : last->index;
-    *ask = (struct txn_ask){.shard = shard,
-        .method = METHOD_NUMBER_TXN_FOLLOW,
-        .body = txn_encode (arena, &txn_follow_request_type, &request)};
-    return true;
-}
-
-/* ---- heard */
-
-enum status txn_encode_followed (
-    uint32_t shard, uint64_t index, uint64_t time_ms, uint8_t *out, size_t out_size, size_t *out_len)
-{
-    maitre_assert (shard <= UINT16_MAX && index >> 48 == 0);
-    struct log_entry entry = {
-        .kind = LOG_KIND_FOLLOWED, .time_ms = time_ms, .has_cut = true, .cut = (uint64_t) shard << 48 | index};
-    return codec_encode (&log_entry_type, &entry, out, out_size, out_len);
-}
-
-struct heard {
-    struct key keys[TXN_ROWS_MAX];
-    size_t count;
-};
-
-static bool heard_visit (void *argument, struct bytes key, struct bytes value)
-{
-    struct heard *heard = argument;
-    (void) value;
-    heard->keys[heard->count].len = 0;
-    key_bytes (&heard->keys[heard->count++], key);
-    return heard->count < TXN_ROWS_MAX;
-}
-
-void txn_followed (struct service_call *call, uint64_t cut)
-{
-    struct heard *heard = service_alloc (call, sizeof *heard);
-    struct key from = key_table (TABLE_NEWS), to = from;
-    heard->count = 0;
-    key_u32 (&from, (uint32_t) (cut >> 48));
-    key_u32 (&to, (uint32_t) (cut >> 48));
-    key_u64 (&to, cut & ((UINT64_C (1) << 48) - 1));
-    key_after_prefix (&to);
-    state_scan (call->state, key_of (&from), key_of (&to), false, heard_visit, heard);
-    for (size_t i = 0; i < heard->count; i++)
-        service_remove (call, &heard->keys[i]);
 }
 
 /* ---- doubts */

@@ -25,6 +25,8 @@ static bool open_present (
     bool there = !call->damaged && reserve_load (call, &request->part, present);
     if (!there)
         *present = (struct reservation){0};
+    if (present->stage == RESERVE_STAGE_WAITING && id_equal (&present->whole, &request->whole) && !request->has_present)
+        return true;
     if (there && !request->has_present) {
         service_refuse_field (call, STATUS_ALREADY_EXISTS, "EXISTS",
             "a reservation with this id exists already; read it, or make a new id", "reservation");
@@ -33,7 +35,7 @@ static bool open_present (
     if (!request->has_present && !call->damaged && !ids_claim (call, &request->part, ID_KIND_RESERVATION))
         return false;
     bool has_ended = !there || present->state >= RESERVE_STATE_RELEASED;
-    bool can_return = has_ended && !request->hold && present->followed <= request->present.version;
+    bool can_return = has_ended && present->followed <= request->present.version;
     bool can_move = !request->has_present || (there && present->state == state_of (request));
     if (request->reinstates || request->returns ? can_return : can_move)
         return !call->damaged;
@@ -112,10 +114,13 @@ static bool make (struct service_call *call, const struct txn_prepare_request *r
         .whole = request->whole};
     *prepared = (struct txn_prepared){.attempt = request->attempt,
         .request_id = request->request_id,
-        .has_reinstates = request->returns,
-        .reinstates = request->returns,
+        .has_reinstates = request->returns || basket->waited != NULL,
+        .reinstates = request->returns || basket->waited != NULL,
         .since_ms = call->time_ms,
         .part = request->has_present ? *present : part};
+    prepared->has_lender = call->approved != NULL && call->rules >= RULES_5;
+    if (prepared->has_lender)
+        prepared->lender = call->approved->reservation;
     prepared->part.items = (struct reserve_item *) basket->items;
     prepared->part.items_count = request->items_count;
     prepared->part.currency = bytes_of (basket->heads[0].currency, sizeof basket->heads[0].currency);
@@ -129,14 +134,14 @@ static bool make (struct service_call *call, const struct txn_prepare_request *r
     }
     if (prepared->part.rates_count <= RESERVATION_PART_RATES_COUNT_MAX &&
         prepared->part.lines_count <= RESERVATION_PART_LINES_COUNT_MAX)
-        return !request->has_present || txn_growth (call, present, prepared);
+        return (!request->has_present && basket->waited == NULL) || txn_growth (call, present, prepared);
     service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOO_MANY_PRICES",
         "the items have more different prices than one reservation keeps; make several reservations", "items");
     return false;
 }
 
 /* All that it will have fits; now there has to be room for what it has beside that. The limit of a customer was looked at. */
-static bool take (struct service_call *call, const struct txn_prepared *prepared)
+static bool has_room (struct service_call *call, const struct txn_prepared *prepared)
 {
     struct counter_shortage shortage;
     struct reservation taken = txn_taken (prepared);
@@ -147,7 +152,6 @@ static bool take (struct service_call *call, const struct txn_prepared *prepared
         counter_refuse (call, &shortage, NULL);
         return false;
     }
-    counter_plan_commit (plan);
     return !call->damaged;
 }
 
@@ -155,7 +159,8 @@ static void vote (struct service_call *call, const struct txn_prepared *prepared
 {
     struct key key = key_entity (TABLE_PREPARED, &prepared->part.reservation);
     service_store (call, &key, &txn_prepared_type, prepared);
-    reserve_units_follow_prepared (call, &prepared->part);
+    const struct reservation taken = txn_taken (prepared);
+    reserve_units_follow_prepared (call, &taken, false);
     service_reply_ok (call, &txn_prepare_reply_type, reply);
 }
 
@@ -191,7 +196,6 @@ static void reinstate (
     cancelled.items_count = 0;
     if (!reserve_units_check_prepared (call, &cancelled, &prepared.part))
         return;
-    counter_plan_commit (plan);
     reserve_parts_describe (call, &prepared.part, basket->heads, request->attempt, &reply.part);
     vote (call, &prepared, &reply);
 }
@@ -211,8 +215,10 @@ static void prepare (struct service_call *call)
     if (request->returns) {
         request->returns = request->has_present =
             present.items_count > 0; /* it may have left before it was decided here */
-        if (request->returns)
+        if (request->returns) {
             stay_vacate (call, &present);
+            present.stage = present.state = state_of (request);
+        }
     }
     if (!rights_may_buy (call) || !may_be_for (call, request) ||
         (!request->has_present && !ids_check_customer (call, &request->customer, &request->part)))
@@ -220,22 +226,26 @@ static void prepare (struct service_call *call)
     if (request->has_present && !reserve_is_ahead (call, &present))
         return;
     const struct reservation *old = request->has_present ? &present : NULL;
-    const struct id *besides = old != NULL ? &old->reservation : NULL;
+    const struct reservation waited = present;
     struct txn_prepared prepared;
     struct txn_prepare_reply reply = {0};
     struct reserve_basket *basket = service_zero (call, sizeof *basket);
     basket->asks = request->has_asks && request->asks;
     basket->customer = request->customer;
+    if (waited.stage == RESERVE_STAGE_WAITING) {
+        basket->waited = &waited;
+        present = (struct reservation){0};
+    }
     struct counter_plan *plan = counter_plan_new (call, &request->customer);
     if (!reserve_basket_open (call, request->items, request->items_count, old, basket) ||
         !can_be_served (call, request, basket) ||
         (request->hold &&
-            !reserve_may_hold (call, &request->customer, besides, request->items, request->items_count)) ||
+            !reserve_may_hold (call, &request->customer, &request->part, request->items, request->items_count)) ||
         (old != NULL && !reserve_plan_items (call, plan, old, -1)) ||
         !reserve_basket_take (call, basket, plan, state_of (request), old) ||
         !make (call, request, basket, &present, &prepared) || !reserve_can_be_paid (call, &prepared.part) ||
         !reserve_units_check_prepared (call, &present, &prepared.part) ||
-        !reserve_deposit_check_part (call, request, &prepared.part, basket) || !take (call, &prepared))
+        !reserve_deposit_check_part (call, request, &prepared.part, basket) || !has_room (call, &prepared))
         return;
     reserve_parts_describe (call, &prepared.part, basket->heads, request->attempt, &reply.part);
     if (request->has_answer_ms)
@@ -252,5 +262,7 @@ void txn_prepare_apply (struct service_call *call)
 {
     const struct txn_prepare_request *request = call->request;
     reserve_change_request_run (call,
-        &(struct change_request_move){request->whole, request->part, request->items, request->items_count}, prepare);
+        &(struct change_request_move){request->whole, request->part, request->items, request->items_count,
+            request->has_present || request->has_replaces ? NULL : &request->customer},
+        prepare);
 }

@@ -42,7 +42,7 @@ static void tell_again (struct service_call *call, const struct id *id)
     struct key key = key_entity (TABLE_RESERVATION, id);
     if (!service_load (call, &key, &reservation_type, &row))
         return; /* the next apply says so */
-    row.followed = 0;
+    row.followed = row.rest.version = 0;
     for (size_t i = 0; i < row.parts_count; i++) {
         row.parts[i].has_version = true;
         row.parts[i].version = 0;
@@ -78,6 +78,8 @@ void txn_remake (struct service_call *call, const struct txn_news *news, const s
         .actor = news->customer,
         .has_whole = true,
         .whole = news->from,
+        .has_rest = news->has_rest,
+        .rest = news->rest,
         .has_followed = true,
         .followed = news->version};
     if ((part.state != RESERVE_STATE_HELD && part.state != RESERVE_STATE_CONFIRMED) ||
@@ -97,7 +99,6 @@ void txn_remake (struct service_call *call, const struct txn_news *news, const s
     if (!reserve_plan_items (call, plan, &part, 1) || counter_plan_stock (plan, &shortage) != COUNTER_FITS ||
         (!reserve_units_fit (call, &part, &problem) && problem.verdict == UNITS_RESOURCE_TAKEN))
         return;
-    counter_plan_commit (plan);
     part.state = 0;
     (void) contact_take_news (call, news, &part);
     part.has_terms = true;

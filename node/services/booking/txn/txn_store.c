@@ -1,7 +1,9 @@
 /* The stored record of a prepared part. */
 #include "node/services/booking/txn/txn_part.h"
 
+#include "node/services/base/rows.h"
 #include "node/services/billing/billing.h"
+#include "node/services/booking/reserve/reserve_change_request.h"
 #include "node/services/booking/reserve/reserve_units.h"
 #include "node/services/inventory/seating/seating.h"
 
@@ -28,18 +30,17 @@ bool txn_has_money (struct service_call *call, const struct reservation *part)
     for (size_t i = 0; i < part->lines_count; i++)
         if (part->lines[i].kind == RESERVE_LINE_KIND_CHARGE)
             return true;
-    return bills_exist (call, &part->reservation);
+    return bills_exist (call, &part->reservation) ||
+           rows_next (call->state, key_entity (TABLE_GUEST_LIST, &part->reservation), &(struct key){.len = 0});
 }
 
 void txn_drop (struct service_call *call, const struct txn_prepared *prepared)
 {
     struct key key = key_entity (TABLE_PREPARED, &prepared->part.reservation);
-    struct counter_plan *plan = counter_plan_new (call, &prepared->part.customer);
-    struct reservation taken = txn_taken (prepared);
-    if (!reserve_plan_items (call, plan, &taken, -1))
-        return;
-    counter_plan_commit (plan);
+    const struct reservation taken = txn_taken (prepared);
     service_remove (call, &key);
-    reserve_units_follow_prepared (call, &prepared->part);
+    reserve_units_follow_prepared (call, &taken, true);
+    if (prepared->has_lender)
+        reserve_change_request_settle (call, &prepared->lender, false);
     seating_pacing_release (call, prepared->part.items, prepared->part.items_count);
 }

@@ -1,10 +1,11 @@
-/* Who waits for items of several shards. His reservation is in the shard of the first one, and nothing is kept for it anywhere. The leader
+/* Who waits for items of several shards. His reservation is in the shard of the first one. The leader
  * there looks at one such reservation after the other: whether its own items are free, then asks the others (txn.Look, which no log has).
  * Once all say yes it tries the whole, like a new booking (txn.Try): all of it is held, or nothing.
  */
 #include "node/services/booking/txn/txn_part.h"
 
 #include "node/services/base/outcomes/outcomes.h"
+#include "node/services/base/rows.h"
 #include "node/services/booking/reserve/waiting.h"
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/placement_hash.h"
@@ -87,13 +88,28 @@ static bool first_visit (void *argument, struct bytes key, struct bytes value)
     return false;
 }
 
+/* While some have their turn, only these are looked at. */
 bool txn_next_waiting (struct state *state, struct id *behind)
 {
+    bool has_turns = false;
+    for (struct key at = {.len = 0};
+         rows_next (state, key_table (TABLE_WAITING_TURN), &at) && !PLANTED (WAITING_APART_FORGOTTEN);) {
+        const struct id id = rows_last_id (&at);
+        const struct key whole = key_entity (TABLE_WAITING_APART, &id);
+        if (!state_get (state, key_of (&whole), &(struct bytes){0}))
+            continue;
+        has_turns = true;
+        if (id_compare (&id, behind) > 0) {
+            *behind = id;
+            return true;
+        }
+    }
     struct key from = key_entity (TABLE_WAITING_APART, behind), to = key_table (TABLE_WAITING_APART);
     *behind = (struct id){{0}};
     key_bytes (&from, BYTES_LITERAL ("\0"));
     key_after_prefix (&to);
-    state_scan (state, key_of (&from), key_of (&to), false, first_visit, behind);
+    if (!has_turns)
+        state_scan (state, key_of (&from), key_of (&to), false, first_visit, behind);
     return !id_is_zero (behind) && !PLANTED (WAITING_APART_FORGOTTEN);
 }
 

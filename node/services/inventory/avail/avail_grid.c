@@ -37,16 +37,17 @@ static void refuse_size (struct service_call *call)
 /* False after refusing. */
 static bool list_units (struct service_call *call, struct grid *grid)
 {
-    if (!units_offer_has_some (call, &grid->head) || !reserve_units_may_choose (call, &grid->head))
+    const struct offer_head host = taken_host (call, &grid->head);
+    if (!units_offer_has_some (call, &host) || !reserve_units_may_choose (call, &host))
         return true;
-    grid->board = units_board_of (units_change_new (call), &grid->head.offer);
+    grid->board = units_board_of (units_change_new (call), &host.offer);
     if (grid->board->resources != NULL)
         grid->board->resources->places_stays = false;
     grid->reply.units = service_alloc (call, AVAIL_GRID_REPLY_UNITS_COUNT_MAX * sizeof *grid->reply.units);
     const bool *suits = units_candidates_of (grid->board, (uint32_t) grid->request->people, false)->alone;
     for (uint32_t number = 0; number < grid->board->layout.count; number++) {
         struct unit unit;
-        if (!suits[number] || !units_load (call, &grid->head.offer, number, &unit))
+        if (!suits[number] || !units_load (call, &host.offer, number, &unit))
             continue;
         if (grid->reply.units_count == AVAIL_GRID_REPLY_UNITS_COUNT_MAX) {
             refuse_size (call);

@@ -49,8 +49,16 @@ void avail_units_left (
     const struct taken_stocks stocks = taken_stocks (call, head);
     for (size_t k = 0; k < stocks.count; k++)
         avail_limit_by_counter (call, &stocks.heads[k], first, count, left);
-    if (units_are_tables (head))
-        units_tables_left (call, head, first, count, left);
+    for (size_t k = 0, mark = call->arena->used; k < stocks.count; k++, call->arena->used = mark) {
+        const struct taken_family *family = taken_family_open (call, &stocks.heads[k], NULL);
+        for (uint64_t i = 0; family != NULL && i < count; i++) {
+            int64_t most = taken_family_left (family, first + i);
+            left[i] = most < left[i] ? (uint32_t) (most > 0 ? most : 0) : left[i];
+        }
+    }
+    const struct offer_head host = taken_host (call, head);
+    if (units_are_tables (&host))
+        units_tables_left (call, &host, first, count, left);
     units_limit_by_rivals (call, head, first, count, left);
 }
 

@@ -4,6 +4,7 @@
 #include "node/services/inventory/portal/portal.h"
 
 #include "node/services/base/amount.h"
+#include "node/services/inventory/gate/inventory.h"
 #include "node/services/inventory/stock/counter_page.h"
 #include "node/services/inventory/stock/supply.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
@@ -164,15 +165,6 @@ static bool is_among (const struct calendar_nights *runs, size_t count, const st
     return false;
 }
 
-static void tell_rivals (const struct portal *portal, const struct calendar_nights *run, bool blocked)
-{
-    size_t mark = portal->call->arena->used;
-    const struct resources *resources = resources_open (portal->call, &portal->head, NULL);
-    if (resources != NULL)
-        resources_tell (resources, (struct range){run->begin, run->end}, blocked);
-    portal->call->arena->used = mark;
-}
-
 static void release (struct portal *portal, struct bytes unit, const struct calendar_nights *run)
 {
     const struct id *offer = &portal->calendar.offer;
@@ -181,9 +173,8 @@ static void release (struct portal *portal, struct bytes unit, const struct cale
         (void) portal_run (portal->call, METHOD_NUMBER_UNITS_UNBLOCK, units_unblock_apply, &request);
         return;
     }
-    counter_add_blocked (portal->call, offer, run->begin, run->end - run->begin, -1);
-    unit_calls_publish (portal->call, offer, run->begin, run->end);
-    tell_rivals (portal, run, false);
+    struct counter_run nights = {*offer, COUNTER_RUN_BLOCKED, 1, run->begin, run->end - run->begin};
+    (void) inventory_move (portal->call, &(struct inventory_change){.held = {1, &nights}});
 }
 
 static void block (struct portal *portal, struct bytes unit, const struct calendar_nights *run)
@@ -197,9 +188,8 @@ static void block (struct portal *portal, struct bytes unit, const struct calend
         .count = run->end - run->begin,
         .reason = calendar->name};
     if (!calendar->has_unit) {
-        counter_add_blocked (call, &calendar->offer, request.first, request.count, 1);
-        counter_publish (call, &portal->head, true, (uint32_t) run->begin, (uint32_t) (run->end - 1));
-        tell_rivals (portal, run, true);
+        struct counter_run nights = {calendar->offer, COUNTER_RUN_BLOCKED, 1, request.first, request.count};
+        (void) inventory_move (call, &(struct inventory_change){.wanted = {1, &nights}});
         return;
     }
     struct key key =

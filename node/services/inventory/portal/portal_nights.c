@@ -192,7 +192,7 @@ static void list_rivals (struct nights_export *work)
     work->resources->ignores_imported = true;
     for (const struct resource_rival *rival = work->resources->rivals; rival != NULL;
          last = rival->side, rival = rival->next) {
-        if (rival->side == last || rival->side == &work->resources->own)
+        if (rival->side == last || rival->side->former != NULL || rival->side == &work->resources->own)
             continue;
         struct id *ids;
         size_t begin = call->arena->used,

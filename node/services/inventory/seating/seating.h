@@ -83,9 +83,6 @@ void seating_pacing_refresh (struct service_call *call, const struct id *reserva
 /* Says that the items will not arrive, although they never had rows: they were prepared for another shard. */
 void seating_pacing_release (struct service_call *call, const struct reserve_item *items, size_t count);
 
-/* Lets the waiting lists of all the provider's hours and slots try again. */
-void seating_wake_waiting (struct service_call *call, const struct id *provider);
-
 void seating_pacing_recount (struct service_call *call, const struct reservation *reservation, struct recount *recount);
 
 #endif

@@ -149,48 +149,6 @@ bool seating_pacing_check (
 /* ---- the waiting list */
 
 /* A table whose keys have an offer's id after `prefix`. */
-struct offer_seek {
-    struct key prefix;
-    struct id *offer;
-    bool found;
-};
-
-static bool seek_visit (void *argument, struct bytes key, struct bytes value)
-{
-    struct offer_seek *seek = argument;
-    (void) value;
-    seek->found = key_read_id (key, seek->prefix.len, seek->offer);
-    return false;
-}
-
-/* Advances *offer to the first one in the table that is not before it, or that is after it. False if there is none. */
-static bool seek_offer (struct service_call *call, struct key prefix, bool after, struct id *offer)
-{
-    struct offer_seek seek = {.prefix = prefix, .offer = offer};
-    struct key from = prefix, to = prefix;
-    key_id (&from, offer);
-    if (after)
-        key_after_prefix (&from);
-    key_after_prefix (&to);
-    state_scan (call->state, key_of (&from), key_of (&to), false, seek_visit, &seek);
-    return seek.found;
-}
-
-/* The offers that are waited for and the provider's offers are both sorted, so each list skips ahead to the other. A long
- * menu then costs nothing, and neither do the waiting lists of other providers. */
-void seating_wake_waiting (struct service_call *call, const struct id *provider)
-{
-    struct id offer = {{0}};
-    for (bool after = false; seek_offer (call, key_table (TABLE_COUNTER_WAITING), after, &offer);) {
-        struct id waited_for = offer;
-        struct offer_head head;
-        if (!seek_offer (call, key_entity (TABLE_PROVIDER_OFFER, provider), false, &offer))
-            return;
-        after = id_equal (&offer, &waited_for);
-        if (after && offer_head_load (call, &offer, &head) && zone_on_clock (calendar_bucket_s (&head)))
-            counter_freed (call, &offer);
-    }
-}
 
 static bool is_paced (struct service_call *call, const struct offer_head *head)
 {
@@ -202,7 +160,7 @@ void seating_pacing_release (struct service_call *call, const struct reserve_ite
     struct offer_head head;
     for (size_t i = 0; i < count; i++)
         if (offer_head_load (call, &items[i].offer, &head) && is_paced (call, &head))
-            seating_wake_waiting (call, &head.provider);
+            counter_freed_provider (call, &head.provider);
 }
 
 /* ---- the index */
@@ -248,7 +206,7 @@ static void replace_rows (
                 bytes_equal (now, bytes_of (removed[i].value, sizeof removed[i].value))))
             continue;
         woken = &removed[i].head.provider;
-        seating_wake_waiting (call, woken);
+        counter_freed_provider (call, woken);
     }
 }
 

@@ -3,7 +3,7 @@
  * Room: node/services/inventory/stock, pure; internal to the services. Ownership: a plan lives in the arena of its call. Thread safety: none.
  *
  * A command that moves stock makes one plan: it adds every movement (negative ones too), asks once whether all of it
- * fits, and commits or forgets it. So demand is summed per counter before it is checked, and what the command gives
+ * fits. Only inventory_move commits one. So demand is summed per counter before it is checked, and what the command gives
  * back counts as free for what it takes.
  *
  * Stored form, TABLE_COUNTER: pages of 32 buckets, page = bucket / 32: u8 n, u32 mask of buckets with a capacity of
@@ -60,6 +60,27 @@ struct counter_plan *counter_plan_new (struct service_call *call, const struct i
 void counter_plan_add (struct counter_plan *plan, const struct offer_head *head, uint64_t first, uint64_t count,
     int32_t held, int32_t confirmed);
 
+enum counter_run_kind { COUNTER_RUN_HELD, COUNTER_RUN_CONFIRMED, COUNTER_RUN_BLOCKED };
+
+/* Units of one offer in consecutive buckets. */
+struct counter_run {
+    struct id offer;
+    enum counter_run_kind kind;
+    uint32_t quantity;
+    uint64_t first, count;
+};
+
+struct counter_runs {
+    size_t count;
+    struct counter_run *list;
+};
+
+/* Adds those that are not blocks, times `sign`. */
+void counter_plan_runs (struct counter_plan *plan, struct counter_runs runs, int sign);
+
+/* How many more units the counter would have in that bucket. `plan` may be NULL. */
+int64_t counter_plan_growth (const struct counter_plan *plan, const struct id *offer, uint64_t bucket);
+
 /* Lets the check count `stays` more (or fewer) upgraded stays in these buckets of the offer and its quota. The plan does
  * not write them: counter_add_upgrades does. */
 void counter_plan_upgrade (
@@ -76,8 +97,7 @@ enum counter_verdict counter_plan_stock (struct counter_plan *plan, struct count
  * An addition that was out of range counts as growth. */
 bool counter_plan_grows (struct counter_plan *plan);
 
-/* Writes the pages and the customer's usage. Precondition: it fits, and since the last addition counter_plan_check or
- * counter_plan_grows has been asked; a plan that only gives back need not ask. A counter that would go below zero is damage. */
+/* Writes the pages and the customer's usage. Precondition: it fits. A counter that would go below zero is damage. */
 void counter_plan_commit (struct counter_plan *plan);
 
 /* True after refusing with IN_DOUBT (GIVE_WAY, to a transaction that is the younger one): the units that are missing, or some of them, were
@@ -102,6 +122,12 @@ void counter_refuse (
 /* Says that the counter may have more room than before, or be for sale again: whoever waits for it is asked before the entry ends.
  * counter_plan_commit says it of all that it gives back. */
 void counter_freed (struct service_call *call, const struct id *offer);
+
+/* The same for all of the provider's counters. */
+void counter_freed_provider (struct service_call *call, const struct id *provider);
+
+/* Advances *offer, which starts as zero, to the provider's next offer that has rows in the table. */
+bool counter_next_offer (struct service_call *call, const struct id *provider, enum table table, struct id *offer);
 
 /* Publishes that some of the offer was taken or is free again in these buckets, but not by whom. */
 void counter_publish (

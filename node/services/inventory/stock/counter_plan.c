@@ -33,8 +33,7 @@ struct counter_plan {
     struct service_call *call;
     struct id customer;
     struct plan_counter *counters, *last;
-    unsigned additions, asked;     /* asked: as many of them as the last check saw */
-    bool takes;                    /* an addition takes more than it gives back */
+    unsigned additions;
     struct counter_shortage range; /* the first addition that is out of range */
 };
 
@@ -138,12 +137,33 @@ void counter_plan_add (struct counter_plan *plan, const struct offer_head *head,
     maitre_assert (count >= 1);
     maitre_assert (count <= COUNTER_RUN_BUCKETS_MAX);
     plan->additions++;
-    plan->takes = plan->takes || held + confirmed > 0;
     bool returns = held + confirmed < 0;
     const struct taken_stocks stocks = taken_stocks (plan->call, head);
     for (size_t k = 0; k < stocks.count; k++)
         if (k == 0 || !(returns ? PLANTED (QUOTA_NOT_RETURNED) : PLANTED (QUOTA_NOT_ASKED)))
             add_to (plan, counter_of (plan, &stocks.heads[k]), first, count, held, confirmed);
+}
+
+void counter_plan_runs (struct counter_plan *plan, struct counter_runs runs, int sign)
+{
+    for (size_t i = 0; i < runs.count; i++) {
+        const struct counter_run *run = &runs.list[i];
+        const struct offer_head head = offer_head_of (plan->call, &run->offer);
+        int32_t units = sign * (int32_t) run->quantity, held = run->kind == COUNTER_RUN_HELD ? units : 0;
+        if (run->kind != COUNTER_RUN_BLOCKED && !plan->call->damaged)
+            counter_plan_add (plan, &head, run->first, run->count, held, units - held);
+    }
+}
+
+int64_t counter_plan_growth (const struct counter_plan *plan, const struct id *offer, uint64_t bucket)
+{
+    unsigned i = bucket % COUNTER_PAGE_BUCKETS;
+    for (const struct plan_counter *c = plan != NULL ? plan->counters : NULL; c != NULL; c = c->next)
+        for (const struct plan_page *page = c->pages; page != NULL && id_equal (&c->head.offer, offer);
+             page = page->next)
+            if (page->number == bucket / COUNTER_PAGE_BUCKETS)
+                return (int64_t) page->held[i] + page->confirmed[i] + page->upgrades[i];
+    return 0;
 }
 
 static void upgrade_in (
@@ -206,8 +226,10 @@ static bool over_limit (
     return true;
 }
 
-static bool sold_out (const struct plan_counter *counter, struct counter_shortage *shortage)
+static bool sold_out (
+    const struct counter_plan *plan, const struct plan_counter *counter, struct counter_shortage *shortage)
 {
+    const struct taken_family *family = taken_family_open (plan->call, &counter->head, plan);
     for (const struct plan_page *page = counter->pages; page != NULL; page = page->next) {
         for (unsigned i = 0; i < COUNTER_PAGE_BUCKETS; i++) {
             int64_t delta = (int64_t) page->held[i] + page->confirmed[i] + page->upgrades[i];
@@ -215,6 +237,8 @@ static bool sold_out (const struct plan_counter *counter, struct counter_shortag
                 continue;
             int64_t used = (int64_t) page->stored.held[i] + counter_page_confirmed (&page->stored, i);
             int64_t total = counter_page_total (&page->stored, &counter->head, i);
+            if (family != NULL && used + delta <= total)
+                total = used + delta + taken_family_left (family, (uint64_t) page->number * COUNTER_PAGE_BUCKETS + i);
             if (used + delta <= total || PLANTED (SLOT_SOLD_TWICE))
                 continue;
             maitre_assert (page->given[i] >= 0);
@@ -240,8 +264,7 @@ enum counter_verdict counter_plan_check (struct counter_plan *plan, struct count
     for (struct plan_counter *c = plan->counters; c != NULL && shortage->verdict == COUNTER_FITS; c = c->next)
         over_limit (plan, c, shortage);
     for (struct plan_counter *c = plan->counters; c != NULL && shortage->verdict == COUNTER_FITS; c = c->next)
-        sold_out (c, shortage);
-    plan->asked = plan->additions;
+        sold_out (plan, c, shortage);
     return shortage->verdict;
 }
 
@@ -249,8 +272,7 @@ enum counter_verdict counter_plan_stock (struct counter_plan *plan, struct count
 {
     *shortage = plan->range;
     for (struct plan_counter *c = plan->counters; c != NULL && shortage->verdict == COUNTER_FITS; c = c->next)
-        sold_out (c, shortage);
-    plan->asked = plan->additions;
+        sold_out (plan, c, shortage);
     return shortage->verdict;
 }
 
@@ -266,7 +288,6 @@ bool counter_plan_grows (struct counter_plan *plan)
             }
         }
     }
-    plan->asked = plan->additions;
     return plan->range.verdict != COUNTER_FITS;
 }
 
@@ -333,13 +354,13 @@ static void commit_usage (struct counter_plan *plan, const struct plan_counter *
 
 void counter_plan_commit (struct counter_plan *plan)
 {
-    /* What takes has been asked about, all of it; giving back alone need not be. */
-    maitre_assert (!plan->takes || plan->asked == plan->additions);
     for (struct plan_counter *counter = plan->counters; counter != NULL; counter = counter->next) {
         struct span freed = {0}, sold = {0};
         for (struct plan_page *page = counter->pages; page != NULL; page = page->next)
             commit_page (plan, &counter->head.offer, page, &freed, &sold);
         commit_usage (plan, counter);
+        if (freed.some && (counter->head.features & OFFER_HAS_LOOSE_QUOTA) != 0)
+            counter_freed_provider (plan->call, &counter->head.provider);
         if (freed.some) {
             counter_freed (plan->call, &counter->head.offer);
             counter_publish (plan->call, &counter->head, false, freed.first, freed.last);

@@ -1,6 +1,7 @@
 /* Who waits for a counter, as far as stock has to know: reserve/waiting.c asks them. */
 #include "node/services/inventory/stock/counter.h"
 
+#include "node/services/base/rows.h"
 #include "schemas/generated/reserve.h"
 #include "schemas/runtime/assert.h"
 
@@ -30,6 +31,37 @@ void counter_freed (struct service_call *call, const struct id *offer)
     struct key key = key_entity (TABLE_COUNTER_FREED, offer);
     service_mark (call, &key);
     call->has_room = true;
+}
+
+/* Moves *offer to the first id from it on, or after it, that follows the prefix in a key. */
+static bool seek_offer (struct service_call *call, struct key prefix, bool after, struct id *offer)
+{
+    struct key from = prefix, to = prefix, found = {.len = 0};
+    key_id (&from, offer);
+    if (after)
+        key_after_prefix (&from);
+    key_after_prefix (&to);
+    state_scan (call->state, key_of (&from), key_of (&to), false, rows_take_key, &found);
+    return key_read_id (key_of (&found), prefix.len, offer);
+}
+
+/* Both lists are sorted by offer, so each skips what the other lacks. */
+bool counter_next_offer (struct service_call *call, const struct id *provider, enum table table, struct id *offer)
+{
+    for (bool after = true; seek_offer (call, key_table (table), after, offer); after = false) {
+        const struct id listed = *offer;
+        if (!seek_offer (call, key_entity (TABLE_PROVIDER_OFFER, provider), false, offer))
+            return false;
+        if (id_equal (offer, &listed))
+            return true;
+    }
+    return false;
+}
+
+void counter_freed_provider (struct service_call *call, const struct id *provider)
+{
+    for (struct id offer = {{0}}; counter_next_offer (call, provider, TABLE_COUNTER_WAITING, &offer);)
+        counter_freed (call, &offer);
 }
 
 struct waiting_visit {

@@ -81,6 +81,7 @@ void offer_head_make (const struct offer *offer, struct offer_head *head)
     };
     head->features |= (uint16_t) (offer->start_minute / 15 * OFFER_STARTS_15_LATER);
     head->features |= offer->has_units ? OFFER_HAS_UNITS : 0;
+    head->features |= offer->has_loose_quota ? OFFER_HAS_LOOSE_QUOTA : 0;
     if (offer->rate_plans_count > 0 || offer->has_occupancy || offer->extras_count > 0 || offer->has_party_price)
         head->features |= OFFER_HAS_PRICING;
     if (offer->has_original)

@@ -38,7 +38,8 @@ enum offer_feature {
     OFFER_HAS_DAILY_STOCK = 1 << 10,  /* a dish whose stock starts again every day */
     OFFER_HAS_SOLD_OUT_DAY = 1 << 11, /* a dish that is, or was, sold out for a day */
 
-    OFFER_IS_ARCHIVED = 1 << 13, /* no longer sold or listed */
+    OFFER_HAS_LOOSE_QUOTA = 1 << 12, /* taken_loose.c */
+    OFFER_IS_ARCHIVED = 1 << 13,     /* no longer sold or listed */
 
     OFFER_FOLLOWS_HOURS = 1 << 14, /* policy.opening_hours is true */
     OFFER_IGNORES_HOURS = 1 << 15, /* it is false */
@@ -100,6 +101,11 @@ static inline bool offer_is_by_day (const struct offer_head *head)
 {
     return head->bucket_kind == BUCKET_KIND_NIGHT &&
            (head->kind == OFFER_KIND_HALL || head->kind == OFFER_KIND_BAND || head->kind == OFFER_KIND_SPORT);
+}
+
+static inline bool offer_is_overnight (const struct offer_head *head)
+{
+    return head->bucket_kind == BUCKET_KIND_NIGHT && head->kind == OFFER_KIND_ROOM;
 }
 
 /* Whether an operator has suspended the provider. None of its offers is then on sale, whatever their state. */

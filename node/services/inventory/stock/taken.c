@@ -1,4 +1,5 @@
 #include "node/services/inventory/stock/taken.h"
+#include "node/services/inventory/stock/calendar.h"
 
 struct taken_stocks taken_stocks (struct service_call *call, const struct offer_head *head)
 {
@@ -66,4 +67,41 @@ bool taken_as_quota (const struct quota_link *links, const struct id *offer)
     while (links != NULL && !id_equal (&links->quota, offer))
         links = links->next;
     return links != NULL;
+}
+
+bool taken_same_buckets (const struct offer_head *a, const struct offer_head *b)
+{
+    return calendar_bucket_s (a) == calendar_bucket_s (b) && calendar_phase_s (a) == calendar_phase_s (b);
+}
+
+bool taken_is_hosted (const struct service_call *call, const struct offer_head *head, const struct offer_head *quota)
+{
+    return call->rules >= RULES_5 && (head->features & OFFER_HAS_UNITS) == 0 && head->kind != OFFER_KIND_DISH &&
+           calendar_bucket_s (head) > 0 && taken_same_buckets (head, quota);
+}
+
+bool taken_without_units (struct service_call *call, const struct quota_link *links, const struct id *quota)
+{
+    for (; links != NULL; links = links->next) {
+        if (!id_equal (&links->quota, quota))
+            continue;
+        const struct offer_head head = offer_head_of (call, &links->offer), host = offer_head_of (call, quota);
+        if (!taken_is_hosted (call, &head, &host))
+            return true;
+    }
+    return false;
+}
+
+struct offer_head taken_host (struct service_call *call, const struct offer_head *head)
+{
+    if (id_is_zero (&head->quota) || PLANTED (THING_QUOTA_TAKES_NO_UNIT))
+        return *head;
+    const struct offer_head quota = offer_head_of (call, &head->quota);
+    return (quota.features & OFFER_HAS_UNITS) != 0 && taken_is_hosted (call, head, &quota) ? quota : *head;
+}
+
+struct id taken_host_of (struct service_call *call, const struct id *offer)
+{
+    const struct offer_head head = offer_head_of (call, offer);
+    return taken_host (call, &head).offer;
 }

@@ -41,4 +41,33 @@ const struct quota_link *taken_quota_links (struct service_call *call, const str
 /* Whether one of these offers has that one as its quota. */
 bool taken_as_quota (const struct quota_link *links, const struct id *offer);
 
+/* Whether the two have the same nights, hours or slots. */
+bool taken_same_buckets (const struct offer_head *a, const struct offer_head *b);
+
+/* Whether a sale of the offer would get a named unit of this quota, if that had some. */
+bool taken_is_hosted (const struct service_call *call, const struct offer_head *head, const struct offer_head *quota);
+
+/* Whether one of these offers draws on the quota without getting its named units. */
+bool taken_without_units (struct service_call *call, const struct quota_link *links, const struct id *quota);
+
+/* The offer whose named units a sale gets: its own, or else those of its quota. */
+struct offer_head taken_host (struct service_call *call, const struct offer_head *head);
+struct id taken_host_of (struct service_call *call, const struct id *offer);
+
+/* ---- taken_loose.c */
+
+#define TAKEN_LINE_MAX 8
+
+/* The offer, its quota, the quota of that, and so on, while they have dates. Of a circle, only the offer. */
+size_t taken_line (struct service_call *call, const struct offer_head *head, struct offer_head line[TAKEN_LINE_MAX]);
+
+/* The offers that are linked to one with OFFER_HAS_LOOSE_QUOTA; otherwise NULL. `plan` counts as sold, unless it is NULL. */
+struct counter_plan;
+struct taken_family;
+const struct taken_family *taken_family_open (
+    struct service_call *call, const struct offer_head *head, const struct counter_plan *plan);
+
+/* What all its quotas leave of one of the offer's buckets. Negative if too much is sold. */
+int64_t taken_family_left (const struct taken_family *family, uint64_t bucket);
+
 #endif

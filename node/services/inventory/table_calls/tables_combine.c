@@ -1,6 +1,7 @@
 /* tables.Combine, Separate and Combinations: the owner's list of tables that can be pushed together. */
 #include "node/services/inventory/table_calls/table_calls.h"
 
+#include "node/services/inventory/gate/inventory.h"
 #include "node/services/inventory/seating/seating.h"
 
 /* Loads the combinations whose tables all still exist, with room for one more. */
@@ -91,7 +92,7 @@ static void commit (struct service_call *call, const struct id *provider, const 
     for (size_t i = 0; i < changed->tables_count; i++)
         if (i == 0 || !id_equal (&changed->tables[i].offer, &changed->tables[i - 1].offer))
             unit_calls_publish (call, &changed->tables[i].offer, 0, UINT64_MAX);
-    seating_wake_waiting (call, provider);
+    (void) inventory_move (call, &(struct inventory_change){.set_up = provider});
     answer (call, list);
 }
 

@@ -73,4 +73,7 @@ service_apply units_reinstate_apply;
 /* The same, with the stages of reserve_reinstate. */
 void units_reinstate (struct service_call *call, uint64_t *stages);
 
+/* After a reservation was reinstated: its locked stays get their units again. */
+void units_restore_locked (struct service_call *call, const struct id *reservation);
+
 #endif

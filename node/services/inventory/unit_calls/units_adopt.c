@@ -7,10 +7,14 @@
 
 #include <stdlib.h>
 
+#include "node/services/base/rows.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/booking/reserve/reserve_units.h"
+#include "node/services/catalog/catalog.h"
+#include "node/services/inventory/gate/inventory.h"
 #include "node/services/inventory/stock/calendar.h"
+#include "node/services/inventory/stock/taken.h"
 
 #define ADOPTED_MAX 20000
 #define SCANNED_MAX 100000 /* the provider's reservations of all offers */
@@ -59,11 +63,12 @@ static bool consider (struct service_call *call, struct finder *finder, const st
     uint64_t first = UINT64_MAX, stays = 0;
     for (size_t i = 0; i < reservation->items_count; i++) {
         const struct reserve_item *item = &reservation->items[i];
-        struct offer_head head;
-        bool own = id_equal (&item->offer, &finder->head->offer);
+        const struct offer_head head = offer_head_of (call, &item->offer);
+        bool own = id_equal (&item->offer, &finder->head->offer) ||
+                   (taken_from (&head, &finder->head->offer) && taken_is_hosted (call, &head, finder->head));
         if (own && item->first + reserve_item_count (item) >= finder->first_bucket && item->first < first)
             first = item->first;
-        if (own || (offer_head_load (call, &item->offer, &head) && (head.features & OFFER_HAS_UNITS) != 0))
+        if (own || (taken_host (call, &head).features & OFFER_HAS_UNITS) != 0)
             stays += reserve_item_quantity (item);
     }
     if (first == UINT64_MAX || reservation->state > RESERVE_STATE_CONFIRMED)
@@ -123,8 +128,8 @@ static bool scan_provider (struct service_call *call, struct finder *finder, uin
 
 static bool is_of_offer (struct service_call *call, const void *offer, const struct reservation *booked, size_t item)
 {
-    (void) call;
-    return id_equal (&booked->items[item].offer, offer);
+    const struct offer_head head = offer_head_of (call, &booked->items[item].offer);
+    return taken_from (&head, offer);
 }
 
 static int compare (const void *left, const void *right)
@@ -190,10 +195,68 @@ static struct key first_row (struct state *state, struct key from, struct key pr
     return found;
 }
 
+/* After the upgrade to cluster version 5, each older offer is checked once. */
+static bool has_unchecked_links (struct state *state)
+{
+    struct key key = key_table (TABLE_LINKS_CHECKED);
+    struct bytes last;
+    return state_get (state, key_of (&key), &last)
+               ? last.len > 0
+               : services_rules (state) >= RULES_5 &&
+                     rows_next (state, key_table (TABLE_OFFER), &(struct key){.len = 0});
+}
+
+static void mark_loose_quotas (struct service_call *call, const struct offer_head *head)
+{
+    struct offer_head line[TAKEN_LINE_MAX];
+    size_t count = taken_line (call, head, line);
+    for (size_t i = 0; i < count && (count > 2 || !taken_same_buckets (head, &line[count - 1])); i++) {
+        struct offer offer;
+        if (!catalog_offer_load (call, &line[i].offer, &offer) || offer.has_loose_quota)
+            continue;
+        offer.has_loose_quota = offer.loose_quota = true;
+        offer.version++;
+        catalog_offer_store (call, &offer);
+    }
+}
+
+/* The offer's bookings get the units of its quota. If they cannot be listed now, each gets one when it next changes. */
+static void adopt_for_quota (struct service_call *call, const struct offer_head *head)
+{
+    const struct id host = taken_host (call, head).offer;
+    struct service_call asking = *call;
+    struct units_adoption adoption;
+    asking.reply = &(struct services_reply){0};
+    if (!id_equal (&host, &head->offer) && units_adoption_plan (&asking, head, call->time_ms, &adoption))
+        (void) units_adoption_commit (call, &head->provider, &adoption);
+}
+
+static void check_links (struct service_call *call)
+{
+    struct key key = key_table (TABLE_LINKS_CHECKED), at = {.len = 0};
+    struct bytes last;
+    if (state_get (call->state, key_of (&key), &last))
+        key_bytes (&at, last);
+    for (uint64_t start = meter.used, mark = call->arena->used; meter.used - start < STEP_WORK_MAX;
+         call->arena->used = mark) {
+        if (!rows_next (call->state, key_table (TABLE_OFFER), &at)) {
+            at.len = 0;
+            break;
+        }
+        const struct id offer = rows_last_id (&at);
+        const struct offer_head head = offer_head_of (call, &offer);
+        mark_loose_quotas (call, &head);
+        adopt_for_quota (call, &head);
+        if (counter_is_waited_for (call, &offer))
+            (void) inventory_move (call, &(struct inventory_change){.set_up = &head.provider});
+    }
+    state_put (call->state, key_of (&key), key_of (&at));
+}
+
 bool units_adoption_is_due (struct state *state)
 {
     struct key table = key_table (TABLE_UNIT_ADOPTION);
-    return first_row (state, table, table).len > 0;
+    return first_row (state, table, table).len > 0 || has_unchecked_links (state);
 }
 
 /* Adopts the provider's next reservations for this much work, and at least one. */
@@ -236,4 +299,6 @@ void units_adoption_step (struct service_call *call)
     }
     for (size_t i = 0; i < count; i++)
         adopt_some (call, &providers[i], STEP_WORK_MAX / count);
+    if (count == 0 && has_unchecked_links (call->state))
+        check_links (call);
 }

@@ -4,6 +4,7 @@
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/booking/reserve/reserve_units.h"
+#include "node/services/inventory/gate/inventory.h"
 #include "node/services/inventory/stock/calendar.h"
 
 #define OFFERS_MAX 32 /* in whose units one reservation's stays are, or have been */
@@ -271,7 +272,8 @@ void units_assign_apply (struct service_call *call)
         return;
     units_make_left_dirty (change);
     units_moves_log (change);
-    size_t swapped = change->edits_count - 1, moved = units_change_commit (change);
+    size_t swapped = change->edits_count - 1,
+           moved = inventory_move (call, &(struct inventory_change){.arrangement = change});
     unit_calls_publish (call, &assignment.head.offer, begin, end);
     answer (call, &request->reservation, swapped + moved);
 }
@@ -309,7 +311,7 @@ void units_lock_apply (struct service_call *call)
         return;
     }
     (void) units_change_solve (change); /* every stay is put back where it was */
-    size_t moved = units_change_commit (change);
+    size_t moved = inventory_move (call, &(struct inventory_change){.arrangement = change});
     for (size_t i = 0; i < booking.stays_count; i++)
         if ((chosen[i / 64] >> i % 64 & 1) != 0)
             unit_calls_publish (

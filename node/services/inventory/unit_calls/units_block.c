@@ -1,5 +1,6 @@
 /* units.Block and Unblock. A block is an occupant that cannot be moved, and lowers its offer's capacity. */
 #include "node/services/inventory/unit_calls/unit_calls.h"
+#include "node/services/inventory/gate/inventory.h"
 #include "node/services/inventory/units/resource.h"
 
 static bool open_unit (
@@ -92,9 +93,8 @@ void units_block_apply (struct service_call *call)
     }
     struct key key = block_key (block, number);
     service_store (call, &key, &unit_block_type, block);
-    counter_add_blocked (call, &head.offer, block->first, block->count, 1);
-    reply.moved = units_change_commit (change);
-    counter_publish (call, &head, true, (uint32_t) block->first, (uint32_t) (block->first + block->count - 1));
+    struct counter_run run = {head.offer, COUNTER_RUN_BLOCKED, 1, block->first, block->count};
+    reply.moved = inventory_move (call, &(struct inventory_change){.wanted = {1, &run}, .arrangement = change});
     service_reply_ok (call, &units_block_reply_type, &reply);
 }
 
@@ -138,8 +138,7 @@ void units_unblock_apply (struct service_call *call)
         key = block_key (&kept, number);
         service_store (call, &key, &unit_block_type, &kept);
     }
-    counter_add_blocked (call, &head.offer, reply.block.first, reply.block.count, -1);
-    (void) units_change_commit (change);
-    unit_calls_publish (call, &head.offer, reply.block.first, occupant.end);
+    struct counter_run run = {head.offer, COUNTER_RUN_BLOCKED, 1, reply.block.first, reply.block.count};
+    (void) inventory_move (call, &(struct inventory_change){.held = {1, &run}, .arrangement = change});
     service_reply_ok (call, &units_block_reply_type, &reply);
 }

@@ -3,6 +3,7 @@
 
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/catalog/catalog.h"
+#include "node/services/inventory/gate/inventory.h"
 #include "node/services/inventory/units/resource.h"
 #include "node/services/inventory/stock/calendar.h"
 
@@ -108,10 +109,10 @@ static bool plan_resize (struct service_call *call, const struct id *id, int64_t
         .bucket = shortage.bucket,
         .has_limit = true,
         .limit = shortage.limit};
-    service_refuse (call, STATUS_FAILED_PRECONDITION, "BELOW_COMMITTED",
+    catalog_refuse_sold (call, "BELOW_COMMITTED",
         added > 0 ? "more is already booked than these units can hold; add all of the offer's units in one call"
                   : "the remaining units cannot hold what is booked; move or cancel a booking first",
-        &refusal);
+        refusal, NULL);
     return false;
 }
 
@@ -155,11 +156,16 @@ static bool check_not_quota (struct service_call *call, const struct offer_head 
     struct resource_users users;
     resource_users_load (call, &head->provider, &users);
     const struct resource_use own = resource_use_of (&users, &head->offer);
-    bool needed = resource_use_separates (&own) || (resource_needs_unit (head) && !units_offer_has_some (call, head));
+    bool needed = resource_use_separates (&own) ||
+                  (call->rules < RULES_5 && resource_needs_unit (head) && !units_offer_has_some (call, head));
     for (size_t i = 0; i < request->units_count; i++)
         for (size_t k = 0; k < users.users_count && !needed; k++)
             needed = resource_use_names (&users.users[k].use, request->units[i].name);
-    if (!needed || !taken_as_quota (taken_quota_links (call, &head->provider), &head->offer))
+    const struct offer_head host = taken_host (call, head);
+    bool leaves_host =
+        !id_equal (&host.offer, &head->offer) && resources_need_units (resources_open (call, &host, NULL));
+    if (!leaves_host &&
+        (!needed || !taken_without_units (call, taken_quota_links (call, &head->provider), &head->offer)))
         return true;
     service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_UNIT", RESOURCE_QUOTA_UNITS_PROBLEM, "units");
     return false;
@@ -220,7 +226,7 @@ void units_add_apply (struct service_call *call)
     }
     units_layout_store (call, &head.offer, &layout);
     commit_resize (call, &resizing);
-    units_offer_room (call, &head.offer, resizing.counters.past_before, UINT64_MAX);
+    (void) inventory_move (call, &(struct inventory_change){.set_up = &head.provider, .frees_units = true});
     answer_change (call, &resizing, units_adoption_commit (call, &head.provider, &adoption));
 }
 
@@ -269,8 +275,7 @@ void units_update_apply (struct service_call *call)
     units_store (call, number, unit);
     layout.specs[number] = units_spec_of (unit);
     units_layout_store (call, &unit->offer, &layout);
-    units_offer_room (call, &unit->offer, units_past_before (call, &head), UINT64_MAX);
-    counter_freed (call, &unit->offer);
+    (void) inventory_move (call, &(struct inventory_change){.set_up = &head.provider, .frees_units = true});
     unit_calls_publish (call, &unit->offer, 0, UINT64_MAX);
     service_reply_ok (call, &units_update_reply_type, &reply);
 }
@@ -289,6 +294,29 @@ static const char *explain_fixed (const struct units_occupant *occupant)
            "other units, or cancel it first";
 }
 
+static void refuse_stay (struct service_call *call, const struct units_board *board, const struct units_occupant *stay,
+    uint64_t bucket, const char *message)
+{
+    struct resource_blame blame = {.provider = board->head.provider};
+    resource_blame_add (&blame, &stay->reservation);
+    catalog_refuse_sold (call, "UNIT_TAKEN", message,
+        (struct refusal){.has_offer = true, .offer = board->head.offer, .has_bucket = true, .bucket = bucket}, &blame);
+}
+
+/* Without its last unit an offer is only counted, and would sell what other offers have sold of it. False after refusing. */
+static bool may_lose_names (struct service_call *call, const struct units_board *board, uint32_t number)
+{
+    if (board->resources == NULL || PLANTED (THING_LAST_ROOM_FREED))
+        return true;
+    const struct resource_blame blame = resources_sales_of_unit (board->resources, number);
+    if (blame.count > 0)
+        catalog_refuse_sold (call, "UNIT_TAKEN",
+            "coming bookings of another offer take this unit, which is the offer's last; move or cancel them first, or "
+            "close the offer",
+            (struct refusal){.has_offer = true, .offer = board->head.offer}, &blame);
+    return blame.count == 0;
+}
+
 /* Gives other units to the stays that the unit has from this bucket on. False after refusing. */
 static bool vacate (struct service_call *call, struct units_board *board, uint32_t number, uint64_t from)
 {
@@ -300,13 +328,13 @@ static bool vacate (struct service_call *call, struct units_board *board, uint32
         if (stay == NULL)
             continue; /* an earlier search has moved it */
         if (units_is_fixed (stay)) {
-            unit_calls_refuse_taken (call, &problem, explain_fixed (&stay->now));
+            refuse_stay (call, board, &next, problem.bucket, explain_fixed (&stay->now));
             return false;
         }
         units_board_lift (stay);
         if (board->change->bytes >= UNITS_CHANGE_BYTES_MAX || !units_search (stay, NULL, &problem.bucket)) {
-            unit_calls_refuse_taken (
-                call, &problem, "no other unit was found for one of this unit's stays; move or cancel that stay first");
+            refuse_stay (call, board, &next, problem.bucket,
+                "no other unit was found for one of this unit's stays; move or cancel that stay first");
             return false;
         }
     }
@@ -332,7 +360,8 @@ void units_remove_apply (struct service_call *call)
         return;
     }
     board->layout.specs[number].removed = true;
-    if (!vacate (call, board, number, resizing.counters.past_before))
+    if (!vacate (call, board, number, resizing.counters.past_before) ||
+        (resizing.offer.units == 0 && !may_lose_names (call, board, number)))
         return;
     if (resizing.offer.units == 0)
         board->layout.since_ms = UINT64_MAX;
@@ -340,7 +369,7 @@ void units_remove_apply (struct service_call *call)
     units_store (call, number, &unit);
     remove_name (call, &request->provider, unit.name);
     units_layout_store (call, &unit.offer, &board->layout);
-    (void) units_change_commit (change);
+    (void) inventory_move (call, &(struct inventory_change){.arrangement = change});
     commit_resize (call, &resizing);
     answer_change (call, &resizing, 0);
 }

@@ -8,6 +8,7 @@
 #include "node/services/inventory/avail/avail_option.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/hours.h"
+#include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/units/resource.h"
 
 #define STAY_ROW_BYTES 250 /* the most that a row adds to the encoded reply; so are the next two */
@@ -247,8 +248,11 @@ static bool describe_guest (struct service_call *call, const struct offer_head *
     size_t item = 0;
     if (!reserve_load (call, &row->reservation, &reservation))
         return false;
-    while (item < reservation.items_count && !id_equal (&reservation.items[item].offer, &stay->offer))
-        item++;
+    for (; item < reservation.items_count; item++) {
+        const struct offer_head sold = offer_head_of (call, &reservation.items[item].offer);
+        if (taken_from (&sold, &stay->offer))
+            break;
+    }
     if (item == reservation.items_count)
         return false;
     for (size_t i = 0; stay->has_item && i < reservation.items_count; i++)

@@ -8,7 +8,7 @@
 #define RESTORED_UNITS_MAX 16 /* each may need a search of the plan */
 
 /* A stay whose unit has been taken meanwhile keeps the one that it has just been given. */
-static void restore_units (struct service_call *call, const struct id *reservation)
+void units_restore_locked (struct service_call *call, const struct id *reservation)
 {
     struct unit_assignment *locked = NULL;
     size_t count = reserve_units_take_locked (call, reservation, &locked), mark = call->arena->used;
@@ -32,6 +32,6 @@ void units_reinstate (struct service_call *call, uint64_t *stages)
     struct reservation booked;
     if (!reserve_reinstate (call, &booked, stages))
         return;
-    restore_units (call, &booked.reservation);
+    units_restore_locked (call, &booked.reservation);
     reserve_answer (call, &booked);
 }

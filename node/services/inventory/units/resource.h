@@ -12,7 +12,8 @@
  *      the offer got its `use`.
  *   3. No sale adds a bucket that overlaps a rival's booking, block or session, buffers included.
  *   4. An offer with a quota has that quota's `use`. They share its resources as the bookings of one offer do.
- */
+ *   5. A sale also keeps what its offer has given up since: a `former` use of TABLE_RESOURCE_USERS, with a row in
+ *      TABLE_RESOURCE_KEPT for the buckets that the sale has had ever since. */
 #ifndef MAITRED_NODE_SERVICES_INVENTORY_UNITS_RESOURCE_H
 #define MAITRED_NODE_SERVICES_INVENTORY_UNITS_RESOURCE_H
 
@@ -25,12 +26,20 @@
 #define RESOURCE_EACH (UINT32_MAX - 1) /* each unit is its own rival, because it has buffers */
 
 #define RESOURCE_QUOTA_UNITS_PROBLEM                                                                                   \
-    "a booking through a quota gets none of its named units, so one could be sold twice; use a rate plan or a "        \
-    "resource in place of the quota"
+    "an offer that draws on this quota would get none of its named units, so one could be sold twice; use a resource " \
+    "in place of the quota"
 
 struct resource_side {
     struct offer_head head;
     struct resource_use use;
+    const struct former_use *former; /* only the sales that keep this count; or NULL */
+};
+
+/* The first reservations that stand in the way of something. */
+struct resource_blame {
+    struct id provider;
+    size_t count;
+    struct id ids[4];
 };
 
 /* `own_unit` cannot be sold while the rival uses `unit`. */
@@ -50,7 +59,16 @@ struct resources {
     bool ignores_imported;    /* leave out the blocks that come from portals */
     bool places_stays;        /* which are sold already, so only their units keep them apart */
     const struct units_demand *demand; /* counts in place of what its reservation has stored; or NULL */
+    struct resource_blame *blame;      /* collects who takes the marked buckets; or NULL */
 };
+
+/* What the keys of the side's sales begin with. The last bucket, the first one and the reservation follow. */
+static inline struct key resource_rows_of (const struct resource_side *side)
+{
+    return side->former != NULL
+               ? units_unit_key (TABLE_RESOURCE_KEPT, &side->head.offer, (uint32_t) side->former->number)
+               : key_entity (TABLE_RESOURCE_ITEM, &side->head.offer);
+}
 
 /* ---- resource_rivals.c */
 
@@ -68,7 +86,7 @@ bool resource_use_needs (struct service_call *call, const struct resource_use *u
 struct resources *resources_open (
     struct service_call *call, const struct offer_head *head, const struct resource_use *use);
 
-/* Whether it matters which unit a booking has. A booking through a quota has none. `self` may be NULL. */
+/* Whether it matters which unit a booking has.  `self` may be NULL. */
 bool resources_need_units (const struct resources *self);
 
 /* The same by the kind of offer: customers choose courts, and parties join tables, but rooms can just be counted. */
@@ -94,6 +112,13 @@ void resources_mark (const struct resources *self, uint32_t unit, struct range b
 /* The first of these buckets that it would mark, or their end. */
 uint64_t resources_first_taken (const struct resources *self, uint32_t unit, struct range buckets);
 
+/* The reservations that take this bucket, after that of the demand. */
+struct resource_blame resources_blame (const struct resources *self, uint32_t unit, uint64_t bucket);
+void resource_blame_add (struct resource_blame *blame, const struct id *reservation);
+
+/* The coming sales of other offers that take this unit. */
+struct resource_blame resources_sales_of_unit (const struct resources *self, uint32_t unit);
+
 /* The offer's own buckets that a booking of a rival, or of the offer itself, keeps from other customers. */
 struct range resources_kept_by (const struct resources *self, const struct resource_side *side, struct range buckets);
 
@@ -107,6 +132,43 @@ void resources_tell (const struct resources *self, struct range buckets, bool so
 /* The buckets of a session on that day; empty if it does not take place. */
 struct range resource_session (
     struct service_call *call, const struct offer *offer, const struct time_zone *zone, size_t session, uint64_t day);
+
+/* ---- resource_kept.c */
+
+struct resource_kept {
+    struct key key;
+    struct range buckets;
+    struct id reservation;
+};
+
+void resource_kept_add (
+    struct service_call *call, const struct former_use *former, struct range buckets, const struct id *reservation);
+
+bool resource_kept_has (
+    struct service_call *call, const struct former_use *former, struct range buckets, const struct id *reservation);
+
+/* For a reply: sets `hours`. */
+void resource_kept_show (struct service_call *call, struct reservation *shown);
+
+/* Advances *row, which starts zeroed, through the rows whose last bucket is among `lasts`. */
+bool resource_kept_next (
+    struct service_call *call, const struct former_use *former, struct range lasts, struct resource_kept *row);
+
+/* What the reservation no longer wants of a run keeps no former use. Returns whether the run kept any. */
+bool resource_kept_release (struct service_call *call, const struct id *reservation, const struct counter_run *held,
+    struct counter_runs wanted);
+
+/* ---- resource_guests.c */
+
+/* A rival whose guest is checked in to this unit, or to what the whole offer takes; or NULL. `self` may be NULL. */
+const struct resource_rival *resource_guests_find (
+    const struct resources *self, uint32_t unit, uint64_t now, const struct id *besides);
+
+/* Notes a problem if this item of the demand moves in where another guest has not checked out. */
+void resource_guests_check (const struct resources *self, const struct units_item *item, struct units_problem *problem);
+
+/* Before the reservation is stored: marks the rooms that its guests leave as dirty. */
+void resource_guests_leave (struct service_call *call, const struct units_demand *demand);
 
 /* ---- resource_items.c */
 

@@ -82,6 +82,8 @@ static void check_item (struct service_call *call, const struct units_demand *de
         if (taken[i] && !has_bucket (&had, &item->offer, item->begin + i))
             *problem = (struct units_problem){
                 .verdict = UNITS_RESOURCE_TAKEN, .offer = item->offer, .bucket = item->begin + i};
+    if (problem->verdict == UNITS_FITS)
+        resource_guests_check (resources, item, problem);
 }
 
 bool resource_items_check (struct service_call *call, const struct units_demand *demand, struct units_problem *problem)

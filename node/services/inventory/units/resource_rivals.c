@@ -26,6 +26,16 @@ bool resource_is_named (struct service_call *call, const struct id *provider, st
     for (size_t i = 0; i < users.users_count; i++)
         if (resource_use_names (&users.users[i].use, name))
             return true;
+    for (size_t i = 0; i < users.former_count; i++) {
+        const struct former_use *former = &users.former[i];
+        const struct offer_head head = offer_head_of (call, &former->offer);
+        if (resource_use_names (
+                &(struct resource_use){.resources = former->resources, .resources_count = former->resources_count},
+                name) &&
+            resource_kept_next (
+                call, former, (struct range){units_past_before (call, &head), UINT64_MAX}, &(struct resource_kept){0}))
+            return true;
+    }
     return false;
 }
 
@@ -92,7 +102,8 @@ static void add_user (struct resources *self, const struct resource_users *users
     if (shares || resource_use_separates (&self->own.use)) {
         const struct offer_head other = offer_head_of (self->call, &user->offer);
         const struct id *quota = taken_by_both (head, &other);
-        shares = quota != NULL ? !are_partners (self, quota) : shares;
+        const struct id host = taken_host (self->call, head).offer, other_host = taken_host (self->call, &other).offer;
+        shares = quota != NULL ? !id_equal (&host, &other_host) && !are_partners (self, quota) : shares;
     }
     if (shares) {
         add_rival (self, users, &user->offer, RESOURCE_WHOLE, RESOURCE_WHOLE);
@@ -102,6 +113,67 @@ static void add_user (struct resources *self, const struct resource_users *users
         if (units_locate (self->call, &head->provider, user->use.resources[i], &offer, &number) &&
             id_equal (&offer, &head->offer))
             add_rival (self, users, &user->offer, RESOURCE_WHOLE, number);
+}
+
+static void add_side (struct resources *self, const struct resource_side *side, uint32_t unit, uint32_t own_unit)
+{
+    self->rivals = service_clone (
+        self->call, &(struct resource_rival){self->rivals, side, unit, own_unit}, 1, 0, sizeof *self->rivals);
+}
+
+static bool is_unit_of (
+    const struct resources *self, const struct offer_head *head, struct bytes name, uint32_t *number)
+{
+    struct id offer;
+    return (head->features & OFFER_HAS_UNITS) != 0 &&
+           units_locate (self->call, &head->provider, name, &offer, number) && id_equal (&offer, &head->offer);
+}
+
+static void add_kept_names (
+    struct resources *self, const struct resource_side *side, const struct bytes *names, size_t count)
+{
+    uint32_t number;
+    for (size_t i = 0; i < count; i++) {
+        if (resource_use_names (&self->own.use, names[i])) {
+            add_side (self, side, RESOURCE_WHOLE, RESOURCE_WHOLE);
+            return;
+        }
+        if (is_unit_of (self, &self->own.head, names[i], &number))
+            add_side (self, side, RESOURCE_WHOLE, number);
+    }
+}
+
+/* For a new sale, the kept hours also count for the offer's present resources, and against the offer itself. Between
+ * rooms, only the night counts. */
+static void add_former (
+    struct resources *self, const struct resource_users *users, const struct former_use *former, bool for_sale)
+{
+    const struct offer_head *own = &self->own.head;
+    struct resource_side *side = service_alloc (self->call, sizeof *side);
+    uint32_t number;
+    *side = (struct resource_side){
+        offer_head_of (self->call, &former->offer), resource_use_of (users, &former->offer), former};
+    const struct opening_period present = resource_day_period (side);
+    bool are_rooms = offer_is_overnight (own) && offer_is_overnight (&side->head);
+    bool lasts_longer =
+        side->head.bucket_kind == BUCKET_KIND_NIGHT && !are_rooms &&
+        (former->day_period.from_minute < present.from_minute || former->day_period.to_minute > present.to_minute);
+    side->use.has_day_period = true;
+    side->use.day_period = are_rooms ? resource_day_period (&self->own) : former->day_period;
+    if (calendar_bucket_s (&side->head) == 0)
+        return;
+    if (taken_from (own, &former->offer)) {
+        number = units_offer_has_some (self->call, &side->head) ? RESOURCE_EACH : RESOURCE_WHOLE;
+        if (for_sale && lasts_longer && (number == RESOURCE_EACH || side->head.capacity == 1))
+            add_side (self, side, number, number);
+        return;
+    }
+    add_kept_names (self, side, former->resources, former->resources_count);
+    if (for_sale && lasts_longer)
+        add_kept_names (self, side, side->use.resources, side->use.resources_count);
+    for (size_t i = 0; lasts_longer && i < self->own.use.resources_count; i++)
+        if (is_unit_of (self, &side->head, self->own.use.resources[i], &number))
+            add_side (self, side, number, RESOURCE_WHOLE);
 }
 
 struct resources *resources_open (
@@ -128,6 +200,8 @@ struct resources *resources_open (
     for (size_t i = 0; i < users.users_count; i++)
         if (!id_equal (&users.users[i].offer, &head->offer))
             add_user (self, &users, &users.users[i]);
+    for (size_t i = 0; i < users.former_count; i++)
+        add_former (self, &users, &users.former[i], use == NULL);
     if (self->rivals == NULL) {
         call->arena->used = mark;
         return NULL;

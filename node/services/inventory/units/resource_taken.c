@@ -2,8 +2,10 @@
 #include "node/services/inventory/units/resource.h"
 
 #include "node/services/base/amount.h"
+#include "node/services/base/rows.h"
 #include "node/services/inventory/stock/counter_page.h"
 #include "node/services/inventory/stock/days.h"
+#include "node/services/inventory/units/units_board.h"
 
 #define USE_WORK 10
 #define SESSION_WORK 150
@@ -52,11 +54,6 @@ struct range resources_kept_by (const struct resources *self, const struct resou
     return translate (self, side, buckets, &self->own, true);
 }
 
-static struct range common (struct range a, struct range b)
-{
-    return (struct range){amount_max (a.begin, b.begin), amount_min (a.end, b.end)};
-}
-
 /* ---- what one rival uses */
 
 struct survey {
@@ -66,17 +63,34 @@ struct survey {
     bool *taken;
 };
 
-static void add_use (const struct survey *survey, struct range buckets, bool buffered)
+void resource_blame_add (struct resource_blame *blame, const struct id *reservation)
 {
-    buckets = common (buckets, survey->theirs);
+    for (size_t i = 0; i < blame->count; i++)
+        if (id_equal (&blame->ids[i], reservation))
+            return;
+    if (blame->count < sizeof blame->ids / sizeof *blame->ids && !id_is_zero (reservation))
+        blame->ids[blame->count++] = *reservation;
+}
+
+/* `reservation` may be NULL. */
+static void add_sale (const struct survey *survey, struct range buckets, bool buffered, const struct id *reservation)
+{
+    buckets = range_common (buckets, survey->theirs);
     uint64_t step = survey->rival->head.bucket_kind == BUCKET_KIND_NIGHT ? 1 : buckets.end - buckets.begin;
     for (uint64_t at = buckets.begin; at < buckets.end; at += step) {
-        struct range own = common (survey->own,
+        struct range own = range_common (survey->own,
             translate (survey->self, survey->rival, (struct range){at, at + step}, &survey->self->own, buffered));
         meter_add (USE_WORK);
         if (own.begin < own.end)
             memset (survey->taken + (own.begin - survey->own.begin), true, own.end - own.begin);
+        if (own.begin < own.end && reservation != NULL && survey->self->blame != NULL)
+            resource_blame_add (survey->self->blame, reservation);
     }
+}
+
+static void add_use (const struct survey *survey, struct range buckets, bool buffered)
+{
+    add_sale (survey, buckets, buffered, NULL);
 }
 
 static bool is_demand (const struct survey *survey, const uint8_t *reservation)
@@ -88,9 +102,11 @@ static bool is_demand (const struct survey *survey, const uint8_t *reservation)
 static bool add_item_row (void *argument, struct bytes key, struct bytes value)
 {
     const uint8_t *numbers = key.data + 1 + ID_SIZE;
+    struct id id;
     (void) value;
-    if (key.len == 1 + ID_SIZE + 8 + ID_SIZE && !is_demand (argument, numbers + 8))
-        add_use (argument, (struct range){bytes_get_u32 (numbers + 4), bytes_get_u32 (numbers) + UINT64_C (1)}, true);
+    if (key_read_id (key, 1 + ID_SIZE + 8, &id) && !is_demand (argument, id.b))
+        add_sale (
+            argument, (struct range){bytes_get_u32 (numbers + 4), bytes_get_u32 (numbers) + UINT64_C (1)}, true, &id);
     return true;
 }
 
@@ -126,7 +142,7 @@ static bool add_occupant_row (void *argument, struct bytes key, struct bytes val
         return false;
     bool is_block = (occupant.flags & UNITS_FLAG_BLOCK) != 0;
     if (is_block ? !survey->self->ignores_imported : !is_demand (survey, occupant.reservation.b))
-        add_use (survey, (struct range){occupant.begin, occupant.end}, !is_block);
+        add_sale (survey, (struct range){occupant.begin, occupant.end}, !is_block, &occupant.reservation);
     return occupant.end < survey->theirs.end;
 }
 
@@ -163,7 +179,7 @@ void resource_unnamed_blocks (
     for (uint32_t unit = 0; unit < layout.count; unit++)
         for (uint64_t from = nights.begin; from < nights.end && units_occupant_next (call, offer, unit, from, &next);
              from = next.end) {
-            struct range named = common (nights, (struct range){next.begin, next.end});
+            struct range named = range_common (nights, (struct range){next.begin, next.end});
             for (uint64_t night = named.begin; night < named.end && (next.flags & UNITS_FLAG_BLOCK) != 0; night++)
                 counts[night - nights.begin] -= counts[night - nights.begin] > 0;
         }
@@ -265,7 +281,7 @@ static void add_demand (const struct survey *survey, uint32_t unit)
                 struct units_occupant kept = units_occupant_of (&demand->reservation, &booking.stays[s], p);
                 if (id_equal (&booking.stays[s].places[p].offer, rival) && has_unit (&kept.units, unit) &&
                     id_equal (sold_offer (&booking, &booking.stays[s]), &items[i].offer))
-                    add_use (survey, common (wanted, (struct range){kept.begin, kept.end}), false);
+                    add_use (survey, range_common (wanted, (struct range){kept.begin, kept.end}), false);
             }
     }
 }
@@ -278,6 +294,59 @@ static void add_whole (struct survey *survey)
         units_layout_load (survey->self->call, &survey->rival->head.offer, 0, &layout);
     for (uint32_t unit = 0; unit < layout.count; unit++)
         add_occupants (survey, unit);
+}
+
+/* What the demand still wants of its own kept sale needs no buffer. */
+static void add_kept_sale (const struct survey *survey, const struct resource_kept *row, struct range buckets)
+{
+    size_t count = 0;
+    if (!is_demand (survey, row->reservation.b)) {
+        add_sale (survey, buckets, true, &row->reservation);
+        return;
+    }
+    const struct units_item *items = units_demand_wanted (survey->self->demand, &count);
+    for (size_t i = 0; i < count && !taken_from (&survey->self->own.head, &survey->rival->head.offer); i++) {
+        const struct offer_head head = offer_head_of (survey->self->call, &items[i].offer);
+        if (taken_from (&head, &survey->rival->head.offer))
+            add_use (
+                survey, range_common (buckets, (struct range){items[i].begin, items[i].begin + items[i].taken}), false);
+    }
+}
+
+static void add_kept (const struct survey *survey, uint32_t unit)
+{
+    struct service_call *call = survey->self->call;
+    const struct range lasts = {survey->theirs.begin, survey->theirs.end + COUNTER_RUN_BUCKETS_MAX};
+    struct units_occupant stay = {0};
+    for (struct resource_kept row = {0}; resource_kept_next (call, survey->rival->former, lasts, &row);) {
+        const struct range buckets = range_common (row.buckets, survey->theirs);
+        if (unit == RESOURCE_WHOLE)
+            add_kept_sale (survey, &row, buckets);
+        for (uint64_t from = buckets.begin; unit != RESOURCE_WHOLE && from < buckets.end &&
+                                            units_occupant_next (call, &survey->rival->head.offer, unit, from, &stay);
+             from = stay.end)
+            if (id_equal (&stay.reservation, &row.reservation))
+                add_kept_sale (survey, &row, range_common (buckets, (struct range){stay.begin, stay.end}));
+    }
+}
+
+/* Stays that have no unit, beyond the overbooking, may need any of them. */
+static void add_unassigned (const struct survey *survey)
+{
+    struct service_call *call = survey->self->call;
+    const struct offer_head *head = &survey->rival->head;
+    uint32_t stays[UNITS_COUNTED_BUCKETS_MAX];
+    if (!units_unassigned_next (
+            call, &head->offer, survey->theirs.begin, &(struct key){.len = 0}, &(struct units_occupant){0}))
+        return;
+    struct units_board *board = units_board_of (units_change_new (call), &head->offer);
+    for (uint64_t first = survey->theirs.begin; first < survey->theirs.end; first += UNITS_COUNTED_BUCKETS_MAX) {
+        size_t count = amount_min (survey->theirs.end - first, UNITS_COUNTED_BUCKETS_MAX);
+        bool is_counted = units_count_unassigned (board, first, count, stays);
+        for (size_t i = 0; i < count; i++)
+            if (!is_counted || stays[i] > head->overbooking)
+                add_use (survey, (struct range){first + i, first + i + 1}, false);
+    }
 }
 
 void resources_mark (const struct resources *self, uint32_t unit, struct range buckets, bool *taken)
@@ -296,6 +365,12 @@ void resources_mark (const struct resources *self, uint32_t unit, struct range b
         survey.taken = taken;
         if (survey.theirs.begin >= survey.theirs.end)
             continue;
+        if (rival->side->former != NULL) {
+            add_kept (&survey, rival->unit == RESOURCE_EACH ? unit : rival->unit);
+            continue;
+        }
+        if (rival->side != last && rival->unit < UNITS_MAX)
+            add_unassigned (&survey);
         if (rival->unit == RESOURCE_WHOLE)
             add_whole (&survey);
         else if (rival->unit == RESOURCE_EACH && unit == RESOURCE_WHOLE)
@@ -325,6 +400,34 @@ uint64_t resources_first_taken (const struct resources *self, uint32_t unit, str
         first++;
     self->call->arena->used = mark;
     return first;
+}
+
+struct resource_blame resources_blame (const struct resources *self, uint32_t unit, uint64_t bucket)
+{
+    struct resource_blame blame = {.provider = self->own.head.provider};
+    struct resources asking = *self;
+    asking.blame = &blame;
+    if (self->demand != NULL)
+        resource_blame_add (&blame, &self->demand->reservation);
+    (void) resources_first_taken (&asking, unit, (struct range){bucket, bucket + 1});
+    return blame;
+}
+
+struct resource_blame resources_sales_of_unit (const struct resources *self, uint32_t unit)
+{
+    struct resource_blame blame = {.provider = self->own.head.provider};
+    for (const struct resource_rival *rival = self->rivals; rival != NULL; rival = rival->next) {
+        const struct resource_side *side = rival->side;
+        const struct key prefix = resource_rows_of (side);
+        struct key at = prefix;
+        key_u32 (&at, (uint32_t) calendar_bucket (self->call, &side->head, self->call->time_ms));
+        while (rival->own_unit == unit && blame.count < sizeof blame.ids / sizeof *blame.ids &&
+               rows_next (self->call->state, prefix, &at)) {
+            const struct id id = rows_last_id (&at);
+            resource_blame_add (&blame, &id);
+        }
+    }
+    return blame;
 }
 
 void resources_tell (const struct resources *self, struct range buckets, bool sold)

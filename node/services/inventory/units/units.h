@@ -16,7 +16,7 @@
  *      One that was sold before its offer had units may lack them while units_are_adopting.
  *   3. A sale is accepted without a unit only if its offer allows overbooking and one of its buckets has no free unit.
  *      In none of its buckets do the stays without a unit then exceed the overbooking and the free units together.
- *      For tables, and where units are kept for walk-ins, they do not exceed the overbooking alone.
+ *      For tables, and where units are kept for walk-ins or have rivals, they do not exceed the overbooking alone.
  *   4. A stay that is locked or whose guest has arrived changes its units only by units.Assign.
  *   5. units_follow makes the same choices as the units_check before it, provided that no stay has changed in between.
  */
@@ -231,6 +231,10 @@ void units_plan_upgrades (struct service_call *call, struct counter_plan *plan, 
 
 /* For the recount: whether the stored stays are those of the demand. */
 bool units_are_current (struct service_call *call, const struct units_demand *demand);
+
+/* Whether the stays without a unit would fit this head's overbooking, where rivals take units that the counters think free. */
+bool units_fit_overbooking (
+    struct service_call *call, const struct offer_head *head, struct counter_shortage *shortage);
 
 /* ---- the log of moves by the desk: units_moves.c */
 

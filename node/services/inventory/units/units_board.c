@@ -1,6 +1,7 @@
 #include "node/services/inventory/units/units_board.h"
 
 #include "node/services/base/amount.h"
+#include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/units/resource.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "schemas/runtime/assert.h"
@@ -43,7 +44,8 @@ static void open_resources (struct units_board *board)
     board->change->bytes += call->arena->used - mark;
     board->resources->demand = demand;
     board->resources->places_stays = true;
-    board->moves_nobody = board->moves_nobody || resource_use_separates (&board->resources->own.use);
+    for (const struct resource_rival *rival = board->resources->rivals; rival != NULL; rival = rival->next)
+        board->moves_nobody = board->moves_nobody || rival->unit == RESOURCE_EACH;
     for (size_t i = 0; demand != NULL && i < demand->count + demand->prepared_count; i++) {
         const struct units_item *item = i < demand->count ? &demand->items[i] : &demand->prepared[i - demand->count];
         board->moves_nobody = board->moves_nobody || (item->has_use && !id_equal (&item->offer, &board->head.offer));
@@ -388,6 +390,9 @@ void units_limit_by_rivals (
     struct service_call *call, const struct offer_head *head, uint64_t first, uint64_t count, uint32_t *left)
 {
     size_t mark = call->arena->used;
+    const struct offer_head host = taken_host (call, head);
+    head = &host;
+    uint32_t unassigned[UNITS_COUNTED_BUCKETS_MAX] = {0};
     const struct resources *resources = resources_open (call, head, NULL);
     if (resources == NULL)
         return;
@@ -396,7 +401,11 @@ void units_limit_by_rivals (
         units_offer_has_some (call, head) ? units_board_of (units_change_new (call), &head->offer) : NULL;
     resources_mark (resources, RESOURCE_WHOLE, (struct range){first, first + count}, taken);
     for (uint64_t i = 0; i < count; i++) {
-        uint32_t units = board != NULL ? head->overbooking : left[i];
+        size_t at = i % UNITS_COUNTED_BUCKETS_MAX;
+        if (board != NULL && head->overbooking > 0 && at == 0)
+            (void) units_count_unassigned (
+                board, first + i, amount_min (count - i, UNITS_COUNTED_BUCKETS_MAX), unassigned);
+        uint32_t units = board != NULL ? (uint32_t) amount_less (head->overbooking, unassigned[at]) : left[i];
         for (uint32_t unit = 0; board != NULL && unit < board->layout.count && units < left[i]; unit++)
             units += !board->layout.specs[unit].removed && units_board_is_free (board, unit, first + i, first + i + 1);
         left[i] = taken[i] ? 0 : (uint32_t) amount_min (left[i], units);
@@ -449,6 +458,8 @@ static void close_resources (struct units_board *board)
             if (has_moved (stay) && (sold ? stay->now.units : stay->stored).count > 0)
                 changed[sold] = (struct range){
                     amount_min (changed[sold].begin, stay->now.begin), amount_max (changed[sold].end, stay->now.end)};
+    if (board->head.overbooking > 0) /* a stay without a unit may have kept a rival out */
+        counter_freed_provider (board->change->call, &board->head.provider);
     for (size_t sold = 0; sold < 2; sold++)
         resources_tell (board->resources, changed[sold], sold);
     board->resources = NULL;

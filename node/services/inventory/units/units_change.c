@@ -301,10 +301,14 @@ static size_t assign_overbooked (struct service_call *call, const struct id *res
     bool improves = false;
     (void) units_change_edit (change, reservation, &booking);
     (void) units_change_solve (change);
-    for (const struct units_board *board = change->boards; board != NULL; board = board->next)
-        for (const struct units_stay *stay = board->stays; stay != NULL; stay = stay->next)
-            improves = improves || (stay->place != NULL && stay->place->overbooked && stay->now.units.count > 0);
-    if (improves)
+    for (struct units_board *board = change->boards; board != NULL; board = board->next) {
+        units_board_time (board);
+        for (const struct units_stay *stay = board->stays; stay != NULL;
+             stay = stay->next) /* a guest who is due out has slept elsewhere */
+            improves = improves || (stay->place != NULL && stay->place->overbooked && stay->now.units.count > 0 &&
+                                       ((stay->now.flags & UNITS_FLAG_ARRIVED) == 0 || stay->now.end > board->now));
+    }
+    if (improves && units_settle (change, false))
         (void) write_change (change);
     size_t steps = change->steps;
     call->arena->used = mark;

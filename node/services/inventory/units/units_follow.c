@@ -432,6 +432,12 @@ static void refuse_occupied (struct service_call *call, const struct units_probl
 {
     char name[UNIT_NAME_LEN_MAX + 1] = "";
     struct unit unit;
+    if (problem->unit >= UNITS_MAX) {
+        service_refuse (call, STATUS_FAILED_PRECONDITION, "UNIT_OCCUPIED",
+            "another guest in these rooms has not checked out; check that guest out first",
+            &(struct refusal){.has_offer = true, .offer = problem->offer});
+        return;
+    }
     if (!units_load (call, &problem->offer, problem->unit, &unit))
         return;
     memcpy (name, unit.name.data, unit.name.len);

@@ -1,10 +1,11 @@
 /* How many stays may be without a unit.
  *
  * The counters limit this where each stay takes one unit that anybody could have. They count a party at joined tables
- * once, a lent table not at all, and a unit that is kept for walk-ins as if it were for sale. There the stays are counted.
+ * once, a unit that another offer takes not at all, and a unit that is kept for walk-ins as if it were for sale. There the stays are counted.
  */
 #include "node/services/inventory/units/units_board.h"
 
+#include "node/services/base/amount.h"
 #include "node/services/inventory/units/units_join.h"
 #include "schemas/runtime/assert.h"
 
@@ -94,7 +95,8 @@ static bool is_within_allowance (const struct units_stay *stay)
 bool units_overbook (struct units_stay *stay)
 {
     struct units_board *board = stay->board;
-    bool for_sale[UNITS_MAX], counters_suffice = !units_are_tables (&board->head);
+    bool for_sale[UNITS_MAX], counters_suffice = !units_are_tables (&board->head) &&
+                                                 (board->resources == NULL || PLANTED (THING_OVERBOOKED_HOUSE));
     if (board->head.overbooking == 0 || board->change->steps >= UNITS_CHANGE_STEPS_LAST)
         return false;
     for (size_t unit = 0; unit < board->layout.count; unit++) {
@@ -105,4 +107,28 @@ bool units_overbook (struct units_stay *stay)
     stay->overbooked = units_board_next_full (board, for_sale, stay->now.begin, stay->now.end) < stay->now.end &&
                        (counters_suffice || board->change->is_adoption || is_within_allowance (stay));
     return stay->overbooked;
+}
+
+bool units_fit_overbooking (struct service_call *call, const struct offer_head *head, struct counter_shortage *shortage)
+{
+    struct units_board *board = units_board_of (units_change_new (call), &head->offer);
+    uint64_t now = units_past_before (call, &board->head);
+    uint32_t stays[UNITS_COUNTED_BUCKETS_MAX];
+    struct key cursor = {.len = 0};
+    struct units_occupant row;
+    while (board->resources != NULL && units_unassigned_next (call, &head->offer, now, &cursor, &row)) {
+        uint64_t first = amount_max (row.begin, now),
+                 count = amount_min (amount_less (row.end, first), UNITS_COUNTED_BUCKETS_MAX);
+        bool is_counted = units_count_unassigned (board, first, count, stays);
+        for (size_t i = 0; i < count; i++) {
+            uint32_t room = head->overbooking;
+            for (uint32_t unit = 0; unit < board->layout.count && room < stays[i]; unit++)
+                room +=
+                    !board->layout.specs[unit].removed && units_board_is_free (board, unit, first + i, first + i + 1);
+            *shortage = (struct counter_shortage){COUNTER_SOLD_OUT, head->offer, (uint32_t) (first + i), 0, stays[i]};
+            if (!is_counted || stays[i] > room)
+                return false;
+        }
+    }
+    return true;
 }

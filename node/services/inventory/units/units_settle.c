@@ -3,6 +3,7 @@
 #include "node/services/inventory/units/units_board.h"
 
 #include "node/services/base/rights.h"
+#include "node/services/inventory/units/resource.h"
 
 #define SEARCHES_MAX 32 /* rooms of one condition that are tried for one guest by moving other stays */
 
@@ -44,6 +45,8 @@ static enum condition condition_left (struct units_board *board, const struct id
 {
     struct units_last_guest last = units_last_guest (board->change->call, &board->head.offer, unit, board->now);
     board->change->steps += last.steps;
+    if (resource_guests_find (board->resources, unit, board->now, besides) != NULL)
+        return OCCUPIED;
     if (!last.is_due || id_equal (&last.stay.reservation, besides))
         return CLEAN;
     return !last.goes_on ? OCCUPIED : last.stay.end < board->now ? CLEAN : DIRTY;
@@ -77,7 +80,10 @@ static enum condition condition_of (const struct units_stay *stay, uint32_t unit
     struct unit record;
     board->change->steps++;
     if (stay->now.end == board->now) /* a guest who is due out needs no clean room */
-        return is_taken_tonight (stay, unit) ? OCCUPIED : CLEAN;
+        return is_taken_tonight (stay, unit) ||
+                       resource_guests_find (board->resources, unit, board->now, &stay->now.reservation) != NULL
+                   ? OCCUPIED
+                   : CLEAN;
     enum condition condition = condition_left (board, &stay->now.reservation, unit);
     if (condition == CLEAN && units_load (call, &board->head.offer, unit, &record) && record.dirty)
         condition = DIRTY;

@@ -52,6 +52,23 @@ size_t message_gather (struct service_call *call, const struct id *conversation,
 struct key message_key (const struct id *conversation, uint64_t number);
 struct key message_due_key (const struct conversation *conversation);
 
+/* Gives the message the next number and the present time, and stores it and the conversation. */
+void message_append (struct service_call *call, struct conversation *conversation, struct message message);
+
+/* ---- message_booking.c */
+
+service_apply message_open_booking_apply;
+
+/* Fills in from which business and to which parties a new message goes. False if nobody would get it. */
+bool message_booking_address (struct service_call *call, const struct conversation *copy, struct message *message);
+void message_booking_pass_on (
+    struct service_call *call, const struct conversation *copy, const struct message *message);
+
+/* The message of a row of TABLE_NEWS. False if it is gone. */
+bool message_booking_load (
+    struct service_call *call, const struct id *conversation, const struct id *to, struct booking_message *sent);
+void message_booking_deliver (struct service_call *call, const struct booking_message *sent);
+
 /* ---- handlers */
 service_apply message_find_person_read; /* message_people.c */
 service_apply message_start_apply;

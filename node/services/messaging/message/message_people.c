@@ -296,9 +296,11 @@ void message_leave_apply (struct service_call *call)
     struct talker leaver;
     if (!message_open (call, &request->conversation, &conversation, &leaver))
         return;
-    if (!id_equal (&leaver.person, &call->principal.id)) {
+    if (conversation.has_booking || !id_equal (&leaver.person, &call->principal.id)) {
         service_refuse_field (call, STATUS_PERMISSION_DENIED, "NOT_YOURS",
-            "a provider's desk cannot leave a conversation; mark it as read instead", "conversation");
+            conversation.has_booking ? "nobody leaves the conversation on a booking; mark it as read instead"
+                                     : "a provider's desk cannot leave a conversation; mark it as read instead",
+            "conversation");
         return;
     }
     if (request->has_person && !id_equal (&request->person, &call->principal.id)) {

@@ -31,7 +31,7 @@ static uint64_t read_by_all (
     size_t mark = call->arena->used;
     struct talker *talkers = service_alloc (call, MESSAGE_PEOPLE_MAX * sizeof *talkers);
     size_t count = message_gather (call, &conversation->conversation, talkers);
-    uint64_t read = conversation->last;
+    uint64_t read = conversation->has_booking ? 0 : conversation->last; /* the other copies have their own marks */
     for (size_t i = 0; i < count; i++)
         if (!talkers[i].left && !id_equal (&talkers[i].person, reader) && talkers[i].read < read)
             read = talkers[i].read;
@@ -168,6 +168,8 @@ static enum service_row list_row (struct service_call *call, void *argument, con
     uint64_t first = first_for (&conversation, &caller), seen = caller.read + 1 > first ? caller.read : first - 1;
     *talk = (struct talk){.conversation = *id,
         .pair = conversation.pair,
+        .has_booking = conversation.has_booking,
+        .booking = conversation.booking,
         .has_provider = conversation.has_provider,
         .provider = conversation.provider,
         .has_title = conversation.has_title,

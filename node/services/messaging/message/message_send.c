@@ -4,10 +4,10 @@
 #include "node/services/base/rights.h"
 #include "schemas/runtime/assert.h"
 
-static bool may_write (struct service_call *call, const struct conversation *conversation)
+static bool may_write (struct service_call *call, const struct conversation *conversation, struct message *message)
 {
     struct refusal refusal = {.has_limit = true, .limit = MESSAGE_KEPT_MAX};
-    if (conversation->people < 2) {
+    if (conversation->has_booking ? !message_booking_address (call, conversation, message) : conversation->people < 2) {
         service_refuse (call, STATUS_FAILED_PRECONDITION, "NOBODY_THERE",
             "everybody else has left this conversation, and would not read it; write to them in another way", NULL);
         return false;
@@ -25,27 +25,27 @@ void message_send_apply (struct service_call *call)
     const struct send_message_request *request = call->request;
     struct conversation conversation;
     struct talker caller;
-    if (!rights_has_account (call) || !message_open (call, &request->conversation, &conversation, &caller) ||
-        !may_write (call, &conversation))
+    struct key key = key_entity (TABLE_CONVERSATION, &request->conversation);
+    bool is_own_booking = rights_is_guest (call) && service_load (call, &key, &conversation_type, &conversation) &&
+                          conversation.has_booking && id_equal (&conversation.started_by, &call->principal.id);
+    if (!(is_own_booking || rights_has_account (call)) ||
+        !message_open (call, &request->conversation, &conversation, &caller))
         return;
-    struct message message = {.number = ++conversation.last,
+    struct message message = {.number = conversation.last + 1,
         .at_ms = call->time_ms,
         .from = caller.person,
         .text = request->text,
         .has_login = caller.has_login,
         .login = caller.login};
-    struct key key = message_key (&request->conversation, message.number);
-    if (message.number == conversation.first) {
-        conversation.oldest_ms = call->time_ms;
-        struct key due = message_due_key (&conversation);
-        service_mark (call, &due);
-    }
-    service_store (call, &key, &message_type, &message);
+    if (!may_write (call, &conversation, &message))
+        return;
+    message_append (call, &conversation, message);
     if (caller.read + 1 == message.number) { /* one has read one's own, but not what came meanwhile */
         caller.read = message.number;
         message_store_talker (call, &request->conversation, &caller);
     }
-    message_change (call, &conversation);
+    if (conversation.has_booking)
+        message_booking_pass_on (call, &conversation, &message);
     struct send_message_reply reply = {
         .conversation = request->conversation, .number = message.number, .at_ms = message.at_ms};
     service_reply_ok (call, &send_message_reply_type, &reply);

@@ -92,6 +92,20 @@ void message_change (struct service_call *call, struct conversation *conversatio
     service_store (call, &key, &conversation_type, conversation);
 }
 
+void message_append (struct service_call *call, struct conversation *conversation, struct message message)
+{
+    message.number = ++conversation->last;
+    message.at_ms = call->time_ms;
+    struct key key = message_key (&conversation->conversation, message.number);
+    if (message.number == conversation->first) {
+        conversation->oldest_ms = call->time_ms;
+        struct key due = message_due_key (conversation);
+        service_mark (call, &due);
+    }
+    service_store (call, &key, &message_type, &message);
+    message_change (call, conversation);
+}
+
 void message_store_talker (struct service_call *call, const struct id *conversation, const struct talker *talker)
 {
     struct key row = key_pair (TABLE_TALKER, conversation, &talker->person);

@@ -1,6 +1,7 @@
 /* The stock that order lines take and give back: the counters of their offers, and the limits of a business day. */
 #include "node/services/ordering/order/order.h"
 
+#include "node/services/inventory/gate/inventory.h"
 #include "node/services/inventory/stock/taken.h"
 #include "schemas/runtime/assert.h"
 
@@ -160,24 +161,29 @@ bool order_fits_stock (
     return line_fits_day (call, returned, taken, i, day, &available);
 }
 
+static struct counter_runs runs_of (struct service_call *call, struct order_portions portions)
+{
+    struct counter_runs runs = {portions.count, service_alloc (call, portions.count * sizeof *runs.list)};
+    for (size_t i = 0; i < portions.count; i++)
+        runs.list[i] = (struct counter_run){portions.heads[i].offer, COUNTER_RUN_CONFIRMED,
+            (uint32_t) portions.lines[i].quantity, portions.lines[i].bucket, 1};
+    return runs;
+}
+
 bool order_move_stock (struct service_call *call, const struct id *customer, struct order_portions returned,
     struct order_portions taken, uint64_t day)
 {
     struct counter_shortage shortage;
-    struct counter_plan *plan = counter_plan_new (call, customer);
-    for (size_t i = 0; i < returned.count; i++)
-        counter_plan_add (
-            plan, &returned.heads[i], returned.lines[i].bucket, 1, 0, -(int32_t) returned.lines[i].quantity);
-    for (size_t i = 0; i < taken.count; i++)
-        counter_plan_add (plan, &taken.heads[i], taken.lines[i].bucket, 1, 0, (int32_t) taken.lines[i].quantity);
+    const struct inventory_change change = {*customer, runs_of (call, returned), runs_of (call, taken)};
     if (!check_day (call, returned, taken, day))
         return false;
-    if (taken.count > 0 && counter_plan_check (plan, &shortage) != COUNTER_FITS && !PLANTED (STOCK_OVERSOLD)) {
+    if (taken.count > 0 && counter_plan_check (inventory_plan (call, &change), &shortage) != COUNTER_FITS &&
+        !PLANTED (STOCK_OVERSOLD)) {
         counter_refuse (call, &shortage, NULL);
         return false;
     }
     maitre_assert (!call->answered);
-    counter_plan_commit (plan);
+    (void) inventory_move (call, &change);
     note_days (call, taken, day);
     add_to_days (call, returned, -1);
     add_to_days (call, taken, 1);

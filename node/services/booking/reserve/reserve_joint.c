@@ -1,0 +1,187 @@
+#include "node/services/booking/reserve/reserve_joint.h"
+
+#include "node/services/base/rights.h"
+#include "node/services/base/rows.h"
+#include "node/services/pricing/pricing.h"
+#include "schemas/runtime/placement_hash.h"
+
+#define ID_TIME_BYTES 6
+#define SAME_TIME_MAX 128 /* reservations of one customer and millisecond among which a part is looked for */
+
+static bool has_provider (struct joint_providers all, const struct id *provider)
+{
+    for (size_t i = 0; i < all.count; i++)
+        if (id_equal (&all.list[i], provider))
+            return true;
+    return false;
+}
+
+static void add_providers (struct joint_providers *all, const struct id *providers, size_t count)
+{
+    for (size_t i = 0; i < count && all->count < RESERVATION_ITEMS_COUNT_MAX; i++)
+        if (!has_provider (*all, &providers[i]))
+            all->list[all->count++] = providers[i];
+}
+
+static struct joint_providers providers_besides (
+    struct service_call *call, const struct reservation *record, const struct id *part)
+{
+    struct joint_providers all = {.list = service_alloc (call, RESERVATION_ITEMS_COUNT_MAX * sizeof *all.list)};
+    struct offer_head head;
+    add_providers (&all, record->rest.providers, record->rest.providers_count);
+    for (size_t i = 0; i < record->items_count; i++)
+        if (offer_head_load (call, &record->items[i].offer, &head))
+            add_providers (&all, &head.provider, 1);
+    for (size_t i = 0; i < record->parts_count; i++)
+        if (!id_equal (&record->parts[i].reservation, part))
+            add_providers (&all, record->parts[i].providers, record->parts[i].providers_count);
+    return all;
+}
+
+struct joint_providers joint_providers (struct service_call *call, const struct reservation *record)
+{
+    return providers_besides (call, record, &record->reservation);
+}
+
+size_t joint_items_elsewhere (const struct reservation *record)
+{
+    size_t count = record->has_rest ? record->rest.items : record->has_whole;
+    for (size_t i = 0; i < record->parts_count; i++)
+        count += record->parts[i].items_count;
+    return count;
+}
+
+struct reservation_rest joint_rest (struct service_call *call, const struct reservation *whole, const struct id *part)
+{
+    const struct joint_providers others = providers_besides (call, whole, part);
+    struct reservation_rest rest = {.version = whole->version,
+        .stage = whole->stage,
+        .items = whole->items_count,
+        .providers = others.list,
+        .providers_count = others.count};
+    for (size_t i = 0; i < whole->parts_count; i++)
+        rest.items += id_equal (&whole->parts[i].reservation, part) ? 0 : whole->parts[i].items_count;
+    return rest;
+}
+
+/* The whole's time, and the offer's place. The rest differs by the whole's version, so that a part which has left comes
+ * back as another. The low 16 bits of the version go before the id's last four bytes, which keeps the whole's reference. */
+struct id joint_part_id (const struct reservation *whole, const struct id *offer)
+{
+    const unsigned shift = 4;
+    uint64_t version = whole->has_wanted ? 1 : whole->version;
+    struct id part = whole->reservation;
+    bytes_put_u32 (part.b + ID_TIME_BYTES, id_hash (offer));
+    for (unsigned i = 0; i < 6; i++)
+        part.b[ID_SIZE - 1 - (i + shift) % 6] ^= (uint8_t) (version >> (8 * i));
+    return part;
+}
+
+struct id joint_waiting_part (const struct service_call *call, const struct reservation *whole, size_t i)
+{
+    uint32_t shards = call->config->shard_count;
+    for (size_t k = 0; k < i; k++)
+        if (placement_shard (id_hash (&whole->wanted[k].offer), shards) ==
+            placement_shard (id_hash (&whole->wanted[i].offer), shards))
+            return (struct id){{0}};
+    return joint_part_id (whole, &whole->wanted[i].offer);
+}
+
+bool joint_load (
+    struct service_call *call, const struct id *whole, const struct id *customer, struct reservation *booked)
+{
+    struct key prefix = key_entity (TABLE_CUSTOMER_RESERVATION, customer), at = {.len = 0};
+    key_bytes (&prefix, bytes_of (whole->b, service_is_local (call, whole) ? ID_SIZE : ID_TIME_BYTES));
+    for (size_t seen = 0, mark = call->arena->used; seen < SAME_TIME_MAX && rows_next (call->state, prefix, &at);
+         seen++) {
+        const struct id id = rows_last_id (&at);
+        if (reserve_load (call, &id, booked) && booked->state <= RESERVE_STATE_CONFIRMED &&
+            id_equal (booked->has_whole ? &booked->whole : &id, whole))
+            return true;
+        call->arena->used = mark;
+    }
+    return false;
+}
+
+bool joint_agreed_before (
+    struct service_call *call, const struct reservation *request, const struct id *offer, uint64_t *price_minor)
+{
+    size_t mark = call->arena->used;
+    struct reservation booked;
+    struct pricing_agreed agreed = {0};
+    size_t count = call->rules >= RULES_5 && request->has_replaces &&
+                           joint_load (call, &request->replaces, &request->customer, &booked)
+                       ? booked.items_count
+                       : 0;
+    for (size_t i = 0; i < count && !agreed.is_agreed; i++)
+        if (id_equal (&booked.items[i].offer, offer))
+            agreed = pricing_item_agreed (booked.lines, booked.lines_count, i);
+    call->arena->used = mark;
+    *price_minor = agreed.is_agreed ? agreed.price_minor : 0;
+    return agreed.is_agreed;
+}
+
+/* ---- answers */
+
+bool joint_put_answer (struct service_call *call, struct reservation *record, struct provider_answer answer)
+{
+    struct provider_answer *answers = service_alloc (call, (record->answers_count + 1) * sizeof *answers);
+    size_t count = 0;
+    for (size_t i = 0; i < record->answers_count; i++)
+        if (!id_equal (&record->answers[i].provider, &answer.provider))
+            answers[count++] = record->answers[i];
+        else if (record->answers[i].at_ms > answer.at_ms ||
+                 (record->answers[i].at_ms == answer.at_ms && record->answers[i].kind >= answer.kind))
+            return false;
+    answer.version = record->version + 1;
+    answers[count++] = answer;
+    record->has_answers = true;
+    record->answers = answers + (count > RESERVATION_ANSWERS_COUNT_MAX);
+    record->answers_count = count - (count > RESERVATION_ANSWERS_COUNT_MAX);
+    return true;
+}
+
+void joint_answer (struct service_call *call, struct reservation *record, const struct reservation *items_of,
+    enum answer_kind kind, struct bytes reason)
+{
+    for (size_t i = 0; i < items_of->items_count && call->rules >= RULES_5; i++)
+        if (pricing_is_desk (call, &items_of->items[i].offer))
+            (void) joint_put_answer (call, record,
+                (struct provider_answer){.provider = offer_head_of (call, &items_of->items[i].offer).provider,
+                    .kind = kind,
+                    .at_ms = call->time_ms,
+                    .has_reason = reason.len > 0,
+                    .reason = reason});
+}
+
+bool joint_has_offer (const struct reservation *record)
+{
+    for (size_t i = 0; i < record->answers_count; i++)
+        if (record->answers[i].kind == ANSWER_KIND_OFFERED)
+            return true;
+    return false;
+}
+
+void joint_show (struct service_call *call, struct reservation *record, bool whole)
+{
+    if (call->rules < RULES_5 ||
+        (record->items_count == 1 && !record->has_parts && !record->has_whole && !record->has_answers))
+        return;
+    const struct joint_providers all = joint_providers (call, record);
+    struct provider_answer *shown = service_alloc (call, record->answers_count * sizeof *shown);
+    size_t count = 0;
+    record->has_providers = all.count > 1;
+    record->providers = all.list;
+    record->providers_count = all.count;
+    for (size_t i = 0; i < record->answers_count; i++) {
+        const struct provider_answer *answer = &record->answers[i];
+        bool is_back = answer->kind == ANSWER_KIND_WITHDREW && record->state <= RESERVE_STATE_CONFIRMED &&
+                       has_provider (all, &answer->provider);
+        if (!is_back && (whole || (service_is_local (call, &answer->provider) &&
+                                      rights_may (call, &answer->provider, RIGHT_BOOKINGS))))
+            shown[count++] = *answer;
+    }
+    record->has_answers = count > 0;
+    record->answers = shown;
+    record->answers_count = count;
+}

@@ -1,0 +1,170 @@
+/* What a change of the set-up does to sales: they keep what they took, or the refusal names them. */
+#include "node/services/base/amount.h"
+#include "node/services/base/rights.h"
+#include "node/services/booking/reserve/reserve_parts.h"
+#include "node/services/catalog/catalog.h"
+#include "node/services/catalog/catalog_use.h"
+#include "node/services/inventory/stock/days.h"
+
+#include <stdio.h>
+
+#define NAMED_MAX 3
+#define GUEST_BYTES_MAX 40
+
+/* ---- naming them */
+
+static bool takes_from (struct service_call *call, const void *offer, const struct reservation *booked, size_t i)
+{
+    const struct offer_head head = offer_head_of (call, &booked->items[i].offer);
+    return booked->state <= RESERVE_STATE_CONFIRMED && taken_from (&head, offer);
+}
+
+struct search {
+    const struct refusal *refusal;
+    struct resource_blame blame;
+};
+
+static enum service_row add_sale (struct service_call *call, void *argument, const struct id *id)
+{
+    struct search *search = argument;
+    const struct refusal *refusal = search->refusal;
+    struct reservation booked;
+    for (size_t i = 0, count = reserve_load (call, id, &booked) ? booked.items_count : 0; i < count; i++)
+        if (takes_from (call, &refusal->offer, &booked, i) &&
+            (!refusal->has_bucket ||
+                refusal->bucket - booked.items[i].first < reserve_item_taken (&booked, &booked.items[i])))
+            resource_blame_add (&search->blame, id);
+    return search->blame.count > NAMED_MAX ? SERVICE_ROW_FULL : SERVICE_ROW_SKIPPED;
+}
+
+static void find_sales (struct service_call *call, const struct offer_head *head, struct search *search)
+{
+    struct reserve_walk walk = {.page = &(struct service_page){.limit = 1}, .visit = add_sale, .argument = search};
+    struct key all = key_entity (TABLE_PROVIDER_RESERVATION, &head->provider);
+    if (search->refusal->has_bucket && calendar_bucket_s (head) > 0) {
+        uint64_t day = amount_min (
+            schedule_day (head, days_zone (call, &head->provider), search->refusal->bucket), DAY_NUMBER_MAX);
+        reserve_walk_days (call, &walk, &head->provider, day, day);
+    } else {
+        (void) service_list (call, walk.page, &all, true, add_sale, search);
+    }
+}
+
+/* "K7X2QM (Ann Daly), 4TT0BC, ..." */
+static const char *list_names (struct service_call *call, const struct id *provider, const struct resource_blame *blame)
+{
+    const char *list = "";
+    for (size_t i = 0; i < blame->count && i < NAMED_MAX; i++) {
+        const struct bytes reference = reserve_reference (call, &blame->ids[i]),
+                           guest = reserve_guest_name (call, &blame->ids[i], provider);
+        char name[GUEST_BYTES_MAX + 16];
+        int len = snprintf (name, sizeof name, "%.6s", (const char *) reference.data);
+        if (guest.len > 0 && guest.len <= GUEST_BYTES_MAX)
+            snprintf (name + len, sizeof name - (size_t) len, " (%.*s)", (int) guest.len, (const char *) guest.data);
+        list = service_text (call, list, i > 0 ? ", " : "", name,
+            i + 1 == NAMED_MAX && blame->count > NAMED_MAX ? ", ..." : "", NULL, NULL);
+    }
+    return list;
+}
+
+void catalog_refuse_sold (struct service_call *call, const char *reason, const char *message, struct refusal refusal,
+    const struct resource_blame *blame)
+{
+    struct search search = {.refusal = &refusal};
+    struct offer_head head = {0};
+    if (offer_head_load (call, &refusal.offer, &head) && blame == NULL)
+        find_sales (call, &head, &search);
+    if (blame != NULL) {
+        search.blame = *blame;
+        head.provider = blame->provider;
+    }
+    if (search.blame.count > 0 && rights_may (call, &head.provider, RIGHT_BOOKINGS)) {
+        const char *names = list_names (call, &head.provider, &search.blame);
+        refusal.has_bookings = call->rules >= RULES_5;
+        refusal.bookings = bytes_text (names);
+        message = service_text (call, message, "; see ", names, NULL, NULL, NULL);
+    }
+    service_refuse (call, STATUS_FAILED_PRECONDITION, reason, message, &refusal);
+}
+
+/* ---- keeping them */
+
+static struct former_use use_of (const struct offer *offer)
+{
+    struct resource_side side = {.use = offer->use};
+    offer_head_make (offer, &side.head);
+    return (struct former_use){.offer = offer->offer,
+        .number = offer->version & UINT32_MAX,
+        .resources = offer->use.resources,
+        .resources_count = offer->use.resources_count,
+        .day_period = resource_day_period (&side)};
+}
+
+/* Whether `a` takes all the resources that `b` takes. */
+static bool covers (const struct former_use *a, const struct former_use *b)
+{
+    const struct resource_use names = {.resources = a->resources, .resources_count = a->resources_count};
+    bool all = id_equal (&a->offer, &b->offer);
+    for (size_t i = 0; all && i < b->resources_count; i++)
+        all = resource_use_names (&names, b->resources[i]);
+    return all;
+}
+
+/* Yesterday's night may not be over, and buffers last up to two days. */
+static uint64_t first_that_matters (struct service_call *call, const struct id *offer)
+{
+    const struct offer_head head = offer_head_of (call, offer);
+    return calendar_bucket_s (&head) > 0
+               ? calendar_bucket (call, &head, amount_less (call->time_ms, UINT64_C (3000) * ZONE_DAY_S))
+               : UINT32_MAX;
+}
+
+bool catalog_sales_plan (
+    struct service_call *call, const struct offer *offer, const struct offer *present, struct catalog_use *plan)
+{
+    struct resource_users old, *users = &plan->users;
+    size_t names = 0;
+    resource_users_load (call, &offer->provider, &old);
+    users->former = service_alloc (call, (old.former_count + 1) * sizeof *users->former);
+    for (size_t i = 0; i < old.former_count; i++)
+        if (!(plan->bookings_follow && id_equal (&old.former[i].offer, &offer->offer)) &&
+            resource_kept_next (call, &old.former[i],
+                (struct range){first_that_matters (call, &old.former[i].offer), UINT64_MAX},
+                &(struct resource_kept){0}))
+            users->former[users->former_count++] = old.former[i];
+    users->has_former = users->former_count > 0;
+    const struct former_use after = use_of (offer), before = present != NULL ? use_of (present) : after;
+    bool same_hours = before.day_period.from_minute == after.day_period.from_minute &&
+                      before.day_period.to_minute == after.day_period.to_minute;
+    if (call->rules < RULES_5 || plan->bookings_follow || (same_hours && covers (&after, &before)) ||
+        counter_is_idle (call, &offer->offer) || PLANTED (THING_EDIT_FREES_SALE))
+        return true;
+
+    users->former[users->former_count++] = before;
+    users->has_former = true;
+    plan->keeps = true;
+    for (size_t i = 0; i < users->former_count; i++)
+        names += users->former[i].resources_count;
+    if (users->former_count <= RESOURCE_USERS_FORMER_COUNT_MAX && names <= RESOURCE_NAMES_MAX)
+        return reserve_parts_are_decided (call, takes_from, &offer->offer);
+    service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOO_MANY",
+        "coming bookings keep too many earlier hours and resources; set bookings_follow to release them", "use");
+    return false;
+}
+
+void catalog_sales_keep (struct service_call *call, const struct resource_users *users, const struct id *reservation)
+{
+    const struct former_use *kept = &users->former[users->former_count - 1];
+    size_t mark = call->arena->used;
+    struct reservation booked;
+    for (size_t i = 0, count = reserve_load (call, reservation, &booked) ? booked.items_count : 0; i < count; i++) {
+        const struct reserve_item *item = &booked.items[i];
+        const struct range buckets = {item->first, item->first + reserve_item_taken (&booked, item)};
+        bool is_needed = takes_from (call, &kept->offer, &booked, i);
+        for (const struct former_use *earlier = users->former; earlier < kept && is_needed; earlier++)
+            is_needed = !covers (earlier, kept) || !resource_kept_has (call, earlier, buckets, reservation);
+        if (is_needed)
+            resource_kept_add (call, kept, buckets, reservation);
+    }
+    call->arena->used = mark;
+}

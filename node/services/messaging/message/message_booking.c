@@ -1,0 +1,198 @@
+/* The conversation on a booking. The customer and each provider have a copy of it in their own shard, where their rights
+ * are known. A message is added to the writer's copy, and reaches those in other shards with the booking's news. */
+#include "node/services/accounts/auth/auth.h"
+#include "node/services/accounts/auth/auth_id.h"
+#include "node/services/base/deleted/deleted.h"
+#include "node/services/base/ids.h"
+#include "node/services/base/rights.h"
+#include "node/services/booking/lookup/reserve_lookup.h"
+#include "node/services/booking/reserve/reserve_joint.h"
+#include "node/services/booking/reserve/reserve_parts.h"
+#include "node/services/messaging/message/message.h"
+
+static struct talker talker_of (
+    struct service_call *call, const struct conversation *copy, const struct id *person, bool reads)
+{
+    struct key key = key_pair (TABLE_TALKER, &copy->conversation, person);
+    struct talker talker;
+    return service_load (call, &key, &talker_type, &talker) ? talker
+                                                            : (struct talker){.person = *person,
+                                                                  .first = 1,
+                                                                  .since_ms = call->time_ms,
+                                                                  .added_by = *person,
+                                                                  .has_left = !reads,
+                                                                  .left = !reads};
+}
+
+/* `party` is a provider, or for the customer the booking. False if it is gone. */
+static bool open_copy (struct service_call *call, const struct id *booking, const struct id *customer,
+    const struct id *party, struct conversation *copy)
+{
+    const struct id id = message_desk_id (booking, party);
+    bool is_desk = !id_equal (party, booking);
+    struct key key = key_entity (TABLE_CONVERSATION, &id),
+               owner = key_entity (is_desk ? TABLE_PROVIDER : TABLE_RESERVATION, party);
+    if (!service_exists (call, &owner) || deleted_has (call->state, party))
+        return false;
+    if (service_load (call, &key, &conversation_type, copy))
+        return copy->has_booking;
+    if (!ids_is_free (call, &id, ID_KIND_CONVERSATION))
+        return false;
+    *copy = (struct conversation){.conversation = id,
+        .pair = true,
+        .has_provider = is_desk,
+        .provider = *party,
+        .has_booking = true,
+        .booking = *booking,
+        .has_title = true,
+        .title = reserve_reference (call, booking),
+        .started_by = *customer,
+        .created_ms = call->time_ms,
+        .first = 1,
+        .people = 1};
+    const struct talker reader = talker_of (call, copy, is_desk ? party : customer, true);
+    message_store_talker (call, &id, &reader);
+    message_change (call, copy);
+    return true;
+}
+
+void message_open_booking_apply (struct service_call *call)
+{
+    const struct open_booking_talk_request *request = call->request;
+    struct reservation record;
+    struct conversation copy;
+    struct bytes login = {0};
+    struct id party = {{0}};
+    if (!reserve_load (call, &request->reservation, &record))
+        record = (struct reservation){0};
+    for (size_t i = 0; i < record.items_count && request->has_provider; i++) {
+        const struct offer_head head = offer_head_of (call, &record.items[i].offer);
+        if (id_equal (&head.provider, &request->provider) && rights_answers_messages (call, &head.provider))
+            party = head.provider;
+    }
+    if (!request->has_provider && !record.has_whole && id_equal (&record.customer, &call->principal.id))
+        party = record.reservation;
+    if (request->has_login && !auth_normalise (call, request->login, &login))
+        return;
+    if (id_is_zero (&party) ||
+        !open_copy (call, record.has_whole ? &record.whole : &record.reservation, &record.customer, &party, &copy)) {
+        service_refuse_field (call, STATUS_NOT_FOUND, "NO_RESERVATION",
+            "there is no such reservation of yours; check the id, and as a desk name your provider", "reservation");
+        return;
+    }
+    if (!request->has_provider && request->has_login && auth_login_among (login, &call->principal.id, 1) != NULL) {
+        struct talker customer = talker_of (call, &copy, &record.customer, true);
+        customer.has_login = true;
+        customer.login = login;
+        message_store_talker (call, &copy.conversation, &customer);
+    }
+    service_reply_ok (call, &conversation_reply_type,
+        &(struct conversation_reply){
+            .conversation = copy.conversation, .version = copy.version, .last = copy.last, .people = copy.people});
+}
+
+/* The writer has a row in the copy, as one who has left. It stops a repeated message, and lets their erasure find it. */
+void message_booking_deliver (struct service_call *call, const struct booking_message *sent)
+{
+    const struct message *message = &(struct message){.number = sent->number,
+        .at_ms = sent->at_ms,
+        .from = sent->from,
+        .text = sent->text,
+        .has_login = sent->has_login,
+        .login = sent->login,
+        .has_business = sent->has_business,
+        .business = sent->business};
+    for (size_t i = 0; i < sent->parties_count; i++) {
+        struct conversation copy;
+        if (!service_is_local (call, &sent->parties[i]) ||
+            !open_copy (call, &sent->booking, &sent->customer, &sent->parties[i], &copy))
+            continue;
+        struct talker writer = talker_of (call, &copy, &message->from, false);
+        struct key key = key_pair (TABLE_TALKER, &copy.conversation, &message->from);
+        size_t mark = call->arena->used;
+        bool is_full = !service_exists (call, &key) &&
+                       message_gather (call, &copy.conversation,
+                           service_alloc (call, MESSAGE_PEOPLE_MAX * sizeof writer)) == MESSAGE_PEOPLE_MAX;
+        call->arena->used = mark;
+        if (is_full || (message->number <= writer.heard && message->at_ms <= writer.since_ms))
+            continue;
+        writer.has_heard = true;
+        writer.heard = message->number;
+        writer.since_ms = message->at_ms;
+        writer.has_login = message->has_login;
+        writer.login = message->login;
+        message_store_talker (call, &copy.conversation, &writer);
+        message_append (call, &copy, *message);
+    }
+}
+
+/* The parties but the copy's own; none if that is no longer in a booking that stands. */
+static struct joint_providers other_parties (struct service_call *call, const struct conversation *copy)
+{
+    const struct id *own = copy->has_provider ? &copy->provider : &copy->booking;
+    struct reservation record;
+    if (!joint_load (call, &copy->booking, &copy->started_by, &record))
+        return (struct joint_providers){0};
+    struct joint_providers all = joint_providers (call, &record);
+    bool is_in = !copy->has_provider;
+    for (size_t i = 0; i < all.count; i++)
+        if (id_equal (&all.list[i], own)) {
+            all.list[i] = copy->booking;
+            is_in = true;
+        }
+    return is_in ? all : (struct joint_providers){0};
+}
+
+bool message_booking_address (struct service_call *call, const struct conversation *copy, struct message *message)
+{
+    const struct joint_providers others = other_parties (call, copy);
+    struct key key = key_entity (TABLE_PROVIDER, &copy->provider);
+    struct provider provider = {0};
+    message->has_business = copy->has_provider && service_load (call, &key, &provider_type, &provider);
+    message->business = provider.name;
+    message->has_parties = others.count > 0;
+    message->parties = others.list;
+    message->parties_count = others.count;
+    return others.count > 0;
+}
+
+static struct booking_message envelope (const struct conversation *copy, struct message message)
+{
+    return (struct booking_message){.booking = copy->booking,
+        .customer = copy->started_by,
+        .parties = message.parties,
+        .parties_count = message.parties_count,
+        .number = message.number,
+        .at_ms = message.at_ms,
+        .from = message.from,
+        .text = message.text,
+        .has_login = message.has_login,
+        .login = message.login,
+        .has_business = message.has_business,
+        .business = message.business};
+}
+
+/* The news goes to an id that has the party's placement hash, and the message's number as its time. */
+void message_booking_pass_on (struct service_call *call, const struct conversation *copy, const struct message *message)
+{
+    const struct booking_message sent = envelope (copy, *message);
+    message_booking_deliver (call, &sent);
+    for (size_t i = 0; i < sent.parties_count; i++) {
+        const struct id to = id_make (message->number, id_hash (&sent.parties[i]), 0);
+        if (!service_is_local (call, &to))
+            reserve_parts_tell_one (call, &copy->conversation, &to);
+    }
+}
+
+bool message_booking_load (
+    struct service_call *call, const struct id *conversation, const struct id *to, struct booking_message *sent)
+{
+    struct key key = key_entity (TABLE_CONVERSATION, conversation), row = message_key (conversation, id_time_ms (to));
+    struct conversation copy;
+    struct message message;
+    if (!service_load (call, &key, &conversation_type, &copy) || !service_load (call, &row, &message_type, &message) ||
+        !message.has_parties)
+        return false;
+    *sent = envelope (&copy, message);
+    return true;
+}
