@@ -67,7 +67,7 @@ static void note_booking (struct wedding *wedding, const char *who, const struct
     if (shown->state <= RESERVE_STATE_CONFIRMED)
         joint_note (wedding, " total %" PRIu64 " deposit %" PRIu64 " providers %zu withdrawn %zu replaces %" PRIu64,
             shown->total_minor - (uint64_t) charges, shown->deposit_minor, shown->providers_count,
-            shown->withdrawn_count, shown->replaced.total_minor);
+            shown->withdrawn_count, wedding->was_split ? shown->replaced.items_count : shown->replaced.total_minor);
     for (enum joint_side side = JOINT_HALL; side < JOINT_SIDES; side++) {
         for (size_t i = 0; i < shown->items_count; i++)
             if (id_equal (&shown->items[i].offer, &wedding->offers[side]))

@@ -106,7 +106,7 @@ static void test_services_ask__one_declines_and_the_other_is_free (void **state)
     tell (o, w); /* the band's yes comes too late */
     tell (w, o);
     assert_int_equal (stage (w, &id), RESERVE_STAGE_DECLINED);
-    assert_int_equal (stage (o, &part), RESERVE_STAGE_RELEASED);
+    assert_int_equal (stage (o, &part), RESERVE_STAGE_DECLINED);
     assert_int_equal (taken (w, &hall) + taken (o, &music), 0);
 }
 

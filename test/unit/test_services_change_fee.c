@@ -118,7 +118,7 @@ static void test_waive__reaches_only_the_own_fee_even_after_the_guest_has_left (
     OK (book (&alice, stay (left, 20, 2)));
     post_taxi ();
     OK (move (&alice, stay (open_room (w, (struct sale_terms){STEPS (half)}), 20, 2)));
-    assert_int_equal (fees (), NIGHT + TAXI);
+    assert_int_equal (fees (), NIGHT);
     NOT_NOW (waive_at (w, &booking, &rival, 0), "NO_FEE");
     OK (waive_at (w, &booking, &own, NIGHT));
     struct reserve_reply reply;

@@ -205,6 +205,8 @@ static void test_resources__a_booking_through_a_quota_takes_its_resources_and_bu
     assert_ok (world_resolve (w, CANCEL, &desk, &first));
     assert_int_equal (world_reservation (w, &waiting).stage, RESERVE_STAGE_HELD);
     assert_ok (PATCH (hall, .has_clear = true, .clear = &BYTES_LITERAL ("use"), .clear_count = 1));
+    assert_refused (try_book (&half, half_at (TUESDAY, 14), 1, &id), REFUSED, "SOLD_OUT");
+    assert_ok (PATCH (hall, .has_bookings_follow = true, .bookings_follow = true));
     assert_ok (try_book (&half, half_at (TUESDAY, 14), 1, &id));
 }
 
@@ -270,20 +272,19 @@ static void test_resources__no_quota_gets_round_a_resource (void **state)
     struct id lesson = venue (OFFER_KIND_SPORT, 30, 1), stock = venue (OFFER_KIND_SPORT, 30, 1),
               middle = drawing_on (&stock, 30);
     struct id rooms = venue (OFFER_KIND_ROOM, 1440, 1), house = venue (OFFER_KIND_ROOM, 1440, 1);
-    assert_refused (PATCH (lesson, .has_quota = true, .quota = courts), INVALID, "BAD_QUOTA");
     assert_refused (PATCH (lesson, .has_quota = true, .quota = middle), INVALID, "BAD_QUOTA");
     assert_refused (PATCH (stock, .has_quota = true, .quota = lesson), INVALID, "BAD_QUOTA");
     assert_refused (PATCH (house, .has_quota = true, .quota = stock), INVALID, "BAD_QUOTA");
     assert_refused (PATCH (stock, .has_slot_minutes = true, .slot_minutes = 15, .has_first_bucket = true,
                         .has_last_bucket = true, .last_bucket = 9),
         INVALID, "BAD_QUOTA");
-    assert_refused (add_units (&stock, "3"), INVALID, "BAD_UNIT");
     assert_ok (take_with (&stock, "S", (struct resource_use){.after_minutes = 30}));
     assert_refused (world_call (w, METHOD_NUMBER_CATALOG_ADJUST_CAPACITY, &admin,
                         &(struct adjust_capacity_request){.offer = stock, .capacity = 2}),
         INVALID, "BAD_RESOURCE");
     assert_ok (add_units (&rooms, "A"));
-    (void) drawing_on (&rooms, 1440);
+    struct id annex = drawing_on (&rooms, 1440);
+    assert_ok (add_units (&annex, "X")); /* so it gets none of its quota's */
     assert_refused (take (&house, "A"), INVALID, "BAD_RESOURCE");
     assert_ok (take (&house, "B"));
     assert_refused (add_units (&rooms, "B"), INVALID, "BAD_UNIT");

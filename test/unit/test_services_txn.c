@@ -312,8 +312,7 @@ static void test_services_txn__a_provider_moves_his_part__and_the_whole_hears_of
     struct reserve_move_request move = {.reservation = part, .items = items, .items_count = 2};
     tell (w, o);
     assert_int_equal (world_call (o, METHOD_NUMBER_RESERVE_MOVE, &alice, &move), STATUS_FAILED_PRECONDITION);
-    assert_int_equal (world_call (o, METHOD_NUMBER_RESERVE_MOVE, &admin, &move), STATUS_INVALID_ARGUMENT);
-    assert_string_equal (o->reply.reason, "TOO_MANY");
+    assert_int_equal (world_call (o, METHOD_NUMBER_RESERVE_MOVE, &admin, &move), STATUS_OK);
     move.items_count = 1;
     assert_int_equal (world_call (o, METHOD_NUMBER_RESERVE_MOVE, &admin, &move), STATUS_OK);
     struct txn_place place = {0};

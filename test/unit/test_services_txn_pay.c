@@ -316,11 +316,11 @@ static void test_services_txn__a_part_that_has_left_stays_on_the_bill_if_it_was_
     assert_int_equal (bill.parts_count, 1);
     assert_true (id_equal (&bill.parts[0], &dropped));
     struct id withdrawn = add_music (&id, 3);
-    (void) pay_part (&withdrawn, 500);
+    assert_true (id_equal (&withdrawn, &dropped));
     assert_int_equal (world_resolve (o, METHOD_NUMBER_RESERVE_CANCEL, &admin, &withdrawn), STATUS_OK);
     tell (o, w);
     assert_int_equal (world_reservation (w, &id).items_count, 1);
-    assert_int_equal (bill_in (w, &id).parts_count, 2);
+    assert_int_equal (bill_in (w, &id).parts_count, 1);
 }
 
 /* The other shard's reason for refusing an entry of the waiting list. */

@@ -207,7 +207,7 @@ static bool keeps_closed_hours (struct service_call *call, const struct closing 
     for (size_t i = 0; offer_is_by_day (&head) && i < closing->users.former_count; i++) {
         const struct former_use *former = &closing->users.former[i];
         for (struct resource_kept row = {0};
-             taken_from (&head, &former->offer) &&
+             taken_from (&head, &former->offer) && resource_kept_has_hours (former) &&
              resource_kept_next (call, former, (struct range){item->first, reserve_item_end (item)}, &row);)
             for (uint64_t day = row.buckets.begin; day < row.buckets.end && id_equal (&row.reservation, reservation);
                  day++)

@@ -142,7 +142,9 @@ void stay_vacate (struct service_call *call, struct reservation *part)
     then.time_ms = part->history[part->history_count - 1].at_ms;
     part->state = RESERVE_STATE_CONFIRMED;
     reserve_stage_follow (part);
-    const struct reservation booked = *part;
+    struct reservation booked = *part;
+    if (part->history_count > 1 && part->history[part->history_count - 2].stage == RESERVE_STAGE_NO_SHOW)
+        booked.stage = RESERVE_STAGE_NO_SHOW;
     const struct stay_list *before = stay_list_open (&then, &booked);
     part->items_count = part->prices_minor_count = part->rates_count = part->stays_count = part->lines_count = 0;
     part->has_rates = part->has_stays = false;

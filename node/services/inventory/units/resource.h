@@ -135,6 +135,12 @@ struct range resource_session (
 
 /* ---- resource_kept.c */
 
+/* Whether the offer had stated hours. A sale of the whole day keeps that day, but has no hours to show. */
+static inline bool resource_kept_has_hours (const struct former_use *former)
+{
+    return former->day_period.from_minute > 0 || former->day_period.to_minute != SCHEDULE_DAY_MINUTES;
+}
+
 struct resource_kept {
     struct key key;
     struct range buckets;

@@ -91,7 +91,7 @@ static struct opening_period sold_hours (
         for (struct resource_kept row = {0};
              taken_from (&head, &users.former[i].offer) &&
              resource_kept_next (call, &users.former[i], (struct range){item->first, reserve_item_end (item)}, &row);)
-            if (id_equal (&row.reservation, reservation))
+            if (id_equal (&row.reservation, reservation) && resource_kept_has_hours (&users.former[i]))
                 hours = users.former[i].day_period;
     call->arena->used = mark;
     return hours;

@@ -1,0 +1,174 @@
+/* Sales keep what they took, quota links of earlier releases sell nothing twice, and conflicts are listed. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "test/support/venue_rig.h"
+
+#define SOLD_OUT(offer, first) assert_refused (try_book (&(offer), first, 1, &(struct id){{0}}), REFUSED, "SOLD_OUT")
+
+static struct conflicts_reply conflicts (void)
+{
+    struct conflicts_reply reply;
+    assert_ok (world_read (w, METHOD_NUMBER_CATALOG_CONFLICTS, &desk, &(struct conflicts_request){.provider = hotel}));
+    world_reply (w, &conflicts_reply_type, &reply);
+    return reply;
+}
+
+static struct reservation at_desk (const struct id *id)
+{
+    struct reserve_get_reply reply;
+    assert_ok (world_read (w, METHOD_NUMBER_RESERVE_GET, &desk, &(struct reserve_get_request){.reservation = *id}));
+    world_reply (w, &reserve_get_reply_type, &reply);
+    return reply.reservation;
+}
+
+static void assert_names (const struct id *id)
+{
+    char names[201] = "", reference[7] = "";
+    assert_true (w->refusal.has_bookings);
+    memcpy (names, w->refusal.bookings.data, w->refusal.bookings.len);
+    memcpy (reference, at_desk (id).reference.data, 6);
+    assert_non_null (strstr (names, reference));
+}
+
+static void test_inventory__a_let_house_leaves_only_the_overbooking (void **state)
+{
+    (void) state;
+    struct id rooms = venue (OFFER_KIND_ROOM, 1440, 2), house = venue (OFFER_KIND_ROOM, 1440, 1);
+    assert_ok (add_units (&rooms, "AB"));
+    assert_ok (take (&house, "AB"));
+    assert_ok (PATCH (rooms, .has_policy = true, .policy = {.has_overbooking = true, .overbooking = 1}));
+    struct id let = book (&alice, &house, TUESDAY, 1), extra = book (&bob, &rooms, TUESDAY, 1);
+    SOLD_OUT (rooms, TUESDAY);
+    assert_int_equal (world_bucket (w, &rooms, TUESDAY).free, 0);
+    assert_refused (PATCH (rooms, .has_policy = true, .policy.has_overbooking = true), REFUSED, "BELOW_COMMITTED");
+    assert_names (&extra);
+    assert_ok (world_resolve (w, CANCEL, &desk, &let));
+    assert_int_equal (at_desk (&extra).assignments->units_count, 1);
+}
+
+static void test_inventory__a_sale_keeps_its_hours_until_the_owner_releases_them (void **state)
+{
+    (void) state;
+    struct id hall = venue (OFFER_KIND_HALL, 1440, 1), hourly = venue (OFFER_KIND_HALL, 60, 1), waiting;
+    struct reserve_item late = world_item (&hourly, hour_at (TUESDAY, 20), 1, 1);
+    assert_ok (take_with (&hall, "H", (struct resource_use){.day_period = {480, 1380}}));
+    assert_ok (take (&hourly, "H"));
+    struct id wedding = book (&alice, &hall, TUESDAY, 1);
+    assert_ok (take_with (&hall, "H", (struct resource_use){.day_period = {480, 960}}));
+    assert_int_equal (at_desk (&wedding).hours->day_period.to_minute, 1380);
+    (void) book (&alice, &hall, TUESDAY + 1, 1);
+    (void) book (&bob, &hourly, hour_at (TUESDAY + 1, 20), 1);
+    assert_ok (world_reserve (w, &bob, RESERVE_MODE_WAITLIST, &late, 1, &waiting));
+    assert_int_equal (at_desk (&waiting).stage, RESERVE_STAGE_WAITING);
+    assert_ok (PATCH (hall, .has_bookings_follow = true, .bookings_follow = true));
+    assert_int_equal (at_desk (&waiting).stage, RESERVE_STAGE_HELD);
+    assert_refused (
+        take_with (&hall, "H", (struct resource_use){.day_period = {480, 1380}}), REFUSED, "RESOURCE_CLASH");
+    assert_names (&waiting);
+}
+
+static void test_inventory__naming_rooms_reveals_a_conflict_which_stops_nothing (void **state)
+{
+    (void) state;
+    struct id rooms = venue (OFFER_KIND_ROOM, 1440, 1), house = venue (OFFER_KIND_ROOM, 1440, 1);
+    char report[200];
+    assert_ok (take (&house, "A"));
+    struct id let = book (&alice, &house, TUESDAY, 1), guest = book (&bob, &rooms, TUESDAY, 1);
+    assert_int_equal (conflicts ().conflicts_count, 0);
+    assert_ok (add_units (&rooms, "A"));
+    const struct conflicts_reply found = conflicts ();
+    assert_int_equal (found.conflicts_count, 1);
+    assert_int_equal (found.conflicts->starts_ms, second_at (TUESDAY, 12) * 1000);
+    assert_int_equal (found.conflicts->bookings_count, 2);
+    arena_reset (&w->read_arena);
+    assert_false (services_check_inventory (&w->config, &w->state, &w->read_arena, report, sizeof report));
+    assert_non_null (strstr (report, "1 booked twice"));
+    assert_ok (world_resolve (w, CANCEL, &desk, &guest));
+    assert_int_equal (conflicts ().conflicts_count, 0);
+    assert_refused (world_call (w, METHOD_NUMBER_UNITS_REMOVE, &admin,
+                        &(struct units_remove_request){.provider = hotel, .unit = BYTES_LITERAL ("A")}),
+        REFUSED, "UNIT_TAKEN");
+    assert_names (&let);
+}
+
+/* ---- links of 0.3.0 */
+
+static int setup_old (void **state)
+{
+    (void) state;
+    setup_under (RULES_3, 5);
+    return 0;
+}
+
+static struct id linked (const struct id *quota, uint64_t minutes)
+{
+    struct id offer = venue (OFFER_KIND_SPORT, minutes, 5);
+    assert_ok (PATCH (offer, .has_quota = true, .quota = *quota));
+    return offer;
+}
+
+static void upgrade (void)
+{
+    world_raise (w, RULES_NEWEST);
+    for (size_t i = 0; world_tick (w); i++)
+        assert_true (i < 100);
+}
+
+static void test_inventory__a_sale_reaches_the_quota_of_its_quota (void **state)
+{
+    (void) state;
+    struct id top = venue (OFFER_KIND_SPORT, 1440, 1), middle = linked (&top, 1440), bottom = linked (&middle, 1440);
+    (void) book (&alice, &top, TUESDAY, 1);
+    (void) book (&alice, &bottom, TUESDAY, 2);
+    upgrade ();
+    assert_int_equal (conflicts ().conflicts_count, 1);
+    SOLD_OUT (top, TUESDAY + 1);
+    assert_int_equal (world_bucket (w, &top, TUESDAY + 1).free, 0);
+    (void) book (&alice, &top, TUESDAY + 2, 1);
+    SOLD_OUT (bottom, TUESDAY + 2);
+    (void) book (&alice, &bottom, TUESDAY + 3, 1);
+}
+
+static void test_inventory__hours_and_slots_of_one_quota_meet (void **state)
+{
+    (void) state;
+    struct id slots = venue (OFFER_KIND_SPORT, 30, 1);
+    assert_ok (PATCH (slots, .has_first_bucket = true));
+    struct id hours = linked (&slots, 60);
+    (void) book (&alice, &hours, hour_at (TUESDAY, 10), 1);
+    upgrade ();
+    SOLD_OUT (slots, half_at (TUESDAY, 10.5));
+    (void) book (&alice, &slots, half_at (TUESDAY, 11.5), 1);
+    SOLD_OUT (hours, hour_at (TUESDAY, 11));
+    (void) book (&alice, &hours, hour_at (TUESDAY, 12), 1);
+}
+
+static void test_inventory__an_old_booking_through_a_quota_gets_a_court (void **state)
+{
+    (void) state;
+    struct id named = venue (OFFER_KIND_SPORT, 60, 2), members = linked (&named, 60);
+    assert_ok (add_units (&named, "12"));
+    struct id old = book (&alice, &members, hour_at (TUESDAY, 10), 1);
+    upgrade ();
+    assert_int_equal (at_desk (&old).assignments_count, 1);
+}
+
+#define TEST(name, begin) cmocka_unit_test_setup_teardown (test_inventory__##name, begin, teardown)
+
+int main (void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST (a_let_house_leaves_only_the_overbooking, setup),
+        TEST (a_sale_keeps_its_hours_until_the_owner_releases_them, setup),
+        TEST (naming_rooms_reveals_a_conflict_which_stops_nothing, setup),
+        TEST (a_sale_reaches_the_quota_of_its_quota, setup_old),
+        TEST (hours_and_slots_of_one_quota_meet, setup_old),
+        TEST (an_old_booking_through_a_quota_gets_a_court, setup_old),
+    };
+    return cmocka_run_group_tests (tests, NULL, NULL);
+}

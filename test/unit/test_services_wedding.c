@@ -1,0 +1,161 @@
+/* A hall and a band in one shard: answers, agreed prices, the conversation and erasure. test/calls/joint.h checks that two
+ * shards do the same. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "test/support/venue_rig.h"
+
+#define DAY_MS UINT64_C (86400000)
+
+static struct id barn, quartet, hall, music;
+static struct principal host, drummer;
+
+static struct id open_business (struct principal *owner, uint64_t number, struct id *offer)
+{
+    *owner = world_principal (number, ROLE_CUSTOMER | ROLE_STAFF);
+    hotel = world_provider (w);
+    assert_ok (PATCH_CLUB (.has_owner = true, .owner = owner->id));
+    *offer = venue (OFFER_KIND_HALL, 1440, 1);
+    assert_ok (PATCH (*offer, .has_policy = true, .policy = {.has_approval = true, .approval = true}));
+    return hotel;
+}
+
+static int setup_wedding (void **state)
+{
+    (void) setup (state);
+    barn = open_business (&host, 501, &hall);
+    quartet = open_business (&drummer, 502, &music);
+    return 0;
+}
+
+static struct reservation seen_by (const struct principal *who, const struct id *id)
+{
+    struct reserve_get_reply reply;
+    assert_ok (world_read (w, METHOD_NUMBER_RESERVE_GET, who, &(struct reserve_get_request){.reservation = *id}));
+    world_reply (w, &reserve_get_reply_type, &reply);
+    return reply.reservation;
+}
+
+static struct id ask_both (uint64_t day, const struct id *replaces)
+{
+    struct reserve_item items[] = {{.offer = hall, .first = day}, {.offer = music, .first = day}};
+    struct reserve_create_request request = {.reservation = world_id (w),
+        .mode = RESERVE_MODE_REQUEST,
+        .items = items,
+        .items_count = 2,
+        .has_replaces = replaces != NULL,
+        .replaces = replaces != NULL ? *replaces : hall,
+        .has_contact = true,
+        .contact = {.has_name = true, .name = BYTES_LITERAL ("Ann Daly")}};
+    bytes_put_u32 (request.reservation.b + 6, id_hash (&hall));
+    assert_ok (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &request));
+    return request.reservation;
+}
+
+/* With the item 0, at no other price. */
+static enum status approve (const struct principal *who, const struct id *id, uint64_t item)
+{
+    return world_call (w, METHOD_NUMBER_RESERVE_DECIDE, who,
+        &(struct reserve_decide_request){.reservation = *id,
+            .decision = RESERVE_DECISION_APPROVE,
+            .has_prices = item > 0,
+            .prices = &(struct item_price){item, 300},
+            .prices_count = item > 0});
+}
+
+static struct id book_wedding (void)
+{
+    struct id id = ask_both (TUESDAY, NULL);
+    assert_refused (approve (&drummer, &id, 1), STATUS_NOT_FOUND, "NO_ITEM");
+    assert_ok (approve (&drummer, &id, 2));
+    assert_ok (approve (&host, &id, 0));
+    assert_int_equal (seen_by (&alice, &id).stage, RESERVE_STAGE_HELD);
+    assert_ok (world_resolve (w, METHOD_NUMBER_RESERVE_CONFIRM, &alice, &id));
+    return id;
+}
+
+static void test_wedding__an_offered_price_outlasts_a_new_date (void **state)
+{
+    (void) state;
+    struct id id = book_wedding (), later = ask_both (TUESDAY + 7, &id);
+    assert_int_equal (seen_by (&alice, &id).answers->asked_minor, 500);
+    assert_false (seen_by (&host, &id).has_answers);
+    assert_int_equal (seen_by (&host, &id).providers_count, 2);
+    assert_int_equal (seen_by (&drummer, &later).replaced.total_minor, 300);
+    assert_ok (approve (&drummer, &later, 0));
+    assert_ok (approve (&host, &later, 0));
+    assert_ok (world_move (w, &alice, &id,
+        (struct reserve_item[]){{.offer = hall, .first = TUESDAY + 7}, {.offer = music, .first = TUESDAY + 7}}, 2));
+    assert_int_equal (seen_by (&alice, &id).total_minor, 800);
+}
+
+static struct conversation_reply open_talk (const struct principal *who, const struct id *id, const struct id *provider)
+{
+    struct conversation_reply reply;
+    assert_ok (world_call (w, METHOD_NUMBER_MESSAGE_OPEN_BOOKING, who,
+        &(struct open_booking_talk_request){.reservation = *id, .has_provider = who != &alice, .provider = *provider}));
+    world_reply (w, &conversation_reply_type, &reply);
+    return reply;
+}
+
+static enum status say (const struct principal *who, struct id conversation)
+{
+    return world_call (w, METHOD_NUMBER_MESSAGE_SEND, who,
+        &(struct send_message_request){.conversation = conversation, .text = BYTES_LITERAL ("At six?")});
+}
+
+static void test_wedding__all_share_a_conversation_until_one_withdraws (void **state)
+{
+    (void) state;
+    struct id id = book_wedding (), bands = open_talk (&drummer, &id, &quartet).conversation;
+    assert_ok (say (&drummer, bands));
+    assert_ok (say (&alice, open_talk (&alice, &id, &id).conversation));
+    assert_int_equal (open_talk (&host, &id, &barn).last, 2);
+    assert_refused (say (&host, bands), STATUS_NOT_FOUND, "NO_CONVERSATION");
+    assert_ok (world_resolve (w, CANCEL, &drummer, &id));
+    assert_int_equal (seen_by (&alice, &id).answers->kind, ANSWER_KIND_WITHDREW);
+    assert_refused (say (&drummer, bands), REFUSED, "NOBODY_THERE");
+}
+
+static void pass_days (uint64_t day)
+{
+    w->now_ms = day * DAY_MS;
+    for (size_t i = 0; world_tick (w); i++)
+        assert_true (i < 1000);
+}
+
+static void test_wedding__each_business_keeps_the_guest_for_its_own_period (void **state)
+{
+    (void) state;
+    struct id id = book_wedding ();
+    assert_ok (world_call (w, METHOD_NUMBER_RESERVE_UPDATE, &host,
+        &(struct reserve_update_request){.reservation = id,
+            .has_guests = true,
+            .guests = &(struct registered_guest){.name = BYTES_LITERAL ("Ann")},
+            .guests_count = 1}));
+    assert_ok (PATCH_CLUB (.has_contact_days = true, .contact_days = 1));
+    hotel = barn;
+    assert_ok (PATCH_CLUB (.has_contact_days = true, .contact_days = 30));
+    pass_days (TUESDAY + 5);
+    assert_false (seen_by (&drummer, &id).has_contact);
+    assert_ok (world_call (w, METHOD_NUMBER_PRIVACY_ERASE, &drummer, &(struct privacy_request){.about = id}));
+    assert_true (seen_by (&host, &id).has_contact && seen_by (&host, &id).has_guests);
+    pass_days (TUESDAY + 35);
+    assert_false (seen_by (&admin, &id).has_contact || seen_by (&host, &id).has_guests);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown (test_wedding__##name, setup_wedding, teardown)
+
+int main (void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST (an_offered_price_outlasts_a_new_date),
+        TEST (all_share_a_conversation_until_one_withdraws),
+        TEST (each_business_keeps_the_guest_for_its_own_period),
+    };
+    return cmocka_run_group_tests (tests, NULL, NULL);
+}
