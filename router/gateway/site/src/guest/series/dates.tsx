@@ -53,7 +53,7 @@ export function SeriesDates({ series: { dates, currency }, zone, unit, skip, onS
             )}
           </strong>
           {clashes.map(date => (
-            <p key={date.day}>{dotted(formatDay(date.day), clashText(date, unit))}</p>
+            <p key={date.day}>{dotted(formatDay(date.item?.from ?? date.day, zone), clashText(date, unit))}</p>
           ))}
         </div>
       )}
@@ -61,7 +61,9 @@ export function SeriesDates({ series: { dates, currency }, zone, unit, skip, onS
         <div class="notice warning stack tight" role="status">
           <strong>{t("Check these dates, and untick those that should not be booked:")}</strong>
           {doubtful.map(date => (
-            <p key={date.day}>{dotted(formatDay(date.day), explainOverrides(date.overrides ?? []))}</p>
+            <p key={date.day}>
+              {dotted(formatDay(date.item?.from ?? date.day, zone), explainOverrides(date.overrides ?? []))}
+            </p>
           ))}
         </div>
       )}

@@ -45,7 +45,7 @@ function ChangeDialog({
   const mayKeepTerms = mayWaive && !cancel && (draft.item.from !== present.from || draft.item.to !== present.to);
   const request = cancel
     ? { ...draft, item: undefined, unit: undefined, cancel }
-    : { ...draft, usual_terms: (mayKeepTerms && !keepTerms) || undefined };
+    : { ...draft, only_changes: true, usual_terms: (mayKeepTerms && !keepTerms) || undefined };
   const query = useQuery(() => ask("/v1/reservations/{id}/series/quote", { id }, request), [id, request], {
     keepPrevious: true,
   });
