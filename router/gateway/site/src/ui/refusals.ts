@@ -2,7 +2,7 @@
 import { Refusal } from "@/api/client";
 import type { Problem } from "@/api/types";
 import { formatDay } from "@/lib/dates";
-import { isStaffPage, t } from "@/lib/i18n";
+import { isStaffPage, sentences, t } from "@/lib/i18n";
 import { staffWording } from "./staff-refusals";
 
 /** Input that the page itself refuses. Its message is shown as it is. */
@@ -97,7 +97,7 @@ const wordings: Partial<Record<string, (problem: Problem) => string>> = {
   NO_PROMOTION: () => t("This promotion code is not valid."),
   PROMOTION_USED_UP: () => t("This promotion code is not valid."),
   PROMOTION_NOT_APPLICABLE: () => t("This promotion code does not apply to this booking."),
-  NOBODY_THERE: () => t("Everybody else has left this conversation."),
+  NOBODY_THERE: () => t("Everybody else has left this conversation, or its booking has ended."),
   BAD_EMAIL: () => t("Check the e-mail address. It should look like ann@example.com."),
   NO_GUESTS: () => t("You need an account for this. Please log in or register."),
   GUEST_LIMIT: () => t("You need an account for this. Please log in or register."),
@@ -114,7 +114,11 @@ export function explain(error: unknown): string {
   const sentence =
     text ??
     problem.detail.charAt(0).toUpperCase() + problem.detail.slice(1) + (/[.?!]$/.test(problem.detail) ? "" : ".");
-  return problem.offer_name && (text || isStaffPage()) ? `${problem.offer_name}: ${sentence}` : sentence;
+  const { offer_name, bookings } = problem;
+  return sentences(
+    offer_name && (text || isStaffPage()) ? `${offer_name}: ${sentence}` : sentence,
+    bookings && !sentence.includes(bookings) && t("Bookings in the way: {bookings}", { bookings }),
+  );
 }
 
 /** Why a time in a grid or a series cannot be booked. Unlike a refusal, an obstacle names no limit. */

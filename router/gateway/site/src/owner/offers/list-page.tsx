@@ -9,6 +9,7 @@ import { Empty, Loaded } from "@/ui/page";
 import { nounOf } from "../parts/nouns";
 import { Section } from "../parts/section";
 import { offerNoun } from "../parts/words";
+import { DoubleBookings } from "../resources/double-bookings";
 import { NewClass } from "../resources/new-class";
 import { UnsharedNotice } from "../resources/unshared";
 import { SettingsPage } from "../settings/frame";
@@ -44,6 +45,7 @@ export default function OffersPage() {
   );
   return (
     <SettingsPage title={restaurant ? t("Booking rules") : noun.Nouns} actions={add}>
+      <DoubleBookings />
       <UnsharedNotice />
       <Section
         title={archived ? t("Archived") : t("What guests can book")}

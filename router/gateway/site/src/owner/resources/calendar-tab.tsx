@@ -6,7 +6,7 @@ import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
 import { hasSessions } from "@/guest/shared/items";
 import { t } from "@/lib/i18n";
-import { NumberField, TextField, useDraft } from "@/ui/fields";
+import { Checkbox, NumberField, TextField, useDraft } from "@/ui/fields";
 import { pick, saveOffer } from "../parts/patch";
 import { FormSection, Section } from "../parts/section";
 import { DayPeriodField, ResourcesField, SessionsField } from "./fields";
@@ -17,6 +17,7 @@ function OwnCalendar({ offer }: { offer: Offer }) {
     pick(offer.use, "resources", "before_minutes", "after_minutes", "day_period", "sessions"),
   );
   const [typed, setTyped] = useState("");
+  const [follow, setFollow] = useState(false);
   const resources = [...new Set([...(draft.resources ?? []), typed.trim()])].filter(Boolean);
   const add = () => {
     change({ resources });
@@ -25,7 +26,10 @@ function OwnCalendar({ offer }: { offer: Offer }) {
   const save = () => {
     add();
     const use = { ...draft, resources };
-    return saveOffer(offer.id, { use: Object.values(use).flat().some(Boolean) ? use : null });
+    return saveOffer(offer.id, {
+      use: Object.values(use).flat().some(Boolean) ? use : null,
+      ...(follow && { bookings_follow: true }),
+    });
   };
   return (
     <FormSection
@@ -69,6 +73,12 @@ function OwnCalendar({ offer }: { offer: Offer }) {
           <SessionsField {...bind("sessions")} />
         </>
       )}
+      <Checkbox
+        label={t("Apply to coming bookings too")}
+        hint={t("Otherwise they keep the spaces and hours that they were sold with.")}
+        value={follow}
+        onChange={setFollow}
+      />
     </FormSection>
   );
 }
