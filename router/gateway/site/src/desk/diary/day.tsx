@@ -62,7 +62,7 @@ export function DiaryDay({
   const entries = entriesOn(nearby, day, provider);
   const isTicket = (ticket: Offer) => offers.some(offer => isTicketOf(ticket, offer));
   const columns = offers
-    .filter(offer => !isTicket(offer))
+    .filter(offer => !isTicket(offer) && !offers.some(quota => quota.id === offer.quota && quota.units && !offer.units))
     .filter(offer => stepMinutes(offer) && (!hasSessions(offer) || entries.some(entry => entry.offer.id === offer.id)))
     .flatMap((offer): Column[] =>
       offer.units

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { takesUnitsOf } from "@/guest/shared/items";
 import { sentences, t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
@@ -45,16 +46,23 @@ export async function assignDropped(move: Move, swap = false) {
  * The booking's items with this one stay at its new dates and in `offer`. One of several rooms becomes an item of its
  * own, with its share of the adults. Undefined if the bar is not one whole item.
  */
-function movedItems({ own }: Booking, { stay, from, to }: Move, offer: string): Item[] | undefined {
+function movedItems(
+  { own, offers, assignments }: Booking,
+  { stay, from, to }: Move,
+  offer: string,
+): Item[] | undefined {
   const sold = stay.sold_offer ?? stay.offer;
   const onlyEnd = ms(from) === ms(stay.from) && offer === sold;
+  const number = assignments?.find(one => one.stay === stay.stay)?.item;
+  const ownOffer = own.find(one => one.number === number)?.offer;
+  const candidates = own.filter(one => takesUnitsOf(one, sold, offers) && one.offer === (ownOffer ?? one.offer));
   const item =
-    own.find(one => one.offer === sold && one.from === stay.from && one.to === stay.to) ??
-    own.find(one => onlyEnd && one.offer === sold && one.to === stay.to && ms(one.from) < ms(to));
+    candidates.find(one => one.from === stay.from && one.to === stay.to) ??
+    candidates.find(one => onlyEnd && one.to === stay.to && ms(one.from) < ms(to));
   if (!item) return undefined;
   // What a move leaves out is taken over, as far as the new offer has it.
-  const terms = offer === sold ? item : { people: item.people, adults: item.adults, children: item.children };
-  const changed = { ...terms, offer, from: onlyEnd ? item.from : from, to, quantity: 1 };
+  const terms = offer === sold ? item : { offer, people: item.people, adults: item.adults, children: item.children };
+  const changed = { ...terms, from: onlyEnd ? item.from : from, to, quantity: 1 };
   const { quantity = 1, children = [] } = item;
   if (quantity === 1) return own.map(one => (one === item ? changed : one));
   const adults = item.adults ?? (item.people && item.people - children.length);

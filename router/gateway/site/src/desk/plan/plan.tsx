@@ -10,6 +10,7 @@ import { Linked } from "@/ui/linked";
 import { Empty, Loaded, Page } from "@/ui/page";
 import { explain } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
+import type { Offer } from "@/api/types";
 import { stages, unitWord } from "../shared/bookings";
 import { DayPicker, useDay, useToday } from "../shared/days";
 import { stepMinutes, useOffers } from "../shared/offers";
@@ -26,7 +27,7 @@ const nightViews = () =>
   ] as const;
 const hourView = () => [1, t("By the hour")] as const;
 
-function PlanPage({ views, unnamed }: { views: (readonly [number, string])[]; unnamed: string[] }) {
+function PlanPage({ views, unitless }: { views: (readonly [number, string])[]; unitless: Offer[] }) {
   const provider = useProvider();
   const [query, setQuery] = useQueryString();
   const day = useDay();
@@ -49,6 +50,9 @@ function PlanPage({ views, unnamed }: { views: (readonly [number, string])[]; un
     if (isHarmless(move)) assignDropped(move).catch((error: unknown) => toast(explain(error), { danger: true }));
     else setDropped(move);
   };
+  const unnamed = unitless
+    .filter(({ quota }) => !shown?.plan.units.some(unit => unit.offer === quota))
+    .map(({ name }) => name);
   const word = unitWord(provider);
   const settings = staffUrl(provider, "/settings");
   const actions = (
@@ -111,11 +115,11 @@ export default function Plan() {
   return (
     <Loaded query={{ ...query, data: query.data ?? assumed }}>
       {offers => {
-        const named = offers.filter(offer => offer.units);
+        const named = offers.filter(offer => offer.units || offer.quota);
         const hourly = named.some(stepMinutes);
         const nightly = !hourly || named.some(offer => offer.bucket_kind === "night");
         const views = [...(nightly ? nightViews() : []), ...(hourly ? [hourView()] : [])];
-        return <PlanPage views={views} unnamed={offers.filter(offer => !offer.units).map(offer => offer.name)} />;
+        return <PlanPage views={views} unitless={offers.filter(offer => !offer.units)} />;
       }}
     </Loaded>
   );

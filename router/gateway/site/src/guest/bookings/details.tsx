@@ -5,7 +5,16 @@ import { isEmbedded } from "@/app/embedded";
 import { withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { ItemSummary, Telephone } from "../shared/item-summary";
-import { dotted, providerOf, providersOf, timesOf, type Expanded, type Item } from "../shared/items";
+import {
+  dotted,
+  offerAsSold,
+  providerOf,
+  providersOf,
+  takesUnitsOf,
+  timesOf,
+  type Expanded,
+  type Item,
+} from "../shared/items";
 import { StageBadge } from "./stage";
 
 function Place({ provider, booking }: { provider: Provider; booking: Reservation }) {
@@ -30,9 +39,9 @@ function Place({ provider, booking }: { provider: Provider; booking: Reservation
 }
 
 /** Why the business is closed at the time of these items. */
-function closureReasons(items: Item[], expanded: Expanded): string[] {
+function closureReasons(booking: Reservation, items: Item[], expanded: Expanded): string[] {
   const reasons = items.flatMap(item => {
-    const offer = expanded.offers?.[item.offer];
+    const offer = offerAsSold(booking, item, expanded.offers);
     if (!offer?.closures) return [];
     const { from, to } = timesOf(item, offer, providerOf(item, expanded)?.zone);
     return offer.closures
@@ -47,14 +56,16 @@ export function Details({ booking, expanded }: { booking: Reservation; expanded:
   const isEnded = booking.state === "cancelled" || booking.state === "released";
   const unitsOf = ({ offer, from = "", to = "" }: Item) =>
     booking.assignments
-      ?.filter(one => one.offer === offer && (one.from ?? "") < to && from < (one.to ?? ""))
+      ?.filter(
+        one => takesUnitsOf({ offer }, one.offer, expanded.offers) && (one.from ?? "") < to && from < (one.to ?? ""),
+      )
       .flatMap(one => one.units)
       .join(", ");
   const summary = (item: Item) => (
     <ItemSummary
       item={item}
       unit={unitsOf(item)}
-      offer={expanded.offers?.[item.offer]}
+      offer={offerAsSold(booking, item, expanded.offers)}
       provider={providerOf(item, expanded)}
     />
   );
@@ -74,7 +85,7 @@ export function Details({ booking, expanded }: { booking: Reservation; expanded:
             {withdrawn.map(summary)}
           </div>
         )}
-        {closureReasons(isEnded ? items : withdrawn, expanded).map(reason => (
+        {closureReasons(booking, isEnded ? items : withdrawn, expanded).map(reason => (
           <p key={reason} class="notice warning user-text">
             {dotted(t("Closed"), reason)}
           </p>

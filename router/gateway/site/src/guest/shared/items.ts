@@ -1,5 +1,5 @@
 // The items of a booking: how an offer is sold, and an item in words.
-import type { Offer, Provider, Schemas } from "@/api/types";
+import type { Offer, Provider, Reservation, Schemas } from "@/api/types";
 import {
   addDays,
   addMinutes,
@@ -84,6 +84,17 @@ export function sessionMinutes({ use }: Offer, from: string, zone?: string): num
 }
 
 export const isForEvents = (offer: Offer | undefined) => offer?.kind === "hall" || offer?.kind === "band";
+
+/** The offer of a booking's item, with the hours that it had when the item was sold. */
+export function offerAsSold({ items, hours }: Reservation, item: Item, offers: Expanded["offers"]): Offer | undefined {
+  const offer = offers?.[item.offer];
+  const day_period = hours?.find(sold => items[sold.item] === item)?.day_period;
+  return offer && day_period ? { ...offer, use: { ...offer.use, day_period } } : offer;
+}
+
+/** Whether the item gets the units of this offer: its own offer, or the quota on which that draws. */
+export const takesUnitsOf = (item: Item, offer: string, offers: Expanded["offers"]) =>
+  item.offer === offer || offers?.[item.offer]?.quota === offer;
 
 /** When an item begins and ends on the clock, also if it is sold by the night or day. */
 export function timesOf({ from = "", to = "" }: Pick<Item, "from" | "to">, { kind, use }: Offer, zone?: string) {
