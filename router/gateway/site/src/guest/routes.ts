@@ -7,6 +7,7 @@ const login = true;
 export const guestRoutes: Route[] = [
   route("/", search),
   route("/search", search),
+  route("/search/event", () => import("./joint/finder")),
   route("/bookings", () => import("./bookings/list"), { login }),
   booking,
   route("/receipts/:about", () => import("./documents/receipts")),

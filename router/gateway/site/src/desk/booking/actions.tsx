@@ -1,6 +1,6 @@
 // What the desk can do with a booking at its stage.
 import type { ComponentChildren } from "preact";
-import { write } from "@/api/client";
+import { isRefusal, write } from "@/api/client";
 import { confirmHold } from "@/api/confirm-hold";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
@@ -9,8 +9,10 @@ import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { Loaded } from "@/ui/page";
+import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { isAwaited, readBooking, unitWord, type Booking } from "../shared/bookings";
+import { Decline, OfferPrice, Release } from "./answer";
 import { Cancel, ExtendHold, NoShow } from "./endings";
 import { Change } from "./change";
 import { checkIn } from "./check-in";
@@ -23,6 +25,9 @@ const dialogs = () => ({
   noShow: { title: t("No-show:"), Body: NoShow },
   cancel: { title: t("Cancel the booking of"), Body: Cancel },
   change: { title: t("Change the booking of"), Body: Change },
+  offer: { title: t("Offer another price to"), Body: OfferPrice },
+  decline: { title: t("Decline the request of"), Body: Decline },
+  release: { title: t("Release the hold of"), Body: Release },
   extend: { title: t("Extend the hold of"), Body: ExtendHold },
 });
 
@@ -77,19 +82,9 @@ export function StageButtons({ booking, onTask, inRow = false }: Props) {
     if (stage === "no_show") await undo(version); // so that the missed nights can be given up
     onTask({ kind: "lateArrival", booking });
   };
-  const decide = async (decision: "approve" | "decline") => {
-    const question = {
-      title: t("Decline the request of {name}?", { name }),
-      button: t("Decline the request"),
-      danger: true,
-    };
-    if (decision === "decline" && !(await confirm(question))) return;
-    await write("post", "/v1/reservations/{id}/decide", { id }, { decision, version });
-    toast(
-      decision === "approve"
-        ? t("The request of {name} is approved.", { name })
-        : t("The request of {name} is declined.", { name }),
-    );
+  const approve = async () => {
+    await write("post", "/v1/reservations/{id}/decide", { id }, { decision: "approve", version });
+    toast(t("The request of {name} is approved.", { name }));
   };
   const book = async () => {
     await confirmHold(id, version);
@@ -101,8 +96,15 @@ export function StageButtons({ booking, onTask, inRow = false }: Props) {
   };
   const reinstate = async () => {
     const text = t("It gets its old price and terms back, and the cancellation fee is dropped.");
-    if (await confirm({ title: t("Reinstate the booking of {name}?", { name }), text, button: t("Reinstate") }))
-      await write("post", "/v1/reservations/{id}/reinstate", { id }, { version });
+    if (!(await confirm({ title: t("Reinstate the booking of {name}?", { name }), text, button: t("Reinstate") })))
+      return;
+    const { whole } = booking;
+    try {
+      await write("post", "/v1/reservations/{id}/reinstate", { id: whole ?? id }, whole ? {} : { version });
+    } catch (error) {
+      if (!isRefusal(error, "NO_RESERVATION", "NOT_YOURS")) throw error;
+      throw new InputError(t("Other businesses are in this booking, so you cannot reinstate it. Make a new booking."));
+    }
   };
 
   const change = task(t("Change booking"), "change");
@@ -129,14 +131,14 @@ export function StageButtons({ booking, onTask, inRow = false }: Props) {
       [button(t("Undo no-show"), () => undo(version)), change, task(t("Free the {noun}", word), "cancel")],
     ],
     requested: [
-      [button(t("Approve"), () => decide("approve"), "primary"), button(t("Decline"), () => decide("decline"))],
+      [button(t("Approve"), approve, "primary"), task(t("Other price"), "offer"), task(t("Decline"), "decline")],
       [],
     ],
     held: [
       [
         !booking.replaces && button(t("Confirm"), book, "primary"),
         task(t("Extend"), "extend"),
-        button(t("Release"), () => release(t("Release the hold of {name}?", { name }), t("Release the hold"))),
+        task(t("Release"), "release"),
       ],
       [change],
     ],

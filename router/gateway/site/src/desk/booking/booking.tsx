@@ -4,53 +4,43 @@ import { isRefusal } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { PageProps } from "@/app/routing";
+import { hasAnswer } from "@/guest/bookings/stage";
+import { BookingConversation } from "@/guest/messages/booking-conversation";
 import { SeriesCard } from "@/guest/series/series";
 import { t } from "@/lib/i18n";
-import { money } from "@/lib/money";
 import { Loaded, Page } from "@/ui/page";
 import { StageBadge } from "../bookings/table";
 import { Folio } from "../money/folio";
 import { bookedLengthText, bookedPeriodText, momentText, readBooking, type Booking } from "../shared/bookings";
+import { JointWith } from "../shared/joint";
 import { StageButtons, TaskDialog, type Task } from "./actions";
 import { Charges } from "./charges";
 import { Guest } from "./guest";
 import { GuestList } from "./guest-list";
 import { History } from "./history";
+import { Replaced } from "./replaced";
 import { Stay } from "./stay";
 import "../shared/desk.css";
-
-const isJointBooking = ({ whole, own, items }: Booking) => whole !== undefined || own.length < items.length;
-
-/** The booking for which a request asks another date. A joint one may be stored with another business. */
-function Replaced({ id }: { id: string }) {
-  const provider = useProvider();
-  const { data: old } = useQuery(() => readBooking(id, provider.id), [id]);
-  if (!old) return null;
-  return (
-    <p class="notice warning">
-      <a href={staffUrl(provider, `/bookings/${id}`)}>
-        {t("Booked so far: {period}, {price}.", {
-          period: bookedPeriodText(old, provider.zone),
-          price: money(old.total_minor, old.currency),
-        })}
-      </a>{" "}
-      {old.lines?.some(line => line.agreed) &&
-        t("Its agreed price does not move with it. To keep it, approve, and then change this request's price.")}
-    </p>
-  );
-}
 
 function Notices({ booking }: { booking: Booking }) {
   const { zone } = useProvider();
   const { stage, hold_expires_at, place } = booking;
   const until = momentText(hold_expires_at, zone);
-  const isJoint = isJointBooking(booking);
+  const isJoint = booking.providers !== undefined;
+  const isOffered = hasAnswer(booking, "offered");
   const notices = [
     booking.replaces &&
+      !booking.replaced &&
+      booking.state === "held" &&
+      t("The guest has asked to add you to an existing booking. It is booked once you approve and the guest confirms."),
+    stage === "held" && isOffered && t("Your price waits for the guest to accept it."),
+    booking.replaced &&
+      booking.state === "held" &&
       t(
         "The guest has asked to move an existing booking to this date. It moves once this is approved and the guest confirms it.",
       ),
     stage === "held" &&
+      !isOffered &&
       booking.pay_later &&
       !booking.replaces &&
       (isJoint
@@ -64,8 +54,6 @@ function Notices({ booking }: { booking: Booking }) {
       (place
         ? t("Number {place} on the waiting list. The guest gets a hold when there is space.", { place })
         : t("On the waiting list. The guest gets a hold when there is space.")),
-    isJoint &&
-      t("This is your part of a joint booking with other businesses. They handle their own parts and payments."),
   ];
   return (
     <>
@@ -74,7 +62,15 @@ function Notices({ booking }: { booking: Booking }) {
           {text}
         </p>
       ))}
-      {booking.replaces && booking.state === "held" && <Replaced id={booking.replaces} />}
+      {booking.providers && (
+        <p class="notice info">
+          <strong>
+            <JointWith providers={booking.providers} />.
+          </strong>{" "}
+          {t("Each business handles its own part and payments.")}
+        </p>
+      )}
+      <Replaced request={booking} />
     </>
   );
 }
@@ -122,12 +118,21 @@ export default function BookingPage({ id }: PageProps<"id">) {
                   mayWaive
                 />
               )}
+              {booking.providers && !booking.replaces && booking.stage !== "waiting" && (
+                <BookingConversation key={id} booking={booking} provider={provider.id} />
+              )}
               <History booking={booking} />
             </div>
             <div class="stack">
               <Folio
                 about={id}
-                isHold={booking.stage === "held" && !booking.pay_later && !booking.replaces && !isJointBooking(booking)}
+                isHold={
+                  booking.stage === "held" &&
+                  !booking.pay_later &&
+                  !booking.replaces &&
+                  !booking.providers &&
+                  !hasAnswer(booking, "offered")
+                }
               />
               <Guest booking={booking} />
               {provider.kind === "hotel" && <GuestList booking={booking} />}

@@ -12,16 +12,23 @@ import { InvoiceWarning } from "../money/invoices";
 import { bookedPeriodText, momentText, typesText, unitWord } from "../shared/bookings";
 import { currentQuote } from "../shared/quote";
 import type { TaskProps } from "./check-out";
+import { useReason } from "./answer";
 
 export function Cancel({ booking, onClose }: TaskProps) {
   const { zone } = useProvider();
   const { id, version, currency } = booking;
   const [waive, setWaive] = useState(false);
+  const { reason, reasonField } = useReason();
   const query = useQuery(() => ask("/v1/reservations/{id}/cancel/quote", { id }, { waive_fee: waive }), [id, waive]);
   const quote = currentQuote(query);
   const fee = quote?.fee_minor ?? 0;
   const cancel = async () => {
-    await write("post", "/v1/reservations/{id}/cancel", { id }, { version, waive_fee: waive, expected_fee_minor: fee });
+    await write(
+      "post",
+      "/v1/reservations/{id}/cancel",
+      { id },
+      { version, reason, waive_fee: waive, expected_fee_minor: fee },
+    );
     toast(t("The booking of {name} is cancelled.", { name: booking.name }));
     onClose();
   };
@@ -40,6 +47,7 @@ export function Cancel({ booking, onClose }: TaskProps) {
           {t("Anything paid beyond what is owed is refunded.")}
         </p>
       )}
+      {reasonField}
       <InvoiceWarning about={id} />
       {(fee > 0 || waive) && <Checkbox label={t("Waive the fee")} value={waive} onChange={setWaive} />}
     </Form>

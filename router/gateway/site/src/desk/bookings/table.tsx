@@ -20,6 +20,7 @@ import {
 } from "../shared/bookings";
 import type { Booking } from "../shared/bookings";
 import { csvAmount, csvMoment, saveGuestCsv, type CsvColumn } from "../shared/export";
+import { JointWith } from "../shared/joint";
 import "../shared/desk.css";
 
 export const StageBadge = ({ booking: { stage } }: { booking: Booking }) => (
@@ -104,6 +105,11 @@ export function BookingTable({ label, bookings, remark, actions }: Props) {
               </td>
               <td>
                 <StageBadge booking={booking} /> {remark?.(booking)}
+                {booking.providers && (
+                  <div class="muted">
+                    <JointWith providers={booking.providers} />
+                  </div>
+                )}
               </td>
               {actions ? (
                 <td class="desk-buttons desk-actions no-print">{actions(booking)}</td>

@@ -2,7 +2,15 @@
 import { read } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import type { Offer, Provider } from "@/api/types";
-import { countedName, dayHoursText, dotted, hasSessions, unitText } from "@/guest/shared/items";
+import {
+  countedName,
+  dayHoursText,
+  dotted,
+  hasSessions,
+  offerAsSold,
+  takesUnitsOf,
+  unitText,
+} from "@/guest/shared/items";
 import { withQuery } from "@/lib/address";
 import { addDays, daysFrom, formatClock, formatShortDay, isDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
@@ -10,6 +18,7 @@ import { counted, nouns } from "@/owner/parts/nouns";
 import { hasDates } from "@/owner/parts/words";
 import { ms, overlaps, readPlan } from "../plan/model";
 import { readBookings, stages, type Booking } from "../shared/bookings";
+import { JointWith } from "../shared/joint";
 import { businessDay } from "./business-day";
 
 export interface Entry {
@@ -29,10 +38,10 @@ function entriesOf(booking: Booking): Entry[] {
   const { stage, contact, assignments = [] } = booking;
   return booking.own.flatMap(item => {
     const { from, to, people, quantity } = item;
-    const offer = booking.offers[item.offer];
+    const offer = offerAsSold(booking, item, booking.offers);
     if (!offer || !hasDates(offer) || !from || !to) return [];
     const units = assignments
-      .filter(one => (one.sold_offer ?? one.offer) === offer.id && overlaps(one, item))
+      .filter(one => takesUnitsOf(item, one.sold_offer ?? one.offer, booking.offers) && overlaps(one, item))
       .flatMap(one => one.units);
     const details = dotted(
       units.map(unit => unitText(unit, offer)).join(", ") || countedName(offer.name, quantity),
@@ -114,7 +123,16 @@ export function EntryCard({ entry, day }: { entry: Entry; day: string }) {
     : `${timeOn(day, from, provider)}–${timeOn(day, to, provider)}`;
   const content = (
     <>
-      {time} <strong>{title}</strong> <span>{details}</span>
+      {time} <strong>{title}</strong>{" "}
+      <span>
+        {details}
+        {booking?.providers && (
+          <>
+            {" · "}
+            <JointWith providers={booking.providers} />
+          </>
+        )}
+      </span>
     </>
   );
   if (!booking && !displaced && hasSessions(offer))

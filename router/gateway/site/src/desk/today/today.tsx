@@ -102,7 +102,7 @@ export default function Today() {
     return (
       expires && (
         <small>
-          {replaces && `${t("change of date")}, `}
+          {replaces && `${t("change of a booking")}, `}
           {t("until {time}", { time: momentText(expires, provider.zone) })}
         </small>
       )

@@ -1,7 +1,7 @@
 // One booking, from the hold to the receipt.
 import { useEffect } from "preact/hooks";
 import { read, readFile } from "@/api/client";
-import { pageGuestKey, withGuestKey } from "@/api/guest-key";
+import { isMailLink, pageGuestKey, withGuestKey } from "@/api/guest-key";
 import { Live } from "@/api/live";
 import { useQuery } from "@/api/query";
 import type { Reservation } from "@/api/types";
@@ -13,6 +13,8 @@ import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ActionButton } from "@/ui/action";
 import { Loaded, Page } from "@/ui/page";
+import { Answers } from "../joint/answers";
+import { BookingConversation } from "../messages/booking-conversation";
 import { payAfterApprovalText, payLaterText, useBills, type Bill } from "../payment/bills";
 import { PayBills } from "../payment/pay";
 import { PersonalData } from "../privacy/personal-data";
@@ -27,7 +29,7 @@ import { CancelButton } from "./cancel";
 import { ChangeRequest, PendingChanges } from "./change-request";
 import { Details } from "./details";
 import { MoveButton } from "./move";
-import { stageOf } from "./stage";
+import { needsAcceptance, stageOf } from "./stage";
 import { ConfirmHold, Status, titleOf } from "./status";
 
 interface Props {
@@ -44,7 +46,9 @@ function Payment({ booking, expanded, bills }: Props) {
     items.some(item => expanded.offers?.[item.offer]?.policy?.prepaid && providerOf(item, expanded)?.id === provider);
   const first =
     state === "held" ? bills.filter(bill => bill.deposit_due_minor || (bill.due_minor && isPrepaid(bill))) : [];
-  const names = Object.fromEntries(providers.map(({ id, name }) => [id, name]));
+  const names = Object.fromEntries(
+    providersOf([...items, ...(booking.withdrawn ?? [])], expanded).map(({ id, name }) => [id, name]),
+  );
   const isPaid = bills.some(bill => bill.authorized_minor > 0);
   const hasPayments = bills.some(bill => bill.payments.length > 0);
   const isOver = state !== "held" && state !== "confirmed";
@@ -69,7 +73,17 @@ function Payment({ booking, expanded, bills }: Props) {
       {booking.pay_later && stageOf(booking) === "requested" ? (
         <p>{booking.deposit_minor ? payAfterApprovalText(booking.deposit_minor, currency) : t("Nothing is due.")}</p>
       ) : first.length > 0 ? (
-        <PayBills bills={first} required confirms={isHold} names={bills.length > 1 ? names : undefined} />
+        <>
+          {isHold && needsAcceptance(booking) && (
+            <p>{t("Pay first, and then accept here. Nothing is booked until you accept.")}</p>
+          )}
+          <PayBills
+            bills={first}
+            required
+            confirms={isHold && !needsAcceptance(booking)}
+            names={bills.length > 1 ? names : undefined}
+          />
+        </>
       ) : isHold ? (
         <ConfirmHold booking={booking} isPaid={isPaid} />
       ) : (
@@ -150,10 +164,15 @@ function BookingPage({ id }: { id: string }) {
           }
         >
           <Status booking={booking} zone={providersOf(booking.items, expanded)[0]?.zone} />
+          {stage === "confirmed" && <PendingChanges booking={booking} />}
+          {bills.data && booking.answers && <Answers booking={booking} expanded={expanded} bills={bills.data} />}
           <div class={booking.state === "held" ? "with-side booking-unpaid" : "with-side"}>
             <div class="stack">
-              {stage === "confirmed" && <PendingChanges booking={booking} expanded={expanded} />}
               <Details booking={booking} expanded={expanded} />
+              {(booking.providers ?? booking.withdrawn) &&
+                !booking.replaces &&
+                stage !== "waiting" &&
+                !isMailLink() && <BookingConversation key={id} booking={booking} />}
               {booking.series && !pageGuestKey() && (
                 <SeriesCard
                   id={booking.series}

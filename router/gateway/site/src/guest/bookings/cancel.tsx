@@ -10,7 +10,7 @@ import { confirm, Dialog } from "@/ui/dialog";
 import { Loaded } from "@/ui/page";
 import { Amount } from "../shared/price-lines";
 import { answerOf } from "../shared/quote";
-import { stageOf } from "./stage";
+import { hasAnswer, stageOf } from "./stage";
 
 function CancelDialog({ booking, onClose }: { booking: Reservation; onClose: () => void }) {
   const { id, fee_minor: earlier = 0 } = booking;
@@ -65,7 +65,7 @@ export function CancelButton({ booking }: { booking: Reservation }) {
     );
   if (stage !== "held" && stage !== "requested" && stage !== "waiting") return null;
   const texts = {
-    held: t("Give up this booking"),
+    held: booking.replaces || hasAnswer(booking, "offered") ? t("Withdraw the request") : t("Give up this booking"),
     requested: t("Withdraw the request"),
     waiting: t("Leave the waiting list"),
   };

@@ -1,5 +1,5 @@
 // What a guest's change of a booking comes to: a move, a request for other dates, or a refusal.
-import { ask, isRefusal, read } from "@/api/client";
+import { ask, isRefusal, read, readAll, recentWrites } from "@/api/client";
 import { isMailLink } from "@/api/guest-key";
 import type { Reservation, Schemas } from "@/api/types";
 import { formatClock } from "@/lib/dates";
@@ -26,6 +26,22 @@ export const requestFor = ({ id }: Reservation, items: Item[]) =>
   ({ mode: "request", items, replaces: id, pay_later: true }) as const;
 
 const isSameTime = (a: Item, b: Item) => a.offer === b.offer && a.from === b.from && a.to === b.to;
+
+/** The open requests to change this booking. A mail's link cannot see them. */
+export async function readChangeRequests({ id }: Reservation): Promise<Reservation[]> {
+  if (isMailLink()) return [];
+  const held = await readAll("/v1/reservations", { state: "held", after: recentWrites() }, page => page.reservations);
+  return held.filter(({ replaces }) => replaces === id);
+}
+
+const isApproved = async (booking: Reservation, items: Item[]) =>
+  (await readChangeRequests(booking)).some(
+    request => request.stage === "held" && items.every(item => request.items.some(other => isSameTime(item, other))),
+  );
+
+export const hasAgreedPrice = ({ items, lines = [] }: Reservation, offer: string) =>
+  items.some(item => item.offer === offer && item.agreed_price_minor !== undefined) ||
+  lines.some(line => line.offer === offer && line.agreed);
 
 export async function quoteMove(
   booking: Reservation,
@@ -59,12 +75,21 @@ export async function quoteMove(
     refusal: new InputError(t("Only the business can make this change. Please contact it.")),
   };
   if (isRefusal(move.refusal, "UPGRADED")) return byBusiness;
-  if (!isRefusal(move.refusal, "NEEDS_APPROVAL")) return { ...move, items };
+  if (!move.quote && !isRefusal(move.refusal, "NEEDS_APPROVAL", "NOT_PAID")) return { ...move, items };
   // A request holds its items, so it leaves out the offers whose times stay.
   const moved = items.filter(item => !booking.items.some(old => isSameTime(old, item)));
   const asked = items.filter(item => moved.some(({ offer }) => offer === item.offer));
   const overlapsBooking = ({ offer, from = "", to = "" }: Item) =>
     booking.items.some(old => old.offer === offer && (old.from ?? "") < to && from < (old.to ?? ""));
+  if (!isRefusal(move.refusal, "NEEDS_APPROVAL")) {
+    // A direct move would drop an agreed price. And nobody should pay one business before another has approved.
+    const toApprove = moved.filter(
+      item =>
+        !overlapsBooking(item) &&
+        (hasAgreedPrice(booking, item.offer) || (!move.quote && offers?.[item.offer]?.policy?.approval)),
+    );
+    if (toApprove.length === 0 || (await isApproved(booking, toApprove))) return { ...move, items };
+  }
   if (isMailLink() || asked.length === 0 || asked.some(overlapsBooking)) return byBusiness;
   return {
     ...(await answerOf(ask("/v1/reservations/quote", {}, requestFor(booking, asked)))),

@@ -15,6 +15,8 @@ import { Loaded } from "@/ui/page";
 import { toast } from "@/ui/toast";
 import type { Bill } from "../payment/bills";
 import { PayBill } from "../payment/pay";
+import { useAcceptance } from "../privacy/accept";
+import { readExpanded } from "../shared/expand";
 import { EventDays } from "../shared/free-days";
 import { ExtraFields, ItemFields } from "../shared/item-fields";
 import {
@@ -31,7 +33,7 @@ import { Amount } from "../shared/price-lines";
 import { Terms } from "../shared/terms";
 import { bookingUrl } from "../shared/unfinished";
 import { lockedUnit, UnitField } from "../times/unit-field";
-import { movableItems, quoteMove, requestFor, type MoveAnswer } from "./move-quote";
+import { hasAgreedPrice, movableItems, quoteMove, requestFor, type MoveAnswer } from "./move-quote";
 
 interface Props {
   booking: Reservation;
@@ -78,12 +80,14 @@ function NewPrice({ booking, expanded, quote }: Omit<Props, "bills"> & { quote: 
   );
 }
 
-/** A prepaid stay is extended only once the difference is authorised. */
-function Refused({ booking, refusal, bills }: Omit<Props, "expanded"> & { refusal: unknown }) {
-  const [bill, ...others] = bills;
+/** A missing deposit or prepayment is paid here, to one business after the other. */
+function Refused({ booking, expanded, refusal, bills }: Props & { refusal: unknown }) {
   const problem = isRefusal(refusal, "NOT_PAID") ? refusal.problem : undefined;
-  const { due_minor, total_minor, fee_minor = 0, currency = booking.currency } = problem ?? {};
-  if (!due_minor || !bill || others.length > 0) return <ErrorMessage error={refusal} />;
+  const { provider, about, total_minor, fee_minor = 0, currency = booking.currency } = problem ?? {};
+  const due_minor = problem?.provider_due_minor ?? problem?.due_minor;
+  const bill = bills.find(one => (provider ? one.provider === provider && one.about === about : bills.length === 1));
+  const name = booking.providers && expanded.providers?.[provider ?? ""]?.name;
+  if (!due_minor || !bill) return <ErrorMessage error={refusal} />;
   return (
     <>
       {total_minor !== undefined && (
@@ -95,7 +99,12 @@ function Refused({ booking, refusal, bills }: Omit<Props, "expanded"> & { refusa
         {t("This change must be paid for first. After paying, you come back here to confirm it.")}{" "}
         {t("The amount includes any fee for the change, which can be as high as the cancellation fee.")}
       </p>
-      <PayBill required bill={{ ...bill, due_minor, deposit_due_minor: 0 }} />
+      <PayBill
+        key={provider}
+        required
+        name={name}
+        bill={{ ...bill, due_minor, separate_due_minor: 0, deposit_due_minor: 0 }}
+      />
     </>
   );
 }
@@ -123,9 +132,13 @@ function Outcome({
   if (quote && answer.isRequest)
     return (
       <p class="notice info" role="status">
-        {t("The new date costs {price} and needs approval. After that, you see any fee for the change and decide.", {
-          price: money(quote.total_minor, quote.currency),
-        })}
+        {items.some(item => hasAgreedPrice(booking, item.offer))
+          ? t(
+              "This needs approval. Each business keeps or changes the price that you had agreed. After that, you see the total and decide.",
+            )
+          : t("This costs {price} and needs approval. After that, you see any fee for the change and decide.", {
+              price: money(quote.total_minor, quote.currency),
+            })}
       </p>
     );
   const isTable = booking.items.every(item => expanded.offers?.[item.offer]?.kind === "table");
@@ -138,14 +151,19 @@ function Outcome({
       {quote ? (
         <NewPrice booking={booking} expanded={expanded} quote={quote} />
       ) : (
-        <Refused booking={booking} refusal={refusal} bills={props.bills} />
+        <Refused {...props} refusal={refusal} />
       )}
     </>
   );
 }
 
-function MoveDialog(props: Props & { items: Item[]; setItems: (items: Item[] | null) => void }) {
-  const { booking, expanded, items, setItems } = props;
+export function MoveDialog(props: Props & { items: Item[]; setItems: (items: Item[] | null) => void }) {
+  const { booking, items, setItems } = props;
+  const offers = items.map(item => item.offer);
+  const { data: expanded = props.expanded } = useQuery(() => readExpanded(offers, props.expanded), [offers]);
+  const present = providersOf(booking.items, expanded);
+  const joining = providersOf(items, expanded).filter(provider => !present.includes(provider));
+  const terms = useAcceptance(joining);
   const { id, version } = booking;
   const navigate = useNavigate();
   const presentUnit = lockedUnit(booking, expanded.offers);
@@ -153,6 +171,8 @@ function MoveDialog(props: Props & { items: Item[]; setItems: (items: Item[] | n
   const isSingle = items.length === 1 && (items[0]?.quantity ?? 1) === 1;
   const unit = isSingle ? chosenUnit : undefined;
   const isChanged = unit !== presentUnit || JSON.stringify(items) !== JSON.stringify(movableItems(booking));
+  // The day is then chosen already, and the guest's own request would make it look taken.
+  const [isPrepared] = useState(isChanged);
   const answer = useQuery(
     async () => (isChanged ? quoteMove(booking, expanded, items, unit) : null),
     [id, items, unit, isChanged, props.bills],
@@ -167,12 +187,17 @@ function MoveDialog(props: Props & { items: Item[]; setItems: (items: Item[] | n
       ),
     );
   const request = async () => {
-    const details = { contact: booking.contact, expected_total_minor: quote?.total_minor };
+    const details = {
+      contact: booking.contact,
+      accepted_terms: await terms.accepted(),
+      expected_total_minor: quote?.total_minor,
+    };
     const made = await write("post", "/v1/reservations", {}, { ...requestFor(booking, quoted), ...details });
     setItems(null);
     navigate(bookingUrl(made.id));
   };
   const move = async () => {
+    await terms.accepted();
     const expected = { expected_total_minor: quote?.total_minor, expected_fee_minor: quote?.fee_minor };
     await write("post", "/v1/reservations/{id}/move", { id }, { items: quoted, unit, version, ...expected });
     setItems(null);
@@ -185,14 +210,18 @@ function MoveDialog(props: Props & { items: Item[]; setItems: (items: Item[] | n
         submit={isRequest ? t("Request this date") : t("Confirm the change")}
         disabled={!quote || answer.loading}
       >
-        <EventDays items={items} expanded={expanded} onChange={setItems} />
+        {!isPrepared && <EventDays items={items} expanded={expanded} onChange={setItems} />}
         {items.map((item, index) => {
           const offer = expanded.offers?.[item.offer];
           const onChange = (next: Item) => setItems(items.with(index, next));
           return (
             offer && (
               <fieldset key={index}>
-                <legend>{offer.kind === "table" ? providerOf(item, expanded)?.name : offer.name}</legend>
+                <legend>
+                  {offer.kind === "table"
+                    ? providerOf(item, expanded)?.name
+                    : dotted(present.length + joining.length > 1 && providerOf(item, expanded)?.name, offer.name)}
+                </legend>
                 <ItemFields item={item} offer={offer} zone={providerOf(item, expanded)?.zone} onChange={onChange} />
                 {isSingle && <UnitField offer={offer} value={unit} onChange={setUnit} />}
                 <ExtraFields item={item} offer={offer} onChange={onChange} />
@@ -208,9 +237,10 @@ function MoveDialog(props: Props & { items: Item[]; setItems: (items: Item[] | n
         <Loaded query={answer}>
           {data => {
             if (!data) return <p class="muted">{t("You will see the new price before you confirm.")}</p>;
-            return <Outcome {...props} answer={data} onTime={setTime} />;
+            return <Outcome {...props} expanded={expanded} answer={data} onTime={setTime} />;
           }}
         </Loaded>
+        {terms.fields}
       </Form>
     </Dialog>
   );

@@ -1,10 +1,17 @@
-import type { Order, Reservation } from "@/api/types";
+import type { Order, Reservation, Schemas } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { Badge, type Tone } from "@/ui/page";
 
 export type Stage = NonNullable<Reservation["stage"]>;
 
 export const stageOf = (booking: Reservation): Stage => booking.stage ?? booking.state;
+
+export const hasAnswer = ({ answers = [] }: Reservation, kind: Schemas["ProviderAnswer"]["kind"]) =>
+  answers.some(answer => answer.kind === kind);
+
+/** The hold is not what the guest asked for, so paying does not confirm it. */
+export const needsAcceptance = (booking: Reservation) =>
+  hasAnswer(booking, "offered") || booking.withdrawn !== undefined;
 
 type Label = [text: string, tone?: Tone];
 

@@ -8,11 +8,15 @@ import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { useNow } from "@/lib/timers";
 import { ActionButton } from "@/ui/action";
-import { stageOf } from "./stage";
+import { hasAnswer, needsAcceptance, stageOf } from "./stage";
 
 const EXTEND_BELOW_S = 300;
 
 export function titleOf(booking: Reservation): string {
+  if (stageOf(booking) === "held" && !booking.replaces && needsAcceptance(booking))
+    return booking.withdrawn ? t("Do you want to keep the rest?") : t("You have been offered another price");
+  if (stageOf(booking) === "released" && !booking.replaces && hasAnswer(booking, "withdrew"))
+    return t("This booking is cancelled");
   if (stageOf(booking) === "held" && (booking.pay_later || booking.replaces))
     return t("Your request has been approved");
   if (stageOf(booking) === "released" && booking.replaces) return t("This request is closed");
@@ -78,11 +82,12 @@ export function Status({ booking, zone }: { booking: Reservation; zone: string |
 /** For a hold that needs no further payment. If the guest has paid for it, they have already said that they want it. */
 export function ConfirmHold({ booking, isPaid }: { booking: Reservation; isPaid: boolean }) {
   const { id, version, total_minor, currency } = booking;
+  const price = money(total_minor, currency);
   // If this fails, the button stays and explains it.
-  useEffect(() => void (isPaid && confirmHold(id, version).catch(() => {})), [isPaid]);
+  useEffect(() => void (isPaid && !needsAcceptance(booking) && confirmHold(id, version).catch(() => {})), [isPaid]);
   return (
     <ActionButton class="primary wide" onClick={() => confirmHold(id, version)}>
-      {t("Book for {price}", { price: money(total_minor, currency) })}
+      {needsAcceptance(booking) ? t("Accept and book for {price}", { price }) : t("Book for {price}", { price })}
     </ActionButton>
   );
 }

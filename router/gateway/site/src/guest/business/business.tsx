@@ -6,8 +6,9 @@ import type { Offer } from "@/api/types";
 import { isEmbedded } from "@/app/embedded";
 import { t } from "@/lib/i18n";
 import { Empty, Loaded, Page } from "@/ui/page";
+import { useQueryString } from "@/lib/address";
 import { useBasket, type Basket } from "../shared/basket";
-import { stepOf } from "../shared/items";
+import { isForEvents, stepOf } from "../shared/items";
 import { Unfinished } from "../shared/unfinished";
 import { About } from "./about";
 import { BasketBar } from "./basket-bar";
@@ -16,6 +17,7 @@ import { Gallery } from "./gallery";
 import { Stays } from "./stays";
 import { Times } from "../times/times";
 import { Undated } from "./undated";
+import { FinderLink } from "../joint/finder-link";
 
 const BOOKED_HERE: Offer["kind"][] = ["room", "sport", "hall", "band", "slot", "seat", "other"];
 
@@ -35,6 +37,7 @@ async function readOffers(provider: string): Promise<Offer[]> {
 
 function Offers({ all, basket }: { all: Offer[]; basket: Basket }) {
   const provider = useProvider();
+  const [{ from }] = useQueryString();
   const has = (kind: Offer["kind"]) => all.some(offer => offer.kind === kind);
   const offers = all.filter(offer => BOOKED_HERE.includes(offer.kind)).sort((a, b) => a.price_minor - b.price_minor);
   const stays = offers.filter(offer => offer.bucket_kind === "night");
@@ -58,6 +61,7 @@ function Offers({ all, basket }: { all: Offer[]; basket: Basket }) {
           )}
         </div>
       )}
+      {!isEmbedded && offers.some(isForEvents) && <FinderLink provider={provider.id} from={from} />}
       {stays.length > 0 && <Stays offers={stays} basket={basket} />}
       {timed.length > 0 && <Times offers={timed} basket={basket} />}
       {undated.length > 0 && <Undated offers={undated} basket={basket} />}

@@ -1,6 +1,6 @@
 // The last step before booking: the basket, who is coming, the price and the terms.
 import { useEffect, useState } from "preact/hooks";
-import { isRefusal, read, write } from "@/api/client";
+import { isRefusal, write } from "@/api/client";
 import { newGuestKey } from "@/api/guest-key";
 import { businessUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
@@ -23,16 +23,7 @@ import { ContactFields, useContact } from "./contact";
 import { useEventDetails } from "./event";
 import { dependsOnDay, FirstFree } from "./first-free";
 import { AccountLinks, PromotionCode, Summary } from "./summary";
-
-async function readExpanded(ids: string[]): Promise<Expanded> {
-  const offers = await Promise.all(ids.map(id => read("/v1/offers/{id}", { id })));
-  const providerIds = [...new Set(offers.map(offer => offer.provider))];
-  const providers = await Promise.all(providerIds.map(id => read("/v1/providers/{id}", { id })));
-  return {
-    offers: Object.fromEntries(offers.map(offer => [offer.id, offer])),
-    providers: Object.fromEntries(providers.map(provider => [provider.id, provider])),
-  };
-}
+import { readExpanded } from "../shared/expand";
 
 /** In a joint booking, the server takes a prepaid offer only as the first item. */
 function prepaidFirst(items: Item[], { offers }: Expanded): Item[] {

@@ -16,7 +16,7 @@ export default function Inbox() {
       <Loaded query={talks}>
         {all => (
           <TalkList
-            talks={all}
+            talks={all.filter(talk => talk.latest || !talk.booking)}
             base="/messages"
             nameOf={({ title, logins }) => title ?? (logins.join(", ") || t("Conversation"))}
             empty={t("You have no messages. To write to a business, open its page or your booking.")}

@@ -22,6 +22,8 @@ export const sentText = (time: string, zone: string | undefined) =>
     ? formatClock(time, zone)
     : `${formatShortDay(time, zone)}, ${formatClock(time, zone)}`;
 
+export const bookingTitle = (reference = "") => t("Booking {reference}", { reference });
+
 /** Conversations, the most recent first. */
 export function TalkList({ talks, base, nameOf, empty }: Props) {
   const zone = useZone();
@@ -34,14 +36,17 @@ export function TalkList({ talks, base, nameOf, empty }: Props) {
           <li key={talk.id} class="card stack tight guest-link-card">
             <div class="row between">
               <h2>
-                <a href={`${base}/${talk.id}`}>{nameOf(talk)}</a>
+                <a href={`${base}/${talk.id}`}>{talk.booking ? bookingTitle(talk.title) : nameOf(talk)}</a>
               </h2>
               <span class="row">
                 {talk.unread > 0 && <Badge tone="info">{t("{count} unread", { count: talk.unread })}</Badge>}
                 <small>{sentText(talk.changed_at, zone)}</small>
               </span>
             </div>
-            <p class="muted message-preview">{talk.latest?.text}</p>
+            <p class="muted message-preview">
+              {talk.latest?.business && `${talk.latest.business}: `}
+              {talk.latest?.text}
+            </p>
           </li>
         ))}
     </ul>

@@ -6,6 +6,7 @@ import type { Provider } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { PagedList, Photo } from "@/ui/page";
 import { providerKinds } from "./kinds";
+import { FinderLink } from "../joint/finder-link";
 
 const Tile = ({ provider }: { provider: Provider }) => (
   <article class="card guest-pictured guest-link-card search-tile">
@@ -38,6 +39,7 @@ function Kind({ kind, title }: { kind: Provider["kind"]; title: string }) {
   return (
     <section class="stack" aria-label={title}>
       {pages.data && <h2>{title}</h2>}
+      {pages.data && kind === "conference_hall" && <FinderLink />}
       <PagedList pages={pages} empty={t("No place to stay is listed yet.")}>
         {providers => (
           <div class="cards">

@@ -7,6 +7,7 @@ import { criteriaOf, criteriaQuery } from "./criteria";
 import { Directory } from "./directory";
 import { Results } from "./results";
 import { SearchForm } from "./search-form";
+import { FinderLink } from "../joint/finder-link";
 import "./search.css";
 
 export default function Search() {
@@ -26,6 +27,7 @@ export default function Search() {
         hasResults={hasSearched}
         onSearch={next => navigate(withQuery("/search", { ...criteriaQuery(next), sort: query.sort }))}
       />
+      {hasSearched && ["hall", "band"].includes(criteria.kind) && <FinderLink from={criteria.from} />}
       {hasSearched ? <Results criteria={criteria} /> : <Directory />}
     </Page>
   );
