@@ -20,4 +20,7 @@ browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 @test "halls and bands: shared calendars, requests and other dates" { browse venue_events; }
 
 # bats test_tags=long
+@test "a wedding: free days, other prices, other dates, withdrawals and one conversation" { browse venue_wedding; }
+
+# bats test_tags=long
 @test "tables: other party sizes, shifts, late nights and deposits" { browse venue_tables; }

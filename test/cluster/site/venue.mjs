@@ -30,6 +30,10 @@ export const nameUnits = (offer, ...names) => api ("POST", `/v1/offers/${offer}/
 export const button = (scope, name) => scope.getByRole ("button", { name, exact: typeof name === "string" });
 export const group = (scope, name) => scope.getByRole ("group", { name, exact: true });
 
+/** In how many days it is the 10th of a later month. */
+export const tenth = Array.from ({ length: 32 }, (_, index) => 30 + index).find (days => inDays (days).endsWith ("-10"));
+export const date = (page, number) => button (group (page, "Free days"), new RegExp (` ${number} `));
+
 export async function withWallet (amount_minor) {
   const user = await account ();
   await api ("POST", `/v1/accounts/${user.id}/entries`, { amount_minor, currency: "GBP" });

@@ -333,3 +333,37 @@ task ("V1: a player whose court is taken meanwhile gets another, and two rackets
   await press (page, "Book for £22.00");
   await seeHeading (page, CONFIRMED);
 });
+
+task ("V4: moving a series leaves each date its own price", async () => {
+  const club = await tennisClub (), desk = await club.staff (`/diary?day=${inDays (2)}`);
+  await follow (desk, "Book Court 3 at 19:00");
+  await enter (desk, { Name: "Ann Daly" });
+  await press (desk, "Repeat weekly");
+  await press (desk, "Book 10 dates for £160.00");
+  await see (desk, "All dates (10)");
+  const { id, items: [item] } = await storedBooking (desk);
+  await api ("POST", `/v1/reservations/${id}/move`, { items: [{ ...item, agreed_price_minor: 0 }] });
+  await desk.reload ();
+  await press (desk, "Change this and all later dates");
+  await enter (desk, { Time: "20:00" });
+  await see (dialog (desk), /20:00 – 21:00.*New total£144.00/);
+  await press (desk, "Change 10 dates");
+  await see (desk, "The series has been changed.");
+});
+
+task ("V9: a booking on a quota's court is in the diary once, and keeps its offer when it is moved", async () => {
+  const club = await tennisClub ();
+  const juniors = await offer (club, "Juniors", { kind: "sport", ...inSlots (30), price_minor: 300, people: undefined, capacity: 3, quota: club.courts });
+  await book ([slot (juniors, 2, "10:00", "11:00")], undefined, { contact: { name: "Ben Okri" } });
+  const desk = await club.staff (`/plan?day=${inDays (2)}`);
+  await desk.getByRole ("link", { name: /^Ben Okri/ }).focus ();
+  for (const key of ["Space", "ArrowDown", "ArrowRight", "Enter"]) await desk.keyboard.press (key);
+  await button (desk, "Move for £6.00").waitFor ();
+  assert.doesNotMatch (await desk.getByRole ("main").innerText (), /another type|Not shown/);
+  await press (desk, "Move for £6.00");
+  await group (desk, "Court 2").getByRole ("link", { name: /^Ben Okri/ }).waitFor ();
+  await desk.goto (`/staff/${club.id}/diary?day=${inDays (2)}`);
+  await desk.getByRole ("link", { name: "10:30–11:30 Ben Okri Court 2" }).click ();
+  await seeHeading (desk, "Ben Okri");
+  assert.equal ((await storedBooking (desk)).items[0].offer, juniors);
+});

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { api, checkPage, settled, task, visit } from "./browser.mjs";
 import { book, card, fillContact, follow, inDays, offer, press, see, seeHeading, select, stay, storedBooking } from "./guest_town.mjs";
 import { enter, save } from "./owner_helpers.mjs";
-import { at, button, CONFIRMED, daysTo, FEE_FROM_START, group, inSlots, payFromWallet, slot, venue, withWallet } from "./venue.mjs";
+import { at, button, CONFIRMED, date, daysTo, FEE_FROM_START, inSlots, payFromWallet, slot, tenth, venue, withWallet } from "./venue.mjs";
 
 const wizard = ({ id, user }) => visit (`/setup/${id}?step=offers`, { user });
 const offersOf = async ({ id }) => Object.fromEntries ((await api ("GET", `/v1/offers?provider=${id}`)).offers.map (one => [one.name, one.id]));
@@ -16,10 +16,6 @@ async function add (page, noun, values, takes) {
   await page.getByRole ("row", { name: new RegExp (`${values.Name}.*On sale`) }).waitFor ();
   await settled (page);
 }
-
-/** In how many days it is the 10th of a later month. */
-const tenth = Array.from ({ length: 32 }, (_, index) => 30 + index).find (days => inDays (days).endsWith ("-10"));
-const date = (page, number) => button (group (page, "Free days"), new RegExp (` ${number} `));
 
 async function approve (desk) {
   await follow (desk, "Diary");
@@ -285,4 +281,37 @@ task ("V8: cancelling names the fee of an earlier change", async () => {
   await see (page.getByRole ("dialog"), /Fees for earlier changes\s*£100.00/);
   await button (page, "Cancel at no further charge").waitFor ();
   await checkPage (page, "venue-cancel-after-fee");
+});
+
+task ("V7: a booking keeps its hours until the owner applies the new ones", async () => {
+  const hall = await venue ("conference_hall"), user = await withWallet (100);
+  const use = to_minute => ({ resources: ["Barn"], day_period: { from_minute: 600, to_minute } });
+  const barn = await gig (hall, "Barn", { kind: "hall", use: use (1380) }), { id } = await book ([stay (barn, 20)], user.token);
+  await api ("PATCH", `/v1/offers/${barn}`, { use: use (960) });
+  const page = await visit (`/bookings/${id}`, { user }), owner = await hall.staff (`/diary?day=${inDays (20)}`);
+  for (const one of [page, owner]) await see (one, "10:00 – 23:00");
+  await owner.goto (`/staff/${hall.id}/settings/offers/${barn}?tab=calendar`);
+  await save (owner, "Shared calendar", { "Apply to coming bookings too": true });
+  await page.reload ();
+  await see (page, "10:00 – 16:00");
+});
+
+task ("V7: the owner sees which bookings clash", async () => {
+  const band = await venue ("band");
+  const { id, reference } = await book ([stay (await gig (band, "Evening"), 20)], undefined, { contact: { name: "Ben Okri" } });
+  await book ([stay (await gig (band, "All day"), 20)], undefined, { contact: { name: "Eva Rossi" } });
+  const owner = await band.staff ("/settings/offers");
+  await press (owner, "Share one calendar");
+  await press (owner, "Share it");
+  await see (owner, /Bookings in the way: .*(Ben Okri|Eva Rossi)/);
+  assert.equal (await owner.getByText (/are booked twice|incomplete/).count (), 0);
+  // Only an earlier release can have sold something twice, so the answer is made up here.
+  const conflict = { name: "Band", starts_at: at (20, "00:00"), bookings: [{ reservation: id, reference, guest: "Ben Okri" }], more: true };
+  await owner.route ("**/double-bookings*", route => route.fulfill ({ json: route.request ().url ().includes ("first_day")
+    ? { conflicts: [conflict], unlisted: 0 } : { conflicts: [], unlisted: 0, next_day: inDays (10) } }));
+  await owner.reload ();
+  await see (owner, "These are booked twice.");
+  await checkPage (owner, "venue-double-bookings");
+  await follow (owner, `Ben Okri · ${reference}`);
+  await seeHeading (owner, "Ben Okri");
 });
