@@ -113,6 +113,7 @@ static void free_names (struct mail_about *about)
         free (about->removed[i].offer);
     }
     free (about->provider);
+    mail_joint_close (&about->joint);
 }
 
 /* A guest without an account gets a link that opens this booking or order. The desk's guests on the telephone have none. */
@@ -216,19 +217,20 @@ static enum task_end tell_guest (struct run *run, const struct maitred_task *tas
     struct mail_limit *limit = run->worker->mail_limit;
     struct reader reader;
     bool describes = about->news == MAIL_BOOKED || about->news == MAIL_CHANGED;
-    if (about->news == MAIL_CHANGED && was_approved (reservation))
+    if (about->news == MAIL_CHANGED && about->withdrawal == NULL && was_approved (reservation))
         about->news = MAIL_BOOKED;
     /* A part of a booking over several shards: the guest is told of the whole. */
     if (!maitre_id_is_zero (&reservation->whole) ||
-        (describes && about->next_date == NULL && mail_limit_is_repeat (limit, reservation)))
+        (describes && about->next_date == NULL && about->withdrawal == NULL &&
+            mail_limit_is_repeat (limit, reservation)))
         return TASK_DONE;
     if (!find_reader (run, &reservation->customer, reservation->contact, reservation->email, &reader))
         return fail (run);
     if (!has_address (&reader))
         return TASK_DONE;
     if ((about->news == MAIL_REMINDER && !look_up (run, &task->provider, &about->provider)) ||
-        !find_names (run, about) || !mail_removed_find (run, about) ||
-        (about->news == MAIL_CANCELLED && !mail_related_find_refund (run, about)))
+        !find_names (run, about) || !mail_removed_find (run, about) || !mail_joint_find (run, about) ||
+        ((about->news == MAIL_CANCELLED || about->withdrawal != NULL) && !mail_related_find_refund (run, about)))
         return fail (run);
     enum task_end end = write_and_send (run, &reader, about);
     if (end == TASK_DONE && (describes || about->news == MAIL_CANCELLED))
@@ -265,7 +267,7 @@ static enum task_end tell_business (struct run *run, const struct maitred_task *
         return fail (run);
     if (!wants_notification (task, about))
         return TASK_DONE;
-    if (!find_names (run, about))
+    if (!find_names (run, about) || !mail_joint_find (run, about))
         return fail (run);
     struct mail_about mail = *about;
     struct maitred_reservation anonymous = *about->reservation;
@@ -377,7 +379,8 @@ static enum task_end tell_payment_alert (struct run *run, const struct maitred_t
 
 /* ---- the kinds of task */
 
-static enum task_end tell_reservation (struct run *run, const struct maitred_task *task, enum mail_news news)
+static enum task_end tell_reservation (
+    struct run *run, const struct maitred_task *task, enum mail_news news, uint32_t version)
 {
     struct maitred_reserve_get_request request = {.reservation = task->about};
     struct maitred_reserve_get_reply *found = NULL;
@@ -385,10 +388,13 @@ static enum task_end tell_reservation (struct run *run, const struct maitred_tas
     if (maitred_reserve_get (run->client, &request, NULL, &found) != MAITRE_OK)
         return fail (run);
     struct mail_about about = {.news = news, .reservation = &found->reservation};
-    if (!mail_related_find (run, task, &about))
+    bool answered = mail_related_find (run, task, &about);
+    about.withdrawal = mail_joint_withdrawal (&about, version);
+    bool left_hold = about.withdrawal != NULL && about.reservation->stage == MAITRED_RESERVE_STAGE_HELD;
+    if (!answered)
         end = fail (run);
     else if (about.reservation->items_count > 0 && !about.reservation->imported &&
-             mail_is_current (about.news, about.reservation))
+             (left_hold || mail_is_current (about.news, about.reservation)))
         end = mail_is_notification (news) ? tell_business (run, task, &about) : tell_guest (run, task, &about);
     free_names (&about);
     mail_related_free (&about);
@@ -513,9 +519,11 @@ static enum task_end tell (struct run *run, const struct maitred_task *task, enu
         return tell_failing_feed (run, task);
     if (mail_is_alert (news))
         return tell_payment_alert (run, task, news);
-    if ((news != MAIL_RECEIPT && news != MAIL_ORDER) || task->data.len < MAIL_TASK_BYTES)
-        return tell_reservation (run, task, news);
+    if (task->data.len < MAIL_TASK_BYTES)
+        return tell_reservation (run, task, news, 0);
     uint32_t which = (uint32_t) data[1] << 24 | (uint32_t) data[2] << 16 | (uint32_t) data[3] << 8 | data[4];
+    if (news != MAIL_RECEIPT && news != MAIL_ORDER)
+        return tell_reservation (run, task, news, which);
     return news == MAIL_RECEIPT ? tell_receipt (run, task, which) : tell_order (run, task, which);
 }
 

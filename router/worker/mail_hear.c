@@ -9,19 +9,17 @@ static bool is_local (const struct heard *heard, const struct maitre_id *provide
     return 1 + maitre_id_hash (provider) % heard->worker->shards_count == heard->shard;
 }
 
-/* `number` is an order's version or a receipt's number. A notification also has the event's actor. Workers of earlier
- * releases take a task of one byte for a mail to the guest, and find no order for a longer one. */
+/* `number` is the version of an order or reservation, or a receipt's number. A notification also has the event's actor. */
 static void add (struct heard *heard, const struct maitre_id *provider, enum mail_news news, uint64_t number)
 {
     uint8_t data[MAIL_TASK_BYTES + sizeof (struct maitre_id)] = {
         (uint8_t) news, (uint8_t) (number >> 24), (uint8_t) (number >> 16), (uint8_t) (number >> 8), (uint8_t) number};
-    bool is_old = news == MAIL_BOOKED || news == MAIL_CHANGED || news == MAIL_CANCELLED || news == MAIL_DECLINED ||
-                  news == MAIL_PLACE;
+    bool is_short = news == MAIL_BOOKED || news == MAIL_DECLINED || news == MAIL_PLACE;
     memcpy (data + MAIL_TASK_BYTES, &heard->event->actor, sizeof (struct maitre_id));
     struct maitred_task task = {.kind = MAITRED_TASK_KIND_MAIL,
         .provider = *provider,
         .about = heard->event->entity,
-        .data = {data, is_old                        ? 1
+        .data = {data, is_short                      ? 1
                        : mail_is_notification (news) ? sizeof data
                                                      : MAIL_TASK_BYTES}};
     heard->add (heard, &task);

@@ -2,9 +2,13 @@
  * booking for which a hold asked for other dates. */
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "router/worker/mail/mail.h"
 #include "router/worker/worker.h"
+
+#define PART_LOOKS 10
+#define PART_PAUSE_US 100000
 
 static bool read_booking (struct run *run, const struct maitre_id *id, struct maitred_reserve_get_reply **found)
 {
@@ -127,18 +131,51 @@ static uint64_t refunds_since (const struct maitred_payment *payment, uint64_t s
     return sum;
 }
 
-/* What the cancellation refunds, whether that is done yet or not. No amount is named if other shards have bills too. */
-bool mail_related_find_refund (struct run *run, struct mail_about *about)
+static void add_refunds (struct mail_about *about, const struct maitred_pay_bill_reply *bill)
 {
     const struct maitred_reservation *reservation = about->reservation;
-    struct maitred_pay_bill_request request = {.about = reservation->reservation};
+    uint64_t since_ms = about->withdrawal != NULL ? about->withdrawal->at_ms
+                                                  : reservation->history[reservation->history_count - 1].at_ms;
+    for (size_t i = 0; i < bill->payments_count; i++)
+        if (strcmp (bill->payments[i].currency, reservation->currency) == 0 &&
+            (!mail_is_withdrawal (about) ||
+                maitre_id_equal (&bill->payments[i].provider, &about->withdrawal->provider)))
+            about->amount_minor += refunds_since (&bill->payments[i], since_ms);
+}
+
+/* A part is cancelled a moment after its whole. False if its refund is not known. */
+static bool add_part_refunds (struct run *run, const struct maitre_id *part, struct mail_about *about)
+{
+    for (int i = 0; i < PART_LOOKS; i++) {
+        struct maitred_pay_bill_reply *bill = NULL;
+        if (maitred_pay_bill (run->client, &(struct maitred_pay_bill_request){.about = *part}, NULL, &bill) !=
+            MAITRE_OK)
+            return maitre_error (run->client)->status == MAITRE_NOT_FOUND;
+        bool is_known = mail_is_withdrawal (about) || !bill->bill.open || bill->payments_count == 0;
+        if (is_known)
+            add_refunds (about, bill);
+        free (bill);
+        if (is_known)
+            return true;
+        usleep (PART_PAUSE_US);
+    }
+    return false;
+}
+
+/* What the cancellation or withdrawal refunds, whether that is done yet or not. A joint bill omits completed refunds,
+ * so this reads each part's payments. No amount is named if one of them is unavailable. */
+bool mail_related_find_refund (struct run *run, struct mail_about *about)
+{
+    struct maitred_pay_bill_request request = {.about = about->reservation->reservation};
     struct maitred_pay_bill_reply *bill = NULL;
+    bool is_known = true;
     if (maitred_pay_bill (run->client, &request, NULL, &bill) != MAITRE_OK)
         return false;
-    for (size_t i = 0; i < bill->payments_count && bill->parts_count == 0; i++)
-        if (strcmp (bill->payments[i].currency, reservation->currency) == 0)
-            about->amount_minor +=
-                refunds_since (&bill->payments[i], reservation->history[reservation->history_count - 1].at_ms);
+    add_refunds (about, bill);
+    for (size_t i = 0; is_known && i < bill->parts_count; i++)
+        is_known = add_part_refunds (run, &bill->parts[i], about);
+    if (!is_known)
+        about->amount_minor = 0;
     free (bill);
     return about->next_date == NULL || mail_related_find_refund (run, about->next_date);
 }

@@ -35,6 +35,16 @@ static enum maitre_status read_folio (struct maitre *client, struct mail_about *
     return MAITRE_OK;
 }
 
+/* The folio has only the items of the booking's own shard. */
+static void add_withdrawn_parts (const struct run *run, struct mail_about *about)
+{
+    const struct maitred_reservation *reservation = about->reservation;
+    size_t shards = run->worker->shards_count, home = maitre_id_hash (&reservation->reservation) % shards;
+    for (size_t i = 0; i < reservation->withdrawn_count && about->removed_count < MAIL_ITEMS_MAX; i++)
+        if (maitre_id_hash (&reservation->withdrawn[i].offer) % shards != home)
+            about->removed[about->removed_count++].item = reservation->withdrawn[i];
+}
+
 bool mail_removed_find (struct run *run, struct mail_about *about)
 {
     if (about->news != MAIL_CHANGED && about->news != MAIL_CANCELLED)
@@ -42,6 +52,8 @@ bool mail_removed_find (struct run *run, struct mail_about *about)
     enum maitre_status status = read_folio (run->client, about);
     if (status == MAITRE_FAILED_PRECONDITION || status == MAITRE_UNIMPLEMENTED)
         status = MAITRE_OK; /* there is no folio before cluster version 4, or for a shared id */
+    if (about->withdrawal != NULL)
+        add_withdrawn_parts (run, about);
     for (size_t i = 0; i < about->removed_count && status == MAITRE_OK; i++) {
         struct maitred_catalog_get_request request = {.id = about->removed[i].item.offer};
         status = maitred_catalog_get (run->client, &request, NULL, &about->removed[i].offer);

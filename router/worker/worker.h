@@ -327,6 +327,11 @@ bool mail_related_find (struct run *run, const struct maitred_task *task, struct
 void mail_related_free (struct mail_about *about);
 /* Sets the amount that a cancellation refunds. False: the cluster did not answer. */
 bool mail_related_find_refund (struct run *run, struct mail_about *about);
+/* mail_joint.c: the withdrawal that made this version of the reservation, or NULL. */
+const struct maitred_provider_answer *mail_joint_withdrawal (const struct mail_about *about, uint32_t version);
+/* Fills about->joint. False: the cluster did not answer. In either case, mail_joint_close must follow. */
+bool mail_joint_find (struct run *run, struct mail_about *about);
+void mail_joint_close (struct mail_joint *joint);
 struct mail_invoice {
     const struct invoice *invoice;
     char to[MAIL_ADDRESS_SIZE], language[36];

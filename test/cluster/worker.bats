@@ -33,6 +33,10 @@ mjs() { BIN=$BIN node --test --test-reporter=tap "$BATS_TEST_DIRNAME/worker/$1.m
   mjs mail_schedules
 }
 
+@test "mail: joint bookings read the same on one shard and on two" {
+  mjs mail_joint
+}
+
 @test "mail: notifications, reminders, password resets, and mails that fail" {
   mjs mail_business
 }

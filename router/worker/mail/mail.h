@@ -83,6 +83,12 @@ struct mail_removed {
     struct maitred_catalog_get_reply *offer;
 };
 
+/* The arrays go by position in the reservation's `providers`, `answers` and `withdrawn`. Any entry may be NULL. */
+struct mail_joint {
+    struct maitred_catalog_get_reply *partners[MAIL_ITEMS_MAX], *answered[MAIL_ITEMS_MAX], *withdrawn[MAIL_ITEMS_MAX];
+    struct maitred_avail_search_reply *available; /* in place of what was withdrawn; may be NULL */
+};
+
 struct invoice;
 
 struct mail_about {
@@ -106,6 +112,8 @@ struct mail_about {
     size_t items_count;
     struct mail_removed removed[MAIL_ITEMS_MAX]; /* what stood behind the last item; the highest position first */
     size_t removed_count;
+    const struct maitred_provider_answer *withdrawal; /* the answer that caused this mail, or NULL */
+    struct mail_joint joint;
     struct maitred_catalog_get_reply *provider; /* NULL in a mail about an account, which has the next two */
     const char *login;
     uint64_t link_ttl_ms;
@@ -125,6 +133,12 @@ static inline const struct maitred_provider *mail_item_provider (const struct ma
 static inline bool mail_shows_item (const struct mail_about *about, size_t i)
 {
     return about->others[i] == NULL || !(mail_is_notification (about->news) || about->news == MAIL_REMINDER);
+}
+
+/* One business has withdrawn, and others remain. */
+static inline bool mail_is_withdrawal (const struct mail_about *about)
+{
+    return about->withdrawal != NULL && about->news != MAIL_CANCELLED;
 }
 
 /* The whole message with its headers (mail_mime.c). */
@@ -148,6 +162,18 @@ char *mail_calendar (const struct mail_about *about);
 void mail_one_line (const char *text, char *out, size_t size);
 /* Closes a stream of open_memstream, and returns its text. */
 char *mail_stream_close (FILE *stream, char **text);
+
+/* A time as the zone's clocks show it; NULL is UTC. */
+int64_t mail_local_s (const struct maitred_time_zone *zone, int64_t time);
+
+/* ---- mail_answers.c */
+
+/* True if a business has approved the request at another price. */
+bool mail_answers_have_offer (const struct maitred_reservation *reservation);
+/* Writes the answers, which precede the items. */
+void mail_answers_write (FILE *out, const struct mail_about *about);
+/* Writes a desk's partners in the booking, or the businesses that a customer could book instead. */
+void mail_answers_write_others (FILE *out, const struct mail_about *about);
 
 /* ---- mail_news.c */
 
@@ -261,6 +287,21 @@ enum mail_word {
     MAIL_WORD_AMOUNT,
     MAIL_WORD_CANCELLED_PRICE,
     MAIL_WORD_REFUND,
+    MAIL_WORD_WITHDRAWN,
+    MAIL_WORD_OFFERED,
+    MAIL_WORD_APPROVED_BY,
+    MAIL_WORD_OFFERED_BY,
+    MAIL_WORD_DECLINED_BY,
+    MAIL_WORD_CANCELLED_BY,
+    MAIL_WORD_REASON,
+    MAIL_WORD_MESSAGE,
+    MAIL_WORD_ASKED_PRICE,
+    MAIL_WORD_NEW_PRICE,
+    MAIL_WORD_ACCEPT_BY, /* @ is the time */
+    MAIL_WORD_NO_LONGER_BOOKED,
+    MAIL_WORD_REMAINS,
+    MAIL_WORD_AVAILABLE,
+    MAIL_WORD_JOINT_WITH,
     MAIL_WORD_VIEW_LINK,
     MAIL_WORD_RESET,
     MAIL_WORD_CONFIRM,
@@ -283,6 +324,6 @@ enum mail_word {
 };
 
 const char *mail_word (const char *language, enum mail_word word);
-enum mail_word mail_subject (enum mail_news news);
+enum mail_word mail_subject (const struct mail_about *about);
 
 #endif

@@ -29,7 +29,7 @@ static void put_button (FILE *out, const struct mail_about *about)
     put_escaped (out, about->link, strlen (about->link));
     fprintf (out, "\">%s</a>",
         mail_word (about->language, about->news == MAIL_RESET             ? MAIL_WORD_RESET_BUTTON
-                                    : mail_is_about_account (about->news) ? mail_subject (about->news)
+                                    : mail_is_about_account (about->news) ? mail_subject (about)
                                     : about->news == MAIL_CONFLICTS       ? MAIL_WORD_CONFLICTS_BUTTON
                                     : about->news == MAIL_FEED_FAILING    ? MAIL_WORD_CALENDARS_BUTTON
                                     : about->order != NULL                ? MAIL_WORD_ORDER_BUTTON

@@ -68,7 +68,8 @@ enum mail_news mail_reservation_news (const struct maitred_feed_event *event)
 bool mail_is_current (enum mail_news news, const struct maitred_reservation *reservation)
 {
     bool is_approved = reservation->stage == MAITRED_RESERVE_STAGE_HELD &&
-                       (reservation->pay_later || !maitre_id_is_zero (&reservation->replaces));
+                       (reservation->pay_later || mail_answers_have_offer (reservation) ||
+                           !maitre_id_is_zero (&reservation->replaces));
     switch (news) {
     case MAIL_NONE:
         return false;

@@ -1,9 +1,11 @@
 /* The subject of each kind of mail. */
 #include "router/worker/mail/mail.h"
 
-enum mail_word mail_subject (enum mail_news news)
+enum mail_word mail_subject (const struct mail_about *about)
 {
-    switch (news) {
+    if (mail_is_withdrawal (about))
+        return MAIL_WORD_WITHDRAWN;
+    switch (about->news) {
     case MAIL_CONFLICTS:
         return MAIL_WORD_CONFLICTS;
     case MAIL_FEED_FAILING:
@@ -47,7 +49,9 @@ enum mail_word mail_subject (enum mail_news news)
     case MAIL_UNANSWERED:
         return MAIL_WORD_UNANSWERED;
     case MAIL_APPROVED:
-        return MAIL_WORD_APPROVED;
+        /* For other dates, the offer may only repeat the price that was agreed before. */
+        return mail_answers_have_offer (about->reservation) && about->replaces[0] == '\0' ? MAIL_WORD_OFFERED
+                                                                                          : MAIL_WORD_APPROVED;
     case MAIL_REMINDER:
         return MAIL_WORD_REMINDER;
     case MAIL_RESET:

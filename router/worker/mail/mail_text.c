@@ -8,23 +8,6 @@
 #include "router/worker/mail/mail.h"
 #include "schemas/zone/zone.h"
 
-void mail_one_line (const char *text, char *out, size_t size)
-{
-    snprintf (out, size, "%s", text);
-    for (char *c = out; *c != '\0'; c++)
-        if ((unsigned char) *c < ' ' || *c == 0x7f)
-            *c = ' ';
-}
-
-char *mail_stream_close (FILE *stream, char **text)
-{
-    bool failed = ferror (stream) != 0;
-    if (fclose (stream) == 0 && !failed)
-        return *text;
-    free (*text);
-    return NULL;
-}
-
 struct text {
     const char *language;
     FILE *out;
@@ -62,14 +45,6 @@ static void put_amount (struct text *text, enum mail_word label, uint64_t amount
 
 /* ---- times, as the provider's clocks show them */
 
-static int64_t local_s (const struct maitred_time_zone *zone, int64_t time)
-{
-    int64_t offset = zone != NULL ? zone->offset_s : 0;
-    for (size_t i = 0; zone != NULL && i < zone->changes_count && (int64_t) zone->changes[i].at_s <= time; i++)
-        offset = zone->changes[i].offset_s;
-    return time + offset;
-}
-
 static void put_day (struct text *text, const struct tm *parts)
 {
     for (const char *c = word (text, MAIL_WORD_DATE); *c != '\0'; c++)
@@ -96,7 +71,7 @@ static void put_day_number (struct text *text, const char *before, uint32_t day)
 
 static void put_time (struct text *text, const struct maitred_time_zone *zone, uint64_t time_ms)
 {
-    time_t shown = (time_t) local_s (zone, (int64_t) (time_ms / 1000));
+    time_t shown = (time_t) mail_local_s (zone, (int64_t) (time_ms / 1000));
     struct tm parts;
     gmtime_r (&shown, &parts);
     put_day (text, &parts);
@@ -158,6 +133,18 @@ static void put_units (struct text *text, const struct mail_about *about, size_t
     }
 }
 
+/* The hours with which an item by the day was sold, or NULL for the whole day. */
+static const struct maitred_opening_period *item_hours (const struct mail_about *about, size_t i)
+{
+    const struct maitred_resource_use *use = about->offers[i]->offer->use;
+    for (size_t k = 0; k < about->reservation->hours_count; k++) {
+        const struct maitred_sold_hours *sold = &about->reservation->hours[k];
+        if (sold->item == i)
+            return sold->day_period.from_minute == 0 && sold->day_period.to_minute == 1440 ? NULL : &sold->day_period;
+    }
+    return use != NULL ? use->day_period : NULL;
+}
+
 /* The reason of the closure for which the provider has given up the item. */
 static void put_closure (struct text *text, const struct mail_about *about, size_t i)
 {
@@ -166,11 +153,12 @@ static void put_closure (struct text *text, const struct mail_about *about, size
     uint32_t bucket_s = zone_bucket_s (offer->bucket_kind, offer->slot_minutes);
     int64_t start_s = (int64_t) item->first * bucket_s + zone_phase_s (bucket_s, offer->start_minute);
     int64_t end_s = start_s + (int64_t) (item->count > 0 ? item->count : 1) * bucket_s;
+    const struct maitred_opening_period *hours = item_hours (about, i);
     /* Days are counted in local time, and hours and slots in UTC. */
     const struct maitred_time_zone *zone = bucket_s == ZONE_DAY_S ? mail_item_provider (about, i)->zone : NULL;
-    if (bucket_s == ZONE_DAY_S && offer->use != NULL && offer->use->day_period != NULL) {
-        start_s += (int64_t) offer->use->day_period->from_minute * 60;
-        end_s += (int64_t) offer->use->day_period->to_minute * 60 - ZONE_DAY_S;
+    if (bucket_s == ZONE_DAY_S && hours != NULL) {
+        start_s += (int64_t) hours->from_minute * 60;
+        end_s += (int64_t) hours->to_minute * 60 - ZONE_DAY_S;
     } else if (bucket_s == ZONE_DAY_S && offer->kind == MAITRED_OFFER_KIND_ROOM) {
         start_s += ZONE_DAY_S / 2;
         end_s += ZONE_DAY_S / 2;
@@ -178,8 +166,8 @@ static void put_closure (struct text *text, const struct mail_about *about, size
     for (size_t k = 0; (about->news == MAIL_CANCELLED || about->news == MAIL_DECLINED) && k < offer->closures_count;
          k++) {
         const struct maitred_offer_closure *closure = &offer->closures[k];
-        if (closure->reason != NULL && local_s (zone, (int64_t) (closure->starts_ms / 1000)) < end_s &&
-            local_s (zone, (int64_t) (closure->ends_ms / 1000)) > start_s) {
+        if (closure->reason != NULL && mail_local_s (zone, (int64_t) (closure->starts_ms / 1000)) < end_s &&
+            mail_local_s (zone, (int64_t) (closure->ends_ms / 1000)) > start_s) {
             put (text, "    ");
             put_field (text, MAIL_WORD_CLOSED, closure->reason);
             return;
@@ -188,13 +176,13 @@ static void put_closure (struct text *text, const struct mail_about *about, size
 }
 
 /* The days of a hall, a band or the like, and the hours that each of them takes. */
-static void put_days (struct text *text, const struct maitred_offer *offer, uint32_t first, unsigned count)
+static void put_days (struct text *text, const struct maitred_opening_period *hours, uint32_t first, unsigned count)
 {
     put_day_number (text, ", ", first);
     if (count > 1)
         put_day_number (text, " - ", first + count - 1);
-    if (offer->use != NULL && offer->use->day_period != NULL) {
-        unsigned from = offer->use->day_period->from_minute, to = offer->use->day_period->to_minute;
+    if (hours != NULL) {
+        unsigned from = hours->from_minute, to = hours->to_minute;
         put (text, ", %02u:%02u - %02u:%02u", from / 60, from % 60, to / 60 % 24, to % 60);
     }
 }
@@ -219,13 +207,13 @@ static void put_item (struct text *text, const struct mail_about *about, size_t 
         put (text, "\r\n    %s", word (text, MAIL_WORD_DEPARTURE));
         put_day_number (text, ": ", item->first + count);
     } else if (offer->bucket_kind == MAITRE_BUCKET_NIGHT) {
-        put_days (text, offer, item->first, count);
+        put_days (text, item_hours (about, i), item->first, count);
     } else if (offer->bucket_kind == MAITRE_BUCKET_HOUR || offer->slot_minutes > 0) {
         uint64_t minutes = offer->bucket_kind == MAITRE_BUCKET_HOUR ? 60 : offer->slot_minutes;
         put (text, ", ");
         uint64_t start_s = (item->first * minutes + offer->start_minute % minutes) * 60;
         put_time (text, provider->zone, start_s * 1000);
-        int64_t end = local_s (provider->zone, (int64_t) (start_s + count * minutes * 60)) / 60;
+        int64_t end = mail_local_s (provider->zone, (int64_t) (start_s + count * minutes * 60)) / 60;
         if (offer->kind != MAITRED_OFFER_KIND_TABLE && provider->zone != NULL && count * minutes < 1440)
             put (text, " - %02u:%02u", (unsigned) (end / 60 % 24), (unsigned) (end % 60));
     } else if (offer->bucket_kind == MAITRE_BUCKET_SLOT) {
@@ -266,8 +254,8 @@ static void put_money (struct text *text, const struct mail_about *about)
 /* "Until Friday, 00:00" is often read as Friday night, so midnight is written as the minute before, as on the site. */
 static uint64_t shown_end_ms (const struct mail_about *about, uint64_t ends_ms)
 {
-    return local_s (about->provider->provider->zone, (int64_t) (ends_ms / 1000)) % 86400 < 60 ? ends_ms - 60000
-                                                                                              : ends_ms;
+    return mail_local_s (about->provider->provider->zone, (int64_t) (ends_ms / 1000)) % 86400 < 60 ? ends_ms - 60000
+                                                                                                   : ends_ms;
 }
 
 static void put_next_step (struct text *text, const struct mail_about *about)
@@ -276,11 +264,14 @@ static void put_next_step (struct text *text, const struct mail_about *about)
     const struct maitred_reserve_cancel_period *first = reservation->cancellation;
     enum mail_news news = about->news;
     bool replaces = !maitre_id_is_zero (&reservation->replaces);
+    enum mail_word to_confirm = mail_answers_have_offer (reservation)                      ? MAIL_WORD_ACCEPT_BY
+                                : reservation->pay_later && reservation->deposit_minor > 0 ? MAIL_WORD_PAY_BY
+                                                                                           : MAIL_WORD_KEPT_UNTIL;
     put_field (text, MAIL_WORD_REPLACES, about->replaces);
-    if (news == MAIL_APPROVED && !replaces)
+    if (news == MAIL_APPROVED && !replaces && reservation->deposit_minor > 0)
         put_amount (text, MAIL_WORD_DEPOSIT, reservation->deposit_minor, reservation->currency);
     if (news == MAIL_APPROVED)
-        put_deadline (text, about, replaces ? MAIL_WORD_MOVE_BY : MAIL_WORD_PAY_BY, reservation->hold_expires_ms);
+        put_deadline (text, about, replaces ? MAIL_WORD_MOVE_BY : to_confirm, reservation->hold_expires_ms);
     if (reservation->has_hold_expires_ms &&
         (news == MAIL_PLACE || news == MAIL_REQUESTED || news == MAIL_NOTIFY_REQUESTED))
         put_deadline (text, about,
@@ -296,6 +287,8 @@ static void put_next_step (struct text *text, const struct mail_about *about)
 static void put_reservation (struct text *text, const struct mail_about *about)
 {
     size_t shown = 0;
+    bool is_share = mail_is_notification (about->news) && about->reservation->providers_count > 1;
+    mail_answers_write (text->out, about);
     for (size_t i = 0; i < about->items_count; i++) {
         if (mail_shows_item (about, i)) {
             put_item (text, about, i);
@@ -305,9 +298,11 @@ static void put_reservation (struct text *text, const struct mail_about *about)
     if (shown == 0)
         put (text, "%s\r\n", word (text, MAIL_WORD_ITEMS_MOVED));
     put (text, "\r\n");
-    if (shown == about->items_count) /* the amounts are those of all providers together */
+    if (shown == about->items_count && !is_share) /* the amounts are those of all providers together */
         put_money (text, about);
     put_field (text, MAIL_WORD_REFERENCE, about->reservation->reference);
+    if (shown > 0)
+        mail_answers_write_others (text->out, about);
     put_next_step (text, about);
 }
 
@@ -568,7 +563,7 @@ bool mail_body_write (const struct mail_about *about, struct mail_body *body)
         return false;
     bool is_named = about->provider != NULL;
     snprintf (subject, sizeof subject, "%s%s%s", is_named ? about->provider->provider->name : "", is_named ? ": " : "",
-        about->invoice != NULL ? document_title (about->invoice).s : word (&text, mail_subject (about->news)));
+        about->invoice != NULL ? document_title (about->invoice).s : word (&text, mail_subject (about)));
     mail_one_line (subject, body->subject, sizeof body->subject);
     put (&text, "%s\r\n\r\n", body->subject);
     body->rest_at = (size_t) ftell (text.out);

@@ -78,8 +78,8 @@ test ("a request is acknowledged and reported; each business of a booking learns
 
   const both = [await business ({ name: "North" }), await business ({ name: "South" })], { email } = await book (both);
   assert.match ((await mail (email, "your booking")).text, /South: Double/);
-  assert.doesNotMatch ((await mail (both[0].email, "new booking")).text, /South|180\.00/);
-  assert.doesNotMatch ((await mail (both[1].email, "new booking")).text, /North|180\.00/);
+  assert.doesNotMatch ((await mail (both[0].email, "new booking")).text, /South: |180\.00/);
+  assert.doesNotMatch ((await mail (both[1].email, "new booking")).text, /North: |180\.00/);
 });
 
 test ("a reminder comes once, also when another worker takes over", async () => {

@@ -1,0 +1,99 @@
+/* Reads what a mail says about the businesses of a booking: their names, and who could replace one that has withdrawn. */
+#include <stdlib.h>
+
+#include "router/worker/mail/mail.h"
+#include "router/worker/worker.h"
+#include "schemas/zone/zone.h"
+
+#define SEARCH_RESULTS 50
+#define DAY_MINUTES 1440
+
+const struct maitred_provider_answer *mail_joint_withdrawal (const struct mail_about *about, uint32_t version)
+{
+    if (about->news != MAIL_CHANGED && about->news != MAIL_CANCELLED && about->news != MAIL_APPROVED)
+        return NULL;
+    for (size_t i = 0; i < about->reservation->answers_count; i++) {
+        const struct maitred_provider_answer *answer = &about->reservation->answers[i];
+        if (answer->kind == MAITRED_ANSWER_KIND_WITHDREW && (uint32_t) answer->version == version)
+            return answer;
+    }
+    return NULL;
+}
+
+/* A deleted business leaves *found NULL, and does not stop the mail. */
+static bool look_up (struct run *run, const struct maitre_id *id, struct maitred_catalog_get_reply **found)
+{
+    enum maitre_status status =
+        maitred_catalog_get (run->client, &(struct maitred_catalog_get_request){.id = *id}, NULL, found);
+    return status == MAITRE_OK || status == MAITRE_NOT_FOUND;
+}
+
+/* The mail goes without suggestions if the search fails. */
+static void find_free (struct run *run, struct mail_about *about, size_t i)
+{
+    const struct maitred_reserve_item *item = &about->reservation->withdrawn[i];
+    const struct maitred_offer *offer = about->joint.withdrawn[i]->offer;
+    const struct maitred_catalog_get_reply *who =
+        about->joint.answered[about->withdrawal - about->reservation->answers];
+    uint32_t bucket_s = zone_bucket_s (offer->bucket_kind, offer->slot_minutes),
+             count = item->count > 0 ? item->count : 1;
+    struct maitred_avail_search_request request = {.from = item->first,
+        .kind = offer->kind,
+        .people = item->people,
+        .currency = about->reservation->currency,
+        .page_size = SEARCH_RESULTS,
+        .partial = true};
+    if (bucket_s == 0 || who == NULL)
+        return;
+    if (zone_on_clock (bucket_s)) {
+        int64_t start_s = mail_local_s (
+            who->provider->zone, (int64_t) item->first * bucket_s + zone_phase_s (bucket_s, offer->start_minute));
+        uint32_t minutes = count * bucket_s / 60;
+        request.from = (uint32_t) (start_s / ZONE_DAY_S);
+        request.has_from_minute = true;
+        request.from_minute = (uint32_t) (start_s % ZONE_DAY_S / 60);
+        request.minutes = minutes < DAY_MINUTES ? minutes : DAY_MINUTES;
+    } else {
+        request.has_to = true;
+        request.to = item->first + count;
+    }
+    if (maitred_avail_search (run->client, &request, NULL, &about->joint.available) != MAITRE_OK)
+        about->joint.available = NULL;
+}
+
+static bool find_withdrawn (struct run *run, struct mail_about *about)
+{
+    for (size_t i = about->reservation->withdrawn_count; i-- > 0;) {
+        struct maitred_catalog_get_reply **offer = &about->joint.withdrawn[i];
+        if (!look_up (run, &about->reservation->withdrawn[i].offer, offer))
+            return false;
+        if (*offer != NULL && about->joint.available == NULL &&
+            maitre_id_equal (&(*offer)->offer->provider, &about->withdrawal->provider))
+            find_free (run, about, i);
+    }
+    return true;
+}
+
+bool mail_joint_find (struct run *run, struct mail_about *about)
+{
+    const struct maitred_reservation *reservation = about->reservation;
+    bool to_desk = mail_is_notification (about->news);
+    for (size_t i = 0; to_desk && i < reservation->providers_count; i++)
+        if (!maitre_id_equal (&reservation->providers[i], &about->provider->provider->provider) &&
+            !look_up (run, &reservation->providers[i], &about->joint.partners[i]))
+            return false;
+    for (size_t i = 0; !to_desk && i < reservation->answers_count; i++)
+        if (!look_up (run, &reservation->answers[i].provider, &about->joint.answered[i]))
+            return false;
+    return !mail_is_withdrawal (about) || find_withdrawn (run, about);
+}
+
+void mail_joint_close (struct mail_joint *joint)
+{
+    for (size_t i = 0; i < MAIL_ITEMS_MAX; i++) {
+        free (joint->partners[i]);
+        free (joint->answered[i]);
+        free (joint->withdrawn[i]);
+    }
+    free (joint->available);
+}

@@ -1,0 +1,130 @@
+// Mail about a hall and a band. Every story runs with both on one shard, and on two.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { test } from "node:test";
+import { ask, beside, provider, random, until, worker } from "./rig.mjs";
+import { mailServer } from "./smtp.mjs";
+
+const { url, mails } = await mailServer ({});
+await worker ("--mail", url, "--mail-from", "town@example.com", "--site", "https://book.example.com");
+const address = () => `${random (6)}@example.com`;
+const to = ({ email }) => [...new Map (mails.filter (one => one.to === email).map (one => [one.id, one])).values ()];
+const mail = (who, subject) => until (() => to (who).find (one => one.subject.endsWith (subject)), `a mail: ${subject}`);
+const text = async (who, subject) => (await mail (who, subject)).text;
+const subjects = who => to (who).map (one => one.subject.split (": ")[1]).sort ();
+const day = Math.floor (Date.now () / 86400000) + 100;
+const shardOf = id => JSON.parse (execFileSync (`${process.env.BIN}/maitre`, ["cluster", "where", "--id", id, "--json"])).shard;
+
+async function user () {
+  const login = `user${random (4)}`, password = "open sesame";
+  await ask ("auth.Register", { login, password }, "");
+  return { login, token: (await ask ("auth.Login", { login, password }, "")).access_token };
+}
+const staff = { hall: await user (), band: await user () }, { token } = await user ();
+
+async function business (kind, name, more, fits = () => true) {
+  const email = address (), id = await provider ({ name, email }), offer = beside (id);
+  if (!fits (id))
+    return business (kind, name, more, fits);
+  await ask ("catalog.AddMembers", { provider: id, members: [{ login: staff[kind].login, role: "staff" }] });
+  await ask ("catalog.PutOffer", { offer, provider: id, kind, name: `The ${kind}`, price_minor: 1000, currency: "CHF",
+    bucket_kind: "night", first_bucket: day, last_bucket: day + 9, capacity: 1, ...more });
+  await until (async () => (await ask ("work.Open", { about: id })).cursor, "a worker that reads the feed");
+  const own = () => until (async () => (await ask ("reserve.List", { provider: id })).reservations?.[0]?.reservation, "its part");
+  return { id, email, offer,
+    pay: async () => ask ("pay.Create", { payment: beside (await own ()), about: await own (), provider: id, way: "desk" }),
+    call: async (method, request) => ask (method, { reservation: await own (), ...request }, staff[kind].token) };
+}
+await business ("band", "Spare Strings", { price_minor: 1 });
+await business ("hall", "Spare Barn", { price_minor: 1 });
+
+async function book (businesses, mode, language = "en") {
+  const reservation = beside (businesses[0].id), email = address ();
+  const items = businesses.map (({ offer }) => ({ offer, first: day }));
+  await ask ("reserve.Create", { reservation, mode, items, contact: { email, language } }, token);
+  return { reservation, email, call: method => ask (method, { reservation }, token) };
+}
+
+function story (name, more, tell, todoApart = false) {
+  for (const together of [true, false])
+    test (`${name}, on ${together ? "one shard" : "two shards"}`, { todo: !together && todoApart }, async () => {
+      const hall = await business ("hall", "Tithe Barn", more), shard = shardOf (hall.id);
+      await tell (hall, await business ("band", "Blue Notes", more, id => (shardOf (id) === shard) === together));
+    });
+}
+
+async function bookAndPay (hall, band) {
+  const couple = await book ([hall, band], "book");
+  await mail (couple, "your booking");
+  assert.match (await text (hall, "new booking"), /Joint booking with: Blue Notes/);
+  assert.match (await text (band, "new booking"), /Joint booking with: Tithe Barn/);
+  await hall.pay ();
+  await band.pay ();
+  return couple;
+}
+
+story ("the band withdraws", {}, async (hall, band) => {
+  const couple = await bookAndPay (hall, band);
+  await band.call ("reserve.Cancel", { reason: "Illness" });
+  const { text, calendar } = await mail (couple, "part of your booking was cancelled");
+  assert.match (text, /Cancelled by: Blue Notes\s+Reason: Illness\s+No longer booked: The band\s+You will be refunded: CHF 10.00/);
+  assert.match (text, /You keep the rest:\s+The hall[^]*free on that date:\s+Spare Strings/);
+  assert.ok (text.includes (`/bookings/${couple.reservation}`));
+  assert.deepEqual (calendar.match (/STATUS:\w+/g), ["STATUS:CONFIRMED", "STATUS:CANCELLED"]);
+});
+
+story ("the hall withdraws, and then the band", {}, async (hall, band) => {
+  const couple = await bookAndPay (hall, band);
+  await hall.call ("reserve.Cancel");
+  assert.match (await text (couple, "part of your booking was cancelled"), /by: Tithe Barn[^]*refunded: CHF 10.00[^]*The band[^]*Spare Barn/);
+  await band.call ("reserve.Cancel", { reason: "No stage" });
+  assert.match (await text (couple, ": your booking was cancelled"), /by: Blue Notes\s+Reason: No stage/);
+});
+
+story ("the band withdraws from a hold", {}, async (hall, band) => {
+  const couple = await book ([hall, band], "hold", "de");
+  await band.call ("reserve.Release", { reason: "Krank" });
+  assert.match (await text (couple, "Teil Ihrer Buchung wurde storniert"), /Storniert von: Blue Notes\s+Grund: Krank/);
+});
+
+story ("a cancellation has both refunds", {}, async (hall, band) => {
+  const couple = await bookAndPay (hall, band);
+  await couple.call ("reserve.Cancel");
+  assert.match (await text (couple, "was cancelled"), /refunded: CHF 20.00/);
+});
+
+story ("a booking keeps its hours", { use: { resources: ["Stage"], day_period: { from_minute: 1080, to_minute: 1380 } } }, async (hall, band) => {
+  const couple = await bookAndPay (hall, band), email = address ();
+  for (const { offer } of [hall, band])
+    await ask ("catalog.PatchOffer", { offer, use: { resources: ["Stage"], day_period: { from_minute: 600, to_minute: 720 } } });
+  await ask ("reserve.Update", { reservation: couple.reservation, contact: { email } });
+  assert.match (await text ({ email }, "your booking"), /The hall.*18:00 - 23:00\s+.*The band.*18:00 - 23:00/);
+}, "a whole lacks the hours of its parts");
+
+story ("the band declines", { policy: { approval: true } }, async (hall, band) => {
+  const couple = await book ([hall, band], "request");
+  await Promise.all ([mail (couple, "your request"), mail (hall, "new request"), mail (band, "new request")]);
+  await band.call ("reserve.Decide", { decision: "decline", reason: "On tour" });
+  assert.match (await text (couple, "was declined"), /Declined by: Blue Notes\s+Reason: On tour/);
+  assert.deepEqual ([to (couple).length, to (hall).length, to (band).length], [2, 1, 1]);
+});
+
+story ("the band offers another price", { policy: { approval: true } }, async (hall, band) => {
+  const couple = await book ([hall, band], "request");
+  const [{ number }] = (await band.call ("reserve.Get")).reservation.items;
+  await hall.call ("reserve.Decide", { decision: "approve" });
+  await band.call ("reserve.Decide", { decision: "approve", prices: [{ number, agreed_price_minor: 1500 }] });
+  assert.match (await text (couple, "a new price for your request"),
+    /Offer from: Blue Notes\s+Price in your request: CHF 10.00\s+New price: CHF 15.00[^]*Total: CHF 25.00[^]*accept the offer by \w+ \d+/);
+  await couple.call ("reserve.Confirm");
+  await Promise.all ([mail (couple, "your booking"), mail (hall, "new booking"), mail (band, "new booking")]);
+});
+
+story ("a couple waits", {}, async (hall, band) => {
+  const first = await book ([band], "hold"), couple = await book ([hall, band], "waitlist");
+  await first.call ("reserve.Release");
+  await mail (couple, "available for you");
+  await couple.call ("reserve.Confirm");
+  await Promise.all ([mail (couple, "your booking"), mail (hall, "new booking"), mail (band, "new booking")]);
+  assert.deepEqual ([couple, hall, band].map (subjects), [["a place is available for you", "your booking"], ["new booking"], ["new booking"]]);
+});
