@@ -25,6 +25,12 @@ bool show_reserve_quote (struct directory *directory, const json_t *reply);
 /* Prints the deposit, the no-show amount and the cancellation periods in the reply to reserve.Get. */
 void show_reservation_terms (struct directory *directory, const struct reservation *reservation);
 
+/* ---- show_joint.c */
+
+void show_joint (struct directory *directory, const struct reservation *reservation);
+/* True if a business has approved the request at another price. */
+bool show_joint_has_offer (const struct reservation *reservation);
+
 /* ---- show_order_price.c */
 
 void show_order_amounts (const struct order *order);

@@ -174,6 +174,8 @@ static void print_booking (struct directory *directory, const struct reservation
     if (reservation->has_replaces)
         printf ("  other dates for booking %s%s\n", booking_reference (&reservation->replaces, digits),
             reservation->stage == RESERVE_STAGE_HELD ? "; take them with maitre reserve move" : "");
+    else if (reservation->stage == RESERVE_STAGE_HELD && show_joint_has_offer (reservation))
+        puts ("  new price: the customer accepts it with maitre reserve confirm");
     else if (reservation->pay_later && reservation->state == RESERVE_STATE_HELD)
         puts (reservation->stage == RESERVE_STAGE_HELD ? "  approved: pay the deposit to confirm it"
                                                        : "  any deposit is due after the approval");
@@ -224,8 +226,8 @@ static bool show_checked_in (struct directory *directory, const json_t *reply)
     return true;
 }
 
-/* A provider that has withdrawn from a joint booking can no longer read it. */
-static bool show_cancelled (struct directory *directory, const json_t *reply)
+/* A provider that has withdrawn from a joint booking can no longer read it, and one on another shard never can. */
+static bool show_own_part (struct directory *directory, const json_t *reply, const char *outcome)
 {
     const char *digits = json_string_value (json_object_get (reply, "reservation"));
     char reference[ID_TEXT_LEN + 1];
@@ -235,8 +237,7 @@ static bool show_cancelled (struct directory *directory, const json_t *reply)
     if (digits == NULL || id_parse (bytes_text (digits), &id) != STATUS_OK ||
         maitre_error (directory->client)->status != MAITRE_NOT_FOUND)
         return false;
-    printf ("cancelled: your part of the booking; the other providers' parts stay\n  ref %s\n",
-        booking_reference (&id, reference));
+    printf ("%s\n  ref %s\n", outcome, booking_reference (&id, reference));
     return true;
 }
 
@@ -325,6 +326,7 @@ static bool show_one_reservation (struct directory *directory, const json_t *rep
     print_booking (directory, reservation);
     if (!reservation->has_stages)
         print_stages (directory, reservation);
+    show_joint (directory, reservation);
     print_note ("  note: ", reservation->has_note, reservation->note);
     print_note ("  mail: ", reservation->has_email && !reservation->contact.has_email, reservation->email);
     print_details (&reservation->contact, reservation->metadata, reservation->metadata_count);
@@ -532,14 +534,15 @@ bool show_bookings (struct directory *directory, const struct method *method, co
     case METHOD_NUMBER_RESERVE_CHECK_OUT:
     case METHOD_NUMBER_RESERVE_NO_SHOW:
     case METHOD_NUMBER_RESERVE_UNDO:
-    case METHOD_NUMBER_RESERVE_REINSTATE:
         return show_written (directory, reply);
+    case METHOD_NUMBER_RESERVE_REINSTATE:
+        return show_own_part (directory, reply, "confirmed: the booking is reinstated");
     case METHOD_NUMBER_RESERVE_CHECK_IN:
         return show_checked_in (directory, reply);
     case METHOD_NUMBER_RESERVE_WAIVE_FEE:
         return show_waived (directory, reply);
     case METHOD_NUMBER_RESERVE_CANCEL:
-        return show_cancelled (directory, reply);
+        return show_own_part (directory, reply, "cancelled: your part of the booking; the other providers' parts stay");
     case METHOD_NUMBER_RESERVE_QUOTE:
     case METHOD_NUMBER_RESERVE_QUOTE_MOVE:
     case METHOD_NUMBER_RESERVE_QUOTE_CANCEL:

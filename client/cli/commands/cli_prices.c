@@ -233,6 +233,7 @@ static json_t *read_named (struct cli *cli, enum directory_what what, int *code)
 static int change_part (struct cli *cli, const struct part *part)
 {
     bool bad = false, removes = cli_take_flag (cli, "--remove");
+    bool follow = part->type == &resource_use_type && cli_take_flag (cli, "--bookings-follow");
     int code = CLI_OK, words = part->key != NULL ? 2 : 1;
     cli->provider = cli_take (cli, "--provider", &bad);
     if (cli->provider == NULL)
@@ -252,6 +253,8 @@ static int change_part (struct cli *cli, const struct part *part)
     json_t *request =
         json_pack ("{s:O,s:O}", name, json_object_get (stored, name), "version", json_object_get (stored, "version"));
     json_t *changed = request;
+    if (follow)
+        json_object_set_new (request, "bookings_follow", json_true ());
     if (of_provider) {
         stored = json_object_get (stored, "seating");
         changed = stored != NULL ? json_copy (stored) : json_object ();
@@ -350,7 +353,9 @@ int cli_use (struct cli *cli)
         "  --day-period TIMES  the hours that a night or day takes, such as 08:00-23:00\n"
         "  --sessions A,B      the times of a class, such as \"tue thu 18:00-19:00\" or\n"
         "                      \"sat 09:00-10:00 from 1 May 2027 until 31 Jul 2027\"\n"
-        "  --remove            remove all of these\n\n"
+        "  --remove            remove all of these\n"
+        "  --bookings-follow   coming bookings give up the resources and hours that the\n"
+        "                      offer no longer takes (default: they keep them)\n\n"
         "Example: maitre catalog use Hall --resources East,West --after-minutes 30\n"};
     return change_part (cli, &part);
 }
@@ -430,6 +435,22 @@ static json_t *read_numbers (const char *text)
     return NULL;
 }
 
+/* joint_prepare turns the request's "agreed_price" into one of its prices. False after a complaint. */
+static bool take_offered_price (struct cli *cli, json_t *request)
+{
+    bool bad = false;
+    const char *word = cli_take (cli, "--agreed-price", &bad);
+    if (word == NULL)
+        return !bad;
+    uint64_t number = cli_take_number (cli, "--number", 0, 1, ITEM_NUMBER_MAX, &bad);
+    json_t *price = json_object ();
+    json_object_set_new (request, "agreed_price", price);
+    if (number > 0)
+        json_object_set_new (price, "number", json_integer ((json_int_t) number));
+    return !bad &&
+           json_object_set_new (price, "agreed_price_minor", read_with_currency (cli, "agreed-price", word)) == 0;
+}
+
 json_t *cli_prices_take (struct cli *cli, const struct codec_type *type, json_t *request)
 {
     static const char *const options[] = {"--rate-plan", "--adults", "--children", "--extras", "--tax-exempt"};
@@ -447,7 +468,7 @@ json_t *cli_prices_take (struct cli *cli, const struct codec_type *type, json_t 
     if (price != NULL)
         bad = bad || json_object_set_new (charges ? request : choices, charges ? "price_minor" : "agreed_price_minor",
                          read_with_currency (cli, option + 2, price)) != 0;
-    if (!bad)
+    if (!bad && (type != &reserve_decide_request_type || take_offered_price (cli, request)))
         return choices;
     json_decref (choices);
     return NULL;
@@ -478,6 +499,10 @@ void cli_prices_help (const struct codec_type *type)
                "  --tax-exempt              how many guests owe no city tax (staff)\n"
                "  --agreed-price            for one room and night, such as \"GBP 80.00\" (staff)\n",
             stdout);
+    if (type == &reserve_decide_request_type)
+        puts ("\nApproving at another price, which the customer then has to accept\n"
+              "  --agreed-price            for one unit and day or hour, such as \"GBP 80.00\"\n"
+              "  --number                  the item that it is for, if you have several");
     if (type == &reserve_move_request_type)
         puts ("  --numbers                 the old items that they are, such as 1,3 (staff)");
 }

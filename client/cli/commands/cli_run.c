@@ -19,6 +19,7 @@
 #include "client/cli/payments/payments.h"
 #include "client/cli/requests/booking_find.h"
 #include "client/cli/requests/cli_json.h"
+#include "client/cli/requests/joint.h"
 #include "client/cli/requests/order_words.h"
 #include "client/cli/requests/resolve.h"
 #include "client/cli/requests/zone_question.h"
@@ -136,6 +137,26 @@ static int check_expected_currency (struct directory *directory, json_t *request
     return code;
 }
 
+/* Turns what was typed after a verb into the method's request. Returns the exit code. */
+static int complete_request (
+    struct directory *directory, const struct method *method, json_t *request, const struct verb *verb)
+{
+    int code = units_fill_request (directory, method, request);
+    if (code == CLI_OK)
+        code = calendars_fill_request (directory, method, request);
+    if (code == CLI_OK)
+        code = resolve_request (directory, method->request, request, verb->make);
+    if (code == CLI_OK && (method->number == METHOD_NUMBER_PAY_REFUND || method->number == METHOD_NUMBER_ORDER_STRIKE))
+        code = order_words_resolve_line (directory, request);
+    if (method->request == &series_change_request_type && json_object_get (request, "item") != NULL &&
+        json_object_get (request, "only_changes") == NULL) {
+        directory->newer_field = "only_changes";
+        json_object_set_new (request, directory->newer_field, json_true ());
+    }
+    directory->finds_part = verb->make == NULL && method->number != METHOD_NUMBER_RESERVE_REINSTATE;
+    return code == CLI_OK ? joint_prepare (directory, method, request) : code;
+}
+
 int cli_invoke (struct cli *cli, const struct method *method, json_t *request, const struct verb *verb)
 {
     int code = CLI_OK;
@@ -150,14 +171,7 @@ int cli_invoke (struct cli *cli, const struct method *method, json_t *request, c
         directory.uncaptured_first = method->number == METHOD_NUMBER_PAY_CANCEL;
         struct seed seed = cli_seed (cli, client);
         if (verb != NULL)
-            code = units_fill_request (&directory, method, request);
-        if (code == CLI_OK && verb != NULL)
-            code = calendars_fill_request (&directory, method, request);
-        if (code == CLI_OK && verb != NULL)
-            code = resolve_request (&directory, method->request, request, verb->make);
-        if (code == CLI_OK && verb != NULL &&
-            (method->number == METHOD_NUMBER_PAY_REFUND || method->number == METHOD_NUMBER_ORDER_STRIKE))
-            code = order_words_resolve_line (&directory, request);
+            code = complete_request (&directory, method, request, verb);
         if (code == CLI_OK && cli->expected_currency[0] != '\0')
             code = check_expected_currency (&directory, request);
         if (verb != NULL && method->number == METHOD_NUMBER_CLUSTER_STATUS)
@@ -172,8 +186,12 @@ int cli_invoke (struct cli *cli, const struct method *method, json_t *request, c
             code = verb != NULL && zone_question_applies (cli, method, request)
                        ? zone_question_call (&directory, method, request, &seed, &answer)
                        : cli_call_json (&directory, method, request, &seed, cli->all, &answer);
+        if (code == CLI_OK && verb != NULL && method->number == METHOD_NUMBER_PAY_RECEIPTS)
+            code = joint_add_receipts (&directory, request, answer.object);
         if (code == CLI_OK && !paid)
             code = show (&directory, method, request, &answer);
+        else
+            json_decref (answer.object);
         directory_close (&directory);
         maitre_destroy (&client);
     }

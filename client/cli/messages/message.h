@@ -17,6 +17,7 @@ int cli_message_chat (struct cli *cli);
 int cli_message_send (struct cli *cli);
 int cli_message_read (struct cli *cli);
 int cli_message_list (struct cli *cli);
+int cli_message_booking (struct cli *cli);
 int cli_message_group (struct cli *cli);
 int cli_message_add (struct cli *cli);
 int cli_message_leave (struct cli *cli);
@@ -43,9 +44,12 @@ struct talk_found {
 /* The conversation with that login, of the group with that title, or of these digits. CLI_OK, else an exit code after a complaint. */
 int message_find (const struct cli *cli, struct maitre *client, const char *name, struct talk_found *found);
 
-/* Calls back with each of the caller's conversations, and what it is called. */
+/* Calls back with each of the conversations of the caller or of cli->provider, and its name. */
 typedef void message_visit (const struct talk *talk, const char *name, void *user);
 int message_each (const struct cli *cli, struct maitre *client, message_visit *visit, void *user);
+
+/* The caller's own login; empty for an API key. Returns the exit code. */
+int message_own_login (const struct cli *cli, struct maitre *client, char login[LOGIN_TEXT_LEN_MAX + 1]);
 
 /* Starts one with these people; title may be NULL. */
 int message_begin (const struct cli *cli, struct maitre *client, const struct id *id, const char *title,

@@ -2,6 +2,7 @@
 #include "client/cli/connection/connection.h"
 #include "client/formats/text.h"
 #include "client/cli/messages/message.h"
+#include "client/cli/names/directory.h"
 #include "client/cli/output/output.h"
 
 #include <stdlib.h>
@@ -32,9 +33,18 @@ static void name_talk (const struct talk *talk, char *out, size_t size)
 int message_each (const struct cli *cli, struct maitre *client, message_visit *visit, void *user)
 {
     struct cli_page page = {0};
+    struct directory directory;
+    directory_open (&directory, cli, client);
+    int code = directory_go_home (&directory, false);
+    const struct id provider = directory.home != NULL ? directory.home->id : (struct id){{0}};
+    directory_close (&directory);
+    if (code != CLI_OK)
+        return code;
     for (bool more = true; more;) {
         struct list_conversations_request request = {.has_page_size = true,
             .page_size = CLI_PAGE_SIZE,
+            .has_provider = !id_is_zero (&provider),
+            .provider = provider,
             .has_page_token = page.token.len > 0,
             .page_token = page.token};
         char name[MESSAGE_NAME_SIZE];
@@ -100,8 +110,7 @@ int message_find (const struct cli *cli, struct maitre *client, const char *name
         CLI_NOT_FOUND, "nobody has the login %s, and you are in no group of that name; see maitre message list", name);
 }
 
-/* The caller's own login; empty for an API key. */
-static int find_self (const struct cli *cli, struct maitre *client, char login[LOGIN_TEXT_LEN_MAX + 1])
+int message_own_login (const struct cli *cli, struct maitre *client, char login[LOGIN_TEXT_LEN_MAX + 1])
 {
     struct who_request who = {0};
     void *memory;
@@ -125,7 +134,7 @@ int message_begin (const struct cli *cli, struct maitre *client, const struct id
 {
     char login[LOGIN_TEXT_LEN_MAX + 1];
     void *memory;
-    int code = find_self (cli, client, login);
+    int code = message_own_login (cli, client, login);
     if (code != CLI_OK)
         return code;
     struct start_conversation_request request = {.conversation = *id,

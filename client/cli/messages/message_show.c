@@ -1,4 +1,5 @@
 /* Messages and conversations for people. */
+#include "client/cli/arguments/arguments.h"
 #include "client/cli/connection/connection.h"
 #include "client/formats/json_value.h"
 #include "client/cli/messages/message.h"
@@ -40,14 +41,16 @@ void message_print (const struct message *messages, size_t count, int *day)
         const struct message *message = &messages[i];
         time_t at = (time_t) (message->at_ms / 1000);
         struct tm local;
-        char when[32], who[LOGIN_TEXT_LEN_MAX + 1] = "a machine";
+        char when[32], who[MESSAGE_NAME_SIZE] = "a machine";
         localtime_r (&at, &local);
         if (local.tm_yday + 400 * local.tm_year != *day) {
             strftime (when, sizeof when, "%e %b %Y", &local);
             printf ("%s\n", when + (when[0] == ' '));
         }
         *day = local.tm_yday + 400 * local.tm_year;
-        if (message->has_login)
+        if (message->has_business)
+            take_text (message->business, who, sizeof who);
+        else if (message->has_login)
             take_text (message->login, who, sizeof who);
         strftime (when, sizeof when, "%H:%M", &local);
         printf ("  %s  ", when);
@@ -78,7 +81,7 @@ static void add_row (const struct talk *talk, const char *name, void *user)
     inbox->shown = shown;
     struct row *row = &shown[inbox->count++];
     *row = (struct row){.changed_ms = talk->changed_ms, .unread = talk->unread};
-    snprintf (row->name, sizeof row->name, "%s", name);
+    snprintf (row->name, sizeof row->name, "%s%s", talk->has_booking ? "booking " : "", name);
     if (talk->has_latest)
         take_text (talk->latest.text, row->latest, sizeof row->latest);
 }
@@ -121,9 +124,12 @@ int cli_message_list (struct cli *cli)
 {
     struct inbox inbox = {0};
     int code;
-    if (cli->help || cli->argc != 0)
-        return message_usage (cli, "maitre message list\n\n"
-                                   "Lists your conversations, newest first, with the number of unread messages.\n");
+    bool bad = false;
+    cli->provider = cli_take (cli, "--provider", &bad);
+    if (cli->help || bad || cli->argc != 0)
+        return message_usage (cli, "maitre message list [--provider NAME]\n\n"
+                                   "Lists your conversations, newest first, with the number of unread messages.\n"
+                                   "With --provider, it lists those of that business.\n");
     struct maitre *client = cli_client (cli, 0, &code);
     if (client == NULL)
         return code;

@@ -27,14 +27,16 @@ struct directory {
     struct maitre *client;
     struct known **known;
     size_t count, room;
-    void *by_id;           /* the same for tsearch */
-    bool complete[2];      /* all providers, all offers are known */
-    bool finding;          /* directory_find is running, and accepts lists that lack a shard */
-    bool partial;          /* such a list was received */
-    bool warned;           /* the user was told so */
-    bool has_home_id;      /* the request names the provider by its id */
-    bool archived_first;   /* a name means an archived offer, if one has it */
-    bool uncaptured_first; /* a name means a payment that has paid for nothing, if the booking has one */
+    void *by_id;             /* the same for tsearch */
+    bool complete[2];        /* all providers, all offers are known */
+    bool finding;            /* directory_find is running, and accepts lists that lack a shard */
+    bool partial;            /* such a list was received */
+    bool warned;             /* the user was told so */
+    bool has_home_id;        /* the request names the provider by its id */
+    bool archived_first;     /* a name means an archived offer, if one has it */
+    bool uncaptured_first;   /* a name means a payment that has paid for nothing, if the booking has one */
+    bool finds_part;         /* a booking that is not found means the caller's part of it */
+    const char *newer_field; /* of the request: it is left out if the cluster is too old for it. May be NULL */
     struct id home_id;
     const struct known *home; /* names of offers mean those of this provider; NULL: of all */
 };

@@ -8,6 +8,7 @@
 #include "client/cli/names/show.h"
 #include "client/cli/output/output.h"
 #include "client/cli/requests/booking_find.h"
+#include "client/cli/requests/joint.h"
 #include "client/cli/requests/order_words.h"
 #include "schemas/runtime/reference.h"
 
@@ -32,6 +33,8 @@ enum pass {
 
 struct candidate {
     struct id id, customer;
+    struct id whole; /* of a part */
+    uint64_t rank;
     enum fit fit;
     bool open; /* something can still be done about it */
     char *line;
@@ -111,6 +114,22 @@ static struct candidate *add (struct search *search, const struct id *id, enum f
     return &larger[search->count++];
 }
 
+/* Keeps one part of each booking. False if an earlier candidate is that part. */
+static bool replaces_other_parts (struct search *search, const struct reservation *row)
+{
+    for (size_t i = 0; row->has_whole && i < search->count; i++) {
+        struct candidate *other = &search->candidates[i];
+        if (!id_equal (&other->whole, &row->whole))
+            continue;
+        if (other->rank >= joint_part_rank (row))
+            return false;
+        free (other->line);
+        *other = search->candidates[--search->count];
+        break;
+    }
+    return true;
+}
+
 static void consider_reservation (struct search *search, const struct reservation *row)
 {
     const struct known *offer = directory_get (search->directory, &row->items[0].offer);
@@ -121,11 +140,15 @@ static void consider_reservation (struct search *search, const struct reservatio
     bool over = row->has_stage && (row->stage == RESERVE_STAGE_COMPLETED || row->stage == RESERVE_STAGE_NO_SHOW);
     bool waits = row->has_stage && row->stage == RESERVE_STAGE_WAITING;
     bool open = !over && (waits || row->state == RESERVE_STATE_HELD || row->state == RESERVE_STATE_CONFIRMED);
+    if (fit == NOT_MEANT || !replaces_other_parts (search, row))
+        return;
     struct candidate *candidate = add (search, &row->reservation, fit, open);
     struct text_pieces pieces;
     if (candidate == NULL)
         return;
     candidate->customer = row->customer;
+    candidate->whole = row->whole;
+    candidate->rank = joint_part_rank (row);
     FILE *out = text_begin (&pieces);
     show_reservation (out, search->directory, row);
     fprintf (out, " (%s)", show_stage (row));

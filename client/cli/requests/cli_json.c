@@ -6,6 +6,7 @@
 #include "client/cli/output/output.h"
 #include "client/cli/requests/cli_json.h"
 #include "client/cli/requests/guest.h"
+#include "client/cli/requests/joint.h"
 
 #define PAGES_MAX 10000
 
@@ -95,7 +96,16 @@ static bool is_expected (const char *const *expected, const char *reason)
     return false;
 }
 
-/* One call. Returns the exit code, or CALL_AGAIN after rewriting the request for a cluster that has no contacts yet. */
+/* After a refusal: true if the request was changed so that it may succeed. */
+static bool rewrite (struct directory *directory, json_t *request)
+{
+    if (guest_contact_is_refused (directory->client))
+        return (directory->newer_field != NULL && json_object_del (request, directory->newer_field) == 0) ||
+               (directory->cli->guest != NULL && guest_move_to_note (request));
+    return directory->finds_part && joint_redirect (directory, request);
+}
+
+/* One call. Returns the exit code, or CALL_AGAIN after rewriting the request. */
 static int call_once (struct directory *directory, const struct method *method, json_t *request,
     const struct seed *seed, const char *const *expected, struct cli_answer *answer)
 {
@@ -116,8 +126,7 @@ static int call_once (struct directory *directory, const struct method *method, 
         maitre_call (directory->client, method->name, (struct maitre_bytes){body, len}, &options, &reply);
     free (body);
     int code = CLI_OK;
-    if (status != MAITRE_OK && cli->guest != NULL && guest_contact_is_refused (directory->client) &&
-        guest_move_to_note (request))
+    if (status != MAITRE_OK && rewrite (directory, request))
         code = CALL_AGAIN;
     else if (status != MAITRE_OK && is_expected (expected, maitre_error (directory->client)->reason))
         code = CLI_CALL_EXPECTED;
@@ -143,7 +152,7 @@ int cli_call_json (struct directory *directory, const struct method *method, jso
     int code = CLI_OK;
     for (int page = 1;; page++) {
         code = call_once (directory, method, request, seed, NULL, answer);
-        if (code == CALL_AGAIN)
+        while (code == CALL_AGAIN)
             code = call_once (directory, method, request, seed, NULL, answer);
         json_t *token = code == CLI_OK && all ? json_object_get (answer->object, "page_token") : NULL;
         if (token == NULL || json_string_length (token) == 0)

@@ -30,32 +30,50 @@ static void list (const struct pay_bill_reply *bill)
     }
 }
 
+static int choose (
+    const struct directory *directory, struct pay_bill_reply *const *bills, const char *word, struct id *found)
+{
+    size_t count = 0;
+    bool only_uncaptured = false;
+    for (size_t k = 0; bills[k] != NULL && directory->uncaptured_first; k++)
+        for (size_t i = 0; i < bills[k]->payments_count; i++)
+            only_uncaptured = only_uncaptured || is_unused (&bills[k]->payments[i]);
+    for (size_t k = 0; bills[k] != NULL; k++)
+        for (size_t i = 0; i < bills[k]->payments_count; i++) {
+            const struct payment *payment = &bills[k]->payments[i];
+            if (!counts (payment) || (only_uncaptured && !is_unused (payment)))
+                continue;
+            *found = payment->payment;
+            count++;
+        }
+    if (count == 1)
+        return CLI_OK;
+    cli_complain (CLI_USAGE,
+        count == 0 ? "nobody has paid for that booking of %s" : "%s has several payments; write the id of one:", word);
+    for (size_t k = 0; bills[k] != NULL; k++)
+        list (bills[k]);
+    return CLI_USAGE;
+}
+
 int payment_find (struct directory *directory, const char *word, struct id *found)
 {
+    struct pay_bill_reply *bills[PAY_BILL_REPLY_PARTS_COUNT_MAX + 2] = {0}; /* the whole, its parts, and NULL */
     struct pay_bill_request request = {0};
-    void *memory;
-    size_t count = 0;
     int code = booking_find (directory, BOOKING_ANY, word, &request.about);
-    if (code != CLI_OK)
-        return code;
-    if (cli_ask (directory->client, METHOD_NUMBER_PAY_BILL, &request, NULL, &memory) != MAITRE_OK)
-        return cli_failed (directory->cli, maitre_error (directory->client));
-    const struct pay_bill_reply *bill = memory;
-    bool only_uncaptured = false;
-    for (size_t i = 0; i < bill->payments_count && directory->uncaptured_first; i++)
-        only_uncaptured = only_uncaptured || is_unused (&bill->payments[i]);
-    for (size_t i = 0; i < bill->payments_count; i++) {
-        if (!counts (&bill->payments[i]) || (only_uncaptured && !is_unused (&bill->payments[i])))
-            continue;
-        *found = bill->payments[i].payment;
-        count++;
+    for (size_t i = 0; code == CLI_OK; i++) {
+        void *memory;
+        if (cli_ask (directory->client, METHOD_NUMBER_PAY_BILL, &request, NULL, &memory) != MAITRE_OK) {
+            code = cli_failed (directory->cli, maitre_error (directory->client));
+            break;
+        }
+        bills[i] = memory;
+        if (i == bills[0]->parts_count)
+            break;
+        request.about = bills[0]->parts[i];
     }
-    if (count != 1) {
-        code = cli_complain (CLI_USAGE,
-            count == 0 ? "nobody has paid for that booking of %s" : "%s has several payments; write the id of one:",
-            word);
-        list (bill);
-    }
-    free (memory);
+    if (code == CLI_OK)
+        code = choose (directory, bills, word, found);
+    for (size_t i = 0; bills[i] != NULL; i++)
+        free (bills[i]);
     return code;
 }

@@ -8,6 +8,9 @@
 int closure_close (struct cli *cli);
 int closure_reopen (struct cli *cli);
 
+/* conflicts.c: `catalog conflicts`. */
+int conflicts_list (struct cli *cli);
+
 /* show_schedules.c: both return false if the reply is of another kind. The table is also what --csv prints. */
 bool show_schedules (
     struct directory *directory, const struct method *method, const json_t *request, const json_t *reply);
