@@ -168,6 +168,7 @@ static const struct {
     {"change_series", "{'id': " BOOKING ", 'item': " THURSDAY "}"},
     {"preview_close", "{'provider': " HOTEL ", " STORM "}"},
     {"close", "{'provider': " HOTEL ", " STORM ", 'reason': 'Storm'}"},
+    {"list_double_bookings", "{'provider': " HOTEL "}"},
     {"list_changes", "{'provider': " HOTEL "}"},
     {"undo_changes", "{'provider': " HOTEL ", 'actor': '0190a1b2c3d400000007a1b2c3d4e5f6', "
                      "'starts_at': '2027-06-05T14:00:00Z', 'ends_at': '2027-06-05T16:00:00Z'}"},
@@ -257,6 +258,7 @@ static const struct {
 
     {"find_person", "{'login': 'bob'}"},
     {"contact_provider", "{'id': " HOTEL ", 'login': 'ann'}"},
+    {"open_booking_conversation", "{'id': " BOOKING ", 'login': 'ann'}"},
     {"start_conversation", "{'id': " TALK ", 'people': [{'login': 'bob', 'person': " BOB "}], 'login': 'ann'}"},
     {"send_message", "{'id': " TALK ", 'text': 'Is the hall open at six?'}"},
     {"read_messages", "{'id': " TALK ", 'limit': 20}"},

@@ -137,6 +137,7 @@ test ("every example does what it says", async () => {
   real.set (parameter_of ("get_reservation", "id"), series.dates[1].reservation);
   for (const name of ["get_series", "quote_change_series", "change_series", "preview_close", "add_to_group", "list_groups", "remove_from_group"])
     await send (name);
+  assert.deepEqual ((await send ("list_double_bookings")).json.conflicts, []);
   assert.equal ((await send ("close")).json.bookings.length, 1);
   assert.equal ((await send ("list_changes")).json.changes[0].kind, "cancellation");
   await send ("undo_changes");
@@ -241,6 +242,7 @@ test ("every example does what it says", async () => {
     await send (name);
   assert.equal ((await send ("list_conversations")).json.conversations.length, 1);
   assert.equal ((await send ("contact_provider")).json.people, 2);
+  assert.equal ((await send ("open_booking_conversation")).json.last, 0);
 
   real.set (parameter_of ("remove_hook", "id"), (await send ("create_hook")).json.id);
   assert.equal ((await send ("list_hooks")).json.hooks.length, 1);

@@ -578,6 +578,8 @@ const routes = {
   },
   contact_provider: async () => ({ path: `/v1/providers/${at.provider}/conversation`, token: ann.token, body: { login: ann.login },
     wrong: { body: {}, field: "login" }, check: (json) => assert.equal (json.people, 2) }),
+  open_booking_conversation: async () => ({ path: `/v1/reservations/${await booked ()}/conversation`, token: ann.token, body: { login: ann.login },
+    wrong: { body: { provider: "the band" }, field: "provider" }, check: (json) => assert.equal (json.last, 0) }),
   list_conversations: async () => ({ path: "/v1/conversations", token: ann.token, wrong: { path: "/v1/conversations?page_size=many", field: "page_size" },
     check: (json) => assert.ok (json.conversations.length > 0) }),
   get_conversation: async () => ({ path: `/v1/conversations/${(await talk ()).id}`, token: ann.token, wrong: { path: `/v1/conversations/${nowhere}`, code: 404 },

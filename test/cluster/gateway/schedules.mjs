@@ -78,6 +78,11 @@ export const scheduleRoutes = {
   quote_change_series: async () => ({ ...await changedSeries ("/quote") (), repeats: false }),
   close: closure (""),
   preview_close: async () => ({ ...await closure ("/preview") (), repeats: false }),
+  list_double_bookings: async () => {
+    const path = `/v1/providers/${(await bookedClub ()).provider}/double-bookings?first_day=`;
+    return { path: path + days[0], token: admin, wrong: { path: `${path}Tuesday`, field: "first_day" },
+      check: json => assert.deepEqual ([json.conflicts, json.unlisted], [[], 0]) };
+  },
   add_to_group: async () => ({ ...await membership (), token: admin, wrong: { body: { group: "Members" }, field: "logins" } }),
   list_groups: async () => {
     const { path, body, check } = await membership ();
