@@ -469,6 +469,8 @@ uint64_t shard_deadline_ms (const struct shard *self)
         deadline_ms = earlier (deadline_ms, self->txns.again_ms);
         deadline_ms = earlier (deadline_ms, self->places.next_ms);
         deadline_ms = earlier (deadline_ms, self->pays.next_ms);
+        if (self->waits.has_turns)
+            deadline_ms = earlier (deadline_ms, self->waits.next_ms);
         deadline_ms = earlier (deadline_ms, shard_snapshot_resend_ms (self));
         /* A leader becomes ready at the end of a turn, when it is too late to propose the writes that waited for that. */
         if (self->ready_first != 0 && shard_ready (self))

@@ -54,6 +54,7 @@ static bool apply_one (struct shard *self, const struct raft_entry *entry)
     }
     maitre_assert (self->scratch->used <= self->scratch->size);
     self->txns.news = self->txns.news || effects.news;
+    self->waits.may_have_turns = self->waits.may_have_turns || effects.news;
     if (effects.pays && self->now_ms < self->pays.next_ms)
         self->pays.next_ms = self->now_ms;
     if (effects.compares)

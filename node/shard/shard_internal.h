@@ -142,6 +142,8 @@ struct shard_places {
 
 /* Those who wait for what several shards have. */
 struct shard_waiting {
+    bool has_turns;
+    bool may_have_turns; /* an entry with news was applied */
     uint64_t next_ms;
     struct id last; /* who was looked at */
     uint32_t serial;

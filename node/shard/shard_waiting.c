@@ -7,6 +7,7 @@
 #include "node/shard/shard_tasks.h"
 
 #define LOOK_EVERY_MS 500
+#define TURN_LOOK_MS 10
 #define PATIENCE_MS 3000
 #define TRY_AGAIN_MS 30000 /* each try is written to several logs */
 
@@ -43,9 +44,13 @@ static bool is_looked_at (const struct shard *self, const struct id *waiting)
 void shard_waiting_step (struct shard *self)
 {
     struct shard_waiting *waits = &self->waits;
-    if (self->now_ms < waits->next_ms)
+    bool is_due = self->now_ms >= waits->next_ms;
+    bool has_turns = (is_due || waits->may_have_turns) && shard_ready (self) && txn_has_turns (&self->state);
+    waits->may_have_turns = false;
+    if (!is_due && !has_turns)
         return;
-    waits->next_ms = shard_next_check_ms (self, LOOK_EVERY_MS);
+    waits->has_turns = has_turns;
+    waits->next_ms = shard_next_check_ms (self, has_turns ? TURN_LOOK_MS : LOOK_EVERY_MS);
     if (self->rules < RULES_2 || !shard_ready (self) || self->shard == 0)
         return;
     for (size_t i = 0; i < SHARD_LOOKS_MAX; i++) {

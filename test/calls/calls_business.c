@@ -160,8 +160,10 @@ static bool check_row (void *argument, struct bytes key, struct bytes value)
     if (memchr (may_name, key.data[0], sizeof may_name) != NULL)
         return true;
     for (size_t i = 0; i < gone->count; i++)
-        if (contains (key, &gone->ids[i]) || (i == 0 && type != NULL && key.data[0] != TABLE_EVENT &&
-                                                 key.data[0] != TABLE_PROVIDER && contains (value, &gone->provider))) {
+        if (contains (key, &gone->ids[i]) ||
+            (i == 0 && type != NULL && key.data[0] != TABLE_EVENT && key.data[0] != TABLE_PROVIDER &&
+                key.data[0] != TABLE_CALENDAR && key.data[0] != TABLE_HOOK && /* their maker may be any id */
+                contains (value, &gone->provider))) {
             static char what[80];
             snprintf (what, sizeof what, "a row of table %u remains of a deleted provider", key.data[0]);
             calls_fail (what, &gone->ids[i]);

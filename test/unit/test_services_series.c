@@ -203,6 +203,13 @@ static void test_series__a_day_is_closed_by_its_date_or_within_its_hours (void *
             .ends_ms = second_at (TUESDAY, 8) * 1000}));
     assert_int_equal (world_reservation (w, &booked).stage, RESERVE_STAGE_CONFIRMED);
     assert_ok (try_book (&hall, TUESDAY - 1, 1, &id));
+    assert_refused (world_call (w, METHOD_NUMBER_CATALOG_CLOSE, &desk,
+                        &(struct closure_request){.provider = hotel,
+                            .starts_ms = second_at (TUESDAY, 9) * 1000,
+                            .ends_ms = second_at (TUESDAY, 10) * 1000,
+                            .has_only_if_empty = true,
+                            .only_if_empty = true}),
+        REFUSED, "IN_USE");
 }
 
 static void test_series__a_closure_reaches_the_offers_that_need_the_closed_one (void **state)

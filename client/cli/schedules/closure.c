@@ -100,6 +100,10 @@ static int apply (struct cli *cli, struct directory *directory, json_t *request,
     int code;
     if (action == ACTION_REOPEN)
         json_object_set_new (request, "reopen", json_true ());
+    if (action == ACTION_CLOSE_IF_EMPTY) {
+        directory->newer_field = "only_if_empty";
+        json_object_set_new (request, directory->newer_field, json_true ());
+    }
     do {
         code = call (directory, METHOD_NUMBER_CATALOG_CLOSE, request, &reply);
         cli->has_request_id = false; /* the same id would only repeat the first reply */

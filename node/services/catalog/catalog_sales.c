@@ -168,3 +168,15 @@ void catalog_sales_keep (struct service_call *call, const struct resource_users 
     }
     call->arena->used = mark;
 }
+
+void catalog_sales_report (struct service_call *call, const struct offer *offer, const struct id *reservation)
+{
+    size_t mark = call->arena->used;
+    struct reservation booked;
+    bool is_part = call->rules >= RULES_5 && offer->bucket_kind == BUCKET_KIND_NIGHT &&
+                   reserve_load (call, reservation, &booked) && booked.has_whole;
+    for (size_t i = 0; is_part && i < booked.items_count; i++)
+        if (takes_from (call, &offer->offer, &booked, i))
+            reserve_parts_report (call, &booked);
+    call->arena->used = mark;
+}

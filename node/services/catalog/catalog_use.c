@@ -303,6 +303,8 @@ void catalog_use_commit (struct service_call *call, const struct offer *offer, c
     for (size_t i = 0; i < plan->coming.count; i++) {
         struct units_demand demand;
         catalog_clash_demand (call, &plan->coming.ids[i], &demand);
+        if (plan->keeps || plan->bookings_follow)
+            catalog_sales_report (call, offer, &plan->coming.ids[i]);
         if (plan->keeps)
             catalog_sales_keep (call, &plan->users, &plan->coming.ids[i]);
         (void) inventory_move (call, &(struct inventory_change){.demand = &demand, .is_recorded = true});

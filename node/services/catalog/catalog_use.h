@@ -38,6 +38,9 @@ bool catalog_sales_plan (
     struct service_call *call, const struct offer *offer, const struct offer *present, struct catalog_use *plan);
 void catalog_sales_keep (struct service_call *call, const struct resource_users *users, const struct id *reservation);
 
+/* If it is a part with an item of the offer, its whole hears which hours it keeps. */
+void catalog_sales_report (struct service_call *call, const struct offer *offer, const struct id *reservation);
+
 /* ---- catalog_quota.c */
 
 /* Why that quota would not keep the offer from being sold twice; NULL if it would. */

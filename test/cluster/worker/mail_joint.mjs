@@ -45,9 +45,9 @@ async function book (businesses, mode, language = "en") {
   return { reservation, email, call: method => ask (method, { reservation }, token) };
 }
 
-function story (name, more, tell, todoApart = false) {
+function story (name, more, tell) {
   for (const together of [true, false])
-    test (`${name}, on ${together ? "one shard" : "two shards"}`, { todo: !together && todoApart }, async () => {
+    test (`${name}, on ${together ? "one shard" : "two shards"}`, async () => {
       const hall = await business ("hall", "Tithe Barn", more), shard = shardOf (hall.id);
       await tell (hall, await business ("band", "Blue Notes", more, id => (shardOf (id) === shard) === together));
     });
@@ -99,7 +99,7 @@ story ("a booking keeps its hours", { use: { resources: ["Stage"], day_period: {
     await ask ("catalog.PatchOffer", { offer, use: { resources: ["Stage"], day_period: { from_minute: 600, to_minute: 720 } } });
   await ask ("reserve.Update", { reservation: couple.reservation, contact: { email } });
   assert.match (await text ({ email }, "your booking"), /The hall.*18:00 - 23:00\s+.*The band.*18:00 - 23:00/);
-}, "a whole lacks the hours of its parts");
+});
 
 story ("the band declines", { policy: { approval: true } }, async (hall, band) => {
   const couple = await book ([hall, band], "request");

@@ -6,6 +6,7 @@
 #include <cmocka.h>
 
 #include "node/backup/backup.h"
+#include "node/services/base/keys.h"
 #include "test/support/backup_rig.h"
 
 static struct backup_rig rig;
@@ -295,6 +296,7 @@ static void test_backup__every_missing_row_is_noticed (void **state)
     (void) state;
     size_t count = tree_count (w->map.tree);
     for (size_t skip = 0; skip < count; skip++) {
+        bool is_made_again = false;
         struct state_map part;
         struct tree_cursor cursor;
         const struct tree_entry *entry;
@@ -304,10 +306,12 @@ static void test_backup__every_missing_row_is_noticed (void **state)
         for (size_t i = 0; (entry = tree_next (&cursor)) != NULL; i++) {
             if (i != skip)
                 state_put (&all, tree_key (entry), tree_value (entry));
+            else
+                is_made_again = tree_key (entry).data[0] == TABLE_LINKS_CHECKED;
         }
         write_with (WORLD_SHARD, backup_image_bytes (&part, WORLD_SHARD));
         state_map_close (&part);
-        if (look_at_file (WORLD_SHARD) != STATUS_DATA_LOSS)
+        if (look_at_file (WORLD_SHARD) != STATUS_DATA_LOSS && !is_made_again)
             fail_msg ("row %zu is missing, and nobody noticed", skip);
     }
 }

@@ -30,18 +30,27 @@ static bool complete (struct service_call *call, const struct id *customer, cons
 static void keep_terms (
     struct service_call *call, const struct accepted_terms *terms, size_t count, struct reservation *reservation)
 {
-    reservation->accepted_terms = service_alloc (call, count * sizeof *terms);
-    reservation->accepted_terms_count = 0;
+    reservation->accepted_terms =
+        service_clone (call, reservation->accepted_terms, reservation->accepted_terms_count, count, sizeof *terms);
     for (size_t i = 0; i < count; i++) {
         bool is_kept = !service_is_local (call, &terms[i].provider);
         for (size_t k = 0; k < reservation->items_count && !is_kept; k++) {
             const struct offer_head head = offer_head_of (call, &reservation->items[k].offer);
             is_kept = id_equal (&head.provider, &terms[i].provider);
         }
-        if (is_kept)
+        for (size_t k = 0; k < reservation->accepted_terms_count; k++)
+            is_kept = is_kept && !id_equal (&reservation->accepted_terms[k].provider, &terms[i].provider);
+        if (is_kept && reservation->accepted_terms_count < RESERVATION_ACCEPTED_TERMS_COUNT_MAX)
             reservation->accepted_terms[reservation->accepted_terms_count++] = terms[i];
     }
     reservation->has_accepted_terms = reservation->accepted_terms_count > 0;
+}
+
+bool contact_add_terms (
+    struct service_call *call, const struct accepted_terms *terms, size_t count, struct reservation *reservation)
+{
+    keep_terms (call, terms, count, reservation);
+    return legal_check_accepted (call, terms, count);
 }
 
 bool contact_begin_reservation (
@@ -64,8 +73,7 @@ bool contact_begin_reservation (
         call, &reservation->customer, &given, &request->contact_defaults, reservation->note, &reservation->contact);
     reservation->has_contact_ms = reservation->has_contact;
     reservation->contact_ms = call->time_ms;
-    keep_terms (call, request->accepted_terms, request->accepted_terms_count, reservation);
-    return legal_check_accepted (call, request->accepted_terms, request->accepted_terms_count);
+    return contact_add_terms (call, request->accepted_terms, request->accepted_terms_count, reservation);
 }
 
 bool contact_begin_order (struct service_call *call, const struct order_place_request *request, struct order *order)
@@ -216,7 +224,7 @@ void contact_put_news (const struct reservation *whole, struct txn_news *news)
 
 bool contact_take_news (struct service_call *call, const struct txn_news *news, struct reservation *part)
 {
-    if (news->has_accepted_terms && !part->has_accepted_terms)
+    if (news->has_accepted_terms)
         keep_terms (call, news->accepted_terms, news->accepted_terms_count, part);
     if (!news->has_contact_ms || news->contact_ms <= part->contact_ms)
         return false;

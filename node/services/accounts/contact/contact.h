@@ -51,6 +51,10 @@ bool contact_begin_reservation (
     struct service_call *call, const struct reserve_create_request *request, struct reservation *reservation);
 bool contact_begin_order (struct service_call *call, const struct order_place_request *request, struct order *order);
 
+/* Records the accepted terms of providers that have none yet. False after refusing. */
+bool contact_add_terms (
+    struct service_call *call, const struct accepted_terms *terms, size_t count, struct reservation *reservation);
+
 /* Applies a checked correction. False if it changes nothing. */
 bool contact_correct_reservation (
     struct service_call *call, const struct contact *change, struct reservation *reservation);

@@ -369,6 +369,11 @@ void closure_close (struct service_call *call)
         return;
     if (!request->reopen && call->index > 0 && !reserve_parts_are_decided (call, is_closed, closing))
         return;
+    if (request->only_if_empty && closing->count > 0 && call->index > 0) {
+        service_refuse (call, STATUS_FAILED_PRECONDITION, "IN_USE",
+            "there is a booking in this period now; preview the closure again", NULL);
+        return;
+    }
     if (call->index > 0)
         (void) change_offers (call, closing, true);
     closing->reply.bookings = service_alloc (call, CLOSURE_REPLY_BOOKINGS_COUNT_MAX * sizeof *closing->reply.bookings);

@@ -205,7 +205,7 @@ static bool comes_after_turns (
 {
     if (call->is_trial || waiting_leaves_room (call, basket->items, basket->count, own != NULL ? own : basket->waited))
         return true;
-    waiting_refuse (call);
+    waiting_refuse (call, 5);
     return false;
 }
 

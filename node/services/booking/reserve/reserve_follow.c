@@ -33,8 +33,8 @@ static void replace_part (
         part->stages_count = amount_min (part->stages_count, room);
         part->freed_count = amount_min (part->freed_count, room);
         part->providers_count = amount_min (part->providers_count, room);
-        part->has_rates = part->has_lines = false;
-        part->rates_count = part->lines_count = 0;
+        part->has_rates = part->has_lines = part->has_hours = false;
+        part->rates_count = part->lines_count = part->hours_count = 0;
     }
     part->attempt = attempt;
     for (size_t i = 0; i < whole->parts_count; i++)
@@ -51,6 +51,14 @@ void reserve_parts_change (struct service_call *call, struct reservation *whole,
     size_t at = 0;
     while (at < whole->parts_count && !id_equal (&whole->parts[at].reservation, &news->from))
         at++;
+    if (at < whole->parts_count && changed->version == whole->parts[at].version &&
+        (changed->has_hours || whole->parts[at].has_hours) && same_items (&whole->parts[at], changed)) {
+        struct key key = key_entity (TABLE_RESERVATION, &whole->reservation); /* new hours make no version */
+        whole->parts[at].has_hours = changed->has_hours;
+        whole->parts[at].hours = changed->hours;
+        whole->parts[at].hours_count = changed->hours_count;
+        service_store (call, &key, &reservation_type, whole);
+    }
     if (at == whole->parts_count || whole->state >= RESERVE_STATE_RELEASED ||
         (changed->version <= whole->parts[at].version && !PLANTED (TXN_OLD_PART_COUNTS)))
         return;

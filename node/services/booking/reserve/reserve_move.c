@@ -1,5 +1,6 @@
 /* reserve.Move: other items in one step. The old ones count as free for the new ones, and stay when those do not fit. */
 #include "node/services/base/rights.h"
+#include "node/services/accounts/contact/contact.h"
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/booking/reserve/reserve_change_request.h"
@@ -277,6 +278,9 @@ static void move (struct service_call *call)
          old.state == RESERVE_STATE_CONFIRMED && moved.total_minor < old.total_minor && i < old.items_count; i++)
         if (!pricing_check_waiter (call, &old.items[i].offer, "items"))
             return;
+    if (request->has_accepted_terms &&
+        !contact_add_terms (call, request->accepted_terms, request->accepted_terms_count, &moved))
+        return;
     bool cut = limit_hold (call, &old, basket, &moved);
     reserve_keep_note (call, &old, &moved);
     reserve_enter (call, &moved, (enum reserve_state) old.state, &call->principal.id);

@@ -418,6 +418,12 @@ void reserve_parts_show (struct service_call *call, struct reservation *reservat
         memcpy (prices + count, part->prices_minor, part->items_count * sizeof *prices);
         rates_count += put_rates (
             rates + rates_count, part->rates, part->rates_count, part->items, part->prices_minor, part->items_count);
+        reservation->hours =
+            service_clone (call, reservation->hours, reservation->hours_count, part->hours_count, sizeof *part->hours);
+        for (size_t k = 0; k < part->hours_count; k++)
+            reservation->hours[reservation->hours_count++] =
+                (struct sold_hours){count + part->hours[k].item, part->hours[k].day_period};
+        reservation->has_hours = reservation->hours_count > 0;
         count += part->items_count;
     }
     reservation->items = items;

@@ -12,7 +12,6 @@
 #include "node/services/booking/reserve/waiting.h"
 #include "node/services/inventory/stock/calendar.h"
 
-#include "node/services/inventory/units/resource.h"
 #include "schemas/generated/order.h"
 #include "schemas/runtime/assert.h"
 
@@ -76,7 +75,6 @@ void reserve_show_row (struct service_call *call, struct reservation *reservatio
     reservation->has_changed_ms = true;
     reservation->changed_ms = reserve_lookup_changed_ms (reservation);
     reserve_units_show (call, reservation);
-    resource_kept_show (call, reservation);
     show_city_tax (call, reservation);
     reservation->has_lines = false;
     reservation->has_stays = reservation->has_fees = false; /* in a form that a shard at cluster version 3 lacks */

@@ -383,7 +383,17 @@ size_t reserve_units_assignments (
 
 void reserve_units_show (struct service_call *call, struct reservation *reservation)
 {
-    if (!reserve_units_concern (call, reservation))
+    bool concerns = false, is_by_day = false;
+    for (size_t i = 0; i < reservation->items_count; i++) {
+        struct offer_head head;
+        if (!offer_head_load (call, &reservation->items[i].offer, &head))
+            continue;
+        concerns = concerns || (taken_host (call, &head).features & OFFER_HAS_UNITS) != 0;
+        is_by_day = is_by_day || offer_is_by_day (&head);
+    }
+    if (is_by_day)
+        resource_kept_show (call, reservation);
+    if (!concerns)
         return;
     reservation->assignments_count = reserve_units_assignments (call, &reservation->reservation,
         id_equal (&reservation->customer, &call->principal.id), &reservation->assignments);

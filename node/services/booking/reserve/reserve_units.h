@@ -50,7 +50,7 @@ void reserve_units_follow_prepared (struct service_call *call, const struct rese
 size_t reserve_units_assignments (
     struct service_call *call, const struct id *reservation, bool is_own, struct unit_assignment **assignments);
 
-/* For a read: sets `assignments`. */
+/* For a read: sets `assignments` and `hours`. */
 void reserve_units_show (struct service_call *call, struct reservation *reservation);
 
 void reserve_units_recount (struct service_call *call, const struct reservation *reservation, struct recount *recount);

@@ -209,17 +209,44 @@ bool waiting_take (struct service_call *call, const struct reservation *waiting,
     return !call->damaged;
 }
 
-static void offer_turn (struct service_call *call, struct reservation *waiting)
+bool waiting_begin_turn (struct service_call *call, struct reservation *waiting)
 {
-    if (call->rules < RULES_5 || waiting->has_turn_until_ms ||
+    if (call->rules < RULES_5 || waiting->turn_until_ms > 0 ||
         waiting->waits_until_ms <= call->time_ms + WAITING_TURN_MS || !waiting_fits (call, waiting))
-        return;
+        return false;
     waiting_set_turn (call, waiting, true, call->time_ms + WAITING_TURN_MS);
-    if (waiting->has_whole)
-        reserve_parts_report (call, waiting);
+    return true;
 }
 
-void waiting_offer_place (struct service_call *call, const struct id *id, bool anew)
+/* Turns cost log entries in several shards, so there is none for what was freed at another time. */
+static bool may_concern (struct service_call *call, const struct reservation *waiting)
+{
+    const struct freed_offers *freed = call->freed;
+    for (size_t i = 0; i < waiting->items_count; i++) {
+        const struct reserve_item *item = &waiting->items[i];
+        const struct offer_head head = offer_head_of (call, &item->offer);
+        if (freed == NULL || freed->end_s == 0 || calendar_bucket_s (&head) == 0 ||
+            (calendar_start_s (&head, item->first) < freed->end_s &&
+                freed->begin_s < calendar_start_s (&head, reserve_item_end (item))))
+            return true;
+    }
+    return false;
+}
+
+/* A turn that has passed counts until something is freed for it. Only then does the end of another turn give it one. */
+static void offer_turn (struct service_call *call, struct reservation *waiting, bool is_freed)
+{
+    if (is_freed && waiting->has_turn_until_ms && waiting->turn_until_ms == 0 && may_concern (call, waiting))
+        waiting_set_turn (call, waiting, false, 0);
+    if (waiting->has_turn_until_ms || !waiting_begin_turn (call, waiting))
+        return;
+    if (waiting->has_whole)
+        reserve_parts_report (call, waiting);
+    reserve_parts_pass_on (call, waiting);
+}
+
+/* Gives the waiting reservation its place or its turn, if it fits. */
+static void offer_place (struct service_call *call, const struct id *id, bool is_freed)
 {
     struct reservation waiting;
     struct hold_limits limits = HOLD_LIMITS_NONE;
@@ -228,9 +255,7 @@ void waiting_offer_place (struct service_call *call, const struct id *id, bool a
         return;
     }
     if (waiting.has_wanted || waiting.has_whole) {
-        if (anew && waiting.has_turn_until_ms && waiting.turn_until_ms == 0)
-            waiting_set_turn (call, &waiting, false, 0);
-        offer_turn (call, &waiting);
+        offer_turn (call, &waiting, is_freed);
         return;
     }
     struct reservation held = waiting;
@@ -264,8 +289,7 @@ void waiting_serve_counter (struct service_call *call, const struct id *offer)
     for (; next < count && call->waiting_work < WAITING_WORK_MAX && !call->damaged; next++) {
         size_t row_used = call->arena->used;
         uint64_t work = meter.used;
-        waiting_offer_place (
-            call, &ids[PLANTED (WAITING_LAST_COMES_FIRST) ? count - 1 - next : next], mark.len <= ID_SIZE);
+        offer_place (call, &ids[PLANTED (WAITING_LAST_COMES_FIRST) ? count - 1 - next : next], mark.len <= ID_SIZE);
         call->waiting_work += meter.used - work;
         call->arena->used = row_used;
     }
@@ -280,12 +304,12 @@ void waiting_serve_counter (struct service_call *call, const struct id *offer)
     call->arena->used = used;
 }
 
-void waiting_refuse (struct service_call *call)
+void waiting_refuse (struct service_call *call, uint32_t retry_after_ms)
 {
     service_refuse (call, STATUS_ABORTED, "IN_DOUBT",
         "what has become free is being offered to the waiting list first; send the same request id again", NULL);
     call->in_doubt = true;
-    call->reply->retry_after_ms = 50;
+    call->reply->retry_after_ms = retry_after_ms;
 }
 
 bool waiting_is_served (struct service_call *call, const struct offer_head *head)
@@ -296,7 +320,7 @@ bool waiting_is_served (struct service_call *call, const struct offer_head *head
         struct key key = key_entity (TABLE_COUNTER_FREED, counters[i]);
         if (!state_get (call->state, key_of (&key), &mark) || mark.len == 0)
             continue;
-        waiting_refuse (call);
+        waiting_refuse (call, 50);
         return false;
     }
     return true;

@@ -7,8 +7,8 @@
  * nobody who comes later overtakes them.
  *
  * Whoever waits for items of several shards is in the list of each (txn/txn_queue.c). Where their items become free, they get
- * a turn: for WAITING_TURN_MS, nobody after them can take these, while the leader of their whole tries to hold all
- * (txn/txn_wait.c). After a turn has passed, the next one comes only when something is freed again.
+ * a turn: nobody after them can take these until their leader has held all (txn/txn_wait.c), another shard says that it
+ * has no room, or WAITING_TURN_MS have passed. The next turn comes only when something is freed again.
  *
  * Invariants
  *   1. A waiting reservation has the rows of a hold (hold.h), in TABLE_COUNTER_WAITING by when it came, and in TABLE_HOLD_DUE by when its
@@ -38,8 +38,8 @@ bool waiting_begin (struct service_call *call, const struct reserve_basket *bask
 /* Prices a new waiting part, and sets until when it waits. False if it cannot wait; the call is not answered. */
 bool waiting_begin_part (struct service_call *call, struct reservation *part);
 
-/* Gives it its place or its turn, if it fits. With `anew`, a turn that has passed does not count. */
-void waiting_offer_place (struct service_call *call, const struct id *id, bool anew);
+/* False if it has its turn already, or does not fit. */
+bool waiting_begin_turn (struct service_call *call, struct reservation *waiting);
 
 /* Its waiting is over, without a place: the customer left, or the time has come. The caller answers. */
 void waiting_end (struct service_call *call, struct reservation *waiting, const struct id *actor);
@@ -49,7 +49,7 @@ void waiting_serve_counter (struct service_call *call, const struct id *offer);
 
 /* False after refusing (IN_DOUBT), because some who wait for the offer have not been asked yet. */
 bool waiting_is_served (struct service_call *call, const struct offer_head *head);
-void waiting_refuse (struct service_call *call);
+void waiting_refuse (struct service_call *call, uint32_t retry_after_ms);
 
 /* Serves all counters that were freed, at the end of a command. A timer also goes on with the lists that are begun. */
 void waiting_serve (struct service_call *call, bool is_timer);

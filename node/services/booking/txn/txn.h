@@ -105,6 +105,9 @@ size_t txn_doubts (const struct services_config *config, struct state *state, st
 /* Who waits for items of several shards: the next one behind *behind, which goes on. False: that was the last. */
 bool txn_next_waiting (struct state *state, struct id *behind);
 
+/* Whether something is being kept for one of them, so that they are to be tried at once. */
+bool txn_has_turns (struct state *state);
+
 /* What is asked about him when the shards up to `behind` (0: none yet) have said that theirs are free: the next one, or to try all of it.
  * False: he waits on. */
 bool txn_look (const struct services_config *config, struct state *state, const struct id *id, uint32_t behind,

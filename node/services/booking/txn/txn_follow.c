@@ -10,6 +10,7 @@
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/booking/reserve/waiting.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
+#include "node/services/inventory/units/resource.h"
 #include "node/services/messaging/message/message.h"
 #include "schemas/runtime/assert.h"
 
@@ -69,6 +70,10 @@ static void become (struct service_call *call, const struct txn_prepared *prepar
     key = key_pair (TABLE_CUSTOMER_RESERVATION, &part.customer, &part.reservation);
     service_mark (call, &key);
     reserve_index (call, &part.reservation, present.items, present.items_count, part.items, part.items_count);
+    if (has_units)
+        resource_kept_show (call, &part);
+    if (part.has_hours)
+        reserve_parts_report (call, &part); /* its vote had none */
     if (prepared->has_lender)
         reserve_change_request_settle (call, &prepared->lender, true);
     if (prepared->reinstates)

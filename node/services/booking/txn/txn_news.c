@@ -3,6 +3,7 @@
 #include "node/services/billing/billing.h"
 #include "node/services/booking/reserve/reserve_joint.h"
 #include "node/services/booking/reserve/reserve_parts.h"
+#include "node/services/inventory/units/resource.h"
 #include "node/services/messaging/message/message.h"
 #include "schemas/generated/log.h"
 #include "schemas/runtime/assert.h"
@@ -62,7 +63,12 @@ static bool describe (struct service_call *call, const struct reservation *part,
         if (!offer_head_load (call, &part->items[i].offer, &heads[i]))
             return false;
     request->has_part = true;
-    reserve_parts_describe (call, part, heads, 0, &request->part);      /* the whole knows the attempt */
+    reserve_parts_describe (call, part, heads, 0, &request->part); /* the whole knows the attempt */
+    struct reservation shown = *part;
+    resource_kept_show (call, &shown);
+    request->part.has_hours = shown.has_hours;
+    request->part.hours = shown.hours;
+    request->part.hours_count = shown.hours_count;
     if (request->part.rates_count > RESERVATION_PART_RATES_COUNT_MAX) { /* the total and the mean prices remain */
         request->part.has_rates = false;
         request->part.rates_count = 0;

@@ -63,6 +63,19 @@ static bool is_waiting_part (const struct service_call *call, const struct reser
     return false;
 }
 
+/* A turn spreads to all shards or ends in all. It goes with the news, so that it comes after the cancellation that caused it.
+ * A part that agrees says nothing. */
+static void follow_turn (struct service_call *call, struct reservation *here, bool its_turn)
+{
+    if (its_turn == (here->turn_until_ms > 0))
+        return;
+    if (!its_turn)
+        waiting_end_turn (call, here);
+    else if (!waiting_begin_turn (call, here) && here->has_whole)
+        reserve_parts_report (call, here);
+    reserve_parts_pass_on (call, here);
+}
+
 void txn_queue_hear (
     struct service_call *call, const struct txn_news *news, const struct txn_waits *sender, struct reservation *here)
 {
@@ -72,11 +85,12 @@ void txn_queue_hear (
     } else if (sender != NULL && !here->has_whole) {
         if (!waits)
             reserve_parts_tell_one (call, &news->to, &news->from);
-        else if (sender->its_turn)
-            waiting_offer_place (call, &news->to, true);
+        else
+            follow_turn (call, here, sender->its_turn);
     } else if (waits && sender != NULL) {
         if (contact_take_news (call, news, here))
             reserve_store_update (call, here);
+        follow_turn (call, here, sender->its_turn);
     } else if (waits &&
                (here->has_whole ? id_equal (&here->whole, &news->from) : is_waiting_part (call, here, &news->from))) {
         waiting_end (call, here, &news->actor);

@@ -88,6 +88,11 @@ static bool first_visit (void *argument, struct bytes key, struct bytes value)
     return false;
 }
 
+bool txn_has_turns (struct state *state)
+{
+    return rows_next (state, key_table (TABLE_WAITING_TURN), &(struct key){.len = 0});
+}
+
 /* While some have their turn, only these are looked at. */
 bool txn_next_waiting (struct state *state, struct id *behind)
 {

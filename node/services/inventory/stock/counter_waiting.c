@@ -60,6 +60,10 @@ bool counter_next_offer (struct service_call *call, const struct id *provider, e
 
 void counter_freed_provider (struct service_call *call, const struct id *provider)
 {
+    if (call->freed != NULL) {
+        call->freed->begin_s = 0;
+        call->freed->end_s = UINT64_MAX;
+    }
     for (struct id offer = {{0}}; counter_next_offer (call, provider, TABLE_COUNTER_WAITING, &offer);)
         counter_freed (call, &offer);
 }

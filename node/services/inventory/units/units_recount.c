@@ -160,6 +160,10 @@ static void recount_offer (struct service_call *call, struct recount *recount, c
 
 void units_recount (struct service_call *call, struct recount *recount)
 {
+    const struct key checked = key_table (TABLE_LINKS_CHECKED);
+    struct bytes last;
+    if (state_get (call->state, key_of (&checked), &last) && last.len != 0 && last.len != 1 + ID_SIZE)
+        recount_drift (recount, "the check of quota links has no valid position", NULL);
     recount_index_table (recount, TABLE_UNIT_NAME);
     recount_index_table (recount, TABLE_UNIT_OCCUPANT);
     recount_index_table (recount, TABLE_UNIT_UNASSIGNED);

@@ -197,9 +197,14 @@ export function MoveDialog(props: Props & { items: Item[]; setItems: (items: Ite
     navigate(bookingUrl(made.id));
   };
   const move = async () => {
-    await terms.accepted();
+    const accepted_terms = await terms.accepted();
     const expected = { expected_total_minor: quote?.total_minor, expected_fee_minor: quote?.fee_minor };
-    await write("post", "/v1/reservations/{id}/move", { id }, { items: quoted, unit, version, ...expected });
+    await write(
+      "post",
+      "/v1/reservations/{id}/move",
+      { id },
+      { items: quoted, unit, version, accepted_terms, ...expected },
+    );
     setItems(null);
     toast(t("Your booking has been changed."));
   };
