@@ -75,8 +75,7 @@ static void note_booking (struct wedding *wedding, const char *who, const struct
                     shown->items[i].first - wedding->day, shown->has_stages ? shown->stages[i] : shown->stage,
                     shown->items[i].agreed_price_minor);
         for (size_t i = 0; i < shown->answers_count; i++)
-            if (id_equal (&shown->answers[i].provider, &wedding->providers[side]) &&
-                (who[0] != 'd' || shown->answers[i].kind != ANSWER_KIND_WITHDREW))
+            if (id_equal (&shown->answers[i].provider, &wedding->providers[side]))
                 joint_note (wedding, " (%d answers %" PRIu64 " at %" PRIu64 ")", side, shown->answers[i].kind,
                     shown->answers[i].total_minor);
     }

@@ -22,6 +22,8 @@ struct things_sale {
     struct id id;
     enum resort_offer offer;
     uint64_t first, end, stage; /* it takes nothing if first == end */
+    uint64_t booked_end;        /* to which an undo takes it back */
+    bool has_lapsed;            /* the set-up has changed while it took less than that */
     unsigned unit;              /* its bit; 0: none */
     struct things_use sold[2];  /* for each of its buckets */
 };

@@ -9,6 +9,7 @@ static void read_sale (struct resort *resort, struct things_sale *sale)
 {
     const struct things_sale before = *sale;
     const struct reservation *shown = laws_get (resort->world, &sale->id);
+    sale->booked_end = shown->stage == RESERVE_STAGE_WAITING ? 0 : shown->items->first + shown->items->count;
     for (sale->offer = ROOM; !id_equal (&resort->offers[sale->offer], &shown->items->offer);)
         sale->offer++;
     sale->stage = shown->stage;
@@ -20,7 +21,8 @@ static void read_sale (struct resort *resort, struct things_sale *sale)
     for (unsigned i = 0; i < THINGS && shown->has_assignments && shown->assignments->units_count > 0; i++)
         sale->unit |= bytes_equal (shown->assignments->units[0], bytes_text (things_names[i])) ? 1U << i : 0;
     for (uint64_t at = sale->first; at < sale->end; at++)
-        sale->sold[at - sale->first] = before.offer == sale->offer && at >= before.first && at < before.end
+        sale->sold[at - sale->first] = before.offer == sale->offer && at >= before.first &&
+                                               at < (sale->has_lapsed ? before.end : before.booked_end)
                                            ? before.sold[at - before.first]
                                            : resort->uses[sale->offer];
 }
@@ -82,10 +84,29 @@ static void check_waiting (struct resort *resort, const struct things_sale *sale
         calls_fail ("a newcomer gets what somebody waits for", &sale->id);
 }
 
+/* If the waiter who was just served gave their place back, nobody who came earlier could have it. */
+static void check_order (struct resort *resort, size_t served)
+{
+    const struct calls_savepoint saved = calls_save (resort->world);
+    (void) laws_must (resort->world, resort->owner, METHOD_NUMBER_RESERVE_RELEASE,
+        &(struct reserve_release_request){.reservation = resort->sales[served].id});
+    for (size_t i = 0; i < served; i++)
+        if (resort->sales[i].stage == RESERVE_STAGE_WAITING &&
+            laws_get (resort->world, &resort->sales[i].id)->stage == RESERVE_STAGE_HELD)
+            calls_fail ("a later waiter was served first", &resort->sales[served].id);
+    calls_roll_back (resort->world, saved);
+}
+
 void things_check (struct resort *resort)
 {
-    for (size_t i = 0; i < resort->count; i++)
+    uint64_t stages[THINGS_SALES_MAX];
+    for (size_t i = 0; i < resort->count; i++) {
+        stages[i] = resort->sales[i].stage;
         read_sale (resort, &resort->sales[i]);
+    }
+    for (size_t i = 0; i < resort->count; i++)
+        if (stages[i] == RESERVE_STAGE_WAITING && resort->sales[i].stage == RESERVE_STAGE_HELD)
+            check_order (resort, i);
     for (uint64_t hour = resort->world->now_ms / 3600000; hour < 24 * resort->first_day + HOURS; hour++)
         check_hour (resort, hour);
     check_guests (resort);

@@ -39,6 +39,8 @@ static void set_use (struct resort *resort, enum resort_offer offer, struct thin
     if (send (resort, METHOD_NUMBER_CATALOG_PATCH_OFFER, &patch) == NULL)
         return;
     resort->uses[offer] = use;
+    for (size_t i = 0; i < resort->count; i++)
+        resort->sales[i].has_lapsed = resort->sales[i].has_lapsed || resort->sales[i].end < resort->sales[i].booked_end;
     for (struct things_sale *sale = resort->sales; follow && sale < resort->sales + resort->count; sale++)
         for (size_t i = 0; i < 2 && sale->offer == offer; i++)
             sale->sold[i] = (struct things_use){sale->sold[i].things & use.things, use.from_hour, use.to_hour};
@@ -224,10 +226,10 @@ static void play_series (struct resort *resort)
     }
 }
 
-/* Once the rooms have lost their names, nothing links them to the house, so the desk no longer lets it. */
 static void step (struct resort *resort, const enum resort_offer *area)
 {
-    enum resort_offer offer = area[draw (resort, resort->rooms == 0 ? 2 : 3)];
+    enum resort_offer offer =
+        area[draw (resort, resort->rooms == 0 && (resort->uses[HOUSE].things & resort->unnamed) == 0 ? 2 : 3)];
     const struct reserve_item item = draw_item (resort, offer);
     uint64_t choice = draw (resort, 20);
     if (choice < 7 || resort->count == 0)
@@ -236,7 +238,7 @@ static void step (struct resort *resort, const enum resort_offer *area)
         change_sale (resort, item);
     else if (choice < 17 && offer <= SAVER)
         change_rooms (resort);
-    else if (choice < 17 && offer != COURT && offer != MEMBER)
+    else if (choice < 17 && offer != COURT && resort->rooms != 0 && offer != MEMBER)
         change_use (resort, offer);
     else if (choice < 19)
         close_or_block (resort, offer, item);

@@ -96,6 +96,53 @@ static void test_inventory__naming_rooms_reveals_a_conflict_which_stops_nothing 
     assert_names (&let);
 }
 
+static void test_inventory__kept_hours_go_along_to_another_unit_or_resource (void **state)
+{
+    (void) state;
+    struct id halls = venue (OFFER_KIND_HALL, 1440, 2), hourly = venue (OFFER_KIND_HALL, 60, 1);
+    const struct resource_use morning = {.day_period = {480, 720}};
+    assert_ok (add_units (&halls, "EW"));
+    assert_ok (take_with (&halls, "", (struct resource_use){.day_period = {1080, 1380}}));
+    assert_ok (take (&hourly, "WS"));
+    (void) book (&bob, &hourly, hour_at (TUESDAY, 19), 1);
+    struct id party = book (&alice, &halls, TUESDAY, 1);
+    assert_refused (take_with (&halls, "S", morning), REFUSED, "RESOURCE_CLASH");
+    assert_ok (take_with (&halls, "", morning));
+    assert_refused (
+        world_call (w, METHOD_NUMBER_UNITS_ASSIGN, &desk,
+            &(struct units_assign_request){.reservation = party, .units = &BYTES_LITERAL ("W"), .units_count = 1}),
+        REFUSED, "UNIT_TAKEN");
+    assert_refused (world_call (w, METHOD_NUMBER_UNITS_REMOVE, &admin,
+                        &(struct units_remove_request){.provider = hotel, .unit = BYTES_LITERAL ("E")}),
+        REFUSED, "UNIT_TAKEN");
+}
+
+static void test_inventory__a_sold_session_is_not_overlapped (void **state)
+{
+    (void) state;
+    struct id class = venue (OFFER_KIND_SPORT, 60, 8);
+    struct weekly_period session = {.from_minute = 600, .to_minute = 720};
+    const struct resource_use use = {.has_sessions = true, .sessions = &session, .sessions_count = 1};
+    assert_ok (take_with (&class, "S", use));
+    struct id ticket = book (&alice, &class, hour_at (TUESDAY, 10), 2);
+    session = (struct weekly_period){.from_minute = 660, .to_minute = 780};
+    assert_refused (take_with (&class, "S", use), REFUSED, "RESOURCE_CLASH");
+    assert_names (&ticket);
+}
+
+static void test_inventory__a_waiter_outlasts_their_rate_plan (void **state)
+{
+    (void) state;
+    struct id hut = venue (OFFER_KIND_ROOM, 1440, 1), first = book (&alice, &hut, TUESDAY, 1), waiting;
+    struct rate_plan plan = {.code = BYTES_LITERAL ("saver"), .name = BYTES_LITERAL ("Saver")};
+    struct reserve_item item = {.offer = hut, .first = TUESDAY, .has_rate_plan = true, .rate_plan = plan.code};
+    assert_ok (PATCH (hut, .has_rate_plans = true, .rate_plans = &plan, .rate_plans_count = 1));
+    assert_ok (world_reserve (w, &bob, RESERVE_MODE_WAITLIST, &item, 1, &waiting));
+    assert_ok (PATCH (hut, .has_rate_plans = true));
+    assert_ok (world_resolve (w, CANCEL, &desk, &first));
+    assert_int_equal (at_desk (&waiting).stage, RESERVE_STAGE_HELD);
+}
+
 /* ---- links of 0.3.0 */
 
 static int setup_old (void **state)
@@ -166,6 +213,9 @@ int main (void)
         TEST (a_let_house_leaves_only_the_overbooking, setup),
         TEST (a_sale_keeps_its_hours_until_the_owner_releases_them, setup),
         TEST (naming_rooms_reveals_a_conflict_which_stops_nothing, setup),
+        TEST (kept_hours_go_along_to_another_unit_or_resource, setup),
+        TEST (a_sold_session_is_not_overlapped, setup),
+        TEST (a_waiter_outlasts_their_rate_plan, setup),
         TEST (a_sale_reaches_the_quota_of_its_quota, setup_old),
         TEST (hours_and_slots_of_one_quota_meet, setup_old),
         TEST (an_old_booking_through_a_quota_gets_a_court, setup_old),

@@ -88,6 +88,7 @@ static void test_wedding__an_offered_price_outlasts_a_new_date (void **state)
     assert_int_equal (seen_by (&drummer, &later).replaced.total_minor, 300);
     assert_ok (approve (&drummer, &later, 0));
     assert_ok (approve (&host, &later, 0));
+    assert_ok (move (&host, &id, &hall, TUESDAY + 7, 1)); /* which leaves the band's approval */
     assert_ok (world_move (w, &alice, &id,
         (struct reserve_item[]){{.offer = hall, .first = TUESDAY + 7}, {.offer = music, .first = TUESDAY + 7}}, 2));
     assert_int_equal (seen_by (&alice, &id).total_minor, 800);
@@ -140,7 +141,14 @@ static void test_wedding__each_business_keeps_the_guest_for_its_own_period (void
     assert_ok (PATCH_CLUB (.has_contact_days = true, .contact_days = 1));
     hotel = barn;
     assert_ok (PATCH_CLUB (.has_contact_days = true, .contact_days = 30));
+    const struct id talk = open_talk (&drummer, &id, &quartet).conversation;
+    struct read_messages_reply read;
+    assert_ok (say (&drummer, talk));
     pass_days (TUESDAY + 5);
+    assert_ok (
+        world_read (w, METHOD_NUMBER_MESSAGE_READ, &drummer, &(struct read_messages_request){.conversation = talk}));
+    world_reply (w, &read_messages_reply_type, &read);
+    assert_true (read.messages_count == 1 && read.messages->text.len == 0);
     assert_false (seen_by (&drummer, &id).has_contact);
     assert_ok (world_call (w, METHOD_NUMBER_PRIVACY_ERASE, &drummer, &(struct privacy_request){.about = id}));
     assert_true (seen_by (&host, &id).has_contact && seen_by (&host, &id).has_guests);

@@ -101,6 +101,7 @@ enum table {
         105, /* shard u32, index u64, reservation   its part or whole in that shard, which has not heard of it yet */
     TABLE_WAITING_APART = 106, /* reservation                  empty: it waits for items of several shards */
     TABLE_WAITING_TURN,        /* reservation                  empty: waiting.h */
+    TABLE_RESOURCE_LAPSED,     /* reservation, offer, former use u32, last bucket u32, first bucket u32  empty */
     TABLE_CONVERSATION = 112,  /* conversation                 conversation */
     TABLE_TALKER,              /* conversation, person         talker: who is or was in it */
     TABLE_PERSON_CONVERSATION, /* person, conversation         empty */

@@ -7,6 +7,7 @@
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/booking/reserve/reserve_units.h"
 #include "node/services/catalog/catalog.h"
+#include "node/services/inventory/stock/days.h"
 
 #define SESSION_DAYS 400 /* for which sessions are compared */
 #define TIMES_MAX ((size_t) 2 * CATALOG_USE_RESERVATIONS_MAX)
@@ -48,6 +49,7 @@ struct booked_time {
 };
 
 struct check {
+    const struct catalog_use *plan;
     struct resources *resources;
     uint64_t now, clash;       /* buckets; the earliest clash so far, or UINT64_MAX */
     struct booked_time *times; /* of the items in the offer's stock, if they have to be compared with each other */
@@ -80,6 +82,25 @@ static void check_stays (struct check *check, const struct id *reservation)
         }
 }
 
+/* New resources must also be free in the hours that the sale keeps. */
+static void check_kept_hours (struct check *check, const struct id *reservation, struct range days)
+{
+    const struct catalog_use *plan = check->plan;
+    struct resource_side *own = &check->resources->own;
+    const struct resource_use present = own->use;
+    if (plan == NULL || plan->bookings_follow || !offer_is_by_day (&own->head))
+        return;
+    own->use.has_day_period = true;
+    own->use.day_period = resource_kept_hours (check->resources->call, reservation, &own->head.offer, days);
+    if (own->use.day_period.to_minute == 0 && plan->keeps &&
+        resource_kept_has_hours (&plan->users.former[plan->users.former_count - 1]))
+        own->use.day_period = plan->users.former[plan->users.former_count - 1].day_period;
+    own->use.before_minutes = own->use.after_minutes = 0;
+    if (own->use.day_period.to_minute > 0)
+        check_buckets (check, RESOURCE_WHOLE, days);
+    own->use = present;
+}
+
 static void check_reservation (struct service_call *call, struct check *check, const struct id *id)
 {
     size_t mark = call->arena->used;
@@ -94,6 +115,7 @@ static void check_reservation (struct service_call *call, struct check *check, c
             continue;
         if (id_equal (&item->offer, &check->resources->own.head.offer))
             check_buckets (check, RESOURCE_WHOLE, buckets);
+        check_kept_hours (check, id, buckets);
         if (check->times != NULL && check->count++ < TIMES_MAX)
             check->times[check->count - 1] = (struct booked_time){buckets, id};
     }
@@ -136,7 +158,7 @@ static void check_sessions (struct service_call *call, struct check *check, cons
                 resource_session (call, offer, zone, i, amount_max (today, offer->use.sessions[i].first_day) + day));
 }
 
-bool catalog_clash_check (struct service_call *call, const struct offer *offer, const struct quota_link *links,
+bool catalog_clash_check (struct service_call *call, const struct offer *offer, const struct catalog_use *plan,
     const struct reserve_ids *coming, bool with_sessions)
 {
     size_t mark = call->arena->used;
@@ -145,14 +167,15 @@ bool catalog_clash_check (struct service_call *call, const struct offer *offer, 
     struct service_call *draft = draft_begin (call); /* in which the offers have their new heads */
     draft->recent_head = NULL;
     offer_head_store (draft, &head);
-    for (; links != NULL && offer->has_use; links = links->next) {
+    for (const struct quota_link *links = plan != NULL ? plan->links : NULL; links != NULL && offer->has_use;
+         links = links->next) {
         if (!id_equal (&links->quota, &offer->offer))
             continue;
         struct offer_head heir = offer_head_of (draft, &links->offer);
         heir.features |= OFFER_HAS_USE;
         offer_head_store (draft, &heir);
     }
-    struct check check = {
+    struct check check = {.plan = plan,
         .resources = resources_open (draft, &head, offer->has_use ? &offer->use : &(struct resource_use){0}),
         .clash = UINT64_MAX};
     if (check.resources != NULL) {
@@ -187,4 +210,50 @@ bool catalog_clash_check (struct service_call *call, const struct offer *offer, 
                 .bucket = check.clash},
             &check.blame);
     return !call->answered && !call->damaged;
+}
+
+/* 1 if these buckets are a session, -1 if they only overlap one, and otherwise 0. */
+static int match_session (struct service_call *call, const struct offer *offer, struct range buckets)
+{
+    struct offer_head head;
+    offer_head_make (offer, &head);
+    const struct time_zone *zone = days_zone (call, &offer->provider);
+    for (uint64_t first = schedule_day (&head, zone, buckets.begin), day = amount_less (first, 1); day <= first + 1;
+         day++)
+        for (size_t i = 0; i < offer->use.sessions_count; i++) {
+            const struct range session = schedule_buckets (&offer->use.sessions[i], &head, zone, day);
+            if (range_overlaps (session, buckets))
+                return session.begin == buckets.begin && session.end == buckets.end ? 1 : -1;
+        }
+    return 0;
+}
+
+bool catalog_clash_check_tickets (
+    struct service_call *call, const struct offer *offer, const struct offer *present, const struct reserve_ids *coming)
+{
+    for (size_t i = 0, mark = call->arena->used;
+         i < coming->count && offer->use.sessions_count > 0 && present->use.sessions_count > 0;
+         i++, call->arena->used = mark) {
+        struct units_demand demand;
+        catalog_clash_demand (call, &coming->ids[i], &demand);
+        for (size_t k = 0; k < demand.count; k++) {
+            const struct offer_head head = offer_head_of (call, &demand.items[k].offer);
+            const struct range buckets = {demand.items[k].begin, demand.items[k].end};
+            if (!taken_from (&head, &offer->offer) || buckets.end <= units_past_before (call, &head) ||
+                match_session (call, offer, buckets) >= 0 || match_session (call, present, buckets) <= 0)
+                continue;
+            catalog_refuse_sold (call, "RESOURCE_CLASH",
+                "a new session would overlap one that is sold; let the new times begin on a later day, or set "
+                "bookings_follow and move those bookings",
+                (struct refusal){.has_field = true,
+                    .field = BYTES_LITERAL ("use"),
+                    .has_offer = true,
+                    .offer = offer->offer,
+                    .has_bucket = true,
+                    .bucket = buckets.begin},
+                NULL);
+            return false;
+        }
+    }
+    return true;
 }

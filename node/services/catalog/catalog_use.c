@@ -279,8 +279,10 @@ bool catalog_use_plan (
         return refuse (call, problem);
     return plan_users (call, offer, plan) && catalog_sales_plan (call, offer, present, plan) &&
            (present == NULL || catalog_clash_list (call, &offer->provider, "use", &plan->coming)) &&
-           catalog_clash_check (call, offer, plan->links, &plan->coming, !offer->has_quota) &&
-           check_heirs (call, offer, plan);
+           catalog_clash_check (call, offer, plan, &plan->coming, !offer->has_quota) &&
+           check_heirs (call, offer, plan) &&
+           (present == NULL || plan->bookings_follow || call->rules < RULES_5 ||
+               catalog_clash_check_tickets (call, offer, present, &plan->coming));
 }
 
 void catalog_use_commit (struct service_call *call, const struct offer *offer, const struct catalog_use *plan)

@@ -60,8 +60,12 @@ bool catalog_clash_list (
 void catalog_clash_demand (struct service_call *call, const struct id *reservation, struct units_demand *demand);
 
 /* False after refusing (RESOURCE_CLASH) an offer whose coming bookings or sessions overlap what its rivals use.
- * `links` is needed where the offers that draw on it have no use yet. */
-bool catalog_clash_check (struct service_call *call, const struct offer *offer, const struct quota_link *links,
+ * `plan` is that of the offer's own change, or NULL. */
+bool catalog_clash_check (struct service_call *call, const struct offer *offer, const struct catalog_use *plan,
     const struct reserve_ids *coming, bool with_sessions);
+
+/* False after refusing (RESOURCE_CLASH) sessions that overlap a sold one in part. */
+bool catalog_clash_check_tickets (struct service_call *call, const struct offer *offer, const struct offer *present,
+    const struct reserve_ids *coming);
 
 #endif

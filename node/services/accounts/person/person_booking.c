@@ -7,9 +7,11 @@
 #include "node/services/accounts/contact/contact_retention.h"
 #include "node/services/accounts/members/members.h"
 #include "node/services/base/amount.h"
+#include "node/services/base/rows.h"
 #include "node/services/billing/billing.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/ordering/order/order.h"
 #include "schemas/generated/privacy.h"
 
@@ -142,6 +144,38 @@ bool person_is_debtor (struct service_call *call, struct folio_booking booking)
     return owes;
 }
 
+#define REQUESTS_ERASED_MAX 32
+
+/* An owner erases only for their own providers. */
+static void forget (struct service_call *call, const struct booking *booking, bool is_owner, struct reservation *record)
+{
+    bool changed = !is_owner && contact_forget_reservation (call, record);
+    for (size_t i = 0; is_owner && i < booking->providers_count; i++)
+        if (reserve_items_at (call, record, &booking->providers[i]) != 0)
+            changed = contact_forget_for (call, record, &booking->providers[i]) || changed;
+    if (record->has_forgotten_by)
+        contact_retention_queue_reservation (call, record);
+    if (changed)
+        reserve_lookup_store (call, record);
+}
+
+/* The ended requests to change the booking have the same contact. */
+static void forget_requests (struct service_call *call, const struct booking *booking, bool is_owner)
+{
+    const struct reservation *booked = &booking->data.reservation;
+    const struct key prefix =
+        key_entity (TABLE_CHANGE_REQUEST, booked->has_whole ? &booked->whole : &booked->reservation);
+    struct key at = {.len = 0};
+    for (size_t seen = 0, mark = call->arena->used; seen < REQUESTS_ERASED_MAX && rows_next (call->state, prefix, &at);
+         seen++, call->arena->used = mark) {
+        const struct id id = rows_last_id (&at);
+        struct reservation asked;
+        if (reserve_load (call, &id, &asked) && asked.state >= RESERVE_STATE_RELEASED &&
+            id_equal (&asked.customer, &booked->customer))
+            forget (call, booking, is_owner, &asked);
+    }
+}
+
 void person_erase_booking_apply (struct service_call *call)
 {
     const struct privacy_request *request = call->request;
@@ -170,18 +204,21 @@ void person_erase_booking_apply (struct service_call *call)
             "the provider needs these details while an amount is due; pay it, or ask the provider to erase them", NULL);
         return;
     }
-    bool changed = order == NULL && !is_owner && contact_forget_reservation (call, reservation);
-    for (size_t i = 0; is_owner && i < booking->providers_count; i++)
-        changed = contact_forget_for (call, reservation, &booking->providers[i]) || changed;
-    if (reservation->has_forgotten_by)
-        contact_retention_queue_reservation (call, reservation);
     if (order != NULL && contact_forget_order (call, order))
         service_store (call, &key, &order_type, order);
-    else if (changed)
-        reserve_lookup_store (call, reservation);
+    if (order == NULL) {
+        forget (call, booking, is_owner, reservation);
+        forget_requests (call, booking, is_owner);
+    }
     record (call, booking, &request->about, PRIVACY_ACTION_GUEST_ERASURE);
     for (size_t i = 0; i < reservation->parts_count && (booking->is_customer || service_is_operator (call)); i++)
         parts[reply.parts_count++] = reservation->parts[i].reservation;
+    for (struct key at = {.len = 0}; !is_owner && reply.parts_count < RESERVATION_PARTS_COUNT_MAX &&
+                                     rows_next (call->state, key_entity (TABLE_PAID_PART, &request->about), &at);) {
+        parts[reply.parts_count] = rows_last_id (&at);
+        reply.parts_count +=
+            reserve_parts_find (reservation->parts, reservation->parts_count, &parts[reply.parts_count]) == NULL;
+    }
     reply.has_parts = reply.parts_count > 0;
     service_reply_ok (call, &privacy_erase_reply_type, &reply);
 }

@@ -157,11 +157,14 @@ static void add_item (struct census *self, const struct reservation *booked, con
 static void add_stay (struct census *self, const struct unit_stay *stay, size_t place)
 {
     const struct units_occupant at = units_occupant_of (&self->bookings[self->booking], stay, place);
-    const struct resource_side side = side_of (self, &stay->places[place].offer);
+    struct resource_side side = side_of (self, &stay->places[place].offer);
     const struct range buckets = {at.begin, at.end};
     struct unit unit;
     if (!is_own (self, &side.head) || at.begin == at.end)
         return;
+    const struct opening_period hours = resource_kept_hours (self->call, &at.reservation, &stay->offer, buckets);
+    if (hours.to_minute > 0)
+        side.use = (struct resource_use){.has_day_period = true, .day_period = hours};
     if (at.units.count == 0 && units_offer_has_some (self->call, &side.head))
         add_buckets (self, &side, buckets, thing_of (self, THING_UNITS, &side.head.offer, (struct bytes){0}), 0);
     for (size_t i = 0; i < at.units.count; i++)

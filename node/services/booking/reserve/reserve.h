@@ -251,7 +251,7 @@ bool reserve_await_customer (struct service_call *call, struct reservation *appr
 void reserve_heard_answer (struct service_call *call, struct reservation *request, const struct id *actor);
 void reserve_heard_no (struct service_call *call, struct reservation *request, const struct id *actor);
 
-/* ---- how a hold or a booking ends: reserve_resolve.c. All store, the last two answer */
+/* ---- how a hold or a booking ends: reserve_resolve.c. All store, the last three answer */
 
 /* Gives a hold these items in place of its own, at its prices unless they name others. False if it lacks some of them,
  * and then the call may have been refused. It stores nothing. */
@@ -270,6 +270,8 @@ void reserve_end (
 void reserve_end_change_requests (struct service_call *call, const struct reservation *booked);
 void reserve_confirm_held (
     struct service_call *call, const struct reservation *held, const struct reservation *confirmed);
+void reserve_withdraw (struct service_call *call, const struct reservation *whole, const struct reservation *mine,
+    const struct reservation *others);
 void reserve_give_back (struct service_call *call, struct reservation *reservation, enum reserve_stage stage);
 
 /* ---- how far it is: reserve_stage.c */

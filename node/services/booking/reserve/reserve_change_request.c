@@ -1,5 +1,6 @@
 #include "node/services/booking/reserve/reserve_change_request.h"
 
+#include "node/services/base/rights.h"
 #include "node/services/base/trial/draft.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/booking/reserve/reserve_units.h"
@@ -9,13 +10,16 @@ struct search {
     struct id found;
 };
 
-static bool is_approved (const struct service_call *call, const struct reservation *asked)
+static bool is_approved (struct service_call *call, const struct reservation *asked)
 {
     const struct reserve_event *last = &asked->history[asked->history_count - 1];
     /* Before cluster version 5, a move that failed in another shard had released it. */
     if (call->rules < RULES_5 && asked->stage == RESERVE_STAGE_RELEASED && asked->history_count > 1 &&
         id_equal (&last->actor, &asked->customer))
         last--;
+    if ((asked->stage == RESERVE_STAGE_REQUESTED || asked->rest.stage == RESERVE_STAGE_REQUESTED) &&
+        !reserve_part (call, asked, RIGHT_BOOKINGS).whole)
+        return false; /* a desk waits for the others' answers */
     return (last->stage == RESERVE_STAGE_HELD || asked->stage == RESERVE_STAGE_REQUESTED) &&
            asked->hold_expires_ms > call->time_ms;
 }
@@ -58,13 +62,22 @@ static enum service_row consider (struct service_call *call, void *argument, con
     return SERVICE_ROW_SKIPPED;
 }
 
+/* One of several desks uses only its own share. */
 static void release (struct service_call *call)
 {
     size_t mark = call->arena->used;
-    struct reservation asked;
-    if (reserve_load (call, &((const struct reserve_release_request *) call->request)->reservation, &asked) &&
-        asked.state == RESERVE_STATE_HELD)
-        reserve_end (call, &asked, RESERVE_STAGE_RELEASED, &asked.customer);
+    struct reservation asked, mine, others;
+    if (!reserve_load (call, &((const struct reserve_release_request *) call->request)->reservation, &asked) ||
+        asked.state != RESERVE_STATE_HELD)
+        return;
+    const struct reserve_part part = reserve_part (call, &asked, RIGHT_BOOKINGS);
+    bool is_desk = !part.whole && part.items != 0;
+    reserve_split (call, &asked, &part, &mine, &others);
+    if (is_desk && (others.items_count > 0 || others.has_parts))
+        reserve_withdraw (call, &asked, &mine, &others);
+    else
+        reserve_end (
+            call, &asked, RESERVE_STAGE_RELEASED, is_desk && asked.has_whole ? &call->principal.id : &asked.customer);
     call->arena->used = mark;
 }
 

@@ -61,6 +61,11 @@ struct reservation_rest joint_rest (struct service_call *call, const struct rese
         .providers_count = others.count};
     for (size_t i = 0; i < whole->parts_count; i++)
         rest.items += id_equal (&whole->parts[i].reservation, part) ? 0 : whole->parts[i].items_count;
+    rest.withdrawals = service_alloc (call, whole->answers_count * sizeof *rest.withdrawals);
+    for (size_t i = 0; i < whole->answers_count; i++)
+        if (whole->answers[i].kind == ANSWER_KIND_WITHDREW)
+            rest.withdrawals[rest.withdrawals_count++] =
+                (struct provider_withdrawal){whole->answers[i].provider, whole->answers[i].at_ms};
     return rest;
 }
 
@@ -177,9 +182,11 @@ void joint_show (struct service_call *call, struct reservation *record, bool who
         const struct provider_answer *answer = &record->answers[i];
         bool is_back = answer->kind == ANSWER_KIND_WITHDREW && record->state <= RESERVE_STATE_CONFIRMED &&
                        has_provider (all, &answer->provider);
-        if (!is_back && (whole || (service_is_local (call, &answer->provider) &&
-                                      rights_may (call, &answer->provider, RIGHT_BOOKINGS))))
-            shown[count++] = *answer;
+        bool is_own = whole || (service_is_local (call, &answer->provider) &&
+                                   rights_may (call, &answer->provider, RIGHT_BOOKINGS));
+        shown[count] = *answer;
+        shown[count].has_reason = answer->has_reason && is_own;
+        count += !is_back && (is_own || answer->kind == ANSWER_KIND_WITHDREW);
     }
     record->has_answers = count > 0;
     record->answers = shown;

@@ -272,7 +272,8 @@ static void move (struct service_call *call)
     if ((request->has_unit && !reserve_units_check_choice (call, &moved)) || !reserve_units_check (call, &moved))
         return;
     if (!reserve_can_be_paid (call, &moved) ||
-        (old.state == RESERVE_STATE_CONFIRMED && !reserve_move_is_paid (call, &moved, basket)))
+        (old.state == RESERVE_STATE_CONFIRMED && !(request->as_if_paid && call->is_trial) &&
+            !reserve_move_is_paid (call, &moved, basket)))
         return;
     for (size_t i = 0;
          old.state == RESERVE_STATE_CONFIRMED && moved.total_minor < old.total_minor && i < old.items_count; i++)

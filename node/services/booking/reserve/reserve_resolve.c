@@ -210,7 +210,7 @@ void reserve_give_back (struct service_call *call, struct reservation *reservati
 }
 
 /* One of several providers takes its own items out. The rest stays as it is, and the customer can read what is gone. */
-static void withdraw (struct service_call *call, const struct reservation *whole, const struct reservation *mine,
+void reserve_withdraw (struct service_call *call, const struct reservation *whole, const struct reservation *mine,
     const struct reservation *others)
 {
     maitre_assert (mine->items_count >= 1);
@@ -272,7 +272,7 @@ void reserve_release_apply (struct service_call *call)
     if ((leaves || reservation.has_whole) && asked)
         reserve_give_back (call, &reservation, RESERVE_STAGE_DECLINED); /* who asks for all of it wants all of it */
     else if (leaves)
-        withdraw (call, &reservation, &mine, &others);
+        reserve_withdraw (call, &reservation, &mine, &others);
     else
         reserve_give_back (call, &reservation, RESERVE_STAGE_RELEASED);
 }
@@ -333,7 +333,7 @@ void reserve_cancel_apply (struct service_call *call)
     if (!withdraws && id_equal (&call->principal.id, &reservation.customer))
         reserve_end_change_requests (call, &reservation);
     if (withdraws)
-        withdraw (call, &reservation, &mine, &others);
+        reserve_withdraw (call, &reservation, &mine, &others);
     else
         reserve_give_back (call, &reservation, RESERVE_STAGE_CANCELLED);
 }

@@ -128,12 +128,26 @@ static void add_prepared (struct service_call *call, const struct reservation *p
 
 /* ---- checking */
 
+static bool lapsed_uses_fit (
+    struct service_call *call, const struct reservation *reservation, struct units_problem *problem)
+{
+    if (reservation->version <= 1)
+        return true;
+    struct reservation wanted = *reservation;
+    struct counter_runs runs = {0};
+    wanted.state = RESERVE_STATE_CONFIRMED;
+    reserve_add_runs (call, &runs, &wanted);
+    return resource_kept_may_return (call, &wanted.reservation, runs, problem);
+}
+
 bool reserve_units_fit (struct service_call *call, const struct reservation *reservation, struct units_problem *problem)
 {
     struct units_demand demand;
     make_demand (call, reservation, &demand);
     *problem = (struct units_problem){.verdict = UNITS_FITS};
-    return demand.count == 0 || (resource_items_check (call, &demand, problem) && units_check (call, &demand, problem));
+    return lapsed_uses_fit (call, reservation, problem) &&
+           (demand.count == 0 ||
+               (resource_items_check (call, &demand, problem) && units_check (call, &demand, problem)));
 }
 
 bool reserve_units_check (struct service_call *call, const struct reservation *reservation)
@@ -162,8 +176,9 @@ bool reserve_units_check_prepared (
     make_demand (call, present, &demand);
     add_prepared (call, prepared, &demand);
     demand.reservation = prepared->reservation;
-    if (demand.prepared_count == 0 ||
-        (resource_items_check (call, &demand, &problem) && units_check (call, &demand, &problem)))
+    if (lapsed_uses_fit (call, prepared, &problem) &&
+        (demand.prepared_count == 0 ||
+            (resource_items_check (call, &demand, &problem) && units_check (call, &demand, &problem))))
         return true;
     units_refuse (call, &problem);
     return false;
@@ -231,7 +246,8 @@ void reserve_units_follow (struct service_call *call, struct counter_runs held, 
     struct units_demand demand;
     struct inventory_change change = {.customer = reservation->customer,
         .held = held,
-        .reservation = &reservation->reservation,
+        .reservation = reservation->version > 1 || held.count > 0 ? &reservation->reservation : NULL,
+        .may_return = reservation->state == RESERVE_STATE_CANCELLED || reservation->has_freed,
         .demand = reserve_units_demand (call, reservation, &demand) ? &demand : NULL};
     reserve_add_runs (call, &change.wanted, reservation);
     if (change.wanted.count == 0 && (PLANTED (UNITS_NOT_RETURNED) || (reservation->stage == RESERVE_STAGE_DECLINED &&
@@ -288,9 +304,13 @@ static bool may_await_adoption (struct service_call *call, const struct units_de
 void reserve_units_recount (struct service_call *call, const struct reservation *reservation, struct recount *recount)
 {
     struct units_demand demand;
+    const struct key stays = key_entity (TABLE_UNIT_BOOKING, &reservation->reservation);
     for (size_t i = 0; i < reservation->items_count && call->rules >= RULES_5; i++) {
         const struct offer_head head = offer_head_of (call, &reservation->items[i].offer);
-        if (!id_is_zero (&head.quota) && (offer_head_of (call, &head.quota).features & OFFER_HAS_UNITS) != 0)
+        if (!id_is_zero (&head.quota) &&
+            (reservation->items_count > 1 || (head.features & OFFER_HAS_UNITS) != 0 ||
+                !service_exists (call, &stays)) &&
+            (offer_head_of (call, &head.quota).features & OFFER_HAS_UNITS) != 0)
             return; /* before cluster version 5, it got no unit of its quota */
     }
     if (reserve_units_demand (call, reservation, &demand) && !units_are_current (call, &demand) &&

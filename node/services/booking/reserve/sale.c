@@ -14,6 +14,7 @@
 #include "node/services/inventory/stock/hours.h"
 #include "node/services/inventory/stock/sale_window.h"
 #include "node/services/inventory/stock/taken.h"
+#include "node/services/inventory/units/resource.h"
 #include "node/services/inventory/units/units.h"
 #include "node/services/inventory/units/units_join.h"
 #include "schemas/runtime/assert.h"
@@ -65,10 +66,11 @@ static bool is_for_a_stranger (struct service_call *call, const struct sale *sal
            (rights_of (call, &sale->head->provider) & enough) == 0;
 }
 
-static bool has_named_units (struct service_call *call, const struct offer_head *head)
+static bool needs_unit (struct service_call *call, const struct offer_head *head)
 {
     const struct offer_head host = taken_host (call, head);
-    return units_offer_has_some (call, &host);
+    return units_offer_has_some (call, &host) &&
+           (id_equal (&host.offer, &head->offer) || resources_need_units (resources_open (call, &host, NULL)));
 }
 
 /* An order has no dates of a stay, no cancellation terms and no hold that ends while it is unpaid. */
@@ -137,8 +139,8 @@ static enum rule broken_by_adding (struct service_call *call, const struct sale 
         return RULE_GUESTS;
     if (takes_quota_itself (call, sale))
         return RULE_QUOTA_ITSELF;
-    if (sale->kind == SALE_ORDER && ((needs_booking (head) && !is_seller (call, sale)) ||
-                                        has_named_units (call, head) || (head->features & OFFER_HAS_USE) != 0))
+    if (sale->kind == SALE_ORDER && ((needs_booking (head) && !is_seller (call, sale)) || needs_unit (call, head) ||
+                                        (head->features & OFFER_HAS_USE) != 0))
         return RULE_BOOKING_ONLY;
     if (sale->kind != SALE_ORDER && dish_has_daily_stock (call, head))
         return RULE_ORDER_ONLY;

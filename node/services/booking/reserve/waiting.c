@@ -1,6 +1,7 @@
 #include "node/services/booking/reserve/waiting.h"
 
 #include "node/services/base/outcomes/outcomes.h"
+#include "node/services/base/rows.h"
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/booking/reserve/reserve_limit.h"
 #include "node/services/booking/reserve/reserve_price.h"
@@ -125,6 +126,30 @@ static bool is_for_sale (
     return false;
 }
 
+/* A rate plan or extra that the offer no longer has must not cost the customer their place. */
+static void drop_lost_choices (struct service_call *call, struct reserve_item *item)
+{
+    const struct key key = key_entity (TABLE_OFFER, &item->offer);
+    struct extra_choice *extras = service_alloc (call, item->extras_count * sizeof *extras);
+    size_t mark = call->arena->used, count = 0;
+    struct offer offer;
+    bool has_plan = false;
+    if (item->rate_plan.len + item->extras_count == 0 || !service_load (call, &key, &offer_type, &offer))
+        return;
+    for (size_t k = 0; k < offer.rate_plans_count; k++)
+        has_plan = has_plan || bytes_equal (offer.rate_plans[k].code, item->rate_plan);
+    for (size_t i = 0; i < item->extras_count; i++)
+        for (size_t k = 0; k < offer.extras_count; k++)
+            if (bytes_equal (offer.extras[k].code, item->extras[i].code))
+                extras[count++] = item->extras[i];
+    call->arena->used = mark;
+    item->has_rate_plan = has_plan;
+    item->rate_plan.len = has_plan ? item->rate_plan.len : 0;
+    item->has_extras = count > 0;
+    item->extras = extras;
+    item->extras_count = count;
+}
+
 /* What it would hold, at today's price; false when it does not fit, or not now. */
 static bool plan_hold (struct service_call *call, struct reservation *held, struct hold_limits *limits)
 {
@@ -163,6 +188,9 @@ static bool plan_as_customer (struct service_call *call, struct reservation *hel
 {
     const struct principal caller = call->principal;
     call->principal = (struct principal){.id = held->customer, .kind = PRINCIPAL_KIND_USER, .roles = ROLE_CUSTOMER};
+    held->items = service_clone (call, held->items, held->items_count, 0, sizeof *held->items);
+    for (size_t i = 0; i < held->items_count && held->stage == RESERVE_STAGE_WAITING && !held->has_whole; i++)
+        drop_lost_choices (call, &held->items[i]);
     bool fits = plan_hold (call, held, limits);
     call->principal = caller;
     return fits;
@@ -267,40 +295,95 @@ static void offer_place (struct service_call *call, const struct id *id, bool is
 
 /* A counter's mark is empty, or names who is asked next. The list starts again if they have left meanwhile. With a
  * further byte, nothing was freed, but a turn has passed. */
-static size_t resume_at (struct bytes mark, const struct id *ids, size_t count)
+struct list {
+    struct id offer;
+    struct key next; /* its row of TABLE_COUNTER_WAITING; empty at the end */
+    bool is_freed;
+};
+
+static void advance (struct service_call *call, struct list *list)
 {
-    for (size_t i = 0; i < count; i++)
-        if (mark.len >= ID_SIZE && memcmp (mark.data, ids[i].b, ID_SIZE) == 0)
-            return i;
-    return 0;
+    const struct key prefix = key_entity (TABLE_COUNTER_WAITING, &list->offer);
+    if (!(PLANTED (WAITING_LAST_COMES_FIRST) ? rows_previous (call->state, &prefix, &list->next)
+                                             : rows_next (call->state, prefix, &list->next)))
+        list->next.len = 0;
 }
 
+/* Takes the counter's mark. */
+static struct list open_list (struct service_call *call, const struct id *offer)
+{
+    const struct key key = key_entity (TABLE_COUNTER_FREED, offer);
+    struct bytes mark = {0};
+    struct id resumed;
+    bool resumes = state_get (call->state, key_of (&key), &mark) && key_read_id (mark, 0, &resumed);
+    struct list list = {*offer, key_entity (TABLE_COUNTER_WAITING, offer), mark.len <= ID_SIZE};
+    size_t used = call->arena->used;
+    struct reservation waiting;
+    service_remove (call, &key);
+    if (resumes && reserve_load (call, &resumed, &waiting) && waiting.stage == RESERVE_STAGE_WAITING) {
+        key_u64 (&list.next, waiting.created_ms);
+        key_id (&list.next, &resumed);
+    } else {
+        if (PLANTED (WAITING_LAST_COMES_FIRST))
+            key_after_prefix (&list.next);
+        advance (call, &list);
+    }
+    call->arena->used = used;
+    return list;
+}
+
+/* Giving a place can mark the counter again, and then everybody is asked again. */
+static void suspend_list (struct service_call *call, const struct list *list)
+{
+    const struct key key = key_entity (TABLE_COUNTER_FREED, &list->offer);
+    bool again = service_exists (call, &key);
+    uint8_t mark[ID_SIZE + 1] = {0};
+    if (!again)
+        memcpy (mark, list->next.b + list->next.len - ID_SIZE, ID_SIZE);
+    state_put (call->state, key_of (&key), bytes_of (mark, ID_SIZE + (!again && !list->is_freed)));
+    call->meta->next_deadline_ms = 0;
+}
+
+/* The list whose next entry came first; NULL if all are at their end. */
+static struct list *earliest (struct list *lists, size_t count)
+{
+    struct list *found = NULL;
+    for (size_t i = 0; i < count; i++)
+        if (lists[i].next.len > 0 &&
+            (found == NULL || memcmp (lists[i].next.b + 1 + ID_SIZE, found->next.b + 1 + ID_SIZE, 8 + ID_SIZE) < 0))
+            found = &lists[i];
+    return found;
+}
+
+/* The provider's other marked lists are served with it, because their offers may share what has become free. */
 void waiting_serve_counter (struct service_call *call, const struct id *offer)
 {
     struct key key = key_entity (TABLE_COUNTER_FREED, offer);
+    struct offer_head head = {0};
     struct bytes mark;
-    struct id *ids;
     if (!state_get (call->state, key_of (&key), &mark) || (mark.len > 0 && call->waiting_work >= WAITING_WORK_MAX))
         return;
-    size_t used = call->arena->used;
-    mark = service_copy (call, mark);
-    service_remove (call, &key);
-    size_t count = counter_waiting_list (call, offer, &ids), next = resume_at (mark, ids, count);
-    for (; next < count && call->waiting_work < WAITING_WORK_MAX && !call->damaged; next++) {
+    size_t used = call->arena->used, count = 0;
+    struct list *lists = service_alloc (call, MARKED_MAX * sizeof *lists);
+    lists[count++] = open_list (call, offer);
+    bool has_work = call->waiting_work < WAITING_WORK_MAX && offer_head_load (call, offer, &head);
+    for (struct id other = {{0}};
+         has_work && count < MARKED_MAX && counter_next_offer (call, &head.provider, TABLE_COUNTER_FREED, &other);)
+        lists[count++] = open_list (call, &other);
+    for (struct list *list;
+         call->waiting_work < WAITING_WORK_MAX && !call->damaged && (list = earliest (lists, count)) != NULL;) {
+        const struct id id = rows_last_id (&list->next);
         size_t row_used = call->arena->used;
         uint64_t work = meter.used;
-        offer_place (call, &ids[PLANTED (WAITING_LAST_COMES_FIRST) ? count - 1 - next : next], mark.len <= ID_SIZE);
+        if (service_exists (call, &list->next))
+            offer_place (call, &id, list->is_freed);
+        advance (call, list);
         call->waiting_work += meter.used - work;
         call->arena->used = row_used;
     }
-    if (next < count) {
-        /* Giving a place can mark the counter again, and then everybody is asked again. */
-        bool again = service_exists (call, &key);
-        uint8_t resume[ID_SIZE + 1] = {0};
-        memcpy (resume, ids[again ? 0 : next].b, ID_SIZE);
-        state_put (call->state, key_of (&key), bytes_of (resume, ID_SIZE + (!again && mark.len > ID_SIZE)));
-        call->meta->next_deadline_ms = 0;
-    }
+    for (size_t i = 0; i < count; i++)
+        if (lists[i].next.len > 0)
+            suspend_list (call, &lists[i]);
     call->arena->used = used;
 }
 
@@ -394,13 +477,15 @@ uint64_t waiting_place (struct service_call *call, const struct reservation *wai
     return place;
 }
 
-/* Time, or a change of the provider, of a group or of a rival, can lift a restriction or limit, and serves nobody. */
+/* Time, or a change of the provider, of a group or of a rival, can lift a restriction or limit, and serves nobody. Earlier
+ * releases also judged rate plans, extras and quotas otherwise. services_check_inventory covers these. */
 static bool has_restrictions (struct service_call *call, const struct reservation *waiting)
 {
     struct offer_head head;
     for (size_t i = 0; i < waiting->items_count; i++)
         if (offer_head_load (call, &waiting->items[i].offer, &head) &&
-            ((head.features & (OFFER_HAS_RESTRICTIONS | OFFER_HAS_GROUPS)) != 0 ||
+            ((head.features & (OFFER_HAS_RESTRICTIONS | OFFER_HAS_GROUPS)) != 0 || waiting->items[i].has_rate_plan ||
+                waiting->items[i].has_extras || !id_is_zero (&head.quota) ||
                 (head.customer_limit > 0 && calendar_bucket_s (&head) > 0) ||
                 resources_open (call, &head, NULL) != NULL))
             return true;

@@ -134,13 +134,19 @@ static void follow_contact (struct service_call *call, struct reservation *part,
 static void follow_rest (struct service_call *call, struct reservation *part, const struct txn_news *news)
 {
     struct key key = key_entity (TABLE_RESERVATION, &part->reservation);
-    if (!news->has_rest || news->rest.version <= part->rest.version)
+    if (!news->has_rest || news->rest.version < part->rest.version)
         return;
     size_t count = news->rest.providers_count;
     bool is_same = count == part->rest.providers_count &&
                    (count == 0 || memcmp (news->rest.providers, part->rest.providers, count * sizeof (struct id)) == 0);
     part->has_rest = true;
     part->rest = news->rest;
+    for (size_t i = 0; i < news->rest.withdrawals_count; i++) {
+        const struct provider_withdrawal *left = &news->rest.withdrawals[i];
+        is_same = !joint_put_answer (
+                      call, part, (struct provider_answer){left->provider, ANSWER_KIND_WITHDREW, left->at_ms}) &&
+                  is_same;
+    }
     if (is_same)
         service_store (call, &key, &reservation_type, part);
     else

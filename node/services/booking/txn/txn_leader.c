@@ -136,6 +136,7 @@ static bool read_call (struct service_call *call, struct txn_prepare_request *co
         reservation = request->reservation;
         common->has_waive_fee = request->has_waive_fee;
         common->waive_fee = request->waive_fee;
+        common->has_as_if_paid = common->as_if_paid = request->as_if_paid;
         *items = request->items;
         *count = request->items_count;
     }

@@ -245,7 +245,9 @@ static void prepare (struct service_call *call)
         !reserve_basket_take (call, basket, plan, state_of (request), old) ||
         !make (call, request, basket, &present, &prepared) || !reserve_can_be_paid (call, &prepared.part) ||
         !reserve_units_check_prepared (call, &present, &prepared.part) ||
-        !reserve_deposit_check_part (call, request, &prepared.part, basket) || !has_room (call, &prepared))
+        (!(request->as_if_paid && call->is_trial) &&
+            !reserve_deposit_check_part (call, request, &prepared.part, basket)) ||
+        !has_room (call, &prepared))
         return;
     reserve_parts_describe (call, &prepared.part, basket->heads, request->attempt, &reply.part);
     if (request->has_answer_ms)

@@ -64,9 +64,9 @@ static void serve_others (
     struct service_call *call, const struct inventory_change *change, const struct counter_run *run)
 {
     const struct offer_head head = offer_head_of (call, &run->offer);
-    bool had_kept =
-        change->reservation != NULL && resource_kept_release (call, change->reservation, run, change->wanted);
-    if (had_kept)
+    bool had_kept = change->reservation != NULL &&
+                    resource_kept_release (call, change->reservation, run, change->wanted, change->may_return);
+    if (had_kept || (head.features & OFFER_LIMITS_BOOKINGS) != 0)
         counter_freed_provider (call, &head.provider);
     if (had_kept || (head.features & OFFER_HAS_USE) != 0 || run->kind == COUNTER_RUN_BLOCKED)
         serve_overbooked (call, &head.provider);
@@ -88,6 +88,8 @@ size_t inventory_move (struct service_call *call, const struct inventory_change 
     size_t moved = change->arrangement != NULL ? units_change_commit (change->arrangement) : 0;
     for (size_t i = 0; runs_change && i < change->held.count && !call->damaged; i++)
         serve_others (call, change, &change->held.list[i]);
+    if (runs_change && change->reservation != NULL)
+        resource_kept_return (call, change->reservation, change->wanted);
     const struct resources *former = change->former_rivals;
     if (former != NULL)
         resources_tell (former, (struct range){former->own.head.first, former->own.head.last + UINT64_C (1)}, false);

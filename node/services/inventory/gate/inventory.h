@@ -13,7 +13,8 @@
 struct inventory_change {
     struct id customer;
     struct counter_runs held, wanted;
-    const struct id *reservation;      /* whose items the runs are; or NULL */
+    const struct id *reservation;      /* a stored one whose items the runs are; or NULL */
+    bool may_return;                   /* what it releases, by a cancellation or check-out that can be undone */
     const struct units_demand *demand; /* the units and resources that a reservation is to have; or NULL */
     bool is_recorded; /* its offer has a new `use`: the demand keeps its units, and no event tells of it */
     struct units_change *arrangement;      /* solved by the caller; or NULL. It is freed, with all later allocations */

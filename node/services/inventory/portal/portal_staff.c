@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "node/services/accounts/contact/contact.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/days.h"
@@ -27,7 +28,9 @@ static struct bytes summarise (struct service_call *call, const struct reservati
 {
     char quantity[16] = "", people[32] = "", reference[REFERENCE_LEN + 1];
     struct key key = key_entity (TABLE_OFFER, &item->offer);
-    struct bytes guest = booked->contact.has_name ? booked->contact.name : BYTES_LITERAL ("");
+    const struct id provider = offer_head_of (call, &item->offer).provider;
+    const struct contact contact = contact_is_forgotten (booked, &provider) ? (struct contact){0} : booked->contact;
+    struct bytes guest = contact.has_name ? contact.name : BYTES_LITERAL ("");
     struct offer offer = {.name = BYTES_LITERAL ("")};
     size_t mark = call->arena->used;
     if (!service_load (call, &key, &offer_type, &offer)) {
@@ -42,7 +45,7 @@ static struct bytes summarise (struct service_call *call, const struct reservati
     (void) snprintf (out, CALENDAR_SUMMARY_LEN_MAX + 1, "%.*s%s%s%.*s%s (%s)", (int) guest.len,
         (const char *) guest.data, guest.len > 0 ? ": " : "", quantity, (int) offer.name.len,
         (const char *) offer.name.data, people, reference);
-    const struct bytes details[] = {booked->contact.start_time, booked->contact.venue};
+    const struct bytes details[] = {contact.start_time, contact.venue};
     for (size_t i = 0; i < sizeof details / sizeof *details; i++) {
         size_t len = strlen (out);
         if (details[i].len > 0 && len + 2 + details[i].len <= CALENDAR_SUMMARY_LEN_MAX)

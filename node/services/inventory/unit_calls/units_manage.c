@@ -77,12 +77,14 @@ static void remove_name (struct service_call *call, const struct id *provider, s
 /* ---- the offer's number of units */
 
 struct resizing {
+    bool is_taken;      /* set before it is planned: another offer takes the unit that goes */
     struct offer offer; /* as it will be */
     struct offer_head head;
     struct counter_resize counters;
 };
 
-/* The first units set the capacity, and later ones move it. Without units, the offer keeps its last capacity. */
+/* The first units set the capacity, and later ones move it. Without units, the offer keeps its last capacity, unless
+ * another offer takes the last unit, which is then no longer its to sell. */
 static bool plan_resize (struct service_call *call, const struct id *id, int64_t added, struct resizing *resizing)
 {
     struct offer *offer = &resizing->offer;
@@ -94,6 +96,8 @@ static bool plan_resize (struct service_call *call, const struct id *id, int64_t
     uint64_t units = (uint64_t) ((int64_t) offer->units + added), before = offer->capacity;
     uint64_t capacity = offer->units == 0 ? units : added > 0 ? before + (uint64_t) added : before;
     offer->capacity = units == 0 || capacity < units ? capacity : units;
+    if (units == 0 && resizing->is_taken && !PLANTED (THING_LAST_ROOM_FREED))
+        offer->capacity = 0;
     offer->has_units = true;
     offer->units = units;
     offer_head_make (offer, &resizing->head);
@@ -162,6 +166,12 @@ static bool check_not_quota (struct service_call *call, const struct offer_head 
         for (size_t k = 0; k < users.users_count && !needed; k++)
             needed = resource_use_names (&users.users[k].use, request->units[i].name);
     const struct offer_head host = taken_host (call, head);
+    if (!id_equal (&host.offer, &head->offer) && resource_needs_unit (&host) && !counter_is_idle (call, &head->offer)) {
+        catalog_refuse_sold (call, "IN_USE",
+            "this offer's bookings have units of its quota; add the units to that quota, or to a new offer",
+            (struct refusal){.has_offer = true, .offer = head->offer}, NULL);
+        return false;
+    }
     bool leaves_host =
         !id_equal (&host.offer, &head->offer) && resources_need_units (resources_open (call, &host, NULL));
     if (!leaves_host &&
@@ -204,7 +214,7 @@ void units_add_apply (struct service_call *call)
     const struct units_add_request *request = call->request;
     struct units_adoption adoption = {0};
     struct units_layout layout;
-    struct resizing resizing;
+    struct resizing resizing = {0};
     struct offer_head head;
     if (!unit_calls_open_offer (call, &request->offer, RIGHT_MANAGE, &head))
         return;
@@ -338,20 +348,30 @@ static bool vacate (struct service_call *call, struct units_board *board, uint32
             return false;
         }
     }
-    return !call->damaged;
+    if (!resource_kept_fit (board->change))
+        catalog_refuse_sold (call, "UNIT_TAKEN",
+            "no other unit was found for the hours with which a stay was sold; assign one first",
+            (struct refusal){.has_offer = true,
+                .offer = board->head.offer,
+                .has_bucket = true,
+                .bucket = board->change->problem.bucket},
+            NULL);
+    return !call->answered && !call->damaged;
 }
 
 void units_remove_apply (struct service_call *call)
 {
     const struct units_remove_request *request = call->request;
-    struct resizing resizing;
+    struct resizing resizing = {0};
     struct offer_head head;
     struct unit unit;
     uint32_t number;
     if (!unit_calls_open_provider (call, &request->provider, RIGHT_MANAGE) ||
         !unit_calls_find (call, &request->provider, request->unit, "unit", &unit, &number) ||
-        !unit_calls_open_offer (call, &unit.offer, RIGHT_MANAGE, &head) ||
-        !plan_resize (call, &unit.offer, -1, &resizing))
+        !unit_calls_open_offer (call, &unit.offer, RIGHT_MANAGE, &head))
+        return;
+    resizing.is_taken = resource_is_named (call, &request->provider, unit.name);
+    if (!plan_resize (call, &unit.offer, -1, &resizing))
         return;
     struct units_change *change = units_change_new (call);
     struct units_board *board = units_board_of (change, &unit.offer);

@@ -153,6 +153,13 @@ void resource_kept_add (
 bool resource_kept_has (
     struct service_call *call, const struct former_use *former, struct range buckets, const struct id *reservation);
 
+/* The hours with which these days were sold, if their offer has been changed since; otherwise empty. */
+struct opening_period resource_kept_hours (
+    struct service_call *call, const struct id *reservation, const struct id *offer, struct range days);
+
+/* Whether the stays to which a solved change gives other units find these free for the hours that they keep. */
+bool resource_kept_fit (struct units_change *change);
+
 /* For a reply: sets `hours`. */
 void resource_kept_show (struct service_call *call, struct reservation *shown);
 
@@ -160,9 +167,15 @@ void resource_kept_show (struct service_call *call, struct reservation *shown);
 bool resource_kept_next (
     struct service_call *call, const struct former_use *former, struct range lasts, struct resource_kept *row);
 
-/* What the reservation no longer wants of a run keeps no former use. Returns whether the run kept any. */
+/* What the reservation no longer wants of a run keeps no former use. With `may_return`, that use lapses
+ * only until the reservation takes those buckets again. Returns whether the run kept any. */
 bool resource_kept_release (struct service_call *call, const struct id *reservation, const struct counter_run *held,
-    struct counter_runs wanted);
+    struct counter_runs wanted, bool may_return);
+
+/* Whether the lapsed uses of the wanted runs are free, and taking them again. */
+bool resource_kept_may_return (
+    struct service_call *call, const struct id *reservation, struct counter_runs wanted, struct units_problem *problem);
+void resource_kept_return (struct service_call *call, const struct id *reservation, struct counter_runs wanted);
 
 /* ---- resource_guests.c */
 

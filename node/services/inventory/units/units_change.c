@@ -1,6 +1,7 @@
 /* Edits of reservations' stays: putting them on the boards, and writing the result. */
 #include "node/services/inventory/units/units_board.h"
 
+#include "node/services/inventory/units/resource.h"
 #include "node/services/inventory/units/units_join.h"
 #include "schemas/runtime/assert.h"
 
@@ -141,7 +142,7 @@ bool units_change_solve (struct units_change *change)
     for (struct waiting *waiting = first; waiting != NULL; waiting = waiting->next)
         if (waiting->required.count == 0 && waiting->stay->place->overbooked)
             (void) units_search (waiting->stay, NULL, &bucket);
-    return change->problem.verdict == UNITS_FITS && !change->call->damaged;
+    return resource_kept_fit (change) && !change->call->damaged;
 }
 
 /* ---- upgrades */

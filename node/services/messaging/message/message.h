@@ -19,20 +19,21 @@
 #define MAITRED_NODE_SERVICES_MESSAGE_MESSAGE_H
 
 #include "node/services/base/recount/recount.h"
+#include "node/services/base/ids.h"
 #include "node/services/base/service_call.h"
 #include "schemas/generated/message.h"
 
 #define MESSAGE_PEOPLE_MAX 256   /* who are or were in one conversation */
 #define MESSAGE_KEPT_MAX 50000   /* messages of one conversation */
+#define MESSAGE_BOOKING_MAX 1000 /* of one on a booking, which one entry can erase */
 #define MESSAGE_TALKS_MAX 1000   /* conversations of a shard that one may be in when he starts another */
 #define MESSAGE_DROPPED_MAX 1000 /* that leave by one entry */
 #define MESSAGE_TTL_MS_DEFAULT UINT64_C (31536000000) /* a year */
 
 /* The id of the conversation between two: it does not matter who asks. */
 struct id message_pair_id (const struct id *one, const struct id *other);
-/* The id of the conversation between a customer and a provider's desk. It has the provider's placement hash. */
-struct id message_desk_id (const struct id *customer, const struct id *provider);
-/* True for an id of either kind. */
+
+/* True for such an id, and for one of ids_of_desk_talk. */
 bool message_is_pair (const struct id *conversation);
 
 /* ---- message_talk.c: what the handlers share */

@@ -28,7 +28,7 @@ static struct talker talker_of (
 static bool open_copy (struct service_call *call, const struct id *booking, const struct id *customer,
     const struct id *party, struct conversation *copy)
 {
-    const struct id id = message_desk_id (booking, party);
+    const struct id id = ids_of_desk_talk (booking, party);
     bool is_desk = !id_equal (party, booking);
     struct key key = key_entity (TABLE_CONVERSATION, &id),
                owner = key_entity (is_desk ? TABLE_PROVIDER : TABLE_RESERVATION, party);

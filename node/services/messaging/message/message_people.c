@@ -237,7 +237,7 @@ void message_contact_provider_apply (struct service_call *call)
         return;
     }
     struct conversation present,
-        conversation = {.conversation = message_desk_id (&call->principal.id, &request->provider),
+        conversation = {.conversation = ids_of_desk_talk (&call->principal.id, &request->provider),
             .pair = true,
             .has_provider = true,
             .provider = request->provider,

@@ -6,13 +6,14 @@
 
 static bool may_write (struct service_call *call, const struct conversation *conversation, struct message *message)
 {
-    struct refusal refusal = {.has_limit = true, .limit = MESSAGE_KEPT_MAX};
+    struct refusal refusal = {
+        .has_limit = true, .limit = conversation->has_booking ? MESSAGE_BOOKING_MAX : MESSAGE_KEPT_MAX};
     if (conversation->has_booking ? !message_booking_address (call, conversation, message) : conversation->people < 2) {
         service_refuse (call, STATUS_FAILED_PRECONDITION, "NOBODY_THERE",
             "everybody else has left this conversation, and would not read it; write to them in another way", NULL);
         return false;
     }
-    if (conversation->last + 1 - conversation->first < MESSAGE_KEPT_MAX)
+    if (conversation->last + 1 - conversation->first < refusal.limit)
         return true;
     service_refuse (call, STATUS_RESOURCE_EXHAUSTED, "CONVERSATION_FULL",
         "this conversation has as many messages as one may keep; start a group, or wait until old ones leave",

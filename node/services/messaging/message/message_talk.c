@@ -1,6 +1,7 @@
 /* What the handlers of messages share: a conversation, who is in it, its rows. */
 #include "node/services/messaging/message/message.h"
 
+#include "node/services/base/ids.h"
 #include "node/services/base/rights.h"
 #include "node/services/messaging/events/events.h"
 #include "schemas/runtime/assert.h"
@@ -9,12 +10,9 @@
 _Static_assert(GET_CONVERSATION_REPLY_PEOPLE_COUNT_MAX >= MESSAGE_PEOPLE_MAX, "a reply holds everybody");
 _Static_assert(MESSAGE_ENCODED_MAX <= STATE_VALUE_BYTES_MAX, "a message is a value of the state");
 
-/* No id that is made by a clock has this time. */
-#define PAIR_TIME (UINT64_C (1) << 47)
-
 bool message_is_pair (const struct id *conversation)
 {
-    return (id_time_ms (conversation) & PAIR_TIME) != 0;
+    return (id_time_ms (conversation) & IDS_PAIR_TIME) != 0;
 }
 
 struct id message_pair_id (const struct id *one, const struct id *other)
@@ -24,19 +22,9 @@ struct id message_pair_id (const struct id *one, const struct id *other)
     memcpy (both, (swap ? other : one)->b, ID_SIZE);
     memcpy (both + ID_SIZE, (swap ? one : other)->b, ID_SIZE);
     struct bytes pair = bytes_of (both, sizeof both);
-    return id_make (siphash24_joined (0, 0, BYTES_LITERAL ("conversation, high:"), pair) | PAIR_TIME,
+    return id_make (siphash24_joined (0, 0, BYTES_LITERAL ("conversation, high:"), pair) | IDS_PAIR_TIME,
         (uint32_t) siphash24_joined (0, 0, BYTES_LITERAL ("conversation, place:"), pair),
         siphash24_joined (0, 0, BYTES_LITERAL ("conversation, low:"), pair));
-}
-
-struct id message_desk_id (const struct id *customer, const struct id *provider)
-{
-    uint8_t both[2 * ID_SIZE];
-    memcpy (both, customer->b, ID_SIZE);
-    memcpy (both + ID_SIZE, provider->b, ID_SIZE);
-    struct bytes pair = bytes_of (both, sizeof both);
-    return id_make (siphash24_joined (0, 0, BYTES_LITERAL ("desk conversation, high:"), pair) | PAIR_TIME,
-        id_hash (provider), siphash24_joined (0, 0, BYTES_LITERAL ("desk conversation, low:"), pair));
 }
 
 struct key message_key (const struct id *conversation, uint64_t number)
