@@ -344,6 +344,14 @@ static void suspend_list (struct service_call *call, const struct list *list)
     call->meta->next_deadline_ms = 0;
 }
 
+static bool may_share (struct service_call *call, const struct offer_head *head, const struct id *offer)
+{
+    const unsigned linked = OFFER_HAS_USE | OFFER_HAS_UNITS | OFFER_HAS_LOOSE_QUOTA;
+    const struct offer_head other = offer_head_of (call, offer);
+    return taken_by_both (head, &other) != NULL ||
+           ((taken_host (call, head).features & linked) != 0 && (taken_host (call, &other).features & linked) != 0);
+}
+
 /* The list whose next entry came first; NULL if all are at their end. */
 static struct list *earliest (struct list *lists, size_t count)
 {
@@ -355,7 +363,7 @@ static struct list *earliest (struct list *lists, size_t count)
     return found;
 }
 
-/* The provider's other marked lists are served with it, because their offers may share what has become free. */
+/* The provider's other marked lists are served with it, if their offers may share what has become free. */
 void waiting_serve_counter (struct service_call *call, const struct id *offer)
 {
     struct key key = key_entity (TABLE_COUNTER_FREED, offer);
@@ -369,7 +377,8 @@ void waiting_serve_counter (struct service_call *call, const struct id *offer)
     bool has_work = call->waiting_work < WAITING_WORK_MAX && offer_head_load (call, offer, &head);
     for (struct id other = {{0}};
          has_work && count < MARKED_MAX && counter_next_offer (call, &head.provider, TABLE_COUNTER_FREED, &other);)
-        lists[count++] = open_list (call, &other);
+        if (may_share (call, &head, &other))
+            lists[count++] = open_list (call, &other);
     for (struct list *list;
          call->waiting_work < WAITING_WORK_MAX && !call->damaged && (list = earliest (lists, count)) != NULL;) {
         const struct id id = rows_last_id (&list->next);
