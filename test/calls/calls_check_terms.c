@@ -138,8 +138,8 @@ static uint64_t no_show_fees (const struct reservation *booking)
 /* A provider's fees fall only by the hand of its desk, or when nights come back. Parts in other shards report theirs. */
 static void check_waivers (struct calls_world *world, const struct reservation *before, const struct reservation *after)
 {
-    if (before->has_whole && before->state == RESERVE_STATE_CANCELLED && after->version > before->version &&
-        after->updates == before->updates)
+    if (before->has_whole && before->state == RESERVE_STATE_CANCELLED &&
+        after->version - after->updates > before->version - before->updates)
         return; /* it was reinstated or has returned, by the call that prepared it */
     for (size_t i = 0; i < before->fees_count; i++) {
         const struct id *to = &before->fees[i].to;

@@ -267,7 +267,8 @@ void reserve_release_apply (struct service_call *call)
     reserve_split (call, &reservation, &part, &mine, &others);
     bool leaves = others.items_count > 0 || others.has_parts;
     bool asked = reservation.stage == RESERVE_STAGE_REQUESTED || reservation.rest.stage == RESERVE_STAGE_REQUESTED;
-    if (request->has_reason || reserve_part_is_one_of_several (&reservation, &part))
+    if ((request->has_reason && (!part.whole || joint_providers (call, &reservation).count == 1)) ||
+        reserve_part_is_one_of_several (&reservation, &part))
         joint_answer (call, leaves && !asked ? &others : &reservation, &mine, ANSWER_KIND_WITHDREW, request->reason);
     if ((leaves || reservation.has_whole) && asked)
         reserve_give_back (call, &reservation, RESERVE_STAGE_DECLINED); /* who asks for all of it wants all of it */
@@ -326,7 +327,9 @@ void reserve_cancel_apply (struct service_call *call)
         !reserve_parts_fee (call, &mine, FEE_CAUSE_CANCELLATION, fees.waived, after))
         return;
     stay_keep_charges (call, &mine, after);
-    if (request->has_reason || fees.withdrawal)
+    if ((request->has_reason && (!part.whole || joint_providers (call, &reservation).count == 1) &&
+            !request->guests_wish) ||
+        fees.withdrawal)
         joint_answer (call, after, &mine, ANSWER_KIND_WITHDREW, request->reason);
     if (!reserve_price_is_expected (call, &mine, after, true, NULL, expected_fee))
         return;
