@@ -232,7 +232,11 @@ static enum task_end tell_guest (struct run *run, const struct maitred_task *tas
         !find_names (run, about) || !mail_removed_find (run, about) || !mail_joint_find (run, about) ||
         ((about->news == MAIL_CANCELLED || about->withdrawal != NULL) && !mail_related_find_refund (run, about)))
         return fail (run);
-    enum task_end end = write_and_send (run, &reader, about);
+    struct mail_about mail = *about;
+    struct maitred_reservation billed = *reservation;
+    mail.reservation = &billed;
+    mail_related_find_due (run, &billed);
+    enum task_end end = write_and_send (run, &reader, &mail);
     if (end == TASK_DONE && (describes || about->news == MAIL_CANCELLED))
         for (const struct mail_about *date = about; date != NULL; date = date->next_date)
             mail_limit_note (limit, date->reservation);
@@ -241,7 +245,7 @@ static enum task_end tell_guest (struct run *run, const struct maitred_task *tas
 
 /* ---- to the business */
 
-/* It learns of requests, and of what customers do themselves. */
+/* It learns of requests, of withdrawals, and of what customers do themselves. */
 static bool wants_notification (const struct maitred_task *task, const struct mail_about *about)
 {
     const struct maitred_provider *provider = about->provider->provider;
@@ -249,15 +253,18 @@ static bool wants_notification (const struct maitred_task *task, const struct ma
     struct maitre_id actor = reservation->actor;
     if (provider->email == NULL || provider->email[0] == '\0' || provider->notify == MAITRED_PROVIDER_NOTIFY_NONE)
         return false;
-    if (about->news == MAIL_NOTIFY_REQUESTED)
+    if (about->news == MAIL_NOTIFY_REQUESTED || about->news == MAIL_NOTIFY_DECLINED)
         return true;
+    if (about->news == MAIL_NOTIFY_WITHDRAWN)
+        return provider->notify != MAITRED_PROVIDER_NOTIFY_REQUESTS;
     if (about->news != MAIL_NOTIFY_BOOKED && task->data.len == MAIL_TASK_BYTES + sizeof actor)
         memcpy (&actor, (const uint8_t *) task->data.data + MAIL_TASK_BYTES, sizeof actor);
     return provider->notify != MAITRED_PROVIDER_NOTIFY_REQUESTS && maitre_id_equal (&actor, &reservation->customer) &&
            !maitre_id_equal (&actor, &provider->owner);
 }
 
-static enum task_end tell_business (struct run *run, const struct maitred_task *task, struct mail_about *about)
+static enum task_end tell_business (
+    struct run *run, const struct maitred_task *task, struct mail_about *about, uint32_t version)
 {
     const char *site = run->worker->options.site;
     const struct maitred_contact *contact = about->reservation->contact;
@@ -266,6 +273,10 @@ static enum task_end tell_business (struct run *run, const struct maitred_task *
     if (!look_up (run, &task->provider, &about->provider))
         return fail (run);
     if (!wants_notification (task, about))
+        return TASK_DONE;
+    if (!mail_joint_check_notification (run, about, version))
+        return fail (run);
+    if (about->news == MAIL_NONE)
         return TASK_DONE;
     if (!find_names (run, about) || !mail_joint_find (run, about))
         return fail (run);
@@ -395,7 +406,7 @@ static enum task_end tell_reservation (
         end = fail (run);
     else if (about.reservation->items_count > 0 && !about.reservation->imported &&
              (left_hold || mail_is_current (about.news, about.reservation)))
-        end = mail_is_notification (news) ? tell_business (run, task, &about) : tell_guest (run, task, &about);
+        end = mail_is_notification (news) ? tell_business (run, task, &about, version) : tell_guest (run, task, &about);
     free_names (&about);
     mail_related_free (&about);
     free (found);

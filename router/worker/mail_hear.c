@@ -41,24 +41,46 @@ static bool may_be_order_news (const struct maitred_feed_event *event)
     }
 }
 
+/* An event does not say all that matters here, so mail.c and mail_joint.c check the reservation before they send. */
+static enum mail_news notification_of (const struct maitred_feed_event *event, enum mail_news news)
+{
+    bool is_part = maitre_id_is_zero (&event->customer), is_joint = is_part || event->providers_count > 1;
+    bool may_be_guest = is_part || maitre_id_equal (&event->actor, &event->customer);
+    switch (news) {
+    case MAIL_BOOKED:
+        if (event->previous_stage == MAITRED_RESERVE_STAGE_CANCELLED) /* reinstated, or a move brings a part back */
+            return is_part ? MAIL_NOTIFY_CHANGED : MAIL_NONE;
+        /* A single provider knows that its approval has made the booking. */
+        return is_joint || event->previous_stage != MAITRED_RESERVE_STAGE_REQUESTED ? MAIL_NOTIFY_BOOKED : MAIL_NONE;
+    case MAIL_REQUESTED:
+        return MAIL_NOTIFY_REQUESTED;
+    case MAIL_DECLINED:
+        return is_joint ? MAIL_NOTIFY_DECLINED : MAIL_NONE;
+    case MAIL_CHANGED:
+        return may_be_guest ? MAIL_NOTIFY_CHANGED : MAIL_NONE;
+    case MAIL_CANCELLED:
+        return may_be_guest && event->reservation_state == MAITRE_CANCELLED_RESERVATION ? MAIL_NOTIFY_CANCELLED
+                                                                                        : MAIL_NONE;
+    default: /* a new held part may belong to a request */
+        return is_part && event->version == 1 && event->reservation_state == MAITRE_HELD ? MAIL_NOTIFY_REQUESTED
+                                                                                         : MAIL_NONE;
+    }
+}
+
+static bool may_be_withdrawal (const struct maitred_feed_event *event, enum mail_news news)
+{
+    if (event->details_only)
+        return maitre_id_is_zero (&event->customer);
+    return event->providers_count > 1 && (news == MAIL_CHANGED || news == MAIL_APPROVED) &&
+           !maitre_id_equal (&event->actor, &event->customer);
+}
+
 static void notify_providers (struct heard *heard, enum mail_news news)
 {
     const struct maitred_feed_event *event = heard->event;
-    /* The event of a part in another shard names no customer, so mail.c compares again. */
-    bool may_be_guest = maitre_id_is_zero (&event->customer) || maitre_id_equal (&event->actor, &event->customer);
-    enum mail_news note = news == MAIL_BOOKED                      ? MAIL_NOTIFY_BOOKED
-                          : news == MAIL_REQUESTED                 ? MAIL_NOTIFY_REQUESTED
-                          : news == MAIL_CHANGED && may_be_guest   ? MAIL_NOTIFY_CHANGED
-                          : news == MAIL_CANCELLED && may_be_guest ? MAIL_NOTIFY_CANCELLED
-                                                                   : MAIL_NONE;
-    if (note == MAIL_NOTIFY_BOOKED && (event->previous_stage == MAITRED_RESERVE_STAGE_REQUESTED ||
-                                          event->previous_stage == MAITRED_RESERVE_STAGE_CANCELLED))
-        return; /* the provider has approved or reinstated it */
-    if (note == MAIL_NOTIFY_CANCELLED && event->reservation_state != MAITRE_CANCELLED_RESERVATION)
-        return; /* a hold */
-    for (size_t i = 0; i < event->providers_count && note != MAIL_NONE; i++)
+    for (size_t i = 0; i < event->providers_count && news != MAIL_NONE; i++)
         if (is_local (heard, &event->providers[i]))
-            add (heard, &event->providers[i], note, 0);
+            add (heard, &event->providers[i], news, event->version);
 }
 
 void mail_hear (struct heard *heard)
@@ -72,9 +94,7 @@ void mail_hear (struct heard *heard)
     if (event->alert != 0)
         add (heard, &event->providers[0],
             event->alert == MAITRED_PAYMENT_ALERT_DISPUTED ? MAIL_DISPUTED : MAIL_REFUND_FAILED, 0);
-    if (news == MAIL_NONE || (event->details_only && !event->new_email))
-        return;
-    if (!maitre_id_is_zero (&event->customer)) {
+    if (news != MAIL_NONE && (!event->details_only || event->new_email) && !maitre_id_is_zero (&event->customer)) {
         size_t i = 0; /* a provider of this shard, if there is one, so that its owner sees the task */
         while (i + 1 < event->providers_count && !is_local (heard, &event->providers[i]))
             i++;
@@ -82,7 +102,9 @@ void mail_hear (struct heard *heard)
             add (heard, &event->providers[i], news, pays ? event->receipt : event->version);
     }
     if (books && !event->details_only)
-        notify_providers (heard, news);
+        notify_providers (heard, notification_of (event, news));
+    if (books && may_be_withdrawal (event, news))
+        notify_providers (heard, MAIL_NOTIFY_WITHDRAWN);
 }
 
 void mail_hear_reminder (struct heard *heard)

@@ -88,6 +88,100 @@ bool mail_joint_find (struct run *run, struct mail_about *about)
     return !mail_is_withdrawal (about) || find_withdrawn (run, about);
 }
 
+/* ---- notifications to a desk */
+
+static bool has_refused (const struct mail_about *about)
+{
+    for (size_t i = 0; i < about->reservation->answers_count; i++) {
+        const struct maitred_provider_answer *answer = &about->reservation->answers[i];
+        if (maitre_id_equal (&answer->provider, &about->provider->provider->provider))
+            return answer->kind == MAITRED_ANSWER_KIND_DECLINED || answer->kind == MAITRED_ANSWER_KIND_WITHDREW;
+    }
+    return false;
+}
+
+/* A new part also receives the withdrawals from before it joined, which need no mail. */
+static bool check_withdrawals (struct run *run, struct mail_about *about, uint32_t version)
+{
+    const struct maitred_reservation *reservation = about->reservation;
+    about->news = MAIL_NONE;
+    if (has_refused (about))
+        return true;
+    for (size_t i = 0; i < reservation->answers_count; i++) {
+        const struct maitred_provider_answer *answer = &reservation->answers[i];
+        if (answer->kind != MAITRED_ANSWER_KIND_WITHDREW || (uint32_t) answer->version != version ||
+            answer->at_ms < reservation->created_ms)
+            continue;
+        if (!look_up (run, &answer->provider, &about->joint.answered[i]))
+            return false;
+        about->news = MAIL_NOTIFY_WITHDRAWN;
+    }
+    return true;
+}
+
+/* Only the whole says whether a held part belongs to an open request. */
+static bool check_request (struct run *run, struct mail_about *about)
+{
+    struct maitred_reserve_get_request request = {.reservation = about->reservation->whole};
+    struct maitred_reserve_get_reply *whole = NULL;
+    if (maitre_id_is_zero (&request.reservation) || about->reservation->stage != MAITRED_RESERVE_STAGE_HELD)
+        return true;
+    if (maitred_reserve_get (run->client, &request, NULL, &whole) != MAITRE_OK)
+        return false;
+    if (whole->reservation.stage != MAITRED_RESERVE_STAGE_REQUESTED)
+        about->news = MAIL_NONE;
+    free (whole);
+    return true;
+}
+
+/* A move is a new booking for a business that had no items before it. */
+static bool check_joining (struct run *run, struct mail_about *about, uint32_t version)
+{
+    const struct maitred_reservation *reservation = about->reservation;
+    struct maitred_pay_folio_request request = {.about = reservation->reservation};
+    struct maitred_pay_folio_reply *page = NULL;
+    if (!maitre_id_is_zero (&reservation->whole) && reservation->history_count > 1 &&
+        reservation->history[reservation->history_count - 2].state == MAITRE_CANCELLED_RESERVATION) {
+        about->news = MAIL_NOTIFY_BOOKED;
+        return true;
+    }
+    do {
+        struct maitred_pay_folio_reply *previous = page; /* it holds the request's token */
+        enum maitre_status status = maitred_pay_folio (run->client, &request, NULL, &page);
+        free (previous);
+        if (status != MAITRE_OK) /* there is no folio before cluster version 4, or for a shared id */
+            return status == MAITRE_FAILED_PRECONDITION || status == MAITRE_UNIMPLEMENTED;
+        for (size_t i = 0; i < page->entries_count; i++) {
+            const struct maitred_folio_entry *entry = &page->entries[i];
+            if ((uint32_t) entry->version == version && entry->before.items_count == 0 &&
+                entry->after.items_count > 0 &&
+                maitre_id_equal (&entry->provider, &about->provider->provider->provider))
+                about->news = MAIL_NOTIFY_BOOKED;
+        }
+        request.page_token = page->page_token;
+    } while (request.page_token.len > 0);
+    free (page);
+    return true;
+}
+
+bool mail_joint_check_notification (struct run *run, struct mail_about *about, uint32_t version)
+{
+    switch (about->news) {
+    case MAIL_NOTIFY_WITHDRAWN:
+        return check_withdrawals (run, about, version);
+    case MAIL_NOTIFY_REQUESTED:
+        return check_request (run, about);
+    case MAIL_NOTIFY_CHANGED:
+        return check_joining (run, about, version);
+    case MAIL_NOTIFY_DECLINED:
+        if (has_refused (about) || about->reservation->providers_count < 2)
+            about->news = MAIL_NONE;
+        return true;
+    default:
+        return true;
+    }
+}
+
 void mail_joint_close (struct mail_joint *joint)
 {
     for (size_t i = 0; i < MAIL_ITEMS_MAX; i++) {

@@ -179,3 +179,26 @@ bool mail_related_find_refund (struct run *run, struct mail_about *about)
     free (bill);
     return about->next_date == NULL || mail_related_find_refund (run, about->next_date);
 }
+
+/* A part follows its whole a moment later, so this waits briefly until the bills add up. With posted charges, they
+ * may never do so. */
+void mail_related_find_due (struct run *run, struct maitred_reservation *reservation)
+{
+    struct maitred_pay_bill_request request = {.about = reservation->reservation, .has_joint = true, .joint = true};
+    bool stands = reservation->state == MAITRE_CONFIRMED;
+    uint64_t price_minor = reservation->fee_minor + (stands ? reservation->total_minor : 0);
+    if (reservation->has_due_minor || price_minor == 0)
+        return;
+    for (int i = 0; i < PART_LOOKS; i++) {
+        struct maitred_pay_bill_reply *bill = NULL;
+        reservation->due_minor = 0;
+        if (maitred_pay_bill (run->client, &request, NULL, &bill) != MAITRE_OK)
+            return;
+        bool adds_up = bill->bill.price_minor == price_minor;
+        reservation->due_minor = bill->bill.due_minor;
+        free (bill);
+        if (adds_up)
+            return;
+        usleep (PART_PAUSE_US);
+    }
+}

@@ -327,10 +327,14 @@ bool mail_related_find (struct run *run, const struct maitred_task *task, struct
 void mail_related_free (struct mail_about *about);
 /* Sets the amount that a cancellation refunds. False: the cluster did not answer. */
 bool mail_related_find_refund (struct run *run, struct mail_about *about);
+/* Sets due_minor if other shards have bills for the booking. It stays 0 if one of them is unavailable. */
+void mail_related_find_due (struct run *run, struct maitred_reservation *reservation);
 /* mail_joint.c: the withdrawal that made this version of the reservation, or NULL. */
 const struct maitred_provider_answer *mail_joint_withdrawal (const struct mail_about *about, uint32_t version);
 /* Fills about->joint. False: the cluster did not answer. In either case, mail_joint_close must follow. */
 bool mail_joint_find (struct run *run, struct mail_about *about);
+/* Corrects about->news for the desk of about->provider, also to MAIL_NONE. False: the cluster did not answer. */
+bool mail_joint_check_notification (struct run *run, struct mail_about *about, uint32_t version);
 void mail_joint_close (struct mail_joint *joint);
 struct mail_invoice {
     const struct invoice *invoice;

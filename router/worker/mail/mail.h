@@ -49,10 +49,12 @@ enum mail_news {
     MAIL_REFUND_FAILED = 'U', /* these two go to the business, and are about a payment */
     MAIL_DISPUTED = 'D',
     MAIL_MISSED = '!',        /* no mail, but a dead task that reports missed events */
-    MAIL_NOTIFY_BOOKED = 'B', /* these four go to the business */
+    MAIL_NOTIFY_BOOKED = 'B', /* these six go to the business */
     MAIL_NOTIFY_REQUESTED = 'E',
     MAIL_NOTIFY_CHANGED = 'C',
     MAIL_NOTIFY_CANCELLED = 'X',
+    MAIL_NOTIFY_WITHDRAWN = 'L', /* these two report what another business of a joint booking did */
+    MAIL_NOTIFY_DECLINED = 'N',
 };
 
 /* Something needs the business's attention, so the provider's `notify` does not apply. */
@@ -64,7 +66,8 @@ static inline bool mail_is_alert (enum mail_news news)
 static inline bool mail_is_notification (enum mail_news news)
 {
     return mail_is_alert (news) || news == MAIL_NOTIFY_BOOKED || news == MAIL_NOTIFY_REQUESTED ||
-           news == MAIL_NOTIFY_CHANGED || news == MAIL_NOTIFY_CANCELLED;
+           news == MAIL_NOTIFY_CHANGED || news == MAIL_NOTIFY_CANCELLED || news == MAIL_NOTIFY_WITHDRAWN ||
+           news == MAIL_NOTIFY_DECLINED;
 }
 
 static inline bool mail_is_about_account (enum mail_news news)
@@ -135,6 +138,14 @@ static inline bool mail_shows_item (const struct mail_about *about, size_t i)
     return about->others[i] == NULL || !(mail_is_notification (about->news) || about->news == MAIL_REMINDER);
 }
 
+static inline bool mail_shows_several_providers (const struct mail_about *about)
+{
+    for (size_t i = 0; i < about->items_count; i++)
+        if (about->others[i] != NULL && mail_shows_item (about, i))
+            return true;
+    return false;
+}
+
 /* One business has withdrawn, and others remain. */
 static inline bool mail_is_withdrawal (const struct mail_about *about)
 {
@@ -170,6 +181,8 @@ int64_t mail_local_s (const struct maitred_time_zone *zone, int64_t time);
 
 /* True if a business has approved the request at another price. */
 bool mail_answers_have_offer (const struct maitred_reservation *reservation);
+/* True if the business that reads the mail has to approve or decline the request. */
+bool mail_answers_is_asked (const struct mail_about *about);
 /* Writes the answers, which precede the items. */
 void mail_answers_write (FILE *out, const struct mail_about *about);
 /* Writes a desk's partners in the booking, or the businesses that a customer could book instead. */
@@ -302,6 +315,13 @@ enum mail_word {
     MAIL_WORD_REMAINS,
     MAIL_WORD_AVAILABLE,
     MAIL_WORD_JOINT_WITH,
+    MAIL_WORD_NOTIFY_WITHDRAWN,
+    MAIL_WORD_NOTIFY_DECLINED,
+    MAIL_WORD_WITHDRAWN_BY,
+    MAIL_WORD_SHARE_REMAINS,
+    MAIL_WORD_OTHERS_ANSWER_BY, /* @ is the time */
+    MAIL_WORD_AGREED_PRICES,
+    MAIL_WORD_CHANGE_FEES,
     MAIL_WORD_VIEW_LINK,
     MAIL_WORD_RESET,
     MAIL_WORD_CONFIRM,
@@ -323,7 +343,14 @@ enum mail_word {
     MAIL_WORDS = MAIL_WORD_JANUARY + 12,
 };
 
+extern const char *const mail_words_en[MAIL_WORDS];
+extern const char *const mail_words_de[MAIL_WORDS];
+extern const char *const mail_words_fr[MAIL_WORDS];
+extern const char *const mail_words_es[MAIL_WORDS];
+
 const char *mail_word (const char *language, enum mail_word word);
 enum mail_word mail_subject (const struct mail_about *about);
+/* The businesses that the subject names. `about` must have a provider. */
+void mail_subject_names (const struct mail_about *about, char *out, size_t size);
 
 #endif

@@ -26,6 +26,16 @@ bool mail_answers_have_offer (const struct maitred_reservation *reservation)
     return false;
 }
 
+bool mail_answers_is_asked (const struct mail_about *about)
+{
+    const struct maitred_reservation *request = about->reservation;
+    for (size_t i = 0; i < about->items_count; i++)
+        if (mail_shows_item (about, i) &&
+            (i < request->stages_count ? request->stages[i] : request->stage) != MAITRED_RESERVE_STAGE_HELD)
+            return true;
+    return false;
+}
+
 /* MAIL_WORDS if the answer does not belong in this mail. */
 static enum mail_word label_of (const struct mail_about *about, const struct maitred_provider_answer *answer)
 {
@@ -54,8 +64,21 @@ static void put_loss (FILE *out, const struct mail_about *about)
         put_amount (out, about, MAIL_WORD_REFUND, about->amount_minor);
 }
 
+/* A desk learns who has withdrawn, but never the reason. */
+static void put_withdrawn_partners (FILE *out, const struct mail_about *about)
+{
+    for (size_t i = 0; i < about->reservation->answers_count; i++)
+        if (about->joint.answered[i] != NULL)
+            put_field (out, about, MAIL_WORD_WITHDRAWN_BY, about->joint.answered[i]->provider->name);
+    fprintf (out, "\r\n%s\r\n", mail_word (about->language, MAIL_WORD_SHARE_REMAINS));
+}
+
 void mail_answers_write (FILE *out, const struct mail_about *about)
 {
+    if (about->news == MAIL_NOTIFY_WITHDRAWN) {
+        put_withdrawn_partners (out, about);
+        return;
+    }
     for (size_t i = 0; i < about->reservation->answers_count; i++) {
         const struct maitred_provider_answer *answer = &about->reservation->answers[i];
         enum mail_word label = label_of (about, answer);

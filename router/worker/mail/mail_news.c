@@ -81,8 +81,11 @@ bool mail_is_current (enum mail_news news, const struct maitred_reservation *res
     case MAIL_NOTIFY_BOOKED:
     case MAIL_NOTIFY_CHANGED:
         return reservation->state == MAITRE_CONFIRMED;
+    case MAIL_NOTIFY_WITHDRAWN:
+        return reservation->state == MAITRE_CONFIRMED || reservation->state == MAITRE_HELD;
+    case MAIL_NOTIFY_REQUESTED: /* a part that needs no approval is held from the start, so its whole decides */
+        return reservation->state == MAITRE_HELD && (!is_approved || !maitre_id_is_zero (&reservation->whole));
     case MAIL_REQUESTED:
-    case MAIL_NOTIFY_REQUESTED:
     case MAIL_PLACE:
         return reservation->state == MAITRE_HELD && !is_approved;
     default:

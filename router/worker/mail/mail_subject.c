@@ -1,4 +1,6 @@
 /* The subject of each kind of mail. */
+#include <string.h>
+
 #include "router/worker/mail/mail.h"
 
 enum mail_word mail_subject (const struct mail_about *about)
@@ -72,6 +74,10 @@ enum mail_word mail_subject (const struct mail_about *about)
         return MAIL_WORD_NOTIFY_CHANGED;
     case MAIL_NOTIFY_CANCELLED:
         return MAIL_WORD_NOTIFY_CANCELLED;
+    case MAIL_NOTIFY_WITHDRAWN:
+        return MAIL_WORD_NOTIFY_WITHDRAWN;
+    case MAIL_NOTIFY_DECLINED:
+        return MAIL_WORD_NOTIFY_DECLINED;
     case MAIL_INVOICE: /* it has the title of its document */
     case MAIL_MISSED:
     case MAIL_NONE:
@@ -79,4 +85,34 @@ enum mail_word mail_subject (const struct mail_about *about)
         break;
     }
     return MAIL_WORD_BOOKED;
+}
+
+/* The names are sorted, because a move can change the order of the items. NULL follows the last one. */
+static const char *next_name (const struct mail_about *about, const char *previous)
+{
+    const char *next = NULL;
+    for (size_t i = 0; i < about->items_count; i++) {
+        const char *name = mail_item_provider (about, i)->name;
+        if (strcmp (name, previous) > 0 && (next == NULL || strcmp (name, next) < 0))
+            next = name;
+    }
+    return next;
+}
+
+void mail_subject_names (const struct mail_about *about, char *out, size_t size)
+{
+    const struct maitred_catalog_get_reply *left =
+        mail_is_withdrawal (about) ? about->joint.answered[about->withdrawal - about->reservation->answers] : NULL;
+    size_t len = 0;
+    snprintf (out, size, "%s", (left != NULL ? left : about->provider)->provider->name);
+    if (left != NULL || !mail_shows_several_providers (about))
+        return;
+    for (const char *name = next_name (about, ""); name != NULL; name = next_name (about, name)) {
+        if (len + strlen (", ") + strlen (name) + sizeof ", ..." > size) {
+            if (len > 0)
+                snprintf (out + len, size - len, ", ...");
+            return;
+        }
+        len += (size_t) snprintf (out + len, size - len, "%s%s", len > 0 ? ", " : "", name);
+    }
 }

@@ -193,10 +193,10 @@ static void put_item (struct text *text, const struct mail_about *about, size_t 
     const struct maitred_offer *offer = about->offers[i]->offer;
     unsigned count = item->count > 0 ? item->count : 1, quantity = item->quantity > 0 ? item->quantity : 1;
     const struct maitred_provider *provider = mail_item_provider (about, i);
-    bool elsewhere = provider != about->provider->provider;
+    bool is_named = mail_shows_several_providers (about);
     bool is_joined =
         offer->kind == MAITRED_OFFER_KIND_TABLE && offer->people > 0 && item->people > offer->people * quantity;
-    put (text, "  %s%s%s", elsewhere ? provider->name : "", elsewhere ? ": " : "",
+    put (text, "  %s%s%s", is_named ? provider->name : "", is_named ? ": " : "",
         is_joined ? word (text, MAIL_WORD_TABLE) : item_name (about, i));
     put_units (text, about, i);
     if (quantity > 1)
@@ -275,10 +275,15 @@ static void put_next_step (struct text *text, const struct mail_about *about)
     if (reservation->has_hold_expires_ms &&
         (news == MAIL_PLACE || news == MAIL_REQUESTED || news == MAIL_NOTIFY_REQUESTED))
         put_deadline (text, about,
-            news == MAIL_PLACE       ? MAIL_WORD_KEPT_UNTIL
-            : news == MAIL_REQUESTED ? MAIL_WORD_NOT_BOOKED_YET
-                                     : MAIL_WORD_ANSWER_BY,
+            news == MAIL_PLACE              ? MAIL_WORD_KEPT_UNTIL
+            : news == MAIL_REQUESTED        ? MAIL_WORD_NOT_BOOKED_YET
+            : mail_answers_is_asked (about) ? MAIL_WORD_ANSWER_BY
+                                            : MAIL_WORD_OTHERS_ANSWER_BY,
             reservation->hold_expires_ms);
+    if (replaces && news == MAIL_APPROVED)
+        put (text, "%s\r\n", word (text, MAIL_WORD_CHANGE_FEES));
+    if (replaces && (news == MAIL_REQUESTED || news == MAIL_NOTIFY_REQUESTED))
+        put (text, "%s\r\n", word (text, MAIL_WORD_AGREED_PRICES));
     if ((news == MAIL_BOOKED || news == MAIL_CHANGED || news == MAIL_REMINDER) && reservation->cancellation_count > 0 &&
         first->fee_minor == 0 && first->has_ends_ms && first->ends_ms > about->now_ms)
         put_deadline (text, about, MAIL_WORD_FREE_UNTIL, shown_end_ms (about, first->ends_ms));
@@ -287,7 +292,8 @@ static void put_next_step (struct text *text, const struct mail_about *about)
 static void put_reservation (struct text *text, const struct mail_about *about)
 {
     size_t shown = 0;
-    bool is_share = mail_is_notification (about->news) && about->reservation->providers_count > 1;
+    bool is_share = about->news == MAIL_NOTIFY_WITHDRAWN ||
+                    (mail_is_notification (about->news) && about->reservation->providers_count > 1);
     mail_answers_write (text->out, about);
     for (size_t i = 0; i < about->items_count; i++) {
         if (mail_shows_item (about, i)) {
@@ -464,7 +470,7 @@ static void put_sale (struct text *text, const struct mail_about *about, struct 
         put_reservation (text, about);
     if (about->link != NULL) {
         bool ended = about->news == MAIL_CANCELLED || about->news == MAIL_DECLINED || about->news == MAIL_UNANSWERED ||
-                     about->news == MAIL_NOTIFY_CANCELLED;
+                     about->news == MAIL_NOTIFY_CANCELLED || about->news == MAIL_NOTIFY_DECLINED;
         put (text, "\r\n%s\r\n", word (text, ended ? MAIL_WORD_VIEW_LINK : MAIL_WORD_LINK));
         put_link (text, about, body);
     }
@@ -555,14 +561,16 @@ static void put_legal (struct text *text, const struct mail_about *about, struct
 
 bool mail_body_write (const struct mail_about *about, struct mail_body *body)
 {
-    char subject[sizeof body->subject];
+    char subject[sizeof body->subject], names[300] = "";
     size_t len = 0;
     *body = (struct mail_body){0};
     struct text text = {.language = about->language, .out = open_memstream (&body->text, &len)};
     if (text.out == NULL)
         return false;
     bool is_named = about->provider != NULL;
-    snprintf (subject, sizeof subject, "%s%s%s", is_named ? about->provider->provider->name : "", is_named ? ": " : "",
+    if (is_named)
+        mail_subject_names (about, names, sizeof names);
+    snprintf (subject, sizeof subject, "%s%s%s", names, is_named ? ": " : "",
         about->invoice != NULL ? document_title (about->invoice).s : word (&text, mail_subject (about)));
     mail_one_line (subject, body->subject, sizeof body->subject);
     put (&text, "%s\r\n\r\n", body->subject);

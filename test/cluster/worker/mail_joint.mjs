@@ -13,6 +13,7 @@ const mail = (who, subject) => until (() => to (who).find (one => one.subject.en
 const text = async (who, subject) => (await mail (who, subject)).text;
 const subjects = who => to (who).map (one => one.subject.split (": ")[1]).sort ();
 const day = Math.floor (Date.now () / 86400000) + 100;
+const itemsOf = (...businesses) => businesses.map (({ offer }) => ({ offer, first: day }));
 const shardOf = id => JSON.parse (execFileSync (`${process.env.BIN}/maitre`, ["cluster", "where", "--id", id, "--json"])).shard;
 
 async function user () {
@@ -38,18 +39,18 @@ async function business (kind, name, more, fits = () => true) {
 await business ("band", "Spare Strings", { price_minor: 1 });
 await business ("hall", "Spare Barn", { price_minor: 1 });
 
-async function book (businesses, mode, language = "en") {
+async function book (businesses, mode, language = "en", more = {}) {
   const reservation = beside (businesses[0].id), email = address ();
-  const items = businesses.map (({ offer }) => ({ offer, first: day }));
-  await ask ("reserve.Create", { reservation, mode, items, contact: { email, language } }, token);
-  return { reservation, email, call: method => ask (method, { reservation }, token) };
+  const items = itemsOf (...businesses);
+  await ask ("reserve.Create", { reservation, mode, items, contact: { email, language }, ...more }, token);
+  return { reservation, email, call: (method, more) => ask (method, { reservation, ...more }, token) };
 }
 
-function story (name, more, tell) {
+function story (name, more, tell, ofBand = more) {
   for (const together of [true, false])
     test (`${name}, on ${together ? "one shard" : "two shards"}`, async () => {
       const hall = await business ("hall", "Tithe Barn", more), shard = shardOf (hall.id);
-      await tell (hall, await business ("band", "Blue Notes", more, id => (shardOf (id) === shard) === together));
+      await tell (hall, await business ("band", "Blue Notes", ofBand, id => (shardOf (id) === shard) === together));
     });
 }
 
@@ -66,17 +67,26 @@ async function bookAndPay (hall, band) {
 story ("the band withdraws", {}, async (hall, band) => {
   const couple = await bookAndPay (hall, band);
   await band.call ("reserve.Cancel", { reason: "Illness" });
-  const { text, calendar } = await mail (couple, "part of your booking was cancelled");
+  const { subject, text, calendar } = await mail (couple, "part of your booking was cancelled");
   assert.match (text, /Cancelled by: Blue Notes\s+Reason: Illness\s+No longer booked: The band\s+You will be refunded: CHF 10.00/);
   assert.match (text, /You keep the rest:\s+The hall[^]*free on that date:\s+Spare Strings/);
   assert.ok (text.includes (`/bookings/${couple.reservation}`));
   assert.deepEqual (calendar.match (/STATUS:\w+/g), ["STATUS:CONFIRMED", "STATUS:CANCELLED"]);
+  assert.match (subject, /^Blue Notes: /);
+  const notice = await mail (hall, "withdrawn from a joint booking");
+  assert.match (notice.text, /No longer taking part: Blue Notes\s+Your part has not changed:\s+The hall/);
+  assert.doesNotMatch (notice.text, /Illness|CHF/);
+  assert.deepEqual (subjects (band), ["new booking"]);
+  await couple.call ("reserve.Move", { items: itemsOf (hall, band) });
+  await until (() => to (band).length === 2, "a mail to the band that returns");
+  assert.deepEqual (subjects (band), ["new booking", "new booking"]);
 });
 
 story ("the hall withdraws, and then the band", {}, async (hall, band) => {
   const couple = await bookAndPay (hall, band);
   await hall.call ("reserve.Cancel");
   assert.match (await text (couple, "part of your booking was cancelled"), /by: Tithe Barn[^]*refunded: CHF 10.00[^]*The band[^]*Spare Barn/);
+  assert.match (await text (band, "withdrawn from a joint booking"), /No longer taking part: Tithe Barn/);
   await band.call ("reserve.Cancel", { reason: "No stage" });
   assert.match (await text (couple, ": your booking was cancelled"), /by: Blue Notes\s+Reason: No stage/);
 });
@@ -106,7 +116,8 @@ story ("the band declines", { policy: { approval: true } }, async (hall, band) =
   await Promise.all ([mail (couple, "your request"), mail (hall, "new request"), mail (band, "new request")]);
   await band.call ("reserve.Decide", { decision: "decline", reason: "On tour" });
   assert.match (await text (couple, "was declined"), /Declined by: Blue Notes\s+Reason: On tour/);
-  assert.deepEqual ([to (couple).length, to (hall).length, to (band).length], [2, 1, 1]);
+  assert.doesNotMatch (await text (hall, "a joint request was declined"), /On tour/);
+  assert.deepEqual ([to (couple).length, to (hall).length, to (band).length], [2, 2, 1]);
 });
 
 story ("the band offers another price", { policy: { approval: true } }, async (hall, band) => {
@@ -128,3 +139,41 @@ story ("a couple waits", {}, async (hall, band) => {
   await Promise.all ([mail (couple, "your booking"), mail (hall, "new booking"), mail (band, "new booking")]);
   assert.deepEqual ([couple, hall, band].map (subjects), [["a place is available for you", "your booking"], ["new booking"], ["new booking"]]);
 });
+
+story ("the hall moves its item", {}, async (hall, band) => {
+  const couple = await book ([hall, band], "book");
+  await mail (couple, "your booking");
+  await band.pay ();
+  await hall.call ("reserve.Move", { items: [{ offer: hall.offer, first: day + 1 }] });
+  const { subject, text } = await mail (couple, "has changed");
+  assert.match (text, /Left to pay: CHF 10.00/);
+  assert.equal (subject, "Blue Notes, Tithe Barn: your booking has changed");
+});
+
+story ("a band joins after another has withdrawn", {}, async (hall, band) => {
+  const first = await business ("band", "Old Brass", {}, id => shardOf (id) === shardOf (hall.id));
+  const couple = await book ([hall, first], "book");
+  await first.call ("reserve.Cancel");
+  await couple.call ("reserve.Move", { items: itemsOf (hall, band) });
+  await Promise.all ([mail (band, "new booking"), mail (hall, "changed a booking")]);
+  await couple.call ("reserve.Cancel");
+  await mail (band, "has cancelled");
+  assert.deepEqual (subjects (band), ["a guest has cancelled", "new booking"]);
+});
+
+for (const [decision, subject] of [["approve", "new booking"], ["decline", "a joint request was declined"]])
+  story (`only the hall is asked, and it ${decision}s`, { policy: { approval: true } }, async (hall, band) => {
+    await book ([hall, band], "request");
+    assert.match (await text (hall, "new request"), /Please approve or decline/);
+    assert.match (await text (band, "new request"), /You do not need to answer/);
+    await hall.call ("reserve.Decide", { decision, reason: "Private" });
+    assert.doesNotMatch (await text (band, subject), /Private/);
+  }, {});
+
+story ("a request adds a band", {}, async (hall, band) => {
+  const { reservation } = await book ([hall], "book");
+  const couple = await book ([band], "request", "en", { replaces: reservation });
+  assert.match (await text (couple, "your request"), /Change to booking: [^]*agreed for the booking are kept/);
+  await band.call ("reserve.Decide", { decision: "approve" });
+  assert.match (await text (couple, "was approved"), /confirm the change by [^]*change fees.*before you confirm/);
+}, { policy: { approval: true } });

@@ -93,7 +93,7 @@ test ("an approved request says what to do by when, and a move takes its hold ov
   await ask ("reserve.Release", { reservation: dropped.reservation });
   await mail (dropped.email, "was declined");
   const taken = await approved (60, { replaces: reservation });
-  assert.match (taken.text, /Other dates for booking: \w{6}[^]*confirm the new dates by \w+ \d+/);
+  assert.match (taken.text, /Change to booking: \w{6}[^]*confirm the change by \w+ \d+/);
   await ask ("reserve.Move", { reservation, items: items (60) });
   await mail (email, "has changed");
   await settle (band);

@@ -164,7 +164,7 @@ static void test_worker_mail_form__it_comes_from_the_business_with_its_reply_add
         assert_string_equal (field (mails, i, "name"), names[i]);
         assert_string_equal (field (mails, i, "reply_to"), "inn@example.com");
     }
-    assert_string_equal (field (mails, 1, "subject"), "Café Zürich: your booking");
+    assert_string_equal (field (mails, 1, "subject"), "Café Zürich, The Band: your booking");
     assert_non_null (strstr (field (mails, 0, "html"), "Smith, Jones &amp; &quot;Co.&quot;, 2 nights from"));
     assert_string_equal (
         json_string_value (json_array_get (json_object_get (json_array_get (mails, 0), "links"), 0)), about.link);
