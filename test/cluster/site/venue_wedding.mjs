@@ -6,8 +6,9 @@ import { dialog, enter } from "./owner_helpers.mjs";
 import { button, CONFIRMED, date, payFromWallet, tenth, venue, withWallet } from "./venue.mjs";
 
 const APPROVAL = { policy: { approval: true } }, DEPOSIT = { terms: { deposit: { kind: "percent", value: 20 } } };
+const FEE = { terms: { cancellation: [{ hours_before: 8000, kind: "percent", value: 10 }] } };
 const REASON = "Reason for the guest (optional)", CHANGED = "Your booking has been changed.";
-const contact = { name: "Ann Daly" };
+const contact = { name: "Ann Daly", venue: "The old barn" };
 let spareDay = 100; // a replacement is on sale for one day, so that no other test's search finds it
 
 /** A hall for £900 and a band for £500, both with these terms. */
@@ -49,6 +50,7 @@ async function withdraw (business, open = "Cancel booking", submit = "Cancel the
   await press (desk, open);
   await enter (desk, { [REASON]: "We are ill" });
   await press (desk, submit);
+  return desk;
 }
 
 async function say (page, text) {
@@ -107,6 +109,7 @@ for (const apart of [false, true]) {
     await press (page, "Accept and book for £1,400.00");
     await press (page, "Change booking");
     await date (page, 20).click ();
+    await see (page, "The change fees in your booking's terms apply.");
     await press (page, "Request this date");
     const host = await requestAt (hall), player = await requestAt (band);
     await see (host, "The agreed price of £800.00 stays");
@@ -115,6 +118,7 @@ for (const apart of [false, true]) {
     await offerPrice (player, "700");
     await press (page, "Move my booking to this date");
     await see (dialog (page), `Due to ${band.name}`);
+    await see (dialog (page), /New total\s*£1,500.00\s*Fee for this change/);
     await check (page, "deposit");
     await payFromWallet (page, "£20.00");
     await press (page, "Confirm the change");
@@ -155,18 +159,26 @@ for (const apart of [false, true]) {
     await withdraw (band);
     for (const text of [`${band.name} has withdrawn.`, "We are ill", "£100.00 is refunded to you.", `What remains: ${hall.name}, for £900.00.`]) await see (page, text);
     await check (page, "withdrawn");
+    await button (page, `Select: ${band.name} · Evening`).waitFor ();
+    const host = await deskOf (hall);
+    await see (host, `${band.name} has withdrawn.`);
+    await say (host, "We know another band.");
     await press (page, `Select: ${otherBand.name} · Evening`);
     await press (page, "Request this date");
     await press (await requestAt (otherBand), "Approve");
     await press (page, "Add to my booking");
     await press (page, "Confirm the change");
     await see (page, CHANGED);
-    await withdraw (hall);
+    const left = await withdraw (hall);
+    await seeHeading (left, "You are no longer in this booking");
+    await left.reload ();
+    await left.getByRole ("list", { name: "Payments" }).waitFor ();
     await see (page, "£180.00 is refunded to you.");
     await press (page, `Select: ${otherHall.name} · Barn`);
     await press (page, "Confirm the change");
     await dialog (page).waitFor ({ state: "detached" });
     assert.deepEqual ((await storedBooking (page)).providers.sort (), [otherBand.id, otherHall.id].sort ());
+    await see (page, `Venue: ${otherHall.name}`);
   });
 
   story ("W4: the rest of a hold is accepted, and a band with a deposit is booked by itself", {}, async ({ band, reserve, spare }) => {
@@ -175,7 +187,69 @@ for (const apart of [false, true]) {
     await press (page, "Accept and book for £900.00");
     await seeHeading (page, CONFIRMED);
     await press (page, `Select: ${other.name} · Evening`);
-    await button (page, "Reserve for £400.00 and go to payment").waitFor ();
+    assert.equal (await page.getByLabel ("Venue").inputValue (), contact.venue);
+    await fillContact (page);
+    await press (page, "Reserve for £400.00 and go to payment");
+    await seeHeading (page, "We are holding your booking");
+    await page.goBack ();
+    await see (page, `You have a booking or request with ${other.name}`);
+  });
+
+  story ("a desk charges a fee only at the guest's wish", FEE, async ({ band, reserve }) => {
+    const page = await reserve ("book"), desk = await deskOf (band);
+    await press (desk, "Change booking");
+    await see (desk, "The other businesses stay on their date.");
+    await dialog (desk).locator ("[type=date]").first ().fill (inDays (tenth + 5));
+    await desk.getByLabel ("The guest did not ask for this").check ();
+    await button (desk, "Change for £500.00").waitFor ();
+    await desk.getByLabel ("The guest did not ask for this").uncheck ();
+    await press (desk, "Change for £500.00 plus a fee of £50.00");
+    await see (page, "Fees for cancelling or changing");
+    await press (desk, "Cancel booking");
+    await desk.getByLabel ("The guest asked for this").check ();
+    await button (desk, /Cancel with a fee/).waitFor ();
+    await desk.getByLabel ("The guest asked for this").uncheck ();
+    await desk.getByLabel ("Waive the earlier fees").check ();
+    await press (desk, "Cancel the booking");
+    await see (desk, "If you withdrew by mistake");
+    await page.getByText ("Fees for cancelling or changing").waitFor ({ state: "detached" });
+  });
+
+  story ("W4: a band that withdrew by mistake is chosen again", {}, async ({ band, reserve }) => {
+    const page = await reserve ("book");
+    await withdraw (band);
+    await press (page, `Select: ${band.name} · Evening`);
+    await press (page, "Confirm the change");
+    await see (page, CHANGED);
+  });
+
+  story ("a cancelled booking is booked again by the couple", {}, async ({ hall, band, reserve }) => {
+    const page = await reserve ("book"), desks = [await deskOf (hall), await deskOf (band)];
+    await press (page, "Cancel booking");
+    await press (page, "Cancel free of charge");
+    for (const desk of desks) {
+      await see (desk, "Ask the guest to book again.");
+      assert.equal (await button (desk, "Reinstate").count (), 0);
+    }
+    await press (page, "Book again");
+    await button (page, "Book for £1,400.00").waitFor ();
+  });
+
+  story ("a full month leads to the first free day, or to the waiting list", {}, async ({ hall, band, user }) => {
+    await book ([{ offer: band.offer, from: inDays (tenth - 9), to: inDays (tenth + 25) }]);
+    const page = await visitByPhone (`/search/event?hall=${hall.offer}&band=${band.offer}&from=${inDays (tenth)}`, { user });
+    await press (page, "Find the first free day");
+    await page.waitForURL (new RegExp (inDays (tenth + 25)));
+    await page.getByLabel ("Choose a taken day").click ();
+    await date (page, 1).click ();
+    await press (page, "Continue");
+    await fillContact (page);
+    await enter (page, { "Number of guests": "80" });
+    await press (page, "Join the waiting list");
+    await see (page, "You are number 1 on the list.");
+    await press (page, "Leave the waiting list");
+    await press (dialog (page), "Leave the waiting list");
+    await seeHeading (page, "You are no longer on the waiting list");
   });
 
   story ("the last business of a joint booking reinstates it", {}, async ({ hall, band, user }) => {

@@ -54,9 +54,10 @@ interface Props {
   onTask: (task: Task) => void;
   /** Only the everyday steps, as small buttons. */
   inRow?: boolean;
+  mayReinstate?: boolean;
 }
 
-export function StageButtons({ booking, onTask, inRow = false }: Props) {
+export function StageButtons({ booking, onTask, inRow = false, mayReinstate }: Props) {
   const provider = useProvider();
   const { id, name, version, stage, from } = booking;
   const word = unitWord(provider);
@@ -146,7 +147,7 @@ export function StageButtons({ booking, onTask, inRow = false }: Props) {
       [button(t("Remove"), () => release(t("Take {name} off the waiting list?", { name }), t("Take off the list")))],
       [],
     ],
-    cancelled: [[], [button(t("Reinstate"), reinstate)]],
+    cancelled: [[], [mayReinstate && button(t("Reinstate"), reinstate)]],
   };
   const [everyday, others] = buttons[stage] ?? [[], []];
   return <>{inRow ? everyday : [...everyday, ...others]}</>;

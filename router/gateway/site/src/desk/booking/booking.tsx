@@ -7,28 +7,40 @@ import type { PageProps } from "@/app/routing";
 import { hasAnswer } from "@/guest/bookings/stage";
 import { BookingConversation } from "@/guest/messages/booking-conversation";
 import { SeriesCard } from "@/guest/series/series";
+import { useProviderNames } from "@/guest/shared/expand";
 import { t } from "@/lib/i18n";
 import { Loaded, Page } from "@/ui/page";
 import { StageBadge } from "../bookings/table";
 import { Folio } from "../money/folio";
 import { bookedLengthText, bookedPeriodText, momentText, readBooking, type Booking } from "../shared/bookings";
-import { JointWith } from "../shared/joint";
+import { hasWithdrawn, isShared, JointWith, withdrawnOthers } from "../shared/joint";
 import { StageButtons, TaskDialog, type Task } from "./actions";
 import { Charges } from "./charges";
 import { Guest } from "./guest";
 import { GuestList } from "./guest-list";
 import { History } from "./history";
+import { LeftOrMissing, returnText } from "./left";
+import { useMayReinstate } from "./reinstate";
 import { Replaced } from "./replaced";
 import { Stay } from "./stay";
 import "../shared/desk.css";
 
-function Notices({ booking }: { booking: Booking }) {
-  const { zone } = useProvider();
+function Notices({ booking, mayReinstate }: { booking: Booking; mayReinstate: boolean | undefined }) {
+  const { id: own, zone } = useProvider();
+  const gone = useProviderNames(withdrawnOthers(booking, own)) ?? [];
   const { stage, hold_expires_at, place } = booking;
   const until = momentText(hold_expires_at, zone);
   const isJoint = booking.providers !== undefined;
   const isOffered = hasAnswer(booking, "offered");
   const notices = [
+    ...gone.map(name => t("{name} has withdrawn.", { name })),
+    stage === "cancelled" &&
+      mayReinstate === false &&
+      (hasWithdrawn(booking, own)
+        ? returnText()
+        : t(
+            "You cannot reinstate a joint booking alone. Ask the guest to book again. You can waive your cancellation fee below.",
+          )),
     booking.replaces &&
       !booking.replaced &&
       booking.state === "held" &&
@@ -79,14 +91,9 @@ export default function BookingPage({ id }: PageProps<"id">) {
   const provider = useProvider();
   const [task, setTask] = useState<Task | undefined>(undefined);
   const query = useQuery(() => readBooking(id, provider.id), [id]);
-  if ((isRefusal(query.error) && [400, 404].includes(query.error.problem.status)) || query.data?.own.length === 0) {
-    return (
-      <Page title={t("Booking not found")} class="narrow">
-        <p>{t("{name} has no such booking, or no part in it any more.", { name: provider.name })}</p>
-        {query.data && <Folio about={id} />}
-      </Page>
-    );
-  }
+  const mayReinstate = useMayReinstate(query.data);
+  if ((isRefusal(query.error) && [400, 404].includes(query.error.problem.status)) || query.data?.own.length === 0)
+    return <LeftOrMissing id={id} wasOwn={Boolean(query.data?.own.length)} />;
   return (
     <Loaded query={query}>
       {booking => (
@@ -101,9 +108,9 @@ export default function BookingPage({ id }: PageProps<"id">) {
                 .join(" · ")}
             </>
           }
-          actions={<StageButtons booking={booking} onTask={setTask} />}
+          actions={<StageButtons booking={booking} onTask={setTask} mayReinstate={mayReinstate} />}
         >
-          <Notices booking={booking} />
+          <Notices booking={booking} mayReinstate={mayReinstate} />
           <div class="with-side">
             <div class="stack">
               <Stay booking={booking} />
@@ -118,7 +125,7 @@ export default function BookingPage({ id }: PageProps<"id">) {
                   mayWaive
                 />
               )}
-              {booking.providers && !booking.replaces && booking.stage !== "waiting" && (
+              {isShared(booking, provider.id) && !booking.replaces && booking.stage !== "waiting" && (
                 <BookingConversation key={id} booking={booking} provider={provider.id} />
               )}
               <History booking={booking} />

@@ -1,6 +1,7 @@
 // Other dates, rooms, guests, rate plans or prices for a booking, with the new total shown first.
 import { useEffect, useRef, useState } from "preact/hooks";
 import { ask, write } from "@/api/client";
+import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
 import { t } from "@/lib/i18n";
@@ -12,6 +13,7 @@ import { toast } from "@/ui/toast";
 import { InvoiceWarning } from "../money/invoices";
 import type { Booking, Item } from "../shared/bookings";
 import { ItemEditor } from "../shared/item-editor";
+import { isShared } from "../shared/joint";
 import { useOffers } from "../shared/offers";
 import { CancellationTerms, ChangeSums, currentQuote, Overrides, type Quote } from "../shared/quote";
 import type { TaskProps } from "./check-out";
@@ -29,9 +31,12 @@ export function useMove(booking: Booking, own: Item[] | undefined) {
   const periodsOf = (items: Item[]) => [...new Set(items.map(({ from, to }) => `${from} ${to}`))].join();
   const hasNewDates = own !== undefined && periodsOf(own) !== periodsOf(booking.own);
   const others = booking.items.filter(item => !booking.own.includes(item));
+  const isJoint = isShared(booking, useProvider().id);
+  const asksWhoseWish = own !== undefined && (hasNewDates || isJoint) && booking.stage === "confirmed";
   const change = own && {
     items: [...own, ...others],
     waive_fee: waive,
+    guests_wish: (asksWhoseWish && (isJoint || booking.whole !== undefined) && !keepTerms) || undefined,
     usual_terms: booking.state === "held" || (hasNewDates && !keepTerms) || undefined,
   };
   const load = async () => change && ask("/v1/reservations/{id}/move/quote", { id }, change);
@@ -45,6 +50,13 @@ export function useMove(booking: Booking, own: Item[] | undefined) {
   const unlock = () => write("post", "/v1/reservations/{id}/lock", { id }, { unlock: true });
   const summary = (
     <div class="stack" aria-busy={query.loading} aria-live="polite">
+      {booking.providers && (
+        <p class="notice warning">
+          {t(
+            "This changes only your part. The other businesses stay on their date. The guest can request a new date for all on their booking's page.",
+          )}
+        </p>
+      )}
       <ErrorMessage error={query.error} />
       {query.error !== undefined && booking.assignments?.some(one => one.locked) && (
         <p class="row">
@@ -57,7 +69,7 @@ export function useMove(booking: Booking, own: Item[] | undefined) {
       {quote && booking.stage === "confirmed" && (
         <CancellationTerms periods={quote.cancellation} currency={quote.currency} />
       )}
-      {hasNewDates && booking.stage === "confirmed" && (
+      {asksWhoseWish && (
         <Checkbox
           label={t("The guest did not ask for this")}
           hint={t("Cancelling then costs no more than before, and stays free for as long.")}

@@ -10,24 +10,37 @@ import { Checkbox, SelectField } from "@/ui/fields";
 import { toast } from "@/ui/toast";
 import { InvoiceWarning } from "../money/invoices";
 import { bookedPeriodText, momentText, typesText, unitWord } from "../shared/bookings";
+import { isShared } from "../shared/joint";
 import { currentQuote } from "../shared/quote";
 import type { TaskProps } from "./check-out";
 import { useReason } from "./answer";
 
 export function Cancel({ booking, onClose }: TaskProps) {
-  const { zone } = useProvider();
-  const { id, version, currency } = booking;
+  const { id: provider, zone } = useProvider();
+  const { id, currency, fee_minor: earlier = 0 } = booking;
   const [waive, setWaive] = useState(false);
+  const [waiveEarlier, setWaiveEarlier] = useState(false);
+  const [isGuestsWish, setGuestsWish] = useState(false);
   const { reason, reasonField } = useReason();
-  const query = useQuery(() => ask("/v1/reservations/{id}/cancel/quote", { id }, { waive_fee: waive }), [id, waive]);
+  const mayWithdraw =
+    isShared(booking, provider) && booking.stage === "confirmed" && booking.own.length === booking.items.length;
+  const leavesFees = mayWithdraw && !isGuestsWish && earlier > 0;
+  const waivesEarlier = leavesFees && waiveEarlier;
+  const terms = { waive_fee: waive, guests_wish: isGuestsWish || undefined };
+  const query = useQuery(() => ask("/v1/reservations/{id}/cancel/quote", { id }, terms), [id, terms]);
   const quote = currentQuote(query);
   const fee = quote?.fee_minor ?? 0;
+  const due = Math.max((quote?.due_minor ?? 0) - (waivesEarlier ? earlier : 0), 0);
   const cancel = async () => {
+    const { version } = waivesEarlier
+      ? await write("post", "/v1/reservations/{id}/waive-fee", { id }, { provider, version: booking.version })
+      : booking;
+    // A reason would tell the guest that the business has withdrawn.
     await write(
       "post",
       "/v1/reservations/{id}/cancel",
       { id },
-      { version, reason, waive_fee: waive, expected_fee_minor: fee },
+      { ...terms, version, reason: isGuestsWish ? undefined : reason, expected_fee_minor: fee },
     );
     toast(t("The booking of {name} is cancelled.", { name: booking.name }));
     onClose();
@@ -43,11 +56,31 @@ export function Cancel({ booking, onClose }: TaskProps) {
       {quote && (
         <p>
           {fee > 0 ? t("The fee is {amount}.", { amount: money(fee, currency) }) : t("There is no fee for this.")}{" "}
-          {quote.due_minor ? t("The guest will owe {amount}.", { amount: money(quote.due_minor, currency) }) : ""}{" "}
+          {due > 0 ? t("The guest will owe {amount}.", { amount: money(due, currency) }) : ""}{" "}
           {t("Anything paid beyond what is owed is refunded.")}
         </p>
       )}
-      {reasonField}
+      {!isGuestsWish && reasonField}
+      {mayWithdraw && (
+        <Checkbox
+          label={t("The guest asked for this")}
+          hint={t(
+            "Your cancellation fee then applies. Otherwise you withdraw, without a fee. Only your part is cancelled.",
+          )}
+          value={isGuestsWish}
+          onChange={setGuestsWish}
+        />
+      )}
+      {leavesFees && (
+        <Checkbox
+          label={t("Waive the earlier fees")}
+          hint={t("Otherwise, fees of {amount} for earlier changes stay on the bill.", {
+            amount: money(earlier, currency),
+          })}
+          value={waiveEarlier}
+          onChange={setWaiveEarlier}
+        />
+      )}
       <InvoiceWarning about={id} />
       {(fee > 0 || waive) && <Checkbox label={t("Waive the fee")} value={waive} onChange={setWaive} />}
     </Form>

@@ -14,6 +14,7 @@ import { money } from "@/lib/money";
 import { ActionButton } from "@/ui/action";
 import { Loaded, Page } from "@/ui/page";
 import { Answers } from "../joint/answers";
+import { BookAgain } from "../joint/book-again";
 import { BookingConversation } from "../messages/booking-conversation";
 import { payAfterApprovalText, payLaterText, useBills, type Bill } from "../payment/bills";
 import { PayBills } from "../payment/pay";
@@ -125,6 +126,9 @@ function Actions({ booking, expanded, bills }: Props) {
           <a class="button" href={withGuestKey(`/receipts/${id}`)} target={isEmbedded ? "_blank" : undefined}>
             {t("Receipts and invoices")}
           </a>
+        )}
+        {stage === "cancelled" && (booking.providers ?? booking.withdrawn) && (
+          <BookAgain booking={booking} expanded={expanded} />
         )}
         <CancelButton booking={booking} />
       </div>

@@ -13,9 +13,13 @@ import { answerOf, type Answer } from "../shared/quote";
 export const movableItems = (booking: Reservation): Item[] =>
   booking.items.map(item => ({ ...item, agreed_price_minor: undefined }));
 
+export type Price = Pick<Schemas["ReserveQuoteReply"], "total_minor" | "fee_minor" | "due_minor" | "currency">;
+
 export type MoveAnswer = Answer<Schemas["ReserveQuoteReply"]> & {
   /** What to send. */
   items: Item[];
+  /** What the move costs, if only a payment is missing. */
+  price?: Price;
   /** The businesses must approve the items first. */
   isRequest?: boolean;
   /** If a party has no table: the position of its item, and the nearest times that have one. */
@@ -43,6 +47,20 @@ export const hasAgreedPrice = ({ items, lines = [] }: Reservation, offer: string
   items.some(item => item.offer === offer && item.agreed_price_minor !== undefined) ||
   lines.some(line => line.offer === offer && line.agreed);
 
+/** A missing payment hides the price and any later refusal, so it takes a second quote. */
+async function quoteDirectMove(id: string, items: Item[], unit?: string): Promise<MoveAnswer> {
+  const quote = (as_if_paid?: true) =>
+    answerOf(ask("/v1/reservations/{id}/move/quote", { id }, { items, unit, as_if_paid }));
+  const move = { ...(await quote()), items };
+  if (!isRefusal(move.refusal, "NOT_PAID")) return move;
+  const { total_minor, fee_minor = 0, currency } = move.refusal.problem;
+  const paid = await quote(true).catch((refusal: unknown) => ({ quote: undefined, refusal }));
+  if (paid.quote) return { ...move, price: { ...paid.quote, due_minor: undefined } };
+  if (isRefusal(paid.refusal, "UPGRADE_PENDING") && total_minor !== undefined && currency)
+    return { ...move, price: { total_minor, fee_minor, currency } };
+  return { ...paid, items };
+}
+
 export async function quoteMove(
   booking: Reservation,
   { offers, providers }: Expanded,
@@ -69,13 +87,13 @@ export async function quoteMove(
       return { items, refusal, nearby: { index, options: nearest(times, at, 4) } };
     }
   }
-  const move = await answerOf(ask("/v1/reservations/{id}/move/quote", { id }, { items, unit }));
+  const move = await quoteDirectMove(id, items, unit);
   const byBusiness = {
     items,
     refusal: new InputError(t("Only the business can make this change. Please contact it.")),
   };
   if (isRefusal(move.refusal, "UPGRADED")) return byBusiness;
-  if (!move.quote && !isRefusal(move.refusal, "NEEDS_APPROVAL", "NOT_PAID")) return { ...move, items };
+  if (!move.quote && !isRefusal(move.refusal, "NEEDS_APPROVAL", "NOT_PAID")) return move;
   // A request holds its items, so it leaves out the offers whose times stay.
   const moved = items.filter(item => !booking.items.some(old => isSameTime(old, item)));
   const asked = items.filter(item => moved.some(({ offer }) => offer === item.offer));
@@ -88,7 +106,7 @@ export async function quoteMove(
         !overlapsBooking(item) &&
         (hasAgreedPrice(booking, item.offer) || (!move.quote && offers?.[item.offer]?.policy?.approval)),
     );
-    if (toApprove.length === 0 || (await isApproved(booking, toApprove))) return { ...move, items };
+    if (toApprove.length === 0 || (await isApproved(booking, toApprove))) return move;
   }
   if (isMailLink() || asked.length === 0 || asked.some(overlapsBooking)) return byBusiness;
   return {

@@ -11,8 +11,11 @@ import { storage, useStored } from "@/lib/storage";
 import { TableTimes } from "@/restaurant/table/times";
 import { ErrorMessage, Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
+import { TextField } from "@/ui/fields";
 import { Loaded } from "@/ui/page";
+import { explain } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
+import { venueText } from "../checkout/event";
 import type { Bill } from "../payment/bills";
 import { PayBill } from "../payment/pay";
 import { useAcceptance } from "../privacy/accept";
@@ -33,7 +36,7 @@ import { Amount } from "../shared/price-lines";
 import { Terms } from "../shared/terms";
 import { bookingUrl } from "../shared/unfinished";
 import { lockedUnit, UnitField } from "../times/unit-field";
-import { hasAgreedPrice, movableItems, quoteMove, requestFor, type MoveAnswer } from "./move-quote";
+import { hasAgreedPrice, movableItems, quoteMove, requestFor, type MoveAnswer, type Price } from "./move-quote";
 
 interface Props {
   booking: Reservation;
@@ -48,8 +51,6 @@ export function prepareMove(booking: Reservation, request: Reservation) {
   const kept = movableItems(booking).filter(item => request.items.every(({ offer }) => offer !== item.offer));
   storage.set(storageName(booking), JSON.stringify([...kept, ...movableItems(request)]));
 }
-
-type Price = Pick<Schemas["ReserveQuoteReply"], "total_minor" | "fee_minor" | "due_minor" | "currency">;
 
 function Sums({ booking, price }: { booking: Reservation; price: Price }) {
   const { total_minor: total, due_minor: due, currency } = price;
@@ -81,20 +82,18 @@ function NewPrice({ booking, expanded, quote }: Omit<Props, "bills"> & { quote: 
 }
 
 /** A missing deposit or prepayment is paid here, to one business after the other. */
-function Refused({ booking, expanded, refusal, bills }: Props & { refusal: unknown }) {
+function Refused({ booking, expanded, refusal, price, bills }: Props & { refusal: unknown; price?: Price }) {
   const problem = isRefusal(refusal, "NOT_PAID") ? refusal.problem : undefined;
-  const { provider, about, total_minor, fee_minor = 0, currency = booking.currency } = problem ?? {};
+  const { provider, about } = problem ?? {};
   const due_minor = problem?.provider_due_minor ?? problem?.due_minor;
   const bill = bills.find(one => (provider ? one.provider === provider && one.about === about : bills.length === 1));
   const name = booking.providers && expanded.providers?.[provider ?? ""]?.name;
-  if (!due_minor || !bill) return <ErrorMessage error={refusal} />;
+  if (!due_minor || !bill || !price) return <ErrorMessage error={refusal} />;
   return (
     <>
-      {total_minor !== undefined && (
-        <div class="notice" role="status">
-          <Sums booking={booking} price={{ total_minor, fee_minor, currency }} />
-        </div>
-      )}
+      <div class="notice" role="status">
+        <Sums booking={booking} price={price} />
+      </div>
       <p class="notice info">
         {t("This change must be paid for first. After paying, you come back here to confirm it.")}{" "}
         {t("The amount includes any fee for the change, which can be as high as the cancellation fee.")}
@@ -138,7 +137,9 @@ function Outcome({
             )
           : t("This costs {price} and needs approval. After that, you see any fee for the change and decide.", {
               price: money(quote.total_minor, quote.currency),
-            })}
+            })}{" "}
+        {items.some(item => booking.items.some(old => old.offer === item.offer)) &&
+          t("The change fees in your booking's terms apply. They can be as high as the cancellation fee.")}
       </p>
     );
   const isTable = booking.items.every(item => expanded.offers?.[item.offer]?.kind === "table");
@@ -151,7 +152,7 @@ function Outcome({
       {quote ? (
         <NewPrice booking={booking} expanded={expanded} quote={quote} />
       ) : (
-        <Refused {...props} refusal={refusal} />
+        <Refused {...props} refusal={refusal} price={answer.price} />
       )}
     </>
   );
@@ -164,6 +165,10 @@ export function MoveDialog(props: Props & { items: Item[]; setItems: (items: Ite
   const present = providersOf(booking.items, expanded);
   const joining = providersOf(items, expanded).filter(provider => !present.includes(provider));
   const terms = useAcceptance(joining);
+  const halls = items.filter(item => expanded.offers?.[item.offer]?.kind === "hall");
+  const newHost = providersOf(halls, expanded).find(provider => joining.includes(provider));
+  const [typedVenue, setVenue] = useState<string | undefined>(undefined);
+  const venue = newHost && booking.contact?.venue ? (typedVenue ?? venueText(newHost)) : undefined;
   const { id, version } = booking;
   const navigate = useNavigate();
   const presentUnit = lockedUnit(booking, expanded.offers);
@@ -188,7 +193,7 @@ export function MoveDialog(props: Props & { items: Item[]; setItems: (items: Ite
     );
   const request = async () => {
     const details = {
-      contact: booking.contact,
+      contact: venue ? { ...booking.contact, venue } : booking.contact,
       accepted_terms: await terms.accepted(),
       expected_total_minor: quote?.total_minor,
     };
@@ -207,6 +212,10 @@ export function MoveDialog(props: Props & { items: Item[]; setItems: (items: Ite
     );
     setItems(null);
     toast(t("Your booking has been changed."));
+    if (venue)
+      await write("patch", "/v1/reservations/{id}", { id }, { contact: { venue } }).catch((error: unknown) =>
+        toast(`${t("Venue")}: ${explain(error)}`, { danger: true }),
+      );
   };
   return (
     <Dialog title={t("Change booking")} onClose={() => setItems(null)}>
@@ -239,6 +248,16 @@ export function MoveDialog(props: Props & { items: Item[]; setItems: (items: Ite
             )
           );
         })}
+        {venue !== undefined && !isRequest && (
+          <TextField
+            label={t("Venue")}
+            hint={t("Where the band is to play.")}
+            required
+            maxLength={200}
+            value={venue}
+            onChange={setVenue}
+          />
+        )}
         <Loaded query={answer}>
           {data => {
             if (!data) return <p class="muted">{t("You will see the new price before you confirm.")}</p>;

@@ -23,6 +23,7 @@ import { ContactFields, useContact } from "./contact";
 import { useEventDetails } from "./event";
 import { dependsOnDay, FirstFree } from "./first-free";
 import { AccountLinks, PromotionCode, Summary } from "./summary";
+import { WaitOffer } from "./wait-offer";
 import { readExpanded } from "../shared/expand";
 
 /** In a joint booking, the server takes a prepaid offer only as the first item. */
@@ -41,7 +42,7 @@ function buttonText({ mode, total_minor, currency }: Quote): string {
 function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded }) {
   const { login } = useSession();
   const navigate = useNavigate();
-  const [query, change] = useQueryString();
+  const [query] = useQueryString();
   const form = useContact();
   const [note, setNote] = useStored("booking-note", "");
   const [newKey] = useState(newGuestKey);
@@ -67,7 +68,15 @@ function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded
     if (guestKey) rememberCheckout(guestKey);
     // The price of a place from the waiting list is set when it becomes free.
     const expected_total_minor = mode === "waitlist" ? undefined : total_minor;
-    const body = { mode, items, unit, pay_later, promotion_code, expected_total_minor, note: note.trim() || undefined };
+    const body = {
+      mode,
+      items,
+      unit: mode === "waitlist" ? undefined : unit,
+      pay_later,
+      promotion_code,
+      expected_total_minor,
+      note: note.trim() || undefined,
+    };
     const { id } = await write(
       "post",
       "/v1/reservations",
@@ -124,14 +133,9 @@ function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded
         )}
         {needsAccount && <AccountLinks />}
         {dependsOnDay(refusal) && !isUnitTaken && <FirstFree basket={basket} expanded={expanded} />}
-        {isRefusal(refusal, "SOLD_OUT") &&
-          !isUnitTaken &&
-          mode !== "waitlist" &&
-          !items.some(item => expanded.offers?.[item.offer]?.policy?.approval) && (
-            <button type="button" onClick={() => change({ wait: true }, true)}>
-              {t("Wait for these dates")}
-            </button>
-          )}
+        {isRefusal(refusal, "SOLD_OUT") && !isUnitTaken && mode !== "waitlist" && (
+          <WaitOffer items={items} guestKey={guestKey} onJoin={book} />
+        )}
         {quote && (
           <button
             class="primary wide"

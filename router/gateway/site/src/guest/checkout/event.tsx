@@ -1,23 +1,29 @@
 // Where and when a band is to play.
-import type { Offer, Schemas } from "@/api/types";
+import type { Offer, Provider, Schemas } from "@/api/types";
 import { isDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
-import { useStored } from "@/lib/storage";
+import { storage, useStored } from "@/lib/storage";
 import { TextField } from "@/ui/fields";
 import { providerOf, type Expanded, type Item } from "../shared/items";
 
 type EventDetails = Pick<Schemas["Contact"], "venue" | "start_time">;
 
+const STORAGE_NAME = "booking-event";
+
+export const venueText = (host: Provider | undefined) =>
+  [host?.name, host?.address?.replaceAll("\n", ", ")].filter(Boolean).join(", ").slice(0, 150);
+
+/** Fills in the fields of the next checkout. */
+export const prefillEvent = ({ venue, start_time }: EventDetails = {}) =>
+  storage.set(STORAGE_NAME, JSON.stringify({ venue, start_time }));
+
 /** The fields, if the basket has a band, and their part of the contact. A hall in the basket is the likely venue. */
 export function useEventDetails(items: Item[], expanded: Expanded) {
-  const [typed, setTyped] = useStored<EventDetails>("booking-event", {});
+  const [typed, setTyped] = useStored<EventDetails>(STORAGE_NAME, {});
   const itemOf = (kind: Offer["kind"]) => items.find(item => expanded.offers?.[item.offer]?.kind === kind);
   const [band, hall] = [itemOf("band"), itemOf("hall")];
   const host = hall && providerOf(hall, expanded);
-  const {
-    venue = [host?.name, host?.address?.replaceAll("\n", ", ")].filter(Boolean).join(", ").slice(0, 150),
-    start_time,
-  } = typed;
+  const { venue = venueText(host), start_time } = typed;
   const contact: EventDetails = band ? { venue: venue.trim() || undefined, start_time: start_time || undefined } : {};
   const fields = band && (
     <>

@@ -8,11 +8,10 @@ import { t } from "@/lib/i18n";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import type { Basket } from "../shared/basket";
-import { readPostponements } from "../shared/free-days";
+import { readPostponements, SEARCH_DAYS } from "../shared/free-days";
 import { firstDayOf, postpone, providerOf, type Expanded, type Item } from "../shared/items";
 import { answerOf, quoteItems } from "../shared/quote";
 
-const SEARCH_DAYS = 366;
 const QUOTES_MAX = 10; // a day that is free for each item alone may still have no room for all of them
 
 /** The refusals that another day can cure. */

@@ -77,7 +77,9 @@ function Withdrawal({ provider, ...props }: Props & { provider: string }) {
           })}
         </p>
       )}
-      {!isEmbedded && missing.map((item, index) => <Replacements key={index} {...props} lost={item} />)}
+      {!isEmbedded &&
+        remaining.length > 0 &&
+        missing.map((item, index) => <Replacements key={index} {...props} lost={item} />)}
     </>
   );
 }

@@ -8,7 +8,7 @@ import { addDays, addMinutes, formatDay, formatMinute, isDay, timeAtMinute } fro
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { ErrorMessage } from "@/ui/action";
-import { SelectField } from "@/ui/fields";
+import { Checkbox, SelectField } from "@/ui/fields";
 import { Empty, Loaded, Page } from "@/ui/page";
 import { useBasket } from "../shared/basket";
 import { FreeDays } from "../shared/free-days";
@@ -116,7 +116,19 @@ function Pair({ halls, bands }: { halls: Choice[]; bands: Choice[] }) {
           </div>
         )}
       </div>
-      <FreeDays day={day} allOf={items} zone={zone} onChoose={next => change({ from: next })} />
+      <FreeDays
+        day={day}
+        allOf={items}
+        zone={zone}
+        allowsTaken={Boolean(query.taken)}
+        offersJump
+        onChoose={next => change({ from: next })}
+      />
+      <Checkbox
+        label={t("Choose a taken day and wait for it")}
+        value={Boolean(query.taken)}
+        onChange={taken => change({ taken: taken || undefined })}
+      />
       {isDay(query.from) && <Total day={day} items={items} host={hall.provider} />}
     </>
   );

@@ -1,9 +1,9 @@
 // The businesses that are free in place of one that has withdrawn.
 import { useState } from "preact/hooks";
-import { read } from "@/api/client";
+import { read, readAll, recentWrites, write } from "@/api/client";
 import { isMailLink } from "@/api/guest-key";
 import { businessUrl } from "@/api/provider";
-import { usePages } from "@/api/query";
+import { usePages, useQuery } from "@/api/query";
 import type { Reservation, Schemas } from "@/api/types";
 import { useNavigate, withQuery } from "@/lib/address";
 import { clockOf, formatDay, today } from "@/lib/dates";
@@ -14,10 +14,12 @@ import { PagedList } from "@/ui/page";
 import { toast } from "@/ui/toast";
 import { MoveDialog } from "../bookings/move";
 import { movableItems, quoteMove } from "../bookings/move-quote";
+import { prefillEvent, venueText } from "../checkout/event";
 import type { Bill } from "../payment/bills";
 import { useBasket } from "../shared/basket";
 import { minuteOf } from "../shared/item-fields";
 import { dotted, firstDayOf, isTime, minutesBetween, providerOf, type Expanded, type Item } from "../shared/items";
+import { bookingUrl } from "../shared/unfinished";
 
 interface Props {
   booking: Reservation;
@@ -47,14 +49,21 @@ function FreeOnDay(props: Props & { day: string }) {
   const params = { kind, from: day, ...period, people, sort: "price", partial: true, page_size: 6 } as const;
   const pages = usePages(
     async page_token => {
-      const page = await read("/v1/search", { ...params, page_token }, { guestKey: isMailLink() ? "" : undefined });
-      return { ...page, rows: page.results.filter(result => result.provider !== provider) };
+      const options = { guestKey: isMailLink() ? "" : undefined };
+      // The business may have withdrawn by mistake, so it is always on the first page if it is free.
+      const [page, former] = await Promise.all([
+        read("/v1/search", { ...params, page_token }, options),
+        page_token ? undefined : read("/v1/search", { ...params, provider }, options).catch(() => undefined),
+      ]);
+      const others = page.results.filter(result => result.provider !== provider);
+      return { ...page, rows: [...others, ...(former?.results ?? [])] };
     },
     [params],
   );
   const choose = async ({ option: { item }, provider: id, provider_name: name }: Schemas["AvailResult"]) => {
     if (await canJoin(props, item)) return setItems([...movableItems(booking), item]);
     basket.set([item]);
+    if (kind === "band") prefillEvent(booking.contact);
     navigate(businessUrl({ id }, "/book"));
     toast(t("{name} gets a booking of its own.", { name }));
   };
@@ -100,8 +109,41 @@ function FreeOnDay(props: Props & { day: string }) {
   );
 }
 
+/** The customer's other live booking or request of the lost kind on this day. A mail's link cannot see it. */
+async function readSuccessor({ booking, expanded, lost }: Props, day: string) {
+  if (isMailLink()) return undefined;
+  const kind = expanded.offers?.[lost.offer]?.kind;
+  const readIn = (state: "confirmed" | "held") =>
+    readAll("/v1/reservations", { state, expand: ["offer", "provider"], after: recentWrites() }, page =>
+      page.reservations.flatMap(({ id, items }) =>
+        items
+          .filter(item => id !== booking.id && page.expanded?.offers?.[item.offer]?.kind === kind)
+          .map(item => ({ id, state, kind, item, provider: providerOf(item, page.expanded) })),
+      ),
+    );
+  const lists = await Promise.all([readIn("confirmed"), readIn("held")]);
+  return lists.flat().find(({ item, provider }) => firstDayOf(item, provider?.zone) === day);
+}
+
+function SuccessorOrFree(props: Props & { day: string }) {
+  const { booking, lost, day } = props;
+  const { data: successor, loading } = useQuery(() => readSuccessor(props, day), [booking.id, lost, day]);
+  if (!successor) return loading ? null : <FreeOnDay {...props} />;
+  const { id, state, kind, provider } = successor;
+  const name = provider?.name ?? t("Another business");
+  const isOtherVenue = kind === "hall" && state === "confirmed" && booking.contact?.venue?.includes(name) === false;
+  const setVenue = () =>
+    write("patch", "/v1/reservations/{id}", { id: booking.id }, { contact: { venue: venueText(provider) } });
+  return (
+    <p class="notice info row between">
+      <a href={bookingUrl(id)}>{t("You have a booking or request with {name} for that day.", { name })}</a>
+      {isOtherVenue && <ActionButton onClick={setVenue}>{t("Make {name} the venue", { name })}</ActionButton>}
+    </p>
+  );
+}
+
 export function Replacements(props: Props) {
   const zone = providerOf(props.lost, props.expanded)?.zone;
   const day = firstDayOf(props.lost, zone);
-  return day && day >= today(zone) ? <FreeOnDay {...props} day={day} /> : null;
+  return day && day >= today(zone) ? <SuccessorOrFree {...props} day={day} /> : null;
 }

@@ -15,9 +15,12 @@ import {
   weekdayOf,
 } from "@/lib/dates";
 import { t } from "@/lib/i18n";
-import { ErrorMessage } from "@/ui/action";
+import { ActionButton, ErrorMessage } from "@/ui/action";
+import { InputError } from "@/ui/refusals";
 import { firstDayOf, isForEvents, postpone, providerOf, type Expanded, type Item } from "./items";
 import "./shared.css";
+
+export const SEARCH_DAYS = 366;
 
 /** By how many days an item can be postponed. Items that are alike need their units together. */
 export async function readPostponements(
@@ -40,6 +43,10 @@ interface Props {
   /** If given, one of these must be free too. */
   oneOf?: Item[];
   zone: string | undefined;
+  /** A taken day can be chosen too, in order to wait for it. */
+  allowsTaken?: boolean;
+  /** A month without a free day offers the first one after it. */
+  offersJump?: boolean;
   onChoose: (day: string) => void;
 }
 
@@ -76,6 +83,15 @@ export function FreeDays(props: Props) {
     [month, day, allOf, oneOf],
     { keepPrevious: true },
   );
+  const jump = async () => {
+    const [first] = await readFreeDays(props, daysFrom(monthOf(month, 1), SEARCH_DAYS));
+    if (!first)
+      throw new InputError(
+        t("We found no day soon on which everything is free. Try later dates, or leave something out."),
+      );
+    setPaged({ day: first, months: 0 });
+    onChoose(first);
+  };
   return (
     <div class="stack tight guest-month no-print" role="group" aria-label={t("Free days")} aria-busy={free.loading}>
       <div class="row between">
@@ -105,7 +121,8 @@ export function FreeDays(props: Props) {
             style={{ gridColumn: String(weekdayOf(one) + 1) }}
             aria-label={formatDay(one)}
             aria-pressed={one === day}
-            disabled={!free.data?.includes(one)}
+            class={free.data?.includes(one) ? undefined : "guest-taken"}
+            disabled={props.allowsTaken ? one < today(zone) : !free.data?.includes(one)}
             onClick={() => onChoose(one)}
           >
             {Number(one.slice(8))}
@@ -117,6 +134,9 @@ export function FreeDays(props: Props) {
           ? t("On the green days, everything that you have selected is free.")
           : t("The green days are free.")}
       </small>
+      {props.offersJump && !free.loading && free.data?.length === 0 && (
+        <ActionButton onClick={jump}>{t("Find the first free day")}</ActionButton>
+      )}
       <ErrorMessage error={free.error} />
     </div>
   );

@@ -101,8 +101,7 @@ function Amounts({
 function why(reason: string, message?: string): string {
   if (reason === "STALE_VERSION") return t("What was changed again since stays as it is.");
   if (reason === "SOLD_OUT") return t("It is no longer free. Please contact the guest.");
-  if (reason === "SEVERAL_SHARDS")
-    return t("It includes other businesses. Reinstate it on its own page, or book it again.");
+  if (reason === "SEVERAL_SHARDS") return t("It includes other businesses. Ask the guest to book again.");
   if (reason === "BY_HAND") return t("This has to be put right by hand.");
   if (reason === "CURRENCY_MIXED") return t("The currency has changed.");
   return explainObstacle({ reason, message });
