@@ -304,8 +304,11 @@ static void test_resources__joined_tables_are_resources (void **state)
         &(struct tables_combine_request){.provider = hotel, .tables = tables, .tables_count = 2}));
     assert_ok (take_with (&corner, "B", (struct resource_use){.after_minutes = 30}));
     struct reserve_item four = {.offer = inside, .first = half_at (TUESDAY, 13), .has_people = true, .people = 4};
-    (void) book (&bob, &corner, hour_at (TUESDAY, 12), 1);
+    struct id party = book (&bob, &corner, hour_at (TUESDAY, 12), 1);
     assert_refused (world_reserve (w, &alice, RESERVE_MODE_BOOK, &four, 1, &id), REFUSED, "SOLD_OUT");
+    assert_ok (world_reserve (w, &alice, RESERVE_MODE_WAITLIST, &four, 1, &id));
+    assert_ok (world_resolve (w, CANCEL, &desk, &party));
+    assert_int_equal (world_reservation (w, &id).stage, RESERVE_STAGE_HELD);
     four.first = half_at (TUESDAY, 18);
     assert_ok (world_reserve (w, &alice, RESERVE_MODE_BOOK, &four, 1, &id));
     assert_refused (try_book (&corner, hour_at (TUESDAY, 17), 1, &id), REFUSED, "SOLD_OUT");

@@ -373,6 +373,7 @@ void waiting_serve_counter (struct service_call *call, const struct id *offer)
         return;
     size_t used = call->arena->used, count = 0;
     struct list *lists = service_alloc (call, MARKED_MAX * sizeof *lists);
+    call->has_room = true; /* so that the shard's deadline follows the marks */
     lists[count++] = open_list (call, offer);
     bool has_work = call->waiting_work < WAITING_WORK_MAX && offer_head_load (call, offer, &head);
     for (struct id other = {{0}};

@@ -437,7 +437,9 @@ void resources_tell (const struct resources *self, struct range buckets, bool so
         if (rival->next != NULL && rival->next->side == rival->side)
             continue;
         struct range theirs = translate (self, &self->own, buckets, rival->side, true);
-        if (!sold)
+        if (!sold && rival->side->head.kind == OFFER_KIND_TABLE) /* it may be joined with those of other offers */
+            counter_freed_provider (self->call, &rival->side->head.provider);
+        else if (!sold)
             counter_freed (self->call, &rival->side->head.offer);
         if (theirs.begin < theirs.end)
             counter_publish (
