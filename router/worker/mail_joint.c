@@ -74,10 +74,27 @@ static bool find_withdrawn (struct run *run, struct mail_about *about)
     return true;
 }
 
+/* The fees and charges of a business that has left stay in the booking's amounts. Also true if the bills are unknown. */
+static bool has_other_bills (
+    struct run *run, const struct maitred_reservation *reservation, const struct maitre_id *own)
+{
+    struct maitred_pay_bill_request request = {.about = reservation->reservation};
+    struct maitred_pay_bill_reply *reply = NULL;
+    if (reservation->providers_count > 1 || maitred_pay_bill (run->client, &request, NULL, &reply) != MAITRE_OK)
+        return true;
+    bool found = reply->parts_count > 0;
+    for (size_t i = 0; !found && i < reply->bills_count; i++)
+        found = reply->bills[i].price_minor > 0 && !maitre_id_equal (&reply->bills[i].provider, own);
+    free (reply);
+    return found;
+}
+
 bool mail_joint_find (struct run *run, struct mail_about *about)
 {
     const struct maitred_reservation *reservation = about->reservation;
     bool to_desk = mail_is_notification (about->news);
+    for (struct mail_about *date = about; to_desk && date != NULL; date = date->next_date)
+        date->joint.hides_amounts = has_other_bills (run, date->reservation, &about->provider->provider->provider);
     for (size_t i = 0; to_desk && i < reservation->providers_count; i++)
         if (!maitre_id_equal (&reservation->providers[i], &about->provider->provider->provider) &&
             !look_up (run, &reservation->providers[i], &about->joint.partners[i]))

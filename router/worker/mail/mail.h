@@ -90,6 +90,7 @@ struct mail_removed {
 struct mail_joint {
     struct maitred_catalog_get_reply *partners[MAIL_ITEMS_MAX], *answered[MAIL_ITEMS_MAX], *withdrawn[MAIL_ITEMS_MAX];
     struct maitred_avail_search_reply *available; /* in place of what was withdrawn; may be NULL */
+    bool hides_amounts;                           /* from a desk, because they may include those of another business */
 };
 
 struct invoice;

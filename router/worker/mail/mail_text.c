@@ -292,8 +292,10 @@ static void put_next_step (struct text *text, const struct mail_about *about)
 static void put_reservation (struct text *text, const struct mail_about *about)
 {
     size_t shown = 0;
-    bool is_share = about->news == MAIL_NOTIFY_WITHDRAWN ||
+    bool is_share = about->news == MAIL_NOTIFY_WITHDRAWN || about->joint.hides_amounts ||
                     (mail_is_notification (about->news) && about->reservation->providers_count > 1);
+    /* Until a request for a change is answered, it has list prices in place of the agreed ones. */
+    bool is_unpriced = about->news == MAIL_REQUESTED && !maitre_id_is_zero (&about->reservation->replaces);
     mail_answers_write (text->out, about);
     for (size_t i = 0; i < about->items_count; i++) {
         if (mail_shows_item (about, i)) {
@@ -304,7 +306,7 @@ static void put_reservation (struct text *text, const struct mail_about *about)
     if (shown == 0)
         put (text, "%s\r\n", word (text, MAIL_WORD_ITEMS_MOVED));
     put (text, "\r\n");
-    if (shown == about->items_count && !is_share) /* the amounts are those of all providers together */
+    if (shown == about->items_count && !is_share && !is_unpriced) /* the amounts are those of all providers together */
         put_money (text, about);
     put_field (text, MAIL_WORD_REFERENCE, about->reservation->reference);
     if (shown > 0)
@@ -327,6 +329,7 @@ static void put_series (struct text *text, const struct mail_about *about)
             put_item (text, date, i);
             put (text, "    %s: %s\r\n", word (text, MAIL_WORD_REFERENCE), date->reservation->reference);
         }
+        adds_up = adds_up && !date->joint.hides_amounts;
         sum.total_minor += date->reservation->total_minor;
         sum.fee_minor += date->reservation->fee_minor;
         sum.due_minor += date->reservation->due_minor;

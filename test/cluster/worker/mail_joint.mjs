@@ -103,6 +103,22 @@ story ("a cancellation has both refunds", {}, async (hall, band) => {
   assert.match (await text (couple, "was cancelled"), /refunded: CHF 20.00/);
 });
 
+const FEE = { terms: { cancellation: [{ hours_before: 8000, kind: "percent", value: 10 }] } };
+for (const leaver of ["hall", "band"])
+  for (const how of ["withdraws", "is dropped"])
+    story (`the ${leaver} ${how}, and the other desk does not see its fee`, FEE, async (hall, band) => {
+      const couple = await book ([hall, band], "book"), [gone, rest] = leaver === "hall" ? [hall, band] : [band, hall];
+      const move = (...businesses) => couple.call ("reserve.Move", { items: businesses.map (({ offer }) => ({ offer, first: day + 1 })) });
+      await move (hall, band);
+      await mail (gone, "changed a booking");
+      await (how === "withdraws" ? gone.call ("reserve.Cancel") : move (rest));
+      await couple.call ("reserve.Cancel");
+      const fees = /Fees: CHF (\S+)/, notice = await text (rest, "has cancelled");
+      assert.ok (fees.exec (await text (couple, ": your booking was cancelled"))[1] > 2);
+      for (const [, amount] of notice.matchAll (/(?:Fees|Left to pay): CHF (\S+)/g))
+        assert.equal (amount, "2.00");
+    });
+
 story ("a booking keeps its hours", { use: { resources: ["Stage"], day_period: { from_minute: 1080, to_minute: 1380 } } }, async (hall, band) => {
   const couple = await bookAndPay (hall, band), email = address ();
   for (const { offer } of [hall, band])
@@ -174,6 +190,7 @@ story ("a request adds a band", {}, async (hall, band) => {
   const { reservation } = await book ([hall], "book");
   const couple = await book ([band], "request", "en", { replaces: reservation });
   assert.match (await text (couple, "your request"), /Change to booking: [^]*agreed for the booking are kept/);
+  assert.doesNotMatch (await text (couple, "your request"), /Total/);
   await band.call ("reserve.Decide", { decision: "approve" });
   assert.match (await text (couple, "was approved"), /confirm the change by [^]*change fees.*before you confirm/);
 }, { policy: { approval: true } });
