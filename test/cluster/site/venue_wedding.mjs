@@ -106,6 +106,7 @@ for (const apart of [false, true]) {
     for (const amount of ["£160.00", "£120.00"]) await payFromWallet (page, amount);
     await button (page, "Accept and book for £1,400.00").waitFor ();
     await page.reload ();
+    for (const [{ name }, amount] of [[hall, "£160.00"], [band, "£120.00"]]) await see (page, `${name} · Authorised, not yet charged${amount}`);
     await press (page, "Accept and book for £1,400.00");
     await press (page, "Change booking");
     await date (page, 20).click ();
@@ -114,6 +115,7 @@ for (const apart of [false, true]) {
     const host = await requestAt (hall), player = await requestAt (band);
     await see (host, "The agreed price of £800.00 stays");
     await see (player, "The agreed price of £600.00 stays");
+    assert.equal (await host.getByText ("Deposit due").count (), 0);
     await press (host, "Approve");
     await offerPrice (player, "700");
     await press (page, "Move my booking to this date");
@@ -179,6 +181,9 @@ for (const apart of [false, true]) {
     await dialog (page).waitFor ({ state: "detached" });
     assert.deepEqual ((await storedBooking (page)).providers.sort (), [otherBand.id, otherHall.id].sort ());
     await see (page, `Venue: ${otherHall.name}`);
+    const player = await otherBand.staff ("/messages");
+    await follow (player, `Booking ${(await storedBooking (page)).reference}`);
+    await see (player.getByRole ("log"), `The new venue is ${otherHall.name}`);
   });
 
   story ("W4: the rest of a hold is accepted, and a band with a deposit is booked by itself", {}, async ({ band, reserve, spare }) => {
@@ -193,6 +198,13 @@ for (const apart of [false, true]) {
     await seeHeading (page, "We are holding your booking");
     await page.goBack ();
     await see (page, `You have a booking or request with ${other.name}`);
+    const separate = dialog (page).getByRole ("link", { name: `Your separate booking with ${other.name} is not affected.` });
+    await press (page, "Change booking");
+    await separate.waitFor ();
+    await page.keyboard.press ("Escape");
+    await press (page, "Cancel booking");
+    await separate.click ();
+    await seeHeading (page, "We are holding your booking");
   });
 
   story ("a desk charges a fee only at the guest's wish", FEE, async ({ band, reserve }) => {
@@ -209,7 +221,7 @@ for (const apart of [false, true]) {
     await desk.getByLabel ("The guest asked for this").check ();
     await button (desk, /Cancel with a fee/).waitFor ();
     await desk.getByLabel ("The guest asked for this").uncheck ();
-    await desk.getByLabel ("Waive the earlier fees").check ();
+    assert.ok (await desk.getByLabel ("Waive the earlier fees").isChecked ());
     await press (desk, "Cancel the booking");
     await see (desk, "If you withdrew by mistake");
     await page.getByText ("Fees for cancelling or changing").waitFor ({ state: "detached" });
@@ -250,6 +262,14 @@ for (const apart of [false, true]) {
     await press (page, "Leave the waiting list");
     await press (dialog (page), "Leave the waiting list");
     await seeHeading (page, "You are no longer on the waiting list");
+  });
+
+  story ("offers that need approval have no waiting list", APPROVAL, async ({ hall, band, user }) => {
+    const page = await visitByPhone (`/search/event?hall=${hall.offer}&band=${band.offer}&from=${inDays (tenth)}`, { user });
+    for (const { name } of [hall, band]) await see (page, `${name} keeps no waiting list.`);
+    assert.equal (await page.getByLabel ("Choose a taken day").count (), 0);
+    await press (page, "Continue");
+    await see (page, `Only ${hall.name} reads this.`);
   });
 
   story ("the last business of a joint booking reinstates it", {}, async ({ hall, band, user }) => {

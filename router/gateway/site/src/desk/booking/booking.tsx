@@ -131,16 +131,17 @@ export default function BookingPage({ id }: PageProps<"id">) {
               <History booking={booking} />
             </div>
             <div class="stack">
-              <Folio
-                about={id}
-                isHold={
-                  booking.stage === "held" &&
-                  !booking.pay_later &&
-                  !booking.replaces &&
-                  !booking.providers &&
-                  !hasAnswer(booking, "offered")
-                }
-              />
+              {!booking.replaces && (
+                <Folio
+                  about={id}
+                  isHold={
+                    booking.stage === "held" &&
+                    !booking.pay_later &&
+                    !booking.providers &&
+                    !hasAnswer(booking, "offered")
+                  }
+                />
+              )}
               <Guest booking={booking} />
               {provider.kind === "hotel" && <GuestList booking={booking} />}
             </div>

@@ -19,7 +19,7 @@ export function Cancel({ booking, onClose }: TaskProps) {
   const { id: provider, zone } = useProvider();
   const { id, currency, fee_minor: earlier = 0 } = booking;
   const [waive, setWaive] = useState(false);
-  const [waiveEarlier, setWaiveEarlier] = useState(false);
+  const [waiveEarlier, setWaiveEarlier] = useState(true);
   const [isGuestsWish, setGuestsWish] = useState(false);
   const { reason, reasonField } = useReason();
   const mayWithdraw =

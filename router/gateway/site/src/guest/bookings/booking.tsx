@@ -17,7 +17,7 @@ import { Answers } from "../joint/answers";
 import { BookAgain } from "../joint/book-again";
 import { BookingConversation } from "../messages/booking-conversation";
 import { payAfterApprovalText, payLaterText, useBills, type Bill } from "../payment/bills";
-import { PayBills } from "../payment/pay";
+import { PaidAmounts, PayBills } from "../payment/pay";
 import { PersonalData } from "../privacy/personal-data";
 import { SeriesCard } from "../series/series";
 import { providerOf, providersOf, type Expanded } from "../shared/items";
@@ -71,6 +71,17 @@ function Payment({ booking, expanded, bills }: Props) {
           <Amount label={t("Fees for cancelling or changing")} amount={money(fee, currency)} />
         </dl>
       )}
+      {isHold &&
+        needsAcceptance(booking) &&
+        bills
+          .filter(bill => !first.includes(bill))
+          .map(bill => (
+            <PaidAmounts
+              key={`${bill.about} ${bill.provider}`}
+              bill={bill}
+              name={bills.length > 1 ? names[bill.provider ?? ""] : undefined}
+            />
+          ))}
       {booking.pay_later && stageOf(booking) === "requested" ? (
         <p>{booking.deposit_minor ? payAfterApprovalText(booking.deposit_minor, currency) : t("Nothing is due.")}</p>
       ) : first.length > 0 ? (
@@ -130,7 +141,7 @@ function Actions({ booking, expanded, bills }: Props) {
         {stage === "cancelled" && (booking.providers ?? booking.withdrawn) && (
           <BookAgain booking={booking} expanded={expanded} />
         )}
-        <CancelButton booking={booking} />
+        <CancelButton booking={booking} expanded={expanded} />
       </div>
       {pageGuestKey() && (
         <small class="no-print">

@@ -8,11 +8,18 @@ import { money } from "@/lib/money";
 import { ActionButton, ErrorMessage, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { Loaded } from "@/ui/page";
+import { SeparateBookings } from "../joint/successors";
+import type { Expanded } from "../shared/items";
 import { Amount } from "../shared/price-lines";
 import { answerOf } from "../shared/quote";
 import { hasAnswer, stageOf } from "./stage";
 
-function CancelDialog({ booking, onClose }: { booking: Reservation; onClose: () => void }) {
+interface Props {
+  booking: Reservation;
+  expanded: Expanded;
+}
+
+function CancelDialog({ booking, expanded, onClose }: Props & { onClose: () => void }) {
   const { id, fee_minor: earlier = 0 } = booking;
   const withoutFee = earlier > 0 ? t("Cancel at no further charge") : t("Cancel free of charge");
   const answer = useQuery(() => answerOf(ask("/v1/reservations/{id}/cancel/quote", { id }, {})), [id]);
@@ -43,6 +50,7 @@ function CancelDialog({ booking, onClose }: { booking: Reservation; onClose: () 
                 {due > 0 && <Amount label={t("Left to pay afterwards")} amount={money(due, currency)} />}
               </dl>
               <p class="muted">{t("Anything that you have paid beyond what you owe is refunded.")}</p>
+              {booking.withdrawn && <SeparateBookings booking={booking} expanded={expanded} />}
             </Form>
           );
         }}
@@ -51,7 +59,7 @@ function CancelDialog({ booking, onClose }: { booking: Reservation; onClose: () 
   );
 }
 
-export function CancelButton({ booking }: { booking: Reservation }) {
+export function CancelButton({ booking, expanded }: Props) {
   const [isOpen, setOpen] = useState(false);
   const stage = stageOf(booking);
   if (stage === "confirmed")
@@ -60,7 +68,7 @@ export function CancelButton({ booking }: { booking: Reservation }) {
         <button class="danger" onClick={() => setOpen(true)}>
           {t("Cancel booking")}
         </button>
-        {isOpen && <CancelDialog booking={booking} onClose={() => setOpen(false)} />}
+        {isOpen && <CancelDialog booking={booking} expanded={expanded} onClose={() => setOpen(false)} />}
       </>
     );
   if (stage !== "held" && stage !== "requested" && stage !== "waiting") return null;

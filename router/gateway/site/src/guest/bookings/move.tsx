@@ -16,6 +16,8 @@ import { Loaded } from "@/ui/page";
 import { explain } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { venueText } from "../checkout/event";
+import { SeparateBookings } from "../joint/successors";
+import { useChangeVenue } from "../joint/venue";
 import type { Bill } from "../payment/bills";
 import { PayBill } from "../payment/pay";
 import { useAcceptance } from "../privacy/accept";
@@ -170,6 +172,7 @@ export function MoveDialog(props: Props & { items: Item[]; setItems: (items: Ite
   const [typedVenue, setVenue] = useState<string | undefined>(undefined);
   const venue = newHost && booking.contact?.venue ? (typedVenue ?? venueText(newHost)) : undefined;
   const { id, version } = booking;
+  const changeVenue = useChangeVenue(id);
   const navigate = useNavigate();
   const presentUnit = lockedUnit(booking, expanded.offers);
   const [chosenUnit, setUnit] = useState(presentUnit);
@@ -212,10 +215,8 @@ export function MoveDialog(props: Props & { items: Item[]; setItems: (items: Ite
     );
     setItems(null);
     toast(t("Your booking has been changed."));
-    if (venue)
-      await write("patch", "/v1/reservations/{id}", { id }, { contact: { venue } }).catch((error: unknown) =>
-        toast(`${t("Venue")}: ${explain(error)}`, { danger: true }),
-      );
+    if (venue && venue !== booking.contact?.venue)
+      await changeVenue(venue).catch((error: unknown) => toast(`${t("Venue")}: ${explain(error)}`, { danger: true }));
   };
   return (
     <Dialog title={t("Change booking")} onClose={() => setItems(null)}>
@@ -224,6 +225,7 @@ export function MoveDialog(props: Props & { items: Item[]; setItems: (items: Ite
         submit={isRequest ? t("Request this date") : t("Confirm the change")}
         disabled={!quote || answer.loading}
       >
+        {booking.withdrawn && <SeparateBookings booking={booking} expanded={expanded} />}
         {!isPrepared && <EventDays items={items} expanded={expanded} onChange={setItems} />}
         {items.map((item, index) => {
           const offer = expanded.offers?.[item.offer];

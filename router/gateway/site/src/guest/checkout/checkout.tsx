@@ -94,6 +94,13 @@ function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded
     if (quote && !answer.loading) void run(() => book(quote));
   };
   const [first] = items;
+  const [reader, partner] = providersOf(items, expanded);
+  const noteHint =
+    reader &&
+    partner &&
+    t("Only {name} reads this. The conversation on your booking's page reaches all the businesses.", {
+      name: reader.name,
+    });
   const isUnitTaken = isRefusal(refusal, "SOLD_OUT") && refusal.problem.field === "unit";
   const needsAccount = isRefusal(refusal, "NO_GUESTS", "GUEST_LIMIT");
   return (
@@ -106,7 +113,14 @@ function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded
             {!login && <AccountLinks optional />}
             <ContactFields form={form} />
             {eventDetails.fields}
-            <TextField label={t("Requests (optional)")} rows={2} maxLength={250} value={note} onChange={setNote} />
+            <TextField
+              label={t("Requests (optional)")}
+              hint={noteHint}
+              rows={2}
+              maxLength={250}
+              value={note}
+              onChange={setNote}
+            />
           </section>
         )}
       </div>

@@ -3,7 +3,7 @@ import { read } from "@/api/client";
 import { businessUrl } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer, Provider } from "@/api/types";
-import { useNavigate, useQueryString } from "@/lib/address";
+import { useNavigate, useQueryString, withQuery } from "@/lib/address";
 import { addDays, addMinutes, formatDay, formatMinute, isDay, timeAtMinute } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
@@ -83,6 +83,10 @@ function Pair({ halls, bands }: { halls: Choice[]; bands: Choice[] }) {
       ? { offer: offer.id, from, to: addMinutes(from, hours * 60) }
       : { offer: offer.id, from: day, to: addDays(day, 1) },
   );
+  // An offer that needs approval has no waiting list.
+  const withoutList = new Map(
+    [hall, band].filter(({ offer }) => offer.policy?.approval).map(({ provider }) => [provider.id, provider.name]),
+  );
   const options = (all: Choice[]) => all.map(({ offer, name }) => [offer.id, name] as const);
   return (
     <>
@@ -120,15 +124,23 @@ function Pair({ halls, bands }: { halls: Choice[]; bands: Choice[] }) {
         day={day}
         allOf={items}
         zone={zone}
-        allowsTaken={Boolean(query.taken)}
+        allowsTaken={withoutList.size === 0 && Boolean(query.taken)}
         offersJump
         onChoose={next => change({ from: next })}
       />
-      <Checkbox
-        label={t("Choose a taken day and wait for it")}
-        value={Boolean(query.taken)}
-        onChange={taken => change({ taken: taken || undefined })}
-      />
+      {withoutList.size === 0 && (
+        <Checkbox
+          label={t("Choose a taken day and wait for it")}
+          value={Boolean(query.taken)}
+          onChange={taken => change({ taken: taken || undefined })}
+        />
+      )}
+      {[...withoutList].map(([id, name]) => (
+        <p key={id} class="muted">
+          {t("{name} keeps no waiting list. You can write to them about a taken day.", { name })}{" "}
+          <a href={withQuery("/messages/new", { to: id })}>{t("Send a message")}</a>
+        </p>
+      ))}
       {isDay(query.from) && <Total day={day} items={items} host={hall.provider} />}
     </>
   );

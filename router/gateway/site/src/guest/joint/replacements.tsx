@@ -1,6 +1,6 @@
 // The businesses that are free in place of one that has withdrawn.
 import { useState } from "preact/hooks";
-import { read, readAll, recentWrites, write } from "@/api/client";
+import { read } from "@/api/client";
 import { isMailLink } from "@/api/guest-key";
 import { businessUrl } from "@/api/provider";
 import { usePages, useQuery } from "@/api/query";
@@ -20,6 +20,8 @@ import { useBasket } from "../shared/basket";
 import { minuteOf } from "../shared/item-fields";
 import { dotted, firstDayOf, isTime, minutesBetween, providerOf, type Expanded, type Item } from "../shared/items";
 import { bookingUrl } from "../shared/unfinished";
+import { readSuccessors } from "./successors";
+import { useChangeVenue } from "./venue";
 
 interface Props {
   booking: Reservation;
@@ -109,31 +111,16 @@ function FreeOnDay(props: Props & { day: string }) {
   );
 }
 
-/** The customer's other live booking or request of the lost kind on this day. A mail's link cannot see it. */
-async function readSuccessor({ booking, expanded, lost }: Props, day: string) {
-  if (isMailLink()) return undefined;
-  const kind = expanded.offers?.[lost.offer]?.kind;
-  const readIn = (state: "confirmed" | "held") =>
-    readAll("/v1/reservations", { state, expand: ["offer", "provider"], after: recentWrites() }, page =>
-      page.reservations.flatMap(({ id, items }) =>
-        items
-          .filter(item => id !== booking.id && page.expanded?.offers?.[item.offer]?.kind === kind)
-          .map(item => ({ id, state, kind, item, provider: providerOf(item, page.expanded) })),
-      ),
-    );
-  const lists = await Promise.all([readIn("confirmed"), readIn("held")]);
-  return lists.flat().find(({ item, provider }) => firstDayOf(item, provider?.zone) === day);
-}
-
 function SuccessorOrFree(props: Props & { day: string }) {
   const { booking, lost, day } = props;
-  const { data: successor, loading } = useQuery(() => readSuccessor(props, day), [booking.id, lost, day]);
+  const changeVenue = useChangeVenue(booking.id);
+  const { data, loading } = useQuery(() => readSuccessors(props, [lost], [day]), [booking.id, lost, day]);
+  const successor = data?.[0];
   if (!successor) return loading ? null : <FreeOnDay {...props} />;
   const { id, state, kind, provider } = successor;
   const name = provider?.name ?? t("Another business");
   const isOtherVenue = kind === "hall" && state === "confirmed" && booking.contact?.venue?.includes(name) === false;
-  const setVenue = () =>
-    write("patch", "/v1/reservations/{id}", { id: booking.id }, { contact: { venue: venueText(provider) } });
+  const setVenue = () => changeVenue(venueText(provider));
   return (
     <p class="notice info row between">
       <a href={bookingUrl(id)}>{t("You have a booking or request with {name} for that day.", { name })}</a>

@@ -12,6 +12,7 @@ import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { RadioGroup } from "@/ui/fields";
 import { Loaded } from "@/ui/page";
+import { dotted } from "../shared/items";
 import { isUnderWay, useBills, type Bill, type Payment } from "./bills";
 
 interface Options {
@@ -165,32 +166,42 @@ const authorisedLabel = (payments: Bill["payments"]) =>
     ? t("Authorised, not yet charged")
     : t("Paid in advance");
 
+const refundedOf = ({ payments }: Bill) => payments.reduce((sum, payment) => sum + payment.refunded_minor, 0);
+
+export function PaidAmounts({ bill, name }: { bill: Bill; name?: string }) {
+  const { currency, paid_minor: paid, authorized_minor: authorised } = bill;
+  const rows: [string, number][] = [
+    [name ? t("Paid to {name}", { name }) : t("Paid"), paid],
+    [dotted(name, authorisedLabel(bill.payments)), authorised],
+    [t("Refund pending"), bill.refunding_minor ?? 0],
+    [t("Refunded"), refundedOf(bill)],
+    [t("Invoiced separately"), bill.separate_due_minor ?? 0],
+  ];
+  return (
+    <>
+      {rows
+        .filter(([, amount]) => amount > 0)
+        .map(([label, amount]) => (
+          <p class="row between" key={label}>
+            <span>{label}</span>
+            <strong>{money(amount, currency)}</strong>
+          </p>
+        ))}
+    </>
+  );
+}
+
 export function PayBills({ bills, ...options }: Options & { bills: Bill[] }) {
   return (
     <>
       {bills.map(bill => {
-        const { currency, paid_minor: paid, authorized_minor: authorised } = bill;
+        const { paid_minor: paid, authorized_minor: authorised } = bill;
         const name = options.names?.[bill.provider ?? ""];
-        const refunded = bill.payments.reduce((sum, payment) => sum + payment.refunded_minor, 0);
         const last = bill.payments.at(-1);
-        const rows: [string, number][] = [
-          [name ? t("Paid to {name}", { name }) : t("Paid"), paid],
-          [authorisedLabel(bill.payments), authorised],
-          [t("Refund pending"), bill.refunding_minor ?? 0],
-          [t("Refunded"), refunded],
-          [t("Invoiced separately"), bill.separate_due_minor ?? 0],
-        ];
         return (
           <div class="stack" key={`${bill.about} ${bill.provider}`}>
-            {rows
-              .filter(([, amount]) => amount > 0)
-              .map(([label, amount]) => (
-                <p class="row between" key={label}>
-                  <span>{label}</span>
-                  <strong>{money(amount, currency)}</strong>
-                </p>
-              ))}
-            {paid + authorised + refunded === 0 &&
+            <PaidAmounts bill={bill} name={name} />
+            {paid + authorised + refundedOf(bill) === 0 &&
               bill.due_minor === 0 &&
               last?.state === "voided" &&
               last.way !== "desk" && (
