@@ -445,12 +445,28 @@ static void test_taken__random_feeds_free_no_taken_night_and_leave_none_closed (
 
 #define TEST(name) cmocka_unit_test_setup_teardown (name, portal_setup, teardown)
 
+static void test_taken__a_portals_night_is_not_sold_through_the_quota (void **state)
+{
+    (void) state;
+    struct put_offer_request put = nights_request (&hotel, 1);
+    put.has_quota = true;
+    put.quota = cottage;
+    assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_PUT_OFFER, &admin, &put), STATUS_OK);
+    struct id listing = connect_portal (&put.offer, NULL), direct = book (&alice, &cottage, today + 2, 1);
+    assert_changes (IMPORT (&listing, event ("a", BOOKED, 1, 3)), 0, 0, 0, 1);
+    assert_int_equal (world_resolve (w, CANCEL, &alice, &direct), STATUS_OK);
+    assert_string_equal (free_nights (&cottage), "1001111111");
+    assert_refused (try_book (&cottage, today + 2, 1, &direct), STATUS_FAILED_PRECONDITION, "SOLD_OUT");
+    assert_changes (IMPORT (&listing, event ("a", BOOKED, 1, 3)), 1, 0, 0, 0);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         TEST (test_taken__a_named_stay_survives_joining_and_splitting),
         TEST (test_taken__a_closure_stays_one_as_the_days_pass),
         TEST (test_taken__an_echo_is_neither_a_conflict_nor_a_stay),
+        TEST (test_taken__a_portals_night_is_not_sold_through_the_quota),
         TEST (test_taken__an_echo_that_outlives_its_cause_by_a_day_is_a_stay),
         TEST (test_taken__an_echo_with_the_uid_of_a_cancelled_stay_does_not_revive_it),
         TEST (test_taken__a_double_booking_is_no_echo_unless_the_whole_export_is_repeated),

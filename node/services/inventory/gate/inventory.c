@@ -66,7 +66,7 @@ static void serve_others (
     const struct offer_head head = offer_head_of (call, &run->offer);
     bool had_kept = change->reservation != NULL &&
                     resource_kept_release (call, change->reservation, run, change->wanted, change->may_return);
-    if (had_kept || (head.features & OFFER_LIMITS_BOOKINGS) != 0)
+    if (had_kept || (head.features & (OFFER_LIMITS_BOOKINGS | OFFER_HAS_LOOSE_QUOTA)) != 0)
         counter_freed_provider (call, &head.provider);
     if (had_kept || (head.features & OFFER_HAS_USE) != 0 || run->kind == COUNTER_RUN_BLOCKED)
         serve_overbooked (call, &head.provider);

@@ -205,6 +205,7 @@ static void block (struct portal *portal, struct bytes unit, const struct calend
 
 bool portal_blocks_follow (struct portal *portal, const struct calendar_nights *spared)
 {
+    units_mark_loose_quotas (portal->call, &portal->head, !portal->calendar.has_unit);
     struct service_call *call = portal->call;
     size_t mark = call->arena->used;
     struct calendar_nights *held = service_alloc (call, PORTAL_BLOCKS_MAX * sizeof *held);

@@ -67,6 +67,9 @@ struct taken_family;
 const struct taken_family *taken_family_open (
     struct service_call *call, const struct offer_head *head, const struct counter_plan *plan);
 
+/* The nights that portals have blocked in the offers that draw on this one. */
+uint32_t taken_family_blocked (const struct taken_family *family, uint64_t night);
+
 /* What all its quotas leave of one of the offer's buckets. Negative if too much is sold. */
 int64_t taken_family_left (const struct taken_family *family, uint64_t bucket);
 

@@ -1,8 +1,10 @@
 /* Quota links that only releases before 0.4.0 accepted: the quota of a quota, and a quota with other hours or slots.
- * The counters miss such sales, or have them in the wrong buckets, so they are added up by time. */
+ * The counters miss such sales, or have them in the wrong buckets, so they are added up by time. So are the nights that a
+ * portal blocks in an offer with a quota. */
 #include "node/services/base/amount.h"
 #include "node/services/inventory/stock/calendar.h"
 #include "node/services/inventory/stock/counter.h"
+#include "node/services/inventory/stock/counter_page.h"
 #include "node/services/inventory/stock/days.h"
 #include "node/services/inventory/stock/schedule.h"
 #include "node/services/inventory/stock/taken.h"
@@ -69,12 +71,27 @@ static int64_t sold_in (const struct taken_family *family, const struct relative
     return sold;
 }
 
+/* An offer without named units has only portals' blocks. They may be echoes, so they stop no other portal's booking. */
+static uint32_t blocked_below (const struct taken_family *family, const struct relative *member, uint64_t night)
+{
+    uint32_t blocked = 0;
+    for (const struct relative *child = member->child; child != NULL && !family->call->for_portal;
+         child = child->sibling) {
+        struct counter_page page;
+        if ((child->head.features & OFFER_HAS_UNITS) != 0 || child->head.bucket_kind != BUCKET_KIND_NIGHT)
+            continue;
+        counter_page_load (family->call, &child->head.offer, (uint32_t) (night / COUNTER_PAGE_BUCKETS), &page);
+        blocked += page.blocked[night % COUNTER_PAGE_BUCKETS];
+    }
+    return blocked;
+}
+
 /* The sales of the offer and of all below it. Lowers *until_s to when that can change. */
 static int64_t load_at (
     const struct taken_family *family, const struct relative *member, uint64_t time_s, uint64_t *until_s)
 {
     uint64_t bucket = calendar_bucket (family->call, &member->head, time_s * 1000);
-    int64_t load = sold_in (family, member, bucket);
+    int64_t load = sold_in (family, member, bucket) + blocked_below (family, member, bucket);
     *until_s =
         amount_min (*until_s, schedule_seconds (&member->head, family->zone, (struct range){bucket, bucket + 1}).end);
     for (const struct relative *child = member->child; child != NULL; child = child->sibling)
@@ -101,6 +118,11 @@ const struct taken_family *taken_family_open (
         family.line[i] = member;
     }
     return service_clone (call, &family, 1, 0, sizeof family);
+}
+
+uint32_t taken_family_blocked (const struct taken_family *family, uint64_t night)
+{
+    return blocked_below (family, family->line[0], night);
 }
 
 int64_t taken_family_left (const struct taken_family *family, uint64_t bucket)

@@ -76,4 +76,7 @@ void units_reinstate (struct service_call *call, uint64_t *stages);
 /* After a reservation was reinstated: its locked stays get their units again. */
 void units_restore_locked (struct service_call *call, const struct id *reservation);
 
+/* Sets OFFER_HAS_LOOSE_QUOTA where the counters alone do not protect the offer's quotas. */
+void units_mark_loose_quotas (struct service_call *call, const struct offer_head *head, bool has_blocks);
+
 #endif

@@ -206,13 +206,15 @@ static bool has_unchecked_links (struct state *state)
                      rows_next (state, key_table (TABLE_OFFER), &(struct key){.len = 0});
 }
 
-static void mark_loose_quotas (struct service_call *call, const struct offer_head *head)
+void units_mark_loose_quotas (struct service_call *call, const struct offer_head *head, bool has_blocks)
 {
     struct offer_head line[TAKEN_LINE_MAX];
-    size_t count = taken_line (call, head, line);
-    for (size_t i = 0; i < count && (count > 2 || !taken_same_buckets (head, &line[count - 1])); i++) {
+    size_t count = call->rules >= RULES_5 ? taken_line (call, head, line) : 0, mark = call->arena->used;
+    bool is_loose = count > 2 || (count == 2 && (has_blocks || !taken_same_buckets (head, &line[1])));
+    for (size_t i = 0; i < count && is_loose; i++, call->arena->used = mark) {
         struct offer offer;
-        if (!catalog_offer_load (call, &line[i].offer, &offer) || offer.has_loose_quota)
+        if ((line[i].features & OFFER_HAS_LOOSE_QUOTA) != 0 || !catalog_offer_load (call, &line[i].offer, &offer) ||
+            offer.has_loose_quota)
             continue;
         offer.has_loose_quota = offer.loose_quota = true;
         offer.version++;
@@ -245,7 +247,7 @@ static void check_links (struct service_call *call)
         }
         const struct id offer = rows_last_id (&at);
         const struct offer_head head = offer_head_of (call, &offer);
-        mark_loose_quotas (call, &head);
+        units_mark_loose_quotas (call, &head, false);
         adopt_for_quota (call, &head);
         if (counter_is_waited_for (call, &offer))
             (void) inventory_move (call, &(struct inventory_change){.set_up = &head.provider});

@@ -5,6 +5,7 @@
 #include "node/services/base/rows.h"
 #include "node/services/inventory/stock/counter_page.h"
 #include "node/services/inventory/stock/days.h"
+#include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/units/units_board.h"
 
 #define USE_WORK 10
@@ -183,6 +184,10 @@ void resource_unnamed_blocks (
             for (uint64_t night = named.begin; night < named.end && (next.flags & UNITS_FLAG_BLOCK) != 0; night++)
                 counts[night - nights.begin] -= counts[night - nights.begin] > 0;
         }
+    const struct offer_head head = offer_head_of (call, offer);
+    const struct taken_family *family = taken_family_open (call, &head, NULL);
+    for (size_t i = 0; family != NULL && i < COUNTER_PAGE_BUCKETS; i++)
+        counts[i] += taken_family_blocked (family, nights.begin + i);
     call->arena->used = mark;
 }
 
