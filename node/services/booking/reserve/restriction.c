@@ -487,20 +487,24 @@ bool restriction_search (
     for (size_t i = 0; i < query->heads_count; i++)
         all[i] = open_for_search (call, query, &query->heads[i]);
     size_t mark = call->arena->used;
-    uint64_t first = from;
+    uint64_t first = from, skips = 0; /* the more often rivals were in the way, the further ahead it looks */
     for (unsigned round = 0; !agreed && round < SEARCH_ROUNDS_MAX && first <= UINT32_MAX; round++) {
         call->arena->used = mark;
         if (!hours_search (call, query->demands, query->demands_count, query->own, query->own_count, (uint32_t) first,
                 query->count, found))
             break;
         first = *found;
-        uint64_t span = amount_min (query->count + (uint64_t) round * round, COUNTER_RUN_BUCKETS_MAX);
+        uint64_t span = amount_min (query->count + skips * skips, COUNTER_RUN_BUCKETS_MAX);
         for (size_t i = 0; i < query->heads_count; i++)
             first = skip_restricted (all[i], first, query->count);
         const uint64_t allowed = first;
         for (size_t i = 0; i < query->heads_count && first == allowed;
              i++) /* the costly part: one obstacle is enough */
-            first = skip_taken (call, &query->heads[i], first, query->count, span);
+        {
+            uint64_t next = skip_taken (call, &query->heads[i], first, query->count, span);
+            skips += next > first;
+            first = next;
+        }
         agreed = first == *found;
     }
     call->arena->used = begin;
