@@ -73,8 +73,8 @@ bool mail_is_current (enum mail_news news, const struct maitred_reservation *res
     switch (news) {
     case MAIL_NONE:
         return false;
-    case MAIL_APPROVED:
-        return is_approved;
+    case MAIL_APPROVED: /* a desk that moves the booking itself takes its items out of the request */
+        return is_approved && (maitre_id_is_zero (&reservation->replaces) || reservation->withdrawn_count == 0);
     case MAIL_BOOKED:
     case MAIL_CHANGED:
     case MAIL_REMINDER:

@@ -74,6 +74,10 @@ void txn_try_apply (struct service_call *call)
             service_damage (call); /* offers are never deleted */
             return;
         }
+    if (!load (call, &request->reservation, &waiting)) { /* opening the offers may have begun or ended its turn */
+        reserve_parts_doubt (call);
+        return;
+    }
     reply.held = waiting_take (call, &waiting, &shares, &held);
     if (reply.held)
         service_reply_ok (call, &txn_try_reply_type, &reply);

@@ -79,7 +79,7 @@ export function Details({ booking, expanded }: { booking: Reservation; expanded:
             {stages?.[index] && <StageBadge stage={stages[index]} />}
           </div>
         ))}
-        {withdrawn.length > 0 && (
+        {withdrawn.length > 0 && !booking.replaces && (
           <div class="notice warning stack">
             <strong>{t("The business has cancelled this part:")}</strong>
             {withdrawn.map(summary)}
