@@ -27,7 +27,7 @@ first_ms() {
 # answered FROM_MS TO_MS: the number of writes that were answered in that time.
 answered() {
   awk -F'[:,]' -v zero="$(result zero)" -v from="$1" -v to="$2" \
-    '!/DEADLINE_EXCEEDED/ && ($2 - zero) / 1e6 >= from && ($2 - zero) / 1e6 < to {n++} END {print n + 0}' run/calls.jsonl
+    '!/DEADLINE_EXCEEDED|RESOURCE_EXHAUSTED/ && ($2 - zero) / 1e6 >= from && ($2 - zero) / 1e6 < to {n++} END {print n + 0}' run/calls.jsonl
 }
 
 # between LEAST MOST VALUE WHAT
