@@ -86,12 +86,58 @@ static void test_wedding__an_offered_price_outlasts_a_new_date (void **state)
     assert_false (seen_by (&host, &id).has_answers);
     assert_int_equal (seen_by (&host, &id).providers_count, 2);
     assert_int_equal (seen_by (&drummer, &later).replaced.total_minor, 300);
+    assert_int_equal (seen_by (&alice, &later).total_minor, 800);
     assert_ok (approve (&drummer, &later, 0));
     assert_ok (approve (&host, &later, 0));
     assert_ok (move (&host, &id, &hall, TUESDAY + 7, 1)); /* which leaves the band's approval */
     assert_ok (world_move (w, &alice, &id,
         (struct reserve_item[]){{.offer = hall, .first = TUESDAY + 7}, {.offer = music, .first = TUESDAY + 7}}, 2));
     assert_int_equal (seen_by (&alice, &id).total_minor, 800);
+}
+
+static void test_wedding__an_approval_can_waive_the_fee_for_the_move (void **state)
+{
+    (void) state;
+    struct sale_terms terms = {.has_cancellation = true,
+        .cancellation = &(struct cancel_step){false, 0, TERMS_CHARGE_KIND_PERCENT, 50},
+        .cancellation_count = 1};
+    assert_ok (PATCH (hall, .has_terms = true, .terms = terms));
+    assert_ok (PATCH (music, .has_terms = true, .terms = terms));
+    struct id id = book_wedding (), later = ask_both (TUESDAY + 7, &id);
+    assert_int_equal (seen_by (&drummer, &later).replaced.fee_minor, 150);
+    assert_int_equal (seen_by (&host, &later).replaced.fee_minor, 250);
+    assert_ok (approve (&drummer, &later, 0));
+    assert_ok (world_call (w, METHOD_NUMBER_RESERVE_DECIDE, &host,
+        &(struct reserve_decide_request){
+            .reservation = later, .decision = RESERVE_DECISION_APPROVE, .has_waive_fee = true, .waive_fee = true}));
+    assert_ok (world_move (w, &alice, &id,
+        (struct reserve_item[]){{.offer = hall, .first = TUESDAY + 7}, {.offer = music, .first = TUESDAY + 7}}, 2));
+    assert_int_equal (seen_by (&alice, &id).fee_minor, 150);
+}
+
+static void test_wedding__a_band_that_approves_joins_before_its_deposit (void **state)
+{
+    (void) state;
+    struct id id = book_wedding ();
+    struct reserve_item items[] = {{.offer = music, .first = TUESDAY}, {.offer = hall, .first = TUESDAY}};
+    struct reserve_create_request request = {.reservation = world_id (w),
+        .mode = RESERVE_MODE_REQUEST,
+        .items = items,
+        .items_count = 1,
+        .has_replaces = true,
+        .replaces = id,
+        .has_pay_later = true,
+        .pay_later = true};
+    bytes_put_u32 (request.reservation.b + 6, id_hash (&music));
+    assert_ok (world_resolve (w, CANCEL, &drummer, &id));
+    assert_ok (PATCH (music, .has_policy = true, .policy = {.has_approval = true}, .has_terms = true,
+        .terms = {.has_deposit = true, .deposit = {TERMS_CHARGE_KIND_PERCENT, 25}}));
+    assert_refused (world_move (w, &alice, &id, items, 2), REFUSED, "NOT_PAID");
+    assert_ok (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &request));
+    assert_int_not_equal (world_move (w, &alice, &id, items, 2), STATUS_OK);
+    assert_ok (approve (&drummer, &request.reservation, 0));
+    assert_ok (world_move (w, &alice, &id, items, 2));
+    assert_int_equal (seen_by (&drummer, &id).due_minor, 500);
 }
 
 static struct conversation_reply open_talk (const struct principal *who, const struct id *id, const struct id *provider)
@@ -162,6 +208,8 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         TEST (an_offered_price_outlasts_a_new_date),
+        TEST (an_approval_can_waive_the_fee_for_the_move),
+        TEST (a_band_that_approves_joins_before_its_deposit),
         TEST (all_share_a_conversation_until_one_withdraws),
         TEST (each_business_keeps_the_guest_for_its_own_period),
     };

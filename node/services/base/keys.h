@@ -169,6 +169,7 @@ enum table {
     TABLE_FOLIO_GOODWILL,        /* booking, provider            posted-goodwill */
     TABLE_UNIT_CANCELLED,        /* reservation                  unit-booking: what it had, if a stay was locked */
     TABLE_GUEST_COUNTRIES,       /* reservation, provider        guest-list: the countries of an erased one */
+    TABLE_FORMER_PART,           /* reservation, part            empty: it has left, with a copy of the contact */
 };
 
 _Static_assert(TABLE_PAID_PART < UINT8_MAX, "a tag is a byte that key_after_prefix can count up");

@@ -176,6 +176,18 @@ static void forget_requests (struct service_call *call, const struct booking *bo
     }
 }
 
+static void add_parts (struct service_call *call, struct key prefix, struct privacy_erase_reply *reply)
+{
+    for (struct key at = {.len = 0};
+         reply->parts_count < RESERVATION_PARTS_COUNT_MAX && rows_next (call->state, prefix, &at);) {
+        size_t first = 0;
+        reply->parts[reply->parts_count] = rows_last_id (&at);
+        while (!id_equal (&reply->parts[first], &reply->parts[reply->parts_count]))
+            first++;
+        reply->parts_count += first == reply->parts_count;
+    }
+}
+
 void person_erase_booking_apply (struct service_call *call)
 {
     const struct privacy_request *request = call->request;
@@ -213,11 +225,9 @@ void person_erase_booking_apply (struct service_call *call)
     record (call, booking, &request->about, PRIVACY_ACTION_GUEST_ERASURE);
     for (size_t i = 0; i < reservation->parts_count && (booking->is_customer || service_is_operator (call)); i++)
         parts[reply.parts_count++] = reservation->parts[i].reservation;
-    for (struct key at = {.len = 0}; !is_owner && reply.parts_count < RESERVATION_PARTS_COUNT_MAX &&
-                                     rows_next (call->state, key_entity (TABLE_PAID_PART, &request->about), &at);) {
-        parts[reply.parts_count] = rows_last_id (&at);
-        reply.parts_count +=
-            reserve_parts_find (reservation->parts, reservation->parts_count, &parts[reply.parts_count]) == NULL;
+    if (!is_owner) {
+        add_parts (call, key_entity (TABLE_FORMER_PART, &request->about), &reply);
+        add_parts (call, key_entity (TABLE_PAID_PART, &request->about), &reply); /* all that version 4 recorded */
     }
     reply.has_parts = reply.parts_count > 0;
     service_reply_ok (call, &privacy_erase_reply_type, &reply);

@@ -174,6 +174,7 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_ORDER_BACKFILL] = {1},
     [TABLE_GOODWILL] = {1 + 2 * ID_SIZE + CURRENCY_LEN, .owners = {FIRST, SECOND}},
     [TABLE_PAID_PART] = {1 + 2 * ID_SIZE},
+    [TABLE_FORMER_PART] = {1 + 2 * ID_SIZE},
     [TABLE_CARD_ACCOUNT] = {1 + ID_SIZE, &card_account_type},
     [TABLE_CARD_MARK] = {ANY_LEN, &card_mark_type},
     [TABLE_NUMBER_SERIES] = {1 + 8},

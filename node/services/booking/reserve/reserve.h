@@ -329,6 +329,7 @@ bool reserve_freed_plan (
 /* ---- a basket: items that someone wants to take */
 
 struct reserve_basket {
+    const struct id *replaces; /* the booking of a request for other dates, or NULL */
     const struct reserve_item *items;
     size_t count;
     struct offer_head heads[RESERVATION_ITEMS_COUNT_MAX];

@@ -36,7 +36,8 @@ static bool approves (struct service_call *call, const struct reservation *reque
 {
     for (size_t i = 0; i < count; i++)
         if (id_equal (&heads[i].provider, provider) &&
-            (heads[i].approval || joint_agreed_before (call, request, &heads[i].offer, &(uint64_t){0})))
+            (heads[i].approval ||
+                (request->has_replaces && request->items[i].has_agreed_price_minor && call->rules >= RULES_5)))
             return true;
     return false;
 }

@@ -1,6 +1,7 @@
 #include "node/services/booking/reserve/reserve.h"
 
 #include "node/services/booking/reserve/hold.h"
+#include "node/services/booking/reserve/reserve_joint.h"
 #include "node/services/booking/reserve/reserve_limit.h"
 #include "node/services/booking/reserve/reserve_price.h"
 #include "node/services/booking/reserve/restriction.h"
@@ -56,6 +57,8 @@ bool reserve_basket_open (struct service_call *call, const struct reserve_item *
     basket->bill = reserve_bill_new (call, old);
     if (!basket->reinstates && !reserve_bill_complete (basket->bill, &items, count))
         return false;
+    if (basket->replaces != NULL)
+        items = joint_keep_agreed (call, basket->replaces, &basket->customer, items, count);
     basket->items = items;
     basket->count = count;
     reserve_bill_add_remainder (basket->bill, basket->remainder_minor);

@@ -198,6 +198,7 @@ void reserve_create_apply (struct service_call *call)
     struct reserve_basket *basket = service_zero (call, sizeof *basket);
     basket->asks = request->mode == RESERVE_MODE_REQUEST;
     basket->customer = customer;
+    basket->replaces = request->has_replaces ? &request->replaces : NULL;
     basket->promotion_code = request->promotion_code;
     basket->promotion_offer = request->items[0].offer;
     if (!divide_agreed_total (call, request, &shares, basket) ||

@@ -57,35 +57,27 @@ static uint64_t total_at (struct service_call *call, const struct reservation *a
     return mine.total_minor;
 }
 
-/* The request's items at the caller's prices; NULL if it names none, and none was agreed before. */
+/* The request's items at the caller's prices; NULL if it names none. */
 static struct reserve_item *name_prices (struct service_call *call, const struct reservation *asked)
 {
     const struct reserve_decide_request *request = call->request;
     struct reserve_item *items = service_clone (call, asked->items, asked->items_count, 0, sizeof *items);
-    size_t found = 0, priced = 0;
+    size_t found = 0;
     for (size_t i = 0; i < asked->items_count; i++) {
-        uint64_t price_minor = 0;
         if (!reserve_has_right (call, &items[i], 1, RIGHT_APPROVE))
             continue;
         items[i] = reserve_item_copy (asked->items, i);
-        bool has_price =
-            !items[i].has_agreed_price_minor && joint_agreed_before (call, asked, &items[i].offer, &price_minor);
         for (size_t k = 0; k < request->prices_count; k++)
             if (request->prices[k].number == items[i].number) {
-                has_price = true;
-                price_minor = request->prices[k].agreed_price_minor;
+                items[i].has_agreed_price_minor = true;
+                items[i].agreed_price_minor = request->prices[k].agreed_price_minor;
                 found++;
             }
-        if (has_price) {
-            items[i].has_agreed_price_minor = true;
-            items[i].agreed_price_minor = price_minor;
-            priced++;
-        }
     }
     if (found < request->prices_count)
         service_refuse_field (call, STATUS_NOT_FOUND, "NO_ITEM",
             "the request has no item of yours with this number; read it again", "prices");
-    return priced > 0 ? items : NULL;
+    return found > 0 ? items : NULL;
 }
 
 /* A provider whose total changes has made an offer. False after refusing. */
@@ -118,6 +110,22 @@ static bool set_prices (struct service_call *call, const struct reservation *ask
             (void) joint_put_answer (call, approved, offer);
     }
     return true;
+}
+
+/* Marks the caller's answers. False after refusing. */
+static bool waive_fee (struct service_call *call, struct reservation *approved)
+{
+    if (!approved->has_replaces)
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
+            "only a request for other dates has a fee; leave waive_fee out", "waive_fee");
+    for (size_t i = 0; i < approved->answers_count && !call->answered; i++) {
+        struct provider_answer *answer = &approved->answers[i];
+        if (reserve_items_at (call, approved, &answer->provider) != 0 &&
+            rights_may (call, &answer->provider, RIGHT_APPROVE))
+            answer->has_waives_fee = answer->waives_fee =
+                rights_check_waiter (call, &answer->provider, RIGHT_CORRECT, "waive_fee");
+    }
+    return !call->answered;
 }
 
 void reserve_decide_apply (struct service_call *call)
@@ -153,8 +161,10 @@ void reserve_decide_apply (struct service_call *call)
         return;
     if (!asked.pay_later && !asked.has_replaces && approved.total_minor == asked.total_minor && !is_paid (call, &asked))
         return;
-    if (request->has_reason)
+    if (request->has_reason || request->waive_fee)
         joint_answer (call, &approved, &asked, ANSWER_KIND_APPROVED, request->reason);
+    if (request->waive_fee && !waive_fee (call, &approved))
+        return;
     const struct reservation priced = approved;
     reserve_answers_put (&approved, stages);
     if (!approved.has_whole && !reserve_is_asked (&approved)) {

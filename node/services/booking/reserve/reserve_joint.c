@@ -108,22 +108,23 @@ bool joint_load (
     return false;
 }
 
-bool joint_agreed_before (
-    struct service_call *call, const struct reservation *request, const struct id *offer, uint64_t *price_minor)
+const struct reserve_item *joint_keep_agreed (struct service_call *call, const struct id *booking,
+    const struct id *customer, const struct reserve_item *items, size_t count)
 {
+    struct reserve_item *kept = service_clone (call, items, count, 0, sizeof *kept);
     size_t mark = call->arena->used;
     struct reservation booked;
-    struct pricing_agreed agreed = {0};
-    size_t count = call->rules >= RULES_5 && request->has_replaces &&
-                           joint_load (call, &request->replaces, &request->customer, &booked)
-                       ? booked.items_count
-                       : 0;
-    for (size_t i = 0; i < count && !agreed.is_agreed; i++)
-        if (id_equal (&booked.items[i].offer, offer))
-            agreed = pricing_item_agreed (booked.lines, booked.lines_count, i);
+    size_t had = call->rules >= RULES_5 && joint_load (call, booking, customer, &booked) ? booked.items_count : 0;
+    for (size_t i = 0; i < had; i++) {
+        const struct pricing_agreed agreed = pricing_item_agreed (booked.lines, booked.lines_count, i);
+        for (size_t k = 0; k < count && agreed.is_agreed; k++)
+            if (!kept[k].has_agreed_price_minor && id_equal (&kept[k].offer, &booked.items[i].offer)) {
+                kept[k].has_agreed_price_minor = true;
+                kept[k].agreed_price_minor = agreed.price_minor;
+            }
+    }
     call->arena->used = mark;
-    *price_minor = agreed.is_agreed ? agreed.price_minor : 0;
-    return agreed.is_agreed;
+    return kept;
 }
 
 /* ---- answers */

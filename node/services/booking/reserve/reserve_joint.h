@@ -30,9 +30,9 @@ struct id joint_waiting_part (const struct service_call *call, const struct rese
 bool joint_load (
     struct service_call *call, const struct id *whole, const struct id *customer, struct reservation *booked);
 
-/* The price of a unit that was agreed for this offer in the replaced booking. False if there is none. */
-bool joint_agreed_before (
-    struct service_call *call, const struct reservation *request, const struct id *offer, uint64_t *price_minor);
+/* Copies the items of a request for other dates, with the prices that were agreed for their offers in the booking. */
+const struct reserve_item *joint_keep_agreed (struct service_call *call, const struct id *booking,
+    const struct id *customer, const struct reserve_item *items, size_t count);
 
 /* Replaces the provider's answer, unless that is as new. Returns whether it did. */
 bool joint_put_answer (struct service_call *call, struct reservation *record, struct provider_answer answer);

@@ -352,24 +352,58 @@ bool reserve_bill_change (const struct reserve_bill *bill, struct stay_fees fees
 }
 
 /* A refusal concerns this booking only, so it goes to a reply of its own. */
-bool reserve_price_again (struct service_call *call, struct reservation *booked)
+static bool price_change (struct service_call *call, struct service_call own, const struct reserve_item *items,
+    size_t count, struct stay_fees fees, struct reservation *booked)
 {
-    struct service_call own = *call;
-    const struct reserve_item *items = booked->items;
     uint64_t added;
     own.reply = &(struct services_reply){0};
     struct reserve_bill *bill = reserve_bill_new (&own, booked);
-    bool fits = reserve_bill_complete (bill, &items, booked->items_count);
-    for (size_t i = 0; fits && i < booked->items_count; i++) {
+    booked->items = (struct reserve_item *) items;
+    booked->items_count = count;
+    bool fits = reserve_bill_complete (bill, &items, count);
+    for (size_t i = 0; fits && i < count; i++) {
         struct offer_head head = offer_head_of (call, &items[i].offer);
         fits = reserve_bill_add (bill, &head, &items[i], &added) == RESERVE_BILL_FINE;
     }
-    fits = fits && reserve_bill_finish (bill) == PRICING_FINE &&
-           reserve_bill_change (bill, (struct stay_fees){.withdrawal = true}, booked);
+    fits = fits && reserve_bill_finish (bill) == PRICING_FINE && reserve_bill_change (bill, fees, booked);
     booked->total_minor += reserve_parts_total (booked);
     if (own.damaged)
         service_damage (call);
     return fits && !call->damaged;
+}
+
+bool reserve_price_again (struct service_call *call, struct reservation *booked)
+{
+    return price_change (
+        call, *call, booked->items, booked->items_count, (struct stay_fees){.withdrawal = true}, booked);
+}
+
+uint64_t reserve_price_requested_fee (
+    struct service_call *call, const struct reservation *booked, const struct reservation *request)
+{
+    size_t mark = call->arena->used, count = request->items_count;
+    struct reserve_item *items = service_clone (call, request->items, count, booked->items_count, sizeof *items);
+    struct service_call customer = *call;
+    struct reservation moved = *booked;
+    customer.principal = (struct principal){booked->customer, PRINCIPAL_KIND_USER, ROLE_CUSTOMER};
+    customer.approved = request;
+    for (size_t i = 0; i < booked->items_count; i++) {
+        bool stays = true;
+        for (size_t k = 0; k < request->items_count; k++)
+            stays = stays && !id_equal (&items[k].offer, &booked->items[i].offer);
+        items[count] = booked->items[i];
+        count += stays;
+    }
+    for (size_t i = 0; i < count; i++) {
+        items[i].has_number = items[i].has_agreed_price_minor = false;
+        items[i].number = items[i].agreed_price_minor = 0;
+    }
+    bool moves = booked->stage == RESERVE_STAGE_CONFIRMED && !booked->has_stages &&
+                 count <= RESERVATION_ITEMS_COUNT_MAX &&
+                 price_change (call, customer, items, count, (struct stay_fees){0}, &moved);
+    uint64_t fee_minor = moves ? fee_since (booked, &moved) : 0;
+    call->arena->used = mark;
+    return fee_minor;
 }
 
 void reserve_price_follow_tax (struct service_call *call, struct reservation *reinstated)

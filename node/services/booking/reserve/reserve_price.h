@@ -72,4 +72,8 @@ bool reserve_bill_change (const struct reserve_bill *bill, struct stay_fees fees
 bool reserve_price_is_expected (struct service_call *call, const struct reservation *before,
     const struct reservation *after, bool whole, const uint64_t *total_minor, const uint64_t *fee_minor);
 
+/* The fee that the customer would pay now if the request's items took the place of the booking's items of the same offers. */
+uint64_t reserve_price_requested_fee (
+    struct service_call *call, const struct reservation *booked, const struct reservation *request);
+
 #endif

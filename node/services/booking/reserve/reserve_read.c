@@ -102,7 +102,7 @@ static void show_terms (struct service_call *call, const struct reservation *sha
     shown->cancellation_count = conditions.periods_count;
 }
 
-static void show_replaced (struct service_call *call, struct reservation *request)
+static void show_replaced (struct service_call *call, const struct reservation *asked, struct reservation *request)
 {
     struct reservation booked;
     if (call->rules < RULES_5 || !joint_load (call, &request->replaces, &request->customer, &booked))
@@ -114,6 +114,9 @@ static void show_replaced (struct service_call *call, struct reservation *reques
         .items = share.items,
         .items_count = share.items_count,
         .total_minor = share.total_minor};
+    if (request->has_replaced && request->state == RESERVE_STATE_HELD)
+        request->replaced.fee_minor = reserve_price_requested_fee (call, &booked, asked);
+    request->replaced.has_fee_minor = request->replaced.fee_minor > 0;
 }
 
 void reserve_get_read (struct service_call *call)
@@ -138,7 +141,7 @@ void reserve_get_read (struct service_call *call)
     show_lines (call, &share, &reply.reservation);
     show_terms (call, &share, &reply.reservation);
     if (reply.reservation.has_replaces)
-        show_replaced (call, &reply.reservation);
+        show_replaced (call, &share, &reply.reservation);
     reply.reservation.unit_moves_count = units_moves_read (call, &request->reservation, &reply.reservation.unit_moves);
     reply.reservation.has_unit_moves = reply.reservation.unit_moves_count > 0;
     service_reply_ok (call, &reserve_get_reply_type, &reply);

@@ -130,6 +130,17 @@ static void record_cancellation (
     }
 }
 
+static void mark_former_parts (
+    struct service_call *call, const struct reservation *before, const struct reservation *after)
+{
+    for (size_t i = 0; i < before->parts_count && call->rules >= RULES_5; i++) {
+        const struct id *part = &before->parts[i].reservation;
+        struct key key = key_pair (TABLE_FORMER_PART, &after->reservation, part);
+        if (reserve_parts_find (after->parts, after->parts_count, part) == NULL)
+            service_mark (call, &key);
+    }
+}
+
 void reserve_store (struct service_call *call, const struct reservation *reservation)
 {
     reserve_store_decided (call, reservation, NULL);
@@ -154,6 +165,7 @@ void reserve_store_decided (
         publish (call, &before, reservation);
     record_cancellation (call, &before, reservation);
     reserve_parts_tell (call, reservation);
+    mark_former_parts (call, &before, reservation);
     reserve_limit_index (call, reservation);
     if (reservation->has_promotion)
         promotion_follow (call, reservation);

@@ -332,17 +332,38 @@ static void round_fee (struct commitment_change *change, const struct summary *o
             &change->fees);
 }
 
+/* Whether the provider waived the fee when it approved this move. That covers no move which takes less than was approved,
+ * or which gives up further stays. */
+static bool was_waived (const struct commitment_change *change, size_t stays_before)
+{
+    struct service_call *call = change->after->call;
+    const struct reservation *approved = call->approved, *moved = change->after->reservation;
+    bool waived = false;
+    for (size_t i = 0; approved != NULL && i < approved->answers_count; i++)
+        waived =
+            waived || (approved->answers[i].waives_fee && id_equal (&approved->answers[i].provider, &change->provider));
+    uint32_t items = waived ? reserve_items_at (call, approved, &change->provider) : 0;
+    for (; items != 0; items &= items - 1) {
+        const struct reserve_item *item = &approved->items[__builtin_ctz (items)];
+        for (uint64_t night = item->first; night < reserve_item_end (item); night++)
+            waived = waived && reserve_units_in (moved->items, moved->items_count, &item->offer, night) >=
+                                   reserve_item_quantity (item);
+    }
+    return waived && summarise (change->after, &change->provider).count >= stays_before;
+}
+
 /* False after refusing. */
 static bool charge (
     struct commitment_change *change, struct stay_list *after, struct stay_fees fees, struct reservation *changed)
 {
     struct service_call *call = after->call;
     struct summary old = summarise (change->before, &change->provider);
-    change->by_desk = rights_may (call, &change->provider, RIGHT_BOOKINGS);
+    bool is_granted = was_waived (change, old.count);
+change->by_desk = is_granted || rights_may (call, &change->provider, RIGHT_BOOKINGS);
     if (fees.waived && old.cancel_minor > 0 &&
         !rights_check_waiter (call, &change->provider, RIGHT_CORRECT, "waive_fee"))
         return false;
-    if (change->by_desk && (fees.waived || (fees.withdrawal && old.no_shows == 0)))
+    if (change->by_desk && (is_granted || fees.waived || (fees.withdrawal && old.no_shows == 0)))
         change->waiver = COMMITMENT_WAIVES_CHANGE;
     if ((old.cancel_minor > 0 || changed->has_commitments) && !commitment_follow (change, changed)) {
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "TOO_MANY_PRICES",

@@ -232,6 +232,7 @@ static void prepare (struct service_call *call)
     struct reserve_basket *basket = service_zero (call, sizeof *basket);
     basket->asks = request->has_asks && request->asks;
     basket->customer = request->customer;
+    basket->replaces = request->has_replaces && basket->asks ? &request->replaces : NULL;
     if (waited.stage == RESERVE_STAGE_WAITING) {
         basket->waited = &waited;
         present = (struct reservation){0};
