@@ -267,6 +267,9 @@ static void check_change (struct calls_world *world, const struct calls_call *ca
         bool posted =
             charges && line->kind == RESERVE_LINE_KIND_CHARGE &&
             (before == NULL || i >= before->lines_count || line->has_voided_ms != before->lines[i].has_voided_ms);
+        if (after->has_replaces && line->has_item &&
+            (after->has_stages ? after->stages[line->item] : after->stage) == RESERVE_STAGE_REQUESTED)
+            continue; /* the booking's agreed price, which the provider has yet to approve */
         if ((posted || agreed_units (after, &line->offer) > agreed_units (before, &line->offer)) &&
             (posted || agreed_units (after, &line->offer) >
                            agreed_units (before, &line->offer) + agreed_in_requests (world, id, &line->offer)) &&

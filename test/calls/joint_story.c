@@ -239,6 +239,25 @@ static void compete (struct wedding *wedding, struct choice choice)
     }
 }
 
+/* An erasure names all parts, also those that have left. */
+static void erase_couple (const struct wedding *wedding)
+{
+    struct calls_world *world = wedding->world;
+    const struct id *band = &wedding->providers[JOINT_BAND];
+    const struct privacy_erase_reply *erased = laws_call (
+        world, world->people, METHOD_NUMBER_PRIVACY_ERASE, &(struct privacy_request){.about = wedding->booking});
+    if (erased == NULL)
+        return;
+    for (size_t i = 0; i < erased->parts_count; i++)
+        (void) laws_must (
+            world, world->people, METHOD_NUMBER_PRIVACY_ERASE, &(struct privacy_request){.about = erased->parts[i]});
+    const struct reserve_list_reply *list = calls_read (calls_shard_of (world, band), METHOD_NUMBER_RESERVE_LIST,
+        &(struct reserve_list_request){.has_provider = true, .provider = *band});
+    for (size_t i = 0; i < list->reservations_count; i++)
+        if (id_equal (&list->reservations[i].whole, &wedding->booking) && list->reservations[i].contact.has_name)
+            calls_fail ("an erased guest remains in a part", &list->reservations[i].reservation);
+}
+
 void joint_story (struct calls_world *world)
 {
     static void (*const steps[]) (struct wedding *, struct choice) = {ask, ask, ask, move, move, end, write_message,
@@ -270,4 +289,6 @@ void joint_story (struct calls_world *world)
             calls_fail ("a joint booking goes differently on two shards", &twins[1].booking);
         }
     }
+    if (!id_is_zero (&twins[1].booking))
+        erase_couple (&twins[1]);
 }

@@ -187,14 +187,13 @@ static void update_rows (struct service_call *call, const struct reservation *re
 
 void reserve_lookup_store (struct service_call *call, const struct reservation *reservation)
 {
-    struct key key = key_entity (TABLE_RESERVATION, &reservation->reservation);
     struct reservation stored = *reservation;
     stored.has_changed_ms = stored.history[stored.history_count - 1].at_ms < call->time_ms;
     stored.changed_ms = call->time_ms;
     if (stored.has_calendar && !call->for_portal && call->freed != NULL)
         call->freed->portal_booking = stored.reservation;
     update_rows (call, &stored);
-    service_store (call, &key, &reservation_type, &stored);
+    reserve_put (call, &stored);
 }
 
 /* An offer cannot change its kind of bucket while some of it is taken. */

@@ -83,12 +83,11 @@ static void release (struct service_call *call)
 
 static void set_lent (struct service_call *call, struct reservation asked, bool lent)
 {
-    struct key key = key_entity (TABLE_RESERVATION, &asked.reservation);
     struct counter_runs held = {0};
     reserve_add_runs (call, &held, &asked);
     asked.has_lent = asked.lent = lent;
     reserve_units_follow (call, held, &asked);
-    service_store (call, &key, &reservation_type, &asked);
+    reserve_put (call, &asked);
 }
 
 void reserve_change_request_settle (struct service_call *call, const struct id *request, bool is_moved)

@@ -71,7 +71,6 @@ static void add_to_sum (
 
 static void sum_oldest (struct service_call *call, struct reservation *booked, const struct id *provider)
 {
-    struct key key = key_entity (TABLE_RESERVATION, &booked->reservation);
     struct settlement *settlement = settlement_open (call, (struct folio_booking){.reservation = booked}, provider);
     size_t count = booked->lines_count, summed = 0;
     booked->lines_count = 0;
@@ -84,7 +83,7 @@ static void sum_oldest (struct service_call *call, struct reservation *booked, c
         else
             booked->lines[booked->lines_count++] = line;
     }
-    service_store (call, &key, &reservation_type, booked);
+    reserve_put (call, booked);
     receipt_follow (call, settlement->booking, &settlement->account, SUM_NAME);
     settlement_close (settlement);
 }

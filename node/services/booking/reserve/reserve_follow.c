@@ -53,22 +53,21 @@ void reserve_parts_change (struct service_call *call, struct reservation *whole,
         at++;
     if (at < whole->parts_count && changed->version == whole->parts[at].version &&
         (changed->has_hours || whole->parts[at].has_hours) && same_items (&whole->parts[at], changed)) {
-        struct key key = key_entity (TABLE_RESERVATION, &whole->reservation); /* new hours make no version */
+        /* new hours make no version */
         whole->parts[at].has_hours = changed->has_hours;
         whole->parts[at].hours = changed->hours;
         whole->parts[at].hours_count = changed->hours_count;
-        service_store (call, &key, &reservation_type, whole);
+        reserve_put (call, whole);
     }
     if (at == whole->parts_count || whole->state >= RESERVE_STATE_RELEASED ||
         (changed->version <= whole->parts[at].version && !PLANTED (TXN_OLD_PART_COUNTS)))
         return;
     struct reservation_part *part = &whole->parts[at];
     if (same_items (part, changed)) { /* and older news may still come */
-        struct key key = key_entity (TABLE_RESERVATION, &whole->reservation);
         replace_part (whole, part, changed);
         part->has_version = true;
         part->version = changed->version;
-        service_store (call, &key, &reservation_type, whole);
+        reserve_put (call, whole);
         if (changed->deposit_paid)
             reserve_heard_payment (call, whole, &whole->customer);
         return;

@@ -387,6 +387,9 @@ uint64_t reserve_price_requested_fee (
     struct reservation moved = *booked;
     customer.principal = (struct principal){booked->customer, PRINCIPAL_KIND_USER, ROLE_CUSTOMER};
     customer.approved = request;
+    moved.stage = RESERVE_STAGE_CONFIRMED;
+    moved.has_stages = false;
+    moved.stages_count = 0;
     for (size_t i = 0; i < booked->items_count; i++) {
         bool stays = true;
         for (size_t k = 0; k < request->items_count; k++)
@@ -398,8 +401,7 @@ uint64_t reserve_price_requested_fee (
         items[i].has_number = items[i].has_agreed_price_minor = false;
         items[i].number = items[i].agreed_price_minor = 0;
     }
-    bool moves = booked->stage == RESERVE_STAGE_CONFIRMED && !booked->has_stages &&
-                 count <= RESERVATION_ITEMS_COUNT_MAX &&
+    bool moves = booked->state == RESERVE_STATE_CONFIRMED && count <= RESERVATION_ITEMS_COUNT_MAX &&
                  price_change (call, customer, items, count, (struct stay_fees){0}, &moved);
     uint64_t fee_minor = moves ? fee_since (booked, &moved) : 0;
     call->arena->used = mark;

@@ -6,6 +6,7 @@
 #include "node/services/billing/settlement/settlement.h"
 #include "node/services/billing/journal.h"
 #include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/reserve/reserve_joint.h"
 #include "node/services/pricing/promotion.h"
 
 #include "node/services/accounts/contact/contact_retention.h"
@@ -133,10 +134,12 @@ static void record_cancellation (
 static void mark_former_parts (
     struct service_call *call, const struct reservation *before, const struct reservation *after)
 {
-    for (size_t i = 0; i < before->parts_count && call->rules >= RULES_5; i++) {
-        const struct id *part = &before->parts[i].reservation;
-        struct key key = key_pair (TABLE_FORMER_PART, &after->reservation, part);
-        if (reserve_parts_find (after->parts, after->parts_count, part) == NULL)
+    size_t count = before->parts_count + (after->stage == RESERVE_STAGE_WAITING ? 0 : before->wanted_count);
+    for (size_t i = 0; i < count && call->rules >= RULES_5; i++) {
+        const struct id part = i < before->parts_count ? before->parts[i].reservation
+                                                       : joint_waiting_part (call, before, i - before->parts_count);
+        struct key key = key_pair (TABLE_FORMER_PART, &after->reservation, &part);
+        if (!id_is_zero (&part) && reserve_parts_find (after->parts, after->parts_count, &part) == NULL)
             service_mark (call, &key);
     }
 }

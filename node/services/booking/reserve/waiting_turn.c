@@ -9,11 +9,10 @@
 
 void waiting_set_turn (struct service_call *call, struct reservation *waiting, bool has_turn, uint64_t until_ms)
 {
-    struct key key = key_entity (TABLE_RESERVATION, &waiting->reservation);
     hold_remove (call, waiting);
     waiting->has_turn_until_ms = has_turn;
     waiting->turn_until_ms = until_ms;
-    service_store (call, &key, &reservation_type, waiting);
+    reserve_put (call, waiting);
     hold_add (call, waiting);
 }
 

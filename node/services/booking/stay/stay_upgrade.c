@@ -205,3 +205,16 @@ void stay_upgrade_drop_used (struct service_call *call, const struct stay_list *
         record->fee_minor -= fee_waive (call, booked, &head.provider, FEE_CAUSE_CHANGE, dropped);
     }
 }
+
+void reserve_put (struct service_call *call, const struct reservation *reservation)
+{
+    struct key key = key_entity (TABLE_RESERVATION, &reservation->reservation);
+    service_store (call, &key, &reservation_type, reservation);
+    /* A hold from before cluster version 3 was in no index, and is now stored like a newer one. */
+    if (call->rules >= RULES_5 &&
+        (reservation->state == RESERVE_STATE_HELD || reservation->stage == RESERVE_STAGE_WAITING)) {
+        key = key_pair (TABLE_CUSTOMER_HOLD, &reservation->customer, &reservation->reservation);
+        if (!service_exists (call, &key))
+            service_mark (call, &key);
+    }
+}

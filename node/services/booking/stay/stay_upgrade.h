@@ -21,4 +21,7 @@ void stay_upgrade (struct service_call *call, struct reservation *reservation);
 
 void stay_upgrade_drop_used (struct service_call *call, const struct stay_list *cancelled, struct reservation *booked);
 
+/* Writes the record without a new version or an event. */
+void reserve_put (struct service_call *call, const struct reservation *reservation);
+
 #endif

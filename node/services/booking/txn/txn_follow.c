@@ -133,7 +133,6 @@ static void follow_contact (struct service_call *call, struct reservation *part,
 
 static void follow_rest (struct service_call *call, struct reservation *part, const struct txn_news *news)
 {
-    struct key key = key_entity (TABLE_RESERVATION, &part->reservation);
     if (!news->has_rest || news->rest.version < part->rest.version)
         return;
     size_t count = news->rest.providers_count;
@@ -148,7 +147,7 @@ static void follow_rest (struct service_call *call, struct reservation *part, co
                   is_same;
     }
     if (is_same)
-        service_store (call, &key, &reservation_type, part);
+        reserve_put (call, part);
     else
         reserve_store_update (call, part);
 }
@@ -158,7 +157,6 @@ static void follow_rest (struct service_call *call, struct reservation *part, co
 /* The change that they belong to follows in the same entry. */
 static void follow_answers (struct service_call *call, const struct txn_follow_request *request)
 {
-    struct key key = key_entity (TABLE_RESERVATION, &request->news->to);
     struct reservation whole;
     bool changed = false;
     if (!request->has_answers || !reserve_load (call, &request->news->to, &whole) ||
@@ -167,7 +165,7 @@ static void follow_answers (struct service_call *call, const struct txn_follow_r
     for (size_t i = 0; i < request->answers_count; i++)
         changed = joint_put_answer (call, &whole, request->answers[i]) || changed;
     if (changed)
-        service_store (call, &key, &reservation_type, &whole);
+        reserve_put (call, &whole);
 }
 
 /* What a part's own desk has charged or waived. */

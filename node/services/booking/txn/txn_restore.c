@@ -47,7 +47,7 @@ static void tell_again (struct service_call *call, const struct id *id)
         row.parts[i].has_version = true;
         row.parts[i].version = 0;
     }
-    service_store (call, &key, &reservation_type, &row);
+    reserve_put (call, &row);
     reserve_parts_tell (call, &row);
 }
 
