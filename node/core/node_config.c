@@ -24,6 +24,12 @@ static uint64_t within (uint64_t value, uint64_t min, uint64_t max)
     return value < min ? min : value > max ? max : value;
 }
 
+uint32_t node_config_stretch (const struct node_config *config, uint32_t usual_ms)
+{
+    return (uint32_t) within (
+        (uint64_t) usual_ms * config->election_timeout_ms / ELECTION_TIMEOUT_MS_DEFAULT, usual_ms, UINT32_MAX);
+}
+
 void node_config_defaults (struct node_config *config)
 {
     struct node_limits *limits = &config->limits;
@@ -60,6 +66,8 @@ void node_config_defaults (struct node_config *config)
         limits->backup_age_hours = 48;
     if (limits->message_days == 0)
         limits->message_days = 365;
+    if (config->election_timeout_ms == 0)
+        config->election_timeout_ms = ELECTION_TIMEOUT_MS_DEFAULT;
     if (config->shards == 0)
         config->shards = 64;
     if (config->replication == 0)
@@ -284,6 +292,10 @@ static const char *const known_keys[] = {"cluster", "metrics", "log", "limits",
     /* A node that is unreachable for this many seconds is removed automatically. The maximum is one year. Use the
      * same value on all nodes. Default: 0 (never). */
     "cluster/replace_after_s",
+    /* A leader that is silent for this long is replaced, within twice this time. For slow links, set it to ten round
+     * trips; the timeouts of links and gossip grow with it. A killed process is noticed without this wait. Use the same
+     * value on all nodes, from 300 to 5000. Default: 500. */
+    "cluster/election_timeout_ms",
     /* The number of requests in progress. Further requests get `NODE_BUSY`. Default: 16384. */
     "limits/calls",
     /* The number of client connections. Further clients get `TOO_MANY_CLIENTS`. The node uses at most half of its
@@ -395,6 +407,8 @@ enum status node_config_load (const char *path, struct node_config *config, stru
     config->shards = (uint32_t) read_number (&reader, "cluster/shards", 0, 1, SHARDS_MAX);
     config->replication = (uint32_t) read_number (&reader, "cluster/replication", 0, 1, 7);
     config->replace_after_s = (uint32_t) read_number (&reader, "cluster/replace_after_s", 0, 0, 31536000);
+    config->election_timeout_ms = (uint32_t) read_number (
+        &reader, "cluster/election_timeout_ms", 0, ELECTION_TIMEOUT_MS_MIN, ELECTION_TIMEOUT_MS_MAX);
     config->founded = read_number (&reader, "founded", 0, 0, 1) == 1;
     config->joined = read_number (&reader, "joined", 0, 0, 1) == 1;
     config->faults = read_number (&reader, "faults", 0, 0, 1) == 1;

@@ -58,6 +58,9 @@ struct node_limits {
 };
 
 #define SHARDS_MAX 4096
+#define ELECTION_TIMEOUT_MS_MIN 300 /* three pulses */
+#define ELECTION_TIMEOUT_MS_DEFAULT 500
+#define ELECTION_TIMEOUT_MS_MAX 5000
 
 struct node_config {
     uint32_t node;
@@ -73,6 +76,7 @@ struct node_config {
     uint32_t shards;
     uint32_t replication;
     uint32_t replace_after_s; /* a node that is missed for so long is removed; 0: never */
+    uint32_t election_timeout_ms;
     char metrics_address[64]; /* "" without metrics */
     uint16_t metrics_port;
     struct node_limits limits;
@@ -96,6 +100,9 @@ WARN_UNUSED enum status node_config_load (
 
 /* Fills the limits that are 0 with their defaults. */
 void node_config_defaults (struct node_config *config);
+
+/* A time that suits the default election timeout, lengthened in proportion to a longer one. */
+uint32_t node_config_stretch (const struct node_config *config, uint32_t usual_ms);
 
 void node_config_close (struct node_config *config);
 

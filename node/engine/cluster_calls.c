@@ -391,8 +391,8 @@ static void answer_transfer (
         return;
     }
     /* Answered when somebody else leads, or when the time is over. */
-    if (call->deadline_ms > core->now_ms + TRANSFER_MS_MAX)
-        call->deadline_ms = core->now_ms + TRANSFER_MS_MAX;
+    if (call->deadline_ms > core->now_ms + node_config_stretch (&core->config, TRANSFER_MS_MAX))
+        call->deadline_ms = core->now_ms + node_config_stretch (&core->config, TRANSFER_MS_MAX);
     replica->transfer_call = call_token (calls, call);
     struct shard_event event = {.type = SHARD_EVENT_TRANSFER, .transfer_node = target};
     replica_step (core, replica, &event);

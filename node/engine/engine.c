@@ -236,6 +236,7 @@ static bool open_sockets (struct engine *engine, struct node_error *error)
             .public_key = curve ? public_key : NULL,
             .secret_key = curve ? secret_key : NULL,
             .zap = engine->zap,
+            .heartbeat_ms = node_config_stretch (&core->config, TRANSPORT_HEARTBEAT_MS),
         };
         status = transport_new (&peers, &core->transport, error->text, sizeof error->text);
     }

@@ -80,7 +80,8 @@ static void note_ready (struct engine *engine)
         engine->ready = true;
         event_log (EVENT_LOG_INFO, "ready: every shard has a leader",
             event_log_u64 ("after_ms", core->now_ms - core->started_ms));
-    } else if (engine->ready && core->now_ms - engine->led_ms > LEADERLESS_MS_MAX) {
+    } else if (engine->ready &&
+               core->now_ms - engine->led_ms > node_config_stretch (&core->config, LEADERLESS_MS_MAX)) {
         engine->ready = false;
         event_log (EVENT_LOG_WARN, "not ready: a shard has no leader that can be reached, or takes no writes");
     }

@@ -22,6 +22,8 @@ bool gossip_driver_open (struct membership *membership, struct node_error *error
                                       : "out of memory: give the node more");
     struct gossip_config config;
     gossip_config_default (&config);
+    config.probe_interval_ms = node_config_stretch (&core->config, config.probe_interval_ms);
+    config.probe_timeout_ms = node_config_stretch (&core->config, config.probe_timeout_ms);
     config.cluster = core->config.nodes.cluster;
     config.uuid = identity->node;
     config.node = core->config.node;

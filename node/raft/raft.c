@@ -15,8 +15,8 @@ static void set_options (struct raft_options *options)
 {
     options->heartbeat_ms = (uint32_t) or_default (options->heartbeat_ms, 50);
     options->election_min_ms = (uint32_t) or_default (options->election_min_ms, 500);
-    options->election_max_ms = (uint32_t) or_default (options->election_max_ms, 900);
-    options->quick_step_ms = (uint32_t) or_default (options->quick_step_ms, 15);
+    options->election_max_ms = (uint32_t) or_default (options->election_max_ms, options->election_min_ms * 9 / 5);
+    options->quick_step_ms = (uint32_t) or_default (options->quick_step_ms, RAFT_QUICK_STEP_MS);
     options->append_bytes_max = (uint32_t) or_default (options->append_bytes_max, 256 * 1024);
     options->window_bytes_max = (uint32_t) or_default (options->window_bytes_max, 1024 * 1024);
     options->window_entries_max = (uint32_t) or_default (options->window_entries_max, 4096);

@@ -253,6 +253,8 @@ void raft_effects_close (struct raft_effects *effects);
 
 /* ---- the group ---- */
 
+#define RAFT_QUICK_STEP_MS 15
+
 /* Zero in any field with a default takes it. */
 struct raft_options {
     uint32_t shard;

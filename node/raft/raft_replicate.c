@@ -2,7 +2,7 @@
 #include "node/raft/raft_internal.h"
 
 /* Heartbeats without an answer to what was sent, before it is sent again: far above a slow sync. */
-#define RESEND_HEARTBEATS 4
+#define RESEND_TRIPS 4 /* round trips without progress; one may take a tenth of the election timeout */
 #define OUTLIVED_MS 10000
 
 void raft_replicate_probe (struct raft *raft, struct raft_peer *peer)
@@ -251,7 +251,7 @@ void raft_replicate_all (struct raft *raft, bool busy, struct raft_effects *effe
 /* Messages may be lost although their connection lives on: begin again from what is known to match. */
 static void resend_overdue (struct raft *raft, struct raft_peer *peer)
 {
-    uint64_t wait_ms = (uint64_t) RESEND_HEARTBEATS * raft->options.heartbeat_ms;
+    uint64_t wait_ms = (uint64_t) RESEND_TRIPS * raft->options.election_min_ms / 10;
     bool waits = peer->suspect || peer->amnesia; /* also one that counts because all agreed on this leader (R12) */
     if (waits && peer->state == RAFT_PEER_REPLICATE && peer->next == peer->match + 1) {
         peer->state = RAFT_PEER_PROBE; /* keep telling a suspect what it waits for */

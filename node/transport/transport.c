@@ -12,7 +12,7 @@
 #define QUEUE_MAX 1024
 #define BULK_QUEUE_MAX 8
 /* Within the dialler's timeout of three intervals: on a slow link, its own pings wait behind its data. */
-#define LISTENER_HEARTBEAT_MS (2 * TRANSPORT_HEARTBEAT_MS)
+#define LISTENER_INTERVALS 2
 
 static zsock_t *listen_on (struct transport *transport, const char *endpoint, uint32_t queue_max,
     struct strangers *strangers, char *bound, enum status *status, char *error, size_t error_size)
@@ -22,7 +22,8 @@ static zsock_t *listen_on (struct transport *transport, const char *endpoint, ui
         .send_queue_max = 16,
         .receive_queue_max = queue_max,
         .frame_bytes_max = FRAME_BYTES_MAX,
-        .heartbeat_ms = LISTENER_HEARTBEAT_MS,
+        .heartbeat_ms = LISTENER_INTERVALS * transport->heartbeat_ms,
+        .slowness = transport->heartbeat_ms / TRANSPORT_HEARTBEAT_MS,
         .zap_domain = zap_domain_name (ZAP_PEER),
         .public_key = transport->curve ? transport->public_key : NULL,
         .secret_key = transport->curve ? transport->secret_key : NULL,
@@ -56,6 +57,7 @@ enum status transport_new (
         (struct outbox_sender){.cluster = options->cluster, .uuid = options->uuid, .node = options->node};
     transport->curve = options->public_key != NULL;
     transport->zap = options->zap;
+    transport->heartbeat_ms = options->heartbeat_ms != 0 ? options->heartbeat_ms : TRANSPORT_HEARTBEAT_MS;
     if (transport->curve) {
         memcpy (transport->public_key, options->public_key, TRANSPORT_KEY_BYTES);
         memcpy (transport->secret_key, options->secret_key, TRANSPORT_KEY_BYTES);

@@ -64,6 +64,8 @@ struct transport_peer {
 
 struct zap; /* router/front/zap.h */
 
+#define TRANSPORT_HEARTBEAT_MS 400
+
 struct transport_options {
     uint32_t node;
     struct id cluster;
@@ -71,6 +73,7 @@ struct transport_options {
     const char *peer_endpoint, *gossip_endpoint; /* to bind; port * picks a free one */
     const uint8_t *public_key, *secret_key;      /* NULL without CURVE */
     struct zap *zap;                             /* with CURVE: lets in whom it dials */
+    uint32_t heartbeat_ms;                       /* 0: TRANSPORT_HEARTBEAT_MS */
 };
 
 struct transport;

@@ -14,7 +14,6 @@
 #include "router/front/zap.h"
 #include "schemas/runtime/arena.h"
 
-#define TRANSPORT_HEARTBEAT_MS 400
 #define GOSSIP_QUEUE_MAX 256
 #define TRANSPORT_EVENTS_MAX 1024 /* waiting to be taken; a peer brings four at a time at most */
 
@@ -51,6 +50,7 @@ struct peer_keys {
 
 struct transport {
     struct outbox_sender sender;
+    uint32_t heartbeat_ms;
     bool recalls; /* transport_own_turn */
     uint64_t turn;
     bool curve;

@@ -369,6 +369,8 @@ static bool open_core (
             .seed = ((uint64_t) core->random_state[2] << 32 | core->random_state[3]) + row->replica,
             .suspect = replica->suspect,
             .emptied = replica->suspect && row->generation > 0 && row->compact_index == 0 && found->entries_count == 0,
+            .election_min_ms = core->config.election_timeout_ms,
+            .quick_step_ms = node_config_stretch (&core->config, RAFT_QUICK_STEP_MS),
             .log_bytes_max = 64 * 1024 * 1024},
         .stored = &stored,
         .catch_up = &core->catch_up,

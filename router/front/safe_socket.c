@@ -60,7 +60,8 @@ zsock_t *safe_socket_new (const struct safe_socket_options *options)
     zsock_set_rcvhwm (socket, (int) options->receive_queue_max);
     zsock_set_maxmsgsize (
         socket, (int) options->frame_bytes_max + (options->public_key == NULL ? 0 : CURVE_FRAME_BYTES));
-    zsock_set_handshake_ivl (socket, HANDSHAKE_MS);
+    int slowness = options->slowness > 1 ? (int) options->slowness : 1;
+    zsock_set_handshake_ivl (socket, HANDSHAKE_MS * slowness);
     zsock_set_backlog (socket, BACKLOG);
     if (options->heartbeat_ms != 0) {
         zsock_set_heartbeat_ivl (socket, (int) options->heartbeat_ms);
@@ -72,7 +73,7 @@ zsock_t *safe_socket_new (const struct safe_socket_options *options)
     } else {
         /* A message for a peer that is not there is refused at once instead of waiting in front of a dead connection. */
         zsock_set_immediate (socket, 1);
-        zsock_set_connect_timeout (socket, CONNECT_TIMEOUT_MS);
+        zsock_set_connect_timeout (socket, CONNECT_TIMEOUT_MS * slowness);
         if (options->reconnect_ms != 0)
             zsock_set_reconnect_ivl (socket, (int) options->reconnect_ms);
         if (options->reconnect_max_ms != 0)

@@ -32,6 +32,7 @@ struct safe_socket_options {
     uint32_t receive_queue_max;
     uint32_t frame_bytes_max;  /* a peer that sends more is cut off */
     uint32_t heartbeat_ms;     /* ZMTP pings; a peer that is silent for three of them is cut off. 0: none */
+    uint32_t slowness;         /* multiplies the times allowed to connect and for the handshake; 0 counts as 1 */
     uint32_t reconnect_ms;     /* dialling sockets; 0: default of ZeroMQ */
     uint32_t reconnect_max_ms; /* the interval doubles up to this */
     const char *zap_domain;    /* of a CURVE server, else NULL */

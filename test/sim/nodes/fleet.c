@@ -10,7 +10,7 @@
 #define BUSY_SHARDS_MAX 8
 #define ALL_CALLS_SHARDS 3
 
-struct fleet fleet = {.curve = true, .old_version = RULES_NEWEST};
+struct fleet fleet = {.curve = true, .old_version = RULES_NEWEST, .election_timeout_ms = ELECTION_TIMEOUT_MS_DEFAULT};
 
 static void draw_small_limits (void)
 {
@@ -58,12 +58,20 @@ void fleet_draw (void)
     if (sim_has (SIM_UPGRADE))
         fleet.old_version = sim_between (sim_has (SIM_ALL_CALLS) ? RULES_4 : RULES_1, RULES_NEWEST - 1);
     os.preempt_one_in = sim_chance (2) ? sim_between (20, 2000) : 0;
+    if (simulation.options.seed % 7 == 3)
+        fleet.election_timeout_ms = (uint32_t) sim_between (
+            ELECTION_TIMEOUT_MS_MIN, sim_chance (3) ? ELECTION_TIMEOUT_MS_DEFAULT : ELECTION_TIMEOUT_MS_MAX);
     if (sim_has (SIM_SMALL))
         draw_small_limits ();
     if (sim_has (SIM_COMPACT | SIM_BAD_BLOCK | SIM_WRONG_ROW) || simulation.options.archive)
         draw_frequent_upkeep ();
     for (uint32_t machine = 1; machine < OS_MACHINES && sim_has (SIM_DRIFT); machine++)
         os.machines[machine].drift_ppm = (int64_t) sim_below (200001) - 100000;
+}
+
+uint64_t fleet_stretch (uint64_t usual)
+{
+    return sim_max (usual, usual * fleet.election_timeout_ms / ELECTION_TIMEOUT_MS_DEFAULT);
 }
 
 struct disk *fleet_disk (const struct fleet_node *node)
@@ -99,10 +107,10 @@ void fleet_write_config (const struct fleet_node *node)
     snprintf (host, sizeof host, fleet.named ? OS_HOST_NAME : OS_ADDRESS, node->machine);
     snprintf (text, sizeof text,
         "node = %u\ndata = " FLEET_DATA "\njoined = %d\nadvertise = %s\nfaults = %u\nstrong_passwords = %u\n"
-        "cluster\n    shards = %u\n    replication = %u\n    replace_after_s = %u\n"
+        "cluster\n    shards = %u\n    replication = %u\n    replace_after_s = %u\n    election_timeout_ms = %u\n"
         "metrics\n    endpoint = 127.0.0.1:7701\n",
         node->number, node->joined, host, node->number % 2, node->number % 2, fleet.shards_count - 1, fleet.replication,
-        fleet.replace_after_s);
+        fleet.replace_after_s, fleet.election_timeout_ms);
     disk_put (fleet_disk (node), FLEET_CONFIG "/node.conf", bytes_text (text));
 }
 
@@ -121,7 +129,8 @@ void fleet_found (void)
 {
     mallopt (M_MMAP_THRESHOLD, 1 << 20); /* a node never touches most of its large tables, so calloc must not either */
     mallopt (M_TRIM_THRESHOLD, 1 << 28);
-    sim_trace ("%u nodes, %u shards, replication %u", fleet.nodes_count, fleet.shards_count, fleet.replication);
+    sim_trace ("%u nodes, %u shards, replication %u, election timeout %u ms", fleet.nodes_count, fleet.shards_count,
+        fleet.replication, fleet.election_timeout_ms);
     simulation.counts.nodes = fleet.nodes_count;
     simulation.counts.shards = fleet.shards_count;
     for (uint32_t machine = 0; machine < OS_MACHINES; machine++)

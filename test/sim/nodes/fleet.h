@@ -60,7 +60,7 @@ struct fleet {
     struct fleet_node nodes[FLEET_NODES_MAX + 1]; /* [0] is a copy of another node */
     struct os_process *clients;
     bool curve, named, zoned;
-    uint32_t replace_after_s;
+    uint32_t replace_after_s, election_timeout_ms;
     struct node_limits limits;
     size_t state_bytes_max; /* in memory; 0: as configured */
     uint64_t records_max;
@@ -85,6 +85,10 @@ extern struct fleet fleet;
 
 /* ---- fleet.c */
 void fleet_draw (void);
+
+/* Lengthens a time in proportion to a longer election timeout. */
+uint64_t fleet_stretch (uint64_t usual);
+
 /* Creates the cluster, and starts its nodes. */
 void fleet_found (void);
 void fleet_describe (uint32_t number, uint32_t machine, struct cluster_member *member);

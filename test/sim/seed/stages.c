@@ -3,13 +3,14 @@
 #include "test/sim/workload/operator.h"
 #include "test/sim/workload/sim_work.h"
 #include "node/engine/engine_internal.h"
+#include "test/sim/zeromq/network.h"
 
 #define RECOVERY_US (60 * SIM_SECOND)
 #define LAG_ENTRIES 16
 #define READY_US (3 * SIM_SECOND)
 #define REST_US (10 * SIM_SECOND)
 #define NOTICED_US (100 * SIM_MS) /* the targets for failover (P6) */
-#define SILENT_US SIM_SECOND
+#define SILENT_US (2 * SIM_MS * fleet.election_timeout_ms)
 
 static void trace_replicas (void)
 {
@@ -78,11 +79,26 @@ static void require_rest (void)
 static void require_calm (void)
 {
     uint64_t since_us = simulation.now_us;
-    for (uint64_t changes = 0; changes != fleet.role_changes; os_run_for (2 * SIM_SECOND)) {
+    for (uint64_t changes = 0; changes != fleet.role_changes; os_run_for (fleet_stretch (2 * SIM_SECOND))) {
         changes = fleet.role_changes;
         if (simulation.now_us > since_us + RECOVERY_US)
             sim_fail ("elections go on although nothing fails");
     }
+}
+
+/* The manual asks for an election timeout of ten round trips. Here, all connections are made anew over such links. */
+static void require_slow_links_to_work (void)
+{
+    FOR_EACH_NODE (from)
+        FOR_EACH_NODE (to) {
+            network.paths[from->machine][to->machine].delay_us = fleet.election_timeout_ms * SIM_MS / 20;
+            network_reset (from->machine, to->machine);
+        }
+    require_calm ();
+    await_health (LAG_ENTRIES);
+    operator_run (operator_require_writes);
+    faults_heal ();
+    await_health (LAG_ENTRIES);
 }
 
 static uint64_t require_failover (const struct fleet_node *failed, uint64_t limit_us, const char *what)
@@ -108,7 +124,7 @@ static void fail_one_node (struct fleet_node *node)
     node->held_down = kind == KILLED;
     if (kind == KILLED) {
         node_kill (node);
-        simulation.counts.noticed_us = require_failover (node, NOTICED_US, "was killed");
+        simulation.counts.noticed_us = require_failover (node, fleet_stretch (NOTICED_US), "was killed");
     } else if (kind == SILENT) {
         faults_isolate (node, true);
         simulation.counts.silent_us = require_failover (node, SILENT_US, "fell silent");
@@ -123,7 +139,7 @@ static void fail_one_node (struct fleet_node *node)
     operator_run (operator_require_writes);
     faults_heal ();
     for (; kind == KILLED && !node->ready && fleet.replace_after_s == 0; os_run_for (10 * SIM_MS))
-        if (simulation.now_us > node->started_us + READY_US)
+        if (simulation.now_us > node->started_us + fleet_stretch (READY_US))
             sim_fail ("node %u is not ready %" PRIu64 " s after its start", node->number, READY_US / SIM_SECOND);
     await_health (LAG_ENTRIES);
 }
@@ -191,6 +207,8 @@ void fleet_run (void)
     os_run_for (simulation.options.duration_ms * SIM_MS);
     faults_heal ();
     fleet_recover ();
+    if (fleet.election_timeout_ms != ELECTION_TIMEOUT_MS_DEFAULT)
+        require_slow_links_to_work ();
     require_calm ();
     require_rest ();
     /* Damage that nobody has met yet would be a second failure. */

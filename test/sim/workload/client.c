@@ -16,8 +16,9 @@ static size_t tokens_count;
 
 void sim_client_open (struct sim_client *self)
 {
-    struct maitre_options options = {
-        .cluster_file = FLEET_CONFIG "/cluster.client", .deadline_ms = DEADLINE_MS, .attempt_ms = ATTEMPT_MS};
+    struct maitre_options options = {.cluster_file = FLEET_CONFIG "/cluster.client",
+        .deadline_ms = (uint32_t) fleet_stretch (DEADLINE_MS),
+        .attempt_ms = (uint32_t) fleet_stretch (ATTEMPT_MS)};
     struct maitre_error error;
     *self = (struct sim_client){0};
     if (maitre_new (&options, &self->handle, &error) != MAITRE_OK)
