@@ -12,7 +12,7 @@ set(generated ${PROJECT_BINARY_DIR}/schemas/generated)
 file(GLOB schema_sources CONFIGURE_DEPENDS ${root}/schemas/runtime/*.c ${root}/schemas/formats/*.c)
 file(GLOB tables ${generated}/*.c)
 list(APPEND schema_sources ${tables})
-list(FILTER schema_sources EXCLUDE REGEX "/web\\.c$") # the gateway's table
+list(FILTER schema_sources EXCLUDE REGEX "/(web|field_docs)\\.c$") # the gateway's table and the command's help
 set(object_targets maitre_objects)
 if(COMMAND maitred_room AND CMAKE_BUILD_TYPE STREQUAL "Quick" AND NOT MAITRED_TESTS) # compile them only once
   list(FILTER schema_sources EXCLUDE REGEX "/schemas/(runtime|generated)/[^/]*$")

@@ -24,21 +24,6 @@ void emit_web_header (const struct model *model, struct text *out)
     text_add (out, "\n#endif\n");
 }
 
-/* A C literal of a comment, its lines joined. */
-static const char *literal (const char *doc)
-{
-    struct text out = {0};
-    text_add (&out, "\"");
-    for (const char *c = doc == NULL ? "" : doc; *c != '\0'; c++) {
-        if (*c == '"' || *c == '\\')
-            text_add (&out, "\\%c", *c);
-        else
-            text_add (&out, "%c", *c == '\n' ? ' ' : *c);
-    }
-    text_add (&out, "\"");
-    return out.data;
-}
-
 static size_t member_number (const struct rule *rule, const char *name)
 {
     for (size_t i = 0; i < rule->members_count; i++)
@@ -72,7 +57,7 @@ static void add_type (
                     rule->members[j].name);
         }
         text_add (out, "    {.name = \"%s\", .name_len = %zu, .doc = %s, .form = %s", web_name (model, rule, member),
-            strlen (web_name (model, rule, member)), literal (member->doc), web_form (model, rule, member));
+            strlen (web_name (model, rule, member)), gen_literal (member->doc), web_form (model, rule, member));
         if (set != NULL)
             text_add (out, ", .set = &%s_enum", set->name_c);
         if (member->shape.kind == SHAPE_MAP)
@@ -83,7 +68,7 @@ static void add_type (
         text_add (out, "};");
     text_add (out, "\nstatic const struct web_type %s_web = {&%s_type, %s%s, %s, %zu, %zu, %zu};\n", rule->name_c,
         rule->name_c, rule->members_count > 0 ? rule->name_c : "NULL", rule->members_count > 0 ? "_fields" : "",
-        literal (rule->doc), member_number (rule, "bucket_kind"), member_number (rule, "offer"),
+        gen_literal (rule->doc), member_number (rule, "bucket_kind"), member_number (rule, "offer"),
         member_number (rule, "entity"));
 }
 
@@ -92,7 +77,7 @@ static void add_route (const struct rule *rule, struct text *out)
     const struct web_rule *web = &rule->web;
     const struct method_rule *method = &web->method->method;
     text_add (out, "    {.name = \"%s\", .verb = \"%s\", .path = \"%s\",\n     .doc = %s,\n",
-        rule->name_c + strlen ("web_"), web->verb, web->path, literal (rule->doc));
+        rule->name_c + strlen ("web_"), web->verb, web->path, gen_literal (rule->doc));
     text_add (out, "     .method = METHOD_NUMBER_%s, .request = &%s_web, .reply = &%s_web,\n",
         web->method->name_upper + strlen ("METHOD_"), method->request->name_c, method->reply->name_c);
     if (web->fixed_name != NULL)

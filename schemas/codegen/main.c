@@ -62,7 +62,7 @@ static void put_file (struct output *output, const char *name, const struct text
 
 static const char *stem_of (const char *path)
 {
-    static const char *const reserved[] = {"maitred", "methods", "schema_text", "web"};
+    static const char *const reserved[] = {"field_docs", "maitred", "methods", "schema_text", "web"};
     const char *slash = strrchr (path, '/');
     const char *name = slash == NULL ? path : slash + 1;
     size_t len = strlen (name);
@@ -161,6 +161,11 @@ static void write_interfaces (struct model *model, const char *reasons, struct o
     emit_web_source (model, &web_source);
     put_file (output, "web.h", &web_header);
     put_file (output, "web.c", &web_source);
+    struct text docs_header = {0}, docs_source = {0};
+    emit_docs_header (model, &docs_header);
+    emit_docs_source (model, &docs_source);
+    put_file (output, "field_docs.h", &docs_header);
+    put_file (output, "field_docs.c", &docs_source);
     const char *parts = gen_format ("%s/maitred", output->folder);
     if (!output->check && mkdir (parts, 0777) != 0 && errno != EEXIST)
         gen_fail (parts, 0, "cannot write: %s", strerror (errno));
@@ -198,8 +203,10 @@ int main (int argc, char **argv)
         parser_run (&model, &model.sources[i]);
     }
     resolve_run (&model);
-    if (model.prefix == NULL)
+    if (model.prefix == NULL) {
         web_run (&model);
+        docs_run (&model);
+    }
     write_tables (&model, &output);
     if (model.prefix == NULL)
         write_interfaces (&model, reasons, &output);

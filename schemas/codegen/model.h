@@ -71,9 +71,10 @@ struct member {
     uint64_t key;     /* or the value of an enumeration */
     bool optional;
     struct expression *type;
-    struct shape shape; /* resolved */
-    const char *doc;
-    uint64_t rules; /* .feature "rules-N"; 0: always there */
+    struct shape shape;  /* resolved */
+    const char *comment; /* as written beside it */
+    const char *doc;     /* the same, after its mark as stored-only or reply-only */
+    uint64_t rules;      /* .feature "rules-N"; 0: always there */
     enum member_only only;
     bool personal; /* .feature "personal": erasure removes it */
     int line;
@@ -115,6 +116,7 @@ struct rule {
     int visiting; /* 1 while being resolved: meeting it again is a recursion */
     bool resolved;
     bool emitted;
+    bool in_request;                       /* a request contains this map; set by docs_run */
     const char *part;                      /* of maitred.h: the only service that uses it, or "common" */
     struct expression *type;               /* alias */
     struct member members[MAP_FIELDS_MAX]; /* map, enumeration */
@@ -148,6 +150,9 @@ void resolve_run (struct model *model);
 
 /* Looks up what the web rules name; after resolve_run. */
 void web_run (struct model *model);
+
+/* Refuses a public field that has no sentence; after resolve_run. */
+void docs_run (struct model *model);
 
 /* A token for the web stands behind the plain one, and has its name and place in JSON. */
 bool web_replaces (const struct model *model, const struct member *member);
@@ -185,6 +190,8 @@ void emit_types_header (const struct model *model, const struct source *source, 
 void emit_types_source (const struct model *model, const struct source *source, struct text *out);
 void emit_methods_header (const struct model *model, struct text *out);
 void emit_methods_source (const struct model *model, struct text *out);
+void emit_docs_header (const struct model *model, struct text *out);
+void emit_docs_source (const struct model *model, struct text *out);
 void emit_web_header (const struct model *model, struct text *out);
 void emit_web_source (const struct model *model, struct text *out);
 /* maitred.h and its parts, ended by a NULL name. Call it after all others, because it marks the rules anew. */

@@ -252,7 +252,8 @@ static void parse_map (struct parser *parser, struct rule *rule)
         if (member->rules != 0 && !member->optional)
             gen_fail (parser->source->path, member->line, "what older rules do not know must be optional");
         int line = parser->source->tokens[parser->at - 1].line;
-        member->doc = member_doc (member->only, source_doc_beside (parser->source, line));
+        member->comment = source_doc_beside (parser->source, line);
+        member->doc = member_doc (member->only, member->comment);
         if (!accept (parser, ',') && !is_punctuation (current (parser), '}'))
             gen_fail (parser->source->path, current (parser)->line, "',' or '}' was expected");
     }

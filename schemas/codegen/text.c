@@ -86,6 +86,20 @@ void text_add_bytes (struct text *text, const char *data, size_t len)
     text->data[text->len] = '\0';
 }
 
+const char *gen_literal (const char *doc)
+{
+    struct text out = {0};
+    text_add (&out, "\"");
+    for (const char *c = doc == NULL ? "" : doc; *c != '\0'; c++) {
+        if (*c == '"' || *c == '\\')
+            text_add (&out, "\\%c", *c);
+        else
+            text_add (&out, "%c", *c == '\n' ? ' ' : *c);
+    }
+    text_add (&out, "\"");
+    return out.data;
+}
+
 char *name_c (const char *name)
 {
     char *copy = gen_copy (name, strlen (name));

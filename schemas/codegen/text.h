@@ -21,6 +21,9 @@ char *gen_copy (const char *data, size_t len);
 /* A formatted string. */
 char *gen_format (const char *format, ...) __attribute__ ((format (printf, 1, 2)));
 
+/* A C literal of a comment, with its lines joined. NULL gives an empty one. */
+const char *gen_literal (const char *doc);
+
 /* Frees everything that gen_alloc ever returned. */
 void gen_release (void);
 

@@ -28,7 +28,7 @@ struct web_type;
 struct web_field {
     const char *name; /* in JSON */
     size_t name_len;
-    const char *doc; /* for people; "" when there is none */
+    const char *doc; /* its sentence in the schema */
     enum web_form form;
     const struct codec_enum *set; /* WEB_SET */
     const struct web_type *type;  /* of a map */

@@ -29,6 +29,17 @@ test ("so does a wrong event in a stream, or a wrong webhook", async () => {
   assert.throws (() => checkWebhook (headers, '{"type":"stock.sold"}'), /required property 'data'/);
 });
 
+test ("fields and parameters have their sentence from the schema", async () => {
+  const { json: { paths, components: { schemas } } } = await good ("GET", "/openapi.json");
+  for (const name of ["Offer", "Provider", "Reservation", "Order", "Dish", "Payment"])
+    for (const [field, { description }] of Object.entries (schemas[name].properties))
+      assert.match (description ?? "", /\w \w.*\.$/, `${name}.${field}`);
+  assert.match (schemas.ReserveItem.properties.from.description, /^The first night.* is booked\. A night is a date/);
+  assert.match (schemas.ReserveItem.properties.to.description, /^The exclusive end/);
+  const stage = paths["/v1/reservations"].get.parameters.find (({ name }) => name === "stage");
+  assert.equal (stage.description, "Only reservations at this stage.");
+});
+
 test ("responses that other tests do not ask for are described too", async () => {
   const id = at.room.slice (0, 20) + "0123456789ab";
   const body = { id, mode: "book", items: [{ offer: at.room, from: "2047-03-01" }] };

@@ -83,21 +83,25 @@ static void test_codegen__makes_structs_and_tables (void **state)
 {
     (void) state;
     char output[OUTPUT_SIZE];
-    put ("pet.cddl", "; A pet.\npet = {\n  &(id: 1) => pet-id,\n  ? &(note: 2) => tstr .size (0..9), ; in few words\n"
-                     "  &(toys: 3) => [1*4 toy],\n  &(mood: 4) => pet-mood,\n"
-                     "  ? &(chip: 5) => uint .feature \"rules-3\",\n}\npet-id = bstr .size 16\n"
-                     "toy = { &(weight: 1) => -5..5 }\npet-mood = &(calm: 1,\n  wild: 3)\n"
+    put ("pet.cddl", "; A pet.\npet = {\n  &(id: 1) => pet-id, ; Who it is.\n"
+                     "  ? &(note: 2) => tstr .size (0..9), ; In few words.\n"
+                     "  &(toys: 3) => [1*4 toy], ; What it has.\n  &(mood: 4) => pet-mood, ; How it feels.\n"
+                     "  ? &(chip: 5) => uint .feature \"rules-3\", ; What vets scan.\n}\npet-id = bstr .size 16\n"
+                     "toy = { &(weight: 1) => -5..5 } ; What it \"weighs\".\npet-mood = &(calm: 1,\n  wild: 3)\n"
                      "method-pet-get = [ \"pet.Get\", 7, pet, toy, \"read\", \"id:id\" ] .feature \"rules-2\"\n");
     assert_int_equal (run ("", "pet.cddl", output), 0);
     assert_string_equal (output, "");
     get ("pet.h", output);
     assert_non_null (
-        strstr (output, "/* A pet. */\nstruct pet {\n    struct id id;\n    bool has_note;\n"
-                        "    struct bytes note; /* in few words */\n    struct toy *toys; /* 1..4 */\n"
-                        "    size_t toys_count;\n    uint64_t mood; /* enum pet_mood */\n    bool has_chip;\n"
-                        "    uint64_t chip;\n};\n"));
+        strstr (output, "/* A pet. */\nstruct pet {\n    struct id id; /* Who it is. */\n    bool has_note;\n"
+                        "    struct bytes note; /* In few words. */\n"
+                        "    struct toy *toys; /* 1..4; What it has. */\n"
+                        "    size_t toys_count;\n    uint64_t mood; /* enum pet_mood; How it feels. */\n"
+                        "    bool has_chip;\n"
+                        "    uint64_t chip; /* What vets scan. */\n};\n"));
     assert_non_null (strstr (output, "PET_MOOD_WILD = 3,"));
-    assert_true (strstr (output, "struct toy {\n    int64_t weight;\n};") < strstr (output, "struct pet {"));
+    assert_non_null (strstr (output, "struct toy {\n    int64_t weight;"));
+    assert_true (strstr (output, "struct toy {") < strstr (output, "struct pet {"));
     get ("pet.c", output);
     assert_non_null (strstr (output, "must be a text of 0..9 bytes"));
     assert_non_null (strstr (output, "must be one of calm, wild"));
@@ -107,15 +111,37 @@ static void test_codegen__makes_structs_and_tables (void **state)
     assert_non_null (strstr (output, ".route_steps = {0}, .rules = 2},\n"));
     get ("methods.h", output);
     assert_non_null (strstr (output, "METHOD_NUMBER_PET_GET = 7,"));
+    get ("field_docs.c", output);
+    assert_non_null (strstr (output, "{&toy_type, 0, \"What it \\\"weighs\\\".\"},"));
+}
+
+static void test_codegen__refuses_a_public_field_without_a_sentence (void **state)
+{
+    (void) state;
+    static const char *const comments[] = {"", ";", "; The weight.", "; in whole grams.", "; In whole grams"};
+    static const char *const uses[] = {"method-m = [ \"m.A\", 1, pet, none, \"local\", \"none\" ]",
+        "method-m = [ \"m.A\", 1, none, pet, \"local\", \"none\" ]",
+        "refusal = { &(pet: 1) => pet } ; Who was refused."};
+    static const char maps[] = "none = {}\npet = { &(toys: 1) => [0*2 toy] } ; What it has.\n"
+                               "toy = { &(weight: 1) => uint }";
+    char text[512], output[OUTPUT_SIZE];
+    for (size_t i = 0; i < sizeof uses / sizeof *uses; i++) {
+        for (size_t j = 0; j < sizeof comments / sizeof *comments; j++) {
+            snprintf (text, sizeof text, "%s %s\n%s\n", maps, comments[j], uses[i]);
+            refuses (text, "bad.cddl:3: the public field weight of toy needs a comment");
+        }
+    }
+    put ("private.cddl", maps);
+    assert_int_equal (run ("", "private.cddl", output), 0);
 }
 
 static void test_codegen__marks_stored_only_and_reply_only_fields (void **state)
 {
     (void) state;
     char output[OUTPUT_SIZE];
-    put ("pet.cddl", "pet = {\n  ? &(chip: 1) => uint .feature \"stored-only\",\n"
-                     "  ? &(age: 2) => uint .feature [\"rules-3\", \"reply-only\"], ; in years\n"
-                     "  ? &(legs: 3) => uint,\n}\nnothing = {}\n"
+    put ("pet.cddl", "pet = {\n  ? &(chip: 1) => uint .feature \"stored-only\", ; What vets scan.\n"
+                     "  ? &(age: 2) => uint .feature [\"rules-3\", \"reply-only\"], ; Its whole years.\n"
+                     "  ? &(legs: 3) => uint, ; What it walks on.\n}\nnothing = {}\n"
                      "method-pet-get = [ \"pet.Get\", 7, nothing, pet, \"local\", \"none\" ]\n");
     assert_int_equal (run ("", "pet.cddl", output), 0);
     get ("pet.c", output);
@@ -123,8 +149,8 @@ static void test_codegen__marks_stored_only_and_reply_only_fields (void **state)
     assert_non_null (strstr (output, "has_age),\n     .rules = 3,\n     .only = CODEC_REPLY_ONLY,\n"));
     assert_non_null (strstr (output, "has_legs),\n     .min ="));
     get ("maitred/pet.h", output);
-    assert_non_null (strstr (output, " chip; /* stored only */\n"));
-    assert_non_null (strstr (output, " age; /* in replies only: in years */\n"));
+    assert_non_null (strstr (output, "/* stored only: What vets scan. */\n    bool has_chip;"));
+    assert_non_null (strstr (output, "/* in replies only: Its whole years. */\n    bool has_age;"));
 }
 
 static void test_codegen__refuses_misplaced_marks (void **state)
@@ -379,6 +405,8 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_codegen__makes_structs_and_tables, open_folder, close_folder),
         cmocka_unit_test_setup_teardown (
             test_codegen__marks_stored_only_and_reply_only_fields, open_folder, close_folder),
+        cmocka_unit_test_setup_teardown (
+            test_codegen__refuses_a_public_field_without_a_sentence, open_folder, close_folder),
         cmocka_unit_test_setup_teardown (test_codegen__refuses_misplaced_marks, open_folder, close_folder),
         cmocka_unit_test_setup_teardown (
             test_codegen__makes_constants_from_the_page_of_reasons, open_folder, close_folder),
