@@ -211,6 +211,7 @@ int cli_person_erase (struct cli *cli)
                            "customer id. Backups keep the details until they are deleted. For a guest\n"
                            "without an account, give the customer id from their booking. Requires the\n"
                            "admin role.\n\n"
+                           "  --yes  erase without asking for confirmation\n\n"
                            "Example: maitre auth erase alice\n");
     if (!is_sure (cli->argv[0], yes))
         return CLI_FAILED;

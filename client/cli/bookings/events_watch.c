@@ -49,7 +49,7 @@ static int help (bool asked)
            "is missed when nodes fail.\n\n"
            "  --provider     the events of this provider (default: $MAITRE_PROVIDER)\n"
            "  --reservation  one reservation, by guest name, last digits or id\n"
-           "  --order        one order, named in the same way\n"
+           "  --order        one order, by guest name, last digits or id\n"
            "  --offer        one offer\n"
            "  --everything   all events that you may see, under one cursor\n"
            "  --all          all events, with a cursor for each shard; for operators\n"

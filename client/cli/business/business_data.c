@@ -191,5 +191,6 @@ int business_delete (struct cli *cli)
         "Deletes a suspended provider for ever, with its offers, bookings, payments\n"
         "and invoices. Export it first. It must have no open booking, order or\n"
         "payment, and no balance. Requires the operator role.\n\n"
+        "  --yes  confirm the deletion; without it, nothing is deleted\n\n"
         "Example: maitre catalog delete Seaview --yes\n");
 }

@@ -298,7 +298,8 @@ int cli_photo_edit (struct cli *cli)
     static const struct photo_verb verb = {"edit", 2, true, true, edit,
         "NAME NUMBER [--caption TEXT] [--position NUMBER] [--logo]\n\n"
         "Changes the caption or the position of a photo. An empty caption removes it.\n"
-        "--logo makes a provider's photo its logo." NAMES "\nExample: maitre photo edit Double 3 --position 1\n"};
+        "--position 1 makes it the cover photo, and --logo makes a provider's photo its\n"
+        "logo." NAMES "\nExample: maitre photo edit Double 3 --position 1\n"};
     return run (cli, &verb);
 }
 

@@ -90,13 +90,17 @@ static void offer_words (const char *text, const char *group, const char *begun,
 /* The values that the help lists behind the option: "--mode    hold, book". */
 static void offer_values (const char *text, const char *option, const char *begun, char **printed)
 {
-    const char *at = strstr (text, option);
-    if (at == NULL || is_word (at[strlen (option)]))
+    char head[80];
+    snprintf (head, sizeof head, "\n  %s ", option);
+    const char *at = strstr (text, head);
+    if (at == NULL)
         return;
-    at += strlen (option);
+    at += strlen (head);
     at += strspn (at, " ");
     size_t line = strcspn (at, "\n");
-    if (memchr (at, ',', line) == NULL || strspn (at, "abcdefghijklmnopqrstuvwxyz_, ") < line)
+    while (line > 0 && at[line - 1] == ',' && at[line] == '\n') /* a long list is folded */
+        line += 1 + strcspn (at + line + 1, "\n");
+    if (memchr (at, ',', line) == NULL || strspn (at, "abcdefghijklmnopqrstuvwxyz_, \n") < line)
         return;
     for (const char *end = at + line; at < end;) {
         size_t len = strcspn (at, ",\n");

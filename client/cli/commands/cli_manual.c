@@ -2,18 +2,17 @@
  */
 #include <stdlib.h>
 
+#include "client/cli/arguments/option_help.h"
 #include "client/cli/commands/cli_verbs.h"
 #include "client/formats/text.h"
-
-#define COLUMNS 76 /* what man has left of 80 */
 
 /* Help as it stands, for troff: no backslash or dot of it is a command. */
 static void print_plain (const char *text)
 {
     struct text_pieces pieces;
-    text_wrap (text_begin (&pieces), text, COLUMNS);
+    text_wrap (text_begin (&pieces), text, HELP_COLUMNS);
     char *folded = text_end (&pieces);
-    puts (".nf");
+    puts (".in 0\n.nf"); /* help needs all of its columns */
     bool begins = true;
     for (const char *at = folded; *at != '\0'; at++) {
         if (begins && (*at == '.' || *at == '\''))

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "client/cli/arguments/arguments.h"
+#include "client/cli/arguments/option_help.h"
 #include "client/cli/commands/cli_verbs.h"
 #include "client/cli/connection/connection.h"
 #include "client/formats/terms_text.h"
@@ -123,7 +124,18 @@ struct part {
     const struct codec_type *type;
     const char *key; /* if the field is a list: what names an element. The empty name means the one without it */
     const char *help;
+    const struct option_help *options;
+    const char *example;
 };
+
+static void print_usage (FILE *out, const struct part *part)
+{
+    fputs (part->help, out);
+    option_help_list (out, part->type, part->options);
+    if (part->type == &resource_use_type)
+        option_help_print (out, &patch_offer_request_type, &(struct option_help){.name = "bookings-follow"});
+    fprintf (out, "\nExample: %s\n", part->example);
+}
 
 static bool is_repeated (const struct cli *cli, int at)
 {
@@ -240,7 +252,7 @@ static int change_part (struct cli *cli, const struct part *part)
         cli->provider = getenv ("MAITRE_PROVIDER");
     if (cli->help || bad || cli->argc < words || (removes && cli->argc > words) ||
         strncmp (cli->argv[words - 1], "--", 2) == 0) {
-        fputs (part->help, cli->help ? stdout : stderr);
+        print_usage (cli->help ? stdout : stderr, part);
         return cli->help ? CLI_OK : CLI_USAGE;
     }
     bool of_provider = part->type == &seating_shift_type;
@@ -271,132 +283,101 @@ static int change_part (struct cli *cli, const struct part *part)
 
 int cli_rate_plan (struct cli *cli)
 {
+    static const struct option_help options[] = {{"name", NULL, "A new plan needs it."}, {"description"}, {"percent"},
+        {"amount", "an amount, such as 5.00 or -5.00"}, {"adult"}, {"includes"}, {"group"}, {"deposit"},
+        {"cancellation"}, {"deadline-hour"}, {"no-show"},
+        {"terms", "\"\"", "The empty value gives the plan the offer's terms again."},
+        {"remove", NULL, "Stop selling the plan; bookings keep it."}, {0}};
     static const struct part part = {"rate_plans", &rate_plan_type, "code",
         "maitre catalog rate-plan OFFER CODE [options]\n\n"
-        "Adds a rate plan to an offer, or changes the given options of one.\n\n"
-        "  --name TEXT         what guests read; needed for a new plan\n"
-        "  --description TEXT\n"
-        "  --percent N         added to the offer's price; -10 is 10 % off\n"
-        "  --amount AMOUNT     added for each room and night; -5.00 is a reduction\n"
-        "  --adult AMOUNT      added for each adult and night\n"
-        "  --includes CODES    nightly extras that the price includes\n"
-        "  --group NAME        only for this customer group; \"\" for anybody again\n"
-        "  --deposit, --cancellation, --deadline-hour, --no-show\n"
-        "                      the plan's own terms; see maitre catalog terms --help\n"
-        "  --terms \"\"          give the plan the offer's terms again\n"
-        "  --remove            stop selling the plan; bookings keep it\n\n"
-        "Example: maitre catalog rate-plan Double saver --name Saver --percent -10\n"};
+        "Adds a rate plan to an offer, or changes the given options of one.\n\n",
+        options, "maitre catalog rate-plan Double saver --name Saver --percent -10"};
     return change_part (cli, &part);
 }
 
 int cli_extra (struct cli *cli)
 {
+    static const struct option_help options[] = {{"name"}, {"price"}, {"per"}, {"tax-rate"}, {"mandatory"}, {"min-age"},
+        {"city-tax"}, {"rate"}, {"max-nights"}, {"rule", "\"\"", "The empty value removes --rate and --max-nights."},
+        {"remove", NULL, "Stop selling the extra; bookings keep it."}, {0}};
     static const struct part part = {"extras", &extra_type, "code",
         "maitre catalog extra OFFER CODE [options]\n\n"
         "Adds an extra to an offer, or changes the given options of one. A new extra\n"
-        "needs --name, --price and --per.\n\n"
-        "  --name TEXT\n"
-        "  --price AMOUNT      including VAT\n"
-        "  --per BASIS         night, person_night, stay or person\n"
-        "  --tax-rate N%       its own VAT rate (default: none)\n"
-        "  --mandatory         every booking has it; --mandatory=false undoes that\n"
-        "  --min-age N         younger children are not charged\n"
-        "  --city-tax          it is not owed for nights that are not slept\n"
-        "  --rate N%           a city tax on the room's net price, with --per night\n"
-        "  --max-nights N      later nights of a stay owe no city tax\n"
-        "  --rule \"\"           remove the last two\n"
-        "  --remove            stop selling the extra; bookings keep it\n\n"
-        "Example: maitre catalog extra Double dog --name Dog --price 9.00 --per night\n"};
+        "needs --name, --price and --per.\n\n",
+        options, "maitre catalog extra Double dog --name Dog --price 9.00 --per night"};
     return change_part (cli, &part);
 }
 
 int cli_occupancy (struct cli *cli)
 {
+    static const struct option_help options[] = {{"base-adults", NULL, "It is needed the first time."}, {"extra-adult"},
+        {"single-reduction"}, {"children", "AGE:PRICE, such as 2:0,11:15.00"},
+        {"remove", NULL, "Charge the same for any guests again."}, {0}};
     static const struct part part = {"occupancy", &occupancy_type, NULL,
         "maitre catalog occupancy OFFER [options]\n\n"
-        "Makes an offer's price depend on the guests. Amounts are for one night.\n\n"
-        "  --base-adults N            the adults that the price includes; needed at first\n"
-        "  --extra-adult AMOUNT       added for each further adult\n"
-        "  --single-reduction AMOUNT  deducted for a room with one adult\n"
-        "  --children BANDS           AGE:PRICE up to each age, such as 2:0,11:15.00\n"
-        "  --remove                   charge the same for any guests again\n\n"
-        "Example: maitre catalog occupancy Double --base-adults 2 --extra-adult 25.00\n"};
+        "Makes an offer's price depend on the guests. Amounts are for one night.\n\n",
+        options, "maitre catalog occupancy Double --base-adults 2 --extra-adult 25.00"};
     return change_part (cli, &part);
 }
 
 int cli_terms (struct cli *cli)
 {
+    static const struct option_help options[] = {{"deposit"}, {"cancellation"}, {"deadline-hour"}, {"no-show"},
+        {"remove", NULL, "Remove all terms; bookings keep theirs."}, {0}};
     static const struct part part = {"terms", &sale_terms_type, NULL,
         "maitre catalog terms OFFER [options]\n\n"
-        "Changes the given terms of an offer. A SUM is a percentage (30%), a number of\n"
-        "nights (\"1 night\"), an amount for each room (\"GBP 20.00\"), or none.\n\n"
-        "  --deposit SUM         what customers pay before a booking is confirmed\n"
-        "  --cancellation STEPS  up to four, such as \"14 days: 30%; 48 hours: 100%\",\n"
-        "                        or non-refundable, or free\n"
-        "  --deadline-hour H     the hour on the day of arrival from which the steps\n"
-        "                        count back (default: 24)\n"
-        "  --no-show SUM         what a guest who does not come owes\n"
-        "  --remove              remove all terms; bookings keep theirs\n\n"
-        "Example: maitre catalog terms Double --deposit 30% --no-show \"1 night\"\n"};
+        "Changes the given terms of an offer.\n\n",
+        options, "maitre catalog terms Double --deposit 30% --no-show \"1 night\""};
     return change_part (cli, &part);
 }
 
 int cli_use (struct cli *cli)
 {
+    static const struct option_help options[] = {{"resources"}, {"before-minutes"}, {"after-minutes"}, {"day-period"},
+        {"sessions", NULL, "For a limited period, write \"sat 09:00-10:00 from 1 May 2027 until 31 Jul 2027\"."},
+        {"remove", NULL, "Remove the resources, buffers, hours and sessions."}, {0}};
     static const struct part part = {"use", &resource_use_type, NULL,
         "maitre catalog use OFFER [options]\n\n"
         "Changes what a booking of an offer takes. Offers that name the same resource\n"
-        "share one calendar. Write no space after a comma. \"\" removes a setting.\n\n"
-        "  --resources A,B     any names, or those of another offer's rooms or courts\n"
-        "  --before-minutes N  the buffer before each booking\n"
-        "  --after-minutes N   the buffer after it\n"
-        "  --day-period TIMES  the hours that a night or day takes, such as 08:00-23:00\n"
-        "  --sessions A,B      the times of a class, such as \"tue thu 18:00-19:00\" or\n"
-        "                      \"sat 09:00-10:00 from 1 May 2027 until 31 Jul 2027\"\n"
-        "  --remove            remove all of these\n"
-        "  --bookings-follow   coming bookings give up the resources and hours that the\n"
-        "                      offer no longer takes (default: they keep them)\n\n"
-        "Example: maitre catalog use Hall --resources East,West --after-minutes 30\n"};
+        "share one calendar. Write no space after a comma. \"\" removes a setting.\n\n",
+        options, "maitre catalog use Hall --resources East,West --after-minutes 30"};
     return change_part (cli, &part);
 }
 
 int cli_group_rule (struct cli *cli)
 {
+    static const struct option_help options[] = {
+        {"days-ahead"}, {"max-bookings"}, {"remove", NULL, "Remove this group's rule from the offer."}, {0}};
     static const struct part part = {"group_rules", &group_rule_type, "group",
         "maitre catalog group-rule OFFER GROUP [options]\n\n"
         "Adds or changes an offer's rule for a customer group. The group \"\" has the\n"
-        "defaults for all customers. \"\" as a value removes that limit.\n\n"
-        "  --days-ahead N    they book at most this many days ahead\n"
-        "  --max-bookings N  their coming bookings; with 0, they cannot book\n"
-        "  --remove          remove the rule\n\n"
-        "Example: maitre catalog group-rule Tennis Members --days-ahead 14\n"};
+        "defaults for all customers. \"\" as a value removes that limit.\n\n",
+        options, "maitre catalog group-rule Tennis Members --days-ahead 14"};
     return change_part (cli, &part);
 }
 
 int cli_party_price (struct cli *cli)
 {
+    static const struct option_help options[] = {{"least-people"}, {"person"},
+        {"remove", NULL, "Stop charging for each guest; bookings keep their price."}, {0}};
     static const struct part part = {"party_price", &party_price_type, NULL,
         "maitre catalog party-price OFFER [options]\n\n"
         "Makes each guest of a large party pay an amount, once. To take it as a deposit,\n"
-        "also run maitre catalog terms OFFER --deposit 100%.\n\n"
-        "  --least-people N  smaller parties do not pay it\n"
-        "  --person AMOUNT   for each guest\n"
-        "  --remove          stop charging it; bookings keep their price\n\n"
-        "Example: maitre catalog party-price Terrace --least-people 6 --person 10.00\n"};
+        "also run maitre catalog terms OFFER --deposit 100%.\n\n",
+        options, "maitre catalog party-price Terrace --least-people 6 --person 10.00"};
     return change_part (cli, &part);
 }
 
 int cli_shift (struct cli *cli)
 {
+    static const struct option_help options[] = {{"period", NULL, "A new shift needs it."},
+        {"turn-times", "PEOPLE:MINUTES up to each size, such as 2:60,6:90"}, {"pacing"},
+        {"remove", NULL, "Remove the shift, so that the general rules apply in its period."}, {0}};
     static const struct part part = {"shifts", &seating_shift_type, "name",
         "maitre catalog shift PROVIDER NAME [options]\n\n"
         "Adds a shift to a restaurant, or changes the given options of one. It applies\n"
-        "to parties that arrive in its period. \"\" removes a setting.\n\n"
-        "  --period TIMES     such as \"sat sun 12:00-15:00\"; needed for a new shift\n"
-        "  --turn-times LIST  PEOPLE:MINUTES up to each size, such as 2:60,6:90\n"
-        "  --pacing N         the most guests who arrive in a quarter hour\n"
-        "  --remove           remove the shift\n\n"
-        "Example: maitre catalog shift Bistro Lunch --period 12:00-15:00 --pacing 8\n"};
+        "to parties that arrive in its period. \"\" removes a setting.\n\n",
+        options, "maitre catalog shift Bistro Lunch --period 12:00-15:00 --pacing 8"};
     return change_part (cli, &part);
 }
 
@@ -490,19 +471,20 @@ void cli_prices_give (json_t *choices, json_t *request)
 
 void cli_prices_help (const struct codec_type *type)
 {
-    if (has_items (type))
-        fputs ("\nOptions for all the items (a move keeps what you leave out; \"\" removes it)\n"
-               "  --rate-plan               the code of a rate plan\n"
-               "  --adults                  the number of adults in all rooms of an item\n"
-               "  --children                the children's ages, such as 4,9\n"
-               "  --extras                  CODE or CODE:QUANTITY, such as breakfast,parking:2\n"
-               "  --tax-exempt              how many guests owe no city tax (staff)\n"
-               "  --agreed-price            for one room and night, such as \"GBP 80.00\" (staff)\n",
-            stdout);
-    if (type == &reserve_decide_request_type)
-        puts ("\nApproving at another price, which the customer then has to accept\n"
-              "  --agreed-price            for one unit and day or hour, such as \"GBP 80.00\"\n"
-              "  --number                  the item that it is for, if you have several");
+    static const struct option_help items[] = {{"rate-plan"}, {"adults"}, {"children"},
+        {"extras", "CODE or CODE:QUANTITY, such as breakfast,parking:2"}, {"tax-exempt"}, {"agreed-price"}, {0}};
+    static const struct option_help approval[] = {
+        {"agreed-price"}, {"number", NULL, "It is needed if you have several."}, {0}};
+    static const struct option_help numbers = {
+        "numbers", "item numbers, such as 1,3", "For staff: which of the old items each new item continues."};
+    if (has_items (type)) {
+        puts ("\nOptions for all the items (a move keeps what you leave out; \"\" removes it)");
+        option_help_list (stdout, &reserve_item_type, items);
+    }
     if (type == &reserve_move_request_type)
-        puts ("  --numbers                 the old items that they are, such as 1,3 (staff)");
+        option_help_print (stdout, NULL, &numbers);
+    if (type == &reserve_decide_request_type) {
+        puts ("\nApproving at another price, which the customer then has to accept");
+        option_help_list (stdout, &item_price_type, approval);
+    }
 }

@@ -58,6 +58,7 @@ struct cli_command {
     const char *name;
     const char *summary;
     int (*run) (struct cli *cli);
+    const char *users; /* begins a section of the help: who uses this command and those after it */
 };
 
 extern const struct cli_command cli_commands[];
@@ -65,7 +66,7 @@ extern const size_t cli_commands_count;
 /* Runs the command that the words begin with. */
 int cli_dispatch (struct cli *cli);
 
-/* ---- cli_help.c, cli_manual.c, cli_complete.c */
+/* ---- cli_help.c, cli_verb_help.c, cli_manual.c, cli_complete.c */
 
 void cli_help_group (const char *group, bool to_stderr);
 void cli_help_verb (const struct verb *verb);

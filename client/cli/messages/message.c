@@ -64,6 +64,7 @@ int cli_message_read (struct cli *cli)
     if (cli->help || bad || cli->argc != 1)
         return message_usage (cli, "maitre message read NAME [--limit 20]\n\n"
                                    "Prints the newest messages, and marks them as read.\n\n"
+                                   "  --limit N  how many messages to print (default: 20)\n\n"
                                    "Example: maitre message read bob\n");
     struct maitre *client = cli_client (cli, 0, &code);
     if (client == NULL)

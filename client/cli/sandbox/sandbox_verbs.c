@@ -35,7 +35,7 @@ static const char help[] = "maitre sandbox [OPTION ...] -- COMMAND [ARGUMENT ...
                            "  heal                 end all faults, and restart the killed nodes\n"
                            "  status               print the time, and how many calls faults have affected\n\n"
                            "Options of verbs\n"
-                           "  --rooms N            for add-hotel (default: 10)\n"
+                           "  --rooms N            how many rooms add-hotel creates (default: 10)\n"
                            "  --method METHOD      affect only this method, such as reserve.Create\n"
                            "  --calls N            delay or refuse only the next N calls (default: all,\n"
                            "                       until heal)\n"

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "client/cli/arguments/arguments.h"
+#include "client/cli/arguments/option_help.h"
 #include "client/cli/connection/connection.h"
 #include "client/cli/output/output.h"
 #include "client/cli/units/units.h"
@@ -10,16 +11,18 @@
 #define PLAN_DAYS 7
 #define RANGE_DIGITS_MAX 6
 
-static const char usage[] = "maitre units add OFFER NAME... [options]\n\n"
-                            "Adds named rooms or tables to an offer. A name such as 101-120 or T1-T8 stands\n"
-                            "for all names in that range. The first units set the offer's capacity, so add\n"
-                            "them all at once if it has bookings. The options apply to all of them.\n\n"
-                            "  --area TEXT        a floor, wing or terrace\n"
-                            "  --least-people N   smaller parties do not get them automatically\n"
-                            "  --most-people N    larger parties do not get them automatically\n"
-                            "  --walk-in          keep them for walk-ins\n"
-                            "  --provider NAME    whose offer is meant\n\n"
-                            "Example: maitre units add Double 101-112 114 --area 'First floor'\n";
+static void print_usage (FILE *out)
+{
+    static const struct option_help options[] = {{"area"}, {"least-people"}, {"most-people"}, {"walk-in"},
+        {"provider", "a name or an id", "The business whose offer is meant (default: $MAITRE_PROVIDER)."}, {0}};
+    fputs ("maitre units add OFFER NAME... [options]\n\n"
+           "Adds named rooms or tables to an offer. A name such as 101-120 or T1-T8 stands\n"
+           "for all names in that range. The first units set the offer's capacity, so add\n"
+           "them all at once if it has bookings. The options apply to all of them.\n\n",
+        out);
+    option_help_list (out, &new_unit_type, options);
+    fputs ("\nExample: maitre units add Double 101-112 114 --area 'First floor'\n", out);
+}
 
 /* Names that share a prefix and end in consecutive numbers. */
 struct range {
@@ -77,7 +80,7 @@ int units_add_request (struct cli *cli, json_t **request)
     uint64_t least = cli_take_number (cli, "--least-people", 0, 1, UNIT_PEOPLE_MAX, &bad);
     uint64_t most = cli_take_number (cli, "--most-people", 0, 1, UNIT_PEOPLE_MAX, &bad);
     if (cli->help || bad || cli->argc < 2) {
-        fputs (usage, cli->help ? stdout : stderr);
+        print_usage (cli->help ? stdout : stderr);
         return cli->help ? CLI_OK : CLI_USAGE;
     }
     cli->provider = provider != NULL ? provider : getenv ("MAITRE_PROVIDER");

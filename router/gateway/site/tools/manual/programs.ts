@@ -18,7 +18,7 @@ const fromRoff = (text: string) =>
 /** The help of the programs in the build folder. The site can be built before them, so any may be missing. */
 export function commands(bin: string): Reference {
   const helps = existsSync(`${bin}/maitre`)
-    ? matches(fromRoff(run(`${bin}/maitre`, "manual")), /^\.S[HS] "?(.*?)"?\n\.nf\n([^]*?)^\.fi/gm)
+    ? matches(fromRoff(run(`${bin}/maitre`, "manual")), /^\.S[HS] "?(.*?)"?\n\.in 0\n\.nf\n([^]*?)^\.fi/gm)
     : [];
   for (const command of programs) {
     const [name, ...words] = command.split(" ");
