@@ -44,6 +44,8 @@ static void publish (struct service_call *call, const struct payment *payment, u
         .receipt = receipt,
         .has_alert = alert != 0,
         .alert = alert,
+        .has_pays_for = call->rules >= RULES_5 && payment->kind != BILL_KIND_WALLET,
+        .pays_for = payment->about,
         .providers = &provider,
         .providers_count = payment->has_provider,
         .has_customer = true,

@@ -83,6 +83,8 @@ static bool is_asked_for (const struct reading *reading, const struct feed_event
     if (!kind || reading->id == NULL || id_equal (reading->id, &event->entity) ||
         (event->has_customer && id_equal (reading->id, &event->customer)))
         return kind;
+    if (reading->request->payments && event->has_pays_for && id_equal (reading->id, &event->pays_for))
+        return true;
     for (size_t i = 0; i < event->providers_count; i++)
         if (id_equal (reading->id, &event->providers[i]))
             return true;
@@ -212,5 +214,7 @@ bool services_event (struct state *state, uint64_t seq, struct arena *arena, str
     for (size_t i = 0; i < stored.providers_count; i++)
         if (!id_equal (&stored.providers[i], &stored.entity))
             event->ids[event->ids_count++] = stored.providers[i];
+    if (stored.has_pays_for && event->ids_count < SERVICES_EVENT_IDS_MAX) /* a payment has one provider at most */
+        event->ids[event->ids_count++] = stored.pays_for;
     return true;
 }
