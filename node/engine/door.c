@@ -146,6 +146,8 @@ static void answer_client (void *asker, struct call *call, const struct route_an
 static void refuse_at_door (
     struct engine *engine, const struct front_request *request, const struct route_answer *answer)
 {
+    if (request->header.has_traceparent)
+        trace_refused (engine, &request->header, answer);
     struct core *core = &engine->core;
     core->counters.calls_refused++;
     core->counters.calls_unauthenticated += answer->status == STATUS_UNAUTHENTICATED;

@@ -37,7 +37,7 @@ struct engine {
     uint64_t published_ms;
     bool published_ready;
     uint64_t traced_ms; /* when a second began, and lines of trace.c since */
-    uint32_t traced;
+    uint32_t traced, traced_refusals;
     uint64_t refused_keys, refused_keys_ms; /* as of the last word in the log, and when that was */
     bool ready;
     uint64_t led_ms; /* when every shard last had a leader that could be reached */
@@ -110,6 +110,8 @@ void pulse_receive (struct engine *engine, uint32_t node, struct bytes item);
 
 /* trace.c */
 void trace_take (struct call *call, struct bytes traceparent);
+/* For a request that is refused before it becomes a call. */
+void trace_refused (struct engine *engine, const struct request_header *header, const struct route_answer *answer);
 void trace_answered (struct engine *engine, const struct call *call, const struct route_answer *answer);
 
 #endif

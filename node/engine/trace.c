@@ -1,4 +1,4 @@
-/* Calls that carry a W3C traceparent: who traces them finds here why one was late or failed, and on which shard. */
+/* Calls that carry a W3C traceparent: who traces them finds here why one was late, refused or failed, and on which shard. */
 #include <string.h>
 
 #include "node/engine/engine_internal.h"
@@ -25,16 +25,29 @@ void trace_answered (struct engine *engine, const struct call *call, const struc
 {
     const struct core *core = &engine->core;
     uint64_t spent_us = core->now_us > call->started_us ? core->now_us - call->started_us : 0;
-    if (call->trace_id[0] == '\0' || (spent_us < LATE_US && !is_failure (answer->status)))
+    if (call->trace_id[0] == '\0' ||
+        (spent_us < LATE_US && (answer->status == STATUS_OK || (call->abandoned && !is_failure (answer->status)))))
         return;
     if (core->now_ms >= engine->traced_ms + 1000) {
         engine->traced_ms = core->now_ms;
-        engine->traced = 0;
+        engine->traced = engine->traced_refusals = 0;
     }
-    if (engine->traced++ >= LINES_A_SECOND)
+    /* Anybody can cause refusals, so they have a limit of their own and cannot crowd out the failures. */
+    bool refused = spent_us < LATE_US && !is_failure (answer->status);
+    if ((refused ? engine->traced_refusals++ : engine->traced++) >= LINES_A_SECOND)
         return;
-    event_log (EVENT_LOG_INFO, "a traced call was late or failed", event_log_text ("trace_id", call->trace_id),
-        event_log_text ("method", call->method->name), event_log_text ("status", status_name (answer->status)),
+    event_log (EVENT_LOG_INFO, refused ? "a traced call was refused" : "a traced call was late or failed",
+        event_log_text ("trace_id", call->trace_id),
+        event_log_text ("method", call->method != NULL ? call->method->name : ""),
+        event_log_text ("status", status_name (answer->status)),
         event_log_text ("reason", answer->reason != NULL ? answer->reason : ""), event_log_u64 ("ms", spent_us / 1000),
         event_log_u64 ("shard", call->shard), event_log_id ("request_id", &call->request_id));
+}
+
+void trace_refused (struct engine *engine, const struct request_header *header, const struct route_answer *answer)
+{
+    struct call call = {
+        .method = method_by_name (header->method), .request_id = header->request_id, .started_us = engine->core.now_us};
+    trace_take (&call, header->traceparent);
+    trace_answered (engine, &call, answer);
 }
