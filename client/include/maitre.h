@@ -24,9 +24,9 @@
  * ().
  *
  * Threads. Only one thread at a time may use a handle; different handles share no state. Each handle has a private
- * ZeroMQ context with one I/O thread, which blocks all signals. The library installs no signal handler, starts no
- * other thread, writes to none of the program's descriptors unless asked to, and runs callbacks only from inside the
- * caller's own calls.
+ * ZeroMQ context with one I/O thread, which blocks all signals, as do the threads that look up host names. The library
+ * installs no signal handler, prints nothing but the warnings of maitre_new_with_warnings, and runs callbacks only
+ * from inside the caller's own calls.
  *
  * Misuse. A call fails with FAILED_PRECONDITION if the handle is NULL, is in use by another thread or was inherited
  * through fork, or if a callback calls a blocking function. maitre_error () explains the mistake. In a forked child,
@@ -100,6 +100,9 @@ struct maitre_bytes {
     size_t len;
 };
 
+/* Returns a string as bytes, without copying it: .note = maitre_text ("Nut allergy"). NULL and "" give no bytes. */
+MAITRE_API struct maitre_bytes maitre_text (const char *text);
+
 /* An id consists of a 48-bit time in ms, a 32-bit placement hash and 48 random bits, in big-endian order. The
  * placement hash selects the shard. An id of all zeros means "none". */
 struct maitre_id {
@@ -167,6 +170,12 @@ static inline void maitre_options_init (struct maitre_options *options)
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_new (
     const struct maitre_options *options, struct maitre **client, struct maitre_error *error);
 
+/* The same, with a stream for warnings about fields that are set only in part, such as a list without its count. Each
+ * field gets one line. maitre_new uses stderr. NULL prints nothing, and neither does a handle with a log callback. */
+MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_new_with_warnings (
+    FILE *warnings, const struct maitre_options *options, struct maitre **client, struct maitre_error *error);
+#define maitre_new(...) maitre_new_with_warnings (stderr, __VA_ARGS__)
+
 /* Completes all calls in flight with CANCELLED, closes the handle and sets *client to NULL. NULL is allowed. It
  * waits up to one second for a node that accepts no data. If it is called inside a callback, or while another thread
  * uses the handle, it does nothing, leaves *client unchanged and reports the mistake in maitre_error (). */
@@ -208,7 +217,7 @@ struct maitre_call_options {
     struct maitre_id request_id; /* zero: generated. To retry a write, pass the id of its first attempt */
     /* The token for this call, for a handle that serves many users. NULL: the handle's token; "": anonymous. */
     const char *token;
-    /* A W3C traceparent of 55 characters, or NULL. A node logs it if the call fails or is slow. */
+    /* A W3C traceparent of 55 characters, or NULL. A node logs it if the call is refused, fails or is slow. */
     const char *traceparent;
     /* With a gateway's API key: the address of the end user that it calls for, at most 64 characters; or NULL. */
     const char *address;
@@ -274,6 +283,18 @@ MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_start (struct maitre *cl
     struct maitre_bytes body, const struct maitre_call_options *options, maitre_reply_fn *answer, void *user,
     uint64_t *call);
 
+/* maitre_retry for started calls. Call it first in the callback:
+ *
+ *   if (maitre_retry_async (client, reply, 0, NULL))
+ *       return;
+ *
+ * If it returns true, the same request is sent again after a pause, with the same request id, token and options, and
+ * the callback runs again. `call` may be NULL; it receives the new call's number. If it returns false, the reply is
+ * final, and its maybe_applied covers all the calls. No retry starts later than timeout_ms after the first failure
+ * (0: 60000). */
+MAITRE_API MAITRE_WARN_UNUSED bool maitre_retry_async (
+    struct maitre *client, const struct maitre_reply *reply, uint32_t timeout_ms, uint64_t *call);
+
 /* Cancels a call. Its callback runs with CANCELLED before this function returns. A write that was already sent may
  * still be applied (see maybe_applied). Returns NOT_FOUND if no such call is in flight. */
 MAITRE_API enum maitre_status maitre_cancel (struct maitre *client, uint64_t call);
@@ -285,6 +306,11 @@ MAITRE_API uint32_t maitre_outstanding (const struct maitre *client);
  * for at most timeout_ms (0: do not block; -1: block as long as calls are in flight). Returns the number of
  * callbacks that ran, or -1 if it is called in a forked child or inside a callback. */
 MAITRE_API int maitre_process (struct maitre *client, int timeout_ms);
+
+/* Ends the handle's current wait for events, or else its next one. maitre_feed_next, maitre_cluster_feed_read and
+ * maitre_earliest return CANCELLED with the reason INTERRUPTED, and maitre_process returns early. No event is lost, and
+ * no call is cancelled. It is safe in a signal handler and in any thread, but must not overlap with maitre_destroy. */
+MAITRE_API void maitre_interrupt (struct maitre *client);
 
 /* Returns a descriptor for poll, select or epoll (POLLIN). It is readable as long as maitre_process (client, 0) has
  * work to do, including deadlines and retries; spurious wake-ups are possible. Never read from it or close it. It is

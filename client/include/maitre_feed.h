@@ -28,6 +28,10 @@ enum maitre_event_kind {
 /* Returns the name that a kind has in the HTTP API, such as "reservation", or "unknown". */
 MAITRE_API const char *maitre_event_kind_name (enum maitre_event_kind kind);
 
+/* A flag for maitre_feed_options.kinds: the feed of an order or a reservation also has the events of its payments.
+ * It needs cluster version 5. */
+#define MAITRE_WITH_PAYMENTS (1u << 31)
+
 #define MAITRE_EVENT_PROVIDERS_MAX 32
 
 /* A position in a feed. A program that saves it can resume there after a restart without missing an event. */
@@ -72,7 +76,8 @@ static inline void maitre_feed_options_init (struct maitre_feed_options *options
 
 struct maitre_feed;
 
-/* Creates a feed on the handle, which must outlive it. No request is sent yet. On OK the caller must close *feed.
+/* Creates a feed on the handle, which must outlive it. It does not block, and needs no connection. The feed has the
+ * events of all writes that start later on this handle. On OK the caller must close *feed.
  * Returns INVALID_ARGUMENT unless exactly one of `about` and `shard` is set. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_feed_open (
     struct maitre *client, const struct maitre_feed_options *options, struct maitre_feed **feed);
@@ -82,6 +87,7 @@ MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_feed_open (
  * DEADLINE_EXCEEDED: there was no event, or no node was reachable. Call it again.
  * OUT_OF_RANGE (reason COMPACTED): events after the cursor have been deleted. Read the current state again; the next
  * call continues with the oldest retained event.
+ * CANCELLED (reason INTERRUPTED): maitre_interrupt was called.
  * Other errors, such as PERMISSION_DENIED, repeat until their cause is removed. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_feed_next (
     struct maitre_feed *feed, int timeout_ms, const struct maitre_event **event);
@@ -108,12 +114,12 @@ MAITRE_API void maitre_feed_close (struct maitre_feed **feed);
 
 struct maitre_cluster_feed_options {
     size_t size;               /* sizeof (struct maitre_cluster_feed_options) */
-    const char *cursor;        /* resume from this position; NULL: start when the first page is read */
+    const char *cursor;        /* resume from this position; NULL: start now */
     bool oldest;               /* without a cursor, start at the oldest retained event instead */
     uint32_t kinds;            /* bit mask of 1 << maitre_event_kind; 0: all kinds */
     struct maitre_id customer; /* if not zero, only this customer's events */
     uint32_t limit;            /* the most events in a page, at most 1000; 0: 100 */
-    const char *token;         /* NULL: the handle's token */
+    const char *token;         /* NULL: the handle's token. With another, "now" is when the first page is read */
 };
 
 static inline void maitre_cluster_feed_options_init (struct maitre_cluster_feed_options *options)
@@ -139,8 +145,8 @@ struct maitre_page {
 
 struct maitre_cluster_feed;
 
-/* Creates a feed on the handle, which must outlive it. The options are copied, and no request is sent yet. On OK the
- * caller must close *feed. Returns INVALID_ARGUMENT (reason BAD_CURSOR) for a text that is not such a cursor. */
+/* Creates a feed on the handle, which must outlive it. The options are copied, and it starts as with maitre_feed_open.
+ * On OK the caller must close *feed. Returns INVALID_ARGUMENT (reason BAD_CURSOR) for a text that is not such a cursor. */
 MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_cluster_feed_open (
     struct maitre *client, const struct maitre_cluster_feed_options *options, struct maitre_cluster_feed **feed);
 

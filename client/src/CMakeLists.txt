@@ -41,7 +41,8 @@ add_library(maitre SHARED ${objects})
 add_library(maitre::maitre ALIAS maitre)
 set_target_properties(maitre PROPERTIES VERSION ${PROJECT_VERSION} SOVERSION 0 LINKER_LANGUAGE C
   LINK_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/maitre.map)
-target_link_options(maitre PRIVATE -Wl,--version-script=${CMAKE_CURRENT_SOURCE_DIR}/maitre.map)
+target_link_options(maitre PRIVATE -Wl,--version-script=${CMAKE_CURRENT_SOURCE_DIR}/maitre.map
+  -Wl,-z,nodelete) # the look-up of a host name can outlast its handle, and so a dlclose
 target_link_libraries(maitre PRIVATE PkgConfig::LIBZMQ PkgConfig::LIBCBOR)
 target_include_directories(maitre INTERFACE $<BUILD_INTERFACE:${root}client/include>
   $<BUILD_INTERFACE:${CMAKE_CURRENT_BINARY_DIR}/include>

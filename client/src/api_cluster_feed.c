@@ -54,6 +54,7 @@ struct maitre_cluster_feed {
     char *token;
     uint32_t limit;
 
+    struct client_origin origin;
     struct cluster_cursor position;
     struct source *sources; /* NULL until the number of shards is known */
     uint64_t ring_call;
@@ -152,11 +153,12 @@ static void take_events (struct source *source, struct events_read_reply *reply,
 {
     struct maitre_cluster_feed *feed = source->feed;
     uint32_t index = (uint32_t) (source - feed->sources);
+    uint64_t next = source->next == 0 ? client_origin_settle (&feed->origin, index + 1, end->next) : end->next;
     feed->position.cluster = end->cluster;
     if (source->queued == 0)
-        feed->position.next[index] = reply->events_count > 0 ? reply->events[0].seq : end->next;
-    source->next = end->next;
-    source->more = reply->has_more && reply->more;
+        feed->position.next[index] = reply->events_count > 0 ? reply->events[0].seq : next;
+    source->next = next;
+    source->more = (reply->has_more && reply->more) || next < end->next;
     for (size_t i = 0; i < reply->events_count; i++, source->queued++) {
         if (!enqueue (feed, index, &reply->events[i])) {
             source->next = reply->events[i].seq;
@@ -422,6 +424,10 @@ static bool conclude (struct maitre_cluster_feed *feed)
     bool waits = placed && empty && now_us < feed->until_us, over = survey.pending == 0 && !waits;
     if (placed && survey.compacted > 0) {
         report_compacted (feed);
+    } else if (placed && feed->origin.overtaken) {
+        feed->origin.overtaken = false;
+        feed->page.cursor = cluster_cursor_write (&feed->position);
+        fail (feed, MAITRE_OUT_OF_RANGE, "COMPACTED", CLIENT_ORIGIN_OVERTAKEN);
     } else if (placed && (feed->queue_count >= feed->limit || (!empty && caught_up))) {
         make_page (feed, &survey);
     } else if (over && survey.failing > 0 && (empty || !placed)) {
@@ -487,8 +493,14 @@ enum maitre_status maitre_cluster_feed_open (
         .has_limit = true,
         .has_wait_ms = true};
     client_event_kinds_in (options->kinds, feed->kinds, &feed->request);
-    *out = feed;
-    return MAITRE_OK;
+    /* A handle that serves many users must not hold back everybody's writes for the feed of one. */
+    bool starts_now = options->cursor == NULL && !options->oldest && options->token == NULL;
+    enum maitre_status status = starts_now ? client_origin_init (&feed->origin, client, &feed->request) : MAITRE_OK;
+    if (status == MAITRE_OK)
+        *out = feed;
+    else
+        destroy (feed);
+    return status;
 }
 
 enum maitre_status maitre_cluster_feed_start (
@@ -538,10 +550,9 @@ enum maitre_status maitre_cluster_feed_read (
         return status;
     status = maitre_cluster_feed_start (feed, wait_ms, page_arrived, &read);
     while (status == MAITRE_OK && !read.done) {
-        if (maitre_process (feed->client, -1) < 0) {
+        status = client_loop_wait (feed->client, -1);
+        if (status != MAITRE_OK)
             feed->callback = NULL;
-            status = MAITRE_FAILED_PRECONDITION;
-        }
     }
     if (read.error.status != MAITRE_OK) {
         client_error_again (feed->client, &read.error);
@@ -557,6 +568,7 @@ void maitre_cluster_feed_close (struct maitre_cluster_feed **self_p)
     if (feed == NULL)
         return;
     *self_p = NULL;
+    client_origin_close (&feed->origin);
     bool in_callback = feed->advancing;
     feed->closed = feed->advancing = true; /* the cancelled calls must not free it yet */
     if (feed->ring_call != 0)

@@ -248,7 +248,9 @@ static enum maitre_status run (struct watch *watch, int timeout_ms)
         int wait_ms = left_ms < PAUSE_MS ? (int) left_ms : PAUSE_MS;
         if (watch->trouble)
             zmq_poll (NULL, 0, wait_ms);
-        maitre_process (watch->client, watch->look ? 0 : wait_ms);
+        enum maitre_status status = client_loop_wait (watch->client, watch->look ? 0 : wait_ms);
+        if (status != MAITRE_OK)
+            return status;
         note_starts (watch);
         if (watch->look)
             looked_us = now_us;

@@ -10,6 +10,7 @@
 #include "client/src/api_events.h"
 #include "client/src/client.h"
 #include "schemas/generated/events.h"
+#include "schemas/runtime/feed_cursor.h"
 
 #define WAIT_MS 10000   /* a reader that is idle asks so often */
 #define PAUSE_MS_MIN 50 /* after a refusal for want of room */
@@ -19,6 +20,7 @@ struct maitre_feed {
     struct maitre *client;
     struct events_read_request request;
     uint64_t kinds[EVENTS_READ_REQUEST_KINDS_COUNT_MAX];
+    struct client_origin origin;
     struct maitre_cursor cursor; /* of the next read */
     struct maitre_cursor given;  /* what the caller has */
     struct maitre_event events[PAGE_EVENTS];
@@ -50,7 +52,8 @@ enum maitre_status maitre_feed_open (
         return client_refuse (client, MAITRE_INVALID_ARGUMENT, "feed", "there is no place for the feed (NULL)");
     *out = NULL;
     if (options == NULL || CLIENT_OPTIONS_SIZE (options) < sizeof *options ||
-        options->cursor.len > sizeof options->cursor.data || (options->kinds & ~CLIENT_EVENT_KINDS) != 0 ||
+        options->cursor.len > sizeof options->cursor.data ||
+        (options->kinds & ~(CLIENT_EVENT_KINDS | MAITRE_WITH_PAYMENTS)) != 0 ||
         maitre_id_is_zero (&options->about) != (options->shard > 0))
         return client_refuse (client, MAITRE_INVALID_ARGUMENT, "options",
             "a feed is about one thing or one shard; its options need their size, and kinds and a cursor as maitre.h "
@@ -68,9 +71,18 @@ enum maitre_status maitre_feed_open (
     feed->request.has_oldest = feed->request.oldest = options->oldest;
     feed->request.has_limit = true;
     feed->request.limit = PAGE_EVENTS;
-    client_event_kinds_in (options->kinds, feed->kinds, request);
-    *out = feed;
-    return MAITRE_OK;
+    uint32_t kinds = options->kinds & CLIENT_EVENT_KINDS;
+    request->has_payments = request->payments = (options->kinds & MAITRE_WITH_PAYMENTS) != 0;
+    if (request->payments && kinds != 0)
+        kinds |= 1u << MAITRE_PAYMENT_CHANGED;
+    client_event_kinds_in (kinds, feed->kinds, request);
+    bool starts_now = options->cursor.len == 0 && !options->oldest;
+    enum maitre_status status = starts_now ? client_origin_init (&feed->origin, client, request) : MAITRE_OK;
+    if (status == MAITRE_OK)
+        *out = feed;
+    else
+        free (feed);
+    return status;
 }
 
 /* ---- one page */
@@ -111,6 +123,21 @@ void client_event_out (const struct feed_event *in, struct maitre_event *out)
         out->providers[out->providers_count++] = client_id_out (&in->providers[i]);
 }
 
+/* The first read has found the end of the feed. Goes back to where that was when the feed was opened. */
+static void go_to_origin (struct maitre_feed *feed)
+{
+    struct feed_cursor at;
+    if (feed_cursor_read (bytes_of (feed->cursor.data, feed->cursor.len), &at)) {
+        at.next = client_origin_settle (&feed->origin, at.shard, at.next);
+        feed_cursor_write (at, feed->cursor.data);
+    }
+    if (feed->origin.overtaken) {
+        feed->failed = true;
+        client_error (&feed->error, STATUS_OUT_OF_RANGE, "COMPACTED", CLIENT_ORIGIN_OVERTAKEN);
+    }
+    client_origin_close (&feed->origin);
+}
+
 static bool take_page (struct maitre_feed *feed, const struct maitre_reply *reply)
 {
     struct arena arena;
@@ -125,6 +152,8 @@ static bool take_page (struct maitre_feed *feed, const struct maitre_reply *repl
     for (size_t i = 0; i < page.events_count && i < PAGE_EVENTS; i++)
         client_event_out (&page.events[i], &feed->events[feed->events_count++]);
     take_cursor (page.cursor, &feed->cursor);
+    if (!feed->request.has_cursor)
+        go_to_origin (feed);
     return true;
 }
 
@@ -262,8 +291,9 @@ static enum maitre_status next (struct maitre_feed *feed, uint64_t until_us, con
                 return status;
         }
         uint64_t now_us = client_now_us (), left_ms = until_us > now_us ? (until_us - now_us + 999) / 1000 : 0;
-        if (maitre_process (feed->client, left_ms > 1000 ? 1000 : (int) left_ms) < 0)
-            return MAITRE_FAILED_PRECONDITION;
+        enum maitre_status waited = client_loop_wait (feed->client, left_ms > 1000 ? 1000 : (int) left_ms);
+        if (waited != MAITRE_OK)
+            return waited;
         if (left_ms == 0 && feed->call != 0)
             return (enum maitre_status) client_error (&feed->client->error, STATUS_DEADLINE_EXCEEDED, "NO_EVENT",
                 "nothing has happened in this time; call it again to wait on");
@@ -300,6 +330,7 @@ void maitre_feed_close (struct maitre_feed **self_p)
         return;
     *self_p = NULL;
     feed->closed = true;
+    client_origin_close (&feed->origin);
     /* `answered`, or the callback that runs now, frees it. */
     if (feed->call != 0 && maitre_cancel (feed->client, feed->call) == MAITRE_OK)
         return;

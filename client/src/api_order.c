@@ -31,6 +31,10 @@ enum maitre_status maitre_order_place (
         request->lines_count > MAITRE_LINES_MAX)
         return client_refuse (
             client, MAITRE_INVALID_ARGUMENT, "lines", "an order has 1 to %d lines; split it", MAITRE_LINES_MAX);
+    for (size_t i = 0; i < request->lines_count; i++)
+        if (!request->lines[i].has_unit_price && request->lines[i].unit_price_minor != 0)
+            client_fields_warn (
+                client, "maitre_line", "unit_price_minor", "is ignored; set has_unit_price to check it");
     struct order_line lines[MAITRE_LINES_MAX];
     for (size_t i = 0; i < request->lines_count; i++)
         lines[i] = (struct order_line){.offer = client_id_in (&request->lines[i].offer),

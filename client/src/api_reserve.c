@@ -66,6 +66,9 @@ static enum maitre_status create_in (struct maitre *client, const struct maitre_
 {
     if (request == NULL || !fit (request->items, request->items_count))
         return do_not_fit (client);
+    enum maitre_status status = client_fields_note (client, "maitre_reserve", request->note);
+    if (status != MAITRE_OK)
+        return status;
     items_in (request->items, request->items_count, items);
     struct maitre_id reservation = maitre_id_is_zero (&request->reservation)
                                        ? maitre_id_beside (client, &request->items[0].offer)

@@ -82,17 +82,17 @@ static void add_contact (const struct maitre_table_wish *wanted, struct reserve_
         .email = bytes_text (wanted->email != NULL ? wanted->email : "")};
 }
 
-static bool wants_hold (const struct maitre_table_wish *wanted)
+static enum maitre_mode mode_of (const struct maitre_table_wish *wanted)
 {
-    return wanted->size >= offsetof (struct maitre_table_wish, mode) + sizeof wanted->mode &&
-           wanted->mode == MAITRE_HOLD;
+    bool has_mode = wanted->size >= offsetof (struct maitre_table_wish, mode) + sizeof wanted->mode;
+    return has_mode && wanted->mode != 0 ? wanted->mode : MAITRE_BOOK;
 }
 
 static enum maitre_status take (struct maitre *client, struct maitre_table_wish *wanted, struct reserve_item *item)
 {
     struct maitre_reply *reply = NULL;
     struct reserve_create_request request = {.reservation = client_id_in (&wanted->reservation),
-        .mode = wants_hold (wanted) ? RESERVE_MODE_HOLD : RESERVE_MODE_BOOK,
+        .mode = mode_of (wanted),
         .items = item,
         .items_count = 1,
         .has_customer = !maitre_id_is_zero (&wanted->customer),
@@ -157,7 +157,12 @@ enum maitre_status maitre_table (struct maitre *client, struct maitre_table_wish
         return client_refuse (client, MAITRE_INVALID_ARGUMENT, "wanted",
             "what is wanted needs its size, people, and at most %d minutes", MINUTES_MAX);
     wanted->others_count = 0;
-    enum maitre_status status = MAITRE_NOT_FOUND;
+    enum maitre_status status = client_fields_note (client, "maitre_table_wish", wanted->note);
+    if (status != MAITRE_OK)
+        return status;
+    if (mode_of (wanted) != MAITRE_HOLD && mode_of (wanted) != MAITRE_BOOK)
+        return client_refuse (client, MAITRE_INVALID_ARGUMENT, "mode", "the mode must be MAITRE_BOOK or MAITRE_HOLD");
+    status = MAITRE_NOT_FOUND;
     if (!maitre_id_is_zero (&wanted->reservation))
         status = find_own (client, wanted);
     else

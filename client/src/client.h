@@ -12,6 +12,8 @@
  *   client_guard.c    who may use a handle now                      client_typed.c  the structs of maitred.h
  *   client_list.c     lists that page by themselves               client_seen.c   what lists must know of
  *   client_known.c    nodes that the client file does not have yet  client_members.c  who belongs to the cluster
+ *   client_resolve.c  host names                                    client_origin.c   where new feeds start
+ *   client_observe.c  the program's log and other callbacks         client_fields.c   fields that are set in part
  *
  * The life of a call, each transition by the function named:
  *
@@ -34,6 +36,7 @@
 
 #include <maitre_typed.h>
 
+#include "client/src/client_origin.h"
 #include "schemas/generated/common.h"
 #include "schemas/generated/events.h"
 #include "schemas/generated/methods.h"
@@ -44,7 +47,7 @@
 #define CLIENT_MESSAGE_BYTES 65536 /* of several calls; a larger call is sent alone */
 #define CLIENT_NODES_MAX 256
 #define CLIENT_OUTSTANDING_MAX 65536
-#define CLIENT_OWN_CALLS 8 /* slots beyond the user's bound for the library's own */
+#define CLIENT_OWN_CALLS (8 + CLIENT_PROBES_MAX) /* slots beyond the user's bound for the library's own */
 #define CLIENT_DEADLINE_MS_MAX 3600000
 #define CLIENT_TOKEN_MAX 1024
 #define CLIENT_BODY_MAX (1024 * 1024)       /* what a node accepts */
@@ -56,6 +59,27 @@
 #define CLIENT_TRACE_LEN 55    /* schemas/wire.cddl */
 #define CLIENT_SEEN_MAX 16     /* as many as a list may name */
 #define CLIENT_REDIRECTS_MAX 3 /* leader hints followed without a pause */
+#define CLIENT_WARNINGS_MAX 64
+
+/* What is known about a node's host name. */
+struct client_name {
+    char endpoint[CLIENT_ADDRESS_MAX + 16]; /* with a numeric address; "": none yet */
+    uint64_t chosen_us;
+    uint64_t due_us; /* of client_resolve_tick; 0: never */
+    struct client_lookup *lookup;
+    bool failed; /* the last look-up found nothing */
+};
+
+struct client_observer {
+    maitre_log_fn *log;
+    maitre_connection_fn *connection;
+    maitre_call_fn *call;
+    void *log_user, *connection_user, *call_user;
+    enum maitre_log_level log_level;
+    bool logging;   /* the log callback is running, so the handle may be in any state */
+    FILE *warnings; /* for warnings about fields while there is no log callback; may be NULL */
+    uint64_t warned[CLIENT_WARNINGS_MAX], warned_count;
+};
 
 struct client_node {
     uint32_t number; /* as users and the cluster count: 1 .. */
@@ -80,6 +104,8 @@ struct client_node {
     bool gone;              /* known to be removed or forbidden: it has no connection, and gets no call at all */
     bool listed;            /* by a ring, or by a file that names its epoch */
     bool asked;             /* for its ring, in the present cross-check */
+    bool reported_up, reported_unreachable;
+    struct client_name name;
     char other[ENDPOINT_TEXT_LEN_MAX +
                1]; /* where else it may be: the file and the cluster may call it differently; "" */
 };
@@ -119,8 +145,13 @@ struct call {
     char traceparent[CLIENT_TRACE_LEN + 1]; /* "": none */
     char address[CLIENT_ADDRESS_MAX + 1];   /* "": none */
     uint64_t started_us, deadline_us, wake_us;
-    uint64_t wait_us; /* that the request itself asks the node to wait */
-    uint32_t heap_at; /* 1 .. */
+    uint64_t wait_us;       /* that the request itself asks the node to wait */
+    uint64_t origin_serial; /* of the newest feed when the call started */
+    uint64_t feed_wait_us;  /* until when a write waits for the origin of a feed in another shard; 0: it never waited */
+    uint64_t retry_until_us; /* of maitre_retry_async; 0: this is the first call */
+    bool retry_unknown;      /* an earlier call of maitre_retry_async may have been applied */
+    uint32_t deadline_ms;    /* of its options */
+    uint32_t heap_at;        /* 1 .. */
     uint32_t attempts, attempts_max;
     uint32_t failures; /* in a row: the exponent of the pause */
     uint32_t timeouts; /* attempts without an answer: the exponent of the attempt's time */
@@ -136,6 +167,12 @@ struct call {
     struct call_failure *failure; /* NULL: none yet */
     maitre_reply_fn *answer;
     void *user;
+};
+
+/* What maitre_retry_async needs of a call whose slot is free again. It owns the call's body and token. */
+struct failed_call {
+    struct call call;
+    const struct maitre_reply *reply; /* NULL once the call is repeated */
 };
 
 struct client_map {
@@ -178,6 +215,10 @@ struct maitre {
     struct call **heap; /* [1 .. heap_count], smallest wake_us first */
     uint32_t heap_count;
     struct call *waiting;
+    struct failed_call *failed; /* whose callback is running; NULL: none */
+    struct client_origins origins;
+    struct client_observer observer;
+    _Atomic bool interrupted;
 
     int epoll, event, timer;
     bool fd_used, event_set, inside;
@@ -293,6 +334,8 @@ void client_node_finish (struct client_node *node);
 void client_node_keys (struct maitre *client, struct client_node *node, struct bytes key, struct bytes next);
 /* Looks for a node without a connection elsewhere, and next time here again. */
 void client_node_move (struct maitre *client, struct client_node *node, struct bytes endpoint, uint64_t now_us);
+/* Connects again at once. Pre: it has no connection. */
+void client_node_reconnect (struct maitre *client, struct client_node *node, uint64_t now_us);
 /* Nobody looks for it any more. Pre: it has no connection. */
 void client_node_leave (struct maitre *client, struct client_node *node);
 /* Opens it again, or says when to try again. */
@@ -310,6 +353,35 @@ bool client_node_receive (struct maitre *client, struct client_node *node, uint3
 void client_node_listen (struct maitre *client, struct client_node *node, uint64_t now_us);
 /* True when the socket has something to receive right now. */
 bool client_node_readable (struct client_node *node);
+
+/* ---- client_resolve.c */
+
+/* Returns whether the endpoint has a host name. If so, node->name.endpoint is what to connect to, once it is known. */
+bool client_resolve_begin (struct client_node *node);
+void client_resolve_tick (struct maitre *client, struct client_node *node, uint64_t now_us);
+/* Forgets the name and its address, without waiting for a look-up. */
+void client_resolve_close (struct client_node *node);
+
+/* ---- client_observe.c */
+
+void client_log (struct maitre *client, enum maitre_log_level level, const char *format, ...)
+    __attribute__ ((format (printf, 3, 4)));
+/* Reports a change of the node's connection. The callback may start and cancel calls. */
+void client_observe_node (struct maitre *client, struct client_node *node, uint64_t now_us);
+
+/* ---- client_fields.c */
+
+/* Warns once for each field. */
+void client_fields_warn (struct maitre *client, const char *type, const char *field, const char *why);
+/* Returns why the bytes must be refused, or NULL. */
+const char *client_fields_bytes (struct maitre *client, const char *type, const char *field, struct maitre_bytes bytes);
+/* The same for the note of a hand-written struct. */
+enum maitre_status client_fields_note (struct maitre *client, const char *type, struct maitre_bytes note) WARN_UNUSED;
+
+/* ---- api_retry.c */
+
+/* Whether this failure shows that no earlier call with its request id was applied. */
+bool client_reply_is_refusal (const struct maitre_reply *reply);
 
 /* ---- client_seen.c */
 
@@ -347,7 +419,8 @@ struct call_start {
     const struct maitre_call_options *options; /* may be NULL */
     bool has_request_id;
     struct id request_id;
-    uint32_t delay_ms; /* before the first attempt */
+    uint32_t delay_ms;          /* before the first attempt */
+    const struct call *repeats; /* for maitre_retry_async: the call that failed; otherwise NULL */
     bool own;
     maitre_reply_fn *answer;
     void *user;
@@ -406,6 +479,9 @@ enum status client_loop_open (struct maitre *client) WARN_UNUSED;
 void client_loop_close (struct maitre *client);
 enum status client_loop_watch (struct maitre *client, struct client_node *node) WARN_UNUSED;
 void client_loop_unwatch (struct maitre *client, struct client_node *node); /* before it is closed */
+/* maitre_process for functions that wait for events. Returns CANCELLED instead if maitre_interrupt was called before,
+ * and returns OK early if it is called meanwhile. */
+enum maitre_status client_loop_wait (struct maitre *client, int timeout_ms) WARN_UNUSED;
 /* After a change outside of maitre_process: keeps the user's descriptor honest. */
 void client_loop_touched (struct maitre *client);
 
@@ -414,7 +490,8 @@ void client_loop_touched (struct maitre *client);
 enum status client_trace_open (struct maitre *client, struct maitre_error *error);
 void client_trace_close (struct maitre *client);
 void client_trace_start (struct maitre *client, const struct call *call, struct bytes body);
-void client_trace_add (struct maitre *client, const struct call *call, const struct maitre_reply *reply);
+const struct maitre_trace *client_trace_add (
+    struct maitre *client, const struct call *call, const struct maitre_reply *reply);
 
 /* ---- client_invoke.c */
 

@@ -222,6 +222,15 @@ enum status client_call_start (struct maitre *client, const struct call_start *s
     call->deadline_us = now_us + (uint64_t) deadline_ms * 1000;
     if (options == NULL || options->deadline_ms == 0)
         call->deadline_us += call->wait_us;
+    call->deadline_ms = options != NULL ? options->deadline_ms : 0;
+    call->origin_serial = client->origins.serial;
+    if (start->repeats != NULL) {
+        client_token_release (&call->token);
+        call->token = client_token_share (start->repeats->token);
+        call->retry_until_us = start->repeats->retry_until_us;
+        call->retry_unknown = start->repeats->retry_unknown;
+        call->deadline_us += (uint64_t) start->delay_ms * 1000;
+    }
     if (!call->own)
         client->outstanding++;
     if (client->trace_starts && !call->own)
@@ -245,8 +254,17 @@ void client_call_finish (struct maitre *client, struct call *call, struct maitre
     reply->latency_us = latency_us > UINT32_MAX ? UINT32_MAX : (uint32_t) latency_us;
     if (call->has_request_id)
         reply->request_id = client_id_out (&call->request_id);
-    if (!call->own)
-        client_trace_add (client, call, reply);
+    if (call->retry_unknown && reply->status != MAITRE_OK && !client_reply_is_refusal (reply))
+        reply->maybe_applied = reply->retryable = true;
+    struct maitre_trace entry = call->own ? (struct maitre_trace){0} : *client_trace_add (client, call, reply);
+    struct failed_call failed, *outer = client->failed;
+    bool has_failed = reply->status != MAITRE_OK;
+    if (has_failed) {
+        failed = (struct failed_call){.call = *call, .reply = reply};
+        client_token_share (call->token);
+        zmq_msg_init (&failed.call.body);
+        zmq_msg_move (&failed.call.body, &call->body);
+    }
 
     maitre_reply_fn *answer = call->answer;
     void *user = call->user;
@@ -267,8 +285,16 @@ void client_call_finish (struct maitre *client, struct call *call, struct maitre
     /* The slot is free before the callback, which may start the next call. */
     bool inside = client->inside;
     client->inside = true;
+    client->failed = has_failed ? &failed : NULL;
     answer (client, number, reply, user);
+    client->failed = outer;
+    if (!own && client->observer.call != NULL)
+        client->observer.call (client, &entry, client->observer.call_user);
     client->inside = inside;
+    if (has_failed) {
+        zmq_msg_close (&failed.call.body);
+        client_token_release (&failed.call.token);
+    }
     free (failure); /* reply may borrow from it */
 }
 

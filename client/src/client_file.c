@@ -109,6 +109,9 @@ static bool keys_complete (const struct maitre *client)
 enum status client_file_read (struct maitre *client, const char *path, struct maitre_error *error)
 {
     FILE *file = fopen (path, "re");
+    if (file == NULL && (errno == EMFILE || errno == ENFILE))
+        return client_error (error, STATUS_RESOURCE_EXHAUSTED, "NO_MEMORY",
+            "no file descriptor is free to read the client file; raise the limit (ulimit -n)");
     if (file == NULL)
         return client_error (error, STATUS_NOT_FOUND, "NO_CLUSTER_FILE",
             "cannot read the client file %s: %s; give the path of the cluster.client that the cluster was made with",

@@ -42,6 +42,8 @@ enum maitre_status client_enter (struct maitre *client, bool waits)
         return refuse (client, MAITRE_FAILED_PRECONDITION, "TWO_THREADS",
             "another thread is using this handle now; give each thread a handle of its own, or take turns under a "
             "lock");
+    if (client->observer.logging)
+        return refuse (client, MAITRE_FAILED_PRECONDITION, "INSIDE_CALLBACK", "a log callback cannot use the handle");
     if (waits && client->inside)
         return refuse (client, MAITRE_FAILED_PRECONDITION, "INSIDE_CALLBACK",
             "a callback cannot wait, nor destroy its handle; use the functions that end in _start there, and destroy "

@@ -13,7 +13,8 @@ struct maitre_list {
     struct maitre_call_options options;
     char *token, *traceparent; /* of the options */
     struct client_request request;
-    uint8_t *page; /* the reply as the program knows it; NULL: none yet */
+    uint8_t *encoded; /* what the request borrows its texts from */
+    uint8_t *page;    /* the reply as the program knows it; NULL: none yet */
     size_t at, count;
     bool last;       /* no page behind this one */
     uint8_t *cursor; /* bytes that request.value borrows */
@@ -59,6 +60,25 @@ static bool keep_text (const char **text, char **kept)
     return *kept != NULL;
 }
 
+/* The request's texts are the program's, which may change them before a page is fetched. */
+static enum maitre_status copy_request (struct maitre_list *list)
+{
+    const struct codec_type *type = list->method->request;
+    struct codec_error why;
+    size_t len = 0;
+    void *copy = NULL;
+    list->encoded = malloc (type->encoded_max);
+    if (list->encoded != NULL &&
+        codec_encode_explained (type, list->request.value, list->encoded, type->encoded_max, &len, &why) != STATUS_OK)
+        return client_refuse (list->client, MAITRE_INVALID_ARGUMENT, why.path, "%s of %s %s; correct it and try again",
+            why.path, list->method->name, why.message);
+    if (list->encoded == NULL || client_decode (type, (struct maitre_bytes){list->encoded, len}, &copy) != MAITRE_OK)
+        return client_refuse (list->client, MAITRE_RESOURCE_EXHAUSTED, "", "no memory for the request");
+    free (list->request.room);
+    list->request.room = list->request.value = copy;
+    return MAITRE_OK;
+}
+
 static enum maitre_status open_list (struct maitre_list *list, const char *method, uint32_t rows,
     const struct maitre_layout *request_layout, const void *request, const struct maitre_call_options *options)
 {
@@ -80,7 +100,7 @@ static enum maitre_status open_list (struct maitre_list *list, const char *metho
     list->options.address = NULL;                                           /* no list asks for it */
     if (!keep_text (&list->options.token, &list->token) || !keep_text (&list->options.traceparent, &list->traceparent))
         return client_refuse (client, MAITRE_RESOURCE_EXHAUSTED, "", "no memory for the options");
-    return MAITRE_OK;
+    return copy_request (list);
 }
 
 static void fail (struct maitre_list *list, enum maitre_status status)
@@ -187,6 +207,7 @@ enum maitre_status maitre_list_close (struct maitre_list **out)
     free (list->page);
     free (list->request.room);
     free (list->cursor);
+    free (list->encoded);
     free (list->token);
     free (list->traceparent);
     free (list);

@@ -91,6 +91,8 @@ static uint64_t next_wake_us (const struct maitre *client)
     for (uint32_t i = 0; i < client->node_count; i++) {
         uint64_t renew_us = client->nodes[i].renew_us;
         wake = renew_us != 0 && renew_us < wake ? renew_us : wake;
+        uint64_t resolve_us = client->nodes[i].name.due_us;
+        wake = resolve_us != 0 && resolve_us < wake ? resolve_us : wake;
         if (client->nodes[i].held_count > 0 && client->nodes[i].held_until_us < wake)
             wake = client->nodes[i].held_until_us;
     }
@@ -141,7 +143,10 @@ static void gather (struct maitre *client, int timeout_ms)
             uint64_t fired;
             if (read (client->timer, &fired, sizeof fired) > 0)
                 client->timer_us = 0;
-        } else if (token != LOOP_TOKEN_EVENT) {
+        } else if (token == LOOP_TOKEN_EVENT) {
+            client->event_set = true; /* also if maitre_interrupt wrote to it */
+            set_event (client, false);
+        } else {
             struct client_node *node = &client->nodes[token >> 1];
             if (token & 1)
                 node->heard = true;
@@ -189,11 +194,17 @@ static void turn (struct maitre *client)
             node->heard = false;
             client_node_listen (client, node, now_us);
         }
+        if (node->name.due_us != 0 && node->name.due_us <= now_us)
+            client_resolve_tick (client, node, now_us);
+        if (!node->up || !node->reported_up)
+            client_observe_node (client, node, now_us);
     }
     client_map_tick (client, now_us);
     now_us = client_now_us ();
     while (client_timer_next (client) <= now_us)
         client_retry_wake (client, client->heap[1], now_us);
+    if (client->origins.due)
+        client_origins_tick (client, now_us);
     send_gathered (client, now_us);
 }
 
@@ -222,7 +233,7 @@ static int wait_ms (const struct maitre *client, uint64_t until_us)
     return ms > 60000 ? 60000 : (int) ms;
 }
 
-static int process (struct maitre *client, int timeout_ms)
+static int process (struct maitre *client, int timeout_ms, bool interruptible)
 {
     uint64_t until_us = timeout_ms < 0 ? UINT64_MAX : client_now_us () + (uint64_t) timeout_ms * 1000;
     client->inside = true;
@@ -233,7 +244,7 @@ static int process (struct maitre *client, int timeout_ms)
         turn (client);
         bool left = work_left (client);
         bool over = client->delivered > 0 || timeout_ms == 0 || (timeout_ms < 0 && client->outstanding == 0) ||
-                    client_now_us () >= until_us;
+                    (interruptible && client->interrupted) || client_now_us () >= until_us;
         if (over) {
             if (client->fd_used) {
                 set_event (client, left);
@@ -254,7 +265,35 @@ int maitre_process (struct maitre *client, int timeout_ms)
 {
     if (client_enter (client, true) != MAITRE_OK)
         return -1;
-    int delivered = process (client, timeout_ms);
+    bool interruptible = timeout_ms != 0 && client->entered == 1; /* not inside a blocking call */
+    int delivered = process (client, timeout_ms, interruptible);
+    if (interruptible && client->interrupted)
+        client->interrupted = false;
     client_leave (client);
     return delivered;
+}
+
+enum maitre_status client_loop_wait (struct maitre *client, int timeout_ms)
+{
+    enum maitre_status status = client_enter (client, true);
+    if (status != MAITRE_OK)
+        return status;
+    if (atomic_exchange (&client->interrupted, false))
+        status = (enum maitre_status) client_error (
+            &client->error, STATUS_CANCELLED, "INTERRUPTED", "maitre_interrupt ended the wait; call again to continue");
+    else
+        process (client, timeout_ms, true);
+    client_leave (client);
+    return status;
+}
+
+void maitre_interrupt (struct maitre *client)
+{
+    const uint64_t one = 1;
+    int saved_errno = errno;
+    if (client == NULL || !client_alive (client))
+        return;
+    client->interrupted = true;
+    if (write (client->event, &one, sizeof one) < 0) /* the counter is full, so the descriptor is readable anyway */
+        errno = saved_errno;
 }

@@ -190,7 +190,7 @@ struct client_node *client_members_check_next (struct maitre *client, uint64_t n
 
 uint64_t client_members_hold_us (const struct maitre *client, const struct call *call)
 {
-    if (client->map.check_us == 0 || call->own)
+    if (client->map.check_us == 0 || (call->own && call->token == NULL))
         return 0;
     uint64_t quarter_us = call->started_us + (call->deadline_us - call->started_us) / 4;
     return quarter_us < client_members_check_end_us (client) ? quarter_us : client_members_check_end_us (client);

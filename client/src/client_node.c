@@ -89,7 +89,8 @@ enum status client_node_open (struct maitre *client, struct client_node *node)
         return STATUS_INVALID_ARGUMENT;
     if (!watch_connections (node->socket, monitor) || !connect_to (node->monitor, monitor))
         return STATUS_RESOURCE_EXHAUSTED;
-    return connect_to (node->socket, node->endpoint) ? STATUS_OK : STATUS_INVALID_ARGUMENT;
+    const char *endpoint = client_resolve_begin (node) ? node->name.endpoint : node->endpoint;
+    return endpoint[0] == '\0' || connect_to (node->socket, endpoint) ? STATUS_OK : STATUS_INVALID_ARGUMENT;
 }
 
 static bool more_follow (zmq_msg_t *frame)
@@ -188,6 +189,13 @@ void client_node_move (struct maitre *client, struct client_node *node, struct b
     memcpy (node->other, before, sizeof before);
     node->missed_us = now_us;
     client->news = true;
+    client_resolve_close (node);
+    close_until (client, node, now_us);
+}
+
+void client_node_reconnect (struct maitre *client, struct client_node *node, uint64_t now_us)
+{
+    maitre_assert (!node->up);
     close_until (client, node, now_us);
 }
 

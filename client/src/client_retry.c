@@ -63,6 +63,10 @@ static void give_up (struct maitre *client, struct call *call, uint64_t now_us)
     else if (names_gone_node (client, call))
         client_call_fail (client, call, STATUS_UNAVAILABLE, "NO_NODE",
             "that node was removed or forbidden, so it is not called any more; name another one", now_us);
+    else if (call->attempts == 0 && call->feed_wait_us != 0)
+        client_call_fail (client, call, STATUS_UNAVAILABLE, "NO_ANSWER",
+            "the write was not sent, because its shard has not answered a feed that was opened before; try again",
+            now_us);
     else if (call->attempts == 0)
         client_call_fail (client, call, STATUS_UNAVAILABLE, "NO_NODE",
             call->pinned != 0
@@ -101,6 +105,12 @@ void client_retry_send (struct maitre *client, struct call *call, uint64_t now_u
         client_timer_set (client, call, now_us < hold_us ? hold_us : call->deadline_us);
         return;
     }
+    hold_us = client->origins.first != NULL && call->write ? client_origins_hold_us (client, call, now_us) : 0;
+    if (hold_us != 0) {
+        client_call_move (call, &client->waiting);
+        client_timer_set (client, call, hold_us);
+        return;
+    }
     call->attempts++;
     if (client_node_send (client, node, call, now_us) != STATUS_OK) {
         /* Full, or gone without the monitor having said so yet. */
@@ -123,6 +133,8 @@ void client_retry_send (struct maitre *client, struct call *call, uint64_t now_u
 /* An attempt ended without an answer. */
 static void repeat (struct maitre *client, struct call *call, uint64_t now_us)
 {
+    client_log (client, MAITRE_LOG_DEBUG, "%s: attempt %u at node %u had no answer", call->name, call->attempts,
+        client->nodes[call->node - 1].number);
     if (call->write)
         call->unknown = true;
     call->avoid_last = true;
@@ -175,6 +187,8 @@ bool client_retry_is_injected (const struct maitre *client, const struct reply_h
 void client_retry_refused (struct maitre *client, struct call *call, const struct reply_header *header, uint64_t now_us)
 {
     note_failure (call, header);
+    client_log (client, MAITRE_LOG_DEBUG, "%s: attempt %u at node %u failed with %s", call->name, call->attempts,
+        client->nodes[call->node - 1].number, call->failure != NULL ? call->failure->reason : "an error");
     if (call->write && header->has_maybe_applied && header->maybe_applied)
         call->unknown = true;
     if (!attempts_left (call) || client_retry_is_injected (client, header)) {

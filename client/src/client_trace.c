@@ -145,7 +145,8 @@ static void append (
     write_line (client, line, len);
 }
 
-void client_trace_add (struct maitre *client, const struct call *call, const struct maitre_reply *reply)
+const struct maitre_trace *client_trace_add (
+    struct maitre *client, const struct call *call, const struct maitre_reply *reply)
 {
     struct maitre_trace *entry = &client->trace[client->trace_count++ % CLIENT_TRACE_MAX];
     plain (entry->method, sizeof entry->method, call->name);
@@ -158,6 +159,7 @@ void client_trace_add (struct maitre *client, const struct call *call, const str
     plain (entry->reason, sizeof entry->reason, reply->reason);
     if (client->trace_fd >= 0)
         append (client, call, entry, reply->maybe_applied);
+    return entry;
 }
 
 size_t maitre_trace (const struct maitre *client, struct maitre_trace *entries, size_t max)

@@ -37,6 +37,7 @@ static const void *pointer_at (const void *at)
 
 /* What was wrong with a request before the codec saw it. */
 struct trouble {
+    struct maitre *client;
     const char *map, *field, *why;
 };
 
@@ -64,6 +65,9 @@ static bool value_in (const struct maitre_field *field, const uint8_t *from, con
         return true;
     case CODEC_BYTES:
         memcpy (&raw, from, sizeof raw);
+        trouble->why = client_fields_bytes (trouble->client, trouble->map, known->name, raw);
+        if (trouble->why != NULL)
+            return false;
         text = bytes_of (raw.data, raw.len);
         memcpy (to, &text, sizeof text);
         return true;
@@ -85,6 +89,9 @@ static bool rows_in (const struct maitre_field *field, const uint8_t *from, cons
         trouble->why = known->count_expected;
     if (trouble->why != NULL)
         return false;
+    if (rows != NULL && count == 0 && (known->optional || known->count_min == 0)) /* otherwise the codec refuses it */
+        client_fields_warn (trouble->client, trouble->map, known->name,
+            "has a pointer but no count, so it is empty; set its _count, or NULL for none");
     uint8_t *made = arena_alloc (arena, count * known->element_size);
     if (made == NULL) {
         trouble->why = "takes too much memory";
@@ -146,10 +153,12 @@ static bool map_in (const struct maitre_layout *layout, const uint8_t *from, con
     for (uint32_t i = 0; i < layout->fields_count; i++) {
         const struct maitre_field *field = &layout->fields[i];
         const struct codec_field *known = codec_field_by_key (type, field->key);
-        *trouble = (struct trouble){.map = type->name, .field = "one of its newest fields"};
+        *trouble = (struct trouble){.client = trouble->client, .map = type->name, .field = "one of its newest fields"};
         if (known != NULL && !field_in (field, from, known, to, arena, trouble))
             return false;
-        size_t look = field->size < sizeof (void *) ? field->size : sizeof (void *); /* it may be a pointer */
+        size_t look = field->beside == MAITRE_ALONE || field->size < sizeof (void *)
+                          ? field->size
+                          : sizeof (void *); /* it may be a pointer */
         if (known == NULL && (is_set (from + field->offset, look) || (has_word (field) && from[field->beside] != 0))) {
             trouble->why = "is not known to this libmaitre, which is older than the program: install a newer one";
             return false;
@@ -161,7 +170,7 @@ static bool map_in (const struct maitre_layout *layout, const uint8_t *from, con
 enum maitre_status client_typed_request (struct maitre *client, const char *method, const struct maitre_layout *layout,
     const void *request, struct client_request *out)
 {
-    struct trouble trouble = {0};
+    struct trouble trouble = {.client = client};
     out->method = method == NULL ? NULL : method_by_name (bytes_text (method));
     out->room = NULL;
     if (out->method == NULL)

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stdarg.h>
 #include <stdlib.h>
+#include <sys/eventfd.h>
 #include <sys/mman.h>
 #include <sys/random.h>
 #include <time.h>
@@ -19,6 +20,8 @@ _Static_assert(sizeof (struct maitre_id) == sizeof (struct id), "ids differ");
 #define BACKOFF_MS_DEFAULT 2
 #define BACKOFF_MAX_MS_DEFAULT 50
 #define OUTSTANDING_DEFAULT 4096
+#define HANDLE_DESCRIPTORS 9 /* the loop's three, five of ZeroMQ's context and threads, and one connection */
+#define NODE_DESCRIPTORS 3   /* a socket, and both ends of its monitor */
 
 const char *maitre_status_name (enum maitre_status status)
 {
@@ -150,6 +153,21 @@ static enum status take_options (
         "tcp://host:port,...");
 }
 
+/* libzmq aborts the process if it gets no descriptor for one of its threads, so find out first. */
+static enum status check_descriptors (const struct maitre *client, struct maitre_error *error)
+{
+    int spare[HANDLE_DESCRIPTORS + NODE_DESCRIPTORS * CLIENT_NODES_MAX];
+    uint32_t needed = HANDLE_DESCRIPTORS + NODE_DESCRIPTORS * maitre_nodes (client, NULL), count = 0;
+    while (count < needed && (spare[count] = eventfd (0, EFD_NONBLOCK | EFD_CLOEXEC)) >= 0)
+        count++;
+    for (uint32_t i = 0; i < count; i++)
+        close (spare[i]);
+    if (count == needed)
+        return STATUS_OK;
+    return client_error (error, STATUS_RESOURCE_EXHAUSTED, "NO_MEMORY",
+        "a handle needs at least %u file descriptors, and %u are free; raise the limit (ulimit -n)", needed, count);
+}
+
 static enum status make_room (struct maitre *client, struct maitre_error *error)
 {
     size_t bound = client->outstanding_max + CLIENT_OWN_CALLS;
@@ -205,6 +223,8 @@ static enum status make (const struct maitre_options *options, struct maitre **o
     if (status == STATUS_OK)
         status = client_trace_open (client, error);
     if (status == STATUS_OK)
+        status = check_descriptors (client, error);
+    if (status == STATUS_OK)
         status = make_room (client, error);
     if (status == STATUS_OK)
         status = connect_all (client, error);
@@ -215,7 +235,8 @@ static enum status make (const struct maitre_options *options, struct maitre **o
     return status;
 }
 
-enum maitre_status maitre_new (const struct maitre_options *options, struct maitre **out, struct maitre_error *error)
+enum maitre_status maitre_new_with_warnings (
+    FILE *warnings, const struct maitre_options *options, struct maitre **out, struct maitre_error *error)
 {
     struct maitre_error why;
     enum status status;
@@ -225,11 +246,20 @@ enum maitre_status maitre_new (const struct maitre_options *options, struct mait
     } else {
         *out = NULL;
         status = make (options, out, &why);
+        if (*out != NULL)
+            (*out)->observer.warnings = warnings;
     }
     client_guard_made (status == STATUS_OK ? NULL : &why);
     if (status != STATUS_OK && error != NULL)
         *error = why;
     return (enum maitre_status) status;
+}
+
+/* Programs that were compiled with earlier headers call this. They were promised that nothing is written to stderr. */
+#undef maitre_new
+enum maitre_status maitre_new (const struct maitre_options *options, struct maitre **out, struct maitre_error *error)
+{
+    return maitre_new_with_warnings (NULL, options, out, error);
 }
 
 static void answer_rest (struct maitre *client)
@@ -260,11 +290,14 @@ void maitre_destroy (struct maitre **out)
         for (uint32_t i = 0; i < client->node_count; i++) {
             client_node_finish (&client->nodes[i]);
             client_node_close (&client->nodes[i]);
+            client_resolve_close (&client->nodes[i]);
         }
         /* A signal ends the wait, and would leave the context with its threads behind. */
         while (client->context != NULL && zmq_ctx_term (client->context) != 0 && errno == EINTR)
             continue;
     }
+    while (client->origins.first != NULL)
+        client_origin_close (client->origins.first);
     client_loop_close (client);
     client_trace_close (client);
     for (uint32_t slot = 0; slot < client->call_count; slot++)

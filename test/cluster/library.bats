@@ -36,7 +36,7 @@ shown() { block "client/manual/developers/$1" "$2" c >"$3.c" && compile "$3"; }
   done
 }
 
-@test "generated ids, implied flags, plain options and maitre_retry" {
+@test "ids, fields, options, retries, feeds and callbacks" {
   "$BIN/maitre" sandbox -- library_api 3>&-
 }
 
@@ -50,6 +50,58 @@ shown() { block "client/manual/developers/$1" "$2" c >"$3.c" && compile "$3"; }
   PATH=$BIN:$PATH run -1 "$BIN/maitre" sandbox -- sh -c \
     "maitre sandbox add-hotel Inn --rooms 2 && maitre sandbox lose-answer && $book && $book && $book" 3>&-
   matches $'*confirmed: GBP 180.00\nconfirmed: GBP 180.00\nnothing is free' "$output"
+}
+
+@test "the manual's job is booked once although its program is killed, also days later" {
+  block client/manual/developers/c.md "Booking exactly once across a crash" c >excerpt
+  [[ $(cat "$ROOT/client/examples/exactly_once.c") == *"$(cat excerpt)"* ]]
+  compile exactly_once "$ROOT/client/examples/exactly_once.c"
+  cat >runs <<'END'
+maitre sandbox add-hotel Inn --rooms 9 >/dev/null
+job="./exactly_once shop/1042 $(date +%s000) $(maitre catalog list --json | jq -r '.offers[0].offer') $(date -d '+9 days' +%F)"
+(ulimit -c 0 -f 0; MAITRE_TRACE_FILE=trace exec $job) || echo killed # by SIGXFSZ, as the reply is traced
+maitre reserve list --all --json | jq -r '"booked " + .reservations[].reservation'
+$job
+maitre sandbox advance 3d >/dev/null
+MAITRE_TRACE_FILE=trace $job
+maitre reserve list --all --json | jq '.reservations | length'
+END
+  PATH=$BIN:$PATH "$BIN/maitre" sandbox -- bash -e runs 3>&- >said
+  matches '1 killed 3 booked ???????????????????????????????? 1 1' "$(uniq -c said | xargs)"
+  grep -q REQUEST_TOO_OLD trace
+}
+
+@test "a note without its length gets a warning on stderr, except in a program compiled for an earlier release" {
+  block client/manual/developers/c.md "A booking in ten minutes" c |
+    sed 's/Lakeside/Noted/; s/.items_count = 1/&, .note.data = getenv ("PATH")/' >noted.c
+  compile noted
+  matches 'libmaitre: warning: note of * maitre_text *' "$(./noted 2>&1 >/dev/null)"
+  sed -i 's/maitre_new/(&)/' noted.c
+  compile noted
+  matches 'confirmed: *' "$(./noted 2>&1)"
+}
+
+@test "the manual's monitor prints connections and calls, and stops on a signal" {
+  shown monitoring.md Example monitor
+  ./monitor "$(new_provider hotel Watched)" >said 2>&1 3>&- &
+  local pid=$!
+  until_true 20 grep -q '^events.Read: OK at node' said || { kill -KILL $pid; false; }
+  kill -TERM $pid
+  wait $pid
+  matches '*info: connected to node*1 of 3 nodes*' "$(cat said)"
+}
+
+@test "a silent name server stops no other connection, and a changed address is followed" {
+  unshare -nm true || skip "no namespaces here"
+  compile names "$ROOT/test/cluster/tools/library_names.c"
+  : >hosts
+  printf 'nameserver 127.0.0.1\noptions timeout:30 attempts:5\n' >resolv.conf
+  cat >named <<'END'
+sed -E 's|^node (.) tcp://[^:]*|node \1 tcp://n\1.test|' "$MAITRE_CLUSTER" >"$MAITRE_CLUSTER.named"
+MAITRE_CLUSTER=$MAITRE_CLUSTER.named timeout 60 ./names
+END
+  unshare -nm sh -c 'ip link set lo up && mount --bind hosts /etc/hosts && mount --bind resolv.conf /etc/resolv.conf && exec "$@"' \
+    sh "$BIN/maitre" sandbox -- sh named 3>&-
 }
 
 @test "a waiting guest is shown as waiting: in a reply, in the feed and by the command line" {
