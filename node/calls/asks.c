@@ -6,6 +6,7 @@
 
 #include "node/calls/calls.h"
 #include "schemas/generated/events.h"
+#include "schemas/generated/txn.h"
 #include "schemas/runtime/planted.h"
 
 #define PEOPLE_MAX EVENTS_TELL_REQUEST_PRINCIPALS_COUNT_MAX
@@ -89,6 +90,8 @@ static void free_asks (struct ask **list)
 
 static void answered (void *asker, struct call *call, const struct route_answer *answer)
 {
+    if (call->method->number == METHOD_NUMBER_TXN_PREPARE && answer->status == STATUS_OK)
+        failpoint_pass (FAILPOINT_COORDINATOR_VOTE);
     for (const struct ask *ask = call->asks; ask != NULL; ask = ask->next) {
         if (ask->from != call->shard) {
             tell (asker, ask->from, ask->token, answer);
@@ -102,10 +105,32 @@ static void answered (void *asker, struct call *call, const struct route_answer 
     free_asks (&call->asks);
 }
 
+/* txn.Follow also carries aborted attempts, messages, and what participants report. */
+static bool has_decision (struct arena scratch, struct bytes body)
+{
+    struct txn_follow_request request;
+    if (codec_decode (&txn_follow_request_type, body, CODEC_STRICT, &scratch, &request, NULL) != STATUS_OK)
+        return false;
+    for (size_t i = 0; i < request.news_count; i++)
+        if (request.news[i].has_state && request.news[i].has_taken)
+            return true;
+    return false;
+}
+
+void asks_pass_step (const struct core *core, const struct method *method, struct bytes body, enum failpoint_id prepare,
+    enum failpoint_id decision)
+{
+    if (method->number == METHOD_NUMBER_TXN_PREPARE)
+        failpoint_pass (prepare);
+    else if (method->number == METHOD_NUMBER_TXN_FOLLOW && core->config.faults && has_decision (core->arena, body))
+        failpoint_pass (decision);
+}
+
 /* One call for a list of asks, which it takes over. */
 static void send (struct calls *calls, struct ask *asks, struct bytes body)
 {
     static const struct route_answer busy = {.status = STATUS_UNAVAILABLE, .reason = "NODE_BUSY"};
+    asks_pass_step (calls->core, asks->method, body, FAILPOINT_COORDINATOR_PREPARE, FAILPOINT_COORDINATOR_DECISION);
     bool lost = failpoint (FAILPOINT_SEND_ASK_BEFORE);
     struct call *call = lost ? NULL : call_own (calls, asks->method->number, asks->patience_ms, answered, calls);
     if (call == NULL) {

@@ -223,6 +223,9 @@ void asks_take (struct calls *calls, uint32_t shard, const struct shard_effects 
 /* Once no shard's effects are carried out. */
 void asks_send (struct calls *calls);
 void asks_close (struct calls *calls);
+/* Passes the first failpoint if the request is the prepare of a two-phase commit, and the second if it has a decision. */
+void asks_pass_step (const struct core *core, const struct method *method, struct bytes body, enum failpoint_id prepare,
+    enum failpoint_id decision);
 
 /* forward.c */
 bool forward_send (struct calls *calls, struct call *call, struct bytes body, uint32_t node, uint32_t hops);

@@ -101,6 +101,8 @@ void call_route_here (struct calls *calls, struct call *call, struct bytes body)
             100);
         return;
     }
+    asks_pass_step (core, call->method, bytes_of (core->encoded, len), FAILPOINT_PARTICIPANT_PREPARE,
+        FAILPOINT_PARTICIPANT_DECISION);
     core->counters.writes += call->write;
     core->counters.reads += !call->write;
     call->started = true;

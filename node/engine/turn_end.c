@@ -183,6 +183,8 @@ static void carry_out_replies (struct upkeep *upkeep, const struct shard_effects
             .leader_node = from->leader_node,
             .body = from->reply.body,
         };
+        if (call->method->number == METHOD_NUMBER_TXN_PREPARE && answer.status == STATUS_OK)
+            failpoint_pass (FAILPOINT_PARTICIPANT_VOTE);
         if (call->method->number == METHOD_NUMBER_CLUSTER_SNAPSHOT_OPEN && answer.status == STATUS_OK)
             backup_images_confirmed (upkeep, call);
         else if (call->method->number == METHOD_NUMBER_CLUSTER_READ_LOG && answer.status == STATUS_OK)

@@ -57,6 +57,10 @@ static bool act (enum failpoint_id id, const struct failpoint_setting *setting)
     case FAILPOINT_ACTION_EXIT:
         say (id, "exit");
         _exit ((int) setting->argument);
+    case FAILPOINT_ACTION_PAUSE:
+        say (id, "pause");
+        raise (SIGSTOP);
+        return false;
     case FAILPOINT_ACTION_PANIC:
         maitre_assert_failed ("failpoint", points[id].name, 0);
     case FAILPOINT_ACTION_DELAY: {

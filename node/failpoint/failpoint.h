@@ -13,6 +13,7 @@
  *   exit[:CODE]            _exit; 70                        every:N          each N-th time
  *   panic                  a failed assertion               chance:P[:SEED]  P in a hundred
  *   delay:MS               sleeps                           from:N[+N ...]   at failpoint_from: these senders only
+ *   pause                  stops until SIGCONT
  *   error[:EIO|ENOSPC|...] the operation fails so
  *   drop                   the message is lost
  *

@@ -74,6 +74,14 @@ POINT (RECEIVE_CALL, "receive.call", DROP, "load", "a forwarded call")
 POINT (RECEIVE_ANSWER, "receive.answer", DROP, "load", "the answer to a forwarded call")
 POINT (RECEIVE_GOSSIP, "receive.gossip", DROP, "load", "a gossip message")
 
+/* ---- the steps of a two-phase commit; chaos scenarios name them */
+POINT (COORDINATOR_PREPARE, "coordinator.prepare", PASS, "across", "a participant is about to be asked to prepare")
+POINT (PARTICIPANT_PREPARE, "participant.prepare", PASS, "across", "... has received that, and has logged nothing")
+POINT (PARTICIPANT_VOTE, "participant.vote", PASS, "across", "... has prepared, and has not sent its vote")
+POINT (COORDINATOR_VOTE, "coordinator.vote", PASS, "across", "a vote has arrived, and nothing is decided")
+POINT (COORDINATOR_DECISION, "coordinator.decision", PASS, "across", "the decision is committed, and is sent next")
+POINT (PARTICIPANT_DECISION, "participant.decision", PASS, "across", "... has arrived, and is not logged")
+
 /* ---- committed entries into the state */
 POINT (APPLY_BEFORE, "apply.before", PASS, "load", "a shard's turn ends: what is committed is applied")
 POINT (APPLY_CHANGE_BEFORE, "apply.change.before", PASS, "load", "an entry changes one key of the state")

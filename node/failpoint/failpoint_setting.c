@@ -25,6 +25,7 @@ static const struct word actions[] = {
     [FAILPOINT_ACTION_CRASH] = {"crash", NONE, 0, 0},
     [FAILPOINT_ACTION_EXIT] = {"exit", EXIT_HALTED, 0, 255},
     [FAILPOINT_ACTION_PANIC] = {"panic", NONE, 0, 0},
+    [FAILPOINT_ACTION_PAUSE] = {"pause", NONE, 0, 0},
     [FAILPOINT_ACTION_DELAY] = {"delay", NEEDED, 1, DELAY_MS_MAX},
     [FAILPOINT_ACTION_ERROR] = {"error", EIO, 0, 0}, /* its argument is a name */
     [FAILPOINT_ACTION_DROP] = {"drop", NONE, 0, 0},
@@ -105,7 +106,7 @@ static bool parse_action (struct bytes text, struct failpoint_setting *setting, 
                 word->name, word->min, word->max, word->name, word->max / 2);
         return false;
     }
-    snprintf (why, WHY_BYTES, "the actions are off, crash, exit[:CODE], panic, delay:MS, error[:EIO] and drop");
+    snprintf (why, WHY_BYTES, "the actions are off, crash, exit[:CODE], panic, pause, delay:MS, error[:EIO] and drop");
     return false;
 }
 
