@@ -60,6 +60,64 @@ status_row() { cluster status | awk -v n="$1" '$1 == n'; }
   matches '[123]' "$(leader_of shard:0)"
 }
 
+# same_leader KEY OTHER-KEY
+same_leader() { local leader; leader=$(cluster leader "$1") && [ "$leader" = "$(cluster leader "$2")" ]; }
+
+@test "leader: a name is a business or a login, and a mistyped or ambiguous one is refused" {
+  for n in 1 2 3 4 5; do
+    provider=$(new_provider hotel "Seaview$n")
+    MAITRE_PROVIDER=Elsewhere until_true 2 same_leader "Seaview$n" "$provider"
+  done
+  user_token seaview5 >/dev/null
+  until_true 2 same_leader seaview5 login:seaview5
+  until_true 2 same_leader business:seaview5 "$provider"
+  matches '*taken as a login*' "$(cluster leader seaview5 2>&1)"
+  matches 'warning: no business*' "$(cluster leader seaveiw 2>&1)"
+  run -2 cluster leader Seaveiw
+  new_provider hotel Seaview1 >/dev/null
+  run -1 cluster kill Seaview1
+  matches '*may mean several*' "$output"
+}
+
+@test "kill and pause take a business, and print the node" {
+  new_provider hotel "Old Mill" >/dev/null
+  node=$(cluster pause "Old Mill")
+  matches '*paused*' "$(status_row "$node")"
+  run -2 cluster resume "Old Mill"
+  cluster resume "$node"
+  cluster wait
+  node=$(cluster kill "Old Mill")
+  matches '*stopped*' "$(status_row "$node")"
+  cluster start "$node"
+  cluster wait
+}
+
+@test "start works after all nodes were killed, and wait only when all are back" {
+  for n in 1 2 3; do cluster kill $n; done
+  run -0 cluster start 1
+  matches 'node 1 runs, but*2 3' "$output"
+  cluster start 2
+  run -1 cluster wait --seconds 1
+  matches '*not healthy*node 3 is stopped' "$output"
+  cluster start 3
+  cluster wait
+  cluster status
+}
+
+@test "node options are checked, and kept for later starts until they are removed" {
+  local build=$BATS_TEST_TMPDIR/build
+  noting_build "$build"
+  cluster kill 1
+  run -2 cluster start 1 --node-options --frobnicate
+  BIN=$build cluster start 1 --node-options '--note 7'
+  cluster kill 1
+  BIN=$build cluster start 1
+  cluster kill 1
+  BIN=$build cluster start 1 --node-options ''
+  same 'node-1.conf --note 7,node-1.conf --note 7,node-1.conf' "$(paste -sd, "$build/starts")"
+  cluster wait
+}
+
 everybody_leads() { for n in 0 1 2; do [ "$(ask "nodes.$n.leads" cluster status)" -ge 2 ] || return 1; done; }
 
 @test "leadership is spread over the nodes" {

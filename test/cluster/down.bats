@@ -57,6 +57,19 @@ leads_again() { [ "$(leads)" -gt 0 ]; }
   until_true 20 answers
 }
 
+@test "down: a business means the node that leads it" {
+  new_provider hotel Seaview >/dev/null
+  takes_the_leader() { # which can change between the two calls
+    local leader node
+    leader=$(ask leader cluster where --id Seaview) && node=$(ask node node down Seaview) &&
+      maitre node up "$node" && [ "$node" = "$leader" ]
+  }
+  until_true 2 takes_the_leader
+  run -2 maitre node down Seaveiw
+  matches '*no provider Seaveiw*' "$output"
+  healthy
+}
+
 @test "down: what is refused" {
   refused 2 NO_SUCH_NODE node down 7
   refused 7 NOT_ALLOWED node down 2 --token "$(user_token someone@example.org)"

@@ -61,6 +61,19 @@ cluster_held_at() {
   cluster_use
 }
 
+# noting_build FOLDER: a build whose maitred appends its arguments to FOLDER/starts, and drops those from --note on.
+noting_build() {
+  mkdir "$1"
+  ln -s "$BIN/maitre" "$1"
+  cat >"$1/maitred" <<END
+#!/bin/sh
+[ "\$1" != --config ] || echo "\$*" | sed 's,.*/,,' >>"$1/starts"
+[ "\$3" != --note ] || set -- "\$1" "\$2"
+exec "$BIN/maitred" "\$@"
+END
+  chmod +x "$1/maitred"
+}
+
 cluster_use() {
   MAITRE_CLUSTER=$CLUSTER/cluster.client
   MAITRE_TOKEN=$(cat "$CLUSTER/admin.token")

@@ -6,6 +6,7 @@
 #include "client/cli/arguments/arguments.h"
 #include "client/cli/cluster/cluster.h"
 #include "client/cli/connection/connection.h"
+#include "client/cli/names/directory.h"
 #include "client/cli/output/output.h"
 #include "schemas/generated/cluster.h"
 
@@ -21,6 +22,8 @@ static int help (bool asked)
            "so no data is at risk. It comes back when the time has passed, when you run\n"
            "maitre node up, or when it restarts. Both commands require the operator\n"
            "role.\n\n"
+           "NODE is a node's number. For down, it can also be the name of a business, which\n"
+           "means the node that leads its shard.\n\n"
            "  --for  the duration, such as 30s or 10m; at most an hour (default: 1m)\n\n"
            "Example: maitre node down 2 --for 1m\n",
         asked ? stdout : stderr);
@@ -47,6 +50,26 @@ static int print (const struct cli *cli, const struct set_down_reply *reply)
     return CLI_OK;
 }
 
+static int find_leader (struct cli *cli, struct maitre *client, const char *business, uint64_t *node)
+{
+    struct directory directory;
+    const struct known *found = NULL;
+    struct where_request request = {.has_id = true};
+    struct where_reply *reply = NULL;
+    directory_open (&directory, cli, client);
+    int code = directory_find (&directory, DIRECTORY_PROVIDER, business, &found);
+    if (code == CLI_OK)
+        request.id = found->id;
+    directory_close (&directory);
+    if (code != CLI_OK)
+        return code;
+    if (cli_ask (client, METHOD_NUMBER_CLUSTER_WHERE, &request, NULL, (void **) &reply) != MAITRE_OK)
+        return cli_failed (cli, maitre_error (client));
+    *node = reply->leader;
+    free (reply);
+    return *node != 0 ? CLI_OK : cli_complain (CLI_FAILED, "the shard of %s has no leader now; try again", business);
+}
+
 static int set_down (struct cli *cli, uint64_t for_ms, bool bad)
 {
     struct set_down_request request = {.for_ms = for_ms};
@@ -56,7 +79,8 @@ static int set_down (struct cli *cli, uint64_t for_ms, bool bad)
         return help (true);
     if (!bad && cli->argc == 1)
         request.node = strtoull (cli->argv[0], &end, 10);
-    if (end == NULL || *end != '\0' || request.node < 1 || request.node > 65535)
+    bool named = end != NULL && *end != '\0' && for_ms != 0 && cli->argv[0][0] != '-';
+    if (!named && (end == NULL || *end != '\0' || request.node < 1 || request.node > 65535))
         return help (false);
     int code = CLI_OK;
     struct maitre *client = cli_client (cli, 1, &code);
@@ -65,9 +89,12 @@ static int set_down (struct cli *cli, uint64_t for_ms, bool bad)
     struct maitre_call_options options;
     maitre_call_options_init (&options);
     options.node = cli->node;
-    if (cli_ask (client, METHOD_NUMBER_CLUSTER_SET_DOWN, &request, &options, (void **) &reply) == MAITRE_OK)
+    if (named)
+        code = find_leader (cli, client, cli->argv[0], &request.node);
+    if (code == CLI_OK &&
+        cli_ask (client, METHOD_NUMBER_CLUSTER_SET_DOWN, &request, &options, (void **) &reply) == MAITRE_OK)
         code = print (cli, reply);
-    else
+    else if (code == CLI_OK)
         code = cli_failed (cli, maitre_error (client));
     free (reply);
     maitre_destroy (&client);
