@@ -422,3 +422,115 @@ expect nothing lost
 expect the command succeeds
 END
 }
+
+@test "the command is killed with its children and starts again, on the given ports" {
+  local port
+  port=$(port_base 1)
+  cat >program <<END
+[ -e child ] || { setsid sleep 600 & echo \$! >child; echo working; wait; exit 1; }
+! kill -0 \$(cat child) && grep :$((port + 1)) \$MAITRE_CLUSTER && maitre chaos run test.chaos --port $port 2>&1 | grep 'port $port is in use'
+END
+  scenario 0 --port "$port" <<'END'
+cluster 1 node, 1 shard
+load none
+run sh program
+after output working kill the command for 100ms
+expect the command succeeds
+END
+}
+
+@test "nodes start with a build and options, and are upgraded to another build" {
+  echo 'at 0s upgrade 1 to new' >test.chaos
+  run -1 maitre chaos check test.chaos
+  same 'test.chaos:1: there is no maitred in new' "$output"
+  scenario 1 --dir refused <<<$'node options --frobnicate\nduration 1s'
+  matches '*does not take the node options*--frobnicate*' "$stderr"
+  noting_build "$PWD/old"
+  noting_build "$PWD/new"
+  scenario 0 <<'END'
+cluster 3 nodes, 1 shard
+load 2 clients, 50 calls/s, workloads set
+build old
+node options --note 7 # a comment
+at 0s upgrade 2 3 to new
+after the previous fault kill 2 for 1ms
+expect p50 under 1min
+END
+  same 3 "$(wc -l <old/starts)"
+  same 'node-2.conf --note 7,node-3.conf --note 7,node-2.conf --note 7' "$(paste -sd, new/starts)"
+  maitre chaos check test-1/schedule.chaos
+}
+
+# bats test_tags=long
+@test "an upgrade to a build that does not start fails, and the data is still checked" {
+  mkdir broken
+  ln -s /bin/false broken/maitred
+  scenario 9 <<'END'
+cluster 3 nodes, 1 shard
+load 2 clients, 50 calls/s, workloads set
+at 0s upgrade all nodes to broken
+expect nothing lost
+END
+  matches 'failed: on line 3, node 1 exited during its upgrade*' "$(finding 'the faults happen')"
+  matches 'passed*' "$(finding 'nothing lost')"
+}
+
+# kill_at 'ROLE STEP' FAILPOINT BUSINESS: the only joint booking of a run loses the leader of that business there.
+kill_at() {
+  rm -rf test-1
+  scenario 0 <<END
+cluster 3 nodes, 2 shards
+load none
+setup sh "$ROOT/client/chaos/scenarios/wedding/businesses.sh" && echo 1 >test-1/diary
+setup maitre cluster where --id "$3" --json >where
+run maitre reserve create "Orchard Hall/Wedding:2050-05-01" "The Swing Five/Wedding:2050-05-01" --mode book --timeout 60000 && timeout 30 sh -c 'until grep -q .end., test-1/nemesis.jsonl; do sleep 0.05; done'
+at 0s kill $1 for 100ms
+check sh "$ROOT/client/chaos/scenarios/wedding/count.sh"
+END
+  local killed node
+  killed=$(jq 'select(.event == "begin")' test-1/nemesis.jsonl)
+  node=$(jq -s --argjson shard "$(json shard <where)" --argjson t "$(json t <<<"$killed")" \
+    'map(select(.shard == $shard and .t < $t)) | last.leader' test-1/leaders.jsonl)
+  same "kill $1 (node $node)" "$(json what <<<"$killed")"
+  grep -q "failpoint $2: pause" "test-1/cluster/node-$node.log"
+}
+
+@test "the coordinator of a joint booking is killed after its decision, and both businesses get the booking" {
+  kill_at 'the coordinator after the decision' coordinator.decision 'Orchard Hall'
+}
+
+# bats test_tags=long
+@test "the same at every other step of a joint booking" {
+  kill_at 'the coordinator before the prepare' coordinator.prepare 'Orchard Hall'
+  kill_at 'the coordinator after the prepare' coordinator.vote 'Orchard Hall'
+  kill_at 'a participant before the prepare' participant.prepare 'The Swing Five'
+  kill_at 'a participant after the prepare' participant.vote 'The Swing Five'
+  kill_at 'a participant after the decision' participant.decision 'The Swing Five'
+}
+
+# bats test_tags=long
+@test "a booking on one shard reaches no step, and a joint booking after the faults stops no node" {
+  scenario 1 <<END
+cluster 1 node, 2 shards
+load none
+setup sh "$ROOT/client/chaos/scenarios/wedding/businesses.sh"
+run maitre reserve create "Orchard Hall/Wedding:2050-05-02" --mode book --timeout 60000
+at 0s kill the coordinator before the prepare
+check maitre reserve create "Orchard Hall/Wedding:2050-05-01" "The Swing Five/Wedding:2050-05-01" --mode book --timeout 30000
+END
+  matches 'unchecked: *no booking of providers on different shards*' "$(finding 'the faults happen')"
+}
+
+# bats test_tags=long
+@test "the wedding example: the careful client passes, and the naive one books twice" {
+  grep -q 'MAITRED_SANITIZE:.*=.' "$BIN/CMakeCache.txt" && skip "the example is built without sanitizers"
+  for component in library development; do cmake --install "$BIN" --prefix "$PWD/usr" --component $component >/dev/null; done
+  cp "$ROOT"/client/chaos/scenarios/wedding/* .
+  PKG_CONFIG_PATH=$(dirname "$(find "$PWD/usr" -name maitre.pc)")
+  LD_LIBRARY_PATH=$(dirname "$(find "$PWD/usr" -name libmaitre.so.0)")
+  export PKG_CONFIG_PATH LD_LIBRARY_PATH
+  sed -i 's/p50 under 1s/p1 under 1min/' wedding.chaos # speed is not judged here
+  scenario 0 <wedding.chaos
+  CLIENT=naive scenario 9 <wedding.chaos
+  matches 'failed: *Orchard Hall has * bookings for * couples' "$(finding 'the check succeeds')"
+}

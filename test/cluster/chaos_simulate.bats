@@ -158,3 +158,12 @@ between() { [ "$3" -ge "$1" ] && [ "$3" -le "$2" ] || { echo "$4: $3 is not from
   simulate 1 '# large' 'cluster 9 nodes' 'duration 1s'
   same 'test.chaos:2: the simulator has at most 7 nodes and 32 shards' "$stderr"
 }
+
+@test "calls fail while two nodes are down, but not while one is, and the percentiles show it" {
+  local expect=('expect calls fail during the outage' 'expect p50 under 100ms' 'expect p100 under 1s')
+  simulate 9 "$SMALL" 'at 200ms kill 1 2 for 3s as an outage' "${expect[@]}"
+  same 'passed passed failed' "$(jq -r '[.expectations[:3][].result] | join(" ")' run/result.json)"
+  simulate 9 "$SMALL" 'at 200ms kill 1 as an outage' "${expect[@]}"
+  same 'failed passed passed' "$(jq -r '[.expectations[:3][].result] | join(" ")' run/result.json)"
+  matches '*acknowledged during the outage' "$(result expectations.0.detail)"
+}

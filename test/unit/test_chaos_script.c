@@ -27,6 +27,8 @@ static int close_script (void **state)
 }
 
 static const char everything[] = "cluster 5 nodes, 4 shards, 3 replicas, a gateway, a worker --retry 10\n"
+                                 "build \"../old build\"\n"
+                                 "node options --election-timeout 2000\n"
                                  "network namespaces\n"
                                  "seed 7\n"
                                  "duration 2min\n"
@@ -56,10 +58,17 @@ static const char everything[] = "cluster 5 nodes, 4 shards, 3 replicas, a gatew
                                  "at 1s cut the power for 1h\n"
                                  "at 1s wipe the disk of 2\n"
                                  "after recovery inject bitflip, seed 18446744073709551615\n"
+                                 "at 1s kill the command for 1s\n"
+                                 "at 1s kill the coordinator before the prepare\n"
+                                 "at 1s kill a participant after the decision for 1s as an outage\n"
+                                 "at 1s upgrade 1 2 to \"/opt/new\"\n"
+                                 "after recovery upgrade all nodes to this build\n"
                                  "\n"
                                  "expect nothing lost\n"
                                  "expect no gap over 300ms\n"
                                  "expect no duplicates\n"
+                                 "expect p99.9 under 50ms\n"
+                                 "expect calls fail during the outage\n"
                                  "expect no failed writes\n"
                                  "expect at least 9 writes\n"
                                  "expect the command succeeds\n";
@@ -120,6 +129,16 @@ static void test_chaos_script__names_each_mistake_with_its_line (void **state)
         {"cluster 2 nodes, 3 replicas", 1, "no more than"},
         {"expect nothing is lost # why", 1, "but found 'nothing is lost'"}, {"random kill", 1, "duration"},
         {"duration 5s\nrandom kill\nat 1s kill 1", 3, "cannot list"}, {"duration 5s\nload none", 2, "needs a 'run'"},
+        {"at 1s kill the command for 1s", 1, "no 'run'"}, {"run x\nat 1s kill the command", 2, "starts again"},
+        {"run x\nat 1s pause the command", 2, "only 'kill'"},
+        {"at 1s kill the coordinator for 1s", 1, "'after the prepare'"},
+        {"run x\nat 1s kill a participant after the prepare", 2, "'load none'"},
+        {"cluster 1 shard\nat 1s kill a participant after the prepare", 2, "one shard"},
+        {"load workloads set\nat 1s kill a participant after the prepare", 2, "add the workload"},
+        {"at 1s upgrade 1 to", 1, "a folder"}, {"at 1s upgrade 1 to x for 1s", 1, "no 'for'"},
+        {"node options", 1, "of maitred"}, {"expect p0 under 1s", 1, "a percentile"},
+        {"expect p999 under 1s", 1, "a percentile"}, {"at 1s kill 1 as an outage", 1, "nothing checks"},
+        {"at 1s kill 1\nexpect calls fail during the outage", 2, "which fault"},
         {"duration 5s\nexpect the command succeeds", 2, "no 'run'"}};
     (void) state;
     for (size_t i = 0; i < sizeof mistakes / sizeof mistakes[0]; i++)

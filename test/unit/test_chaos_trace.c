@@ -149,12 +149,48 @@ static void test_chaos_trace__an_answer_to_the_gateway_is_not_one_to_the_program
     assert_int_equal (0, duplicates (requests, CALLS ({BOOK, 11, 25, "OK", 2, 12, 7}, retry)));
 }
 
+static void test_chaos_trace__a_percentile_is_the_nearest_rank_and_a_failure_is_slowest (void **state)
+{
+    struct timings timings = {0};
+    (void) state;
+    assert_int_equal (timings_check_latency (&timings, 500000, 1).result, TIMINGS_NOTHING_TO_JUDGE);
+    timings_add_call (&timings, (struct timings_call){.end_ns = 1, .failed = true});
+    for (uint64_t ms = 99; ms > 0; ms--)
+        timings_add_call (&timings, (struct timings_call){.end_ns = ms * 1000000});
+    assert_int_equal (timings_check_latency (&timings, 500000, 50).result, TIMINGS_FAILED);
+    assert_int_equal (timings_check_latency (&timings, 500000, 51).result, TIMINGS_PASSED);
+    assert_int_equal (timings_check_latency (&timings, 990000, 100).result, TIMINGS_PASSED);
+    assert_int_equal (timings_check_latency (&timings, 990001, 86400000).result, TIMINGS_FAILED);
+    timings_close (&timings);
+}
+
+static void test_chaos_trace__an_outage_needs_a_failure_and_no_new_write (void **state)
+{
+    static const struct {
+        struct timings_call call;
+        int result;
+    } calls[] = {{{1, 9, .failed = true}, TIMINGS_NOTHING_TO_JUDGE}, {{9, 11, .wrote = true}, TIMINGS_FAILED},
+        {{12, 21, .wrote = true}, TIMINGS_FAILED}, {{12, 15, .failed = true}, TIMINGS_PASSED},
+        {{12, 13, .wrote = false}, TIMINGS_PASSED}, {{31, 32, .wrote = true}, TIMINGS_FAILED}};
+    struct timings timings = {0};
+    (void) state;
+    timings_add_outage (&timings, 10, 20);
+    timings_add_outage (&timings, 30, 40);
+    for (size_t i = 0; i < sizeof calls / sizeof calls[0]; i++) {
+        timings_add_call (&timings, calls[i].call);
+        assert_int_equal (timings_check_outages (&timings).result, calls[i].result);
+    }
+    timings_close (&timings);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test (test_chaos_trace__a_gap_goes_on_after_a_failed_write),
         cmocka_unit_test (test_chaos_trace__a_read_makes_a_gap_but_a_long_poll_does_not),
         cmocka_unit_test (test_chaos_trace__a_call_without_an_end_has_an_unknown_outcome),
         cmocka_unit_test (test_chaos_trace__pinned_calls_of_the_load_make_no_gap),
+        cmocka_unit_test (test_chaos_trace__a_percentile_is_the_nearest_rank_and_a_failure_is_slowest),
+        cmocka_unit_test (test_chaos_trace__an_outage_needs_a_failure_and_no_new_write),
         cmocka_unit_test (test_chaos_trace__only_a_blind_repeat_is_a_duplicate),
         cmocka_unit_test (test_chaos_trace__an_answer_to_the_gateway_is_not_one_to_the_program)};
     return cmocka_run_group_tests (tests, NULL, NULL);

@@ -24,6 +24,9 @@ static void add (struct tally *tally, struct tally_client *client, const struct 
     client->calls_failing_ns = answered ? 0 : from_ns;
     client->abandoned = !call->ended;
     tally->calls++;
+    if (tally->timings != NULL && call->ended)
+        timings_add_call (tally->timings, (struct timings_call){call->begin_ns, call->end_ns, .failed = !answered,
+                                              .wrote = call->write && call->end == HISTORY_OK});
     if (call->write) {
         from_ns = earlier (from_ns, client->writes_failing_ns);
         client->writes_failing_ns = answered ? 0 : from_ns;

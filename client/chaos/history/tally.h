@@ -7,6 +7,7 @@
 #ifndef MAITRED_CLIENT_CHAOS_TALLY_H
 #define MAITRED_CLIENT_CHAOS_TALLY_H
 
+#include "client/chaos/history/timings.h"
 #include "client/chaos/history/trace.h"
 
 #define TALLY_CLIENTS_MAX 256
@@ -18,6 +19,7 @@ struct tally {
     uint64_t calls, calls_during_faults, last_write_ns;
     uint64_t gap_from_ns, gap_to_ns;
     uint64_t first_failure_ns;
+    struct timings *timings; /* gets each counted call that has ended; or NULL */
     struct tally_client {
         uint64_t sent_ns; /* of the load's call that is under way; 0: none */
         bool writing;

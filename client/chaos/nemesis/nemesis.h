@@ -79,6 +79,8 @@ struct nemesis_node {
     bool leaving, removed; /* it is being removed, so it may exit; it has been, and never starts again */
     uint64_t restart_ms;   /* when to start it again after it halted; 0: not */
     uint32_t starts, halts, refusals, deaths; /* deaths: that nothing asked for */
+    char program[NEMESIS_PATH];               /* the maitred of its next start */
+    char failpoint[64];                       /* at which it has paused itself, according to its log; "": none */
 };
 
 /* A fault whose nodes have been chosen. */
@@ -112,6 +114,9 @@ struct nemesis_options {
     const char *workloads, *fault, *shards_hit;
     char dir[NEMESIS_PATH], bin[NEMESIS_PATH];
     bool own_dir, keep, json;
+    bool failpoints;            /* the nodes allow them */
+    const char *node_options;   /* separated by spaces; or NULL */
+    char program[NEMESIS_PATH]; /* the maitred of new nodes; "": the one in `bin` */
 };
 
 struct nemesis {
@@ -232,6 +237,9 @@ bool nemesis_node_init (struct nemesis *run, uint32_t node);
 /* Replaces a piece of text in the node's configuration. */
 bool nemesis_configure (struct nemesis *run, uint32_t node, const char *from, const char *to);
 bool nemesis_node_start (struct nemesis *run, uint32_t node);
+/* Starts that maitred with the configuration and the run's node options, instead of setup.argv. */
+pid_t nemesis_spawn_configured (
+    const struct nemesis *run, const char *program, const char *config, struct child_setup setup);
 /* A maitred with that configuration and the node's surroundings. `power`: the data folder whose syncs are noted; NULL: none. */
 pid_t nemesis_spawn_maitred (
     struct nemesis *run, uint32_t node, const char *config, const char *log, const char *power);

@@ -50,17 +50,13 @@ bool nemesis_guest_is_there (void)
 
 static void start (struct nemesis *run)
 {
-    char program[NEMESIS_PATH], config[NEMESIS_PATH + 64], log[NEMESIS_PATH];
-    if (!nemesis_path (program, run->options.bin, "maitred") || !nemesis_path (log, run->cluster, "guest.log"))
+    char config[NEMESIS_PATH + 64], log[NEMESIS_PATH];
+    if (!nemesis_path (log, run->cluster, "guest.log"))
         return;
     snprintf (config, sizeof config, "%s-config/node-%u.conf", guest.folder, guest.number);
-    const char *const argv[] = {program, "--config", config, NULL};
-    struct child_setup setup = {.argv = argv,
-        .space = run->nodes[run->options.nodes + 1].space,
-        .out = log,
-        .err = log,
-        .folder = run->cluster};
-    guest.node = nemesis_spawn (&setup);
+    struct child_setup setup = {
+        .space = run->nodes[run->options.nodes + 1].space, .out = log, .err = log, .folder = run->cluster};
+    guest.node = nemesis_spawn_configured (run, run->options.program, config, setup);
     guest.started_ms = nemesis_now_ms ();
 }
 
@@ -98,11 +94,10 @@ static void invite (struct nemesis *run)
 
 static void join (struct nemesis *run)
 {
-    char program[NEMESIS_PATH], words[4096], name[64], host[32], address[64], config[NEMESIS_PATH + 16], token[2048];
+    char words[4096], name[64], host[32], address[64], config[NEMESIS_PATH + 16], token[2048];
     const char *at = nemesis_read_file (guest.words, words, sizeof words) ? strstr (words, "\"mj1.") : NULL;
     snprintf (name, sizeof name, "guest-%u", guest.last + 1);
-    if (at == NULL || !nemesis_path (program, run->options.bin, "maitred") ||
-        !nemesis_path (guest.folder, run->cluster, name)) {
+    if (at == NULL || !nemesis_path (guest.folder, run->cluster, name)) {
         nemesis_broken (run, "an invitation has no token: %s", words);
         guest.stage = GUEST_NONE;
         return;
@@ -114,7 +109,7 @@ static void join (struct nemesis *run)
     nemesis_remove_tree (guest.folder);
     nemesis_remove_tree (config);
     const char *const argv[] = {
-        program, "join", token, "--data", guest.folder, "--address", address, "--no-start", NULL};
+        run->options.program, "join", token, "--data", guest.folder, "--address", address, "--no-start", NULL};
     command (run, argv, run->nodes[run->options.nodes + 1].space);
     guest.stage = GUEST_ADMITTED;
 }

@@ -1,4 +1,5 @@
-/* Follows the changes of leader in the nodes' logs. Unlike a client, the logs are not affected by network faults.
+/* Follows the changes of leader, and pauses at failpoints, in the nodes' logs. Unlike a client, the logs
+ * are not affected by network faults.
  */
 #include <string.h>
 
@@ -25,6 +26,8 @@ static void read_line (char *line, void *user)
 {
     const struct reading *reading = user;
     struct nemesis *run = reading->run;
+    if (sscanf (line, "maitred: failpoint %63[^:]", run->nodes[reading->node].failpoint) == 1)
+        return;
     if (strstr (line, "\"event\":\"leader\"") == NULL)
         return;
     uint64_t number = nemesis_json_number (line, "shard"), leader = nemesis_json_number (line, "leader");

@@ -49,23 +49,55 @@ bool nemesis_node_init (struct nemesis *run, uint32_t node)
 {
     run->nodes[node].number = node;
     run->nodes[node].owner = -1;
-    return map_chaos (run, node);
+    memcpy (run->nodes[node].program, run->options.program, NEMESIS_PATH);
+    return map_chaos (run, node) &&
+           (!run->options.failpoints || nemesis_configure (run, node, "\nfaults = 0", "\nfaults = 1"));
+}
+
+static pid_t spawn_with_options (
+    const struct nemesis *run, const char *program, const char *mode, const char *config, struct child_setup setup)
+{
+    char options[SCRIPT_SHELL_SIZE], *rest = NULL;
+    const char *argv[4 + SCRIPT_SHELL_SIZE / 2] = {program, mode, config};
+    size_t count = 3;
+    snprintf (options, sizeof options, "%s", run->options.node_options != NULL ? run->options.node_options : "");
+    for (char *word = strtok_r (options, " \t", &rest); word != NULL; word = strtok_r (NULL, " \t", &rest))
+        argv[count++] = word;
+    setup.argv = argv;
+    return nemesis_spawn (&setup);
+}
+
+/* The last line of a node's log would be the end of its usage text, so this shows the first. */
+static bool check_options (struct nemesis *run)
+{
+    char config[NEMESIS_PATH], log[NEMESIS_PATH], said[256] = "";
+    if (run->options.node_options == NULL || run->options.node_options[0] == '\0')
+        return true;
+    if (!file_of (run, 1, ".conf", config) || !nemesis_path (log, run->options.dir, "options.log"))
+        return false;
+    pid_t pid = spawn_with_options (
+        run, run->options.program, "--check-config", config, (struct child_setup){.space = -1, .out = log, .err = log});
+    if (pid != 0 && nemesis_wait (pid, NEMESIS_READY_MS) == 0)
+        return true;
+    nemesis_read_file (log, said, sizeof said);
+    nemesis_say ("error: maitred does not take the node options:\n%.*s", (int) strcspn (said, "\n"), said);
+    return false;
 }
 
 bool nemesis_cluster_create (struct nemesis *run)
 {
-    const struct nemesis_options *options = &run->options;
-    char program[NEMESIS_PATH], log[NEMESIS_PATH], token[NEMESIS_PATH], nodes[16], port[16], shards[16],
-        replication[16];
+    struct nemesis_options *options = &run->options;
+    char log[NEMESIS_PATH], token[NEMESIS_PATH], nodes[16], port[16], shards[16], replication[16];
     snprintf (nodes, sizeof nodes, "%u", options->nodes);
     snprintf (port, sizeof port, "%u", options->port);
     snprintf (shards, sizeof shards, "%u", options->shards);
     snprintf (replication, sizeof replication, "%u", options->replication);
-    if (!nemesis_path (program, options->bin, "maitred") || !nemesis_path (log, options->dir, "create.log") ||
-        !nemesis_path (run->cluster, options->dir, "cluster") || !nemesis_path (token, run->cluster, "admin.token"))
+    if ((options->program[0] == '\0' && !nemesis_path (options->program, options->bin, "maitred")) ||
+        !nemesis_path (log, options->dir, "create.log") || !nemesis_path (run->cluster, options->dir, "cluster") ||
+        !nemesis_path (token, run->cluster, "admin.token"))
         return false;
-    const char *const argv[] = {program, "create-cluster", "--dir", run->cluster, "--nodes", nodes, "--port", port,
-        "--shards", shards, "--replication", replication, NULL};
+    const char *const argv[] = {options->program, "create-cluster", "--dir", run->cluster, "--nodes", nodes, "--port",
+        port, "--shards", shards, "--replication", replication, NULL};
     struct child_setup setup = {.argv = argv, .space = -1, .out = log, .err = log};
     if (nemesis_program (&setup, 20000) != 0 || !nemesis_read_file (token, run->token, sizeof run->token)) {
         nemesis_say ("error: the cluster's files could not be made: see %s", log);
@@ -75,7 +107,7 @@ bool nemesis_cluster_create (struct nemesis *run)
     for (uint32_t node = 1; node <= options->nodes; node++)
         if (!nemesis_node_init (run, node))
             return false;
-    return true;
+    return check_options (run);
 }
 
 bool nemesis_configure (struct nemesis *run, uint32_t node, const char *from, const char *to)
@@ -92,11 +124,17 @@ bool nemesis_configure (struct nemesis *run, uint32_t node, const char *from, co
     return nemesis_write_file (path, out);
 }
 
+pid_t nemesis_spawn_configured (
+    const struct nemesis *run, const char *program, const char *config, struct child_setup setup)
+{
+    return spawn_with_options (run, program, "--config", config, setup);
+}
+
 pid_t nemesis_spawn_maitred (struct nemesis *run, uint32_t node, const char *config, const char *log, const char *power)
 {
-    char program[NEMESIS_PATH], chaos[NEMESIS_PATH], control[NEMESIS_PATH + 32], power_dir[NEMESIS_PATH + 32];
+    char chaos[NEMESIS_PATH], control[NEMESIS_PATH + 32], power_dir[NEMESIS_PATH + 32];
     char preload[2 * NEMESIS_PATH + 128], options[2 * NEMESIS_PATH];
-    if (!nemesis_path (program, run->options.bin, "maitred") || !file_of (run, node, ".chaos", chaos))
+    if (!file_of (run, node, ".chaos", chaos))
         return 0;
     snprintf (control, sizeof control, PRELOAD_CHAOS_ENVIRONMENT "=%s", chaos);
     snprintf (power_dir, sizeof power_dir, "MAITRED_POWER_DIR=%s", power != NULL ? power : "");
@@ -107,14 +145,12 @@ pid_t nemesis_spawn_maitred (struct nemesis *run, uint32_t node, const char *con
     snprintf (options, sizeof options, "ASAN_OPTIONS=%s%sverify_asan_link_order=0", sanitizer != NULL ? sanitizer : "",
         sanitizer != NULL ? ":" : "");
     const char *const more[] = {control, preload, options, power ? power_dir : NULL, NULL};
-    const char *const argv[] = {program, "--config", config, NULL};
-    struct child_setup setup = {.argv = argv,
-        .space = run->nodes[node].space,
+    struct child_setup setup = {.space = run->nodes[node].space,
         .more = run->preloaded ? more : NULL,
         .out = log,
         .err = log,
         .folder = run->cluster};
-    return nemesis_spawn (&setup);
+    return nemesis_spawn_configured (run, run->nodes[node].program, config, setup);
 }
 
 bool nemesis_node_start (struct nemesis *run, uint32_t node)

@@ -8,7 +8,8 @@
  *   runner_shrink.c    repeated runs with fewer faults   runner_result.c    the summary and result.json
  *   runner_providers.c the shards of named providers     runner_services.c  the gateway and the worker
  *   runner_members.c   adding and removing nodes         runner_play.c      the playground's keys, as steps
- *   runner_screen.c    the playground's terminal
+ *   runner_screen.c    the playground's terminal         runner_upgrade.c   builds, and rolling upgrades
+ *   runner_joint.c     the steps of a joint booking
  *
  * Invariants
  *   1. No process outlives the run, however it ends. That includes everything that the user's commands started.
@@ -44,7 +45,7 @@ struct runner_options {
     const char *text; /* of the file */
     char bin[NEMESIS_PATH];
     bool json, keep, simulate, has_seed, has_shrink;
-    uint64_t seed, shrink_runs, nodes;
+    uint64_t seed, shrink_runs, nodes, port;
     const struct runner_driver *driver; /* NULL: the file has all steps */
 };
 
@@ -64,6 +65,8 @@ struct runner_progress { /* shared with the keeper */
     _Atomic bool finish;                      /* a `repeat` starts no further run */
     _Atomic bool stopped;                     /* the SIGTERM at the end of the duration killed it */
     _Atomic bool done;
+    _Atomic uint32_t kills; /* that the scenario has asked for */
+    _Atomic uint32_t holds; /* active faults that keep it from starting again */
 };
 
 struct runner_command {
@@ -96,6 +99,26 @@ struct runner_change {
     char invitation[2048], answer[32768];
 };
 
+/* ---- the rolling upgrade that is under way */
+
+struct runner_upgrade {
+    struct runner_step *step;      /* NULL: there is none */
+    uint32_t left;                 /* the set of nodes that still have their old build */
+    uint32_t node, starts, deaths; /* the node that is restarting (0: none), and its counts before that */
+    uint64_t again_ms;
+    char program[NEMESIS_PATH], previous[NEMESIS_PATH];
+};
+
+/* ---- a node's failpoints for the steps of a joint booking. Sets have a bit for each of those points */
+
+struct runner_points {
+    uint32_t starts;      /* of the node; a restart clears its points */
+    uint32_t set, unsure; /* unsure: the command that changes it has not succeeded */
+    uint32_t changing;    /* the point of that command */
+    pid_t pid;            /* of that command; 0: none */
+    bool missing;         /* its build has no such points */
+};
+
 /* ---- steps */
 
 enum runner_step_state { STEP_WAITING, STEP_DUE, STEP_ACTIVE, STEP_ENDED, STEP_MISSED };
@@ -104,10 +127,11 @@ struct runner_step {
     const struct script_step *line;
     enum runner_step_state state;
     uint64_t due_ms, retry_ms, began_ms, ended_ms;
-    uint32_t shards[2]; /* of its target and of the other side; 0 for a provider: not known yet */
-    uint32_t times;     /* that its fault has begun */
-    uint32_t recorded;  /* its position in the schedule, from 1 */
-    bool printed;       /* its text has appeared in the command's output */
+    uint64_t effective_ns; /* when its fault had taken effect */
+    uint32_t shards[2];    /* of its target and of the other side; 0 for a provider: not known yet */
+    uint32_t times;        /* that its fault has begun */
+    uint32_t recorded;     /* its position in the schedule, from 1 */
+    bool printed;          /* its text has appeared in the command's output */
     struct nemesis_fault fault;
     struct script_command shell; /* these two: for SCRIPT_COMMAND */
     struct runner_command command;
@@ -145,6 +169,9 @@ struct runner {
     pid_t recorder;
     char recorder_url[32];
     struct runner_change change;
+    struct runner_upgrade upgrade;
+    struct runner_points points[NEMESIS_NODES_MAX + 1];
+    struct timings timings;
     struct {
         pid_t pid;         /* 0: none is under way */
         uint32_t position; /* two for each step: its target, and the other side */
@@ -221,6 +248,24 @@ void runner_members_begin (struct runner *runner, struct runner_step *step);
 void runner_members_advance (struct runner *runner);
 void runner_members_abandon (struct runner *runner);
 
+/* ---- runner_upgrade.c: one upgrade at a time. It is over when upgrade.step is NULL again */
+/* The absolute path of the maitred of a scenario's build. False: there is none. */
+bool runner_upgrade_find (const struct runner_options *options, const char *build, char program[NEMESIS_PATH]);
+/* False: the build is no longer there. */
+bool runner_upgrade_begin (struct runner *runner, struct runner_step *step);
+void runner_upgrade_advance (struct runner *runner);
+void runner_upgrade_abandon (struct runner *runner);
+
+/* ---- runner_joint.c */
+/* Sets the failpoints of the steps at time zero, and waits for that. */
+void runner_joint_open (struct runner *runner);
+/* NULL: *set has a node that stands at the target's step. Otherwise why there is none. */
+const char *runner_joint_choose (const struct runner *runner, const struct script_target *target, uint32_t *set);
+/* Sets the failpoints of the steps that are due, clears the others, and resumes nodes that no step waits for. */
+void runner_joint_advance (struct runner *runner);
+/* Clears all failpoints, and waits for that. */
+void runner_joint_close (struct runner *runner);
+
 /* ---- runner_steps.c */
 bool runner_steps_open (struct runner *runner);
 /* Begins and ends the faults that are due. Returns when the last step changed, or 0 if more is to come. */
@@ -235,6 +280,9 @@ bool runner_steps_save (struct runner *runner);
 /* ---- runner_command.c */
 bool runner_command_start (struct runner *runner, struct runner_command *command);
 bool runner_command_done (const struct runner_command *command);
+/* Kills it and its descendants. That run does not count, and it starts again after as many calls of the second. */
+void runner_command_kill (struct runner_command *command);
+void runner_command_restart (struct runner_command *command);
 /* Waits for its end while the nodes are watched. False: it timed out, and has been killed. */
 bool runner_command_wait (struct runner *runner, struct runner_command *command, uint64_t timeout_ms);
 /* Lets a `repeat` finish its current run, or sends SIGTERM to a `run`, and waits. */

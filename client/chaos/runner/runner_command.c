@@ -70,14 +70,22 @@ static int reap (pid_t shell)
     return code;
 }
 
-/* SIGTERM ends the keeper, and SIGUSR1 makes it send SIGTERM to the command. */
+/* SIGTERM ends the keeper, and SIGUSR1 makes it send SIGTERM to the command. SIGCHLD only wakes it. */
 static void keep (const struct runner_command *command, const struct child_setup *setup, const sigset_t *signals)
 {
     bool terminated = false;
     pid_t shell = 0;
+    uint32_t kills = 0;
     for (int number = 0; number != SIGTERM; number = sigwaitinfo (signals, NULL)) {
         if (number == SIGUSR1 && shell != 0)
             terminated = kill (-shell, SIGTERM) == 0;
+        if (kills != command->progress->kills) {
+            kills = command->progress->kills;
+            if (shell != 0)
+                kill (-shell, SIGKILL);
+            kill_descendants ();
+            shell = 0;
+        }
         int code = reap (shell);
         if (code >= 0) {
             shell = 0;
@@ -85,7 +93,8 @@ static void keep (const struct runner_command *command, const struct child_setup
             count_run (command, command->progress->stopped ? 0 : code);
             command->progress->done = command->line->kind != SCRIPT_REPEAT || command->progress->finish;
         }
-        if (shell == 0 && !command->progress->done && (shell = nemesis_spawn (setup)) == 0) {
+        if (shell == 0 && !command->progress->done && command->progress->holds == 0 &&
+            (shell = nemesis_spawn (setup)) == 0) {
             count_run (command, 127);
             command->progress->done = true;
         }
@@ -148,6 +157,19 @@ bool runner_command_start (struct runner *runner, struct runner_command *command
 bool runner_command_done (const struct runner_command *command)
 {
     return command->progress->done;
+}
+
+void runner_command_kill (struct runner_command *command)
+{
+    command->progress->holds++;
+    command->progress->kills++;
+    kill (command->keeper, SIGCHLD);
+}
+
+void runner_command_restart (struct runner_command *command)
+{
+    command->progress->holds--;
+    kill (command->keeper, SIGCHLD);
 }
 
 bool runner_command_wait (struct runner *runner, struct runner_command *command, uint64_t timeout_ms)

@@ -198,6 +198,17 @@ static void find_gap (const struct runner *runner, struct runner_finding *findin
         (count_t) tally->calls, (double) gap_ns / 1e6, seconds (runner, tally->gap_from_ns));
 }
 
+static void find_timing (const struct runner *runner, struct runner_finding *finding, struct timings_verdict verdict)
+{
+    if (!has_seen (runner, finding, runner->tally.calls, "no call"))
+        return;
+    finding->result = verdict.result == TIMINGS_PASSED ? RUNNER_PASSED : RUNNER_FAILED;
+    if (verdict.result == TIMINGS_NOTHING_TO_JUDGE)
+        nothing_to_judge (finding, verdict.detail);
+    else
+        describe (finding, "%s", verdict.detail);
+}
+
 static void find_failed_writes (const struct runner *runner, struct runner_finding *finding)
 {
     const struct tally *tally = &runner->tally;
@@ -334,6 +345,13 @@ static void find_expected (struct runner *runner, uint32_t index)
         break;
     case SCRIPT_NO_GAP:
         find_gap (runner, finding, expectation->limit);
+        break;
+    case SCRIPT_LATENCY:
+        find_timing (
+            runner, finding, timings_check_latency (&runner->timings, expectation->percentile_ppm, expectation->limit));
+        break;
+    case SCRIPT_CALLS_FAIL:
+        find_timing (runner, finding, timings_check_outages (&runner->timings));
         break;
     case SCRIPT_NO_FAILED_WRITES:
         find_failed_writes (runner, finding);

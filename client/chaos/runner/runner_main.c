@@ -92,6 +92,9 @@ static bool parse_value (struct runner_options *options, const char *name, const
     if (strcmp (name, "--nodes") == 0)
         return (parse_number (value, SCRIPT_NODES_MAX, &options->nodes) && options->nodes >= 3) ||
                misused ("--nodes needs a number from 3 to 9", "");
+    if (strcmp (name, "--port") == 0)
+        return (parse_number (value, 65000, &options->port) && options->port >= 1024) ||
+               misused ("--port needs a number from 1024 to 65000", "");
     if (strcmp (name, "--dir") != 0)
         return misused ("there is no option ", name);
     options->dir = value;
@@ -119,7 +122,7 @@ static bool parse_options (struct runner_options *options, bool plays, int argc,
     }
     if (plays)
         return (options->file == NULL && !options->json && !options->simulate && !options->has_shrink) ||
-               misused ("play takes only --nodes, --dir, --seed and --keep", "");
+               misused ("play takes only --nodes, --dir, --port, --seed and --keep", "");
     if (options->nodes != 0)
         return misused ("--nodes is for play; a scenario has a 'cluster' line", "");
     return options->file != NULL || misused ("name a scenario file", "");
@@ -173,8 +176,8 @@ static int simulate (const struct runner_options *options)
     char program[NEMESIS_PATH], folder[PATH_MAX], seed[24];
     const char *argv[8] = {program, options->file, "--dir"};
     size_t count = 4;
-    if (options->keep || options->has_shrink) {
-        misused ("--keep and --shrink are for real nodes, not for --simulate", "");
+    if (options->keep || options->has_shrink || options->port != 0) {
+        misused ("--port, --keep and --shrink are for real nodes, not for --simulate", "");
         return NEMESIS_USAGE;
     }
     snprintf (seed, sizeof seed, "%llu", (unsigned long long) options->seed);

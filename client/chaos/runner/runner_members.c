@@ -33,8 +33,8 @@ static void start_command (struct runner *runner, const char *answer)
     snprintf (data, sizeof data, "data-%u", change->node);
     snprintf (config, sizeof config, "joined-%u", change->node);
     const char *const commands[][11] = {[CHANGE_INVITE] = {program, "node", "invite", "--json"},
-        [CHANGE_JOIN] = {program, "join", change->invitation, "--data", data, "--config", config, "--address", address,
-            "--no-start"},
+        [CHANGE_JOIN] = {run->options.program, "join", change->invitation, "--data", data, "--config", config,
+            "--address", address, "--no-start"},
         [CHANGE_FILL] = {program, "node", "list", "--json", "--node", number},
         [CHANGE_REMOVE] = {program, "node", "remove", number}};
     struct child_setup setup = {.argv = commands[change->stage],
@@ -44,7 +44,7 @@ static void start_command (struct runner *runner, const char *answer)
         .err = answer,
         .folder = run->cluster};
     unlink (answer);
-    if (nemesis_path (program, run->options.bin, joins ? "maitred" : "maitre"))
+    if (nemesis_path (program, run->options.bin, "maitre"))
         change->pid = nemesis_spawn (&setup);
 }
 

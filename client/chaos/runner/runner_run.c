@@ -35,6 +35,7 @@ static void configure (struct nemesis *run, const struct runner_options *options
         .pace = script->pace,
         .pinned = script->pinned,
         .scenario = true,
+        .node_options = script->node_options,
         .seed = script->seed,
         .resizes = options->driver != NULL ||
                    script_count_faults (script, SCRIPT_ADD) + script_count_faults (script, SCRIPT_REMOVE) > 0,
@@ -44,6 +45,8 @@ static void configure (struct nemesis *run, const struct runner_options *options
     if (script->network == SCRIPT_NETWORK_DEFAULT && needs_namespaces (families))
         run->options.network = NETWORK_NETNS;
     memcpy (run->options.bin, options->bin, sizeof run->options.bin);
+    for (uint32_t i = 0; i < script->steps_count; i++)
+        run->options.failpoints = run->options.failpoints || script_is_joint (&script->steps[i].fault.target);
     run->random = script->seed;
     nemesis_probe (run);
 }
@@ -56,10 +59,30 @@ static uint32_t first_line_of (const struct script *script, uint32_t family)
     return script->random_line;
 }
 
+static bool find_build (
+    const struct runner_options *options, const char *build, uint32_t line, char program[NEMESIS_PATH])
+{
+    if (runner_upgrade_find (options, build, program))
+        return true;
+    runner_complain (options->file, line, "there is no maitred in %s", build[0] != '\0' ? build : options->bin);
+    return false;
+}
+
+static bool has_builds (const struct runner_options *options, const struct script *script)
+{
+    char program[NEMESIS_PATH];
+    for (uint32_t i = 0; i < script->steps_count; i++) {
+        const struct script_step *step = &script->steps[i];
+        if (step->fault.kind == SCRIPT_UPGRADE && !find_build (options, step->fault.build, step->line, program))
+            return false;
+    }
+    return find_build (options, script->build, script->build_line, program);
+}
+
 bool runner_is_possible (const struct runner_options *options, const struct script *script)
 {
     static struct nemesis run;
-    bool possible = true;
+    bool possible = has_builds (options, script);
     configure (&run, options, script);
     if (run.options.network == NETWORK_NETNS)
         run.options.network = NETWORK_AUTO; /* so that the nemesis looks whether it may make namespaces */
@@ -97,22 +120,38 @@ static int bind_port (uint32_t port, bool reuse)
 }
 
 /* The base port, which no node uses, stays bound until this process ends, so that other runs avoid the block even while
- * its nodes are down. The blocks lie between those of the test scripts, and below the ports of outgoing connections. */
-static bool claim_ports (struct nemesis_options *options)
+ * its nodes are down. Returns a port of the block that is in use, or 0. */
+static uint32_t claim_block (struct nemesis_options *options, uint32_t base)
 {
+    int claim = bind_port (base, false);
+    if (claim < 0)
+        return base;
+    for (uint32_t k = 1; k < 4 * (options->resizes ? PROXY_ENDS : options->nodes + 1); k++) {
+        uint32_t port = base + k % 4 * 100 + k / 4;
+        int fd = bind_port (port, true);
+        if (fd < 0) {
+            close (claim);
+            return port;
+        }
+        close (fd);
+    }
+    options->port = base;
+    return 0;
+}
+
+/* Unless one is given, the blocks lie between those of the test scripts, and below the ports of outgoing connections. */
+static bool claim_ports (struct nemesis_options *options, uint32_t given)
+{
+    if (given != 0) {
+        uint32_t used = claim_block (options, given);
+        if (used != 0)
+            nemesis_say ("error: port %u is in use; give another --port, or leave it out", used);
+        return used == 0;
+    }
     for (uint32_t i = 0; i < PORT_BLOCKS; i++) {
         uint32_t block = ((uint32_t) getpid () + i) % PORT_BLOCKS;
-        options->port = 10000 + block / 4 * 800 + 50 + block % 4 * 10;
-        int claim = bind_port (options->port, false);
-        bool available = claim >= 0;
-        for (uint32_t k = 1; available && k < 4 * (options->resizes ? PROXY_ENDS : options->nodes + 1); k++) {
-            int fd = bind_port (options->port + k % 4 * 100 + k / 4, true);
-            available = fd >= 0 && close (fd) == 0;
-        }
-        if (available)
+        if (claim_block (options, 10000 + block / 4 * 800 + 50 + block % 4 * 10) == 0)
             return true;
-        if (claim >= 0)
-            close (claim);
     }
     nemesis_say ("error: no block of free ports was found between 10000 and 32000");
     return false;
@@ -211,6 +250,10 @@ static uint64_t time_limit_ms (const struct script *script)
 static bool inject_faults (struct runner *runner)
 {
     struct nemesis *run = &runner->nemesis;
+    runner_joint_open (runner);
+    if (runner->main == NULL &&
+        (script_expects (runner->script, SCRIPT_LATENCY) || script_expects (runner->script, SCRIPT_CALLS_FAIL)))
+        runner->tally.timings = &runner->timings; /* a command's calls are added by recount_calls */
     run->begin_ms = nemesis_now_ms ();
     nemesis_schedule_start (run);
     runner->tally.from_ns = run->zero_ms * 1000000;
@@ -242,6 +285,7 @@ static void recount_calls (struct runner *runner, uint64_t healthy_ns)
     struct trace trace = {0};
     uint64_t now_ns = nemesis_now_ns ();
     *tally = (struct tally){.from_ns = tally->from_ns,
+        .timings = &runner->timings,
         .faults_from_ns = run->faults_from_ms * 1000000,
         .faults_to_ns = run->faults_to_ms * 1000000};
     bool read = trace_load (&trace, runner->calls);
@@ -329,7 +373,8 @@ static bool open_run (struct runner *runner, const char *folder)
         if (runner->commands[i].line == script_main_command (runner->script))
             runner->main = &runner->commands[i];
     }
-    return set_environment (&run->options) && claim_ports (&run->options) &&
+    return set_environment (&run->options) && claim_ports (&run->options, (uint32_t) runner->options->port) &&
+           find_build (runner->options, runner->script->build, runner->script->build_line, run->options.program) &&
            nemesis_path (runner->calls, folder, "calls.jsonl") &&
            (runner->main == NULL || nemesis_write_file (runner->calls, "")) &&
            nemesis_path (path, folder, "nemesis.jsonl") && (run->journal = fopen (path, "we")) != NULL;
@@ -356,5 +401,6 @@ struct runner_outcome runner_run (const struct runner_options *options, const st
     runner_services_close (&runner);
     nemesis_close (run);
     free (runner.steps);
+    timings_close (&runner.timings);
     return outcome;
 }

@@ -140,6 +140,8 @@ static const char *choose (struct runner *runner, struct runner_step *step, uint
     for (uint32_t node = 1; node <= NEMESIS_NODES_MAX; node++)
         if (side == 0 && has (target->set, node) && (node > run->options.nodes || run->nodes[node].removed))
             return "the node was not in the cluster";
+    if (script_is_joint (target))
+        return runner_joint_choose (runner, target, set);
     if (target->kind == SCRIPT_RANDOM)
         return choose_random (&runner->nemesis, side == 0 ? step->line->fault.other.set : step->fault.nodes, set);
     if (!script_is_role (target))
@@ -174,6 +176,8 @@ static const char *find_conflict (const struct runner *runner, const struct runn
         return "a wiped node was still being replaced";
     if ((kind == SCRIPT_ADD || kind == SCRIPT_REMOVE) && runner->change.step != NULL)
         return "another node was being added or removed";
+    if (kind == SCRIPT_UPGRADE && runner->upgrade.step != NULL)
+        return "another upgrade was under way";
     if (has_own_family (kind) && run->lines[family] != 0)
         return "another fault of the same kind was active";
     for (uint32_t node = 1; node <= run->options.nodes && (family == FAMILY_KILL || family == FAMILY_PAUSE); node++) {
@@ -191,7 +195,7 @@ static void note (struct runner *runner, const struct runner_step *step, const c
     char text[SCRIPT_LINE_SIZE], which[32] = "";
     uint32_t family = script_fault_family (fault), others_line = run->lines[family];
     script_write_fault (fault, text);
-    if (script_is_role (&fault->target))
+    if (script_is_role (&fault->target) || script_is_joint (&fault->target))
         snprintf (which, sizeof which, " (node %d)", __builtin_ctz (step->fault.nodes & ~SCRIPT_CLIENTS));
     run->lines[family] = step->line->line;
     nemesis_note (run, event, (int) family, "%s%s", text, which);
@@ -267,6 +271,10 @@ static const char *begin (struct runner *runner, struct runner_step *step)
         return "it needs healthy nodes that no other fault is using";
     if (fault->kind == SCRIPT_COMMAND && !begin_command (runner, step))
         return "its command could not be started";
+    if (fault->kind == SCRIPT_UPGRADE && !runner_upgrade_begin (runner, step))
+        return "its build was no longer there";
+    if (fault->target.kind == SCRIPT_MAIN_COMMAND)
+        runner_command_kill (runner->main);
     if (fault->kind == SCRIPT_ADD || fault->kind == SCRIPT_REMOVE)
         runner_members_begin (runner, step);
     if (!has_own_family (fault->kind)) {
@@ -280,6 +288,9 @@ static const char *begin (struct runner *runner, struct runner_step *step)
     }
     step->recorded = recorded <= run->schedule.steps_count ? recorded : 0;
     step->times++;
+    step->effective_ns = nemesis_now_ns ();
+    if (step->recorded != 0) /* a family records its fault without this mark */
+        run->schedule.steps[recorded - 1].fault.outage = fault->outage;
     if (step->line->event == SCRIPT_EVERY) { /* the schedule has a line of its own for each time */
         if (hit_a_role (step))
             save_nodes (runner, step);
@@ -294,6 +305,12 @@ static void end (struct runner *runner, struct runner_step *step)
     uint32_t family = script_fault_family (&step->line->fault);
     if (step->line->fault.kind == SCRIPT_COMMAND)
         end_command (step);
+    if (step->line->fault.outage)
+        timings_add_outage (&runner->timings, step->effective_ns, nemesis_now_ns ());
+    if (step->line->fault.target.kind == SCRIPT_MAIN_COMMAND)
+        runner_command_restart (runner->main);
+    if (runner->upgrade.step == step)
+        runner_upgrade_abandon (runner);
     if (runner->change.step == step)
         runner_members_abandon (runner);
     if (has_own_family (step->line->fault.kind)) {
@@ -333,7 +350,8 @@ static void advance (struct runner *runner, struct runner_step *step)
     if (step->state == STEP_DUE && now_ms >= step->due_ms) {
         step->obstacle = begin (runner, step);
         step->state = step->obstacle == NULL ? STEP_ACTIVE : STEP_DUE;
-        step->retry_ms = step->obstacle == NULL ? 0 : nemesis_now_ms () + RETRY_MS;
+        step->retry_ms =
+            step->obstacle == NULL || script_is_joint (&line->fault.target) ? 0 : nemesis_now_ms () + RETRY_MS;
         deadline_ms = step->obstacle == NULL ? UINT64_MAX : step->due_ms + GIVE_UP_MS;
     }
     if (step->obstacle != NULL && now_ms > deadline_ms) {
@@ -349,6 +367,8 @@ static bool is_over (const struct runner *runner, const struct runner_step *step
         return runner_command_done (&step->command);
     if (kind == SCRIPT_ADD || kind == SCRIPT_REMOVE)
         return runner->change.step != step;
+    if (kind == SCRIPT_UPGRADE)
+        return runner->upgrade.step != step;
     if (is_wipe (step))
         return nemesis_wipe_node () == 0;
     return step->line->duration_ms != 0 && nemesis_now_ms () >= step->began_ms + step->line->duration_ms;
@@ -360,6 +380,7 @@ uint64_t runner_steps_advance (struct runner *runner)
     bool more = false;
     runner_providers_advance (runner);
     runner_members_advance (runner);
+    runner_upgrade_advance (runner);
     /* Ends come first: a fault that ends at the moment when another begins does not overlap it. */
     for (uint32_t i = 0; i < runner->script->steps_count; i++)
         if (runner->steps[i].state == STEP_ACTIVE && is_over (runner, &runner->steps[i]))
@@ -374,6 +395,7 @@ uint64_t runner_steps_advance (struct runner *runner)
         last_ms = changed_ms > last_ms ? changed_ms : last_ms;
     }
     runner_services_settle (runner);
+    runner_joint_advance (runner);
     return more ? 0 : last_ms;
 }
 
@@ -393,6 +415,7 @@ static void end_all (struct runner *runner)
         if (step->state == STEP_ACTIVE && script_fault_family (&step->line->fault) != FAMILY_COUNT)
             end (runner, step);
     runner_services_settle (runner);
+    runner_joint_close (runner);
     uint64_t end_ms = nemesis_now_ms () + COMPLETE_MS;
     for (struct runner_step *step = runner->steps; step < last; step++) {
         if (step->state != STEP_ACTIVE)
@@ -401,6 +424,7 @@ static void end_all (struct runner *runner)
             nemesis_nodes_watch (&runner->nemesis);
             runner_services_settle (runner);
             runner_members_advance (runner);
+            runner_upgrade_advance (runner);
         }
         end (runner, step);
     }

@@ -8,6 +8,9 @@ const char *const script_family_names[SCRIPT_FAMILIES] = {"kill", "pause", "part
     "reset", "clock", "diskfull", "fsync", "slowdisk", "bitflip", "power", "wipe", "stale", "heldlock", "badread",
     "copy", "sleep", "join", "readdress", "resize"};
 
+const char *const script_joint_step_names[SCRIPT_JOINT_STEPS] = {
+    "before the prepare", "after the prepare", "after the decision"};
+
 void script_init (struct script *script)
 {
     memset (script, 0, sizeof *script);
@@ -62,6 +65,19 @@ bool script_is_role (const struct script_target *target)
 bool script_is_service (const struct script_target *target)
 {
     return target->kind == SCRIPT_GATEWAY || target->kind == SCRIPT_WORKER;
+}
+
+bool script_is_joint (const struct script_target *target)
+{
+    return target->kind == SCRIPT_COORDINATOR || target->kind == SCRIPT_PARTICIPANT;
+}
+
+bool script_expects (const struct script *script, enum script_expectation_kind kind)
+{
+    for (uint32_t i = 0; i < script->expectations_count; i++)
+        if (script->expectations[i].kind == kind)
+            return true;
+    return false;
 }
 
 uint32_t script_count_faults (const struct script *script, enum script_fault_kind kind)

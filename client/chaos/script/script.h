@@ -20,6 +20,7 @@
 #define SCRIPT_EXPECTATIONS_MAX 16
 #define SCRIPT_LINE_SIZE 1024
 #define SCRIPT_SHELL_SIZE 512
+#define SCRIPT_PATH_SIZE 400
 #define SCRIPT_NAME_SIZE 121
 #define SCRIPT_TIME_MS_MAX UINT64_C (86400000)
 #define SCRIPT_CLIENTS 1U /* the bit of the clients in a set; node N has the bit 1 << N */
@@ -36,14 +37,22 @@ enum script_target_kind {
     SCRIPT_REST,     /* only as `other`: every node that is not in `target` */
     SCRIPT_RANDOM,   /* one running node, drawn from the seed */
     SCRIPT_GATEWAY,  /* this and the next: only for kill, stop and pause */
-    SCRIPT_WORKER
+    SCRIPT_WORKER,
+    SCRIPT_MAIN_COMMAND, /* this and the rest: only for kill */
+    SCRIPT_COORDINATOR,  /* this and the next: the first node that reaches `joint_step` in that role */
+    SCRIPT_PARTICIPANT
 };
+
+/* The steps of a booking across shards. */
+enum script_joint_step { SCRIPT_BEFORE_PREPARE, SCRIPT_AFTER_PREPARE, SCRIPT_AFTER_DECISION, SCRIPT_JOINT_STEPS };
+extern const char *const script_joint_step_names[SCRIPT_JOINT_STEPS];
 
 struct script_target {
     enum script_target_kind kind;
     uint32_t set; /* SCRIPT_CLIENTS can be added to any kind, but only in a partition or a block */
     uint32_t shard;
     char provider[SCRIPT_NAME_SIZE];
+    enum script_joint_step joint_step;
 };
 
 enum script_fault_kind {
@@ -65,6 +74,7 @@ enum script_fault_kind {
     SCRIPT_ADD,       /* a node, which gets the next number; it ends when that node has its replicas */
     SCRIPT_REMOVE,    /* one node; it ends when the node has left */
     SCRIPT_COMMAND,   /* `command`; it ends when that exits */
+    SCRIPT_UPGRADE,   /* to `build`; it ends when the last node has caught up */
     SCRIPT_INJECT     /* one fault of `family`, whose details the nemesis draws from `seed` */
 };
 
@@ -74,7 +84,11 @@ struct script_fault {
     int64_t amount, spread, rate;
     uint32_t family;
     uint64_t seed;
-    char command[SCRIPT_SHELL_SIZE];
+    bool outage; /* SCRIPT_CALLS_FAIL is about the time of this fault */
+    union {
+        char command[SCRIPT_SHELL_SIZE];
+        char build[SCRIPT_PATH_SIZE]; /* a folder with maitred; "": this build */
+    };
 };
 
 enum script_event {
@@ -103,6 +117,8 @@ enum script_expectation_kind {
     SCRIPT_NO_FAILED_WRITES,
     SCRIPT_WRITES_AT_LEAST, /* limit: writes */
     SCRIPT_NO_DUPLICATES,
+    SCRIPT_LATENCY, /* limit: milliseconds */
+    SCRIPT_CALLS_FAIL,
     SCRIPT_COMMAND_SUCCEEDS
 };
 
@@ -110,6 +126,7 @@ struct script_expectation {
     uint32_t line;
     enum script_expectation_kind kind;
     uint64_t limit;
+    uint32_t percentile_ppm; /* of SCRIPT_LATENCY: 990000 for p99 */
 };
 
 enum script_command_kind {
@@ -132,6 +149,9 @@ struct script {
     uint32_t nodes, shards, replicas;
     bool gateway, worker;
     char worker_options[SCRIPT_SHELL_SIZE]; /* for /bin/sh */
+    char node_options[SCRIPT_SHELL_SIZE];   /* separated by spaces */
+    char build[SCRIPT_PATH_SIZE];           /* that the nodes start with; "": this build */
+    uint32_t build_line;
     enum script_network network;
     uint32_t network_line;
     bool has_seed;
@@ -169,6 +189,8 @@ bool script_ends_by_itself (const struct script_fault *fault);
 /* Whether the target is one node, which is chosen when the fault begins. */
 bool script_is_role (const struct script_target *target);
 bool script_is_service (const struct script_target *target); /* the gateway or the worker */
+bool script_is_joint (const struct script_target *target);   /* the coordinator or a participant */
+bool script_expects (const struct script *script, enum script_expectation_kind kind);
 uint32_t script_count_faults (const struct script *script, enum script_fault_kind kind);
 
 /* Initialises *script, which the caller must close whatever the result. False: *error is the first mistake. */

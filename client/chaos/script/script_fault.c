@@ -105,13 +105,36 @@ static bool parse_links (struct script_words *words, const char *noun, struct sc
     return true;
 }
 
+static bool parse_joint_step (struct script_words *words, struct script_target *target)
+{
+    for (target->joint_step = 0; target->joint_step < SCRIPT_JOINT_STEPS; target->joint_step++)
+        if (script_take (words, script_joint_step_names[target->joint_step]))
+            return true;
+    return script_expected_phrase (words, "'before the prepare', 'after the prepare' or 'after the decision'");
+}
+
 static bool parse_process (struct script_words *words, struct script_fault *fault)
 {
     if (script_take (words, "the gateway"))
         fault->target.kind = SCRIPT_GATEWAY;
     else if (script_take (words, "the worker"))
         fault->target.kind = SCRIPT_WORKER;
-    return script_is_service (&fault->target) || parse_nodes (words, &fault->target);
+    else if (script_take (words, "the command"))
+        fault->target.kind = SCRIPT_MAIN_COMMAND;
+    else if (script_take (words, "the coordinator"))
+        fault->target.kind = SCRIPT_COORDINATOR;
+    else if (script_take (words, "a participant"))
+        fault->target.kind = SCRIPT_PARTICIPANT;
+    else
+        return parse_nodes (words, &fault->target);
+    if (fault->kind != SCRIPT_KILL && !script_is_service (&fault->target))
+        return script_mistake (words, "only 'kill' takes the command, the coordinator or a participant");
+    return !script_is_joint (&fault->target) || parse_joint_step (words, &fault->target);
+}
+
+static bool parse_upgrade (struct script_words *words, struct script_fault *fault)
+{
+    return parse_nodes (words, &fault->target) && script_need (words, "to") && script_build (words, fault->build);
 }
 
 static bool parse_partition (struct script_words *words, struct script_fault *fault)
@@ -235,14 +258,14 @@ static bool parse_fault (struct script_words *words, struct script_fault *fault)
         {"fail", SCRIPT_FAIL_SYNC, parse_fail}, {"fill", SCRIPT_FILL_DISK, parse_fill},
         {"cut", SCRIPT_POWER, parse_power}, {"wipe", SCRIPT_WIPE, parse_wipe}, {"add", SCRIPT_ADD, parse_add},
         {"remove", SCRIPT_REMOVE, parse_one_node}, {"run", SCRIPT_COMMAND, parse_run},
-        {"inject", SCRIPT_INJECT, parse_inject}};
+        {"upgrade", SCRIPT_UPGRADE, parse_upgrade}, {"inject", SCRIPT_INJECT, parse_inject}};
     for (size_t i = 0; i < sizeof verbs / sizeof verbs[0]; i++)
         if (script_take (words, verbs[i].verb)) {
             fault->kind = verbs[i].kind;
             return verbs[i].parse (words, fault);
         }
     return script_expected (words, "a fault (kill, stop, pause, partition, block, lose, delay, reset, shift, drift, "
-                                   "slow, fail, fill, cut, wipe, add, remove, run or inject)");
+                                   "slow, fail, fill, cut, wipe, add, remove, upgrade, run or inject)");
 }
 
 static bool parse_event (struct script_words *words, struct script_step *step)
@@ -285,12 +308,18 @@ bool script_parse_step (struct script_words *words, struct script_step *step)
     if (!parse_event (words, step) || !parse_fault (words, &step->fault))
         return false;
     if (!script_take (words, "for")) {
+        step->fault.outage = script_take (words, "as an outage");
         bool named = step->fault.target.provider[0] != '\0' || step->fault.other.provider[0] != '\0';
         return script_at_end (words) ||
                script_expected (words, named ? "'for' and a time (put a name with spaces in double quotes)"
                                              : "'for' and a time, or the end of the line");
     }
+    if (step->fault.kind == SCRIPT_UPGRADE)
+        return script_mistake (words, "an upgrade has no 'for': it ends when its last node has caught up");
     if (script_ends_by_itself (&step->fault))
         return script_mistake (words, "this fault has no 'for': it ends when the replicas have been copied");
-    return script_time_ms (words, false, &step->duration_ms);
+    if (!script_time_ms (words, false, &step->duration_ms))
+        return false;
+    step->fault.outage = script_take (words, "as an outage");
+    return true;
 }

@@ -6,7 +6,7 @@
 
 #define RANDOM_DURATION_MS_MIN 5000
 
-enum setting { CLUSTER, NETWORK, SEED, DURATION, LOAD, RANDOM, SETTINGS };
+enum setting { CLUSTER, BUILD, NODE_OPTIONS, NETWORK, SEED, DURATION, LOAD, RANDOM, SETTINGS };
 
 static bool parse_cluster (struct script_words *words, struct script *script)
 {
@@ -43,6 +43,26 @@ static bool parse_cluster (struct script_words *words, struct script *script)
         return script_mistake (words, "there can be at most 7 replicas, and no more than there are nodes");
     uint32_t usual = script->nodes < 3 ? script->nodes : 3;
     script->replicas = replicas != 0 ? replicas : usual;
+    return true;
+}
+
+static bool parse_build (struct script_words *words, struct script *script)
+{
+    script->build_line = words->line;
+    return script_build (words, script->build);
+}
+
+static bool parse_node_options (struct script_words *words, struct script *script)
+{
+    char *options = script->node_options;
+    if (script_at_end (words) || words->rest[0] != '-')
+        return script_expected (words, "options of maitred");
+    if (!script_shell (words, options, sizeof script->node_options))
+        return false;
+    size_t len = strcspn (options, "#");
+    while (options[len - 1] == ' ' || options[len - 1] == '\t')
+        len--;
+    options[len] = '\0';
     return true;
 }
 
@@ -149,10 +169,17 @@ static bool parse_expectation (struct script_words *words, struct script *script
         expectation.kind = SCRIPT_WRITES_AT_LEAST;
         parsed = script_number (words, "a number of writes", 1, UINT32_MAX, &expectation.limit) &&
                  (script_take (words, "write") || script_need (words, "writes"));
+    } else if (script_at_percentile (words)) {
+        expectation.kind = SCRIPT_LATENCY;
+        parsed = script_percentile (words, &expectation.percentile_ppm) && script_need (words, "under") &&
+                 script_time_ms (words, false, &expectation.limit);
+    } else if (script_take (words, "calls fail during the outage")) {
+        expectation.kind = SCRIPT_CALLS_FAIL;
     } else if (script_take (words, "the command succeeds")) {
         expectation.kind = SCRIPT_COMMAND_SUCCEEDS;
     } else {
         return script_expected_phrase (words, "'nothing lost', 'no duplicates', 'no gap over TIME', "
+                                              "'p99 under TIME', 'calls fail during the outage', "
                                               "'no failed writes', 'at least N writes' or 'the command succeeds'");
     }
     if (script->expectations_count == SCRIPT_EXPECTATIONS_MAX)
@@ -180,6 +207,8 @@ static bool parse_statement (struct script_words *words, struct script *script, 
         const char *word;
         bool (*parse) (struct script_words *words, struct script *script);
     } settings[SETTINGS] = {[CLUSTER] = {"cluster", parse_cluster},
+        [BUILD] = {"build", parse_build},
+        [NODE_OPTIONS] = {"node options", parse_node_options},
         [NETWORK] = {"network", parse_network},
         [SEED] = {"seed", parse_seed},
         [DURATION] = {"duration", parse_duration},
@@ -204,8 +233,8 @@ static bool parse_statement (struct script_words *words, struct script *script, 
     struct script_step step;
     if (!script_take (&ahead, "at") && !script_take (&ahead, "every") && !script_take (&ahead, "after") &&
         !script_at_digit (&ahead))
-        return script_expected (words,
-            "cluster, network, seed, duration, load, setup, run, repeat, check, at, every, after, random or expect");
+        return script_expected (words, "cluster, build, node options, network, seed, duration, load, setup, run, "
+                                       "repeat, check, at, every, after, random or expect");
     return script_parse_step (words, &step) &&
            (script_add_step (script, &step) ||
                script_mistake (words, "a scenario can have at most %d faults", SCRIPT_STEPS_MAX));
@@ -250,6 +279,20 @@ static bool check_target (
     return true;
 }
 
+static bool check_joint (struct script_words *words, const struct script *script)
+{
+    bool load_spans =
+        script->clients > 0 && (script->workloads[0] == '\0' || strstr (script->workloads, "across") != NULL);
+    bool has_command = script_main_command (script) != NULL;
+    if (script->shards == 1)
+        return script_mistake (words, "only a booking across shards has these steps, and the cluster has one shard");
+    if (has_command && load_spans)
+        return script_mistake (words, "this could hit a booking of the built-in load instead of the command's: write "
+                                      "'load none', or list workloads without 'across'");
+    return has_command || load_spans ||
+           script_mistake (words, "nothing books across shards: add the workload 'across'");
+}
+
 static bool check_every (struct script_words *words, const struct script *script, const struct script_step *step)
 {
     const struct script_command *command = script_main_command (script);
@@ -292,12 +335,28 @@ static bool check_step (struct script_words *words, const struct script *script,
         return false;
     if (previous != NULL && after_end && previous->duration_ms == 0 && !script_ends_by_itself (&previous->fault))
         return script_mistake (words, "the fault on line %u never ends: give it a 'for'", previous->line);
+    if (step->fault.target.kind == SCRIPT_MAIN_COMMAND && script_main_command (script) == NULL)
+        return script_mistake (words, "there is no 'run' or 'repeat' command to kill");
+    if (step->fault.target.kind == SCRIPT_MAIN_COMMAND && step->duration_ms == 0)
+        return script_mistake (words, "say with 'for' when the command starts again");
+    if (script_is_joint (&step->fault.target) && !check_joint (words, script))
+        return false;
+    if (step->fault.outage && !script_expects (script, SCRIPT_CALLS_FAIL))
+        return script_mistake (words, "nothing checks this outage: add 'expect calls fail during the outage'");
     if (step->event == SCRIPT_OUTPUT && script_main_command (script) == NULL)
         return script_mistake (words, "there is no 'run' or 'repeat' command that could print this");
     if (script->duration_ms != 0 && step->delay_ms >= script->duration_ms)
         return script_mistake (words, "this fault would begin after the scenario's duration");
     return check_target (words, script, nodes, &step->fault.target) &&
            check_target (words, script, nodes, &step->fault.other);
+}
+
+static bool has_outage (const struct script *script)
+{
+    for (uint32_t i = 0; i < script->steps_count; i++)
+        if (script->steps[i].fault.outage)
+            return true;
+    return false;
 }
 
 static bool check_script (struct script_words *words, const struct script *script, const uint32_t lines[SETTINGS])
@@ -311,6 +370,8 @@ static bool check_script (struct script_words *words, const struct script *scrip
             return false;
     for (uint32_t i = 0; i < script->expectations_count; i++) {
         words->line = script->expectations[i].line;
+        if (script->expectations[i].kind == SCRIPT_CALLS_FAIL && !has_outage (script))
+            return script_mistake (words, "say which fault is meant: 'at 2s kill 1 2 for 8s as an outage'");
         if (script->expectations[i].kind == SCRIPT_COMMAND_SUCCEEDS && !has_command)
             return script_mistake (words, "there is no 'run' or 'repeat' command");
     }

@@ -174,7 +174,25 @@ bool script_percent (struct script_words *words, bool may_be_negative, int64_t w
     return true;
 }
 
-bool script_name (struct script_words *words, const char *what, char out[SCRIPT_NAME_SIZE])
+bool script_at_percentile (struct script_words *words)
+{
+    return next_word (words) > 1 && words->rest[0] == 'p' && strspn (words->rest + 1, DIGITS) > 0;
+}
+
+bool script_percentile (struct script_words *words, uint32_t *ppm)
+{
+    size_t len = next_word (words);
+    struct script_words ahead = {.rest = words->rest + 1};
+    int64_t millionths = 0;
+    if (!read_decimal (&ahead, false, &millionths) || ahead.rest != words->rest + len || millionths == 0 ||
+        millionths > 100 * MILLION || millionths % 100 != 0)
+        return script_expected (words, "a percentile such as p50, p99.9 or p100");
+    *ppm = (uint32_t) (millionths / 100);
+    words->rest += len;
+    return true;
+}
+
+static bool read_text (struct script_words *words, const char *what, char *out, size_t size)
 {
     size_t len = next_word (words), quotes = words->rest[0] == '"' ? 1 : 0;
     const char *text = words->rest + quotes;
@@ -184,12 +202,23 @@ bool script_name (struct script_words *words, const char *what, char out[SCRIPT_
         return script_mistake (words, "the closing double quote is missing");
     if (len == 0 || memchr (text, '"', len) != NULL)
         return script_expected (words, what);
-    if (len >= SCRIPT_NAME_SIZE)
-        return script_mistake (words, "%s can have at most %d bytes", what, SCRIPT_NAME_SIZE - 1);
+    if (len >= size)
+        return script_mistake (words, "%s can have at most %zu bytes", what, size - 1);
     memcpy (out, text, len);
     out[len] = '\0';
     words->rest = text + len + quotes;
     return true;
+}
+
+bool script_name (struct script_words *words, const char *what, char out[SCRIPT_NAME_SIZE])
+{
+    return read_text (words, what, out, SCRIPT_NAME_SIZE);
+}
+
+bool script_build (struct script_words *words, char out[SCRIPT_PATH_SIZE])
+{
+    out[0] = '\0';
+    return script_take (words, "this build") || read_text (words, "a folder with maitred", out, SCRIPT_PATH_SIZE);
 }
 
 bool script_shell (struct script_words *words, char *out, size_t size)

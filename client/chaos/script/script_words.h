@@ -41,6 +41,11 @@ bool script_time_ms (struct script_words *words, bool may_be_zero, uint64_t *ms)
 bool script_percent (struct script_words *words, bool may_be_negative, int64_t whole, int64_t *parts);
 /* One word, or any text in double quotes. */
 bool script_name (struct script_words *words, const char *what, char out[SCRIPT_NAME_SIZE]);
+/* A folder, written like a name, or "this build", which gives "". */
+bool script_build (struct script_words *words, char out[SCRIPT_PATH_SIZE]);
+/* Whether the next word is like "p99.9", and its value. */
+bool script_at_percentile (struct script_words *words);
+bool script_percentile (struct script_words *words, uint32_t *ppm);
 /* The rest of the line, which belongs to the shell, including commas and comments. */
 bool script_shell (struct script_words *words, char *out, size_t size);
 /* A word of script_family_names. */

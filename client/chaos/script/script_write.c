@@ -58,8 +58,13 @@ static void put_target (char out[SCRIPT_LINE_SIZE], const char *before, const st
             [SCRIPT_REST] = "the rest",
             [SCRIPT_RANDOM] = "a random node",
             [SCRIPT_GATEWAY] = "the gateway",
-            [SCRIPT_WORKER] = "the worker"};
+            [SCRIPT_WORKER] = "the worker",
+            [SCRIPT_MAIN_COMMAND] = "the command",
+            [SCRIPT_COORDINATOR] = "the coordinator",
+            [SCRIPT_PARTICIPANT] = "a participant"};
         put (out, " %s", names[target->kind]);
+        if (script_is_joint (target))
+            put (out, " %s", script_joint_step_names[target->joint_step]);
     }
     for (uint32_t node = 1; node <= SCRIPT_NODES_MAX; node++)
         if ((target->set >> node & 1) != 0)
@@ -112,6 +117,7 @@ static void put_fault (char out[SCRIPT_LINE_SIZE], const struct script_fault *fa
         [SCRIPT_FAIL_SYNC] = "fail a sync of",
         [SCRIPT_FILL_DISK] = "fill the disk of",
         [SCRIPT_WIPE] = "wipe the disk of",
+        [SCRIPT_UPGRADE] = "upgrade",
         [SCRIPT_REMOVE] = "remove"};
     if (before_target[fault->kind] != NULL)
         put_target (out, before_target[fault->kind], &fault->target);
@@ -149,6 +155,12 @@ static void put_fault (char out[SCRIPT_LINE_SIZE], const struct script_fault *fa
         break;
     case SCRIPT_COMMAND:
         put (out, "run %s", fault->command);
+        break;
+    case SCRIPT_UPGRADE:
+        if (fault->build[0] == '\0')
+            put (out, " to this build");
+        else
+            put (out, " to \"%s\"", fault->build);
         break;
     case SCRIPT_INJECT:
         put (out, "inject %s", script_family_names[fault->family]);
@@ -191,6 +203,8 @@ void script_write_step (const struct script_step *step, char out[SCRIPT_LINE_SIZ
         put (out, " for ");
         put_time (out, (int64_t) step->duration_ms * 1000);
     }
+    if (step->fault.outage)
+        put (out, " as an outage");
 }
 
 void script_write_expectation (const struct script_expectation *expectation, char out[SCRIPT_LINE_SIZE])
@@ -200,9 +214,13 @@ void script_write_expectation (const struct script_expectation *expectation, cha
         [SCRIPT_NO_FAILED_WRITES] = "no failed writes",
         [SCRIPT_WRITES_AT_LEAST] = "at least ",
         [SCRIPT_NO_DUPLICATES] = "no duplicates",
+        [SCRIPT_LATENCY] = "p",
+        [SCRIPT_CALLS_FAIL] = "calls fail during the outage",
         [SCRIPT_COMMAND_SUCCEEDS] = "the command succeeds"};
     snprintf (out, SCRIPT_LINE_SIZE, "%s", phrases[expectation->kind]);
-    if (expectation->kind == SCRIPT_NO_GAP)
+    if (expectation->kind == SCRIPT_LATENCY)
+        put_decimal (out, expectation->percentile_ppm, 10000, " under ");
+    if (expectation->kind == SCRIPT_NO_GAP || expectation->kind == SCRIPT_LATENCY)
         put_time (out, (int64_t) expectation->limit * 1000);
     else if (expectation->kind == SCRIPT_WRITES_AT_LEAST)
         put (out, "%llu writes", (unsigned long long) expectation->limit);
@@ -214,6 +232,10 @@ static void write_settings (FILE *file, const struct script *script)
     fprintf (file, "cluster %u nodes, %u shards, %u replicas%s%s%s%s\n", script->nodes, script->shards,
         script->replicas, script->gateway ? ", a gateway" : "", script->worker ? ", a worker" : "",
         script->worker_options[0] != '\0' ? " " : "", script->worker_options);
+    if (script->build[0] != '\0')
+        fprintf (file, "build \"%s\"\n", script->build);
+    if (script->node_options[0] != '\0')
+        fprintf (file, "node options %s\n", script->node_options);
     if (script->network != SCRIPT_NETWORK_DEFAULT)
         fprintf (file, "network %s\n", script->network == SCRIPT_NETWORK_PROXY ? "proxy" : "namespaces");
     if (script->has_seed)

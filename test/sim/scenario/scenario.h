@@ -17,6 +17,7 @@
 #ifndef MAITRED_TEST_SIM_SCENARIO_H
 #define MAITRED_TEST_SIM_SCENARIO_H
 
+#include "client/chaos/history/timings.h"
 #include "client/chaos/script/script.h"
 #include "test/sim/workload/sim_work.h"
 
@@ -62,6 +63,7 @@ struct scenario {
     struct scenario_client clients[SCENARIO_CLIENTS_MAX];
     uint64_t answered, failed;     /* writes */
     uint64_t gap_began_us, gap_us; /* the longest */
+    struct timings timings;        /* of writes */
     FILE *journal, *leaders_file, *calls_file;
 };
 

@@ -22,6 +22,8 @@ static void end_write (struct scenario_client *client, const struct work_attempt
     if (self->zero_us == 0)
         return;
     *(answered ? &self->answered : &self->failed) += 1;
+    timings_add_call (&self->timings, (struct timings_call){began_us * 1000, simulation.now_us * 1000,
+                                          .failed = !answered, .wrote = reply->status == MAITRE_OK});
     if (self->calls_file != NULL)
         fprintf (self->calls_file,
             "{\"t\":%" PRIu64 "000,\"method\":\"%s\",\"latency_us\":%" PRIu64

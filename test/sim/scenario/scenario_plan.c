@@ -117,7 +117,8 @@ static uint64_t families_needed (const struct scenario *self)
 static const char *fault_obstacle (const struct scenario *self, const struct script_fault *fault)
 {
     bool loses_data = fault->kind == SCRIPT_WIPE || scenario_injects (fault, "bitflip");
-    if (script_fault_family (fault) == SCRIPT_FAMILIES || script_is_service (&fault->target))
+    if (script_fault_family (fault) == SCRIPT_FAMILIES || script_is_service (&fault->target) ||
+        script_is_joint (&fault->target) || fault->target.kind == SCRIPT_MAIN_COMMAND)
         return "this fault exists only on real nodes";
     if ((fault->target.set | fault->other.set) >> self->script.nodes > 1)
         return "it names a node that is added";
@@ -185,6 +186,10 @@ static void plan_load (struct scenario *self, const char *text)
     self->clients_count = script->clients == 0 ? CLIENTS_DEFAULT : script->clients;
     self->clients_count = self->clients_count < SCENARIO_CLIENTS_MAX ? self->clients_count : SCENARIO_CLIENTS_MAX;
     self->pace = script->pace == 0 || script->pace > PACE_MAX ? PACE_MAX : script->pace;
+    if (script->build[0] != '\0')
+        say (self, script->build_line, "not simulated: another build");
+    if (script->node_options[0] != '\0')
+        say (self, line_of (text, "node"), "not simulated: the nodes' options");
     if (script->gateway)
         say (self, line_of (text, "cluster"), "not simulated: the gateway");
     if (script->worker)

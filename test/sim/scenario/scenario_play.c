@@ -96,6 +96,8 @@ static void note_step (struct scenario *self, const struct scenario_step *step, 
 static void end_step (struct scenario *self, struct scenario_step *step)
 {
     step->state = SCENARIO_ENDED;
+    if (step->script->fault.outage)
+        timings_add_outage (&self->timings, step->began_us * 1000, simulation.now_us * 1000);
     note_step (self, step, "end");
 }
 

@@ -141,8 +141,14 @@ static void check_faults (const struct scenario *self, struct finding *finding)
         conclude (finding, PASSED, "%u of %u", script->steps_count, script->steps_count);
 }
 
-static void check_expectation (const struct scenario *self, const struct script_expectation *expectation,
-    const char *violation, struct finding *finding)
+static void conclude_timing (struct finding *finding, struct timings_verdict verdict)
+{
+    conclude (finding, verdict.result == TIMINGS_PASSED ? PASSED : FAILED, "%s%s",
+        verdict.result == TIMINGS_NOTHING_TO_JUDGE ? "nothing to judge: " : "", verdict.detail);
+}
+
+static void check_expectation (
+    struct scenario *self, const struct script_expectation *expectation, const char *violation, struct finding *finding)
 {
     unsigned long long answered = self->answered;
     *finding = (struct finding){.line = expectation->line};
@@ -167,6 +173,13 @@ static void check_expectation (const struct scenario *self, const struct script_
             "the longest gap was %.1f ms, at %.3f s", (double) self->gap_us / 1000, seconds (self, self->gap_began_us));
         finding->from_us = self->gap_began_us;
         finding->to_us = self->gap_began_us + self->gap_us;
+        break;
+    case SCRIPT_LATENCY:
+        conclude_timing (
+            finding, timings_check_latency (&self->timings, expectation->percentile_ppm, expectation->limit));
+        break;
+    case SCRIPT_CALLS_FAIL:
+        conclude_timing (finding, timings_check_outages (&self->timings));
         break;
     case SCRIPT_NO_FAILED_WRITES:
         conclude (finding, self->failed > 0 ? FAILED : PASSED, "%llu of %llu writes got no answer in time",
@@ -285,6 +298,7 @@ enum scenario_exit scenario_finish (struct scenario *self, const char *violation
     size_t count = 0;
     for (; count < self->script.expectations_count; count++)
         check_expectation (self, &self->script.expectations[count], violation, &findings[count]);
+    timings_close (&self->timings);
     check_invariants (self, violation, &findings[count++]);
     if (violation == NULL)
         check_faults (self, &findings[count++]);
