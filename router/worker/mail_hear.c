@@ -83,6 +83,15 @@ static void notify_providers (struct heard *heard, enum mail_news news)
             add (heard, &event->providers[i], news, event->version);
 }
 
+/* The shard of a part cannot tell that a move has added a business, so the whole's shard checks it for that desk. */
+static void notify_parts (struct heard *heard)
+{
+    const struct maitred_feed_event *event = heard->event;
+    for (size_t i = 0; i < event->providers_count; i++)
+        if (!is_local (heard, &event->providers[i]))
+            add (heard, &event->providers[i], MAIL_NOTIFY_JOINED, event->version);
+}
+
 void mail_hear (struct heard *heard)
 {
     const struct maitred_feed_event *event = heard->event;
@@ -103,6 +112,8 @@ void mail_hear (struct heard *heard)
     }
     if (books && !event->details_only)
         notify_providers (heard, notification_of (event, news));
+    if (news == MAIL_CHANGED && maitre_id_equal (&event->actor, &event->customer))
+        notify_parts (heard);
     if (books && may_be_withdrawal (event, news))
         notify_providers (heard, MAIL_NOTIFY_WITHDRAWN);
 }

@@ -89,6 +89,27 @@ static bool has_other_bills (
     return found;
 }
 
+/* Whether a request to one business is for a booking that has nothing of that business. */
+static bool find_would_join (struct run *run, struct mail_about *about)
+{
+    struct maitred_reserve_get_request request = {.reservation = about->reservation->replaces};
+    struct maitred_reserve_get_reply *booked = NULL;
+    if (maitre_id_is_zero (&request.reservation) || about->reservation->providers_count > 1)
+        return true;
+    if (maitred_reserve_get (run->client, &request, NULL, &booked) != MAITRE_OK)
+        return maitre_error (run->client)->status == MAITRE_NOT_FOUND;
+    bool answered = true, is_in = false;
+    for (size_t i = 0; answered && !is_in && i < booked->reservation.items_count; i++) {
+        struct maitred_catalog_get_reply *found = NULL;
+        answered = look_up (run, &booked->reservation.items[i].offer, &found);
+        is_in = found != NULL && maitre_id_equal (&found->offer->provider, &about->provider->provider->provider);
+        free (found);
+    }
+    about->joint.would_join = !is_in;
+    free (booked);
+    return answered;
+}
+
 bool mail_joint_find (struct run *run, struct mail_about *about)
 {
     const struct maitred_reservation *reservation = about->reservation;
@@ -102,7 +123,7 @@ bool mail_joint_find (struct run *run, struct mail_about *about)
     for (size_t i = 0; !to_desk && i < reservation->answers_count; i++)
         if (!look_up (run, &reservation->answers[i].provider, &about->joint.answered[i]))
             return false;
-    return !mail_is_withdrawal (about) || find_withdrawn (run, about);
+    return find_would_join (run, about) && (!mail_is_withdrawal (about) || find_withdrawn (run, about));
 }
 
 /* ---- notifications to a desk */
@@ -203,8 +224,10 @@ void mail_joint_close (struct mail_joint *joint)
 {
     for (size_t i = 0; i < MAIL_ITEMS_MAX; i++) {
         free (joint->partners[i]);
+        free (joint->joined[i]);
         free (joint->answered[i]);
         free (joint->withdrawn[i]);
     }
     free (joint->available);
+    free (joint->part);
 }

@@ -49,12 +49,13 @@ enum mail_news {
     MAIL_REFUND_FAILED = 'U', /* these two go to the business, and are about a payment */
     MAIL_DISPUTED = 'D',
     MAIL_MISSED = '!',        /* no mail, but a dead task that reports missed events */
-    MAIL_NOTIFY_BOOKED = 'B', /* these six go to the business */
+    MAIL_NOTIFY_BOOKED = 'B', /* these seven go to the business */
     MAIL_NOTIFY_REQUESTED = 'E',
     MAIL_NOTIFY_CHANGED = 'C',
     MAIL_NOTIFY_CANCELLED = 'X',
-    MAIL_NOTIFY_WITHDRAWN = 'L', /* these two report what another business of a joint booking did */
+    MAIL_NOTIFY_WITHDRAWN = 'L', /* these three report what another business of a joint booking did */
     MAIL_NOTIFY_DECLINED = 'N',
+    MAIL_NOTIFY_JOINED = 'A',
 };
 
 /* Something needs the business's attention, so the provider's `notify` does not apply. */
@@ -67,7 +68,7 @@ static inline bool mail_is_notification (enum mail_news news)
 {
     return mail_is_alert (news) || news == MAIL_NOTIFY_BOOKED || news == MAIL_NOTIFY_REQUESTED ||
            news == MAIL_NOTIFY_CHANGED || news == MAIL_NOTIFY_CANCELLED || news == MAIL_NOTIFY_WITHDRAWN ||
-           news == MAIL_NOTIFY_DECLINED;
+           news == MAIL_NOTIFY_DECLINED || news == MAIL_NOTIFY_JOINED;
 }
 
 static inline bool mail_is_about_account (enum mail_news news)
@@ -89,8 +90,11 @@ struct mail_removed {
 /* The arrays go by position in the reservation's `providers`, `answers` and `withdrawn`. Any entry may be NULL. */
 struct mail_joint {
     struct maitred_catalog_get_reply *partners[MAIL_ITEMS_MAX], *answered[MAIL_ITEMS_MAX], *withdrawn[MAIL_ITEMS_MAX];
-    struct maitred_avail_search_reply *available; /* in place of what was withdrawn; may be NULL */
-    bool hides_amounts;                           /* from a desk, because they may include those of another business */
+    struct maitred_avail_search_reply *available;             /* in place of what was withdrawn; may be NULL */
+    struct maitred_catalog_get_reply *joined[MAIL_ITEMS_MAX]; /* the businesses that a move has added */
+    struct maitred_reserve_get_reply *part;                   /* the desk's own, if the task is about the whole */
+    bool would_join;                                          /* the request adds its business to a booking */
+    bool hides_amounts; /* from a desk, because they may include those of another business */
 };
 
 struct invoice;
@@ -184,6 +188,8 @@ int64_t mail_local_s (const struct maitred_time_zone *zone, int64_t time);
 bool mail_answers_have_offer (const struct maitred_reservation *reservation);
 /* True if the business that reads the mail has to approve or decline the request. */
 bool mail_answers_is_asked (const struct mail_about *about);
+/* Writes what a request means for the booking that it is to change. */
+void mail_answers_write_change (FILE *out, const struct mail_about *about);
 /* Writes the answers, which precede the items. */
 void mail_answers_write (FILE *out, const struct mail_about *about);
 /* Writes a desk's partners in the booking, or the businesses that a customer could book instead. */
@@ -321,7 +327,12 @@ enum mail_word {
     MAIL_WORD_WITHDRAWN_BY,
     MAIL_WORD_SHARE_REMAINS,
     MAIL_WORD_OTHERS_ANSWER_BY, /* @ is the time */
-    MAIL_WORD_AGREED_PRICES,
+    MAIL_WORD_NOTIFY_JOINED,
+    MAIL_WORD_JOINED_BY,
+    MAIL_WORD_WOULD_JOIN,
+    MAIL_WORD_DEPOSIT_AFTER_JOINING,
+    MAIL_WORD_WAIVED_BY,
+    MAIL_WORD_DATES_DIFFER,
     MAIL_WORD_CHANGE_FEES,
     MAIL_WORD_VIEW_LINK,
     MAIL_WORD_RESET,

@@ -1,5 +1,6 @@
 /* What a mail says about the businesses of a booking: their answers, their partners, and possible replacements. */
 #include "router/worker/mail/mail.h"
+#include "schemas/zone/zone.h"
 
 #define SUGGESTIONS_MAX 3
 
@@ -73,8 +74,76 @@ static void put_withdrawn_partners (FILE *out, const struct mail_about *about)
     fprintf (out, "\r\n%s\r\n", mail_word (about->language, MAIL_WORD_SHARE_REMAINS));
 }
 
+/* The local days from a business's first item to its last. Without a hall or a band, `first` is after `last`. */
+struct days {
+    int64_t first, last;
+};
+
+static struct days event_days (const struct mail_about *about, const struct maitred_provider *provider)
+{
+    struct days days = {INT64_MAX, 0};
+    for (size_t i = 0; i < about->items_count; i++) {
+        const struct maitred_reserve_item *item = &about->reservation->items[i];
+        const struct maitred_offer *offer = about->offers[i]->offer;
+        uint32_t bucket_s = zone_bucket_s (offer->bucket_kind, offer->slot_minutes);
+        if (bucket_s == 0 || !maitre_id_equal (&offer->provider, &provider->provider) ||
+            (offer->kind != MAITRED_OFFER_KIND_HALL && offer->kind != MAITRED_OFFER_KIND_BAND))
+            continue;
+        const struct maitred_time_zone *zone = zone_on_clock (bucket_s) ? provider->zone : NULL;
+        int64_t start_s = (int64_t) item->first * bucket_s + zone_phase_s (bucket_s, offer->start_minute);
+        int64_t end_s = start_s + (int64_t) (item->count > 0 ? item->count : 1) * bucket_s;
+        int64_t first = mail_local_s (zone, start_s) / ZONE_DAY_S, last = mail_local_s (zone, end_s - 1) / ZONE_DAY_S;
+        days.first = first < days.first ? first : days.first;
+        days.last = last > days.last ? last : days.last;
+    }
+    return days;
+}
+
+static bool dates_differ (const struct mail_about *about)
+{
+    struct days shared = {0, INT64_MAX};
+    for (size_t i = 0; i < about->items_count; i++) {
+        const struct days days = event_days (about, mail_item_provider (about, i));
+        if (days.first > days.last)
+            continue;
+        shared.first = days.first > shared.first ? days.first : shared.first;
+        shared.last = days.last < shared.last ? days.last : shared.last;
+    }
+    return shared.first > shared.last;
+}
+
+void mail_answers_write_change (FILE *out, const struct mail_about *about)
+{
+    const struct maitred_reservation *request = about->reservation;
+    bool to_desk = about->news == MAIL_NOTIFY_REQUESTED;
+    size_t waivers = 0;
+    if (!to_desk && about->news != MAIL_REQUESTED && about->news != MAIL_APPROVED)
+        return;
+    if (about->joint.would_join) {
+        if (to_desk)
+            fprintf (out, "%s\r\n", mail_word (about->language, MAIL_WORD_WOULD_JOIN));
+        if (request->pay_later && request->deposit_minor > 0)
+            put_amount (out, about, MAIL_WORD_DEPOSIT_AFTER_JOINING, request->deposit_minor);
+        return;
+    }
+    for (size_t i = 0; i < request->answers_count; i++)
+        if (request->answers[i].waives_fee && about->joint.answered[i] != NULL) {
+            put_field (out, about, MAIL_WORD_WAIVED_BY, about->joint.answered[i]->provider->name);
+            waivers++;
+        }
+    if (!to_desk && (waivers == 0 || waivers < request->providers_count))
+        fprintf (out, "%s\r\n", mail_word (about->language, MAIL_WORD_CHANGE_FEES));
+}
+
 void mail_answers_write (FILE *out, const struct mail_about *about)
 {
+    if (about->news == MAIL_CHANGED && dates_differ (about))
+        fprintf (out, "%s\r\n\r\n", mail_word (about->language, MAIL_WORD_DATES_DIFFER));
+    for (size_t i = 0; i < MAIL_ITEMS_MAX; i++)
+        if (about->joint.joined[i] != NULL) {
+            put_field (out, about, MAIL_WORD_JOINED_BY, about->joint.joined[i]->provider->name);
+            fputs ("\r\n", out);
+        }
     if (about->news == MAIL_NOTIFY_WITHDRAWN) {
         put_withdrawn_partners (out, about);
         return;

@@ -80,6 +80,7 @@ bool mail_is_current (enum mail_news news, const struct maitred_reservation *res
     case MAIL_REMINDER:
     case MAIL_NOTIFY_BOOKED:
     case MAIL_NOTIFY_CHANGED:
+    case MAIL_NOTIFY_JOINED:
         return reservation->state == MAITRE_CONFIRMED;
     case MAIL_NOTIFY_WITHDRAWN:
         return reservation->state == MAITRE_CONFIRMED || reservation->state == MAITRE_HELD;

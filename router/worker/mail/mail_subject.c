@@ -51,9 +51,7 @@ enum mail_word mail_subject (const struct mail_about *about)
     case MAIL_UNANSWERED:
         return MAIL_WORD_UNANSWERED;
     case MAIL_APPROVED:
-        /* For other dates, the offer may only repeat the price that was agreed before. */
-        return mail_answers_have_offer (about->reservation) && about->replaces[0] == '\0' ? MAIL_WORD_OFFERED
-                                                                                          : MAIL_WORD_APPROVED;
+        return mail_answers_have_offer (about->reservation) ? MAIL_WORD_OFFERED : MAIL_WORD_APPROVED;
     case MAIL_REMINDER:
         return MAIL_WORD_REMINDER;
     case MAIL_RESET:
@@ -76,6 +74,8 @@ enum mail_word mail_subject (const struct mail_about *about)
         return MAIL_WORD_NOTIFY_CANCELLED;
     case MAIL_NOTIFY_WITHDRAWN:
         return MAIL_WORD_NOTIFY_WITHDRAWN;
+    case MAIL_NOTIFY_JOINED:
+        return MAIL_WORD_NOTIFY_JOINED;
     case MAIL_NOTIFY_DECLINED:
         return MAIL_WORD_NOTIFY_DECLINED;
     case MAIL_INVOICE: /* it has the title of its document */

@@ -280,13 +280,26 @@ static void put_next_step (struct text *text, const struct mail_about *about)
             : mail_answers_is_asked (about) ? MAIL_WORD_ANSWER_BY
                                             : MAIL_WORD_OTHERS_ANSWER_BY,
             reservation->hold_expires_ms);
-    if (replaces && news == MAIL_APPROVED)
-        put (text, "%s\r\n", word (text, MAIL_WORD_CHANGE_FEES));
-    if (replaces && (news == MAIL_REQUESTED || news == MAIL_NOTIFY_REQUESTED))
-        put (text, "%s\r\n", word (text, MAIL_WORD_AGREED_PRICES));
+    if (replaces)
+        mail_answers_write_change (text->out, about);
     if ((news == MAIL_BOOKED || news == MAIL_CHANGED || news == MAIL_REMINDER) && reservation->cancellation_count > 0 &&
         first->fee_minor == 0 && first->has_ends_ms && first->ends_ms > about->now_ms)
         put_deadline (text, about, MAIL_WORD_FREE_UNTIL, shown_end_ms (about, first->ends_ms));
+}
+
+/* The price of the reader's own items. */
+static uint64_t shown_total (const struct mail_about *about)
+{
+    const struct maitred_reservation *reservation = about->reservation;
+    int64_t sum = 0;
+    for (size_t k = 0; k < reservation->lines_count; k++) {
+        bool is_shown = false;
+        for (size_t i = 0; i < about->items_count && !is_shown; i++)
+            is_shown = mail_shows_item (about, i) &&
+                       maitre_id_equal (&reservation->items[i].offer, &reservation->lines[k].offer);
+        sum += is_shown ? reservation->lines[k].amount_minor : 0;
+    }
+    return (uint64_t) sum;
 }
 
 static void put_reservation (struct text *text, const struct mail_about *about)
@@ -294,8 +307,6 @@ static void put_reservation (struct text *text, const struct mail_about *about)
     size_t shown = 0;
     bool is_share = about->news == MAIL_NOTIFY_WITHDRAWN || about->joint.hides_amounts ||
                     (mail_is_notification (about->news) && about->reservation->providers_count > 1);
-    /* Until a request for a change is answered, it has list prices in place of the agreed ones. */
-    bool is_unpriced = about->news == MAIL_REQUESTED && !maitre_id_is_zero (&about->reservation->replaces);
     mail_answers_write (text->out, about);
     for (size_t i = 0; i < about->items_count; i++) {
         if (mail_shows_item (about, i)) {
@@ -306,8 +317,10 @@ static void put_reservation (struct text *text, const struct mail_about *about)
     if (shown == 0)
         put (text, "%s\r\n", word (text, MAIL_WORD_ITEMS_MOVED));
     put (text, "\r\n");
-    if (shown == about->items_count && !is_share && !is_unpriced) /* the amounts are those of all providers together */
+    if (shown == about->items_count && !is_share) /* the amounts are those of all providers together */
         put_money (text, about);
+    else if (about->news == MAIL_NOTIFY_REQUESTED && about->reservation->lines_count > 0)
+        put_amount (text, MAIL_WORD_TOTAL, shown_total (about), about->reservation->currency);
     put_field (text, MAIL_WORD_REFERENCE, about->reservation->reference);
     if (shown > 0)
         mail_answers_write_others (text->out, about);

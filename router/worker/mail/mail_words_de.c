@@ -114,7 +114,13 @@ const char *const mail_words_de[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "Ihre Buchun
     [MAIL_WORD_SHARE_REMAINS] = "Ihr Teil bleibt unverändert:",
     [MAIL_WORD_OTHERS_ANSWER_BY] =
         "Sie müssen nicht antworten. Ihr Teil bleibt bis @ reserviert, während die anderen entscheiden.",
-    [MAIL_WORD_AGREED_PRICES] = "Für die Buchung vereinbarte Preise bleiben bestehen, sofern kein Betrieb sie ändert.",
+    [MAIL_WORD_NOTIFY_JOINED] = "ein Betrieb ist zu einer Buchung hinzugekommen",
+    [MAIL_WORD_JOINED_BY] = "Neu dabei",
+    [MAIL_WORD_WOULD_JOIN] = "Der Gast möchte Sie in eine bestehende Buchung aufnehmen.",
+    [MAIL_WORD_DEPOSIT_AFTER_JOINING] = "Anzahlung, fällig nach der Aufnahme in die Buchung",
+    [MAIL_WORD_WAIVED_BY] = "Änderungsgebühr erlassen von",
+    [MAIL_WORD_DATES_DIFFER] =
+        "Die Betriebe sind jetzt für verschiedene Tage gebucht. Den Rest können Sie auf der Buchungsseite verlegen.",
     [MAIL_WORD_CHANGE_FEES] =
         "Es gelten etwaige Änderungsgebühren laut Buchungsbedingungen. Sie sehen sie, bevor Sie bestätigen.",
     [MAIL_WORD_VIEW_LINK] = "Hier ansehen:",

@@ -111,7 +111,13 @@ const char *const mail_words_es[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "su reserva"
     [MAIL_WORD_SHARE_REMAINS] = "Su parte no cambia:",
     [MAIL_WORD_OTHERS_ANSWER_BY] =
         "No tiene que responder. Su parte queda retenida hasta el @ mientras los demás deciden.",
-    [MAIL_WORD_AGREED_PRICES] = "Los precios acordados para la reserva se mantienen, salvo que un negocio los cambie.",
+    [MAIL_WORD_NOTIFY_JOINED] = "un negocio se ha unido a una reserva",
+    [MAIL_WORD_JOINED_BY] = "Ahora participa",
+    [MAIL_WORD_WOULD_JOIN] = "El cliente quiere añadirle a una reserva existente.",
+    [MAIL_WORD_DEPOSIT_AFTER_JOINING] = "Anticipo, a pagar tras añadirlo a la reserva",
+    [MAIL_WORD_WAIVED_BY] = "Renuncia a los gastos de cambio",
+    [MAIL_WORD_DATES_DIFFER] =
+        "Los negocios tienen ahora fechas distintas. Puede cambiar el resto en la página de su reserva.",
     [MAIL_WORD_CHANGE_FEES] =
         "Se aplican los gastos de cambio que prevean las condiciones. Los verá antes de confirmar.",
     [MAIL_WORD_VIEW_LINK] = "Ver aquí:",

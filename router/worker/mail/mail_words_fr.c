@@ -111,8 +111,13 @@ const char *const mail_words_fr[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "votre rése
     [MAIL_WORD_SHARE_REMAINS] = "Votre part reste inchangée :",
     [MAIL_WORD_OTHERS_ANSWER_BY] =
         "Vous n’avez pas à répondre. Votre part est retenue jusqu’au @, le temps que les autres décident.",
-    [MAIL_WORD_AGREED_PRICES] =
-        "Les prix convenus pour la réservation sont maintenus, sauf si un établissement les modifie.",
+    [MAIL_WORD_NOTIFY_JOINED] = "un établissement a rejoint une réservation",
+    [MAIL_WORD_JOINED_BY] = "Participe désormais",
+    [MAIL_WORD_WOULD_JOIN] = "Le client souhaite vous ajouter à une réservation existante.",
+    [MAIL_WORD_DEPOSIT_AFTER_JOINING] = "Acompte, dû après l’ajout à la réservation",
+    [MAIL_WORD_WAIVED_BY] = "Frais de modification annulés par",
+    [MAIL_WORD_DATES_DIFFER] =
+        "Les établissements ont désormais des dates différentes. Vous pouvez déplacer le reste de la réservation.",
     [MAIL_WORD_CHANGE_FEES] =
         "Les éventuels frais de modification prévus aux conditions s’appliquent. Vous les verrez avant de confirmer.",
     [MAIL_WORD_VIEW_LINK] = "Voir ici :",

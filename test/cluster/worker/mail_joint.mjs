@@ -32,7 +32,7 @@ async function business (kind, name, more, fits = () => true) {
     bucket_kind: "night", first_bucket: day, last_bucket: day + 9, capacity: 1, ...more });
   await until (async () => (await ask ("work.Open", { about: id })).cursor, "a worker that reads the feed");
   const own = () => until (async () => (await ask ("reserve.List", { provider: id })).reservations?.[0]?.reservation, "its part");
-  return { id, email, offer,
+  return { id, email, offer, own,
     pay: async () => ask ("pay.Create", { payment: beside (await own ()), about: await own (), provider: id, way: "desk" }),
     call: async (method, request) => ask (method, { reservation: await own (), ...request }, staff[kind].token) };
 }
@@ -80,6 +80,7 @@ story ("the band withdraws", {}, async (hall, band) => {
   await couple.call ("reserve.Move", { items: itemsOf (hall, band) });
   await until (() => to (band).length === 2, "a mail to the band that returns");
   assert.deepEqual (subjects (band), ["new booking", "new booking"]);
+  assert.match ((await mail (hall, "has joined a booking")).text, /Now taking part: Blue Notes/);
 });
 
 story ("the hall withdraws, and then the band", {}, async (hall, band) => {
@@ -162,8 +163,13 @@ story ("the hall moves its item", {}, async (hall, band) => {
   await band.pay ();
   await hall.call ("reserve.Move", { items: [{ offer: hall.offer, first: day + 1 }] });
   const { subject, text } = await mail (couple, "has changed");
-  assert.match (text, /Left to pay: CHF 10.00/);
+  assert.match (text, /now on different dates[^]*Left to pay: CHF 10.00/);
   assert.equal (subject, "Blue Notes, Tithe Barn: your booking has changed");
+  await couple.call ("reserve.Move", { items: [hall, band].map (({ offer }) => ({ offer, first: day + 1 })) });
+  const next = await until (() => to (couple).filter (one => one.subject === subject)[1], "a mail about the second move");
+  assert.doesNotMatch (next.text, /different dates/);
+  await mail (band, "changed a booking");
+  assert.doesNotMatch ([hall, band].flatMap (subjects).join (), /joined/);
 });
 
 story ("a band joins after another has withdrawn", {}, async (hall, band) => {
@@ -171,7 +177,7 @@ story ("a band joins after another has withdrawn", {}, async (hall, band) => {
   const couple = await book ([hall, first], "book");
   await first.call ("reserve.Cancel");
   await couple.call ("reserve.Move", { items: itemsOf (hall, band) });
-  await Promise.all ([mail (band, "new booking"), mail (hall, "changed a booking")]);
+  await Promise.all ([mail (band, "new booking"), mail (hall, "has joined a booking")]);
   await couple.call ("reserve.Cancel");
   await mail (band, "has cancelled");
   assert.deepEqual (subjects (band), ["a guest has cancelled", "new booking"]);
@@ -180,17 +186,40 @@ story ("a band joins after another has withdrawn", {}, async (hall, band) => {
 for (const [decision, subject] of [["approve", "new booking"], ["decline", "a joint request was declined"]])
   story (`only the hall is asked, and it ${decision}s`, { policy: { approval: true } }, async (hall, band) => {
     await book ([hall, band], "request");
-    assert.match (await text (hall, "new request"), /Please approve or decline/);
-    assert.match (await text (band, "new request"), /You do not need to answer/);
+    assert.match (await text (hall, "new request"), /Total: CHF 10.00[^]*Please approve or decline/);
+    assert.match (await text (band, "new request"), /Total: CHF 10.00[^]*You do not need to answer/);
     await hall.call ("reserve.Decide", { decision, reason: "Private" });
     assert.doesNotMatch (await text (band, subject), /Private/);
   }, {});
 
 story ("a request adds a band", {}, async (hall, band) => {
   const { reservation } = await book ([hall], "book");
-  const couple = await book ([band], "request", "en", { replaces: reservation });
-  assert.match (await text (couple, "your request"), /Change to booking: [^]*agreed for the booking are kept/);
-  assert.doesNotMatch (await text (couple, "your request"), /Total/);
+  const couple = await book ([band], "request", "en", { replaces: reservation, pay_later: true });
+  assert.match (await text (couple, "your request"), /Total: CHF 10.00[^]*Change to booking: /);
+  assert.match (await text (band, "new request"), /add you to an existing booking.\s+Deposit, due once .*: CHF 2.00/);
   await band.call ("reserve.Decide", { decision: "approve" });
-  assert.match (await text (couple, "was approved"), /confirm the change by [^]*change fees.*before you confirm/);
-}, { policy: { approval: true } });
+  assert.match (await text (couple, "was approved"), /confirm the change by [^]*Deposit, due once .*: CHF 2.00/);
+  await ask ("reserve.Move", { reservation, items: itemsOf (hall, band) }, token);
+  assert.match (await text (hall, "has joined a booking"), /Now taking part: Blue Notes/);
+}, { terms: { deposit: { kind: "percent", value: 20 } } });
+
+story ("the band learns of a new hall", {}, async (hall, band) => {
+  const couple = await bookAndPay (hall, band);
+  await hall.call ("reserve.Cancel");
+  await couple.call ("reserve.Move", { items: itemsOf (band, await business ("hall", "Corn Exchange")) });
+  const notice = await text (band, "has joined a booking");
+  assert.match (notice, /Now taking part: Corn Exchange\s+The band/);
+  assert.ok (notice.includes (`/staff/${band.id}/bookings/${await band.own ()}`));
+});
+
+story ("a request for another date keeps the agreed price, and its fee is waived", FEE, async (hall, band) => {
+  const { reservation } = await bookAndPay (hall, band);
+  await band.call ("reserve.Move", { items: [{ offer: band.offer, first: day, agreed_price_minor: 700 }] });
+  const couple = await book ([band], "request", "en", { replaces: reservation, items: [{ offer: band.offer, first: day + 1 }] });
+  assert.match (await text (couple, "your request"), /Total: CHF 7.00[^]*change fees/);
+  assert.match (await text (band, "new request"), /Total: CHF 7.00/);
+  await band.call ("reserve.Decide", { reservation: couple.reservation, decision: "approve", waive_fee: true });
+  const approval = await text (couple, "was approved");
+  assert.match (approval, /waived by: Blue Notes/);
+  assert.doesNotMatch (approval, /Offer from|change fees/);
+});
