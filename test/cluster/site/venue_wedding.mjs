@@ -110,14 +110,17 @@ for (const apart of [false, true]) {
     await press (page, "Accept and book for £1,400.00");
     await press (page, "Change booking");
     await date (page, 20).click ();
-    await see (page, "The change fees in your booking's terms apply.");
+    await see (page, "This costs £1,400.00 and needs approval.");
     await press (page, "Request this date");
     const host = await requestAt (hall), player = await requestAt (band);
-    await see (host, "The agreed price of £800.00 stays");
-    await see (player, "The agreed price of £600.00 stays");
+    await see (host, "On the new date: £800.00.");
+    await see (player, "On the new date: £600.00.");
     assert.equal (await host.getByText ("Deposit due").count (), 0);
     await press (host, "Approve");
     await offerPrice (player, "700");
+    await seeHeading (page, "You have been offered another price");
+    await see (page, `${band.name} offers £700.00 instead of £600.00.`);
+    assert.equal (await page.getByText (`${hall.name} offers`).count (), 0);
     await press (page, "Move my booking to this date");
     await see (dialog (page), `Due to ${band.name}`);
     await see (dialog (page), /New total\s*£1,500.00\s*Fee for this change/);
@@ -161,7 +164,8 @@ for (const apart of [false, true]) {
     await withdraw (band);
     for (const text of [`${band.name} has withdrawn.`, "We are ill", "£100.00 is refunded to you.", `What remains: ${hall.name}, for £900.00.`]) await see (page, text);
     await check (page, "withdrawn");
-    await button (page, `Select: ${band.name} · Evening`).waitFor ();
+    await see (page, `Did ${band.name} withdraw by mistake?`);
+    assert.equal (await button (page, `Select: ${band.name} · Evening`).count (), 0);
     const host = await deskOf (hall);
     await see (host, `${band.name} has withdrawn.`);
     await say (host, "We know another band.");
@@ -186,15 +190,15 @@ for (const apart of [false, true]) {
     await see (player.getByRole ("log"), `The new venue is ${otherHall.name}`);
   });
 
-  story ("W4: the rest of a hold is accepted, and a band with a deposit is booked by itself", {}, async ({ band, reserve, spare }) => {
-    const day = spareDay++, other = await spare ("band", day, DEPOSIT), page = await reserve ("hold", day);
+  story ("W4: the rest of a hold is accepted, and a band in another currency is booked by itself", {}, async ({ band, reserve, spare }) => {
+    const day = spareDay++, other = await spare ("band", day, { ...DEPOSIT, currency: "EUR" }), page = await reserve ("hold", day);
     await withdraw (band, "Release", "Release the hold");
     await press (page, "Accept and book for £900.00");
     await seeHeading (page, CONFIRMED);
     await press (page, `Select: ${other.name} · Evening`);
     assert.equal (await page.getByLabel ("Venue").inputValue (), contact.venue);
     await fillContact (page);
-    await press (page, "Reserve for £400.00 and go to payment");
+    await press (page, "Reserve for €400.00 and go to payment");
     await seeHeading (page, "We are holding your booking");
     await page.goBack ();
     await see (page, `You have a booking or request with ${other.name}`);
@@ -205,6 +209,82 @@ for (const apart of [false, true]) {
     await press (page, "Cancel booking");
     await separate.click ();
     await seeHeading (page, "We are holding your booking");
+  });
+
+  story ("W3: one business waives its fee for the move", { ...FEE, ...APPROVAL }, async ({ hall, band, reserve }) => {
+    const page = await reserve ("request"), desks = [await hall.staff ("/today?list=requests"), await band.staff ("/today?list=requests")];
+    for (const desk of desks) await press (desk, "Approve: Ann Daly");
+    await press (page, "Change booking");
+    await date (page, 20).click ();
+    await see (page, "today at most £140.00");
+    await press (page, "Request this date");
+    await see (desks[0], "Price £900.00");
+    await follow (desks[0], "Ann Daly");
+    await press (desks[0], "Approve");
+    await see (dialog (desks[0]), "Your fee for this change is £90.00.");
+    await desks[0].getByLabel ("Waive the fee").check ();
+    await check (desks[0], "waiver");
+    await press (desks[1], "Approve: Ann Daly");
+    await see (dialog (desks[1]), "Your fee for this change is £50.00.");
+    await press (desks[0], "Approve the request");
+    await see (desks[0], "You have waived your fee");
+    await see (page, "It waives its fee for this change.");
+    await press (desks[1], "Approve the request");
+    await seeHeading (page, "Your request has been approved");
+    assert.equal (await page.getByText (/Cancelling costs|If you do not come/).count (), 0);
+    await check (page, "waived");
+    await press (page, "Move my booking to this date");
+    await press (page, "Confirm the change");
+    await see (page, CHANGED);
+    assert.equal ((await storedBooking (page)).fee_minor, 5000);
+  });
+
+  for (const [who, kind, terms, deposit] of [["another band", "band", DEPOSIT, "£80.00"], ["another hall", "hall", DEPOSIT, "£80.00"],
+    ["a prepaid band", "band", { policy: { prepaid: true } }, "£400.00"], ["the same band", "band", undefined, "£100.00"]])
+    story (`W4: ${who} joins, and then gets its deposit`, DEPOSIT, async ({ reserve, spare, ...first }) => {
+      const day = spareDay++, other = terms ? await spare (kind, day, terms) : first[kind], page = await reserve ("hold", day);
+      const look = name => kind === "hall" && check (page, name), due = `Its deposit of ${deposit} is due now.`;
+      for (const amount of ["£180.00", "£100.00"]) await payFromWallet (page, amount);
+      await see (page, `Paid to ${first.band.name}`);
+      await withdraw (first[kind]);
+      await button (page, terms ? new RegExp (`Select: ${other.name} `) : "Add it again").click ();
+      await see (dialog (page), `A deposit of ${deposit} is due once`);
+      await look ("join-request");
+      await press (page, "Request this date");
+      const desk = await other.staff ("/today?list=requests");
+      await press (desk, "Approve: Ann Daly");
+      await see (desk, `Your deposit of ${deposit} is due once the guest has added you.`);
+      await press (desk, "Approve the request");
+      await press (page, "Add to my booking");
+      await press (page, "Confirm the change");
+      await see (dialog (page), due);
+      await look ("join-deposit");
+      if (terms === DEPOSIT) {
+        await page.reload ();
+        await see (page, due);
+        await look ("join-due");
+        await press (page, "Pay the deposit");
+      }
+      await press (dialog (page), `Pay ${deposit} from your wallet`);
+      await press (page, `Pay ${deposit}`);
+      await see (page, `Paid to ${other.name}${deposit}`);
+      await page.getByText (due).first ().waitFor ({ state: "detached" });
+      assert.ok ((await storedBooking (page)).providers.includes (other.id));
+      await press (page, "Cancel booking");
+      await see (dialog (page), `Paid£${Number (deposit.slice (1)) + (kind === "hall" ? 100 : 180)}.00`);
+    });
+
+  story ("W3: the couple moves the rest after one desk has moved", {}, async ({ band, reserve }) => {
+    const page = await reserve ("book"), desk = await deskOf (band);
+    await press (desk, "Change booking");
+    await dialog (desk).locator ("[type=date]").first ().fill (inDays (tenth + 5));
+    await press (desk, "Change for £500.00");
+    await see (page, "are on different dates.");
+    await check (page, "different-dates");
+    await button (page, /Move the rest to .* 15 /).click ();
+    await press (page, "Confirm the change");
+    await page.getByText ("are on different dates.").waitFor ({ state: "detached" });
+    assert.deepEqual ((await storedBooking (page)).items.map (item => item.from), [inDays (tenth + 5), inDays (tenth + 5)]);
   });
 
   story ("a desk charges a fee only at the guest's wish", FEE, async ({ band, reserve }) => {
@@ -230,7 +310,7 @@ for (const apart of [false, true]) {
   story ("W4: a band that withdrew by mistake is chosen again", {}, async ({ band, reserve }) => {
     const page = await reserve ("book");
     await withdraw (band);
-    await press (page, `Select: ${band.name} · Evening`);
+    await press (page, "Add it again");
     await press (page, "Confirm the change");
     await see (page, CHANGED);
   });
@@ -244,6 +324,7 @@ for (const apart of [false, true]) {
       assert.equal (await button (desk, "Reinstate").count (), 0);
     }
     await press (page, "Book again");
+    assert.equal (await page.getByLabel ("Name", { exact: true }).inputValue (), contact.name);
     await button (page, "Book for £1,400.00").waitFor ();
   });
 

@@ -12,7 +12,7 @@ import { Loaded } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { isAwaited, readBooking, unitWord, type Booking } from "../shared/bookings";
-import { Decline, OfferPrice, Release } from "./answer";
+import { approve, ApproveChange, Decline, OfferPrice, Release } from "./answer";
 import { Cancel, ExtendHold, NoShow } from "./endings";
 import { Change } from "./change";
 import { checkIn } from "./check-in";
@@ -25,6 +25,7 @@ const dialogs = () => ({
   noShow: { title: t("No-show:"), Body: NoShow },
   cancel: { title: t("Cancel the booking of"), Body: Cancel },
   change: { title: t("Change the booking of"), Body: Change },
+  approve: { title: t("Approve the request of"), Body: ApproveChange },
   offer: { title: t("Offer another price to"), Body: OfferPrice },
   decline: { title: t("Decline the request of"), Body: Decline },
   release: { title: t("Release the hold of"), Body: Release },
@@ -83,9 +84,11 @@ export function StageButtons({ booking, onTask, inRow = false, mayReinstate }: P
     if (stage === "no_show") await undo(version); // so that the missed nights can be given up
     onTask({ kind: "lateArrival", booking });
   };
-  const approve = async () => {
-    await write("post", "/v1/reservations/{id}/decide", { id }, { decision: "approve", version });
-    toast(t("The request of {name} is approved.", { name }));
+  const agree = async () => {
+    // A row of a list has neither the fee nor the deposit.
+    const change = booking.replaces ? await readBooking(id, provider.id) : undefined;
+    if (change?.replaced ? change.replaced.fee_minor : change?.deposit_minor) onTask({ kind: "approve", booking });
+    else await approve(booking);
   };
   const book = async () => {
     await confirmHold(id, version);
@@ -132,7 +135,7 @@ export function StageButtons({ booking, onTask, inRow = false, mayReinstate }: P
       [button(t("Undo no-show"), () => undo(version)), change, task(t("Free the {noun}", word), "cancel")],
     ],
     requested: [
-      [button(t("Approve"), approve, "primary"), task(t("Other price"), "offer"), task(t("Decline"), "decline")],
+      [button(t("Approve"), agree, "primary"), task(t("Other price"), "offer"), task(t("Decline"), "decline")],
       [],
     ],
     held: [

@@ -1,4 +1,4 @@
-// The dialogs in which the desk offers another price, declines a request or releases a hold.
+// The dialogs in which the desk approves a change, offers another price, declines a request or releases a hold.
 import { useState } from "preact/hooks";
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
@@ -7,7 +7,7 @@ import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { periodNoun } from "@/owner/parts/words";
 import { Form } from "@/ui/action";
-import { MoneyField, TextField } from "@/ui/fields";
+import { Checkbox, MoneyField, TextField } from "@/ui/fields";
 import { toast } from "@/ui/toast";
 import { periodText, type Item } from "../shared/bookings";
 import type { TaskProps } from "./check-out";
@@ -21,16 +21,45 @@ export function useReason() {
   return { reason: text.trim() || undefined, reasonField };
 }
 
+function useWaiver({ replaced }: TaskProps["booking"]) {
+  const [waive, setWaive] = useState(false);
+  const waiverField = !!replaced?.fee_minor && (
+    <Checkbox label={t("Waive the fee")} value={waive} onChange={setWaive} />
+  );
+  return { waive_fee: waive || undefined, waiverField };
+}
+
+export async function approve({ id, version, name }: TaskProps["booking"], waive_fee?: boolean) {
+  await write("post", "/v1/reservations/{id}/decide", { id }, { decision: "approve", version, waive_fee });
+  toast(t("The request of {name} is approved.", { name }));
+}
+
+export function ApproveChange({ booking, onClose }: TaskProps) {
+  const { waive_fee, waiverField } = useWaiver(booking);
+  return (
+    <Form onSubmit={() => approve(booking, waive_fee).then(onClose)} submit={t("Approve the request")}>
+      <Replaced request={booking} />
+      {waiverField}
+    </Form>
+  );
+}
+
 export function OfferPrice({ booking, onClose }: TaskProps) {
   const { id, version, name, own, offers, currency } = booking;
   const { zone } = useProvider();
   const { reason, reasonField } = useReason();
+  const { waive_fee, waiverField } = useWaiver(booking);
   const [typed, setTyped] = useState<Partial<Record<number, number>>>({});
   const prices = own.flatMap(({ number = 0 }) =>
     typed[number] === undefined ? [] : { number, agreed_price_minor: typed[number] },
   );
   const send = async () => {
-    await write("post", "/v1/reservations/{id}/decide", { id }, { decision: "approve", version, reason, prices });
+    await write(
+      "post",
+      "/v1/reservations/{id}/decide",
+      { id },
+      { decision: "approve", version, reason, prices, waive_fee },
+    );
     toast(t("Your offer is sent to {name}.", { name }));
     onClose();
   };
@@ -58,6 +87,7 @@ export function OfferPrice({ booking, onClose }: TaskProps) {
       </p>
       <Replaced request={booking} />
       {own.map(field)}
+      {waiverField}
       {reasonField}
     </Form>
   );

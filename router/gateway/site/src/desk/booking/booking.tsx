@@ -41,10 +41,6 @@ function Notices({ booking, mayReinstate }: { booking: Booking; mayReinstate: bo
         : t(
             "You cannot reinstate a joint booking alone. Ask the guest to book again. You can waive your cancellation fee below.",
           )),
-    booking.replaces &&
-      !booking.replaced &&
-      booking.state === "held" &&
-      t("The guest has asked to add you to an existing booking. It is booked once you approve and the guest confirms."),
     stage === "held" && isOffered && t("Your price waits for the guest to accept it."),
     booking.replaced &&
       booking.state === "held" &&

@@ -3,14 +3,26 @@ import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { bookedPeriodText, type Booking } from "../shared/bookings";
 
-/** This business's share of the booking for which a request asks another date. */
+function Joining({ request: { deposit_minor: deposit = 0, pay_later, currency } }: { request: Booking }) {
+  return (
+    <p class="notice info">
+      {t(
+        "The guest has asked to add you to an existing booking. It is booked once you approve and the guest confirms.",
+      )}{" "}
+      {pay_later &&
+        deposit > 0 &&
+        t("Your deposit of {amount} is due once the guest has added you.", { amount: money(deposit, currency) })}
+    </p>
+  );
+}
+
+/** What a request changes for this business: it moves its share of a booking, or adds it to one. */
 export function Replaced({ request }: { request: Booking }) {
   const provider = useProvider();
   const { replaced, currency } = request;
-  if (!replaced || request.state !== "held") return null;
-  const agreed = replaced.items
-    .filter(item => request.own.some(({ offer }) => offer === item.offer))
-    .flatMap(item => item.agreed_price_minor ?? []);
+  if (!request.replaces || request.state !== "held") return null;
+  if (!replaced) return <Joining request={request} />;
+  const isWaived = request.answers?.some(answer => answer.provider === provider.id && answer.waives_fee);
   return (
     <p class="notice warning">
       <a href={staffUrl(provider, `/bookings/${replaced.reservation}`)}>
@@ -19,11 +31,10 @@ export function Replaced({ request }: { request: Booking }) {
           price: money(replaced.total_minor, currency),
         })}
       </a>{" "}
-      {agreed.length > 0 &&
-        request.stage === "requested" &&
-        t("The agreed price of {price} stays, unless you offer another.", {
-          price: agreed.map(price => money(price, currency)).join(", "),
-        })}
+      {t("On the new date: {price}.", { price: money(request.total_minor, currency) })}{" "}
+      {isWaived
+        ? t("You have waived your fee for this change.")
+        : !!replaced.fee_minor && t("Your fee for this change is {fee}.", { fee: money(replaced.fee_minor, currency) })}
     </p>
   );
 }

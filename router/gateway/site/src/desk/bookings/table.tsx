@@ -27,7 +27,13 @@ export const StageBadge = ({ booking: { stage } }: { booking: Booking }) => (
   <Badge tone={stages()[stage].tone}>{stages()[stage].name}</Badge>
 );
 
-function Balance({ booking: { due_minor, total_minor, currency, state } }: { booking: Booking }) {
+function Balance({ booking: { due_minor, total_minor, currency, state, replaces } }: { booking: Booking }) {
+  if (replaces)
+    return state === "held" ? (
+      <span class="muted">
+        {t("Price")} {money(total_minor, currency)}
+      </span>
+    ) : null;
   if (due_minor) return <span class={state === "held" ? undefined : "desk-due"}>{money(due_minor, currency)}</span>;
   return due_minor === 0 && total_minor > 0 && state === "confirmed" ? <span class="muted">{t("Paid")}</span> : null;
 }

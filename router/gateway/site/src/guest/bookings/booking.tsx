@@ -1,5 +1,5 @@
 // One booking, from the hold to the receipt.
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { read, readFile } from "@/api/client";
 import { isMailLink, pageGuestKey, withGuestKey } from "@/api/guest-key";
 import { Live } from "@/api/live";
@@ -15,8 +15,10 @@ import { ActionButton } from "@/ui/action";
 import { Loaded, Page } from "@/ui/page";
 import { Answers } from "../joint/answers";
 import { BookAgain } from "../joint/book-again";
+import { DepositDialog, DueDeposits, useBillsWithDeposits, type Deposit } from "../joint/deposits";
+import { DifferentDates } from "../joint/different-dates";
 import { BookingConversation } from "../messages/booking-conversation";
-import { payAfterApprovalText, payLaterText, useBills, type Bill } from "../payment/bills";
+import { payAfterApprovalText, payLaterText, type Bill } from "../payment/bills";
 import { PaidAmounts, PayBills } from "../payment/pay";
 import { PersonalData } from "../privacy/personal-data";
 import { SeriesCard } from "../series/series";
@@ -29,7 +31,8 @@ import "./bookings.css";
 import { CancelButton } from "./cancel";
 import { ChangeRequest, PendingChanges } from "./change-request";
 import { Details } from "./details";
-import { MoveButton } from "./move";
+import { MoveDialog, useMove } from "./move";
+import { movableItems } from "./move-quote";
 import { needsAcceptance, stageOf } from "./stage";
 import { ConfirmHold, Status, titleOf } from "./status";
 
@@ -109,16 +112,17 @@ function Payment({ booking, expanded, bills }: Props) {
   );
 }
 
-function Actions({ booking, expanded, bills }: Props) {
+function Actions({ booking, expanded, onMove }: Omit<Props, "bills"> & { onMove: () => void }) {
   const { id, reference = id, cancellation, total_minor: total, currency } = booking;
   const stage = stageOf(booking);
   const zone = providersOf(booking.items, expanded)[0]?.zone;
   const isDated = booking.items.some(item => item.from?.includes("-"));
   const addToCalendar = async () => download(await readFile("/v1/reservations/{id}.ics", { id }), `${reference}.ics`);
+  if (booking.replaces && booking.state !== "held") return null;
   return (
     <section class="card stack">
       <h2>{t("Manage your booking")}</h2>
-      {(stage === "confirmed" || (booking.state === "held" && cancellation)) && (
+      {(stage === "confirmed" || (booking.state === "held" && cancellation && !booking.replaces)) && (
         <Terms
           periods={cancellation}
           lines={booking.lines}
@@ -132,7 +136,7 @@ function Actions({ booking, expanded, bills }: Props) {
         {stage === "confirmed" && isDated && (
           <ActionButton onClick={addToCalendar}>{t("Add to calendar")}</ActionButton>
         )}
-        {stage === "confirmed" && <MoveButton booking={booking} expanded={expanded} bills={bills} />}
+        {stage === "confirmed" && <button onClick={onMove}>{t("Change booking")}</button>}
         {booking.state !== "held" && stage !== "waiting" && (
           <a class="button" href={withGuestKey(`/receipts/${id}`)} target={isEmbedded ? "_blank" : undefined}>
             {t("Receipts and invoices")}
@@ -157,7 +161,9 @@ function Actions({ booking, expanded, bills }: Props) {
 
 function BookingPage({ id }: { id: string }) {
   const query = useQuery(() => read("/v1/reservations/{id}", { id, expand: ["offer", "provider"] }), [id]);
-  const bills = useBills(id);
+  const bills = useBillsWithDeposits(id, query.data);
+  const [move, setMove] = useMove(id);
+  const [deposit, setDeposit] = useState<Deposit | undefined>(undefined);
   const stage = query.data && stageOf(query.data);
   useEffect(() => {
     const key = pageGuestKey();
@@ -179,8 +185,28 @@ function BookingPage({ id }: { id: string }) {
           }
         >
           <Status booking={booking} zone={providersOf(booking.items, expanded)[0]?.zone} />
+          {booking.replaces && <ChangeRequest request={booking} expanded={expanded} id={booking.replaces} />}
           {stage === "confirmed" && <PendingChanges booking={booking} />}
-          {bills.data && booking.answers && <Answers booking={booking} expanded={expanded} bills={bills.data} />}
+          {stage === "confirmed" && bills.data && (
+            <>
+              <DifferentDates booking={booking} expanded={expanded} onMove={setMove} />
+              <DueDeposits booking={booking} expanded={expanded} bills={bills.data} onPay={setDeposit} />
+              {move && (
+                <MoveDialog
+                  booking={booking}
+                  expanded={expanded}
+                  bills={bills.data}
+                  items={move}
+                  setItems={setMove}
+                  onDeposit={setDeposit}
+                />
+              )}
+              {deposit && <DepositDialog deposit={deposit} bills={bills.data} onClose={() => setDeposit(undefined)} />}
+            </>
+          )}
+          {bills.data && booking.answers && (
+            <Answers booking={booking} expanded={expanded} bills={bills.data} onMove={setMove} />
+          )}
           <div class={booking.state === "held" ? "with-side booking-unpaid" : "with-side"}>
             <div class="stack">
               <Details booking={booking} expanded={expanded} />
@@ -202,11 +228,10 @@ function BookingPage({ id }: { id: string }) {
               <Loaded query={bills}>
                 {all => (
                   <>
-                    {booking.replaces && <ChangeRequest request={booking} id={booking.replaces} />}
                     {stage !== "waiting" && !booking.replaces && (
                       <Payment booking={booking} expanded={expanded} bills={all} />
                     )}
-                    <Actions booking={booking} expanded={expanded} bills={all} />
+                    <Actions booking={booking} expanded={expanded} onMove={() => setMove(movableItems(booking))} />
                   </>
                 )}
               </Loaded>
@@ -222,7 +247,7 @@ function BookingPage({ id }: { id: string }) {
 export default function Booking({ id }: PageProps<"id">) {
   return (
     <Live about={id}>
-      <BookingPage id={id} />
+      <BookingPage key={id} id={id} />
     </Live>
   );
 }

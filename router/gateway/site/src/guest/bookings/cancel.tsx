@@ -9,6 +9,7 @@ import { ActionButton, ErrorMessage, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { Loaded } from "@/ui/page";
 import { SeparateBookings } from "../joint/successors";
+import { paidOf, useBills } from "../payment/bills";
 import type { Expanded } from "../shared/items";
 import { Amount } from "../shared/price-lines";
 import { answerOf } from "../shared/quote";
@@ -23,6 +24,7 @@ function CancelDialog({ booking, expanded, onClose }: Props & { onClose: () => v
   const { id, fee_minor: earlier = 0 } = booking;
   const withoutFee = earlier > 0 ? t("Cancel at no further charge") : t("Cancel free of charge");
   const answer = useQuery(() => answerOf(ask("/v1/reservations/{id}/cancel/quote", { id }, {})), [id]);
+  const paid = useBills(id).data?.reduce((sum, bill) => sum + paidOf(bill), 0) ?? 0;
   const cancel = async (expected_fee_minor: number) => {
     await write("post", "/v1/reservations/{id}/cancel", { id }, { expected_fee_minor });
     onClose();
@@ -45,6 +47,7 @@ function CancelDialog({ booking, expanded, onClose }: Props & { onClose: () => v
               }
             >
               <dl class="stack tight">
+                {paid > 0 && <Amount label={t("Paid")} amount={money(paid, currency)} />}
                 <Amount label={t("Cancellation fee")} amount={money(fee, currency)} />
                 {earlier > 0 && <Amount label={t("Fees for earlier changes")} amount={money(earlier, currency)} />}
                 {due > 0 && <Amount label={t("Left to pay afterwards")} amount={money(due, currency)} />}

@@ -72,7 +72,7 @@ export function Details({ booking, expanded }: { booking: Reservation; expanded:
   return (
     <>
       <section class="card stack">
-        <h2>{t("Your booking")}</h2>
+        <h2>{booking.replaces ? t("What you have asked for") : t("Your booking")}</h2>
         {items.map((item, index) => (
           <div key={index} class="row between">
             {summary(item)}

@@ -43,7 +43,11 @@ const isApproved = async (booking: Reservation, items: Item[]) =>
     request => request.stage === "held" && items.every(item => request.items.some(other => isSameTime(item, other))),
   );
 
-export const hasAgreedPrice = ({ items, lines = [] }: Reservation, offer: string) =>
+/** The requested items come on top of the booking's, and replace none. */
+export const isAddition = (booking: Reservation, requested: Item[]) =>
+  booking.items.every(item => requested.every(({ offer }) => offer !== item.offer));
+
+const hasAgreedPrice = ({ items, lines = [] }: Reservation, offer: string) =>
   items.some(item => item.offer === offer && item.agreed_price_minor !== undefined) ||
   lines.some(line => line.offer === offer && line.agreed);
 
@@ -99,7 +103,10 @@ export async function quoteMove(
   const asked = items.filter(item => moved.some(({ offer }) => offer === item.offer));
   const overlapsBooking = ({ offer, from = "", to = "" }: Item) =>
     booking.items.some(old => old.offer === offer && (old.from ?? "") < to && from < (old.to ?? ""));
-  if (!isRefusal(move.refusal, "NEEDS_APPROVAL")) {
+  // A business can be paid only once it is in the booking, so one that wants a deposit is asked first.
+  const payee = isRefusal(move.refusal, "NOT_PAID") && move.refusal.problem.provider;
+  const isPayeeNew = payee && booking.items.every(item => offers?.[item.offer]?.provider !== payee);
+  if (!isRefusal(move.refusal, "NEEDS_APPROVAL") && !isPayeeNew) {
     // A direct move would drop an agreed price. And nobody should pay one business before another has approved.
     const toApprove = moved.filter(
       item =>

@@ -16,6 +16,7 @@ import { Loaded } from "@/ui/page";
 import { explain } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { venueText } from "../checkout/event";
+import type { Deposit } from "../joint/deposits";
 import { SeparateBookings } from "../joint/successors";
 import { useChangeVenue } from "../joint/venue";
 import type { Bill } from "../payment/bills";
@@ -38,7 +39,7 @@ import { Amount } from "../shared/price-lines";
 import { Terms } from "../shared/terms";
 import { bookingUrl } from "../shared/unfinished";
 import { lockedUnit, UnitField } from "../times/unit-field";
-import { hasAgreedPrice, movableItems, quoteMove, requestFor, type MoveAnswer, type Price } from "./move-quote";
+import { isAddition, movableItems, quoteMove, requestFor, type MoveAnswer, type Price } from "./move-quote";
 
 interface Props {
   booking: Reservation;
@@ -46,12 +47,18 @@ interface Props {
   bills: Bill[];
 }
 
-const storageName = ({ id }: Reservation) => `move:${id}`;
+const storageName = (id: string) => `move:${id}`;
+
+/** The items in the open dialog. They are stored so that it is open again after a card payment. */
+export const useMove = (id: string) => useStored<Item[] | null>(storageName(id), null);
+
+export const depositAfterJoiningText = (deposit: number, currency: string) =>
+  t("A deposit of {amount} is due once you have added it to your booking.", { amount: money(deposit, currency) });
 
 /** Makes the booking's page open with the move to the dates of an approved request. */
 export function prepareMove(booking: Reservation, request: Reservation) {
   const kept = movableItems(booking).filter(item => request.items.every(({ offer }) => offer !== item.offer));
-  storage.set(storageName(booking), JSON.stringify([...kept, ...movableItems(request)]));
+  storage.set(storageName(booking.id), JSON.stringify([...kept, ...movableItems(request)]));
 }
 
 function Sums({ booking, price }: { booking: Reservation; price: Price }) {
@@ -110,6 +117,16 @@ function Refused({ booking, expanded, refusal, price, bills }: Props & { refusal
   );
 }
 
+/** The server quotes the fee of a move only after its approval. Until then, the cancellation fee is its limit. */
+function possibleFeeText({ cancellation = [], currency }: Reservation) {
+  const limit = cancellation[0]?.fee_minor;
+  if (limit)
+    return t("A fee for the change can apply, today at most {fee}. A business can waive its fee.", {
+      fee: money(limit, currency),
+    });
+  return t("The change fees in your booking's terms apply. They can be as high as the cancellation fee.");
+}
+
 function Outcome({
   answer,
   onTime,
@@ -133,15 +150,12 @@ function Outcome({
   if (quote && answer.isRequest)
     return (
       <p class="notice info" role="status">
-        {items.some(item => hasAgreedPrice(booking, item.offer))
-          ? t(
-              "This needs approval. Each business keeps or changes the price that you had agreed. After that, you see the total and decide.",
-            )
-          : t("This costs {price} and needs approval. After that, you see any fee for the change and decide.", {
-              price: money(quote.total_minor, quote.currency),
-            })}{" "}
-        {items.some(item => booking.items.some(old => old.offer === item.offer)) &&
-          t("The change fees in your booking's terms apply. They can be as high as the cancellation fee.")}
+        {t("This costs {price} and needs approval. You pay nothing now, and decide after the answer.", {
+          price: money(quote.total_minor, quote.currency),
+        })}{" "}
+        {isAddition(booking, items)
+          ? !!quote.deposit_minor && depositAfterJoiningText(quote.deposit_minor, quote.currency)
+          : possibleFeeText(booking)}
       </p>
     );
   const isTable = booking.items.every(item => expanded.offers?.[item.offer]?.kind === "table");
@@ -160,10 +174,12 @@ function Outcome({
   );
 }
 
-export function MoveDialog(props: Props & { items: Item[]; setItems: (items: Item[] | null) => void }) {
+export function MoveDialog(
+  props: Props & { items: Item[]; setItems: (items: Item[] | null) => void; onDeposit: (deposit: Deposit) => void },
+) {
   const { booking, items, setItems } = props;
   const offers = items.map(item => item.offer);
-  const { data: expanded = props.expanded } = useQuery(() => readExpanded(offers, props.expanded), [offers]);
+  const { data: expanded = props.expanded, loading } = useQuery(() => readExpanded(offers, props.expanded), [offers]);
   const present = providersOf(booking.items, expanded);
   const joining = providersOf(items, expanded).filter(provider => !present.includes(provider));
   const terms = useAcceptance(joining);
@@ -188,6 +204,8 @@ export function MoveDialog(props: Props & { items: Item[]; setItems: (items: Ite
   );
   const quote = answer.data?.quote;
   const { items: quoted = items, isRequest } = answer.data ?? {};
+  const [newcomer] = joining;
+  const deposit = newcomer && !isRequest ? (quote?.deposit_minor ?? 0) - (booking.deposit_minor ?? 0) : 0;
   const setTime = (index: number, from: string) =>
     setItems(
       items.map((item, at) =>
@@ -214,22 +232,27 @@ export function MoveDialog(props: Props & { items: Item[]; setItems: (items: Ite
       { items: quoted, unit, version, accepted_terms, ...expected },
     );
     setItems(null);
+    if (newcomer && deposit > 0) props.onDeposit({ provider: newcomer, amount: deposit });
     toast(t("Your booking has been changed."));
     if (venue && venue !== booking.contact?.venue)
       await changeVenue(venue).catch((error: unknown) => toast(`${t("Venue")}: ${explain(error)}`, { danger: true }));
   };
   return (
-    <Dialog title={t("Change booking")} onClose={() => setItems(null)}>
+    <Dialog
+      title={newcomer ? t("Add {name} to your booking", { name: newcomer.name }) : t("Change booking")}
+      onClose={() => setItems(null)}
+    >
       <Form
         onSubmit={isRequest ? request : move}
         submit={isRequest ? t("Request this date") : t("Confirm the change")}
-        disabled={!quote || answer.loading}
+        disabled={!quote || answer.loading || loading}
       >
-        {booking.withdrawn && <SeparateBookings booking={booking} expanded={expanded} />}
+        {booking.withdrawn && !newcomer && <SeparateBookings booking={booking} expanded={expanded} />}
         {!isPrepared && <EventDays items={items} expanded={expanded} onChange={setItems} />}
         {items.map((item, index) => {
           const offer = expanded.offers?.[item.offer];
           const onChange = (next: Item) => setItems(items.with(index, next));
+          if (newcomer && providerOf(item, expanded) !== newcomer) return null;
           return (
             offer && (
               <fieldset key={index}>
@@ -241,7 +264,7 @@ export function MoveDialog(props: Props & { items: Item[]; setItems: (items: Ite
                 <ItemFields item={item} offer={offer} zone={providerOf(item, expanded)?.zone} onChange={onChange} />
                 {isSingle && <UnitField offer={offer} value={unit} onChange={setUnit} />}
                 <ExtraFields item={item} offer={offer} onChange={onChange} />
-                {items.length > 1 && (
+                {items.length > 1 && !newcomer && (
                   <button type="button" class="quiet small" onClick={() => setItems(items.toSpliced(index, 1))}>
                     {t("Remove")}
                   </button>
@@ -266,19 +289,9 @@ export function MoveDialog(props: Props & { items: Item[]; setItems: (items: Ite
             return <Outcome {...props} expanded={expanded} answer={data} onTime={setTime} />;
           }}
         </Loaded>
+        {deposit > 0 && <p>{depositAfterJoiningText(deposit, booking.currency)}</p>}
         {terms.fields}
       </Form>
     </Dialog>
-  );
-}
-
-export function MoveButton(props: Props) {
-  // It is stored so that the dialog is open again after a card payment.
-  const [items, setItems] = useStored<Item[] | null>(storageName(props.booking), null);
-  return (
-    <>
-      <button onClick={() => setItems(movableItems(props.booking))}>{t("Change booking")}</button>
-      {items && <MoveDialog {...props} items={items} setItems={setItems} />}
-    </>
   );
 }

@@ -13,10 +13,10 @@ import { hasAnswer, needsAcceptance, stageOf } from "./stage";
 const EXTEND_BELOW_S = 300;
 
 export function titleOf(booking: Reservation): string {
-  if (stageOf(booking) === "held" && !booking.replaces && needsAcceptance(booking))
-    return booking.withdrawn ? t("Do you want to keep the rest?") : t("You have been offered another price");
+  if (stageOf(booking) === "held" && !booking.replaces && booking.withdrawn) return t("Do you want to keep the rest?");
   if (stageOf(booking) === "released" && !booking.replaces && hasAnswer(booking, "withdrew"))
     return t("This booking is cancelled");
+  if (stageOf(booking) === "held" && hasAnswer(booking, "offered")) return t("You have been offered another price");
   if (stageOf(booking) === "held" && (booking.pay_later || booking.replaces))
     return t("Your request has been approved");
   if (stageOf(booking) === "released" && booking.replaces) return t("This request is closed");

@@ -4,7 +4,7 @@ import { useQuery } from "@/api/query";
 import { useSession } from "@/api/session";
 import type { Schemas } from "@/api/types";
 import { language, t } from "@/lib/i18n";
-import { useStored } from "@/lib/storage";
+import { storage, useStored } from "@/lib/storage";
 import { TextField } from "@/ui/fields";
 
 type Details = Pick<Schemas["Contact"], "name" | "email" | "telephone">;
@@ -15,6 +15,10 @@ export interface ContactForm {
   /** For the request, with the page's language, in which the guest then gets their mails. */
   contact: Schemas["Contact"];
 }
+
+/** Fills in the fields of the next checkout. */
+export const prefillContact = ({ name, email, telephone }: Details = {}) =>
+  storage.set("contact", JSON.stringify({ name, email, telephone }));
 
 /** const form = useContact(); show <ContactFields form={form} />, and send form.contact. */
 export function useContact(): ContactForm {

@@ -14,17 +14,25 @@ interface Props {
   booking: Reservation;
   expanded: Expanded;
   bills: Bill[];
+  onMove: (items: Item[]) => void;
 }
 
 type Answer = Schemas["ProviderAnswer"];
 
-function headline({ kind, asked_minor = 0, total_minor = 0 }: Answer, name: string | undefined, currency: string) {
+function headline(
+  { kind, asked_minor = 0, total_minor = 0 }: Answer,
+  name: string | undefined,
+  { currency, replaces }: Reservation,
+) {
   const prices = { price: money(total_minor, currency), asked: money(asked_minor, currency) };
   return {
     approved: t("{name} has approved.", { name }),
     offered: t("{name} offers {price} instead of {asked}.", { name, ...prices }),
     declined: t("{name} has declined.", { name }),
-    withdrew: t("{name} has withdrawn.", { name }),
+    // A desk that moves the booking itself also leaves the request.
+    withdrew: replaces
+      ? t("{name} is no longer part of this request.", { name })
+      : t("{name} has withdrawn.", { name }),
   }[kind];
 }
 
@@ -86,7 +94,7 @@ function Withdrawal({ provider, ...props }: Props & { provider: string }) {
 
 export function Answers(props: Props) {
   const { booking, expanded } = props;
-  const { state, items, currency, replaces } = booking;
+  const { state, items, replaces } = booking;
   const isCurrent = ({ kind }: Answer) =>
     kind === "declined" || kind === "withdrew" || state === "held" || (kind === "approved" && state === "confirmed");
   const answers = booking.answers?.filter(isCurrent) ?? [];
@@ -97,8 +105,9 @@ export function Answers(props: Props) {
     <>
       {answers.map((answer, index) => (
         <section key={answer.provider} class="card stack">
-          <h2>{headline(answer, names[index], currency)}</h2>
+          <h2>{headline(answer, names[index], booking)}</h2>
           {answer.reason && <p class="user-text">“{answer.reason}”</p>}
+          {answer.waives_fee && <p>{t("It waives its fee for this change.")}</p>}
           {answer.kind === "withdrew" && !replaces && <Withdrawal {...props} provider={answer.provider} />}
           {answer.kind === "declined" && booking.providers && event && !replaces && !isEmbedded && (
             <FinderLink

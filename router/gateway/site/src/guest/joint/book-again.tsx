@@ -4,6 +4,7 @@ import type { Reservation } from "@/api/types";
 import { useNavigate } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { movableItems } from "../bookings/move-quote";
+import { prefillContact } from "../checkout/contact";
 import { prefillEvent } from "../checkout/event";
 import { useBasket } from "../shared/basket";
 import { providersOf, type Expanded } from "../shared/items";
@@ -15,6 +16,7 @@ export function BookAgain({ booking, expanded }: { booking: Reservation; expande
   if (!host) return null;
   const checkOut = () => {
     basket.set(movableItems(booking).map(item => ({ ...item, number: undefined })));
+    prefillContact(booking.contact);
     prefillEvent(booking.contact);
     navigate(businessUrl(host, "/book"));
   };

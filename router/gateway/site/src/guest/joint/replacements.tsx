@@ -1,5 +1,4 @@
 // The businesses that are free in place of one that has withdrawn.
-import { useState } from "preact/hooks";
 import { read } from "@/api/client";
 import { isMailLink } from "@/api/guest-key";
 import { businessUrl } from "@/api/provider";
@@ -12,10 +11,9 @@ import { money } from "@/lib/money";
 import { ActionButton } from "@/ui/action";
 import { PagedList } from "@/ui/page";
 import { toast } from "@/ui/toast";
-import { MoveDialog } from "../bookings/move";
 import { movableItems, quoteMove } from "../bookings/move-quote";
+import { prefillContact } from "../checkout/contact";
 import { prefillEvent, venueText } from "../checkout/event";
-import type { Bill } from "../payment/bills";
 import { useBasket } from "../shared/basket";
 import { minuteOf } from "../shared/item-fields";
 import { dotted, firstDayOf, isTime, minutesBetween, providerOf, type Expanded, type Item } from "../shared/items";
@@ -26,16 +24,14 @@ import { useChangeVenue } from "./venue";
 interface Props {
   booking: Reservation;
   expanded: Expanded;
-  bills: Bill[];
+  onMove: (items: Item[]) => void;
   lost: Item;
 }
 
-/** A business can be paid only once it is in the booking, so one that asks for money first cannot join. */
+/** It cannot in another currency, or if it must be asked and the page was opened with a mail's link. */
 async function canJoin({ booking, expanded }: Props, item: Item): Promise<boolean> {
-  if (booking.state !== "confirmed") return false;
-  const { quote, isRequest } = await quoteMove(booking, expanded, [...movableItems(booking), item]);
-  if (!quote || quote.currency !== booking.currency) return false;
-  return !isRequest || !(quote.deposit_minor || quote.prepay_minor);
+  const { quote } = await quoteMove(booking, expanded, [...movableItems(booking), item]);
+  return quote?.currency === booking.currency;
 }
 
 function FreeOnDay(props: Props & { day: string }) {
@@ -44,27 +40,26 @@ function FreeOnDay(props: Props & { day: string }) {
   const { kind = "other", provider } = expanded.offers?.[lost.offer] ?? {};
   const basket = useBasket();
   const navigate = useNavigate();
-  const [items, setItems] = useState<Item[] | null>(null);
   const period = isTime(from)
     ? { from_minute: minuteOf(clockOf(from, providerOf(lost, expanded)?.zone)), minutes: minutesBetween(from, to) }
     : { to };
   const params = { kind, from: day, ...period, people, sort: "price", partial: true, page_size: 6 } as const;
+  const options = { guestKey: isMailLink() ? "" : undefined };
+  const gone = booking.answers?.filter(answer => answer.kind === "withdrew").map(answer => answer.provider) ?? [];
   const pages = usePages(
     async page_token => {
-      const options = { guestKey: isMailLink() ? "" : undefined };
-      // The business may have withdrawn by mistake, so it is always on the first page if it is free.
-      const [page, former] = await Promise.all([
-        read("/v1/search", { ...params, page_token }, options),
-        page_token ? undefined : read("/v1/search", { ...params, provider }, options).catch(() => undefined),
-      ]);
-      const others = page.results.filter(result => result.provider !== provider);
-      return { ...page, rows: [...others, ...(former?.results ?? [])] };
+      const page = await read("/v1/search", { ...params, page_token }, options);
+      return { ...page, rows: page.results.filter(result => !gone.includes(result.provider)) };
     },
-    [params],
+    [params, gone],
   );
-  const choose = async ({ option: { item }, provider: id, provider_name: name }: Schemas["AvailResult"]) => {
-    if (await canJoin(props, item)) return setItems([...movableItems(booking), item]);
+  const { data: own } = useQuery(() => read("/v1/search", { ...params, provider }, options), [params, provider]);
+  const former = own?.results[0];
+  const isConfirmed = booking.state === "confirmed";
+  const choose = async ({ provider: id, provider_name: name }: Schemas["AvailResult"], item: Item) => {
+    if (await canJoin(props, item)) return props.onMove([...movableItems(booking), item]);
     basket.set([item]);
+    prefillContact(booking.contact);
     if (kind === "band") prefillEvent(booking.contact);
     navigate(businessUrl({ id }, "/book"));
     toast(t("{name} gets a booking of its own.", { name }));
@@ -95,18 +90,30 @@ function FreeOnDay(props: Props & { day: string }) {
                     )}
                   </p>
                 </div>
-                <ActionButton
-                  label={`${t("Select")}: ${dotted(result.provider_name, result.name)}`}
-                  onClick={() => choose(result)}
-                >
-                  {t("Select")}
-                </ActionButton>
+                {isConfirmed && (
+                  <ActionButton
+                    label={`${t("Select")}: ${dotted(result.provider_name, result.name)}`}
+                    onClick={() => choose(result, result.option.item)}
+                  >
+                    {t("Select")}
+                  </ActionButton>
+                )}
               </li>
             ))}
           </ul>
         )}
       </PagedList>
-      {items && <MoveDialog {...props} items={items} setItems={setItems} />}
+      {former && isConfirmed && (
+        <p class="muted">
+          {t("Did {name} withdraw by mistake?", { name: former.provider_name })}{" "}
+          <ActionButton
+            class="quiet small"
+            onClick={() => choose(former, { ...lost, number: undefined, agreed_price_minor: undefined })}
+          >
+            {t("Add it again")}
+          </ActionButton>
+        </p>
+      )}
     </div>
   );
 }

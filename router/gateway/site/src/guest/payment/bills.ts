@@ -11,6 +11,8 @@ export type Bill = Omit<Schemas["Bill"], "payments"> & { payments: Payment[] };
 
 export const isUnderWay = ({ state }: Payment) => state === "created" || state === "action_required";
 
+export const paidOf = (bill: Bill) => bill.paid_minor + bill.authorized_minor - (bill.refunding_minor ?? 0);
+
 export const payLaterText = (providers: Provider[]) =>
   providers.every(({ kind }) => kind === "hotel")
     ? t("You can pay at the hotel.")
