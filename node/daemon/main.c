@@ -46,6 +46,7 @@ static void usage (FILE *out)
                   "                                      needed (see maitred --new --help)\n"
                   "       maitred setup --help           set up this machine's services\n"
                   "       maitred --config FILE          run a node\n"
+                  "           [--election-timeout MS]    override cluster/election_timeout_ms\n"
                   "       maitred --check-config FILE    check a configuration and the files that\n"
                   "                                      it names, then exit\n"
                   "       maitred service-key --help     make a key for a gateway or a worker\n"
@@ -131,7 +132,19 @@ static void list_failpoints (void)
     }
 }
 
-static int load_and_run (const char *path, bool check_only)
+/* 0 after printing an error. */
+static uint32_t read_election_timeout (const char *text)
+{
+    char *end;
+    unsigned long ms = strtoul (text, &end, 10);
+    if (*end == '\0' && ms >= ELECTION_TIMEOUT_MS_MIN && ms <= ELECTION_TIMEOUT_MS_MAX)
+        return (uint32_t) ms;
+    fprintf (stderr, "maitred: --election-timeout takes milliseconds, from %d to %d\n", ELECTION_TIMEOUT_MS_MIN,
+        ELECTION_TIMEOUT_MS_MAX);
+    return 0;
+}
+
+static int load_and_run (const char *path, bool check_only, uint32_t election_timeout_ms)
 {
     static struct node_config config; /* large */
     struct node_config_error error;
@@ -139,6 +152,8 @@ static int load_and_run (const char *path, bool check_only)
         text_out_error ("maitred", error.text);
         return error.memory ? NODE_EXIT_RESOURCES : error.key ? NODE_EXIT_KEY : NODE_EXIT_CONFIG;
     }
+    if (election_timeout_ms != 0)
+        config.election_timeout_ms = election_timeout_ms;
     event_log_setup (config.log_level, config.node);
     if (check_only) {
         printf ("%s: node %u of %u, %u shards, CURVE %s\n", path, config.node, config.nodes.node_count, config.shards,
@@ -208,6 +223,7 @@ int main (int argc, char **argv)
     static const struct option options[] = {
         {"config", required_argument, NULL, 'c'},
         {"check-config", required_argument, NULL, 'k'},
+        {"election-timeout", required_argument, NULL, 'e'},
         {"failpoints", no_argument, NULL, 'f'},
         {"version", no_argument, NULL, 'v'},
         {"help", no_argument, NULL, 'h'},
@@ -244,6 +260,7 @@ int main (int argc, char **argv)
         return retire_command (argc - 1, argv + 1);
     const char *config = NULL;
     bool check_only = false;
+    uint32_t election_timeout_ms = 0;
     int choice;
     while ((choice = getopt_long (argc, argv, "c:h", options, NULL)) != -1) {
         switch (choice) {
@@ -253,6 +270,11 @@ int main (int argc, char **argv)
         case 'k':
             config = optarg;
             check_only = true;
+            break;
+        case 'e':
+            election_timeout_ms = read_election_timeout (optarg);
+            if (election_timeout_ms == 0)
+                return NODE_EXIT_CONFIG;
             break;
         case 'f':
             list_failpoints ();
@@ -272,6 +294,6 @@ int main (int argc, char **argv)
         usage (stderr);
         return NODE_EXIT_CONFIG;
     }
-    int code = load_and_run (config, check_only);
+    int code = load_and_run (config, check_only, election_timeout_ms);
     return code == NODE_EXIT_AGAIN ? again (argv) : code;
 }

@@ -274,7 +274,7 @@ static enum task_end tell_business (
         return fail (run);
     if (!wants_notification (task, about))
         return TASK_DONE;
-    if (!mail_joint_check_notification (run, about, version) || !mail_joined_check (run, task, about, version))
+    if (!mail_joint_check_notification (run, about, version) || !mail_joint_find_joined (run, task, about))
         return fail (run);
     if (about->news == MAIL_NONE)
         return TASK_DONE;
@@ -290,7 +290,7 @@ static enum task_end tell_business (
         mail.reservation = &anonymous;
     }
     maitre_id_format (&task->provider, provider);
-    maitre_id_format (about->joint.part != NULL ? &about->reservation->reservation : &task->about, id);
+    maitre_id_format (&task->about, id);
     snprintf (link, sizeof link, "%s/staff/%s/bookings/%s", site != NULL ? site : "", provider, id);
     mail.link = site != NULL && has_item ? link : NULL;
     if (contact != NULL && contact->email != NULL)

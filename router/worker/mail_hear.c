@@ -9,13 +9,14 @@ static bool is_local (const struct heard *heard, const struct maitre_id *provide
     return 1 + maitre_id_hash (provider) % heard->worker->shards_count == heard->shard;
 }
 
-/* `number` is the version of an order or reservation, or a receipt's number. A notification also has the event's actor. */
+/* `number` is the version of an order or reservation, or a receipt's number. A notification also has the event's actor, or the business that has joined. */
 static void add (struct heard *heard, const struct maitre_id *provider, enum mail_news news, uint64_t number)
 {
     uint8_t data[MAIL_TASK_BYTES + sizeof (struct maitre_id)] = {
         (uint8_t) news, (uint8_t) (number >> 24), (uint8_t) (number >> 16), (uint8_t) (number >> 8), (uint8_t) number};
     bool is_short = news == MAIL_BOOKED || news == MAIL_DECLINED || news == MAIL_PLACE;
-    memcpy (data + MAIL_TASK_BYTES, &heard->event->actor, sizeof (struct maitre_id));
+    memcpy (data + MAIL_TASK_BYTES, news == MAIL_NOTIFY_JOINED ? &heard->event->joined : &heard->event->actor,
+        sizeof (struct maitre_id));
     struct maitred_task task = {.kind = MAITRED_TASK_KIND_MAIL,
         .provider = *provider,
         .about = heard->event->entity,
@@ -83,13 +84,13 @@ static void notify_providers (struct heard *heard, enum mail_news news)
             add (heard, &event->providers[i], news, event->version);
 }
 
-/* The shard of a part cannot tell that a move has added a business, so the whole's shard checks it for that desk. */
-static void notify_parts (struct heard *heard)
+static void notify_of_joining (struct heard *heard)
 {
     const struct maitred_feed_event *event = heard->event;
-    for (size_t i = 0; i < event->providers_count; i++)
-        if (!is_local (heard, &event->providers[i]))
-            add (heard, &event->providers[i], MAIL_NOTIFY_JOINED, event->version);
+    for (const struct maitre_id *to = event->providers; to < event->providers + event->providers_count; to++)
+        if (is_local (heard, to))
+            add (heard, to, maitre_id_equal (to, &event->joined) ? MAIL_NOTIFY_CHANGED : MAIL_NOTIFY_JOINED,
+                event->version);
 }
 
 void mail_hear (struct heard *heard)
@@ -110,10 +111,10 @@ void mail_hear (struct heard *heard)
         if (books || is_local (heard, &event->providers[i]))
             add (heard, &event->providers[i], news, pays ? event->receipt : event->version);
     }
-    if (books && !event->details_only)
+    if (!maitre_id_is_zero (&event->joined))
+        notify_of_joining (heard);
+    else if (books && !event->details_only)
         notify_providers (heard, notification_of (event, news));
-    if (news == MAIL_CHANGED && maitre_id_equal (&event->actor, &event->customer))
-        notify_parts (heard);
     if (books && may_be_withdrawal (event, news))
         notify_providers (heard, MAIL_NOTIFY_WITHDRAWN);
 }

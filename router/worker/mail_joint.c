@@ -1,5 +1,6 @@
 /* Reads what a mail says about the businesses of a booking: their names, and who could replace one that has withdrawn. */
 #include <stdlib.h>
+#include <string.h>
 
 #include "router/worker/mail/mail.h"
 #include "router/worker/worker.h"
@@ -220,14 +221,22 @@ bool mail_joint_check_notification (struct run *run, struct mail_about *about, u
     }
 }
 
+bool mail_joint_find_joined (struct run *run, const struct maitred_task *task, struct mail_about *about)
+{
+    struct maitre_id joined;
+    if (about->news != MAIL_NOTIFY_JOINED || task->data.len != MAIL_TASK_BYTES + sizeof joined)
+        return true;
+    memcpy (&joined, (const uint8_t *) task->data.data + MAIL_TASK_BYTES, sizeof joined);
+    return look_up (run, &joined, &about->joint.joined);
+}
+
 void mail_joint_close (struct mail_joint *joint)
 {
     for (size_t i = 0; i < MAIL_ITEMS_MAX; i++) {
         free (joint->partners[i]);
-        free (joint->joined[i]);
         free (joint->answered[i]);
         free (joint->withdrawn[i]);
     }
     free (joint->available);
-    free (joint->part);
+    free (joint->joined);
 }

@@ -336,9 +336,8 @@ bool mail_joint_find (struct run *run, struct mail_about *about);
 /* Corrects about->news for the desk of about->provider, also to MAIL_NONE. False: the cluster did not answer. */
 bool mail_joint_check_notification (struct run *run, struct mail_about *about, uint32_t version);
 void mail_joint_close (struct mail_joint *joint);
-/* mail_joined.c: fills about->joint.joined after a move, and corrects about->news. For a desk on another shard,
- * about->reservation becomes its part. False: the cluster did not answer. */
-bool mail_joined_check (struct run *run, const struct maitred_task *task, struct mail_about *about, uint32_t version);
+/* Fills about->joint.joined. False: the cluster did not answer. */
+bool mail_joint_find_joined (struct run *run, const struct maitred_task *task, struct mail_about *about);
 struct mail_invoice {
     const struct invoice *invoice;
     char to[MAIL_ADDRESS_SIZE], language[36];

@@ -90,11 +90,10 @@ struct mail_removed {
 /* The arrays go by position in the reservation's `providers`, `answers` and `withdrawn`. Any entry may be NULL. */
 struct mail_joint {
     struct maitred_catalog_get_reply *partners[MAIL_ITEMS_MAX], *answered[MAIL_ITEMS_MAX], *withdrawn[MAIL_ITEMS_MAX];
-    struct maitred_avail_search_reply *available;             /* in place of what was withdrawn; may be NULL */
-    struct maitred_catalog_get_reply *joined[MAIL_ITEMS_MAX]; /* the businesses that a move has added */
-    struct maitred_reserve_get_reply *part;                   /* the desk's own, if the task is about the whole */
-    bool would_join;                                          /* the request adds its business to a booking */
-    bool hides_amounts; /* from a desk, because they may include those of another business */
+    struct maitred_avail_search_reply *available; /* in place of what was withdrawn; may be NULL */
+    struct maitred_catalog_get_reply *joined;     /* the business that a move has added */
+    bool would_join;                              /* the request adds its business to a booking */
+    bool hides_amounts;                           /* from a desk, because they may include those of another business */
 };
 
 struct invoice;

@@ -139,11 +139,10 @@ void mail_answers_write (FILE *out, const struct mail_about *about)
 {
     if (about->news == MAIL_CHANGED && dates_differ (about))
         fprintf (out, "%s\r\n\r\n", mail_word (about->language, MAIL_WORD_DATES_DIFFER));
-    for (size_t i = 0; i < MAIL_ITEMS_MAX; i++)
-        if (about->joint.joined[i] != NULL) {
-            put_field (out, about, MAIL_WORD_JOINED_BY, about->joint.joined[i]->provider->name);
-            fputs ("\r\n", out);
-        }
+    if (about->joint.joined != NULL) {
+        put_field (out, about, MAIL_WORD_JOINED_BY, about->joint.joined->provider->name);
+        fputs ("\r\n", out);
+    }
     if (about->news == MAIL_NOTIFY_WITHDRAWN) {
         put_withdrawn_partners (out, about);
         return;

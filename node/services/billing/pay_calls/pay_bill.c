@@ -3,6 +3,8 @@
 
 #include "node/services/base/ids.h"
 #include "node/services/base/trial/trial.h"
+#include "node/services/booking/reserve/reserve_deposit.h"
+#include "node/services/booking/reserve/reserve_joint.h"
 #include "node/services/booking/txn/txn.h"
 #include "node/services/inventory/stock/offer.h"
 #include "schemas/runtime/assert.h"
@@ -57,6 +59,17 @@ static bool refuse_many (struct service_call *call)
     return false;
 }
 
+/* A business that has joined a confirmed booking is paid its deposit afterwards. */
+static bool is_coming_joint (struct service_call *call, const struct pay_about *about, const struct id *provider)
+{
+    const struct reservation *booked = &about->reservation;
+    uint32_t items = about->kind == BILL_KIND_RESERVATION && booked->has_stays && call->rules >= RULES_5
+                         ? reserve_items_at (call, booked, provider)
+                         : 0;
+    return items != 0 && reserve_item_stage (booked, (size_t) __builtin_ctz (items)) == RESERVE_STAGE_CONFIRMED &&
+           joint_providers (call, booked).count > 1;
+}
+
 /* Those of the providers that the caller may see. False after refusing. */
 static bool add_bills (struct service_call *call, const struct pay_about *about, struct txn_bills_reply *all)
 {
@@ -68,7 +81,10 @@ static bool add_bills (struct service_call *call, const struct pay_about *about,
         struct bill *bill = &all->bills[all->bills_count++];
         pay_about_bill (call, about, &about->payees[i], bill);
         show_due (call, bill);
-        bill->deposit_due_minor = pay_deposit_due (call, about, &bill->provider);
+        bill->deposit_due_minor =
+            is_coming_joint (call, about, &bill->provider)
+                ? amount_min (bill->due_minor, reserve_deposit_unpaid (call, &about->reservation, &bill->provider))
+                : pay_deposit_due (call, about, &bill->provider);
         bill->has_deposit_due_minor = bill->deposit_due_minor > 0;
         bill->separate_due_minor =
             call->rules >= RULES_5 && bill->due_minor > 0 ? pay_separate_due (call, about, &bill->provider) : 0;

@@ -2,6 +2,7 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/base/rows.h"
+#include "node/services/booking/reserve/reserve_parts.h"
 #include "node/services/pricing/pricing.h"
 #include "schemas/runtime/placement_hash.h"
 
@@ -41,6 +42,21 @@ static struct joint_providers providers_besides (
 struct joint_providers joint_providers (struct service_call *call, const struct reservation *record)
 {
     return providers_besides (call, record, &record->reservation);
+}
+
+bool joint_find_joined (
+    struct service_call *call, const struct reservation *before, const struct reservation *after, struct id *joined)
+{
+    if (call->rules < RULES_5 || before->state != RESERVE_STATE_CONFIRMED || after->state != RESERVE_STATE_CONFIRMED ||
+        after->items_count + joint_items_elsewhere (after) < 2 || before->has_rest != after->has_rest)
+        return false;
+    const struct joint_providers were = joint_providers (call, before), are = joint_providers (call, after);
+    for (size_t i = 0; i < are.count; i++)
+        if (!has_provider (were, &are.list[i])) {
+            *joined = are.list[i];
+            return reserve_parts_within (after, before->items, before->items_count);
+        }
+    return false;
 }
 
 size_t joint_items_elsewhere (const struct reservation *record)

@@ -14,6 +14,10 @@ struct joint_providers {
 /* The providers of the whole booking, from either a whole or a part. */
 struct joint_providers joint_providers (struct service_call *call, const struct reservation *record);
 
+/* Finds a provider that a change adds to a confirmed booking. False if there is none, or if earlier items go. */
+bool joint_find_joined (
+    struct service_call *call, const struct reservation *before, const struct reservation *after, struct id *joined);
+
 /* The number of the booking's items that other shards have. */
 size_t joint_items_elsewhere (const struct reservation *record);
 

@@ -92,6 +92,7 @@ static void publish (struct service_call *call, const struct reservation *before
     }
     if (reservation->version > 1 && !call->damaged)
         reserve_event_compare (before, reservation, &event);
+    event.has_joined = joint_find_joined (call, before, reservation, &event.joined);
     if (call->series != NULL ||
         reserve_units_chosen_name (call, &reservation->reservation).len > 0) /* later dates, or the unit, may differ */
         event.has_same_items = event.same_items = false;

@@ -1,16 +1,13 @@
 // A business that joins a confirmed booking is paid its deposit afterwards.
 import { useEffect } from "preact/hooks";
-import { ask } from "@/api/client";
-import { useQuery, type Query } from "@/api/query";
+import type { Query } from "@/api/query";
 import type { Provider, Reservation } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { Dialog } from "@/ui/dialog";
-import { movableItems } from "../bookings/move-quote";
 import { paidOf, useBills, type Bill } from "../payment/bills";
 import { PayBill } from "../payment/pay";
-import { providerOf, providersOf, type Expanded } from "../shared/items";
-import { answerOf } from "../shared/quote";
+import { providersOf, type Expanded } from "../shared/items";
 
 type Booking = Reservation & { expanded?: Expanded };
 
@@ -19,34 +16,21 @@ export interface Deposit {
   amount: number;
 }
 
-/** Only a hold's bill names its deposit, so this quotes the booking with the items of one business. */
-async function readDeposit(booking: Booking, provider: string | undefined) {
-  const items = movableItems(booking).filter(item => providerOf(item, booking.expanded)?.id === provider);
-  const asking = ask("/v1/reservations/{id}/move/quote", { id: booking.id }, { items, as_if_paid: true });
-  return { provider, amount: (await answerOf(asking)).quote?.deposit_minor };
-}
 
-/** The booking's bills, with the deposits that are due after its confirmation. */
+
+/** The booking's bills, once each of its businesses has one. */
 export function useBillsWithDeposits(id: string, booking: Booking | undefined): Query<Bill[]> {
   const bills = useBills(id);
   const providers = (booking?.stage === "confirmed" && booking.providers) || [];
   const open = bills.data?.filter(bill => bill.open && providers.includes(bill.provider ?? "")) ?? [];
-  const unpaid = open.filter(bill => bill.due_minor && paidOf(bill) === 0);
-  const { data: deposits } = useQuery(
-    async () => (booking?.deposit_minor ? Promise.all(unpaid.map(bill => readDeposit(booking, bill.provider))) : []),
-    [unpaid.map(bill => bill.provider), booking?.deposit_minor],
-  );
+  
   // Another shard opens its bill a moment after the move, without an event for this page.
   const isBehind = open.length < providers.length;
   useEffect(() => {
     const timer = isBehind ? setInterval(bills.reload, 1500) : undefined;
     return () => clearInterval(timer);
   }, [isBehind]);
-  const withDeposit = (bill: Bill) => {
-    const amount = unpaid.includes(bill) && deposits?.find(({ provider }) => provider === bill.provider)?.amount;
-    return amount ? { ...bill, deposit_due_minor: Math.min(amount, bill.due_minor ?? 0) } : bill;
-  };
-  return { ...bills, data: bills.data?.map(withDeposit) };
+  return bills;
 }
 
 const dueText = ({ provider: { name }, amount }: Deposit, currency: string) =>
@@ -56,7 +40,7 @@ export function DepositDialog({ deposit, bills, onClose }: { deposit: Deposit; b
   const { provider } = deposit;
   const bill = bills.find(one => one.open && one.provider === provider.id);
   const amount = bill?.deposit_due_minor ?? deposit.amount;
-  const isPaid = bill !== undefined && paidOf(bill) > 0;
+  const isPaid = bill !== undefined && paidOf(bill) > 0 && !bill.deposit_due_minor;
   useEffect(() => void (isPaid && onClose()), [isPaid]);
   return (
     <Dialog title={t("Pay the deposit")} onClose={onClose}>
