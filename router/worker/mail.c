@@ -255,7 +255,7 @@ static bool wants_notification (const struct maitred_task *task, const struct ma
         return false;
     if (about->news == MAIL_NOTIFY_REQUESTED || about->news == MAIL_NOTIFY_DECLINED)
         return true;
-    if (about->news == MAIL_NOTIFY_WITHDRAWN)
+    if (about->news == MAIL_NOTIFY_WITHDRAWN || about->news == MAIL_NOTIFY_JOINED)
         return provider->notify != MAITRED_PROVIDER_NOTIFY_REQUESTS;
     if (about->news != MAIL_NOTIFY_BOOKED && task->data.len == MAIL_TASK_BYTES + sizeof actor)
         memcpy (&actor, (const uint8_t *) task->data.data + MAIL_TASK_BYTES, sizeof actor);

@@ -109,6 +109,8 @@ same_leader() { local leader; leader=$(cluster leader "$1") && [ "$leader" = "$(
   noting_build "$build"
   cluster kill 1
   run -2 cluster start 1 --node-options --frobnicate
+  run -2 cluster start 1 --node-options '--election-timeout 2s'
+  matches '*from 300 to 5000*' "$output"
   BIN=$build cluster start 1 --node-options '--note 7'
   cluster kill 1
   BIN=$build cluster start 1
