@@ -16,14 +16,12 @@ export interface Deposit {
   amount: number;
 }
 
-
-
 /** The booking's bills, once each of its businesses has one. */
 export function useBillsWithDeposits(id: string, booking: Booking | undefined): Query<Bill[]> {
   const bills = useBills(id);
   const providers = (booking?.stage === "confirmed" && booking.providers) || [];
   const open = bills.data?.filter(bill => bill.open && providers.includes(bill.provider ?? "")) ?? [];
-  
+
   // Another shard opens its bill a moment after the move, without an event for this page.
   const isBehind = open.length < providers.length;
   useEffect(() => {
