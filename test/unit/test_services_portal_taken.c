@@ -460,6 +460,25 @@ static void test_taken__a_portals_night_is_not_sold_through_the_quota (void **st
     assert_changes (IMPORT (&listing, event ("a", BOOKED, 1, 3)), 1, 0, 0, 0);
 }
 
+static void test_taken__new_capacity_goes_to_a_portals_guest_and_closes_the_quota (void **state)
+{
+    (void) state;
+    struct put_offer_request put = nights_request (&hotel, 0), sibling = nights_request (&hotel, 1);
+    put.has_quota = sibling.has_quota = true;
+    put.quota = sibling.quota = cottage;
+    assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_PUT_OFFER, &admin, &put), STATUS_OK);
+    assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_PUT_OFFER, &admin, &sibling), STATUS_OK);
+    struct id listing = connect_portal (&put.offer, NULL), other = connect_portal (&sibling.offer, NULL);
+    assert_changes (IMPORT (&listing, event ("a", BOOKED, 1, 3)), 0, 0, 0, 1);
+    assert_string_equal (exported (&other), "N1-3");
+    assert_int_equal (
+        world_call (w, METHOD_NUMBER_CATALOG_ADJUST_CAPACITY, &admin,
+            &(struct adjust_capacity_request){
+                .offer = put.offer, .capacity = 1, .has_first = true, .first = today, .has_count = true, .count = 10}),
+        STATUS_OK);
+    assert_string_equal (free_nights (&put.offer), "1001111111");
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -467,6 +486,7 @@ int main (void)
         TEST (test_taken__a_closure_stays_one_as_the_days_pass),
         TEST (test_taken__an_echo_is_neither_a_conflict_nor_a_stay),
         TEST (test_taken__a_portals_night_is_not_sold_through_the_quota),
+        TEST (test_taken__new_capacity_goes_to_a_portals_guest_and_closes_the_quota),
         TEST (test_taken__an_echo_that_outlives_its_cause_by_a_day_is_a_stay),
         TEST (test_taken__an_echo_with_the_uid_of_a_cancelled_stay_does_not_revive_it),
         TEST (test_taken__a_double_booking_is_no_echo_unless_the_whole_export_is_repeated),

@@ -40,6 +40,7 @@ struct reserve_line;
 struct freed_offers {
     size_t count;
     struct id offers[8];
+    struct id set_up;         /* a provider whose set-up has changed, which can free nights of any offer; or zero */
     uint64_t begin_s, end_s;  /* all that it has freed, of any offer, lies between them; both 0: unknown */
     struct id portal_booking; /* a portal's booking that somebody else has changed, or zero */
 };

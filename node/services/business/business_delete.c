@@ -352,6 +352,7 @@ void business_delete_apply (struct service_call *call)
     }
     /* No portal or waiting list gets what a shared reservation has given up. */
     call->freed->count = 0;
+    call->freed->set_up = (struct id){{0}};
     call->has_room = false;
     deletion.position = key_of (&position);
     if (deletion.stage == DELETION_STAGE_DONE)

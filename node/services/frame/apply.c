@@ -169,7 +169,7 @@ enum status services_apply (const struct services_config *config, struct state *
     enum status status = entry.kind == LOG_KIND_COMMAND ? apply_command (&call, &entry)
                          : entry.kind == LOG_KIND_RAISE ? apply_raise (&call, &entry)
                                                         : apply_housekeeping (&call, &entry);
-    if (status == STATUS_OK && freed.count > 0)
+    if (status == STATUS_OK && (freed.count > 0 || !id_is_zero (&freed.set_up)))
         claim_for_portals (&call);
     if (status == STATUS_OK && (call.has_room || entry.kind == LOG_KIND_EXPIRE))
         waiting_serve (&call, entry.kind == LOG_KIND_EXPIRE);

@@ -95,6 +95,8 @@ size_t inventory_move (struct service_call *call, const struct inventory_change 
         resources_tell (former, (struct range){former->own.head.first, former->own.head.last + UINT64_C (1)}, false);
     if (change->set_up != NULL && !PLANTED (THING_SET_UP_SERVES_NOBODY))
         counter_freed_provider (call, change->set_up);
+    if (change->set_up != NULL && call->freed != NULL && call->rules >= RULES_5 && !call->for_portal)
+        call->freed->set_up = *change->set_up;
     if (change->set_up != NULL && change->frees_units)
         serve_overbooked (call, change->set_up);
     return moved;

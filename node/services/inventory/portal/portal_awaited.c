@@ -118,26 +118,33 @@ static void claim_from_booking (struct service_call *call, const struct id *id)
     call->arena->used = mark;
 }
 
+/* With the offer NULL, for all calendars of the provider. */
+static void claim_for_offer (
+    struct service_call *call, const struct id *provider, const struct id *offer, size_t *opened)
+{
+    size_t mark = call->arena->used;
+    struct id *ids;
+    size_t count = portal_ids (call, provider, offer, &ids);
+    for (size_t k = 0, used = call->arena->used; k < count && *opened < OPENED_MAX && !call->damaged;
+         k++, call->arena->used = used) {
+        struct calendar calendar;
+        if (portal_load (call, &ids[k], &calendar) && (calendar.awaits || calendar.conflicts > 0)) {
+            ++*opened;
+            claim (call, &calendar, NULL);
+        }
+    }
+    call->arena->used = mark;
+}
+
 void portal_claim_freed (struct service_call *call)
 {
     const struct freed_offers freed = *call->freed;
     size_t opened = 0;
-    for (size_t i = 0; i < freed.count && !call->damaged; i++) {
-        size_t mark = call->arena->used;
-        struct offer_head head;
-        struct id *ids = NULL;
-        size_t count =
-            offer_head_load (call, &freed.offers[i], &head) ? portal_ids (call, &head.provider, &head.offer, &ids) : 0;
-        for (size_t k = 0; k < count && opened < OPENED_MAX && !call->damaged; k++) {
-            size_t used = call->arena->used;
-            struct calendar calendar;
-            if (portal_load (call, &ids[k], &calendar) && (calendar.awaits || calendar.conflicts > 0)) {
-                opened++;
-                claim (call, &calendar, NULL);
-            }
-            call->arena->used = used;
-        }
-        call->arena->used = mark;
-    }
+    struct offer_head head;
+    for (size_t i = 0; i < freed.count && !call->damaged; i++)
+        if (offer_head_load (call, &freed.offers[i], &head))
+            claim_for_offer (call, &head.provider, &head.offer, &opened);
+    if (!id_is_zero (&freed.set_up))
+        claim_for_offer (call, &freed.set_up, NULL, &opened);
     claim_from_booking (call, &freed.portal_booking);
 }

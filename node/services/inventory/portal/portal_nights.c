@@ -29,7 +29,8 @@ struct own_stay {
 
 struct awaited {
     struct calendar_nights nights;
-    bool in_room; /* in the room of the exported calendar */
+    bool in_room;  /* in the room of the exported calendar */
+    bool in_quota; /* it counts against the quota instead of the offer */
 };
 
 struct nights_export {
@@ -53,7 +54,7 @@ struct nights_export {
 struct page {
     struct counter_page offer, quota;
     struct offer_day days[PAGE];
-    uint32_t own[PAGE], blocks[PAGE], awaited[PAGE], awaited_in_room[PAGE];
+    uint32_t own[PAGE], blocks[PAGE], awaited[PAGE], awaited_in_room[PAGE], awaited_in_quota[PAGE];
 };
 
 /* ---- what is left out */
@@ -159,20 +160,46 @@ static void list_blocks (struct nights_export *work)
     }
 }
 
-/* The same for a calendar of another offer, once for each of our rooms that its guests would take. */
+/* The nights that another calendar's portal has taken without a booking here. */
+static struct night_set list_taken (const struct nights_export *work, struct portal *other)
+{
+    struct service_call *call = work->portal.call;
+    if (!other->calendar.awaits && other->calendar.conflicts == 0)
+        return (struct night_set){0};
+    portal_import_load (call, &other->calendar.calendar, &other->import);
+    struct calendar_nights *held = service_alloc (call, PORTAL_BLOCKS_MAX * sizeof *held);
+    struct calendar_nights *stays = service_alloc (call, (2 * other->import.stays_count + 1) * sizeof *stays);
+    struct night_set blocked = night_set_of (held, portal_blocks_held (call, &other->calendar, &other->import, held));
+    return night_set_union (call, night_set_of (stays, portal_awaited (other, stays)),
+        night_set_common (call, list_withheld (work, other), blocked));
+}
+
+static void list_taken_of_quota (struct nights_export *work)
+{
+    struct service_call *call = work->portal.call;
+    struct id *ids;
+    size_t count = portal_ids (call, &work->portal.calendar.provider, NULL, &ids);
+    for (size_t i = 0, mark = call->arena->used; i < count; i++, call->arena->used = mark) {
+        struct portal other = {.call = call, .today = work->portal.today};
+        if (id_equal (&ids[i], &work->portal.calendar.calendar) || !portal_load (call, &ids[i], &other.calendar) ||
+            !offer_head_load (call, &other.calendar.offer, &other.head) ||
+            !id_equal (&other.head.quota, &work->quota.offer))
+            continue;
+        const struct night_set taken = list_taken (work, &other);
+        for (size_t k = 0; k < taken.runs_count && work->awaited_count < AWAITED_MAX; k++)
+            work->awaited[work->awaited_count++] = (struct awaited){.nights = taken.runs[k], .in_quota = true};
+    }
+}
+
+/* Adds those nights for a calendar of another offer, once for each of our rooms that its guests would take. */
 static void add_awaited_by_rival (struct nights_export *work, const struct resource_rival *rivals, const struct id *id)
 {
     struct service_call *call = work->portal.call;
     const struct calendar *own = &work->portal.calendar;
     struct portal other = {.call = call, .head = rivals->side->head, .today = work->portal.today};
-    if (!portal_load (call, id, &other.calendar) || !(other.calendar.awaits || other.calendar.conflicts > 0))
+    if (!portal_load (call, id, &other.calendar))
         return;
-    portal_import_load (call, id, &other.import);
-    struct calendar_nights *held = service_alloc (call, PORTAL_BLOCKS_MAX * sizeof *held);
-    struct calendar_nights *stays = service_alloc (call, (2 * other.import.stays_count + 1) * sizeof *stays);
-    struct night_set blocked = night_set_of (held, portal_blocks_held (call, &other.calendar, &other.import, held));
-    struct night_set all = night_set_union (call, night_set_of (stays, portal_awaited (&other, stays)),
-        night_set_common (call, list_withheld (work, &other), blocked));
+    const struct night_set all = list_taken (work, &other);
     for (size_t i = 0; i < all.runs_count; i++) {
         struct range kept =
             resources_kept_by (work->resources, rivals->side, (struct range){all.runs[i].begin, all.runs[i].end});
@@ -256,7 +283,8 @@ static void load_page (const struct nights_export *work, uint64_t number, struct
     for (size_t i = 0; i < work->blocks_count; i++)
         count_nights (&work->blocks[i], number * PAGE, page->blocks);
     for (size_t i = 0; i < work->awaited_count; i++) {
-        count_nights (&work->awaited[i].nights, number * PAGE, page->awaited);
+        count_nights (&work->awaited[i].nights, number * PAGE,
+            work->awaited[i].in_quota ? page->awaited_in_quota : page->awaited);
         if (work->awaited[i].in_room)
             count_nights (&work->awaited[i].nights, number * PAGE, page->awaited_in_room);
     }
@@ -286,7 +314,8 @@ static enum night_state offer_state (const struct nights_export *work, const str
     int64_t blocks = (int64_t) page->blocks[i] - page->awaited[i];
     if (page->awaited_in_room[i] > 0 || counter_state (&page->offer, head, i, page->own[i], blocks) != NIGHT_OPEN)
         return NIGHT_CLOSED;
-    if (!id_is_zero (&head->quota) && counter_state (&page->quota, &work->quota, i, page->own[i], 0) != NIGHT_OPEN)
+    if (!id_is_zero (&head->quota) &&
+        counter_state (&page->quota, &work->quota, i, page->own[i], -(int64_t) page->awaited_in_quota[i]) != NIGHT_OPEN)
         return NIGHT_CLOSED;
     bool closed = !work->on_sale || !offer_has_range (head, night, 1) || page->days[i].closed;
     return closed && night < work->portal.today + CLOSED_DAYS ? NIGHT_CLOSED : NIGHT_OPEN;
@@ -432,6 +461,8 @@ static bool list_events (
     work.resources = head->bucket_kind == BUCKET_KIND_NIGHT ? resources_open (call, head, NULL) : NULL;
     list_own (&work);
     list_blocks (&work);
+    if (!id_is_zero (&head->quota) && call->rules >= RULES_5)
+        list_taken_of_quota (&work);
     if (work.resources != NULL)
         list_rivals (&work);
     uint64_t today = work.portal.today, pages = 0;
