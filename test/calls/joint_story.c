@@ -147,6 +147,8 @@ static void decide (struct wedding *wedding, struct choice choice)
             (void) send (wedding, &wedding->desks[choice.side], METHOD_NUMBER_RESERVE_DECIDE,
                 &(struct reserve_decide_request){.reservation = own->reservation,
                     .decision = choice.way % 8 == 0 ? RESERVE_DECISION_DECLINE : RESERVE_DECISION_APPROVE,
+                    .has_deposit_later = true,
+                    .deposit_later = i == 1 && choice.way % 5 < 2,
                     .has_waive_fee = true,
                     .waive_fee = i == 1 && choice.way % 3 == 0,
                     .has_prices = choice.flag,

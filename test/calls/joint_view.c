@@ -61,7 +61,7 @@ static void note_booking (struct wedding *wedding, const char *who, const struct
         return;
     joint_note (wedding, " stage %" PRIu64 " fee %" PRIu64, shown->stage, shown->fee_minor);
     joint_note (wedding, " for the move %" PRIu64, shown->replaced.fee_minor);
-int64_t charges = 0; /* of a provider that has left and come back: on one shard, only its bill has them */
+    int64_t charges = 0; /* of a provider that has left and come back: on one shard, only its bill has them */
     for (size_t i = 0; i < shown->lines_count; i++)
         charges +=
             shown->lines[i].kind == RESERVE_LINE_KIND_CHARGE && wedding->was_split ? shown->lines[i].amount_minor : 0;

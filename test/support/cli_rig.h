@@ -11,7 +11,7 @@
 #include "test/support/service_node.h"
 
 static char program[512], folder[] = "/tmp/test_client_cli_XXXXXX";
-static char output[1 << 18];
+static char output[1 << 20];
 static struct service_node service;
 
 static inline int find_program (void **state)

@@ -135,9 +135,49 @@ static void test_wedding__a_band_that_approves_joins_before_its_deposit (void **
     assert_refused (world_move (w, &alice, &id, items, 2), REFUSED, "NOT_PAID");
     assert_ok (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &request));
     assert_int_not_equal (world_move (w, &alice, &id, items, 2), STATUS_OK);
-    assert_ok (approve (&drummer, &request.reservation, 0));
+    assert_ok (world_call (w, METHOD_NUMBER_RESERVE_DECIDE, &drummer,
+        &(struct reserve_decide_request){.reservation = request.reservation,
+            .decision = RESERVE_DECISION_APPROVE,
+            .has_deposit_later = true,
+            .deposit_later = true}));
+    assert_refused (move (&alice, &request.reservation, &music, TUESDAY + 1, 1), REFUSED, "ANSWERED");
     assert_ok (world_move (w, &alice, &id, items, 2));
     assert_int_equal (seen_by (&drummer, &id).due_minor, 500);
+}
+
+static void test_wedding__a_concession_covers_only_what_was_approved (void **state)
+{
+    (void) state;
+    struct id singers = venue (OFFER_KIND_HALL, 1440, 9), lights = venue (OFFER_KIND_HALL, 1440, 9);
+    assert_ok (PATCH (lights, .has_terms = true,
+        .terms = {.has_cancellation = true,
+            .cancellation = &(struct cancel_step){false, 0, TERMS_CHARGE_KIND_PERCENT, 50},
+            .cancellation_count = 1}));
+    struct reserve_item items[] = {{.offer = singers, .first = TUESDAY}, {.offer = singers, .first = TUESDAY},
+        {.offer = lights, .first = TUESDAY, .has_quantity = true, .quantity = 5}};
+    struct reserve_create_request request = {
+        .reservation = world_id (w), .mode = RESERVE_MODE_REQUEST, .items = items, .items_count = 3};
+    bytes_put_u32 (request.reservation.b + 6, id_hash (&singers));
+    const struct id id = request.reservation;
+    assert_ok (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &request));
+    assert_ok (approve (&drummer, &id, 2));
+    assert_ok (world_resolve (w, METHOD_NUMBER_RESERVE_CONFIRM, &alice, &id));
+    request.reservation.b[10] ^= 1;
+    request.has_replaces = true;
+    request.replaces = id;
+    request.items_count = 2;
+    items[0].first = items[1].first = TUESDAY + 7;
+    assert_ok (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &request));
+    assert_int_equal (seen_by (&alice, &request.reservation).total_minor, 800);
+    assert_ok (world_call (w, METHOD_NUMBER_RESERVE_DECIDE, &drummer,
+        &(struct reserve_decide_request){.reservation = request.reservation,
+            .decision = RESERVE_DECISION_APPROVE,
+            .has_waive_fee = true,
+            .waive_fee = true}));
+    items[2].quantity = 1;
+    assert_ok (world_move (w, &alice, &id, items, 3));
+    assert_int_equal (seen_by (&alice, &id).total_minor, 1300);
+    assert_int_equal (seen_by (&alice, &id).fee_minor, 1000);
 }
 
 static struct conversation_reply open_talk (const struct principal *who, const struct id *id, const struct id *provider)
@@ -210,6 +250,7 @@ int main (void)
         TEST (an_offered_price_outlasts_a_new_date),
         TEST (an_approval_can_waive_the_fee_for_the_move),
         TEST (a_band_that_approves_joins_before_its_deposit),
+        TEST (a_concession_covers_only_what_was_approved),
         TEST (all_share_a_conversation_until_one_withdraws),
         TEST (each_business_keeps_the_guest_for_its_own_period),
     };

@@ -31,8 +31,10 @@ static void print_answer (struct directory *directory, const struct provider_ans
         write_amount (pieces.out, " instead of ", answer->asked_minor, currency);
     }
     if (answer->waives_fee)
-fputs (", without a fee for the move", pieces.out);
-if (answer->has_reason)
+        fputs (", without a fee for the move", pieces.out);
+    if (answer->deposit_later)
+        fputs (", with the deposit due after the move", pieces.out);
+    if (answer->has_reason)
         fprintf (pieces.out, ": %.*s", (int) answer->reason.len, (const char *) answer->reason.data);
     print_pieces (&pieces);
 }
@@ -62,8 +64,8 @@ void show_joint (struct directory *directory, const struct reservation *reservat
         fputs ("  replaces: ", text_begin (&pieces));
         show_items (pieces.out, directory, reservation->replaced.items, reservation->replaced.items_count, true);
         write_amount (pieces.out, ", ", reservation->replaced.total_minor, reservation->currency);
-if (reservation->replaced.has_fee_minor)
-write_amount (pieces.out, "; fee for the move: ", reservation->replaced.fee_minor, reservation->currency);
+        if (reservation->replaced.has_fee_minor)
+            write_amount (pieces.out, "; fee for the move: ", reservation->replaced.fee_minor, reservation->currency);
         print_pieces (&pieces);
     }
     for (size_t i = 0; i < reservation->hours_count; i++) {

@@ -223,16 +223,39 @@ static void keep_agreed (const struct pricing_input *input, const struct pricing
         *line = agreed;
 }
 
-/* A move that takes over an approved request gets the price that was agreed in it. */
-static void take_approved (const struct reservation *approved, const struct pricing_stay *stay,
+static uint64_t units_in (const struct reserve_item *items, size_t count, const struct id *offer, uint64_t bucket)
+{
+    uint64_t units = 0;
+    for (size_t i = 0; i < count; i++)
+        if (id_equal (&items[i].offer, offer) && bucket - items[i].first < pricing_nights (&items[i]))
+            units += items[i].has_quantity ? items[i].quantity : 1;
+    return units;
+}
+
+/* A move that takes over an approved request gets the prices that were agreed in it. The units of both are paired in
+ * order, and an item that spans several prices gets the highest. */
+static void take_approved (const struct pricing_work *work, const struct pricing_stay *stay,
     const struct tariff *tariff, uint64_t bucket, struct reserve_line *line)
 {
+    const struct reservation *approved = work->call->approved;
     const struct reserve_line listed = *line;
-    for (size_t i = 0; approved != NULL && i < approved->lines_count; i++) {
+    const struct id *offer = &stay->item->offer;
+    uint64_t begin = units_in (work->input->items, stay->index, offer, bucket),
+             end = begin + units_in (stay->item, 1, offer, bucket), at = 0, highest = 0;
+    begin = end > units_in (approved->items, approved->items_count, offer, bucket) ? 0 : begin;
+    for (size_t i = 0; i < approved->lines_count && at < end; i++) {
         const struct reserve_line *asked = &approved->lines[i];
-        if (asked->kind == RESERVE_LINE_KIND_ITEM && asked->agreed && pricing_covers (asked, bucket) &&
-            id_equal (&asked->offer, &stay->item->offer) && bytes_equal (asked->code, line->code)) {
-            *line = at_agreed_price (stay, tariff, approved->lines, approved->lines_count, i, listed);
+        if (asked->kind != RESERVE_LINE_KIND_ITEM || !pricing_covers (asked, bucket) ||
+            !id_equal (&asked->offer, offer))
+            continue;
+        const struct reserve_line priced =
+            asked->agreed && bytes_equal (asked->code, listed.code)
+                ? at_agreed_price (stay, tariff, approved->lines, approved->lines_count, i, listed)
+                : listed;
+        at += asked->quantity;
+        if (at > begin && priced.unit_price_minor >= highest) {
+            highest = priced.unit_price_minor;
+            *line = priced;
         }
     }
 }
@@ -266,8 +289,8 @@ static void draft_priced (struct pricing_work *work, struct pricing_stay *stay, 
                                 : pricing_guests_price (&stay->offer, tariff->plan, group, line.base_price_minor);
     if (!line.agreed && old != NULL && old->agreed && bytes_equal (old->code, line.code))
         keep_agreed (work->input, stay, tariff, old, &line);
-    if (!line.agreed && old == NULL)
-        take_approved (work->call->approved, stay, tariff, bucket, &line);
+    if (!line.agreed && old == NULL && work->call->approved != NULL)
+        take_approved (work, stay, tariff, bucket, &line);
     stay->unchanged[bucket - item->first] = false;
     draft_package (work, stay, tariff->plan, group, &line, units);
     if (!gains_nothing (old, &line) ||

@@ -187,6 +187,8 @@ int64_t mail_local_s (const struct maitred_time_zone *zone, int64_t time);
 bool mail_answers_have_offer (const struct maitred_reservation *reservation);
 /* True if the business that reads the mail has to approve or decline the request. */
 bool mail_answers_is_asked (const struct mail_about *about);
+/* The price of the reader's own items. */
+uint64_t mail_answers_own_total (const struct mail_about *about);
 /* Writes what a request means for the booking that it is to change. */
 void mail_answers_write_change (FILE *out, const struct mail_about *about);
 /* Writes the answers, which precede the items. */

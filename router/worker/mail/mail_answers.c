@@ -122,7 +122,9 @@ void mail_answers_write_change (FILE *out, const struct mail_about *about)
     if (about->joint.would_join) {
         if (to_desk)
             fprintf (out, "%s\r\n", mail_word (about->language, MAIL_WORD_WOULD_JOIN));
-        if (request->pay_later && request->deposit_minor > 0)
+        bool is_later = about->news == MAIL_APPROVED ? request->answers_count > 0 && request->answers[0].deposit_later
+                                                     : request->pay_later;
+        if (is_later && request->deposit_minor > 0)
             put_amount (out, about, MAIL_WORD_DEPOSIT_AFTER_JOINING, request->deposit_minor);
         return;
     }
@@ -195,4 +197,18 @@ void mail_answers_write_others (FILE *out, const struct mail_about *about)
         mail_one_line (available->results[i].provider_name, name, sizeof name);
         fprintf (out, "  %s\r\n", name);
     }
+}
+
+uint64_t mail_answers_own_total (const struct mail_about *about)
+{
+    const struct maitred_reservation *reservation = about->reservation;
+    int64_t sum = 0;
+    for (size_t k = 0; k < reservation->lines_count; k++) {
+        bool is_shown = false;
+        for (size_t i = 0; i < about->items_count && !is_shown; i++)
+            is_shown = mail_shows_item (about, i) &&
+                       maitre_id_equal (&reservation->items[i].offer, &reservation->lines[k].offer);
+        sum += is_shown ? reservation->lines[k].amount_minor : 0;
+    }
+    return (uint64_t) sum;
 }

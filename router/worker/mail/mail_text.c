@@ -287,21 +287,6 @@ static void put_next_step (struct text *text, const struct mail_about *about)
         put_deadline (text, about, MAIL_WORD_FREE_UNTIL, shown_end_ms (about, first->ends_ms));
 }
 
-/* The price of the reader's own items. */
-static uint64_t shown_total (const struct mail_about *about)
-{
-    const struct maitred_reservation *reservation = about->reservation;
-    int64_t sum = 0;
-    for (size_t k = 0; k < reservation->lines_count; k++) {
-        bool is_shown = false;
-        for (size_t i = 0; i < about->items_count && !is_shown; i++)
-            is_shown = mail_shows_item (about, i) &&
-                       maitre_id_equal (&reservation->items[i].offer, &reservation->lines[k].offer);
-        sum += is_shown ? reservation->lines[k].amount_minor : 0;
-    }
-    return (uint64_t) sum;
-}
-
 static void put_reservation (struct text *text, const struct mail_about *about)
 {
     size_t shown = 0;
@@ -320,7 +305,7 @@ static void put_reservation (struct text *text, const struct mail_about *about)
     if (shown == about->items_count && !is_share) /* the amounts are those of all providers together */
         put_money (text, about);
     else if (about->news == MAIL_NOTIFY_REQUESTED && about->reservation->lines_count > 0)
-        put_amount (text, MAIL_WORD_TOTAL, shown_total (about), about->reservation->currency);
+        put_amount (text, MAIL_WORD_TOTAL, mail_answers_own_total (about), about->reservation->currency);
     put_field (text, MAIL_WORD_REFERENCE, about->reservation->reference);
     if (shown > 0)
         mail_answers_write_others (text->out, about);

@@ -197,7 +197,7 @@ story ("a request adds a band", {}, async (hall, band) => {
   const couple = await book ([band], "request", "en", { replaces: reservation, pay_later: true });
   assert.match (await text (couple, "your request"), /Total: CHF 10.00[^]*Change to booking: /);
   assert.match (await text (band, "new request"), /add you to an existing booking.\s+Deposit, due once .*: CHF 2.00/);
-  await band.call ("reserve.Decide", { decision: "approve" });
+  await band.call ("reserve.Decide", { decision: "approve", deposit_later: true });
   assert.match (await text (couple, "was approved"), /confirm the change by [^]*Deposit, due once .*: CHF 2.00/);
   await ask ("reserve.Move", { reservation, items: itemsOf (hall, band) }, token);
   assert.match (await text (hall, "has joined a booking"), /Now taking part: Blue Notes/);

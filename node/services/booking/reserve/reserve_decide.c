@@ -113,17 +113,21 @@ static bool set_prices (struct service_call *call, const struct reservation *ask
 }
 
 /* Marks the caller's answers. False after refusing. */
-static bool waive_fee (struct service_call *call, struct reservation *approved)
+static bool grant (struct service_call *call, struct reservation *approved)
 {
+    const struct reserve_decide_request *request = call->request;
     if (!approved->has_replaces)
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_REQUEST",
-            "only a request for other dates has a fee; leave waive_fee out", "waive_fee");
+            "this is only for a request that changes a booking; leave it out",
+            request->waive_fee ? "waive_fee" : "deposit_later");
     for (size_t i = 0; i < approved->answers_count && !call->answered; i++) {
         struct provider_answer *answer = &approved->answers[i];
-        if (reserve_items_at (call, approved, &answer->provider) != 0 &&
-            rights_may (call, &answer->provider, RIGHT_APPROVE))
-            answer->has_waives_fee = answer->waives_fee =
-                rights_check_waiter (call, &answer->provider, RIGHT_CORRECT, "waive_fee");
+        if (reserve_items_at (call, approved, &answer->provider) == 0 ||
+            !rights_may (call, &answer->provider, RIGHT_APPROVE))
+            continue;
+        answer->has_deposit_later = answer->deposit_later = request->deposit_later;
+        answer->has_waives_fee = answer->waives_fee =
+            request->waive_fee && rights_check_waiter (call, &answer->provider, RIGHT_CORRECT, "waive_fee");
     }
     return !call->answered;
 }
@@ -161,9 +165,10 @@ void reserve_decide_apply (struct service_call *call)
         return;
     if (!asked.pay_later && !asked.has_replaces && approved.total_minor == asked.total_minor && !is_paid (call, &asked))
         return;
-    if (request->has_reason || request->waive_fee)
+    bool grants = request->waive_fee || request->deposit_later;
+    if (request->has_reason || grants)
         joint_answer (call, &approved, &asked, ANSWER_KIND_APPROVED, request->reason);
-    if (request->waive_fee && !waive_fee (call, &approved))
+    if (grants && !grant (call, &approved))
         return;
     const struct reservation priced = approved;
     reserve_answers_put (&approved, stages);

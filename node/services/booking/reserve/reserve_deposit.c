@@ -83,20 +83,6 @@ static bool adds_to (const struct reserve_basket *basket, const struct id *provi
     return false;
 }
 
-/* A provider can be paid only once it is in the booking. By approving a request to join, it agrees to be paid after that. */
-static bool joins_by_approval (struct service_call *call, const struct reservation *moved, const struct id *provider)
-{
-    size_t mark = call->arena->used;
-    struct reservation stored;
-    if (call->approved == NULL || !call->approved->pay_later || call->rules < RULES_5 ||
-        reserve_items_at (call, call->approved, provider) == 0)
-        return false;
-    bool is_in = reserve_load (call, &moved->reservation, &stored) && stored.state <= RESERVE_STATE_CONFIRMED &&
-                 reserve_items_at (call, &stored, provider) != 0;
-    call->arena->used = mark;
-    return !is_in;
-}
-
 /* With `exempts_desk`, a provider for whom the caller may approve bookings asks for nothing. */
 static uint64_t prepayment (struct service_call *call, const struct reservation *reservation,
     const struct reserve_basket *basket, bool exempts_desk, struct refusal *first)
@@ -109,8 +95,8 @@ static uint64_t prepayment (struct service_call *call, const struct reservation 
     booked.state = RESERVE_STATE_CONFIRMED;
     size_t count = reserve_payees (call, reservation, payees);
     for (size_t i = 0; i < count; i++) {
-        if (exempts_desk &&
-            (!reserve_pays_first (call, reservation, &payees[i]) || joins_by_approval (call, reservation, &payees[i])))
+        if (exempts_desk && (!reserve_pays_first (call, reservation, &payees[i]) ||
+                                reserve_answer_of (call->approved, &payees[i]).deposit_later))
             continue;
         bool adds = basket == NULL || adds_to (basket, &payees[i]);
         if (!reserve_has_prepaid_offer (call, reservation, &payees[i])) {

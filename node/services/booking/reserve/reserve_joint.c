@@ -124,6 +124,12 @@ bool joint_load (
     return false;
 }
 
+static bool can_succeed (const struct reserve_item *old, const struct reserve_item *item)
+{
+    return id_equal (&old->offer, &item->offer) && bytes_equal (old->rate_plan, item->rate_plan) &&
+           reserve_item_quantity (item) <= reserve_item_quantity (old);
+}
+
 const struct reserve_item *joint_keep_agreed (struct service_call *call, const struct id *booking,
     const struct id *customer, const struct reserve_item *items, size_t count)
 {
@@ -131,13 +137,17 @@ const struct reserve_item *joint_keep_agreed (struct service_call *call, const s
     size_t mark = call->arena->used;
     struct reservation booked;
     size_t had = call->rules >= RULES_5 && joint_load (call, booking, customer, &booked) ? booked.items_count : 0;
+    uint32_t paired = 0;
     for (size_t i = 0; i < had; i++) {
         const struct pricing_agreed agreed = pricing_item_agreed (booked.lines, booked.lines_count, i);
-        for (size_t k = 0; k < count && agreed.is_agreed; k++)
-            if (!kept[k].has_agreed_price_minor && id_equal (&kept[k].offer, &booked.items[i].offer)) {
-                kept[k].has_agreed_price_minor = true;
-                kept[k].agreed_price_minor = agreed.price_minor;
-            }
+        size_t k = 0;
+        while (k < count && (reserve_has_item (paired, k) || !can_succeed (&booked.items[i], &kept[k])))
+            k++;
+        paired |= UINT32_C (1) << k;
+        if (k < count && agreed.is_agreed && !kept[k].has_agreed_price_minor) {
+            kept[k].has_agreed_price_minor = true;
+            kept[k].agreed_price_minor = agreed.price_minor;
+        }
     }
     call->arena->used = mark;
     return kept;

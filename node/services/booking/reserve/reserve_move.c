@@ -183,6 +183,13 @@ static bool may_move (struct service_call *call, const struct reservation *old, 
         reserve_refuse_stage (call, old, RESERVE_STAGE_REQUESTED);
         return false;
     }
+    for (size_t i = 0; i < old->answers_count && part->whole; i++)
+        if (old->answers[i].waives_fee || old->answers[i].deposit_later) {
+            service_refuse_field (call, STATUS_FAILED_PRECONDITION, "ANSWERED",
+                "the provider's approval is for these items only; move the booking to them, or make a new request",
+                "reservation");
+            return false;
+        }
     reserve_split (call, old, part, &mine, &others);
     for (size_t i = 0; i < mine.items_count; i++) {
         enum reserve_stage stage = reserve_item_stage (&mine, i);

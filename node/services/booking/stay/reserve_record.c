@@ -94,3 +94,11 @@ size_t reserve_find_unextended (const struct reservation *before, const struct r
     }
     return before->items_count;
 }
+
+struct provider_answer reserve_answer_of (const struct reservation *request, const struct id *provider)
+{
+    for (size_t i = 0; request != NULL && i < request->answers_count; i++)
+        if (id_equal (&request->answers[i].provider, provider))
+            return request->answers[i];
+    return (struct provider_answer){0};
+}

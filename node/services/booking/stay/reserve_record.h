@@ -71,4 +71,7 @@ void reserve_price_describe (
 size_t reserve_price_borrow_lines (
     struct service_call *call, const struct reservation *priced, bool labelled, const struct reserve_line **lines);
 
+/* The provider's answer to the request, which may be NULL. All zero if there is none. */
+struct provider_answer reserve_answer_of (const struct reservation *request, const struct id *provider);
+
 #endif

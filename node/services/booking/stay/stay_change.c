@@ -332,24 +332,34 @@ static void round_fee (struct commitment_change *change, const struct summary *o
             &change->fees);
 }
 
-/* Whether the provider waived the fee when it approved this move. That covers no move which takes less than was approved,
- * or which gives up further stays. */
-static bool was_waived (const struct commitment_change *change, size_t stays_before)
+static bool is_kept_or_replaced (
+    const struct stay *old, const struct stay_list *after, const struct reservation *approved)
+{
+    const struct stay *kept = find_unchanged (after, old);
+    for (size_t i = 0; i < approved->items_count; i++)
+        if (id_equal (&approved->items[i].offer, &old->sold.offer))
+            return true;
+    return kept != NULL && kept->price_minor + kept->optional_minor >= old->price_minor + old->optional_minor;
+}
+
+/* Whether the provider has waived the fee for exactly this move: it takes all approved items, and cuts no other offer. */
+static bool was_waived (const struct commitment_change *change)
 {
     struct service_call *call = change->after->call;
     const struct reservation *approved = call->approved, *moved = change->after->reservation;
-    bool waived = false;
-    for (size_t i = 0; approved != NULL && i < approved->answers_count; i++)
-        waived =
-            waived || (approved->answers[i].waives_fee && id_equal (&approved->answers[i].provider, &change->provider));
-    uint32_t items = waived ? reserve_items_at (call, approved, &change->provider) : 0;
-    for (; items != 0; items &= items - 1) {
+    if (approved == NULL || !reserve_answer_of (approved, &change->provider).waives_fee)
+        return false;
+    for (uint32_t items = reserve_items_at (call, approved, &change->provider); items != 0; items &= items - 1) {
         const struct reserve_item *item = &approved->items[__builtin_ctz (items)];
         for (uint64_t night = item->first; night < reserve_item_end (item); night++)
-            waived = waived && reserve_units_in (moved->items, moved->items_count, &item->offer, night) >=
-                                   reserve_item_quantity (item);
+            if (reserve_units_in (moved->items, moved->items_count, &item->offer, night) <
+                reserve_units_in (approved->items, approved->items_count, &item->offer, night))
+                return false;
     }
-    return waived && summarise (change->after, &change->provider).count >= stays_before;
+    for (const struct stay *old = change->before->stays; old < change->before->stays + change->before->count; old++)
+        if (is_at (old, &change->provider) && !is_kept_or_replaced (old, change->after, approved))
+            return false;
+    return true;
 }
 
 /* False after refusing. */
@@ -358,8 +368,8 @@ static bool charge (
 {
     struct service_call *call = after->call;
     struct summary old = summarise (change->before, &change->provider);
-    bool is_granted = was_waived (change, old.count);
-change->by_desk = is_granted || rights_may (call, &change->provider, RIGHT_BOOKINGS);
+    bool is_granted = was_waived (change);
+    change->by_desk = is_granted || rights_may (call, &change->provider, RIGHT_BOOKINGS);
     if (fees.waived && old.cancel_minor > 0 &&
         !rights_check_waiter (call, &change->provider, RIGHT_CORRECT, "waive_fee"))
         return false;

@@ -21,23 +21,25 @@ export function useReason() {
   return { reason: text.trim() || undefined, reasonField };
 }
 
-function useWaiver({ replaced }: TaskProps["booking"]) {
+/** What an approval grants. A business that joins a booking cannot be paid before that. */
+function useGrants({ replaces, replaced, deposit_minor, pay_later }: TaskProps["booking"]) {
   const [waive, setWaive] = useState(false);
   const waiverField = !!replaced?.fee_minor && (
     <Checkbox label={t("Waive the fee")} value={waive} onChange={setWaive} />
   );
-  return { waive_fee: waive || undefined, waiverField };
+  const joins = !!replaces && !replaced && !!deposit_minor && !!pay_later;
+return { grants: { waive_fee: waive || undefined, deposit_later: joins || undefined }, waiverField };
 }
 
-export async function approve({ id, version, name }: TaskProps["booking"], waive_fee?: boolean) {
-  await write("post", "/v1/reservations/{id}/decide", { id }, { decision: "approve", version, waive_fee });
+export async function approve({ id, version, name }: TaskProps["booking"], grants?: ReturnType<typeof useGrants>["grants"]) {
+  await write("post", "/v1/reservations/{id}/decide", { id }, { decision: "approve", version, ...grants });
   toast(t("The request of {name} is approved.", { name }));
 }
 
 export function ApproveChange({ booking, onClose }: TaskProps) {
-  const { waive_fee, waiverField } = useWaiver(booking);
+  const { grants, waiverField } = useGrants(booking);
   return (
-    <Form onSubmit={() => approve(booking, waive_fee).then(onClose)} submit={t("Approve the request")}>
+    <Form onSubmit={() => approve(booking, grants).then(onClose)} submit={t("Approve the request")}>
       <Replaced request={booking} />
       {waiverField}
     </Form>
@@ -48,7 +50,7 @@ export function OfferPrice({ booking, onClose }: TaskProps) {
   const { id, version, name, own, offers, currency } = booking;
   const { zone } = useProvider();
   const { reason, reasonField } = useReason();
-  const { waive_fee, waiverField } = useWaiver(booking);
+  const { grants, waiverField } = useGrants(booking);
   const [typed, setTyped] = useState<Partial<Record<number, number>>>({});
   const prices = own.flatMap(({ number = 0 }) =>
     typed[number] === undefined ? [] : { number, agreed_price_minor: typed[number] },
@@ -58,7 +60,7 @@ export function OfferPrice({ booking, onClose }: TaskProps) {
       "post",
       "/v1/reservations/{id}/decide",
       { id },
-      { decision: "approve", version, reason, prices, waive_fee },
+      { decision: "approve", version, reason, prices, ...grants },
     );
     toast(t("Your offer is sent to {name}.", { name }));
     onClose();
