@@ -469,9 +469,11 @@ enum maitre_status maitre_cluster_feed_open (
         return client_refuse (client, MAITRE_INVALID_ARGUMENT, "feed", "there is no place for the feed (NULL)");
     *out = NULL;
     if (client == NULL || options == NULL || CLIENT_OPTIONS_SIZE (options) < sizeof *options ||
-        options->limit > LIMIT_MAX || (options->kinds & ~CLIENT_EVENT_KINDS) != 0)
+        options->limit > LIMIT_MAX)
         return client_refuse (client, MAITRE_INVALID_ARGUMENT, "options",
-            "a feed needs a handle, and options with their size, a limit of at most 1000 and kinds of maitre_feed.h");
+            "a feed needs a handle, and options with their size and a limit of at most 1000");
+    if ((options->kinds & ~CLIENT_EVENT_KINDS) != 0)
+        return client_refuse (client, MAITRE_INVALID_ARGUMENT, "options", CLIENT_BAD_KINDS);
     struct maitre_cluster_feed *feed = calloc (1, sizeof *feed);
     if (feed == NULL || (options->token != NULL && (feed->token = strdup (options->token)) == NULL)) {
         free (feed);

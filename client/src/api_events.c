@@ -53,11 +53,11 @@ enum maitre_status maitre_feed_open (
     *out = NULL;
     if (options == NULL || CLIENT_OPTIONS_SIZE (options) < sizeof *options ||
         options->cursor.len > sizeof options->cursor.data ||
-        (options->kinds & ~(CLIENT_EVENT_KINDS | MAITRE_WITH_PAYMENTS)) != 0 ||
         maitre_id_is_zero (&options->about) != (options->shard > 0))
         return client_refuse (client, MAITRE_INVALID_ARGUMENT, "options",
-            "a feed is about one thing or one shard; its options need their size, and kinds and a cursor as maitre.h "
-            "has them");
+            "a feed is about one thing or one shard; its options need their size, and a cursor must come from a feed");
+    if ((options->kinds & ~(CLIENT_EVENT_KINDS | MAITRE_WITH_PAYMENTS)) != 0)
+        return client_refuse (client, MAITRE_INVALID_ARGUMENT, "options", CLIENT_BAD_KINDS);
     struct maitre_feed *feed = calloc (1, sizeof *feed);
     if (feed == NULL)
         return client_refuse (client, MAITRE_RESOURCE_EXHAUSTED, "", "no memory for a feed");
@@ -274,6 +274,18 @@ static enum maitre_status give (struct maitre_feed *feed, const struct maitre_ev
     return MAITRE_OK;
 }
 
+/* Released programs expect the same status and reason whether or not a node has answered. */
+static enum maitre_status time_out (struct maitre_feed *feed)
+{
+    uint32_t connected;
+    maitre_nodes (feed->client, &connected);
+    bool unanswered = connected == 0 || feed->cursor.len == 0; /* a read without a cursor does not wait for events */
+    client_error (&feed->client->error, STATUS_DEADLINE_EXCEEDED, "NO_EVENT", "%s; call it again to wait on",
+        unanswered ? "no node answered, so there may be unread events" : "nothing has happened in this time");
+    feed->client->error.retryable = unanswered;
+    return MAITRE_DEADLINE_EXCEEDED;
+}
+
 static enum maitre_status next (struct maitre_feed *feed, uint64_t until_us, const struct maitre_event **event)
 {
     for (;;) {
@@ -295,8 +307,7 @@ static enum maitre_status next (struct maitre_feed *feed, uint64_t until_us, con
         if (waited != MAITRE_OK)
             return waited;
         if (left_ms == 0 && feed->call != 0)
-            return (enum maitre_status) client_error (&feed->client->error, STATUS_DEADLINE_EXCEEDED, "NO_EVENT",
-                "nothing has happened in this time; call it again to wait on");
+            return time_out (feed);
     }
 }
 

@@ -8,6 +8,7 @@
 
 /* The bits of all values of maitre_event_kind. */
 #define CLIENT_EVENT_KINDS ((2u << MAITRE_STOCK_SOLD) - 2)
+#define CLIENT_BAD_KINDS "kinds is a bit mask: write 1 << MAITRE_RESERVATION_CHANGED, with the kinds of maitre_feed.h"
 
 /* Sets the kinds of the request from a bit mask. The request then points into `kinds`. */
 void client_event_kinds_in (

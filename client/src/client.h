@@ -77,6 +77,7 @@ struct client_observer {
     void *log_user, *connection_user, *call_user;
     enum maitre_log_level log_level;
     bool logging;   /* the log callback is running, so the handle may be in any state */
+    bool lenient;   /* the program was compiled for 0.4.0 or earlier, which accepts any empty slice */
     FILE *warnings; /* for warnings about fields while there is no log callback; may be NULL */
     uint64_t warned[CLIENT_WARNINGS_MAX], warned_count;
 };

@@ -1,7 +1,8 @@
 /* Fields that a program has set only in part, such as a pointer without its length.
  *
  * `.note = text` and an empty slice {text, 0} are the same in memory, and so are a forgotten count and an empty list.
- * Correct programs pass the latter, so these get a warning. Only a string literal without a length is refused.
+ * Correct programs pass the latter, so these get a warning. Only a string literal without a length is refused, and not
+ * in programs that were compiled with the headers of 0.4.0 or earlier.
  */
 #include <link.h>
 
@@ -56,7 +57,7 @@ const char *client_fields_bytes (struct maitre *client, const char *type, const 
         return bytes.data == NULL ? "is NULL, and its length is not 0" : NULL;
     if (bytes.data == NULL)
         return NULL;
-    if (is_constant (bytes.data))
+    if (client != NULL && !client->observer.lenient && is_constant (bytes.data))
         return *(const char *) bytes.data != '\0' ? "has a text but no length; write maitre_text (\"...\")" : NULL;
     client_fields_warn (
         client, type, field, "has a pointer but no length, so it is empty; write maitre_text (text), or NULL for none");

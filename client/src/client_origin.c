@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "client/src/client.h"
+#include "schemas/generated/reserve.h"
 #include "schemas/runtime/feed_cursor.h"
 
 #define PROBE_MS 2000
@@ -193,6 +194,47 @@ static bool obtains_token (const struct call *call)
            method == METHOD_NUMBER_AUTH_REFRESH;
 }
 
+/* Whether all events of the write are in its own shard. Any write that can change an existing reservation or its bill
+ * is missing here, because the request does not show whether that is a joint booking. */
+static bool stays_in_shard (const struct call *call)
+{
+    static const char *const prefixes[] = {"order.", "menu.", "message.", "photo.", "hook.", "groups.", "till.",
+        "address.", "catalog.Put", "catalog.Patch", "catalog.AdjustCapacity", "catalog.SetOfferState",
+        "catalog.SetDays", "catalog.SetHours", "catalog.SetLegal", "catalog.AddMembers", "catalog.RemoveMember",
+        "units.Add", "units.Clean", "auth.Set", "auth.Revoke", "auth.CreateApiKey", "auth.ChangePassword",
+        "call.TakeKey"};
+    for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++)
+        if (strncmp (call->name, prefixes[i], strlen (prefixes[i])) == 0)
+            return true;
+    return false;
+}
+
+static bool booking_may_reach (const struct client_origin *origin, struct call *call)
+{
+    struct reserve_create_request request;
+    struct arena arena;
+    void *memory = malloc (RESERVE_CREATE_REQUEST_ARENA_MAX);
+    if (memory == NULL)
+        return true;
+    arena_init (&arena, memory, RESERVE_CREATE_REQUEST_ARENA_MAX);
+    struct bytes body = bytes_of (zmq_msg_data (&call->body), zmq_msg_size (&call->body));
+    bool reaches =
+        codec_decode (&reserve_create_request_type, body, CODEC_LENIENT, &arena, &request, NULL) != STATUS_OK;
+    for (size_t i = 0; !reaches && i < request.items_count; i++)
+        reaches = lacks (origin, placement_shard (id_hash (&request.items[i].offer), origin->client->map.shard_count));
+    free (memory);
+    return reaches;
+}
+
+/* Whether the write may make an event in a shard in which the origin lacks its position. */
+static bool may_reach (const struct client_origin *origin, struct call *call, uint32_t shard)
+{
+    if (shard == UINT32_MAX || lacks (origin, shard))
+        return true;
+    return call->method->number == METHOD_NUMBER_RESERVE_CREATE ? booking_may_reach (origin, call)
+                                                                : !stays_in_shard (call);
+}
+
 uint64_t client_origins_hold_us (struct maitre *client, struct call *call, uint64_t now_us)
 {
     uint32_t shard = client_map_shard (client, call);
@@ -209,11 +251,12 @@ uint64_t client_origins_hold_us (struct maitre *client, struct call *call, uint6
         client->origins.due = true;
         if (client->map.shard_count == 0 || lacks (origin, shard))
             return call->deadline_us;
-        if (!origin->overtaken && now_us < call->feed_wait_us)
+        if (!origin->overtaken && now_us < call->feed_wait_us && may_reach (origin, call, shard))
             until_us = call->feed_wait_us;
     }
     for (struct client_origin *origin = client->origins.first; until_us == 0 && origin != NULL; origin = origin->next)
-        if (origin->serial <= call->origin_serial && (!is_refused (origin) || call->token != client->token))
+        if (origin->serial <= call->origin_serial && (!is_refused (origin) || call->token != client->token) &&
+            may_reach (origin, call, shard))
             origin->overtaken = true;
     return until_us;
 }

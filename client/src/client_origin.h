@@ -6,7 +6,7 @@
  * Invariants
  *  1. A position comes from a read that started after the feed was opened. The first answer counts.
  *  2. A write to a shard of the feed is not sent before the position in that shard is known.
- *  3. Any other write can reach that shard too, as a joint booking does. It waits only for a limited time, so that the
+ *  3. A write that may reach that shard from another, as a joint booking does, waits only for a limited time, so that the
  *     outage of one shard does not stop the others. If it is sent first, the origin is `overtaken`, and the feed says so.
  *  4. A feed that the handle's token may not read holds nothing back, until the token changes.
  */

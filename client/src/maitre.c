@@ -259,7 +259,10 @@ enum maitre_status maitre_new_with_warnings (
 #undef maitre_new
 enum maitre_status maitre_new (const struct maitre_options *options, struct maitre **out, struct maitre_error *error)
 {
-    return maitre_new_with_warnings (NULL, options, out, error);
+    enum maitre_status status = maitre_new_with_warnings (NULL, options, out, error);
+    if (status == MAITRE_OK)
+        (*out)->observer.lenient = true;
+    return status;
 }
 
 static void answer_rest (struct maitre *client)
