@@ -81,8 +81,14 @@ same_leader() { local leader; leader=$(cluster leader "$1") && [ "$leader" = "$(
 
 @test "kill and pause take a business, and print the node" {
   new_provider hotel "Old Mill" >/dev/null
+  for verb in kill pause stop; do
+    for name in "Old Mil" Old oldmill login:nobody business:Old; do run ! cluster $verb "$name"; done
+  done
+  cluster status
   node=$(cluster pause "Old Mill")
   matches '*paused*' "$(status_row "$node")"
+  run -1 cluster start "$node"
+  matches "*paused*resume $node*" "$output"
   run -2 cluster resume "Old Mill"
   cluster resume "$node"
   cluster wait
