@@ -439,6 +439,25 @@ expect the command succeeds
 END
 }
 
+@test "a run points out repeated writes, an upgrade to the same build, and a fault that was cut short" {
+  cat >program <<END
+id=\$($BOOK --json >/dev/null && jq -rs 'map(select(.method == "reserve.Create"))[0].request_id' "\$MAITRE_TRACE_FILE")
+for _ in 1 2; do $BOOK --request-id \$id || exit; done
+END
+  scenario 9 <<END
+cluster 1 node, 1 shard
+load none
+$HOTEL
+run sh program
+at 0s delay packets by 1ms for 10min
+at 0s upgrade 1 to this build
+expect at least 2 writes
+END
+  matches 'failed: 1 writes*do not count: 2' "$(finding 'at least')"
+  matches '*line 6 was cut short*the command ended' "$(finding 'the faults happen')"
+  matches '*which is the same build*' "$stderr"
+}
+
 @test "nodes start with a build and options, and are upgraded to another build" {
   echo 'at 0s upgrade 1 to new' >test.chaos
   run -1 maitre chaos check test.chaos
@@ -447,6 +466,9 @@ END
   matches '*does not take the node options*--frobnicate*' "$stderr"
   noting_build "$PWD/old"
   noting_build "$PWD/new"
+  printf 'build old\nnode options --note 7\nat 0s upgrade 1 to this build\n' >test.chaos
+  run -1 maitre chaos check test.chaos
+  matches 'test.chaos:2: this build does not take*--note*' "$output"
   scenario 0 <<'END'
 cluster 3 nodes, 1 shard
 load 2 clients, 50 calls/s, workloads set
@@ -456,6 +478,8 @@ at 0s upgrade 2 3 to new
 after the previous fault kill 2 for 1ms
 expect p50 under 1min
 END
+  matches '*Node 2 goes from maitred *to maitred *[0-9].?*Node 3 goes*' "$stderr"
+  [[ $stderr != *'same build'* ]]
   same 3 "$(wc -l <old/starts)"
   same 'node-2.conf --note 7,node-3.conf --note 7,node-2.conf --note 7' "$(paste -sd, new/starts)"
   maitre chaos check test-1/schedule.chaos

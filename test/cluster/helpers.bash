@@ -68,7 +68,7 @@ noting_build() {
   cat >"$1/maitred" <<END
 #!/bin/sh
 [ "\$1" != --config ] || echo "\$*" | sed 's,.*/,,' >>"$1/starts"
-[ "\$3" != --note ] || set -- "\$1" "\$2"
+[ "\$3" != --note ] || set -- "\$1" "\$2" \$5
 exec "$BIN/maitred" "\$@"
 END
   chmod +x "$1/maitred"

@@ -15,10 +15,15 @@ static void add_wait (struct tally *tally, uint64_t from_ns, uint64_t to_ns)
     }
 }
 
+static bool is_counted (const struct tally *tally, const struct trace_call *call)
+{
+    return call->end_ns >= tally->from_ns && !call->waits;
+}
+
 static void add (struct tally *tally, struct tally_client *client, const struct trace_call *call)
 {
     bool answered = trace_is_answered (call->end);
-    if (call->end_ns < tally->from_ns || call->waits)
+    if (!is_counted (tally, call))
         return;
     uint64_t from_ns = earlier (call->begin_ns, client->calls_failing_ns);
     client->calls_failing_ns = answered ? 0 : from_ns;
@@ -41,6 +46,27 @@ static void add (struct tally *tally, struct tally_client *client, const struct 
 void tally_add_call (struct tally *tally, const struct trace_call *call)
 {
     add (tally, &tally->clients[0], call);
+}
+
+static int by_request (const void *left, const void *right)
+{
+    const struct trace_call *a = left, *b = right;
+    int order = memcmp (&a->request_id, &b->request_id, sizeof a->request_id);
+    return order != 0 ? order : memcmp (&a->principal, &b->principal, sizeof a->principal);
+}
+
+void tally_count_replays (struct tally *tally, struct trace *trace)
+{
+    const struct trace_call *previous = NULL;
+    trace_sort (trace, by_request);
+    tally->replays = 0;
+    for (size_t i = 0; i < trace->count; i++) {
+        const struct trace_call *call = &trace->calls[i];
+        if (!is_counted (tally, call) || !call->write || call->end != HISTORY_OK || id_is_zero (&call->request_id))
+            continue;
+        tally->replays += previous != NULL && by_request (previous, call) == 0 ? 1 : 0;
+        previous = call;
+    }
 }
 
 void tally_finish (struct tally *tally, uint64_t end_ns)

@@ -18,6 +18,7 @@ struct tally {
     uint64_t writes[HISTORY_UNKNOWN + 1];  /* by enum history_end */
     uint64_t calls, calls_during_faults, last_write_ns;
     uint64_t gap_from_ns, gap_to_ns;
+    uint64_t replays; /* acknowledged writes that repeat an acknowledged request id */
     uint64_t first_failure_ns;
     struct timings *timings; /* gets each counted call that has ended; or NULL */
     struct tally_client {
@@ -30,6 +31,8 @@ struct tally {
 
 /* For a program's calls, in the order of their ends. */
 void tally_add_call (struct tally *tally, const struct trace_call *call);
+/* Sets `replays` from all of a program's calls, which it reorders. */
+void tally_count_replays (struct tally *tally, struct trace *trace);
 /* If the program's last call has no end, it counts as waiting until then. */
 void tally_finish (struct tally *tally, uint64_t end_ns);
 /* For a line of the load. Ignores calls that are pinned to a node, which fail whenever that node is down, and the final

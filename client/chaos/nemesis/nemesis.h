@@ -237,6 +237,10 @@ bool nemesis_node_init (struct nemesis *run, uint32_t node);
 /* Replaces a piece of text in the node's configuration. */
 bool nemesis_configure (struct nemesis *run, uint32_t node, const char *from, const char *to);
 bool nemesis_node_start (struct nemesis *run, uint32_t node);
+#define NEMESIS_OPTIONS_SIZE (SCRIPT_SHELL_SIZE + 16) /* a scenario's node options, and one more */
+/* Starts `program mode config` with the options, which are separated by spaces or NULL, instead of setup.argv. */
+pid_t nemesis_spawn_with_options (
+    const char *node_options, const char *program, const char *mode, const char *config, struct child_setup setup);
 /* Starts that maitred with the configuration and the run's node options, instead of setup.argv. */
 pid_t nemesis_spawn_configured (
     const struct nemesis *run, const char *program, const char *config, struct child_setup setup);

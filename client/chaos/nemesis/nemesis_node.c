@@ -54,13 +54,13 @@ bool nemesis_node_init (struct nemesis *run, uint32_t node)
            (!run->options.failpoints || nemesis_configure (run, node, "\nfaults = 0", "\nfaults = 1"));
 }
 
-static pid_t spawn_with_options (
-    const struct nemesis *run, const char *program, const char *mode, const char *config, struct child_setup setup)
+pid_t nemesis_spawn_with_options (
+    const char *node_options, const char *program, const char *mode, const char *config, struct child_setup setup)
 {
-    char options[SCRIPT_SHELL_SIZE], *rest = NULL;
-    const char *argv[4 + SCRIPT_SHELL_SIZE / 2] = {program, mode, config};
+    char options[NEMESIS_OPTIONS_SIZE], *rest = NULL;
+    const char *argv[4 + NEMESIS_OPTIONS_SIZE / 2] = {program, mode, config};
     size_t count = 3;
-    snprintf (options, sizeof options, "%s", run->options.node_options != NULL ? run->options.node_options : "");
+    snprintf (options, sizeof options, "%s", node_options != NULL ? node_options : "");
     for (char *word = strtok_r (options, " \t", &rest); word != NULL; word = strtok_r (NULL, " \t", &rest))
         argv[count++] = word;
     setup.argv = argv;
@@ -75,8 +75,8 @@ static bool check_options (struct nemesis *run)
         return true;
     if (!file_of (run, 1, ".conf", config) || !nemesis_path (log, run->options.dir, "options.log"))
         return false;
-    pid_t pid = spawn_with_options (
-        run, run->options.program, "--check-config", config, (struct child_setup){.space = -1, .out = log, .err = log});
+    pid_t pid = nemesis_spawn_with_options (run->options.node_options, run->options.program, "--check-config", config,
+        (struct child_setup){.space = -1, .out = log, .err = log});
     if (pid != 0 && nemesis_wait (pid, NEMESIS_READY_MS) == 0)
         return true;
     nemesis_read_file (log, said, sizeof said);
@@ -127,7 +127,7 @@ bool nemesis_configure (struct nemesis *run, uint32_t node, const char *from, co
 pid_t nemesis_spawn_configured (
     const struct nemesis *run, const char *program, const char *config, struct child_setup setup)
 {
-    return spawn_with_options (run, program, "--config", config, setup);
+    return nemesis_spawn_with_options (run->options.node_options, program, "--config", config, setup);
 }
 
 pid_t nemesis_spawn_maitred (struct nemesis *run, uint32_t node, const char *config, const char *log, const char *power)

@@ -251,6 +251,8 @@ void runner_members_abandon (struct runner *runner);
 /* ---- runner_upgrade.c: one upgrade at a time. It is over when upgrade.step is NULL again */
 /* The absolute path of the maitred of a scenario's build. False: there is none. */
 bool runner_upgrade_find (const struct runner_options *options, const char *build, char program[NEMESIS_PATH]);
+/* Whether that maitred takes the options. `said` gets its version, or else its complaint. */
+bool runner_upgrade_probe (const char *program, const char *node_options, char *said, size_t size);
 /* False: the build is no longer there. */
 bool runner_upgrade_begin (struct runner *runner, struct runner_step *step);
 void runner_upgrade_advance (struct runner *runner);

@@ -231,9 +231,11 @@ static void find_failed_writes (const struct runner *runner, struct runner_findi
 
 static void find_write_count (const struct runner *runner, struct runner_finding *finding, uint64_t least)
 {
-    finding->result = runner->tally.writes[HISTORY_OK] < least ? RUNNER_FAILED : RUNNER_PASSED;
-    describe (
-        finding, "%llu writes were acknowledged to %s", (count_t) runner->tally.writes[HISTORY_OK], writer (runner));
+    count_t replays = runner->tally.replays, writes = runner->tally.writes[HISTORY_OK] - replays;
+    finding->result = writes < least ? RUNNER_FAILED : RUNNER_PASSED;
+    describe (finding, "%llu writes were acknowledged to %s", writes, writer (runner));
+    if (replays > 0)
+        describe (finding, "; repeats of a request id, which do not count: %llu", replays);
 }
 
 static void find_exit (
@@ -305,6 +307,20 @@ static uint32_t count_injected (const struct runner *runner)
     return runner->script->random_families != 0 ? drawn : runner->nemesis.schedule.steps_count;
 }
 
+static void describe_cut_short (const struct runner *runner, struct runner_finding *finding)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < runner->script->steps_count; i++) {
+        const struct runner_step *step = &runner->steps[i];
+        uint64_t lasted_ms = step->ended_ms - step->began_ms;
+        if (step->state == STEP_ENDED && lasted_ms < step->line->duration_ms && count++ == 0)
+            describe (finding, "; the fault on line %u was cut short after %.1f of %.1f s, because %s",
+                step->line->line, (double) lasted_ms / 1e3, (double) step->line->duration_ms / 1e3, runner->end_reason);
+    }
+    if (count > 1)
+        describe (finding, "; %u faults were cut short in all", count);
+}
+
 static void find_faults (const struct runner *runner, struct runner_finding *finding)
 {
     const struct runner_step *first = NULL;
@@ -324,10 +340,11 @@ static void find_faults (const struct runner *runner, struct runner_finding *fin
     describe (finding, "%u %s injected", injected, injected == 1 ? "fault was" : "faults were");
     if (lines > injected)
         describe (finding, "; schedule.chaos needs %u lines for that", lines);
-    if (first == NULL)
-        return;
-    describe (finding, ", and %u did not happen. For the one on line %u, ", missed, first->line->line);
-    describe_missed (runner, finding, first);
+    if (first != NULL) {
+        describe (finding, ", and %u did not happen. For the one on line %u, ", missed, first->line->line);
+        describe_missed (runner, finding, first);
+    }
+    describe_cut_short (runner, finding);
 }
 
 static void find_expected (struct runner *runner, uint32_t index)

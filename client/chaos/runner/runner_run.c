@@ -68,15 +68,27 @@ static bool find_build (
     return false;
 }
 
+static bool check_build (
+    const struct runner_options *options, const struct script *script, const char *build, uint32_t line)
+{
+    char program[NEMESIS_PATH], said[NEMESIS_PATH + 256];
+    if (!find_build (options, build, line, program))
+        return false;
+    if (script->node_options[0] == '\0' || runner_upgrade_probe (program, script->node_options, said, sizeof said))
+        return true;
+    runner_complain (options->file, script->node_options_line, "%s does not take the node options: %s",
+        build[0] != '\0' ? build : "this build", said);
+    return false;
+}
+
 static bool has_builds (const struct runner_options *options, const struct script *script)
 {
-    char program[NEMESIS_PATH];
     for (uint32_t i = 0; i < script->steps_count; i++) {
         const struct script_step *step = &script->steps[i];
-        if (step->fault.kind == SCRIPT_UPGRADE && !find_build (options, step->fault.build, step->line, program))
+        if (step->fault.kind == SCRIPT_UPGRADE && !check_build (options, script, step->fault.build, step->line))
             return false;
     }
-    return find_build (options, script->build, script->build_line, program);
+    return check_build (options, script, script->build, script->build_line);
 }
 
 bool runner_is_possible (const struct runner_options *options, const struct script *script)
@@ -297,6 +309,8 @@ static void recount_calls (struct runner *runner, uint64_t healthy_ns)
             call = (struct trace_call){.begin_ns = call.begin_ns, .end_ns = now_ns, .ended = true, .waits = call.waits};
         tally_add_call (tally, &call);
     }
+    if (read)
+        tally_count_replays (tally, &trace);
     tally_finish (tally, runner_command_done (runner->main) ? runner->main->progress->last_ns : now_ns);
     trace_close (&trace);
 }

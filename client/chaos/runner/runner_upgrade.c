@@ -5,6 +5,7 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
 #include "client/chaos/runner/runner.h"
@@ -16,6 +17,38 @@ bool runner_upgrade_find (const struct runner_options *options, const char *buil
     char folder[PATH_MAX];
     return realpath (build[0] != '\0' ? build : options->bin, folder) != NULL &&
            nemesis_path (program, folder, "maitred") && access (program, X_OK) == 0;
+}
+
+/* maitred exits when its options reach --version. --check-config keeps a node from starting if they do not. */
+bool runner_upgrade_probe (const char *program, const char *node_options, char *said, size_t size)
+{
+    char options[NEMESIS_OPTIONS_SIZE], path[64];
+    int fd = memfd_create ("output", MFD_CLOEXEC);
+    said[0] = '\0';
+    if (fd < 0)
+        return false;
+    snprintf (path, sizeof path, "/proc/%d/fd/%d", (int) getpid (), fd);
+    snprintf (options, sizeof options, "%s --version", node_options);
+    pid_t pid = nemesis_spawn_with_options (
+        options, program, "--check-config", "/dev/null", (struct child_setup){.space = -1, .out = path, .err = path});
+    int code = pid != 0 ? nemesis_wait (pid, NEMESIS_READY_MS) : -1;
+    if (code < 0)
+        nemesis_end (&pid);
+    nemesis_read_file (path, said, size);
+    said[strcspn (said, "\n")] = '\0';
+    close (fd);
+    return code == 0;
+}
+
+static void print_versions (uint32_t node, const char *from, const char *to)
+{
+    char before[64], after[64];
+    const char *const compare[] = {"/usr/bin/cmp", "-s", from, to, NULL};
+    bool same = nemesis_program (&(struct child_setup){.argv = compare, .space = -1}, NEMESIS_READY_MS) == 0;
+    nemesis_say ("Node %u goes from %s to %s%s.", node,
+        runner_upgrade_probe (from, "", before, sizeof before) ? before : "an unknown version",
+        runner_upgrade_probe (to, "", after, sizeof after) ? after : "an unknown version",
+        same ? ", which is the same build" : "");
 }
 
 bool runner_upgrade_begin (struct runner *runner, struct runner_step *step)
@@ -51,6 +84,7 @@ static void stop_next (struct nemesis *run, struct runner_upgrade *upgrade)
     upgrade->node = node->number;
     upgrade->starts = node->starts;
     upgrade->deaths = node->deaths;
+    print_versions (node->number, node->program, upgrade->program);
     memcpy (upgrade->previous, node->program, NEMESIS_PATH);
     memcpy (node->program, upgrade->program, NEMESIS_PATH);
     if (node->state != NODE_DOWN)

@@ -151,7 +151,7 @@ struct script {
     char worker_options[SCRIPT_SHELL_SIZE]; /* for /bin/sh */
     char node_options[SCRIPT_SHELL_SIZE];   /* separated by spaces */
     char build[SCRIPT_PATH_SIZE];           /* that the nodes start with; "": this build */
-    uint32_t build_line;
+    uint32_t build_line, node_options_line;
     enum script_network network;
     uint32_t network_line;
     bool has_seed;

@@ -55,6 +55,7 @@ static bool parse_build (struct script_words *words, struct script *script)
 static bool parse_node_options (struct script_words *words, struct script *script)
 {
     char *options = script->node_options;
+    script->node_options_line = words->line;
     if (script_at_end (words) || words->rest[0] != '-')
         return script_expected (words, "options of maitred");
     if (!script_shell (words, options, sizeof script->node_options))
