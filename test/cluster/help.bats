@@ -48,3 +48,29 @@ section() {
 @test "completion offers all values of an option whose list is folded" {
   matches 'held*checked_in*left' "$("$BIN/maitre" --complete reserve list --stage '')"
 }
+
+@test "a command hides the options that apply only to another, and still accepts them" {
+  local group verb other option
+  while read -r group verb other option; do
+    same "$option" "$("$BIN/maitre" --complete "$group" "$other" "$option")"
+    same "" "$("$BIN/maitre" --complete "$group" "$verb" "$option")"
+  done <<'END'
+series cancel move --usual-terms
+series quote-cancel quote-move --rate-plan
+series quote create --telephone
+reserve check-in no-show --waive-fee
+reserve reinstate undo --item
+reserve move quote-move --as-if-paid
+reserve quote create --metadata
+END
+  same '--expected-fee --expected-fee-minor' "$(section Other series cancel)"
+  echo 'series cancel --lost' >"$BATS_TEST_TMPDIR/flags"
+  same 'series cancel --lost' \
+    "$(PATH=$BIN:$PATH "$ROOT/test/compat/lost_flags" "$ROOT"/test/compat/*/flags "$BATS_TEST_TMPDIR/flags")"
+}
+
+@test "help names no default for a setting that an update leaves unchanged" {
+  # The two that remain are a part of a list, which is replaced whole, and --bookings-keep, which is not stored.
+  same $'default: the first day\ndefault: instant' \
+    "$("$BIN/maitre" help catalog put-provider | tr -s ' \n' ' ' | grep -oE 'default: [^,)]+')"
+}

@@ -50,6 +50,21 @@ static const struct {
     {&catalog_list_request_type, "partial", "It is on by default, except with --json or --csv."},
 };
 
+/* Commands that share a request accept all of its fields. Their help leaves out those that do not apply. */
+static const struct {
+    const char *group, *verbs, *fields;
+} hidden[] = {
+    {"reserve", "check-in check-out undo reinstate", "waive_fee"},
+    {"reserve", "reinstate", "item"},
+    {"reserve", "move", "as_if_paid"},
+    {"reserve", "quote", "reservation note email telephone contact metadata"},
+    {"reserve", "quote-cancel", "reason"},
+    {"series", "quote", "series note contact"},
+    {"series", "move quote-move", "cancel"},
+    {"series", "cancel quote-cancel", "cancel item unit usual_terms only_changes expected_total_minor"},
+    {"units", "lock unlock", "unlock"},
+};
+
 /* Takes the next name off a list such as "provider lines...". False at its end. */
 static bool next_name (const char **names, char name[NAME_SIZE])
 {
@@ -59,10 +74,24 @@ static bool next_name (const char **names, char name[NAME_SIZE])
     return len > 0;
 }
 
-static bool is_listed (const char *names, const struct codec_field *field)
+static bool has_name (const char *names, const char *wanted)
 {
     for (char name[NAME_SIZE]; next_name (&names, name);)
-        if (strcmp (name, field->name) == 0)
+        if (strcmp (name, wanted) == 0)
+            return true;
+    return false;
+}
+
+static bool is_listed (const char *names, const struct codec_field *field)
+{
+    return has_name (names, field->name);
+}
+
+static bool is_hidden (const struct verb *verb, const char *name)
+{
+    for (size_t i = 0; i < sizeof hidden / sizeof *hidden; i++)
+        if (strcmp (hidden[i].group, verb->group) == 0 && has_name (hidden[i].verbs, verb->name) &&
+            has_name (hidden[i].fields, name))
             return true;
     return false;
 }
@@ -125,7 +154,8 @@ static void print_field (FILE *out, const struct verb *verb, const struct codec_
 static void print_listed (FILE *out, const struct verb *verb, const char *names)
 {
     for (char name[NAME_SIZE]; next_name (&names, name);)
-        print_field (out, verb, json_value_field (request_of (verb), name));
+        if (!is_hidden (verb, name))
+            print_field (out, verb, json_value_field (request_of (verb), name));
 }
 
 static bool is_option (const struct verb *verb, const struct codec_field *field)
@@ -142,6 +172,8 @@ static void print_fields (FILE *out, const struct verb *verb, const struct codec
         const struct codec_field *field = &type->fields[i];
         if (is_listed ("contact_defaults name_fence", field))
             continue; /* the node sets it */
+        if (is_hidden (verb, field->name))
+            continue;
         if (json_value_is_open (field))
             print_fields (out, verb, field->type, usual_ones);
         else if (is_option (verb, field) && is_usual (verb, field) == usual_ones)
@@ -157,7 +189,7 @@ static void print_usual (FILE *out, const struct verb *verb)
         "Read the password from standard input; for a change, the old and the new one on two lines."};
     static const struct option_help pages[] = {{"all", NULL, "Fetch all pages of the list, and not only the first."},
         {"csv", NULL, "Print the complete list as CSV, for a spreadsheet."}, {0}};
-    if (has_field (verb, "customer") && has_field (verb, "note"))
+    if (has_field (verb, "customer") && has_field (verb, "note") && !is_hidden (verb, "contact"))
         option_help_print (out, NULL, &guest);
     if (has_field (verb, "password") || has_field (verb, "old_password"))
         option_help_print (out, NULL, &password);
@@ -190,7 +222,8 @@ void cli_help_verb (const struct verb *verb)
     print_section ("Arguments (in this order, or as options)", &pieces);
     print_usual (text_begin (&pieces), verb);
     print_section ("Usual options", &pieces);
-    cli_prices_help (request_of (verb));
+    if (!is_hidden (verb, "item"))
+        cli_prices_help (request_of (verb));
     print_fields (text_begin (&pieces), verb, request_of (verb), false);
     print_section ("Other options", &pieces);
     puts ("\nmaitre help explains lists, dates, terms and the options of every command.");
