@@ -120,6 +120,44 @@ says() {
   says 'member: Member, -50 %' catalog rate-plan Squash member --group ""
 }
 
+@test "slips: positional arguments fill what the options leave open" {
+  business sports_club Panke
+  sell sport Boule
+  maitre reserve create "Boule:$(on 0) 10:00" --for Cy
+  maitre reserve create "Boule:$(on 0) 11:00" --items "Boule:$(on 0) 12:00" "Boule:$(on 0) 13:00" --for Di
+  run -2 maitre reserve cancel --reservation Cy Di
+  matches '*Di is one word too many*' "$output"
+  run -2 maitre reserve cancel Di --reservation=Cy
+  says '11:00*12:00*13:00' reserve get Di
+  same confirmed "$(ask reservation.state reserve get Di)"
+  says '14:00, 1 hour' avail grid --offer Boule "$(on 0)"
+  says '14:00, 1 hour' avail grid "$(on 0)" --offer Boule
+  maitre catalog require-factor Panke --required false
+}
+
+@test "slips: a skipped day that matches no date is pointed out" {
+  business sports_club Wuhle
+  sell sport Darts
+  run -0 maitre series create "Darts:$(on 0) 19:00" "$(on 35)" --for Flo --skip "$(on 1),$(on 35),$(on 90)"
+  same "maitre: --skip $(on 1) matches none of the new dates, so it skips nothing" "$(grep -e --skip <<<"$output")"
+  run -1 typing n series cancel "Flo, $(on 0)" --skip "$(on 29)"
+  matches "*--skip $(on 29) matches none*anyway?*nothing was changed*" "$output"
+  same confirmed "$(ask reservation.state reserve get "Flo, $(on 28)")"
+  says 'cancelled * skipped' series cancel "Flo, $(on 21)" --skip "$(on 28)"
+  matches '*anyway?*cancelled*' "$(typing y series cancel "Flo, $(on 14)" --skip "$(on 15)")"
+  matches '*matches none*' "$(maitre series cancel "Flo, $(on 0)" --skip "$(on 1)" 2>&1 >/dev/null)"
+  says 'cancelled*cancelled*cancelled*cancelled*cancelled' series get "Flo, $(on 0)"
+}
+
+@test "slips: a watch names the kinds that it can never show" {
+  business sports_club Erpe
+  sell sport Chess
+  maitre reserve create "Chess:$(on 0) 10:00" --for Gus
+  same 'maitre: --offer never shows reservation events; use --provider instead' \
+    "$(maitre events watch --offer Chess --kinds offer,stock,sold,reservation --from oldest --limit 1 2>&1 >/dev/null)"
+  says '--reservation never shows payment' events watch --reservation Gus --kinds reservation,payment --from oldest --limit 1
+}
+
 @test "a closure asks first, and cancels more bookings than one call can" {
   business sports_club Dahme
   sell sport Padel

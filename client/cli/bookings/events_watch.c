@@ -50,7 +50,7 @@ static int help (bool asked)
            "  --provider     the events of this provider (default: $MAITRE_PROVIDER)\n"
            "  --reservation  one reservation, by guest name, last digits or id\n"
            "  --order        one order, by guest name, last digits or id\n"
-           "  --offer        one offer\n"
+           "  --offer        one offer and its stock, but not its bookings\n"
            "  --everything   all events that you may see, under one cursor\n"
            "  --all          all events, with a cursor for each shard; for operators\n"
            "                 and API keys\n"
@@ -285,6 +285,21 @@ static int read_kinds (const char *text, uint32_t *kinds)
     return CLI_OK;
 }
 
+/* The feed of one reservation, order or offer has only that thing's own events. */
+static void warn_of_absent_kinds (const struct words *words, uint32_t kinds)
+{
+    uint32_t own = words->offer != NULL         ? 1u << FEED_KIND_OFFER | 1u << FEED_KIND_STOCK | 1u << FEED_KIND_SOLD
+                   : words->order != NULL       ? 1u << FEED_KIND_ORDER
+                   : words->reservation != NULL ? 1u << FEED_KIND_RESERVATION
+                                                : kinds;
+    const char *option = words->offer != NULL ? "offer" : words->order != NULL ? "order" : "reservation";
+    for (uint32_t kind = 0, absent = kinds & ~own; absent != 0; kind++, absent >>= 1)
+        if ((absent & 1) != 0)
+            cli_complain (CLI_OK, "--%s never shows %s events; use %s instead", option,
+                codec_enum_name (&feed_kind_enum, kind),
+                kind == FEED_KIND_CONVERSATION ? "--everything" : "--provider");
+}
+
 static int choose (struct watch *watch, const struct words *words, struct maitre_feed_options *options)
 {
     struct directory *directory = &watch->directory;
@@ -293,6 +308,7 @@ static int choose (struct watch *watch, const struct words *words, struct maitre
     int code = read_kinds (words->kinds, &options->kinds);
     if (code != CLI_OK || words->all || words->everything)
         return code;
+    warn_of_absent_kinds (words, options->kinds);
     if (words->reservation != NULL || words->order != NULL) {
         const char *word = words->order != NULL ? words->order : words->reservation;
         code = id_parse (bytes_text (word), &id) == STATUS_OK

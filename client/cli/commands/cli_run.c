@@ -23,6 +23,7 @@
 #include "client/cli/requests/order_words.h"
 #include "client/cli/requests/resolve.h"
 #include "client/cli/requests/zone_question.h"
+#include "client/cli/schedules/schedules.h"
 #include "client/cli/tasks/show_revocation.h"
 #include "client/cli/units/units.h"
 
@@ -157,6 +158,16 @@ static int complete_request (
     return code == CLI_OK ? joint_prepare (directory, method, request) : code;
 }
 
+static int call_verb (struct directory *directory, const struct method *method, json_t *request,
+    const struct seed *seed, struct cli_answer *answer)
+{
+    if (zone_question_applies (directory->cli, method, request))
+        return zone_question_call (directory, method, request, seed, answer);
+    if (method->reply == &series_reply_type && json_object_get (request, "skip") != NULL)
+        return series_skip_call (directory, method, request, seed, answer);
+    return cli_call_json (directory, method, request, seed, directory->cli->all, answer);
+}
+
 int cli_invoke (struct cli *cli, const struct method *method, json_t *request, const struct verb *verb)
 {
     int code = CLI_OK;
@@ -183,9 +194,8 @@ int cli_invoke (struct cli *cli, const struct method *method, json_t *request, c
         if (code == CLI_OK && !paid && verb != NULL && verb->make != NULL)
             make_id (request, verb->make, &seed);
         if (code == CLI_OK && !paid)
-            code = verb != NULL && zone_question_applies (cli, method, request)
-                       ? zone_question_call (&directory, method, request, &seed, &answer)
-                       : cli_call_json (&directory, method, request, &seed, cli->all, &answer);
+            code = verb != NULL ? call_verb (&directory, method, request, &seed, &answer)
+                                : cli_call_json (&directory, method, request, &seed, cli->all, &answer);
         if (code == CLI_OK && verb != NULL && method->number == METHOD_NUMBER_PAY_RECEIPTS)
             code = joint_add_receipts (&directory, request, answer.object);
         if (code == CLI_OK && !paid)
@@ -227,6 +237,42 @@ static const char *next_word (const char **words, char name[64])
     else
         *words += len + ((*words)[len] != '\0');
     return name;
+}
+
+/* Reads the option at *at, and leaves *at at its last word. Returns its value, or NULL if it has none. */
+static const char *read_option (const struct cli *cli, const struct codec_type *type, int *at, char name[64])
+{
+    const char *word = cli->argv[*at] + 2;
+    size_t len = strcspn (word, "=");
+    snprintf (name, 64, "%.*s", (int) len, word);
+    const struct codec_field *field = json_value_field (type, name);
+    if (word[len] == '=')
+        return word + len + 1;
+    return (field != NULL && field->kind == CODEC_BOOL) || *at + 1 >= cli->argc ? NULL : cli->argv[++*at];
+}
+
+static bool has_option_value (const struct cli *cli, const struct codec_type *type, const struct codec_field *field)
+{
+    char name[64];
+    for (int i = 0; i < cli->argc; i++)
+        if (strncmp (cli->argv[i], "--", 2) == 0 && read_option (cli, type, &i, name) != NULL &&
+            json_value_field (type, name) == field)
+            return true;
+    return false;
+}
+
+/* Like next_word, but passes over the arguments that are given as options. A list takes values from both. */
+static bool next_argument (const struct cli *cli, const struct codec_type *type, const char **words, char name[64])
+{
+    for (const char *before = NULL; before != *words;) {
+        before = *words;
+        if (next_word (words, name) == NULL)
+            break;
+        const struct codec_field *field = json_value_field (type, name);
+        if (field->array || !has_option_value (cli, type, field))
+            return true;
+    }
+    return false;
 }
 
 /* --price "GBP 90.00" is --price-minor 9000 --currency GBP. False: there is no such field, or a complaint in *error. */
@@ -294,21 +340,15 @@ static bool fill_request (struct cli *cli, const struct verb *verb, json_t *requ
         char name[64];
         const char *word = cli->argv[i], *value = word;
         if (strncmp (word, "--", 2) == 0) {
-            size_t len = strcspn (word + 2, "=");
-            snprintf (name, sizeof name, "%.*s", (int) len, word + 2);
+            value = read_option (cli, type, &i, name);
             const struct codec_field *field = json_value_field (type, name);
-            if (word[2 + len] == '=')
-                value = word + 3 + len;
-            else if (field != NULL && field->kind == CODEC_BOOL)
-                value = "true";
-            else if (field != NULL && i + 1 >= cli->argc) {
+            if (value == NULL && field != NULL && field->kind != CODEC_BOOL) {
                 cli_complain (CLI_USAGE, "%s needs a value; see --help", word);
                 return false;
-            } else if (field != NULL)
-                value = cli->argv[++i];
-            else if (i + 1 < cli->argc)
-                value = cli->argv[++i]; /* of an option that is no field by this name */
-        } else if (next_word (&words, name) == NULL) {
+            }
+            if (value == NULL)
+                value = field != NULL ? "true" : word;
+        } else if (!next_argument (cli, type, &words, name)) {
             cli_complain (CLI_USAGE, "%s is one word too many; see maitre %s %s --help", word, verb->group, verb->name);
             return false;
         }

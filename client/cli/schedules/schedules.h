@@ -3,6 +3,7 @@
 #define MAITRE_CLI_SCHEDULES_SCHEDULES_H
 
 #include "client/cli/names/show.h"
+#include "client/cli/requests/cli_json.h"
 
 /* closure.c: `catalog close` and `catalog reopen`. */
 int closure_close (struct cli *cli);
@@ -10,6 +11,11 @@ int closure_reopen (struct cli *cli);
 
 /* conflicts.c: `catalog conflicts`. */
 int conflicts_list (struct cli *cli);
+
+/* series_skip.c: cli_call_json for a series with `skip`. It warns of days that match no date, and on a terminal asks
+ * before it moves or cancels. */
+int series_skip_call (struct directory *directory, const struct method *method, json_t *request,
+    const struct seed *seed, struct cli_answer *answer);
 
 /* show_schedules.c: both return false if the reply is of another kind. The table is also what --csv prints. */
 bool show_schedules (
