@@ -198,11 +198,10 @@ static bool obtains_token (const struct call *call)
  * is missing here, because the request does not show whether that is a joint booking. */
 static bool stays_in_shard (const struct call *call)
 {
-    static const char *const prefixes[] = {"order.", "menu.", "message.", "photo.", "hook.", "groups.", "till.",
-        "address.", "catalog.Put", "catalog.Patch", "catalog.AdjustCapacity", "catalog.SetOfferState",
-        "catalog.SetDays", "catalog.SetHours", "catalog.SetLegal", "catalog.AddMembers", "catalog.RemoveMember",
-        "units.Add", "units.Clean", "auth.Set", "auth.Revoke", "auth.CreateApiKey", "auth.ChangePassword",
-        "call.TakeKey"};
+    static const char *const prefixes[] = {"order.", "menu.", "photo.", "hook.", "groups.", "till.", "address.",
+        "catalog.Put", "catalog.Patch", "catalog.AdjustCapacity", "catalog.SetOfferState", "catalog.SetDays",
+        "catalog.SetHours", "catalog.SetLegal", "catalog.AddMembers", "catalog.RemoveMember", "units.Add",
+        "units.Clean", "auth.Set", "auth.Revoke", "auth.CreateApiKey", "auth.ChangePassword", "call.TakeKey"};
     for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++)
         if (strncmp (call->name, prefixes[i], strlen (prefixes[i])) == 0)
             return true;

@@ -180,6 +180,26 @@ static void test_wedding__a_concession_covers_only_what_was_approved (void **sta
     assert_int_equal (seen_by (&alice, &id).fee_minor, 1000);
 }
 
+static void test_wedding__an_approved_date_is_no_further_day_and_ends_with_a_withdrawal (void **state)
+{
+    (void) state;
+    struct id id = book_wedding ();
+    for (uint64_t day = TUESDAY + 1; day <= TUESDAY + 2; day++) {
+        struct id later = ask_both (day, &id);
+        assert_ok (approve (&drummer, &later, 0));
+        assert_ok (approve (&host, &later, 0));
+    }
+    struct reserve_item items[] = {
+        {.offer = hall, .first = TUESDAY + 1}, {.offer = music, .first = TUESDAY, .has_count = true, .count = 2}};
+    assert_ok (world_move (w, &alice, &id, items, 2));
+    assert_int_equal (seen_by (&drummer, &id).total_minor, 800);
+    assert_ok (world_resolve (w, CANCEL, &drummer, &id));
+    items[0].first = items[1].first = TUESDAY + 2;
+    items[1].count = 1;
+    assert_refused (world_move (w, &alice, &id, items, 2), REFUSED, "NEEDS_APPROVAL");
+    assert_ok (world_move (w, &alice, &id, items, 1));
+}
+
 static struct conversation_reply open_talk (const struct principal *who, const struct id *id, const struct id *provider)
 {
     struct conversation_reply reply;
@@ -251,6 +271,7 @@ int main (void)
         TEST (an_approval_can_waive_the_fee_for_the_move),
         TEST (a_band_that_approves_joins_before_its_deposit),
         TEST (a_concession_covers_only_what_was_approved),
+        TEST (an_approved_date_is_no_further_day_and_ends_with_a_withdrawal),
         TEST (all_share_a_conversation_until_one_withdraws),
         TEST (each_business_keeps_the_guest_for_its_own_period),
     };

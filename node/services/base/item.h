@@ -71,4 +71,7 @@ static inline bool reserve_has_item (uint32_t items, size_t i)
     return (items >> i & 1) != 0;
 }
 
+/* Units of the offer in that bucket, over all items. */
+uint64_t reserve_units_in (const struct reserve_item *items, size_t count, const struct id *offer, uint64_t bucket);
+
 #endif

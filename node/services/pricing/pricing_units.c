@@ -2,6 +2,7 @@
 #include "node/services/pricing/pricing_work.h"
 
 #include "node/services/base/amount.h"
+#include "node/services/base/item.h"
 #include "node/services/inventory/stock/price.h"
 
 #define KEPT_LINE_WORK 10
@@ -223,13 +224,22 @@ static void keep_agreed (const struct pricing_input *input, const struct pricing
         *line = agreed;
 }
 
-static uint64_t units_in (const struct reserve_item *items, size_t count, const struct id *offer, uint64_t bucket)
+static uint64_t unit_nights (const struct reserve_item *items, size_t count, const struct id *offer)
 {
-    uint64_t units = 0;
+    uint64_t sum = 0;
     for (size_t i = 0; i < count; i++)
-        if (id_equal (&items[i].offer, offer) && bucket - items[i].first < pricing_nights (&items[i]))
-            units += items[i].has_quantity ? items[i].quantity : 1;
-    return units;
+        sum += id_equal (&items[i].offer, offer) ? pricing_nights (&items[i]) * reserve_item_quantity (&items[i]) : 0;
+    return sum;
+}
+
+/* Prices are approved for dates in place of the old ones, and not in addition to them. */
+static bool is_as_approved (const struct pricing_work *work, const struct id *offer)
+{
+    const struct reservation *approved = work->call->approved;
+    const struct pricing_input *input = work->input;
+    return approved != NULL && unit_nights (input->items, input->count, offer) <=
+                                   amount_max (unit_nights (input->old_items, input->old_items_count, offer),
+                                       unit_nights (approved->items, approved->items_count, offer));
 }
 
 /* A move that takes over an approved request gets the prices that were agreed in it. The units of both are paired in
@@ -240,9 +250,9 @@ static void take_approved (const struct pricing_work *work, const struct pricing
     const struct reservation *approved = work->call->approved;
     const struct reserve_line listed = *line;
     const struct id *offer = &stay->item->offer;
-    uint64_t begin = units_in (work->input->items, stay->index, offer, bucket),
-             end = begin + units_in (stay->item, 1, offer, bucket), at = 0, highest = 0;
-    begin = end > units_in (approved->items, approved->items_count, offer, bucket) ? 0 : begin;
+    uint64_t begin = reserve_units_in (work->input->items, stay->index, offer, bucket),
+             end = begin + reserve_units_in (stay->item, 1, offer, bucket), at = 0, highest = 0;
+    begin = end > reserve_units_in (approved->items, approved->items_count, offer, bucket) ? 0 : begin;
     for (size_t i = 0; i < approved->lines_count && at < end; i++) {
         const struct reserve_line *asked = &approved->lines[i];
         if (asked->kind != RESERVE_LINE_KIND_ITEM || !pricing_covers (asked, bucket) ||
@@ -289,7 +299,7 @@ static void draft_priced (struct pricing_work *work, struct pricing_stay *stay, 
                                 : pricing_guests_price (&stay->offer, tariff->plan, group, line.base_price_minor);
     if (!line.agreed && old != NULL && old->agreed && bytes_equal (old->code, line.code))
         keep_agreed (work->input, stay, tariff, old, &line);
-    if (!line.agreed && old == NULL && work->call->approved != NULL)
+    if (!line.agreed && old == NULL && is_as_approved (work, &item->offer))
         take_approved (work, stay, tariff, bucket, &line);
     stay->unchanged[bucket - item->first] = false;
     draft_package (work, stay, tariff->plan, group, &line, units);

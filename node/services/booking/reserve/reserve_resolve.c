@@ -1,5 +1,6 @@
 /* How a hold or a booking ends: Confirm, Release, Cancel. */
 #include "node/services/base/rights.h"
+#include "node/services/base/trial/draft.h"
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/booking/reserve/reserve_deposit.h"
@@ -301,6 +302,30 @@ void reserve_end_change_requests (struct service_call *call, const struct reserv
     }
 }
 
+static enum service_row find_own_request (struct service_call *call, void *argument, const struct id *id)
+{
+    struct reservation *found = argument, asked;
+    if (!reserve_load (call, id, &asked) || asked.state != RESERVE_STATE_HELD ||
+        !id_equal (&asked.customer, &found->customer) || reserve_part (call, &asked, RIGHT_BOOKINGS).items == 0)
+        return SERVICE_ROW_SKIPPED;
+    found->reservation = *id;
+    return SERVICE_ROW_FULL;
+}
+
+/* A provider that withdraws from a booking must not come back through an approval of other dates. */
+static void leave_change_requests (struct service_call *call, const struct reservation *booked)
+{
+    struct key prefix = key_entity (TABLE_CHANGE_REQUEST, booked->has_whole ? &booked->whole : &booked->reservation);
+    for (size_t i = 0, mark = call->arena->used; i < CHANGE_REQUESTS_ENDED_MAX; i++, call->arena->used = mark) {
+        struct reservation found = {.customer = booked->customer};
+        (void) service_list (call, &(struct service_page){.limit = 1}, &prefix, true, find_own_request, &found);
+        if (id_is_zero (&found.reservation))
+            return;
+        (void) draft_run (call, METHOD_NUMBER_RESERVE_RELEASE, reserve_release_apply,
+            &(struct reserve_release_request){.reservation = found.reservation});
+    }
+}
+
 void reserve_cancel_apply (struct service_call *call)
 {
     const struct reserve_cancel_request *request = call->request;
@@ -335,6 +360,8 @@ void reserve_cancel_apply (struct service_call *call)
         return;
     if (!withdraws && id_equal (&call->principal.id, &reservation.customer))
         reserve_end_change_requests (call, &reservation);
+    if (fees.withdrawal && call->rules >= RULES_5)
+        leave_change_requests (call, &reservation);
     if (withdraws)
         reserve_withdraw (call, &reservation, &mine, &others);
     else

@@ -3,8 +3,6 @@
 #include "schemas/runtime/assert.h"
 #include "schemas/runtime/reference.h"
 
-#define ITEM_WORK 3
-
 /* What old programs read in the place of a stage. */
 static const uint8_t state_of[] = {
     [RESERVE_STAGE_HELD] = RESERVE_STATE_HELD,
@@ -59,16 +57,6 @@ struct bytes reserve_reference (struct service_call *call, const struct id *id)
     char *text = service_alloc (call, REFERENCE_LEN + 1);
     reference_write (id, text);
     return bytes_of ((const uint8_t *) text, REFERENCE_LEN);
-}
-
-uint64_t reserve_units_in (const struct reserve_item *items, size_t count, const struct id *offer, uint64_t bucket)
-{
-    uint64_t units = 0;
-    meter_charge (count * ITEM_WORK);
-    for (size_t i = 0; i < count; i++)
-        if (bucket >= items[i].first && bucket < reserve_item_end (&items[i]) && id_equal (&items[i].offer, offer))
-            units += reserve_item_quantity (&items[i]);
-    return units;
 }
 
 uint32_t reserve_items_at (struct service_call *call, const struct reservation *reservation, const struct id *provider)

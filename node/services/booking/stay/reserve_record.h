@@ -18,9 +18,6 @@ static inline bool reserve_stage_is_over (enum reserve_stage stage)
     return stage == RESERVE_STAGE_NO_SHOW || stage == RESERVE_STAGE_COMPLETED;
 }
 
-/* Units of the offer in that bucket, over all items. */
-uint64_t reserve_units_in (const struct reserve_item *items, size_t count, const struct id *offer, uint64_t bucket);
-
 /* The state that old programs read in the place of a stage. */
 enum reserve_state reserve_state_of (uint64_t stage);
 

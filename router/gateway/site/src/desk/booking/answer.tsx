@@ -28,10 +28,13 @@ function useGrants({ replaces, replaced, deposit_minor, pay_later }: TaskProps["
     <Checkbox label={t("Waive the fee")} value={waive} onChange={setWaive} />
   );
   const joins = !!replaces && !replaced && !!deposit_minor && !!pay_later;
-return { grants: { waive_fee: waive || undefined, deposit_later: joins || undefined }, waiverField };
+  return { grants: { waive_fee: waive || undefined, deposit_later: joins || undefined }, waiverField };
 }
 
-export async function approve({ id, version, name }: TaskProps["booking"], grants?: ReturnType<typeof useGrants>["grants"]) {
+export async function approve(
+  { id, version, name }: TaskProps["booking"],
+  grants?: ReturnType<typeof useGrants>["grants"],
+) {
   await write("post", "/v1/reservations/{id}/decide", { id }, { decision: "approve", version, ...grants });
   toast(t("The request of {name} is approved.", { name }));
 }

@@ -60,7 +60,15 @@ function Payment({ booking, expanded, bills }: Props) {
   return (
     <section class="card stack">
       <h2>{t("Price and payment")}</h2>
-      {!isOver && <PriceLines zone={providers[0]?.zone} lines={lines} total={total} currency={currency} />}
+      {!isOver && (
+        <PriceLines
+          offers={expanded.offers}
+          zone={providers[0]?.zone}
+          lines={lines}
+          total={total}
+          currency={currency}
+        />
+      )}
       {isOver &&
         lines
           .filter(line => line.kind === "charge" && !line.voided_at)

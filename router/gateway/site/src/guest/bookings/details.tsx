@@ -52,7 +52,8 @@ function closureReasons(booking: Reservation, items: Item[], expanded: Expanded)
 }
 
 export function Details({ booking, expanded }: { booking: Reservation; expanded: Expanded }) {
-  const { items, stages, withdrawn = [], contact, note } = booking;
+  const { items, stages, contact, note } = booking;
+  const withdrawn = booking.withdrawn?.filter(gone => !items.some(item => item.offer === gone.offer)) ?? [];
   const isEnded = booking.state === "cancelled" || booking.state === "released";
   const unitsOf = ({ offer, from = "", to = "" }: Item) =>
     booking.assignments

@@ -29,7 +29,7 @@ export type MoveAnswer = Answer<Schemas["ReserveQuoteReply"]> & {
 export const requestFor = ({ id }: Reservation, items: Item[]) =>
   ({ mode: "request", items, replaces: id, pay_later: true }) as const;
 
-const isSameTime = (a: Item, b: Item) => a.offer === b.offer && a.from === b.from && a.to === b.to;
+export const isSameTime = (a: Item, b: Item) => a.offer === b.offer && a.from === b.from && a.to === b.to;
 
 /** The open requests to change this booking. A mail's link cannot see them. */
 export async function readChangeRequests({ id }: Reservation): Promise<Reservation[]> {

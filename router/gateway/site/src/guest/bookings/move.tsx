@@ -39,7 +39,7 @@ import { Amount } from "../shared/price-lines";
 import { Terms } from "../shared/terms";
 import { bookingUrl } from "../shared/unfinished";
 import { lockedUnit, UnitField } from "../times/unit-field";
-import { isAddition, movableItems, quoteMove, requestFor, type MoveAnswer, type Price } from "./move-quote";
+import { isAddition, isSameTime, movableItems, quoteMove, requestFor, type MoveAnswer, type Price } from "./move-quote";
 
 interface Props {
   booking: Reservation;
@@ -252,7 +252,7 @@ export function MoveDialog(
         {items.map((item, index) => {
           const offer = expanded.offers?.[item.offer];
           const onChange = (next: Item) => setItems(items.with(index, next));
-          if (newcomer && providerOf(item, expanded) !== newcomer) return null;
+          if (newcomer && booking.items.some(old => isSameTime(old, item))) return null;
           return (
             offer && (
               <fieldset key={index}>

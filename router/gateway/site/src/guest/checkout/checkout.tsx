@@ -127,7 +127,7 @@ function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded
       <section class="card stack checkout-summary" aria-busy={answer.loading}>
         <h2>{t("Summary")}</h2>
         <Loaded query={answer}>
-          {() => quote && <Summary quote={quote} providers={providersOf(items, expanded)} />}
+          {() => quote && <Summary quote={quote} offers={expanded?.offers} providers={providersOf(items, expanded)} />}
         </Loaded>
         <PromotionCode />
         {terms.fields}

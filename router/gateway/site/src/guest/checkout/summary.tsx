@@ -7,12 +7,21 @@ import { useQueryString } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { payAfterApprovalText, payLaterText } from "../payment/bills";
+import type { Expanded } from "../shared/items";
 import { PriceLines } from "../shared/price-lines";
 import type { Quote } from "../shared/quote";
 import { Terms } from "../shared/terms";
 import { CodeField } from "./code-field";
 
-export function Summary({ quote, providers }: { quote: Quote; providers: Provider[] }) {
+export function Summary({
+  quote,
+  providers,
+  offers,
+}: {
+  quote: Quote;
+  offers?: Expanded["offers"];
+  providers: Provider[];
+}) {
   const { cards, login } = useSession();
   const { mode, total_minor: total, prepay_minor: prepay, currency } = quote;
   if (mode === "waitlist")
@@ -26,6 +35,7 @@ export function Summary({ quote, providers }: { quote: Quote; providers: Provide
   return (
     <>
       <PriceLines
+        offers={offers}
         zone={providers[0]?.zone}
         lines={quote.lines}
         total={total}

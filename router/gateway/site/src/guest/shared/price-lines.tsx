@@ -1,8 +1,8 @@
 import type { Schemas } from "@/api/types";
-import { dayOf, formatClock, formatShortDay, isDay } from "@/lib/dates";
+import { addDays, dayOf, formatClock, formatShortDay, isDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
-import { countedName, isTime } from "./items";
+import { countedName, isForEvents, isTime, type Expanded } from "./items";
 import "./shared.css";
 
 export const Amount = ({ label, amount, total }: { label: string; amount: string; total?: boolean }) => (
@@ -15,7 +15,7 @@ export const Amount = ({ label, amount, total }: { label: string; amount: string
 type Line = Schemas["ReserveLine"];
 
 /** Nights or hours at different prices are separate lines, which need their dates to be told apart. */
-function labelOf(line: Line, all: Line[], zone?: string): string {
+function labelOf(line: Line, all: Line[], zone?: string, offers?: Expanded["offers"]): string {
   if (line.party_minor && line.party_minor === line.unit_price_minor) return t("Deposit for your party");
   const name = countedName(line.name, line.quantity);
   if (line.included) return t("{name} (included)", { name });
@@ -25,9 +25,9 @@ function labelOf(line: Line, all: Line[], zone?: string): string {
     const isOneDay = all.every(other => !isTime(other.from) || dayOf(other.from, zone) === day);
     return `${name}, ${isOneDay ? "" : `${formatShortDay(day)}, `}${formatClock(line.from, zone)} – ${formatClock(line.to, zone)}`;
   }
-  return isSplit && isDay(line.from) && line.to
-    ? `${name}, ${formatShortDay(line.from)} – ${formatShortDay(line.to)}`
-    : name;
+  if (!isSplit || !isDay(line.from) || !line.to) return name;
+  const last = isForEvents(offers?.[line.offer]) ? addDays(line.to, -1) : line.to;
+  return `${name}, ${formatShortDay(line.from)}${last === line.from ? "" : ` – ${formatShortDay(last)}`}`;
 }
 
 /** A discount has a line for each VAT rate, which matters only on a receipt. */
@@ -43,6 +43,7 @@ export function PriceLines(props: {
   total: number;
   tax?: number;
   zone: string | undefined;
+  offers: Expanded["offers"];
   currency: string;
 }) {
   const { total, tax = 0, currency } = props;
@@ -52,7 +53,11 @@ export function PriceLines(props: {
   return (
     <dl class="stack tight">
       {lines.map((line, index) => (
-        <Amount key={index} label={labelOf(line, lines, props.zone)} amount={money(line.amount_minor, currency)} />
+        <Amount
+          key={index}
+          label={labelOf(line, lines, props.zone, props.offers)}
+          amount={money(line.amount_minor, currency)}
+        />
       ))}
       <Amount total label={t("Total")} amount={money(total, currency)} />
       {tax > 0 && <Amount label={t("Including VAT")} amount={money(tax, currency)} />}
