@@ -470,6 +470,7 @@ static void test_taken__new_capacity_goes_to_a_portals_guest_and_closes_the_quot
     assert_int_equal (world_call (w, METHOD_NUMBER_CATALOG_PUT_OFFER, &admin, &sibling), STATUS_OK);
     struct id listing = connect_portal (&put.offer, NULL), other = connect_portal (&sibling.offer, NULL);
     assert_changes (IMPORT (&listing, event ("a", BOOKED, 1, 3)), 0, 0, 0, 1);
+    assert_string_equal (free_nights (&sibling.offer), "1001111111");
     assert_string_equal (exported (&other), "N1-3");
     assert_int_equal (
         world_call (w, METHOD_NUMBER_CATALOG_ADJUST_CAPACITY, &admin,
@@ -477,6 +478,8 @@ static void test_taken__new_capacity_goes_to_a_portals_guest_and_closes_the_quot
                 .offer = put.offer, .capacity = 1, .has_first = true, .first = today, .has_count = true, .count = 10}),
         STATUS_OK);
     assert_string_equal (free_nights (&put.offer), "1001111111");
+    assert_changes (IMPORT (&listing, event ("a", BOOKED, 5, 6)), 1, 0, 0, 0);
+    assert_string_equal (free_nights (&sibling.offer), "1111101111");
 }
 
 int main (void)

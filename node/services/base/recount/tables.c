@@ -160,6 +160,7 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_FOLIO_GOODWILL] = {1 + 2 * ID_SIZE, &posted_goodwill_type, .owners = {FIRST, SECOND}},
     [TABLE_CONTACT_CHANGES] = {1 + ID_SIZE, &contact_changes_type},
     [TABLE_OFFER_SUPPLY] = {1 + ID_SIZE + 4},
+    [TABLE_QUOTA_CLAIMS] = {1 + ID_SIZE + 4},
     [TABLE_PAST_BLOCKS] = {1 + ID_SIZE + 4},
     [TABLE_CHARGE] = {1 + ID_SIZE + 4, &reserve_line_type},
     [TABLE_INVOICE] = {1 + ID_SIZE + 8, &invoice_type},

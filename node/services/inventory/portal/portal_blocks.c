@@ -7,6 +7,7 @@
 #include "node/services/inventory/gate/inventory.h"
 #include "node/services/inventory/stock/counter_page.h"
 #include "node/services/inventory/stock/supply.h"
+#include "node/services/inventory/stock/taken.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
 #include "node/services/inventory/units/resource.h"
 
@@ -203,6 +204,39 @@ static void block (struct portal *portal, struct bytes unit, const struct calend
     service_store (call, &key, &unit_block_type, &stored);
 }
 
+static void add_claims (const struct portal *portal, struct night_set nights, int sign)
+{
+    for (size_t i = 0; i < nights.runs_count; i++)
+        for (uint64_t night = nights.runs[i].begin; night < nights.runs[i].end; night++)
+            taken_claim (portal->call, &portal->calendar.offer, night, sign);
+}
+
+/* An unbooked stay needs the quota even if its offer is full, or has named rooms, whose blocks the quota does not count. */
+static void claim_quota (struct portal *portal)
+{
+    struct service_call *call = portal->call;
+    struct calendar_import *import = &portal->import;
+    if (call->rules < RULES_5 || (id_is_zero (&portal->head.quota) && !import->has_claimed))
+        return;
+    struct calendar_nights *stays = service_alloc (call, (2 * import->stays_count + 1) * sizeof *stays),
+                           coming = {portal->today, portal->today + NIGHTS_MAX};
+    const struct night_set had = night_set_of (import->claimed, import->claimed_count);
+    struct night_set needed =
+        night_set_common (call, night_set_of (stays, portal_awaited (portal, stays)), night_set_of (&coming, 1));
+    if ((portal->head.features & OFFER_HAS_UNITS) == 0)
+        needed = night_set_minus (call, needed, night_set_of (import->blocked, import->blocked_count));
+    needed.runs_count = amount_min (needed.runs_count, PORTAL_BLOCKS_MAX);
+    const struct night_set freed = night_set_minus (call, had, needed);
+    add_claims (portal, freed, -1);
+    add_claims (portal, night_set_minus (call, needed, had), 1);
+    for (import->claimed_count = 0; import->claimed_count < needed.runs_count; import->claimed_count++)
+        import->claimed[import->claimed_count] = needed.runs[import->claimed_count];
+    import->has_claimed = import->claimed_count > 0;
+    units_mark_loose_quotas (call, &portal->head, import->has_claimed);
+    if (freed.runs_count > 0)
+        (void) inventory_move (call, &(struct inventory_change){.set_up = &portal->calendar.provider});
+}
+
 bool portal_blocks_follow (struct portal *portal, const struct calendar_nights *spared)
 {
     units_mark_loose_quotas (portal->call, &portal->head, !portal->calendar.has_unit);
@@ -229,6 +263,7 @@ bool portal_blocks_follow (struct portal *portal, const struct calendar_nights *
     }
     portal->import.blocked_count = portal->calendar.has_unit ? 0 : target->count;
     memcpy (portal->import.blocked, target->runs, portal->import.blocked_count * sizeof *target->runs);
+    claim_quota (portal);
     call->arena->used = mark;
     return whole;
 }

@@ -51,6 +51,8 @@ bool portal_open (struct service_call *call, const struct calendar *calendar, st
     for (size_t i = 0; i < portal->import.blocked_count; i++)
         blocked[i] = portal->import.blocked[i];
     portal->import.blocked = blocked;
+    portal->import.claimed =
+        service_clone (call, portal->import.claimed, portal->import.claimed_count, PORTAL_BLOCKS_MAX, sizeof *blocked);
     return !call->damaged;
 }
 

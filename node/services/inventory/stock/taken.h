@@ -73,4 +73,7 @@ uint32_t taken_family_blocked (const struct taken_family *family, uint64_t night
 /* What all its quotas leave of one of the offer's buckets. Negative if too much is sold. */
 int64_t taken_family_left (const struct taken_family *family, uint64_t bucket);
 
+/* Counts a portal's guest against the offer's quota, or with -1 no longer, although the offer has no place for them. */
+void taken_claim (struct service_call *call, const struct id *offer, uint64_t night, int sign);
+
 #endif

@@ -71,6 +71,31 @@ static int64_t sold_in (const struct taken_family *family, const struct relative
     return sold;
 }
 
+static struct key claims_key (const struct id *offer, uint64_t night)
+{
+    struct key key = key_entity (TABLE_QUOTA_CLAIMS, offer);
+    key_u32 (&key, (uint32_t) night);
+    return key;
+}
+
+static uint32_t claims_at (struct service_call *call, struct key key)
+{
+    struct bytes value;
+    return state_get (call->state, key_of (&key), &value) && value.len == 4 ? bytes_get_u32 (value.data) : 0;
+}
+
+void taken_claim (struct service_call *call, const struct id *offer, uint64_t night, int sign)
+{
+    const struct key key = claims_key (offer, night);
+    int64_t claims = (int64_t) claims_at (call, key) + sign;
+    uint8_t packed[4];
+    bytes_put_u32 (packed, (uint32_t) claims);
+    if (claims > 0)
+        state_put (call->state, key_of (&key), bytes_of (packed, sizeof packed));
+    else
+        service_remove (call, &key);
+}
+
 /* An offer without named units has only portals' blocks. They may be echoes, so they stop no other portal's booking. */
 static uint32_t blocked_below (const struct taken_family *family, const struct relative *member, uint64_t night)
 {
@@ -78,6 +103,7 @@ static uint32_t blocked_below (const struct taken_family *family, const struct r
     for (const struct relative *child = member->child; child != NULL && !family->call->for_portal;
          child = child->sibling) {
         struct counter_page page;
+        blocked += claims_at (family->call, claims_key (&child->head.offer, night));
         if ((child->head.features & OFFER_HAS_UNITS) != 0 || child->head.bucket_kind != BUCKET_KIND_NIGHT)
             continue;
         counter_page_load (family->call, &child->head.offer, (uint32_t) (night / COUNTER_PAGE_BUCKETS), &page);
