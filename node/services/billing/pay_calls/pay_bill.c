@@ -67,7 +67,7 @@ static bool is_coming_joint (struct service_call *call, const struct pay_about *
                          ? reserve_items_at (call, booked, provider)
                          : 0;
     return items != 0 && reserve_item_stage (booked, (size_t) __builtin_ctz (items)) == RESERVE_STAGE_CONFIRMED &&
-           joint_providers (call, booked).count > 1;
+           (booked->has_whole || booked->has_withdrawn || joint_providers (call, booked).count > 1);
 }
 
 /* Those of the providers that the caller may see. False after refusing. */

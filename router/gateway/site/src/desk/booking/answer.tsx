@@ -25,7 +25,10 @@ export function useReason() {
 function useGrants({ replaces, replaced, deposit_minor, pay_later }: TaskProps["booking"]) {
   const [waive, setWaive] = useState(false);
   const waiverField = !!replaced?.fee_minor && (
-    <Checkbox label={t("Waive the fee")} value={waive} onChange={setWaive} />
+    <>
+      <Checkbox label={t("Waive the fee")} value={waive} onChange={setWaive} />
+      <p class="muted">{t("Without the fee, the guest can then cancel on the terms of the new date.")}</p>
+    </>
   );
   const joins = !!replaces && !replaced && !!deposit_minor && !!pay_later;
   return { grants: { waive_fee: waive || undefined, deposit_later: joins || undefined }, waiverField };

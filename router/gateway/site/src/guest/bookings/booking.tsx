@@ -170,7 +170,7 @@ function Actions({ booking, expanded, onMove }: Omit<Props, "bills"> & { onMove:
 function BookingPage({ id }: { id: string }) {
   const query = useQuery(() => read("/v1/reservations/{id}", { id, expand: ["offer", "provider"] }), [id]);
   const bills = useBillsWithDeposits(id, query.data);
-  const [move, setMove] = useMove(id);
+  const [move, setMove] = useMove(id, query.data);
   const [deposit, setDeposit] = useState<Deposit | undefined>(undefined);
   const stage = query.data && stageOf(query.data);
   useEffect(() => {

@@ -31,6 +31,9 @@ export const requestFor = ({ id }: Reservation, items: Item[]) =>
 
 export const isSameTime = (a: Item, b: Item) => a.offer === b.offer && a.from === b.from && a.to === b.to;
 
+const overlaps = ({ offer, from = "", to = "" }: Item, others: Item[]) =>
+  others.some(old => old.offer === offer && (old.from ?? "") < to && from < (old.to ?? ""));
+
 /** The open requests to change this booking. A mail's link cannot see them. */
 export async function readChangeRequests({ id }: Reservation): Promise<Reservation[]> {
   if (isMailLink()) return [];
@@ -65,7 +68,7 @@ async function quoteDirectMove(id: string, items: Item[], unit?: string): Promis
   return { ...paid, items };
 }
 
-export async function quoteMove(
+async function quoteChange(
   booking: Reservation,
   { offers, providers }: Expanded,
   wanted: Item[],
@@ -101,8 +104,7 @@ export async function quoteMove(
   // A request holds its items, so it leaves out the offers whose times stay.
   const moved = items.filter(item => !booking.items.some(old => isSameTime(old, item)));
   const asked = items.filter(item => moved.some(({ offer }) => offer === item.offer));
-  const overlapsBooking = ({ offer, from = "", to = "" }: Item) =>
-    booking.items.some(old => old.offer === offer && (old.from ?? "") < to && from < (old.to ?? ""));
+  const overlapsBooking = (item: Item) => overlaps(item, booking.items);
   // A business can be paid only once it is in the booking, so one that wants a deposit is asked first.
   const payee = isRefusal(move.refusal, "NOT_PAID") && move.refusal.problem.provider;
   const isPayeeNew = payee && booking.items.every(item => offers?.[item.offer]?.provider !== payee);
@@ -120,5 +122,23 @@ export async function quoteMove(
     ...(await answerOf(ask("/v1/reservations/quote", {}, requestFor(booking, asked)))),
     items: asked,
     isRequest: true,
+  };
+}
+
+/** What the guest's own request holds is not sold out for them. */
+export async function quoteMove(
+  booking: Reservation,
+  expanded: Expanded,
+  wanted: Item[],
+  unit?: string,
+): Promise<MoveAnswer> {
+  const answer = await quoteChange(booking, expanded, wanted, unit);
+  if (!isRefusal(answer.refusal, "SOLD_OUT")) return answer;
+  const { offer } = answer.refusal.problem;
+  const held = (await readChangeRequests(booking)).flatMap(({ items }) => items);
+  if (!wanted.some(item => item.offer === offer && overlaps(item, held))) return answer;
+  return {
+    items: wanted,
+    refusal: new InputError(t("This differs from your open request. Choose its dates, or withdraw it first.")),
   };
 }

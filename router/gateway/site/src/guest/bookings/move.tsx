@@ -1,5 +1,5 @@
 // Changing a booking's dates, guests or extras, with the new price in sight.
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { isRefusal, write } from "@/api/client";
 import { useQuery } from "@/api/query";
 import type { Reservation, Schemas } from "@/api/types";
@@ -49,8 +49,19 @@ interface Props {
 
 const storageName = (id: string) => `move:${id}`;
 
+/** Whether a business has withdrawn since the last call, which outdates the stored items. */
+function hasNewWithdrawal({ id, withdrawn = [] }: Reservation) {
+  const seen = storage.get(`withdrawn:${id}`);
+  storage.set(`withdrawn:${id}`, String(withdrawn.length));
+  return Number(seen) < withdrawn.length;
+}
+
 /** The items in the open dialog. They are stored so that it is open again after a card payment. */
-export const useMove = (id: string) => useStored<Item[] | null>(storageName(id), null);
+export function useMove(id: string, booking: Reservation | undefined) {
+  const [items, setItems] = useStored<Item[] | null>(storageName(id), null);
+  useEffect(() => void (booking && hasNewWithdrawal(booking) && setItems(null)), [booking?.version]);
+  return [items, setItems] as const;
+}
 
 export const depositAfterJoiningText = (deposit: number, currency: string) =>
   t("A deposit of {amount} is due once you have added it to your booking.", { amount: money(deposit, currency) });
@@ -58,6 +69,7 @@ export const depositAfterJoiningText = (deposit: number, currency: string) =>
 /** Makes the booking's page open with the move to the dates of an approved request. */
 export function prepareMove(booking: Reservation, request: Reservation) {
   const kept = movableItems(booking).filter(item => request.items.every(({ offer }) => offer !== item.offer));
+  hasNewWithdrawal(booking);
   storage.set(storageName(booking.id), JSON.stringify([...kept, ...movableItems(request)]));
 }
 
