@@ -85,7 +85,7 @@ MAITRE_API MAITRE_WARN_UNUSED enum maitre_status maitre_feed_open (
 /* Blocks until the next event, for at most timeout_ms (-1: no timeout). *event is valid until the next call on the
  * feed.
  * DEADLINE_EXCEEDED (reason NO_EVENT): no event arrived. Call it again. The error has `retryable` set if no node is
- * connected, or none has answered the first read of a feed without a cursor.
+ * connected, the feed's latest read failed, or its first read has not been answered yet.
  * OUT_OF_RANGE (reason COMPACTED): events after the cursor have been deleted. Read the current state again; the next
  * call continues with the oldest retained event.
  * CANCELLED (reason INTERRUPTED): maitre_interrupt was called.

@@ -13,7 +13,7 @@
 #include "schemas/runtime/feed_cursor.h"
 
 #define WAIT_MS 10000   /* a reader that is idle asks so often */
-#define PAUSE_MS_MIN 50 /* after a refusal for want of room */
+#define PAUSE_MS_MIN 50 /* after a refusal for want of room, or a failed single attempt */
 #define PAGE_EVENTS 100
 
 struct maitre_feed {
@@ -27,7 +27,8 @@ struct maitre_feed {
     size_t events_count, events_at;
     uint64_t call; /* the read under way; 0: none */
     uint32_t pause_ms;
-    bool failed; /* error says why, and has not been told */
+    bool reached; /* the latest read that ended was answered with a page */
+    bool failed;  /* error says why, and has not been told */
     struct maitre_error error;
     maitre_event_fn *callback;
     void *user;
@@ -175,23 +176,27 @@ static void fail (struct maitre_feed *feed, const struct maitre_reply *reply)
 static bool passes (const struct maitre_reply *reply)
 {
     return reply->status == MAITRE_UNAVAILABLE || reply->status == MAITRE_DEADLINE_EXCEEDED ||
-           reply->status == MAITRE_RESOURCE_EXHAUSTED;
+           reply->status == MAITRE_RESOURCE_EXHAUSTED || strcmp (reply->reason, "IN_DOUBT") == 0;
 }
 
 static maitre_reply_fn answered;
 
-static enum maitre_status ask (struct maitre_feed *feed)
+/* A blocking reader must tell a quiet shard from an unavailable one, and a waiting read is silent in both cases. So it
+ * waits only after an answer, and for one attempt; after a failure it reads without waiting. */
+static enum maitre_status ask (struct maitre_feed *feed, bool blocking)
 {
     struct events_read_request *request = &feed->request;
     request->has_cursor = feed->cursor.len > 0;
     request->cursor = bytes_of (feed->cursor.data, feed->cursor.len);
     /* Who does not know yet where he begins does not wait there: were the answer lost, what came meanwhile would be, too. */
-    request->has_wait_ms = request->has_cursor;
+    request->has_wait_ms = request->has_cursor && (feed->reached || !blocking);
+    struct maitre_call_options options = {
+        .size = sizeof options, .attempts_max = blocking && request->has_wait_ms ? 1 : 0};
     request->wait_ms = WAIT_MS;
     uint32_t pause_ms = feed->pause_ms;
     feed->pause_ms = 0;
     return client_invoke_later (
-        feed->client, METHOD_NUMBER_EVENTS_READ, request, NULL, pause_ms, answered, feed, &feed->call);
+        feed->client, METHOD_NUMBER_EVENTS_READ, request, &options, pause_ms, answered, feed, &feed->call);
 }
 
 /* ---- event loops */
@@ -220,7 +225,7 @@ static void deliver (struct maitre_feed *feed)
     }
     if (open && !over) {
         feed->given = feed->cursor;
-        if (ask (feed) != MAITRE_OK)
+        if (ask (feed, false) != MAITRE_OK)
             open = tell (feed, NULL, maitre_error (feed->client));
     }
     if (!open)
@@ -238,13 +243,14 @@ static void answered (struct maitre *client, uint64_t call, const struct maitre_
         return;
     }
     feed->events_at = feed->events_count = 0;
+    feed->reached = reply->status == MAITRE_OK;
     if (reply->status == MAITRE_OK && !take_page (feed, reply))
         fail (feed, &(struct maitre_reply){.status = MAITRE_INTERNAL,
                         .reason = "BAD_REPLY",
                         .message = "the node's events are not understood; is the node newer than this library?"});
     else if (reply->status != MAITRE_OK && !passes (reply))
         fail (feed, reply);
-    else if (reply->status == MAITRE_RESOURCE_EXHAUSTED)
+    else if (reply->status == MAITRE_RESOURCE_EXHAUSTED || (!feed->reached && feed->callback == NULL))
         feed->pause_ms = reply->retry_after_ms > PAUSE_MS_MIN ? reply->retry_after_ms : PAUSE_MS_MIN;
     if (feed->callback != NULL)
         deliver (feed);
@@ -257,7 +263,7 @@ enum maitre_status maitre_feed_start (struct maitre_feed *feed, maitre_event_fn 
     if (callback == NULL || feed->callback != NULL)
         return client_refuse (
             feed->client, MAITRE_INVALID_ARGUMENT, "callback", "a feed is started once, with a callback");
-    enum maitre_status status = feed->call == 0 ? ask (feed) : MAITRE_OK;
+    enum maitre_status status = feed->call == 0 ? ask (feed, false) : MAITRE_OK;
     if (status == MAITRE_OK) {
         feed->callback = callback;
         feed->user = user;
@@ -279,7 +285,7 @@ static enum maitre_status time_out (struct maitre_feed *feed)
 {
     uint32_t connected;
     maitre_nodes (feed->client, &connected);
-    bool unanswered = connected == 0 || feed->cursor.len == 0; /* a read without a cursor does not wait for events */
+    bool unanswered = connected == 0 || !feed->reached;
     client_error (&feed->client->error, STATUS_DEADLINE_EXCEEDED, "NO_EVENT", "%s; call it again to wait on",
         unanswered ? "no node answered, so there may be unread events" : "nothing has happened in this time");
     feed->client->error.retryable = unanswered;
@@ -298,7 +304,7 @@ static enum maitre_status next (struct maitre_feed *feed, uint64_t until_us, con
         }
         if (feed->call == 0) {
             feed->given = feed->cursor;
-            enum maitre_status status = ask (feed);
+            enum maitre_status status = ask (feed, true);
             if (status != MAITRE_OK)
                 return status;
         }

@@ -136,6 +136,27 @@ static void test_client_origin__a_timeout_says_that_no_node_answered (void **sta
     maitre_destroy (&alone);
 }
 
+static void await_retryable (bool wanted)
+{
+    const struct maitre_event *event;
+    for (int i = 0; i < 500 && maitre_error (client)->retryable != wanted; i++)
+        assert_int_equal (maitre_feed_next (feed, 10, &event), MAITRE_DEADLINE_EXCEEDED);
+    assert_int_equal (maitre_error (client)->retryable, wanted);
+}
+
+static void test_client_origin__a_resumed_feed_reports_each_outage (void **state)
+{
+    struct maitre_feed_options options = {.shard = 1};
+    (void) state;
+    options.cursor.len = feed_cursor_write ((struct feed_cursor){.shard = 1, .next = 1}, options.cursor.data).len;
+    maitre_feed_close (&feed);
+    assert_int_equal (maitre_feed_open (client, &options, &feed), MAITRE_OK);
+    for (int i = 0; i < 4; i++) {
+        down = i % 2 == 0;
+        await_retryable (down);
+    }
+}
+
 static void test_client_origin__a_released_program_books_with_an_empty_slice (void **state)
 {
     struct maitre *released;
@@ -157,6 +178,7 @@ int main (void)
         cmocka_unit_test_setup_teardown (test_client_origin__a_timeout_says_that_no_node_answered, set_up, tear_down),
         cmocka_unit_test_setup_teardown (
             test_client_origin__a_released_program_books_with_an_empty_slice, set_up, tear_down),
+        cmocka_unit_test_setup_teardown (test_client_origin__a_resumed_feed_reports_each_outage, set_up, tear_down),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }
