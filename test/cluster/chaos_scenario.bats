@@ -558,3 +558,16 @@ END
   CLIENT=naive scenario 9 <wedding.chaos
   matches 'failed: *Orchard Hall has * bookings for * couples' "$(finding 'the check succeeds')"
 }
+
+@test "a build without the failpoints of a joint booking is named as the obstacle" {
+  mkdir -p bin/test/chaos
+  ln -s "$BIN"/{maitred,tools} bin
+  ln -s "$BIN/test/support" bin/test
+  cp "$BIN"/test/chaos/chaos_* bin/test/chaos
+  # The node is asked for a failpoint that it really lacks.
+  printf '#!/bin/sh\n[ "$2" != fail ] || set -- node fail "$3" absent "$5"\nexec "%s/maitre" "$@"\n' "$BIN" >bin/maitre
+  chmod +x bin/maitre
+  printf '%s\n' 'cluster 1 node, 2 shards' 'load none' 'run sleep 1' 'at 0s kill the coordinator before the prepare' >test.chaos
+  run -1 --separate-stderr bin/test/chaos/chaos_nemesis scenario run test.chaos --json
+  matches 'unchecked: *no failpoint*0.5.0 or later' "$(finding 'the faults happen')"
+}

@@ -267,6 +267,8 @@ const char *runner_joint_choose (const struct runner *runner, const struct scrip
 void runner_joint_advance (struct runner *runner);
 /* Clears all failpoints, and waits for that. */
 void runner_joint_close (struct runner *runner);
+/* Whether a node has answered that its build has no such failpoint. */
+bool runner_joint_lacks_points (const struct runner *runner);
 
 /* ---- runner_steps.c */
 bool runner_steps_open (struct runner *runner);

@@ -38,19 +38,25 @@ static bool may_kill (const struct nemesis_node *node)
     return node->owner < 0;
 }
 
+bool runner_joint_lacks_points (const struct runner *runner)
+{
+    for (uint32_t node = 1; node <= runner->nemesis.options.nodes; node++)
+        if (runner->points[node].missing)
+            return true;
+    return false;
+}
+
 const char *runner_joint_choose (const struct runner *runner, const struct script_target *target, uint32_t *set)
 {
     const struct nemesis *run = &runner->nemesis;
-    bool missing = false;
     for (uint32_t node = 1; node <= run->options.nodes; node++) {
         if (may_kill (&run->nodes[node]) && stands_at (&run->nodes[node]) == point_of (target)) {
             *set = 1U << node;
             return NULL;
         }
-        missing = missing || runner->points[node].missing;
     }
-    return missing ? "a node's build was older than 0.5.0, and could not be stopped at that step"
-                   : "no booking of providers on different shards had reached that step";
+    return runner_joint_lacks_points (runner) ? "a node's build had no failpoint for that step"
+                                              : "no booking of providers on different shards had reached that step";
 }
 
 static pid_t start_command (struct nemesis *run, uint32_t node, uint32_t point, bool on)
