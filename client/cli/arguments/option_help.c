@@ -120,6 +120,8 @@ static void print_value (FILE *out, const struct codec_field *field)
     } else {
         fputs (plain_value (field), out);
     }
+    if (field->kind == CODEC_BYTES)
+        fputs (", as text or as hex:00ff", out);
     if (field->array && !form.whole)
         fputs (" (list)", out);
 }

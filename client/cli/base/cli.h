@@ -33,7 +33,7 @@ struct cli {
     const char *cluster_file, *cluster_key, *endpoints, *token;
     const char *provider;      /* whose offers and bookings are meant, when a command names none; or NULL */
     const char *guest;         /* for whom something is booked or ordered; or NULL */
-    char expected_currency[4]; /* of --expected-total and --expected-fee; empty if they name none */
+    char expected_currency[4]; /* of the amounts on the command line; empty if they name none */
     bool all;                  /* all pages of a list */
     bool csv;                  /* a list for a spreadsheet */
     uint32_t timeout_ms;       /* 0: the library's default */

@@ -423,6 +423,8 @@ int cli_events_watch (struct cli *cli)
     if (bad || cli->argc != 0 ||
         words.all + words.everything + (words.reservation != NULL) + (words.order != NULL) + (words.offer != NULL) > 1)
         return help (false);
+    if (cli->provider != NULL && (words.all || words.everything))
+        cli_complain (CLI_OK, "--provider is ignored with %s", words.all ? "--all" : "--everything");
     if (cli->provider == NULL)
         cli->provider = getenv ("MAITRE_PROVIDER");
     watch.client = cli_client (cli, 0, &watch.code);

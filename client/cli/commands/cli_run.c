@@ -19,6 +19,7 @@
 #include "client/cli/payments/payments.h"
 #include "client/cli/requests/booking_find.h"
 #include "client/cli/requests/cli_json.h"
+#include "client/cli/requests/currency_check.h"
 #include "client/cli/requests/joint.h"
 #include "client/cli/requests/order_words.h"
 #include "client/cli/requests/resolve.h"
@@ -112,32 +113,6 @@ static int show (
     return code;
 }
 
-/* The request has expected amounts without their currency, so it is compared here: with that of the first item or line,
- * or of the booking that is cancelled. */
-static int check_expected_currency (struct directory *directory, json_t *request)
-{
-    const char *expected = directory->cli->expected_currency;
-    struct maitre_id id;
-    void *memory;
-    bool has_items = find_id (request, "items.offer", &id) || find_id (request, "item.offer", &id) ||
-                     find_id (request, "lines.offer", &id);
-    if (!has_items && !find_id (request, "reservation", &id))
-        return CLI_OK; /* the request is incomplete, and is refused for that */
-    struct catalog_get_request offer = {.id = cli_id_in (&id)};
-    struct reserve_get_request booking = {.reservation = offer.id};
-    if ((has_items ? cli_ask (directory->client, METHOD_NUMBER_CATALOG_GET, &offer, NULL, &memory)
-                   : cli_ask (directory->client, METHOD_NUMBER_RESERVE_GET, &booking, NULL, &memory)) != MAITRE_OK)
-        return cli_failed (directory->cli, maitre_error (directory->client));
-    struct bytes currency = has_items ? ((const struct catalog_get_reply *) memory)->offer.currency
-                                      : ((const struct reserve_get_reply *) memory)->reservation.currency;
-    int code = CLI_OK;
-    if (currency.len > 0 && !bytes_equal (currency, bytes_text (expected)))
-        code = cli_complain (CLI_USAGE, "the expected amount is in %s, but the booking is in %.*s", expected,
-            (int) currency.len, (const char *) currency.data);
-    free (memory);
-    return code;
-}
-
 /* Turns what was typed after a verb into the method's request. Returns the exit code. */
 static int complete_request (
     struct directory *directory, const struct method *method, json_t *request, const struct verb *verb)
@@ -183,8 +158,8 @@ int cli_invoke (struct cli *cli, const struct method *method, json_t *request, c
         struct seed seed = cli_seed (cli, client);
         if (verb != NULL)
             code = complete_request (&directory, method, request, verb);
-        if (code == CLI_OK && cli->expected_currency[0] != '\0')
-            code = check_expected_currency (&directory, request);
+        if (code == CLI_OK)
+            code = currency_check (&directory, method, request);
         if (verb != NULL && method->number == METHOD_NUMBER_CLUSTER_STATUS)
             cluster_health_add_time (request);
         if (code == CLI_OK && cli->guest != NULL)
@@ -316,26 +291,54 @@ static bool set_price (
     return json_value_set (type, request, field, digits, error); /* the field may be in a nested map */
 }
 
-/* Remembers the currency of --expected-total or --expected-fee. False after a complaint. */
-static bool keep_expected_currency (struct cli *cli, const char *value)
+/* Keeps the currency that each amount names, by its field, so that an overridden amount does not count. */
+static void keep_currency (const struct codec_type *type, json_t *currencies, const char *name, const char *value)
 {
-    char currency[4] = "";
+    char field[80], currency[4] = "";
     uint64_t minor;
-    if (money_read (value, MONEY_POINT_DOT, &minor, currency) != MONEY_FINE || currency[0] == '\0')
-        return true;
-    if (cli->expected_currency[0] != '\0' && strcmp (cli->expected_currency, currency) != 0) {
-        cli_complain (CLI_USAGE, "--expected-total and --expected-fee must be in the same currency");
-        return false;
-    }
-    memcpy (cli->expected_currency, currency, sizeof currency);
-    return true;
+    snprintf (field, sizeof field, "%.60s_minor", name);
+    const struct codec_field *amount = json_value_field (type, field);
+    if (amount != NULL && money_read (value, MONEY_POINT_DOT, &minor, currency) == MONEY_FINE && currency[0] != '\0')
+        json_object_set_new (currencies, amount->name, json_string (currency));
+    else
+        json_object_del (currencies, (amount != NULL ? amount : json_value_field (type, name))->name);
 }
 
-static bool fill_request (struct cli *cli, const struct verb *verb, json_t *request)
+/* The field whose earlier value was replaced by a different one, or NULL. A list only grows. */
+static const char *find_overridden (json_t *before, const json_t *after)
+{
+    const char *field;
+    json_t *value;
+    json_object_foreach (before, field, value)
+    {
+        const json_t *now = json_object_get (after, field);
+        if (json_is_object (value) ? find_overridden (value, now) != NULL
+                                   : !json_is_array (value) && !json_equal (value, now))
+            return field;
+    }
+    return NULL;
+}
+
+static bool set_field (const struct codec_type *type, json_t *request, const char *name, const char *value)
+{
+    struct json_value_error error;
+    json_t *before = json_deep_copy (request);
+    json_object_del (before, "partial"); /* a default of cli_verb */
+    bool set = set_price (type, request, name, value, &error);
+    const char *overridden = find_overridden (before, request);
+    if (!set)
+        cli_complain (CLI_USAGE, "%s", error.text);
+    else if (overridden != NULL)
+        cli_complain (CLI_OK, "--%s overrides an earlier, different %s", name,
+            strcmp (overridden, "currency") == 0 ? "currency" : "value");
+    json_decref (before);
+    return set;
+}
+
+static bool read_words (const struct cli *cli, const struct verb *verb, json_t *request, json_t *currencies)
 {
     const struct codec_type *type = method_by_number (verb->method)->request;
     const char *words = verb->words;
-    struct json_value_error error;
     for (int i = 0; i < cli->argc; i++) {
         char name[64];
         const char *word = cli->argv[i], *value = word;
@@ -352,13 +355,25 @@ static bool fill_request (struct cli *cli, const struct verb *verb, json_t *requ
             cli_complain (CLI_USAGE, "%s is one word too many; see maitre %s %s --help", word, verb->group, verb->name);
             return false;
         }
-        if (!set_price (type, request, name, value, &error)) {
-            cli_complain (CLI_USAGE, "%s", error.text);
+        if (!set_field (type, request, name, value))
             return false;
-        }
-        if ((strncmp (name, "expected", 8) == 0 || strcmp (name, "tip") == 0) && !keep_expected_currency (cli, value))
-            return false;
+        keep_currency (type, currencies, name, value);
     }
+    return true;
+}
+
+static bool fill_request (struct cli *cli, const struct verb *verb, json_t *request)
+{
+    const struct codec_type *type = method_by_number (verb->method)->request;
+    json_t *currencies = json_object ();
+    if (cli->expected_currency[0] != '\0') /* from cli_prices_take */
+        json_object_set_new (currencies, "price", json_string (cli->expected_currency));
+    bool fine = read_words (cli, verb, request, currencies);
+    for (void *at = json_object_iter (currencies); fine && at != NULL; at = json_object_iter_next (currencies, at))
+        fine = currency_note (cli, request, json_string_value (json_object_iter_value (at))) == CLI_OK;
+    json_decref (currencies);
+    if (!fine)
+        return false;
     if (type == &put_offer_request_type)
         order_words_complete_dish (request);
     if (type == &reserve_create_request_type && json_object_get (request, "mode") == NULL) {

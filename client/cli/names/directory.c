@@ -113,24 +113,49 @@ static struct known *add_offer (struct directory *directory, const struct offer 
     return known;
 }
 
-const struct known *directory_get (struct directory *directory, const struct id *id)
+static enum maitre_status fetch (struct directory *directory, const struct id *id, const struct known **found)
 {
-    struct known *known = find_id (directory, id);
     struct catalog_get_request request = {.id = *id};
     void *memory;
-    if (known != NULL)
-        return known->name[0] != '\0' ? known : NULL;
-    if (cli_ask (directory->client, METHOD_NUMBER_CATALOG_GET, &request, NULL, &memory) != MAITRE_OK) {
-        add (directory, id, bytes_text ("")); /* not to ask again */
-        return NULL;
+    *found = NULL;
+    enum maitre_status status = cli_ask (directory->client, METHOD_NUMBER_CATALOG_GET, &request, NULL, &memory);
+    if (status != MAITRE_OK) {
+        add (directory, id, bytes_text ("")); /* directory_get does not ask again */
+        return status;
     }
     const struct catalog_get_reply *reply = memory;
     if (reply->has_offer)
-        known = add_offer (directory, &reply->offer);
+        *found = add_offer (directory, &reply->offer);
     else if (reply->has_provider)
-        known = add_provider (directory, &reply->provider);
+        *found = add_provider (directory, &reply->provider);
     free (memory);
-    return known;
+    return MAITRE_OK;
+}
+
+const struct known *directory_get (struct directory *directory, const struct id *id)
+{
+    const struct known *known = find_id (directory, id);
+    if (known == NULL)
+        fetch (directory, id, &known);
+    return known != NULL && known->name[0] != '\0' ? known : NULL;
+}
+
+int directory_look_up (struct directory *directory, const struct id *id, const struct known **found)
+{
+    *found = find_id (directory, id);
+    if (*found != NULL && (*found)->name[0] != '\0')
+        return CLI_OK;
+    enum maitre_status status = fetch (directory, id, found);
+    bool failed = cli_exit_of (status, false) == CLI_UNAVAILABLE || status == MAITRE_UNAUTHENTICATED;
+    return failed ? cli_failed (directory->cli, maitre_error (directory->client)) : CLI_OK;
+}
+
+int directory_look_up_zone (struct directory *directory, const struct id *provider, const struct time_zone **zone)
+{
+    const struct known *known;
+    int code = directory_look_up (directory, provider, &known);
+    *zone = directory_zone (directory, known);
+    return code;
 }
 
 const char *directory_name (struct directory *directory, const struct id *id, char digits[ID_TEXT_LEN + 1])
@@ -297,11 +322,11 @@ static int find_path (struct directory *directory, const char *path, const struc
         return code;
     size_t providers = match (directory, DIRECTORY_PROVIDER, name, NULL, &provider);
     if (id_parse (bytes_text (name), &id) == STATUS_OK)
-        provider = directory_get (directory, &id);
+        code = directory_look_up (directory, &id, &provider);
     else if (providers > 1)
         return complain (directory, DIRECTORY_PROVIDER, name, providers);
     if (provider == NULL || provider->is_offer)
-        return CLI_OK;
+        return code;
     code = directory_load (directory, DIRECTORY_OFFER, provider);
     if (code == CLI_OK)
         *matches = match (directory, DIRECTORY_OFFER, slash + 1, provider, found);
@@ -328,8 +353,8 @@ int directory_find (struct directory *directory, enum directory_what what, const
     struct id id;
     *found = NULL;
     if (id_parse (bytes_text (name), &id) == STATUS_OK) {
-        *found = directory_get (directory, &id);
-        return *found != NULL ? CLI_OK : complain (directory, what, name, 0);
+        int code = directory_look_up (directory, &id, found);
+        return code != CLI_OK || *found != NULL ? code : complain (directory, what, name, 0);
     }
     size_t matches = 0;
     directory->finding = true;
@@ -354,13 +379,14 @@ int directory_find (struct directory *directory, enum directory_what what, const
 int directory_go_home (struct directory *directory, bool needed)
 {
     const char *name = directory->cli->provider;
+    int code = CLI_OK;
     if (directory->home == NULL && directory->has_home_id)
-        directory->home = directory_get (directory, &directory->home_id);
-    if (directory->home != NULL || (name == NULL && !needed))
-        return CLI_OK;
+        code = directory_look_up (directory, &directory->home_id, &directory->home);
+    if (code != CLI_OK || directory->home != NULL || (name == NULL && !needed))
+        return code;
     if (name != NULL)
         return directory_find (directory, DIRECTORY_PROVIDER, name, &directory->home);
-    int code = directory_load (directory, DIRECTORY_PROVIDER, NULL);
+    code = directory_load (directory, DIRECTORY_PROVIDER, NULL);
     size_t count = 0;
     for (size_t i = 0; i < directory->count; i++) {
         if (is_meant (directory->known[i], DIRECTORY_PROVIDER, NULL)) {

@@ -46,6 +46,9 @@ void directory_close (struct directory *directory);
 
 /* What has this id, asked for once; NULL when the cluster does not tell. */
 const struct known *directory_get (struct directory *directory, const struct id *id);
+/* For what a command depends on: an outage or a refused token is an exit code after a complaint. With CLI_OK, *found is
+ * NULL if nothing has this id. */
+int directory_look_up (struct directory *directory, const struct id *id, const struct known **found);
 /* Its name, or the id's digits. */
 const char *directory_name (struct directory *directory, const struct id *id, char digits[ID_TEXT_LEN + 1]);
 
@@ -53,6 +56,9 @@ const char *directory_name (struct directory *directory, const struct id *id, ch
 const struct time_zone *directory_zone (struct directory *directory, const struct known *known);
 
 enum directory_what { DIRECTORY_PROVIDER = 1, DIRECTORY_OFFER = 2, DIRECTORY_ANY = 3 };
+
+/* The zone in which typed times are read. Returns like directory_look_up. */
+int directory_look_up_zone (struct directory *directory, const struct id *provider, const struct time_zone **zone);
 
 /* What has this name (or "PROVIDER/OFFER"), or these 32 digits. CLI_OK, else an exit code after a complaint, which lists whom an
  * ambiguous name may mean. */

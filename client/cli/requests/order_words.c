@@ -45,8 +45,7 @@ static int find_zone (struct directory *directory, const json_t *request, const 
         id = ((const struct order_get_reply *) memory)->order.provider;
         free (memory);
     }
-    *zone = directory_zone (directory, directory_get (directory, &id));
-    return CLI_OK;
+    return directory_look_up_zone (directory, &id, zone);
 }
 
 /* A time without a date is the next time that the clocks show it. */

@@ -224,6 +224,7 @@ static int find_counting (struct directory *directory, json_t *object, struct co
     const char *given = json_string_value (json_object_get (object, "bucket_kind"));
     const char *digits = json_string_value (json_object_get (object, "offer"));
     struct id id;
+    int code = CLI_OK;
     *counting = (struct counting){.name = "the offer", .kind = BUCKET_KIND_SLOT};
     if (json_object_get (object, "capacity") != NULL && json_object_get (object, "price_minor") != NULL) {
         const char *provider = json_string_value (json_object_get (object, "provider"));
@@ -233,22 +234,26 @@ static int find_counting (struct directory *directory, json_t *object, struct co
             zone_bucket_s (counting->kind, (uint64_t) json_integer_value (json_object_get (object, "slot_minutes")));
         if (zone_on_clock (counting->bucket_s) && provider != NULL &&
             id_parse (bytes_text (provider), &id) == STATUS_OK)
-            counting->zone = directory_zone (directory, directory_get (directory, &id));
-        counting->phase_s = find_phase (directory, object, counting);
-        return CLI_OK;
+            code = directory_look_up_zone (directory, &id, &counting->zone);
+        if (code == CLI_OK)
+            counting->phase_s = find_phase (directory, object, counting);
+        return code;
     }
     if (digits == NULL)
         digits = json_string_value (json_array_get (json_object_get (object, "offers"), 0));
     if (digits == NULL || id_parse (bytes_text (digits), &id) != STATUS_OK)
         return cli_complain (CLI_USAGE, "a date needs an offer, which says what is booked by the night or by the hour");
-    const struct known *offer = directory_get (directory, &id);
+    const struct known *offer;
+    code = directory_look_up (directory, &id, &offer);
+    if (code != CLI_OK)
+        return code;
     if (offer == NULL)
         return cli_complain (CLI_NOT_FOUND, "there is no offer %s to which the date could belong", digits);
     *counting = (struct counting){
         .name = offer->name, .kind = offer->bucket_kind, .bucket_s = offer->bucket_s, .phase_s = offer->phase_s};
     if (zone_on_clock (offer->bucket_s))
-        counting->zone = directory_zone (directory, offer);
-    return CLI_OK;
+        code = directory_look_up_zone (directory, &offer->provider, &counting->zone);
+    return code;
 }
 
 /* The number of the date; `last`: of a whole day the last hour. */
@@ -350,7 +355,10 @@ static int resolve_unit (struct directory *directory, json_t *request)
     const char *digits = json_string_value (json_object_get (request, "offer"));
     if (code != CLI_OK || digits == NULL || id_parse (bytes_text (digits), &id) != STATUS_OK)
         return code;
-    const struct known *offer = directory_get (directory, &id);
+    const struct known *offer;
+    code = directory_look_up (directory, &id, &offer);
+    if (code != CLI_OK)
+        return code;
     const char *kind = offer != NULL ? codec_enum_name (&bucket_kind_enum, offer->bucket_kind) : NULL;
     const char *given = json_string_value (json_object_get (request, "bucket_kind"));
     if (kind == NULL || (given != NULL && strcmp (given, kind) != 0))
