@@ -172,7 +172,14 @@ static void test_services_cluster__a_node_leaves_if_enough_are_left (void **stat
     struct remove_node_request request = {.node = 4};
     assert_int_equal (invite (ROLE_ADMIN, 9), STATUS_OK);
     assert_int_equal (join_in (ROLE_ADMIN, 9), STATUS_OK);
-    assert_int_equal (world_call (&rig, METHOD_NUMBER_CLUSTER_REMOVE_NODE, &caller, &request), STATUS_OK);
+    const struct id request_id = world_id (&rig);
+    for (size_t down = 0; down < 2; down++) { /* the retry reaches a node that misses another one */
+        struct remove_node_request sent = {
+            .node = request.node, .has_down = down > 0, .down = &(uint64_t){2}, .down_count = down};
+        assert_int_equal (
+            world_call_as (&rig, METHOD_NUMBER_CLUSTER_REMOVE_NODE, &caller, &request_id, &sent, (struct bytes){0}),
+            STATUS_OK);
+    }
     assert_false (look ().has_running); /* it never came */
     struct keep_node_request keep = {.node = 4};
     assert_int_equal (world_call (&rig, METHOD_NUMBER_CLUSTER_KEEP_NODE, &caller, &keep), STATUS_FAILED_PRECONDITION);

@@ -66,6 +66,20 @@ static struct key record_key (const struct id *request_id, const struct id *prin
     return key_pair (TABLE_RECORD, request_id, principal);
 }
 
+/* The node that receives a change of the members adds its own view, which may be another one at a retry. */
+static bool is_view_of_node (const struct service_call *call, uint64_t key)
+{
+    static const char *const names[] = {"down", "first", "first_free", "hosted", "known_folder"};
+    if (call->rules < RULES_5 || strncmp (call->method->name, "cluster.", strlen ("cluster.")) != 0)
+        return false;
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        const struct codec_field *field = codec_field_by_name (call->method->request, bytes_text (names[i]));
+        if (field != NULL && field->key == key)
+            return true;
+    }
+    return false;
+}
+
 /* The prints of the present request, as a record keeps them. */
 static void request_prints (struct service_call *call, struct field_print **fields, size_t *count)
 {
@@ -88,7 +102,8 @@ static void request_prints (struct service_call *call, struct field_print **fiel
         added = codec_field_by_name (call->method->request, BYTES_LITERAL ("login_users"));
     size_t kept = 0;
     for (size_t i = 0; i < *count; i++)
-        if (added == NULL || prints[i].key != added->key)
+        if ((added == NULL || prints[i].key != added->key) &&
+            (call->config->shard != 0 || !is_view_of_node (call, prints[i].key)))
             (*fields)[kept++] = (struct field_print){.key = prints[i].key, .print = prints[i].hash};
     *count = kept;
 }
