@@ -41,7 +41,9 @@ static bool is_excused (struct calls_world *world, const struct calls_call *crea
 void calls_book_found (struct calls_world *world, const struct calls_call *search)
 {
     struct avail_option *option = search->reply.status == STATUS_OK ? choose_option (world, search) : NULL;
-    if (option == NULL)
+    /* A search for a move counts that booking's own table as free. */
+    if (option == NULL || (search->method->number == METHOD_NUMBER_AVAIL_FIND_TABLE &&
+                              ((const struct avail_find_table_request *) search->request)->has_reservation))
         return;
     struct reserve_create_request *request = calls_zero (&world->step_arena, sizeof *request);
     *request = (struct reserve_create_request){.reservation = calls_new_id (world, id_hash (&option->item.offer)),
