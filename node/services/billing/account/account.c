@@ -113,6 +113,20 @@ static struct account_line *find_host (const struct account_state *account, cons
     return account->lines[account->lines_count - 1];
 }
 
+/* The unsold line that this one can join, or NULL. Units come back in the reverse order of their lines, so they must not
+ * pass those that another payer gave up earlier. */
+static struct account_line *find_equal (const struct account_state *account, const struct account_line *line)
+{
+    struct account_line *equal = line->sold ? NULL : find_unsold (account, line);
+    for (size_t i = account->lines_count; equal != NULL && line->shown.quantity > 0 && account->lines[--i] != equal;) {
+        const struct account_line *passed = account->lines[i];
+        if (!passed->sold && passed->shown.quantity > 0 && passed->payer != line->payer &&
+            account_same_source (passed, line))
+            return NULL;
+    }
+    return equal;
+}
+
 void account_compact (struct account_state *account)
 {
     const size_t count = account->lines_count;
@@ -121,7 +135,7 @@ void account_compact (struct account_state *account)
         is_split = is_split || account->lines[i]->payer != ACCOUNT_GUEST;
     account->lines_count = 0;
     for (size_t i = 0; i < count; i++) {
-        struct account_line *line = account->lines[i], *host = line->sold ? NULL : find_unsold (account, line);
+        struct account_line *line = account->lines[i], *host = find_equal (account, line);
         if (!line->sold && account_paid (line) + account_allowed (line) == 0 &&
             (!is_split || line->shown.quantity == 0))
             continue;
