@@ -121,7 +121,7 @@ says() {
 }
 
 @test "slips: positional arguments fill what the options leave open" {
-  business sports_club Panke
+  business sports_club Fredersdorf
   sell sport Boule
   maitre reserve create "Boule:$(on 0) 10:00" --for Cy
   maitre reserve create "Boule:$(on 0) 11:00" --items "Boule:$(on 0) 12:00" "Boule:$(on 0) 13:00" --for Di
@@ -132,7 +132,7 @@ says() {
   same confirmed "$(ask reservation.state reserve get Di)"
   says '14:00, 1 hour' avail grid --offer Boule "$(on 0)"
   says '14:00, 1 hour' avail grid "$(on 0)" --offer Boule
-  maitre catalog require-factor Panke --required false
+  maitre catalog require-factor Fredersdorf --required false
 }
 
 @test "slips: a skipped day that matches no date is pointed out" {
