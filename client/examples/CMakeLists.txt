@@ -7,3 +7,8 @@ if(MAITRED_TESTS AND NOT MAITRED_SANITIZE)
   set_tests_properties(client_build PROPERTIES TIMEOUT 600 LABELS long ENVIRONMENT "CMAKE_COMMAND=${CMAKE_COMMAND}")
   add_test(NAME client_header COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check_header ${PROJECT_BINARY_DIR})
 endif()
+
+# The scenario builds these itself. This target only gives clang-tidy their options.
+file(GLOB planners ${PROJECT_SOURCE_DIR}/client/chaos/scenarios/wedding/*.c)
+add_library(wedding_planners OBJECT EXCLUDE_FROM_ALL ${planners})
+target_link_libraries(wedding_planners PRIVATE maitre)
