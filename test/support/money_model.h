@@ -203,10 +203,10 @@ static inline bool model_is_dearer (const struct model_room *a, const struct mod
     return false;
 }
 
-static inline void model_sort (struct model_night *night)
+static inline void model_sort (struct model_night *night, int from)
 {
-    for (int i = 1; i < night->count; i++)
-        for (int k = i; k > 0 && model_is_dearer (&night->list[k], &night->list[k - 1]); k--) {
+    for (int i = from; i < night->count; i++)
+        for (int k = i; k > from && model_is_dearer (&night->list[k], &night->list[k - 1]); k--) {
             const struct model_room swapped = night->list[k];
             night->list[k] = night->list[k - 1];
             night->list[k - 1] = swapped;
@@ -221,7 +221,7 @@ static inline void model_rooms (const struct model *m, struct model_night *night
         if (m->chain[i] == i)
             (void) model_lay (m, i, model_step (m, i, m->today), nights);
     for (int night = 0; night < MODEL_NIGHTS; night++) {
-        model_sort (&nights[night]);
+        model_sort (&nights[night], 0);
         for (int r = 0; r < nights[night].count; r++)
             nights[night].price += nights[night].list[r].price;
     }
@@ -274,13 +274,13 @@ static inline struct model_balance model_weigh (struct model_night *promises, co
 {
     struct model_balance balance = {0};
     memset (balance.promise, -1, sizeof balance.promise);
-    for (struct model_room *promise = promises->list; promise < promises->list + promises->count; promise++) {
-        int r = model_choose (promise, rooms, balance.promise);
-        promise->saved = promise->charge - model_fee (promise, r >= 0 ? &rooms->list[r] : NULL);
-        balance.is_charged |= promise->charge > MODEL_TINY;
-    }
-    model_sort (promises);
-    for (int p = 0; p < promises->count; p++) {
+    for (int p = 0; p < promises->count; p++) { /* the promise that a free room saves most chooses next */
+        for (struct model_room *promise = promises->list + p; promise < promises->list + promises->count; promise++) {
+            int r = model_choose (promise, rooms, balance.promise);
+            promise->saved = promise->charge - model_fee (promise, r >= 0 ? &rooms->list[r] : NULL);
+            balance.is_charged |= promise->charge > MODEL_TINY;
+        }
+        model_sort (promises, p);
         int r = model_choose (&promises->list[p], rooms, balance.promise);
         double fee = model_fee (&promises->list[p], r >= 0 ? &rooms->list[r] : NULL);
         balance.fee += fee;
