@@ -31,6 +31,18 @@ ends() {
   ends 2 '*in EUR, but the offer is in GBP' calendar update Portal --price 'EUR 70'
 }
 
+@test "an amount without a currency is never a hundred times too high" {
+  maitre catalog put-offer Pier room Tatami --price 'JPY 90000' --bucket-kind night --capacity 9 \
+    --first-bucket 2050-01-01 --last-bucket 2050-12-31
+  maitre reserve create Tatami:2050-06-01 --for Yuki
+  ends 2 '*"JPY 500"' pay create Yuki desk --amount 800 --currency JPY
+  ends 0 '*JPY 80*000*' pay create Yuki desk --currency JPY --amount 80000
+  ends 2 '*"JPY 500"' pay refund Yuki --amount 500
+  maitre pay refund Yuki --amount 'JPY 500'
+  maitre reserve create Twin:2050-07-01 --for Zoe
+  ends 0 '*GBP 10.00*' pay create Zoe desk --amount 10
+}
+
 @test "an option that is overridden or ignored gets a warning" {
   ends 0 'confirmed*' reserve create Twin:2050-06-01 --for Bob --note a --note a
   ends 0 '*--note overrides*' reserve create Twin:2050-06-01 --for Cy --note a --note b

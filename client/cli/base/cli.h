@@ -34,6 +34,7 @@ struct cli {
     const char *provider;      /* whose offers and bookings are meant, when a command names none; or NULL */
     const char *guest;         /* for whom something is booked or ordered; or NULL */
     char expected_currency[4]; /* of the amounts on the command line; empty if they name none */
+    bool has_bare_amount;      /* one of them was read without a currency, and so with two decimals */
     bool all;                  /* all pages of a list */
     bool csv;                  /* a list for a spreadsheet */
     uint32_t timeout_ms;       /* 0: the library's default */

@@ -291,14 +291,18 @@ static bool set_price (
     return json_value_set (type, request, field, digits, error); /* the field may be in a nested map */
 }
 
-/* Keeps the currency that each amount names, by its field, so that an overridden amount does not count. */
-static void keep_currency (const struct codec_type *type, json_t *currencies, const char *name, const char *value)
+/* Keeps the currency that each amount names, by its field, so that an overridden amount does not count. It is empty
+ * for one that was read without any, unless the node only compares it. */
+static void keep_currency (
+    const struct codec_type *type, const json_t *request, json_t *currencies, const char *name, const char *value)
 {
     char field[80], currency[4] = "";
     uint64_t minor;
     snprintf (field, sizeof field, "%.60s_minor", name);
     const struct codec_field *amount = json_value_field (type, field);
-    if (amount != NULL && money_read (value, MONEY_POINT_DOT, &minor, currency) == MONEY_FINE && currency[0] != '\0')
+    if (amount != NULL && money_read (value, MONEY_POINT_DOT, &minor, currency) == MONEY_FINE &&
+        (currency[0] != '\0' ||
+            (minor > 0 && strncmp (name, "expected", 8) != 0 && json_object_get (request, "currency") == NULL)))
         json_object_set_new (currencies, amount->name, json_string (currency));
     else
         json_object_del (currencies, (amount != NULL ? amount : json_value_field (type, name))->name);
@@ -357,7 +361,7 @@ static bool read_words (const struct cli *cli, const struct verb *verb, json_t *
         }
         if (!set_field (type, request, name, value))
             return false;
-        keep_currency (type, currencies, name, value);
+        keep_currency (type, request, currencies, name, value);
     }
     return true;
 }

@@ -8,7 +8,7 @@
 
 #include "client/cli/names/directory.h"
 
-/* Notes the currency of an amount. It must be that of the other amounts, and of the request if that has one. */
+/* Notes the currency of an amount, if any. It must be that of the other amounts, and of the request if that has one. */
 int currency_note (struct cli *cli, const json_t *request, const char *currency);
 
 /* Compares the noted currency with that of what the request is about. The request's names must be resolved. */

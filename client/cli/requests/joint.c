@@ -196,8 +196,8 @@ int joint_prepare (struct directory *directory, const struct method *method, jso
     else if (method->number == METHOD_NUMBER_PAY_CREATE || method->number == METHOD_NUMBER_INVOICE_CREATE ||
              method->number == METHOD_NUMBER_INVOICE_PREVIEW)
         name_billed_part (directory, request);
-    else if (directory->cli->expected_currency[0] != '\0' && json_object_get (request, "currency") == NULL &&
-             method->request != &reserve_create_request_type)
+    else if ((directory->cli->expected_currency[0] != '\0' || directory->cli->has_bare_amount) &&
+             json_object_get (request, "currency") == NULL && method->request != &reserve_create_request_type)
         free (read_booking (directory, request)); /* its currency is read before the call */
     return CLI_OK;
 }
