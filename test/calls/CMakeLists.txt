@@ -33,6 +33,9 @@ add_dependencies(pure_tests maitred_calls)
 # A provider is being deleted, and its payment for a booking that has moved to another provider is refunded.
 add_test(NAME calls_refund_during_deletion COMMAND maitred_calls --seed 2312 --steps 500 --laws 3)
 if(NOT MAITRED_SANITIZE AND NOT MAITRED_VALGRIND)
+  # The sanitizers miss uninitialised memory, with which replicas would reach different results.
+  add_test(NAME calls_memcheck COMMAND valgrind -q --error-exitcode=99 $<TARGET_FILE:maitred_calls> --seed 1 --seeds 4)
+  set_tests_properties(calls_memcheck PROPERTIES TIMEOUT 1200 LABELS heavy COST 50)
   add_test(NAME calls_seeds_million COMMAND maitred_calls --seed 1001 --steps 1000000)
   set_tests_properties(calls_seeds_million PROPERTIES TIMEOUT 1800 LABELS long)
 endif()

@@ -149,9 +149,7 @@ enum status services_apply (const struct services_config *config, struct state *
         meta.log_time_ms = entry.time_ms;
     maitre_assert (meta.log_time_ms >= entry.time_ms);
     struct offer_head recent_head = {0};
-    struct freed_offers freed;
-    freed.count = freed.begin_s = freed.end_s = 0;
-    freed.portal_booking = (struct id){{0}};
+    struct freed_offers freed = {0};
     struct deleted_view view;
     struct service_call call = {
         .config = config,
