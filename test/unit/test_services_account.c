@@ -209,6 +209,45 @@ static void test_account__rounds_the_vat_of_goodwill_again (void **state)
     assert_int_equal (tax_minor, 1455);
 }
 
+static void test_account__keeps_goodwill_on_a_fee_through_a_wrong_price (void **state)
+{
+    (void) state;
+    const struct id stay = book (&alice, &twin, today + 1, 2), payment = PAY (stay);
+    DO (PAY_REFUND, pay_refund, .payment = payment);
+    assert_int_equal (hand_back (payment), 22000);
+    assert_int_equal (move (&alice, &stay, &twin, today + 2, 1), STATUS_OK);
+    assert_true (world_reservation (w, &stay).fee_minor > 0);
+    for (uint64_t price = 12000; price >= 11000; price -= 1000) {
+        const struct reserve_item item = {.offer = twin, .first = today + 2, SET (agreed_price_minor, price)};
+        assert_int_equal (world_move (w, &desk, &stay, &item, 1), STATUS_OK);
+        assert_int_equal (bill (stay).due_minor, price - 11000);
+    }
+}
+
+static uint64_t delete_hotel_until (uint64_t stage)
+{
+    struct delete_provider_reply reply = {0};
+    for (int i = 0; i < 100 && reply.stage != stage; i++) {
+        assert_int_equal (CALL (&admin, CATALOG_DELETE_PROVIDER, delete_provider, hotel), STATUS_OK);
+        world_reply (w, &delete_provider_reply_type, &reply);
+    }
+    return reply.stage;
+}
+
+static void test_account__outlives_a_deletion_during_which_a_joint_stay_reopens (void **state)
+{
+    (void) state;
+    const struct reserve_item items[] = {world_item (&twin, today, 2, 1), world_item (&evening, today, 1, 1)};
+    const struct id joint = book_items (&alice, items, 2);
+    assert_int_equal (attend (NO_SHOW, &admin, &joint), STATUS_OK);
+    assert_int_equal (CALL (&admin, CATALOG_SUSPEND, suspend, hotel), STATUS_OK);
+    assert_int_equal (delete_hotel_until (DELETION_STAGE_MARKING), DELETION_STAGE_MARKING);
+    const struct principal stranger = world_principal (500, ROLE_OPERATOR);
+    assert_int_equal (attend (UNDO, &stranger, &joint), STATUS_OK);
+    assert_int_equal (delete_hotel_until (DELETION_STAGE_DONE), DELETION_STAGE_DONE);
+    assert_int_equal (world_reservation (w, &joint).items_count, 1);
+}
+
 static void test_account__counts_nights_in_their_own_month (void **state)
 {
     (void) state;
@@ -470,6 +509,8 @@ int main (void)
         TEST (test_account__lists_an_agreed_price_for_a_longer_or_new_stay),
         TEST (test_account__pays_a_tip_from_its_own_payment),
         TEST (test_account__rounds_the_vat_of_goodwill_again),
+        TEST (test_account__keeps_goodwill_on_a_fee_through_a_wrong_price),
+        TEST (test_account__outlives_a_deletion_during_which_a_joint_stay_reopens),
         TEST (test_account__counts_nights_in_their_own_month),
         TEST (test_account__is_reported_by_the_recount_if_it_is_wrong),
         TEST (test_account__fits_its_row_and_its_memory_at_the_limits),

@@ -108,7 +108,6 @@ static const char *visit_payments (
 static bool is_open (struct service_call *call, const struct id *provider, const struct reservation *booked)
 {
     uint32_t items = reserve_items_at (call, booked, provider);
-    struct key prepared = key_entity (TABLE_PREPARED, &booked->reservation);
     for (size_t i = 0; booked->state == RESERVE_STATE_CONFIRMED && !booked->has_calendar && i < booked->items_count;
          i++) {
         struct offer_head head = offer_head_of (call, &booked->items[i].offer);
@@ -117,8 +116,7 @@ static bool is_open (struct service_call *call, const struct id *provider, const
             reserve_item_end (&booked->items[i]) > calendar_bucket (call, &head, call->time_ms))
             return true;
     }
-    return service_exists (call, &prepared) ||
-           (items != 0 && (booked->state == RESERVE_STATE_HELD || booked->stage == RESERVE_STAGE_WAITING));
+    return items != 0 && (booked->state == RESERVE_STATE_HELD || booked->stage == RESERVE_STAGE_WAITING);
 }
 
 static const char *visit_booking (struct service_call *call, struct deletion_record *deletion, const struct id *id)
@@ -132,7 +130,13 @@ static const char *visit_booking (struct service_call *call, struct deletion_rec
         return NULL;
     if (is_order && order_is_unfinished (&order))
         return obstacle (call, "order", id, "is not finished; finish or cancel it");
-    if (!is_order && is_open (call, &deletion->provider, &booked))
+    /* After the check, others can reopen a booking that they share. The provider leaves it all the same. */
+    bool may_be_open = !is_order && deletion->stage == DELETION_STAGE_MARKING &&
+                       (deletion->hashes & CHECK_IS_WATCHED) != 0 &&
+                       reserve_items_at (call, &booked, &deletion->provider) != RESERVE_ALL_ITEMS (booked.items_count);
+    struct key prepared = key_entity (TABLE_PREPARED, id);
+    if (!is_order &&
+        (service_exists (call, &prepared) || (!may_be_open && is_open (call, &deletion->provider, &booked))))
         return obstacle (call, "booking", id, "is not over; cancel or release it, or check the guest out");
     const char *problem = visit_payments (call, deletion, id, false);
     if (problem != NULL || deletion->stage == DELETION_STAGE_CHECKING)

@@ -117,9 +117,23 @@ static bool has_grown (const struct account_state *account, const struct account
     return (uint64_t) account->lines[i]->shown.amount_minor > match->parts[i].inherited_minor;
 }
 
+/* Whether the fees that stay carry all allowances of the lines that were unsold already. */
+static bool is_all_carried (const struct account_state *account, const struct account_match *match)
+{
+    uint64_t carried = 0, needed = 0;
+    for (size_t i = 0; i < account->lines_count; i++)
+        carried += account->lines[i]->carried_minor;
+    for (const struct account_origin *origin = match->origins; origin < match->origins + match->count; origin++) {
+        const struct account_line *old = origin->line;
+        carried += amount_min (old->carried_minor, amount_less ((uint64_t) old->shown.amount_minor, origin->left));
+        needed += old->sold ? origin->fee_minor : own_allowance (old);
+    }
+    return carried >= needed;
+}
+
 /* An allowance follows its item, not its nights. Of a dish, the portions that are taken off have it first. */
-static void pass_to_item (
-    struct account_state *account, const struct account_match *match, const struct account_origin *origin)
+static void pass_to_item (struct account_state *account, const struct account_match *match,
+    const struct account_origin *origin, bool is_carried)
 {
     struct account_line *old = origin->line;
     if (account->bill.kind == BILL_KIND_ORDER && old->shown.kind == INVOICE_LINE_KIND_ITEM)
@@ -130,8 +144,9 @@ static void pass_to_item (
         (void) amount_move (&old->carried_minor, &heir->line->carried_minor, account_price (heir->line));
     }
     old->carried_minor = 0;
-    for (size_t i = 0; (old->source.item != 0 || !old->sold) && i < account->lines_count && own_allowance (old) > 0;
-         i++) {
+    /* What a fee carries stays there as long as the fee does. */
+    const bool passes = old->sold ? old->source.item != 0 : !is_carried;
+    for (size_t i = 0; passes && i < account->lines_count && own_allowance (old) > 0; i++) {
         struct account_line *line = account->lines[i];
         if ((old->sold || has_grown (account, match, i)) && line->payer == old->payer &&
             line->source.item == old->source.item && (account_same_source (line, old) || are_room_prices (line, old)) &&
@@ -167,8 +182,9 @@ static void carry (
 static void pass_allowances (struct account_state *account, const struct account_match *match)
 {
     uint64_t room[ACCOUNT_SOLD_MAX] = {0};
+    const bool is_carried = is_all_carried (account, match);
     for (size_t i = 0; i < match->count; i++)
-        pass_to_item (account, match, &match->origins[i]);
+        pass_to_item (account, match, &match->origins[i], is_carried);
     for (size_t i = 0; i < account->lines_count; i++) {
         struct account_line *line = account->lines[i];
         lapse (line, account_price (line));
