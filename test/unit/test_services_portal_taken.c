@@ -482,6 +482,28 @@ static void test_taken__new_capacity_goes_to_a_portals_guest_and_closes_the_quot
     assert_string_equal (free_nights (&sibling.offer), "1111101111");
 }
 
+static void test_taken__a_guest_keeps_shared_rooms_while_the_offer_is_not_on_sale (void **state)
+{
+    (void) state;
+    struct portal_event maybe = event ("b", BOOKED, 7, 8);
+    maybe.has_tentative = maybe.tentative = true;
+    struct bytes names[] = {BYTES_LITERAL ("Barn"), BYTES_LITERAL ("Mill")};
+    for (uint64_t capacity = 0; capacity < 2; capacity++) {
+        struct put_offer_request put = nights_request (&hotel, capacity), rival = nights_request (&hotel, 1);
+        put.last_bucket = capacity > 0 ? today : put.last_bucket;
+        put.has_use = rival.has_use = true;
+        put.use = rival.use =
+            (struct resource_use){.has_resources = true, .resources = &names[capacity], .resources_count = 1};
+        (void) world_put_offer (w, &put);
+        (void) world_put_offer (w, &rival);
+        const struct id listing = connect_portal (&put.offer, NULL);
+        assert_changes (IMPORT (&listing, event ("a", BOOKED, 1, 3), maybe), 0, 0, 0, 1);
+        assert_string_equal (free_nights (&rival.offer), "1001111011");
+        assert_changes (IMPORT (&listing, event ("a", BOOKED, 5, 6)), 0, 0, 0, 1);
+        assert_string_equal (free_nights (&rival.offer), "1111101111");
+    }
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -490,6 +512,7 @@ int main (void)
         TEST (test_taken__an_echo_is_neither_a_conflict_nor_a_stay),
         TEST (test_taken__a_portals_night_is_not_sold_through_the_quota),
         TEST (test_taken__new_capacity_goes_to_a_portals_guest_and_closes_the_quota),
+        TEST (test_taken__a_guest_keeps_shared_rooms_while_the_offer_is_not_on_sale),
         TEST (test_taken__an_echo_that_outlives_its_cause_by_a_day_is_a_stay),
         TEST (test_taken__an_echo_with_the_uid_of_a_cancelled_stay_does_not_revive_it),
         TEST (test_taken__a_double_booking_is_no_echo_unless_the_whole_export_is_repeated),

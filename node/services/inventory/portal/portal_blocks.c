@@ -51,6 +51,16 @@ size_t portal_blocks_held (struct service_call *call, const struct calendar *cal
 
 /* ---- what should be blocked */
 
+/* The nights of the portal's guests, certain or tentative, that have no booking here. */
+static struct night_set guests_nights (const struct portal *portal)
+{
+    struct calendar_nights *periods =
+        service_alloc (portal->call, (2 * portal->import.stays_count + 1) * sizeof *periods);
+    const struct night_set stays = night_set_of (periods, portal_awaited (portal, periods));
+    return portal->calendar.ignore_blocks ? stays
+                                          : night_set_union (portal->call, stays, portal->import.taken.tentative);
+}
+
 /* Looks at nights in ascending order. */
 struct survey {
     struct portal *portal;
@@ -60,7 +70,7 @@ struct survey {
     struct counter_page page;
     struct units_occupant occupant;   /* the room's next one */
     bool taken[COUNTER_PAGE_BUCKETS]; /* by other offers, in that page */
-    struct night_set stays;           /* the nights that are awaited */
+    struct night_set stays;           /* see guests_nights */
 };
 
 static void find_taken (struct survey *survey)
@@ -81,13 +91,12 @@ static void find_taken (struct survey *survey)
     call->arena->used = mark;
 }
 
-/* A guest of the whole house needs its other rooms too, while one of them is sold here. */
-static bool needs_the_rest (struct survey *survey, uint64_t night)
+static bool has_guest (struct survey *survey, uint64_t night)
 {
     struct night_set *stays = &survey->stays;
     for (; stays->runs_count > 0 && stays->runs->end <= night; stays->runs_count--)
         stays->runs++;
-    return !survey->portal->calendar.has_unit && stays->runs_count > 0 && stays->runs->begin <= night;
+    return stays->runs_count > 0 && stays->runs->begin <= night;
 }
 
 static bool can_block (struct survey *survey, uint64_t night)
@@ -104,14 +113,18 @@ static bool can_block (struct survey *survey, uint64_t night)
         counter_page_load (portal->call, &head->offer, (uint32_t) survey->page_number, &survey->page);
         find_taken (survey);
     }
-    if (survey->taken[i] && !needs_the_rest (survey, night))
+    /* A guest of the whole house needs its other rooms too, while one of them is sold here. */
+    if (survey->taken[i] && (portal->calendar.has_unit || !has_guest (survey, night)))
         return false;
     if (portal->calendar.has_unit && survey->occupant.end <= night &&
         !units_occupant_next (
             portal->call, &head->offer, (uint32_t) portal->calendar.unit_number, night, &survey->occupant))
         survey->occupant.begin = survey->occupant.end = UINT64_MAX;
     uint64_t used = (uint64_t) survey->page.held[i] + counter_page_confirmed (&survey->page, i);
-    return used + head->overbooking < counter_page_total (&survey->page, head, i) &&
+    /* Other offers can sell the guest's rooms even if this one has no capacity. */
+    bool is_needed = used == 0 && (head->features & (OFFER_HAS_USE | OFFER_HAS_UNITS)) != 0 &&
+                     has_guest (survey, night) && (portal->calendar.has_unit || survey->page.blocked[i] == 0);
+    return (is_needed || used + head->overbooking < counter_page_total (&survey->page, head, i)) &&
            (!portal->calendar.has_unit || night < survey->occupant.begin);
 }
 
@@ -136,17 +149,17 @@ static bool choose (struct survey *survey, const struct calendar_nights *spared,
 {
     const struct portal *portal = survey->portal;
     const struct calendar_import *import = &portal->import;
-    struct calendar_nights *periods =
-        service_alloc (portal->call, (2 * import->stays_count + import->wanted_count + 1) * sizeof *periods);
-    size_t count = portal_awaited (portal, periods);
-    survey->stays = night_set_of (service_clone (portal->call, periods, count, 1, sizeof *periods), count);
-    for (size_t i = 0; i < import->wanted_count; i++)
-        periods[count++] = import->wanted[i];
-    struct night_set all =
-        night_set_union (portal->call, night_set_of (periods, count), portal_withheld (portal, (struct night_set){0}));
-    uint64_t night = portal->today > portal->head.first ? portal->today : portal->head.first, nights = 0;
+    struct service_call *call = portal->call;
+    struct calendar_nights *wanted = service_clone (call, import->wanted, import->wanted_count, 1, sizeof *wanted),
+                           on_sale = {portal->head.first, portal->head.last + UINT64_C (1)};
+    const struct night_set blocks = night_set_union (
+        call, night_set_of (wanted, import->wanted_count), portal_withheld (portal, (struct night_set){0}));
+    survey->stays = guests_nights (portal);
+    const struct night_set all =
+        night_set_union (call, survey->stays, night_set_common (call, blocks, night_set_of (&on_sale, 1)));
+    uint64_t night = portal->today, nights = 0;
     for (size_t i = 0; i < all.runs_count; i++) {
-        for (night = amount_max (night, all.runs[i].begin); night < all.runs[i].end && night <= portal->head.last;
+        for (night = amount_max (night, all.runs[i].begin); night < all.runs[i].end && night <= BUCKET_NUMBER_MAX;
              night++) {
             bool is_spared = spared != NULL && night >= spared->begin && night < spared->end;
             if (nights++ == NIGHTS_MAX || (!is_spared && can_block (survey, night) && !target_add (target, night)))
@@ -218,11 +231,9 @@ static void claim_quota (struct portal *portal)
     struct calendar_import *import = &portal->import;
     if (call->rules < RULES_5 || (id_is_zero (&portal->head.quota) && !import->has_claimed))
         return;
-    struct calendar_nights *stays = service_alloc (call, (2 * import->stays_count + 1) * sizeof *stays),
-                           coming = {portal->today, portal->today + NIGHTS_MAX};
+    struct calendar_nights coming = {portal->today, portal->today + NIGHTS_MAX};
     const struct night_set had = night_set_of (import->claimed, import->claimed_count);
-    struct night_set needed =
-        night_set_common (call, night_set_of (stays, portal_awaited (portal, stays)), night_set_of (&coming, 1));
+    struct night_set needed = night_set_common (call, guests_nights (portal), night_set_of (&coming, 1));
     if ((portal->head.features & OFFER_HAS_UNITS) == 0)
         needed = night_set_minus (call, needed, night_set_of (import->blocked, import->blocked_count));
     needed.runs_count = amount_min (needed.runs_count, PORTAL_BLOCKS_MAX);
