@@ -45,6 +45,9 @@ ends() {
 
 @test "an option that is overridden or ignored gets a warning" {
   ends 0 'confirmed*' reserve create Twin:2050-06-01 --for Bob --note a --note a
+  ends 0 '*--for overrides*Dee*' reserve create Twin:2050-08-01 --for Cy --for Dee
+  ends 0 '*did you mean 20%*' reserve charge Dee Bar --price 'GBP 5' --tax-rate 20
+  ends 0 '*no extra with this code*' reserve day Pier 2050-08-02 --extra dgo
   ends 0 '*--note overrides*' reserve create Twin:2050-06-01 --for Cy --note a --note b
   ends 0 '*--amount-minor overrides*GBP 0.05*' pay create Bob desk --amount 'GBP 10' --amount-minor 5
   ends 0 '*--provider is ignored*' events watch --provider Pier --everything --from oldest --limit 1

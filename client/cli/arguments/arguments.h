@@ -6,6 +6,8 @@
 
 /* Takes `--name VALUE` or `--name=VALUE` out of cli->argv; NULL when it is not there. Complaints go to *bad. */
 const char *cli_take (struct cli *cli, const char *name, bool *bad);
+/* Takes all its occurrences. The last one counts, with a warning if it differs. */
+const char *cli_take_last (struct cli *cli, const char *name, bool *bad);
 bool cli_take_flag (struct cli *cli, const char *name);
 /* A number within bounds; fallback when the option is not given. */
 uint64_t cli_take_number (struct cli *cli, const char *name, uint64_t fallback, uint64_t min, uint64_t max, bool *bad);

@@ -39,6 +39,15 @@ const char *cli_take (struct cli *cli, const char *name, bool *bad)
     return NULL;
 }
 
+const char *cli_take_last (struct cli *cli, const char *name, bool *bad)
+{
+    const char *last = NULL;
+    for (const char *value; (value = cli_take (cli, name, bad)) != NULL; last = value)
+        if (last != NULL && strcmp (last, value) != 0)
+            cli_complain (CLI_OK, "%s overrides an earlier, different value", name);
+    return last;
+}
+
 bool cli_take_flag (struct cli *cli, const char *name)
 {
     for (int i = 0; i < cli->argc && strcmp (cli->argv[i], "--") != 0; i++) {
@@ -104,7 +113,7 @@ uint64_t cli_take_duration_ms (struct cli *cli, const char *name, uint64_t fallb
 bool cli_take_guest (struct cli *cli)
 {
     bool bad = false;
-    cli->guest = cli_take (cli, "--for", &bad);
+    cli->guest = cli_take_last (cli, "--for", &bad);
     if (cli->guest == NULL || (cli->guest[0] != '\0' && strlen (cli->guest) <= 120))
         return !bad;
     cli_complain (CLI_USAGE, "--for must be a name of 1 to 120 bytes");

@@ -520,6 +520,9 @@ bool show_bookings (struct directory *directory, const struct method *method, co
             json_integer_value (json_object_get (reply, "departures")));
         if (json_object_get (reply, "portions") != NULL)
             printf ("portions: %lld\n", json_integer_value (json_object_get (reply, "portions")));
+        if (json_is_integer (json_object_get (reply, "portions")) &&
+            json_integer_value (json_object_get (reply, "portions")) == 0)
+            cli_complain (CLI_OK, "no extra with this code is booked; catalog get shows the codes");
         show_reservations (directory, reply, true);
         return true;
     case METHOD_NUMBER_RESERVE_GET:

@@ -247,7 +247,7 @@ static int change_part (struct cli *cli, const struct part *part)
     bool bad = false, removes = cli_take_flag (cli, "--remove");
     bool follow = part->type == &resource_use_type && cli_take_flag (cli, "--bookings-follow");
     int code = CLI_OK, words = part->key != NULL ? 2 : 1;
-    cli->provider = cli_take (cli, "--provider", &bad);
+    cli->provider = cli_take_last (cli, "--provider", &bad);
     if (cli->provider == NULL)
         cli->provider = getenv ("MAITRE_PROVIDER");
     if (cli->help || bad || cli->argc < words || (removes && cli->argc > words) ||
@@ -420,7 +420,7 @@ static json_t *read_numbers (const char *text)
 static bool take_offered_price (struct cli *cli, json_t *request)
 {
     bool bad = false;
-    const char *word = cli_take (cli, "--agreed-price", &bad);
+    const char *word = cli_take_last (cli, "--agreed-price", &bad);
     if (word == NULL)
         return !bad;
     uint64_t number = cli_take_number (cli, "--number", 0, 1, ITEM_NUMBER_MAX, &bad);
@@ -438,14 +438,14 @@ json_t *cli_prices_take (struct cli *cli, const struct codec_type *type, json_t 
     json_t *choices = json_object ();
     bool bad = false, charges = type == &reserve_post_charge_request_type;
     for (size_t i = 0; has_items (type) && i < sizeof options / sizeof *options; i++) {
-        const char *word = cli_take (cli, options[i], &bad);
+        const char *word = cli_take_last (cli, options[i], &bad);
         bad = bad || (word != NULL && !set_option (&reserve_item_type, choices, options[i] + 2, word, ""));
     }
-    const char *numbers = type == &reserve_move_request_type ? cli_take (cli, "--numbers", &bad) : NULL;
+    const char *numbers = type == &reserve_move_request_type ? cli_take_last (cli, "--numbers", &bad) : NULL;
     if (numbers != NULL)
         bad = bad || json_object_set_new (choices, "numbers", read_numbers (numbers)) != 0;
     const char *option = charges ? "--price" : "--agreed-price";
-    const char *price = charges || has_items (type) ? cli_take (cli, option, &bad) : NULL;
+    const char *price = charges || has_items (type) ? cli_take_last (cli, option, &bad) : NULL;
     if (price != NULL)
         bad = bad || json_object_set_new (charges ? request : choices, charges ? "price_minor" : "agreed_price_minor",
                          read_with_currency (cli, option + 2, price)) != 0;

@@ -262,7 +262,10 @@ static bool set_price (
         (prices->type == &offer_price_type ||
             prices->type == &offer_option_type)) /* words until the offer's currency and days are known */
         return json_object_set_new (request, prices->name, json_string (value)) == 0;
-    if (prices != NULL && strstr (prices->name, "tax_rate") != NULL && value[strcspn (value, "%")] == '%') {
+    bool is_rate = prices != NULL && strstr (prices->name, "tax_rate") != NULL;
+    if (is_rate && value[0] > '0' && strlen (value) <= 2 && value[strspn (value, "0123456789")] == '\0')
+        cli_complain (CLI_OK, "--%s %s means hundredths of a percent; did you mean %s%%?", name, value, value);
+    if (is_rate && value[strcspn (value, "%")] == '%') {
         snprintf (field, sizeof field, "%.*s", (int) strcspn (value, "%"), value);
         strcpy (currency, "GBP"); /* hundredths of a percent, as pence are of a pound */
         if (money_read (field, MONEY_POINT_DOT, &minor, currency) != MONEY_FINE) {
@@ -421,7 +424,7 @@ static bool take_verb_options (struct cli *cli, const struct codec_type *type)
         codec_field_by_name (type, BYTES_LITERAL ("note")) != NULL && !cli_take_guest (cli))
         return false;
     if (codec_field_by_name (type, BYTES_LITERAL ("provider")) == NULL)
-        cli->provider = cli_take (cli, "--provider", &bad);
+        cli->provider = cli_take_last (cli, "--provider", &bad);
     if (cli->provider == NULL)
         cli->provider = getenv ("MAITRE_PROVIDER");
     return !bad;
