@@ -77,7 +77,7 @@ static void ask (struct wedding *wedding, struct choice choice)
     struct reserve_create_request create = {.reservation = calls_new_id (wedding->world, id_hash (&items->offer)),
         .mode = replaces ? RESERVE_MODE_REQUEST : modes[choice.way % CALLS_COUNT (modes)],
         .items = items,
-        .items_count = JOINT_SIDES,
+        .items_count = replaces || choice.way % 5 != 0 ? JOINT_SIDES : 1, /* the band may join later */
         .has_replaces = replaces,
         .replaces = wedding->booking,
         .has_contact = true,

@@ -60,12 +60,12 @@ struct reserve_bill *reserve_bill_new (struct service_call *call, const struct r
     bill->rates = service_alloc (call, RATES_MAX * sizeof *bill->rates);
     bill->items = service_alloc (call, RESERVATION_ITEMS_COUNT_MAX * sizeof *bill->items);
     bill->heads = service_alloc (call, RESERVATION_ITEMS_COUNT_MAX * sizeof *bill->heads);
+    bill->has_lines = (old != NULL && old->has_lines) || (call->approved != NULL && call->approved->has_lines);
     if (old == NULL)
         return bill;
     struct reservation *copy = service_alloc (call, sizeof *copy); /* the bill may be put into `old` itself */
     *copy = *old;
     bill->old = copy;
-    bill->has_lines = old->has_lines || (call->approved != NULL && call->approved->has_lines);
     if (promotion_applies (call, copy))
         reserve_bill_promote (bill, &copy->promotion);
     maitre_assert (old->prices_minor_count == old->items_count);
