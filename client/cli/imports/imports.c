@@ -18,7 +18,9 @@
     "                     or ignore; may be repeated\n"                                                                \
     "  --currency CODE    the currency of prices without a sign, or with one like $\n"                                 \
     "  --dates ORDER      how to read 03/04/2027: day-first or month-first\n"                                          \
-    "  --decimal MARK     the decimal separator in the file: point or comma\n"                                         \
+    "  --decimal MARK     the decimal separator in the file: point or comma; or\n"                                     \
+    "                     mixed, if both 1,790 and 4.000 are thousands\n"                                              \
+    "  --outliers keep    do not ask about amounts that are far from the others\n"                                     \
     "  --encoding NAME    the encoding, if not UTF-8 or UTF-16, such as windows-1250\n"                                \
     "  --sheet NAME       the sheet of an .xlsx file (default: the first)\n"                                           \
     "  --only H=VALUE     import only the rows with this value in the column H\n"                                      \
@@ -123,6 +125,7 @@ static int take_options (struct session *session)
     options->currency = cli_take (cli, "--currency", &bad);
     options->dates = cli_take (cli, "--dates", &bad);
     options->decimal = cli_take (cli, "--decimal", &bad);
+    options->outliers = cli_take (cli, "--outliers", &bad);
     options->encoding = cli_take (cli, "--encoding", &bad);
     options->sheet = cli_take (cli, "--sheet", &bad);
     options->kind = offers ? cli_take (cli, "--kind", &bad) : NULL;
@@ -216,6 +219,8 @@ static bool ask (struct session *session, const json_t *question)
         options->statuses[options->statuses_count++] = value;
     else if (strcmp (option, "prices") == 0)
         options->prices = value;
+    else if (strcmp (option, "outliers") == 0)
+        options->outliers = value;
     else if (strcmp (option, "only") == 0)
         options->only = value;
     else

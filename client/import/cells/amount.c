@@ -381,6 +381,14 @@ enum money_point amount_point (const struct amount *amount)
     return last == dot ? MONEY_POINT_DOT : MONEY_POINT_COMMA;
 }
 
+enum money_point amount_point_of_thousands (const char *digits)
+{
+    uint64_t whole = 0;
+    if (money_read_count (digits, MONEY_POINT_UNKNOWN, &whole) != MONEY_AMBIGUOUS)
+        return MONEY_POINT_UNKNOWN;
+    return digits[strcspn (digits, ".,")] == '.' ? MONEY_POINT_COMMA : MONEY_POINT_DOT;
+}
+
 enum money_verdict amount_minor (
     const struct amount *amount, const char *currency, enum money_point point, uint64_t *minor)
 {

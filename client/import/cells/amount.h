@@ -61,6 +61,9 @@ bool amount_may_be_in (const struct amount *amount, const char *code);
 /* What the digits show about the decimal separator: "12,50" a comma, "1,250" nothing. */
 enum money_point amount_point (const struct amount *amount);
 
+/* The decimal separator with which "1,250" or "1.250" is a thousand or more. Unknown if the digits are not ambiguous. */
+enum money_point amount_point_of_thousands (const char *digits);
+
 /* `point` settles "1,250" and the like. In a currency without decimals, those are thousands by default. */
 enum money_verdict amount_minor (
     const struct amount *amount, const char *currency, enum money_point point, uint64_t *minor);

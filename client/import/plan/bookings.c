@@ -5,6 +5,7 @@
 
 #include "client/formats/date_show.h"
 #include "client/formats/text.h"
+#include "client/import/plan/plausibility.h"
 #include "client/import/plan/statuses.h"
 
 #define WINDOW 64
@@ -282,6 +283,7 @@ void bookings_import (struct job *job)
     bookings_fit (job, bookings, count);
     bookings_match_rooms (matching);
     report_bookings (job, bookings, count);
+    plausibility_check_bookings (job, bookings, count);
     if (report_begin_writing (job))
         write_bookings (job, bookings, count);
 }

@@ -4,7 +4,7 @@
 #include "client/import/cells/day.h"
 #include "client/import/cells/local_currency.h"
 #include "client/import/cells/words.h"
-#include "client/import/plan/job.h"
+#include "client/import/plan/plausibility.h"
 #include "schemas/runtime/currency.h"
 
 #define THOUSANDS_BESIDE_MIN 50
@@ -45,7 +45,7 @@ static bool is_money (enum meaning meaning)
 /* Beside prices of 600 and 850, "1,250" is no fraction. */
 static void study_sizes (struct job *job, const char *unclear, uint64_t least_clear)
 {
-    if (unclear == NULL || least_clear == UINT64_MAX || least_clear < THOUSANDS_BESIDE_MIN)
+    if (job->reads_thousands || unclear == NULL || least_clear == UINT64_MAX || least_clear < THOUSANDS_BESIDE_MIN)
         return;
     job->point = strchr (unclear, '.') != NULL ? MONEY_POINT_COMMA : MONEY_POINT_DOT;
     report_add (job, "notes", NULL,
@@ -55,7 +55,7 @@ static void study_sizes (struct job *job, const char *unclear, uint64_t least_cl
 
 static void study_amounts (struct job *job)
 {
-    bool seen[MONEY_POINT_STRICT] = {false};
+    bool seen[MONEY_POINT_STRICT] = {false}, grouped[MONEY_POINT_STRICT] = {false};
     const char *unclear = NULL;
     uint64_t least_clear = UINT64_MAX, whole = 0;
     for (size_t column = 0; column < job->columns_count; column++)
@@ -63,8 +63,13 @@ static void study_amounts (struct job *job)
             struct amount amount;
             struct amount_list list;
             const char *text = cell_at (&job->rows[i], column);
-            if (!amount_parse (amount_list_parse (text, &list) ? list.parts[0].price : text, &amount))
+            bool is_list = amount_list_parse (text, &list);
+            for (unsigned k = 1; is_list && k < list.count; k++)
+                if (amount_parse (list.parts[k].price, &amount))
+                    grouped[amount_point_of_thousands (amount.digits)] = true;
+            if (!amount_parse (is_list ? list.parts[0].price : text, &amount))
                 continue;
+            grouped[amount_point_of_thousands (amount.digits)] = true;
             seen[amount_point (&amount)] = true;
             if (job->sign.currencies == NULL)
                 job->sign = amount;
@@ -74,6 +79,7 @@ static void study_amounts (struct job *job)
             else if (verdict == MONEY_FINE && whole < least_clear)
                 least_clear = whole;
         }
+    job->has_mixed_marks = grouped[MONEY_POINT_DOT] && grouped[MONEY_POINT_COMMA];
     if (job->point == MONEY_POINT_UNKNOWN && seen[MONEY_POINT_DOT] != seen[MONEY_POINT_COMMA])
         job->point = seen[MONEY_POINT_DOT] ? MONEY_POINT_DOT : MONEY_POINT_COMMA;
     else if (job->point == MONEY_POINT_UNKNOWN && !seen[MONEY_POINT_DOT] && job->options->table == HEADING_OFFERS)
@@ -141,6 +147,11 @@ void cell_study (struct job *job)
     trim_room_numbers (job, job->column_of[MEANING_OFFER]);
     study_amounts (job);
     study_dates (job);
+}
+
+enum money_point cell_point (const struct job *job, const char *digits)
+{
+    return job->reads_thousands ? amount_point_of_thousands (digits) : job->point;
 }
 
 /* ---- rows */
@@ -269,7 +280,7 @@ static bool judge (struct job *job, const struct sheet_row *row, size_t column, 
     json_t *choices =
         report_ask (job, pool_format (&job->pool, "Is \"%s\" in line %u a thousand or more, or a fraction?", text,
                              (unsigned) row->line));
-    report_choice (choices, "a thousand or more", "decimal", dot ? "comma" : "point");
+    report_choice (choices, "a thousand or more", "decimal", job->has_mixed_marks ? "mixed" : dot ? "comma" : "point");
     report_choice (choices, "a fraction", "decimal", dot ? "point" : "comma");
     return false;
 }
@@ -279,7 +290,8 @@ bool cell_count (
 {
     if (!job_has (job, meaning))
         return cell_refuse (job, row, meaning, "");
-    enum money_verdict verdict = amount_count (cell_of (job, row, meaning), job->point, meaning == MEANING_PEOPLE, out);
+    const char *text = cell_of (job, row, meaning);
+    enum money_verdict verdict = amount_count (text, cell_point (job, text), meaning == MEANING_PEOPLE, out);
     return judge (job, row, job->column_of[meaning], verdict) &&
            ((*out >= min && *out <= max) || cell_refuse (job, row, meaning,
                                                 pool_format (&job->pool, "must be %llu to %llu",
@@ -381,7 +393,7 @@ static bool read_minor (struct job *job, const struct sheet_row *row, size_t col
     const char *currency, uint64_t *minor)
 {
     if (job->columns[column].meaning == MEANING_PRICE_MINOR)
-        return judge (job, row, column, money_read_count (amount.digits, job->point, minor));
+        return judge (job, row, column, money_read_count (amount.digits, cell_point (job, amount.digits), minor));
     /* The currency may settle what "45.000" is, so that question waits for the answer. */
     if (strcmp (currency, UNDECIDED_CURRENCY) == 0 && report_has (job, "questions") &&
         amount_minor (&amount, currency, MONEY_POINT_UNKNOWN, minor) == MONEY_AMBIGUOUS)
@@ -402,7 +414,7 @@ static bool read_minor (struct job *job, const struct sheet_row *row, size_t col
         amount_minor (&amount, currency, job->point, minor) == MONEY_FINE)
         return judge (job, row, column, amount_minor (&amount, currency, MONEY_POINT_UNKNOWN, minor));
     if (currency_decimals (currency) > 0 || job->options->decimal != NULL)
-        return judge (job, row, column, amount_minor (&amount, currency, job->point, minor));
+        return judge (job, row, column, amount_minor (&amount, currency, cell_point (job, amount.digits), minor));
     /* Without decimals, "800,000" is never 800, however the other rows are written. */
     const char *last = amount.digits + strlen (amount.digits);
     if (strchr (amount.digits, '.') != NULL && strchr (amount.digits, ',') != NULL && last - amount.digits > 4 &&
@@ -432,7 +444,8 @@ static bool has_decimal_mark (const struct job *job, const char *text, char mark
     if (!amount_parse (text, &amount) || strchr (amount.digits, mark) == NULL)
         return false;
     return amount_point (&amount) == point ||
-           (amount_point (&amount) == MONEY_POINT_UNKNOWN && job->options->decimal != NULL && job->point == point);
+           (amount_point (&amount) == MONEY_POINT_UNKNOWN && job->options->decimal != NULL &&
+               cell_point (job, amount.digits) == point);
 }
 
 /* The mark separates thousands in this row. Names the cells of the column in which it is a decimal mark, once. */
@@ -469,6 +482,7 @@ bool cell_money_part (struct job *job, const struct sheet_row *row, size_t colum
     if (!choose_currency (job, row, column, &amount, business != NULL ? business->currency : "", currency) ||
         !read_minor (job, row, column, amount, currency, minor))
         return false;
+    plausibility_add_amount (job, row, column, &amount, currency, *minor);
     for (const char *mark = ".,"; *mark != '\0' && strcmp (currency, UNDECIDED_CURRENCY) != 0; mark++)
         if (groups_digits (&amount, *mark, currency, *minor))
             note_decimal_marks (job, row, column, *mark);

@@ -52,6 +52,27 @@ bool columns_has_sign (const char *text)
     return amount_parse (text, &amount) && amount.currencies != NULL;
 }
 
+bool columns_is_distinctive (const char *text)
+{
+    return strlen (text) > (columns_is_count (text) ? 2U : 1U);
+}
+
+const struct sheet_row *columns_find_own_room (struct job *job, size_t column)
+{
+    const struct sheet_row *first = NULL;
+    size_t filled = 0, named = 0;
+    bool has_rooms = false;
+    for (size_t i = 0; i < job->businesses[0]->offers_count; i++)
+        has_rooms = has_rooms || job->businesses[0]->offers[i]->units > 0;
+    for (size_t i = 0; has_rooms && i < job->rows_count && filled < COLUMNS_SAMPLE_ROWS; i++) {
+        const char *text = cell_at (&job->rows[i], column);
+        filled += text[0] != '\0';
+        if (text[0] != '\0' && business_unit (job, job->businesses[0], text) != NULL && named++ == 0)
+            first = &job->rows[i];
+    }
+    return 2 * named > filled ? first : NULL;
+}
+
 bool columns_mostly (const struct job *job, size_t column, bool (*test) (const char *text))
 {
     size_t filled = 0, passed = 0;
@@ -277,7 +298,7 @@ void columns_choice (struct job *job, json_t *choices, size_t column, enum meani
     report_choice (choices, label, "column", pool_format (&job->pool, "%s=%s", title, meanings[meaning].name));
 }
 
-static size_t find_candidates (const struct job *job, enum meaning meaning, size_t candidates[SHEET_COLUMNS_MAX])
+static size_t find_candidates (struct job *job, enum meaning meaning, size_t candidates[SHEET_COLUMNS_MAX])
 {
     bool is_date = meaning == MEANING_ARRIVAL || meaning == MEANING_DEPARTURE;
     size_t count = 0;
@@ -287,7 +308,8 @@ static size_t find_candidates (const struct job *job, enum meaning meaning, size
         return columns_price_candidates (job, candidates);
     for (size_t i = 0; i < job->columns_count; i++)
         if (!job->columns[i].answered && job->columns[i].meaning == MEANING_IGNORE &&
-            columns_mostly (job, i, is_date ? columns_is_date : columns_is_words))
+            (columns_mostly (job, i, is_date ? columns_is_date : columns_is_words) ||
+                (meaning == MEANING_OFFER && columns_find_own_room (job, i) != NULL)))
             candidates[count++] = i;
     return count;
 }
@@ -395,8 +417,9 @@ void columns_report (struct job *job)
             continue;
         bool open = column->meaning >= MEANINGS;
         bool is_unnamed = column->meaning == MEANING_IGNORE && column->reason == NULL && column->heading[0] == '\0';
-        enum meaning use =
-            job->options->table == HEADING_OFFERS && job_goes_on (job) ? columns_suggest (job, i) : MEANING_IGNORE;
+        enum meaning use = column->meaning == MEANING_IGNORE ? column->suggestion : MEANING_IGNORE;
+        if (use == MEANING_IGNORE && job->options->table == HEADING_OFFERS && job_goes_on (job))
+            use = columns_suggest (job, i);
         json_array_append_new (json_object_get (job->report, "columns"),
             json_pack ("{s:i, s:s, s:s*, s:s, s:s*, s:s, s:o*}", "number", (int) i + 1, "heading",
                 report_clip (job, column->title), "meaning", open ? NULL : meanings[column->meaning].name, "label",

@@ -94,6 +94,8 @@ static void ask (struct job *job, size_t i, const char *contents, const enum mea
     json_t *choices =
         report_ask (job, pool_format (&job->pool, "The column \"%s\" seems to have %s. What does it mean?",
                              job->columns[i].title, contents));
+    if (columns_find_own_room (job, i) != NULL)
+        columns_choice (job, choices, i, MEANING_ROOM, meanings[MEANING_ROOM].label);
     for (; *uses != MEANING_IGNORE; uses++)
         columns_choice (job, choices, i, *uses, meanings[*uses].label);
     columns_choice (job, choices, i, MEANING_IGNORE, "something else: ignore it");

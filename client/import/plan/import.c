@@ -37,8 +37,11 @@ static bool take_options (struct job *job)
     job->point = is (options->decimal, "point")   ? MONEY_POINT_DOT
                  : is (options->decimal, "comma") ? MONEY_POINT_COMMA
                                                   : MONEY_POINT_UNKNOWN;
-    if (options->decimal != NULL && job->point == MONEY_POINT_UNKNOWN)
-        return report_refuse (job, IMPORT_BAD_OPTION, "the option decimal must be point or comma");
+    job->reads_thousands = is (options->decimal, "mixed");
+    if (options->decimal != NULL && job->point == MONEY_POINT_UNKNOWN && !job->reads_thousands)
+        return report_refuse (job, IMPORT_BAD_OPTION, "the option decimal must be point, comma or mixed");
+    if (options->outliers != NULL && !is (options->outliers, "keep"))
+        return report_refuse (job, IMPORT_BAD_OPTION, "the option outliers must be keep");
     static const char *const prices[] = {[PRICES_SIZES] = "sizes",
         [PRICES_LOWEST] = "lowest",
         [PRICES_HIGHEST] = "highest",

@@ -31,9 +31,10 @@ struct import_options {
     const char *provider; /* its name or id */
     bool confined;        /* rows of other providers are left out */
     const char *currency, *dates, *decimal, *encoding, *sheet, *kind;
-    const char *prices; /* what several prices for one offer mean: sizes, lowest, highest, separate or skip */
-    const char *only;   /* "HEADING=VALUE": the other rows are left out */
-    const char *vat;    /* of offers that have no rate, here or in the file */
+    const char *prices;   /* what several prices for one offer mean: sizes, lowest, highest, separate or skip */
+    const char *outliers; /* "keep": amounts that are far from the others raise no question */
+    const char *only;     /* "HEADING=VALUE": the other rows are left out */
+    const char *vat;      /* of offers that have no rate, here or in the file */
     const char *columns[IMPORT_ANSWERS_MAX];  /* "HEADING=MEANING", or "#3=MEANING" for the third column */
     const char *offers[IMPORT_ANSWERS_MAX];   /* "NAME IN THE FILE=OFFER" */
     const char *statuses[IMPORT_ANSWERS_MAX]; /* "VALUE IN THE FILE=MEANING" */

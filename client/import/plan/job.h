@@ -17,8 +17,9 @@ struct column {
     enum meaning meaning;
     enum heading_fit fit;
     bool answered;
-    const char *reason; /* why it has this meaning, if the heading alone does not say; or NULL */
-    struct amount sign; /* the currency that its heading names */
+    const char *reason;      /* why it has this meaning, if the heading alone does not say; or NULL */
+    struct amount sign;      /* the currency that its heading names */
+    enum meaning suggestion; /* another meaning that its values would fit, or MEANING_IGNORE */
 };
 
 struct business {
@@ -72,10 +73,16 @@ struct job {
     struct amount sign; /* the first currency in the file's amounts */
     enum date_order dates;
     enum money_point point;
+    bool has_mixed_marks; /* the file has both "1,790" and "4.000" */
+    bool reads_thousands; /* either mark before three digits separates thousands, whatever `point` is */
     enum several_prices prices;
     uint64_t tax_rate;    /* of the option */
     uint64_t kind;        /* of new offers */
     size_t options_bytes; /* of the dishes so far */
+
+    struct read_amount *amounts; /* see plausibility_amounts.c */
+    size_t amounts_count;
+    size_t warnings_count; /* the first of the notes */
 
     struct business *home; /* the provider that the caller has named; NULL until it is needed */
     struct business **businesses;
@@ -104,6 +111,10 @@ bool report_refuse (struct job *job, enum import_outcome outcome, const char *me
 
 /* Adds a text to "notes", "skipped", "problems" or "unfit". Rows with the same text share an entry. `row` may be NULL. */
 void report_add (struct job *job, const char *list, const struct sheet_row *row, const char *text);
+/* A note that stands before the ordinary ones. */
+void report_warn (struct job *job, const struct sheet_row *row, const char *text);
+/* Asks about a finished plan. If the file is imported already, the finding is only a warning, and it returns NULL. */
+json_t *report_doubt (struct job *job, const struct sheet_row *row, const char *finding, const char *question);
 /* A problem that quotes the cell; `why` continues the sentence. Returns false. */
 bool report_cell (struct job *job, const struct sheet_row *row, size_t column, const char *why);
 /* Returns the question's choices, or NULL if it has been asked. */
@@ -202,6 +213,10 @@ bool columns_is_price (const char *text);
 bool columns_is_flag (const char *text);
 bool columns_is_count (const char *text);
 bool columns_is_date (const char *text);
+/* Whether it is unlikely to equal a name by chance, as "2" or "A" may. */
+bool columns_is_distinctive (const char *text);
+/* If most values are rooms of the business, the first row with one. Otherwise NULL. */
+const struct sheet_row *columns_find_own_room (struct job *job, size_t column);
 /* An amount with a currency. */
 bool columns_has_sign (const char *text);
 
@@ -258,6 +273,8 @@ bool cell_refuse (struct job *job, const struct sheet_row *row, enum meaning mea
 
 /* Learns from all rows how the file writes room numbers, amounts and dates. */
 void cell_study (struct job *job);
+/* The decimal separator with which to read this number. */
+enum money_point cell_point (const struct job *job, const char *digits);
 /* False for a row that repeats the headings, sums the others up, or has its cells in the wrong columns. */
 bool cell_row_has_data (struct job *job, const struct sheet_row *row, bool may_be_total);
 

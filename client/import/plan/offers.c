@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "client/import/cells/words.h"
+#include "client/import/plan/plausibility.h"
 
 #define OFFERS_MAX 5000
 #define CENTS_MIN 200 /* dishes rarely cost so many euros, pounds or dollars */
@@ -141,6 +142,7 @@ void offers_import (struct job *job)
         plan_entry (job, &entries[i], rooms);
     if (count > 0 && job_goes_on (job) && !report_has (job, "questions"))
         offers_note_unused_prices (job, entries[0].currency);
+    plausibility_check_offers (job, entries, count);
     if (report_begin_writing (job))
         offers_write (job, entries, count);
 }

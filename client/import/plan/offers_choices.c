@@ -2,7 +2,7 @@
 #include "client/formats/text.h"
 #include "client/import/cells/values.h"
 #include "client/import/cells/words.h"
-#include "client/import/plan/offers.h"
+#include "client/import/plan/plausibility.h"
 
 #define CHOICES_MAX OFFER_OPTION_CHOICES_COUNT_MAX
 #define PART_SIZE (NAME_TEXT_LEN_MAX + 1)
@@ -96,8 +96,10 @@ bool offers_mentions_price (const char *text, const char *currency)
     return false;
 }
 
-static bool add_choice (struct job *job, const struct choice *choice, const char *currency, struct offer_option *option)
+static bool add_choice (
+    struct job *job, const struct choice *choice, const struct offers_entry *entry, struct offer_option *option)
 {
+    const char *currency = entry->currency;
     struct offer_choice added = {
         .name = bytes_text (pool_copy (&job->pool, choice->name, strlen (choice->name))), .has_price_minor = true};
     for (size_t i = 0; i < option->choices_count; i++)
@@ -105,8 +107,11 @@ static bool add_choice (struct job *job, const struct choice *choice, const char
             return false;
     /* A name with a price in it is several choices with an unknown separator. */
     if (offers_mentions_price (choice->name, currency) ||
-        amount_minor (&choice->amount, currency, job->point, &added.price_minor) != MONEY_FINE)
+        amount_minor (&choice->amount, currency, cell_point (job, choice->amount.digits), &added.price_minor) !=
+            MONEY_FINE)
         return false;
+    plausibility_add_amount (
+        job, entry->row, job->column_of[MEANING_OPTIONS], &choice->amount, currency, added.price_minor);
     option->choices[option->choices_count++] = added;
     return true;
 }
@@ -137,7 +142,7 @@ bool offers_read_choices (struct job *job, struct offers_entry *entry, const cha
         const struct choice *choice = &list.items[i];
         bool is_size = values_is_size (choice->name);
         bool is_extra = choice->is_surcharge || (!is_size && words_mention ("add extra", choice->name));
-        if (!add_choice (job, choice, entry->currency, is_extra ? &extras : &sizes))
+        if (!add_choice (job, choice, entry, is_extra ? &extras : &sizes))
             return false;
         extras_are_sizes = extras_are_sizes && (!is_extra || is_size);
     }

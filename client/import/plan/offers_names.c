@@ -30,7 +30,8 @@ const char *offers_price_key (struct job *job, const struct sheet_row *row)
     struct amount amount;
     uint64_t minor = 0;
     const char *text = cell_at (row, offers_price_column (job, row));
-    if (!amount_parse (text, &amount) || amount_minor (&amount, "KWD", job->point, &minor) != MONEY_FINE)
+    if (!amount_parse (text, &amount) ||
+        amount_minor (&amount, "KWD", cell_point (job, amount.digits), &minor) != MONEY_FINE)
         return text;
     return pool_format (
         &job->pool, "%.3s %llu", amount.currencies != NULL ? amount.currencies : "", (unsigned long long) minor);

@@ -7,7 +7,8 @@ static uint64_t magnitude_of (const struct job *job, const char *price)
 {
     struct amount amount;
     uint64_t minor = 0;
-    if (amount_parse (price, &amount) && amount_minor (&amount, "EUR", job->point, &minor) != MONEY_FINE)
+    if (amount_parse (price, &amount) &&
+        amount_minor (&amount, "EUR", cell_point (job, amount.digits), &minor) != MONEY_FINE)
         amount_minor (
             &amount, "EUR", strchr (amount.digits, '.') != NULL ? MONEY_POINT_COMMA : MONEY_POINT_DOT, &minor);
     return minor;

@@ -3,6 +3,8 @@
 #include "client/import/plan/offers.h"
 
 #define JOINT " · "
+#define DIGITS "0123456789"
+#define LABEL_BYTES 24
 
 static bool is_unused (const struct column *column)
 {
@@ -62,27 +64,56 @@ bool offers_has_description (const struct offer *offer, const char *text)
     return bytes_equal (stored, bytes_text (text));
 }
 
-static bool has_prices (const struct job *job, size_t column, const char *currency)
+static bool has_prices (const struct job *job, size_t column)
 {
     const char *heading = job->columns[column].heading;
     enum meaning use = columns_suggest (job, column);
-    if (use == MEANING_PRICE || use == MEANING_RATE_PLAN ||
-        (heading_mentions_price (heading) && !words_mention ("id", heading) &&
-            columns_mostly (job, column, columns_is_price) && !columns_mostly (job, column, columns_is_flag)))
-        return true;
-    for (size_t i = 0; i < job->rows_count && i < COLUMNS_SAMPLE_ROWS; i++) {
-        const char *text = cell_at (&job->rows[i], column);
-        if (strpbrk (text, "0123456789") != NULL && offers_mentions_price (text, currency))
+    return use == MEANING_PRICE || use == MEANING_RATE_PLAN ||
+           (heading_mentions_price (heading) && !words_mention ("id", heading) &&
+               columns_mostly (job, column, columns_is_price) && !columns_mostly (job, column, columns_is_flag));
+}
+
+/* A number in a text is a price if it has a currency, follows a word for "price", or is listed with the row's price. */
+static bool hides_prices (const struct job *job, const struct sheet_row *row, const char *text, const char *currency)
+{
+    const char *own = cell_of (job, row, MEANING_PRICE);
+    struct amount_list list;
+    char before[LABEL_BYTES + 1];
+    if (strpbrk (text, DIGITS) == NULL)
+        return false;
+    bool is_list = amount_list_parse (text, &list) && !columns_is_date (text);
+    for (unsigned i = 0; is_list && i < list.count; i++)
+        if (strcmp (list.parts[i].price, own) == 0)
+            return true;
+    for (const char *at = text; (at = strpbrk (at, DIGITS)) != NULL; at += strspn (at, DIGITS)) {
+        const char *from = at;
+        while (from > text && at - from < LABEL_BYTES && strchr (DIGITS ",;", from[-1]) == NULL)
+            from--;
+        while (((unsigned char) *from & 0xc0) == 0x80)
+            from++;
+        snprintf (before, sizeof before, "%.*s", (int) (at - from), from);
+        if (strpbrk (before, ":=") != NULL && heading_mentions_price (before))
             return true;
     }
-    return false;
+    return offers_mentions_price (text, currency);
 }
 
 void offers_note_unused_prices (struct job *job, const char *currency)
 {
-    for (size_t i = 0; i < job->columns_count; i++)
-        if (is_unused (&job->columns[i]) && has_prices (job, i, currency))
-            report_add (job, "notes", NULL,
-                pool_format (&job->pool, "The column \"%s\" seems to have prices. They are not imported.",
-                    job->columns[i].title));
+    for (size_t column = 0; column < job->columns_count; column++) {
+        if (!is_unused (&job->columns[column]))
+            continue;
+        const char *note = pool_format (
+            &job->pool, "The column \"%s\" seems to have prices. They are not imported.", job->columns[column].title);
+        if (has_prices (job, column)) {
+            report_warn (job, NULL, note);
+            continue;
+        }
+        bool found = false;
+        for (size_t i = 0; i < job->rows_count && (found || i < COLUMNS_SAMPLE_ROWS); i++)
+            if (hides_prices (job, &job->rows[i], cell_at (&job->rows[i], column), currency)) {
+                report_warn (job, &job->rows[i], note);
+                found = true;
+            }
+    }
 }

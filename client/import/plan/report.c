@@ -66,6 +66,25 @@ void report_add (struct job *job, const char *list, const struct sheet_row *row,
         json_array_append_new (lines, json_integer (row->line));
 }
 
+void report_warn (struct job *job, const struct sheet_row *row, const char *text)
+{
+    json_t *notes = json_object_get (job->report, "notes");
+    size_t count = json_array_size (notes);
+    report_add (job, "notes", row, text);
+    if (json_array_size (notes) == count)
+        return;
+    json_array_insert (notes, job->warnings_count++, json_array_get (notes, count));
+    json_array_remove (notes, count + 1);
+}
+
+json_t *report_doubt (struct job *job, const struct sheet_row *row, const char *finding, const char *question)
+{
+    if (report_has (job, "changes") || report_has (job, "unfit") || report_has (job, "problems"))
+        return report_ask (job, pool_format (&job->pool, "%s %s", finding, question));
+    report_warn (job, row, finding);
+    return NULL;
+}
+
 /* An offer can be sold correctly without these. That is not so for a price, a tax rate or allergens. */
 static bool is_optional (enum meaning meaning)
 {

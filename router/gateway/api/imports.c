@@ -107,7 +107,7 @@ static bool take_parameter (struct import_options *options, const char *name, co
         const char *name, **text;
     } texts[] = {{"currency", &options->currency}, {"dates", &options->dates}, {"decimal", &options->decimal},
         {"encoding", &options->encoding}, {"sheet", &options->sheet}, {"kind", &options->kind}, {"vat", &options->vat},
-        {"prices", &options->prices}, {"only", &options->only}};
+        {"prices", &options->prices}, {"only", &options->only}, {"outliers", &options->outliers}};
     for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
         if (strcmp (name, texts[i].name) == 0) {
             *texts[i].text = value;

@@ -99,7 +99,7 @@ static json_t *report_schema (void)
         {"statuses", list_of (status_schema (), "What each status in a list of bookings was taken for.")},
         {"sheets", list_of (typed ("string", NULL), "The visible sheets of an .xlsx file.")},
         {"questions", list_of (question_schema (), "Nothing is imported until all are answered.")},
-        {"notes", remarks ("What was inferred.")},
+        {"notes", remarks ("What looks implausible, and then what was inferred.")},
         {"skipped", remarks ("Rows that need no import, such as totals and cancelled bookings.")},
         {"problems", remarks ("Rows that cannot be read. Without `partial`, nothing is imported.")},
         {"unfit",
@@ -134,7 +134,12 @@ static json_t *parameters_of (enum heading_table table)
     add_query (parameters, "column", list_of (typed ("string", NULL), text));
     add_query (parameters, "currency", typed ("string", "The currency of prices without a sign, or with one like $."));
     add_query (parameters, "dates", either ("day-first", "month-first", "How to read 03/04/2027."));
-    add_query (parameters, "decimal", either ("point", "comma", "The decimal separator, which settles 1,250."));
+    add_query (parameters, "decimal",
+        json_pack ("{s:s, s:[s, s, s], s:s}", "type", "string", "enum", "point", "comma", "mixed", "description",
+            "The decimal separator, which settles 1,250. With mixed, both 1,250 and 1.250 are thousands."));
+    add_query (parameters, "outliers",
+        json_pack ("{s:s, s:[s], s:s}", "type", "string", "enum", "keep", "description",
+            "Do not ask about amounts that are far from the others."));
     add_query (parameters, "encoding", typed ("string", "Of a CSV file that is not Unicode, such as windows-1250."));
     add_query (parameters, "sheet", typed ("string", "The sheet of an .xlsx file; default: the first."));
     add_query (parameters, "only", typed ("string", "HEADING=VALUE: import only the rows with this value."));

@@ -82,6 +82,23 @@ task ("O4: an owner says what two prices mean, and uses a column that the previe
   await page.getByRole ("row", { name: /Stew.*in Stove/ }).waitFor ();
 });
 
+task ("O4: an owner is asked about a price at a thousandth, and sees its line if they keep it", async () => {
+  const { id, page } = await open ("restaurant");
+  const menu = ["Name;Price", "Tea;40 TL", "Soup;220 TL", "Platter;1,450 TL", "Wine;3.000 TL"];
+  await choose (page, "menu.csv", menu);
+  await press (page, "A fraction");
+  await page.getByRole ("heading", { name: /"1,450 TL" in line 4 is read as TRY 1.45/ }).waitFor ();
+  await checkPage (page, "import-implausible");
+  await press (page, "As fractions");
+  await page.getByRole ("region", { name: "Please check" }).getByText (/Line 4: Check these amounts/).waitFor ();
+  await checkPage (page, "import-warning");
+  await choose (page, "again.csv", menu);
+  await press (page, "A thousand or more");
+  await press (page, "Import 4 offers");
+  await page.getByText ("Imported 4 offers.").waitFor ();
+  assert.deepEqual ((await offersOf (id)).map (offer => offer.price_minor), [4000, 22000, 145000, 300000]);
+});
+
 task ("O4: a menu is imported although a node and the gateway die after the preview, and a repeat doubles nothing", async () => {
   const { id, page } = await open ("restaurant");
   await choose (page, "menu.csv", ["%PDF-1.7"]);

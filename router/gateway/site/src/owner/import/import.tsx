@@ -46,9 +46,9 @@ function Preview({ upload: { answers, contents }, report, onChange, onImport }: 
       </p>
       <Remarks title={t("Rows that cannot be read")} tone="danger" remarks={report.problems} />
       <Remarks title={t("Rows that do not fit, and are left out")} tone="warning" remarks={report.unfit} />
+      <Remarks title={t("Please check")} tone="info" remarks={report.notes} />
       <Changes changes={report.changes} />
       <Remarks title={t("Rows that need no import")} tone="info" remarks={report.skipped} />
-      <Remarks title={t("Please check")} tone="info" remarks={report.notes} />
       {report.changes.length > 0 && (
         <Form
           submit={t("Import {rows}", { rows: rowsText(report.changes.length, contents) })}

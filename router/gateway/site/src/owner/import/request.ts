@@ -11,7 +11,8 @@ export interface Answers {
   status: string[];
   currency?: string;
   dates?: "day-first" | "month-first";
-  decimal?: "point" | "comma";
+  decimal?: "point" | "comma" | "mixed";
+  outliers?: "keep";
   prices?: "sizes" | "lowest" | "highest" | "separate" | "skip";
   only?: string;
   encoding?: string;

@@ -1,0 +1,294 @@
+/* Compares a plan with the names and prices that the business has, and checks that references identify bookings. */
+#include "client/import/plan/plausibility.h"
+
+#include "client/formats/text.h"
+
+#define FAR_FROM_OFFER 20 /* a factor that no season or discount explains */
+#define CHANCE_ROWS_MAX 4 /* so few small numbers may fit the rooms by chance */
+#define PROPERTIES_MAX 20
+#define DIGITS "0123456789"
+
+static bool is_unused (const struct job *job, size_t column)
+{
+    return job->columns[column].meaning == MEANING_IGNORE && !job->columns[column].answered;
+}
+
+static bool are_far_apart (double a, double b)
+{
+    return a > 0 && b > 0 && (a >= b * FAR_FROM_OFFER || b >= a * FAR_FROM_OFFER);
+}
+
+static const char *holds (struct job *job, size_t column, const char *what, const struct sheet_row *row)
+{
+    return pool_format (&job->pool, "The column \"%s\" has %s, such as \"%s\" in line %u.", job->columns[column].title,
+        what, report_clip (job, cell_at (row, column)), (unsigned) row->line);
+}
+
+/* Offers `meaning` in place of the present one. With weak evidence it is only a note. */
+static void doubt_column (
+    struct job *job, size_t column, const struct sheet_row *row, enum meaning meaning, bool is_strong)
+{
+    enum meaning present = job->columns[column].meaning;
+    const char *finding =
+        holds (job, column, meaning == MEANING_ROOM ? "names of your rooms" : "names of your offers", row);
+    if (is_strong) {
+        json_t *choices = report_doubt (job, row, finding, "What does it mean?");
+        columns_choice (job, choices, column, meaning, meanings[meaning].label);
+        columns_choice (job, choices, column, present,
+            present == MEANING_IGNORE ? "something else: ignore it" : meanings[present].label);
+    } else {
+        report_warn (job, row, pool_format (&job->pool, "%s It is not read as %s.", finding, meanings[meaning].label));
+    }
+    job->columns[column].suggestion = meaning;
+}
+
+/* The other values may be other businesses, but also suppliers or sales channels. */
+static void check_business_names (struct job *job, size_t column)
+{
+    const char *name = job->businesses[0]->name;
+    bool has_name = false;
+    if (!is_unused (job, column) || job_has (job, MEANING_PROVIDER))
+        return;
+    for (size_t i = 0; i < job->rows_count && !has_name; i++)
+        has_name = text_same (cell_at (&job->rows[i], column), name);
+    const char *note = pool_format (&job->pool,
+        "Check that these rows are yours. The column \"%s\" names %s in other rows, but not in these.",
+        job->columns[column].title, name);
+    for (size_t i = 0; i < job->rows_count && has_name; i++)
+        if (cell_at (&job->rows[i], column)[0] != '\0' && !text_same (cell_at (&job->rows[i], column), name))
+            report_warn (job, &job->rows[i], note);
+}
+
+/* ---- offers */
+
+/* New offers would double those that an ignored column names. But a wine may name its dish, and "Iced latte" the
+ * latte that it is made of. */
+static void check_doubles (struct job *job, size_t column, const struct offers_entry *entries, size_t count)
+{
+    const struct sheet_row *first = NULL;
+    json_t *named = map_new (job);
+    size_t rows = 0, same_prices = 0;
+    for (size_t i = 0; i < count && rows < COLUMNS_SAMPLE_ROWS; i++) {
+        const struct offers_entry *entry = &entries[i];
+        const char *text = cell_at (entry->row, column);
+        if (entry->refused || entry->have != NULL)
+            continue;
+        rows++;
+        const struct offer *offer = business_offer (job, entry->business, text, NULL);
+        if (offer == NULL || !columns_is_distinctive (text))
+            continue;
+        first = first != NULL ? first : entry->row;
+        map_set (named, text, i);
+        same_prices += offer->price_minor == entry->want.price_minor && strcasestr (entry->name, text) == NULL;
+    }
+    if (first != NULL && 2 * json_object_size (named) > rows)
+        doubt_column (job, column, first, MEANING_NAME,
+            same_prices > 1 && 2 * same_prices > count &&
+                !(job_has (job, MEANING_NAME) && job->columns[job->column_of[MEANING_NAME]].answered));
+}
+
+void plausibility_check_offers (struct job *job, const struct offers_entry *entries, size_t count)
+{
+    if (!job_goes_on (job) || report_has (job, "questions"))
+        return;
+    plausibility_check_amounts (job);
+    for (size_t i = 0; i < count; i++) {
+        const struct offers_entry *entry = &entries[i];
+        if (!entry->refused && entry->have != NULL && bytes_equal (entry->have->currency, entry->want.currency) &&
+            are_far_apart ((double) entry->have->price_minor, (double) entry->want.price_minor))
+            report_warn (job, entry->row, "Check these prices, which are far from what the offers cost now.");
+    }
+    for (size_t column = 0; column < job->columns_count; column++) {
+        check_business_names (job, column);
+        if (!is_unused (job, column))
+            continue;
+        check_doubles (job, column, entries, count);
+        bool may_have_rooms = job->kind != OFFER_KIND_DISH && !job_has (job, MEANING_ROOM) &&
+                              columns_mostly (job, column, columns_is_distinctive);
+        const struct sheet_row *row = may_have_rooms ? columns_find_own_room (job, column) : NULL;
+        if (row != NULL)
+            doubt_column (job, column, row, MEANING_ROOM, false);
+    }
+}
+
+/* ---- the rooms and offers of bookings */
+
+/* "2" is a room, but also a floor or a number of cots. It counts as a room if the numbers follow the room types. */
+static void check_rooms (struct job *job, size_t column, const struct booking *bookings, size_t count)
+{
+    const struct sheet_row *first = NULL;
+    json_t *rooms = map_new (job), *offers = map_new (job);
+    size_t filled = 0, named = 0, fitting = 0;
+    uint64_t number = 0;
+    bool has_rooms = false; /* from another column */
+    for (size_t i = 0; i < count && filled < COLUMNS_SAMPLE_ROWS; i++) {
+        const struct booking *booking = &bookings[i];
+        const char *text = cell_at (booking->row, column);
+        char offer[ID_TEXT_LEN + 1];
+        has_rooms = has_rooms || booking->unit != NULL;
+        if (text[0] == '\0' || booking->stage == RESERVE_STAGE_CANCELLED || booking->offer->units == 0)
+            continue;
+        filled++;
+        const struct unit *unit = business_unit (job, booking->business, text);
+        if (unit == NULL || booking->unit != NULL || booking->item.quantity > 1)
+            continue;
+        bool fits = id_equal (&unit->offer, &booking->offer->offer);
+        named++;
+        fitting += fits;
+        id_format (&unit->offer, offer);
+        map_set (offers, offer, i);
+        map_set (rooms, text, i);
+        if (first == NULL && (!fits || booking->offer->units > 1))
+            first = booking->row; /* this guest could get another room */
+    }
+    if (first == NULL || 2 * named < filled)
+        return;
+    bool is_serial = columns_ascends (job, column, 0, true, &number);
+    bool is_distinctive = !is_serial && columns_mostly (job, column, columns_is_distinctive);
+    bool varies = 10 * fitting >= 9 * filled && json_object_size (rooms) > json_object_size (offers);
+    bool follows_types = varies && !is_serial && json_object_size (offers) > 1 && filled > CHANCE_ROWS_MAX;
+    if (is_distinctive || varies)
+        doubt_column (
+            job, column, first, MEANING_ROOM, !has_rooms && (follows_types || (is_distinctive && 2 * fitting > named)));
+}
+
+/* A file may have both the type that was booked and the one that was given. */
+static void check_other_offers (struct job *job, size_t column, const struct booking *bookings, size_t count)
+{
+    const struct sheet_row *first = NULL;
+    size_t filled = 0, named = 0;
+    for (size_t i = 0; i < count && filled < COLUMNS_SAMPLE_ROWS; i++) {
+        const char *text = cell_at (bookings[i].row, column);
+        if (text[0] == '\0' || columns_is_count (text))
+            continue;
+        const struct offer *offer = business_offer (job, bookings[i].business, text, NULL);
+        filled++;
+        named += offer != NULL;
+        if (first == NULL && offer != NULL && offer != bookings[i].offer)
+            first = bookings[i].row;
+    }
+    if (first != NULL && 2 * named > filled)
+        doubt_column (job, column, first, MEANING_OFFER, false);
+}
+
+/* The stays of several properties, read as those of one, overlap unless they have the same value in some column. */
+static void check_overlaps (struct job *job, size_t column, const struct booking *bookings, size_t count)
+{
+    const struct sheet_row *example[2] = {NULL, NULL};
+    size_t values = columns_distinct (job, column, PROPERTIES_MAX + 1), pairs = 0, alike = 0;
+    for (size_t i = 0; i < count && i < COLUMNS_SAMPLE_ROWS && values > 1 && values <= PROPERTIES_MAX; i++)
+        for (size_t k = 0; k < i && bookings[i].is_unfit; k++) {
+            const struct booking *a = &bookings[k], *b = &bookings[i];
+            if (a->stage == RESERVE_STAGE_CANCELLED || a->offer != b->offer || a->offer->capacity > 1 ||
+                a->item.first >= b->item.first + b->item.count || b->item.first >= a->item.first + a->item.count)
+                continue;
+            pairs++;
+            if (strcmp (sheet_cell (a->row, column), sheet_cell (b->row, column)) == 0) {
+                alike++;
+            } else if (example[0] == NULL) {
+                example[0] = a->row;
+                example[1] = b->row;
+            }
+        }
+    /* By chance, one pair in `values` would be alike. */
+    if (example[0] == NULL || (alike + 1) * values * CHANCE_ROWS_MAX > pairs)
+        return;
+    json_t *choices = report_doubt (job, example[1],
+        pool_format (&job->pool, "Many stays overlap, as in lines %u and %u, and the column \"%s\" tells them apart.",
+            (unsigned) example[0]->line, (unsigned) example[1]->line, job->columns[column].title),
+        "What does it mean?");
+    columns_choice (job, choices, column, MEANING_OFFER, meanings[MEANING_OFFER].label);
+    columns_choice (job, choices, column, MEANING_IGNORE, "something else: ignore it");
+}
+
+/* ---- references */
+
+/* The rooms of a group share a reference and some days, and the stays of a tour share a guest. */
+static bool are_unrelated (const struct booking *a, const struct booking *b)
+{
+    uint64_t a_s = bookings_bucket_s (a->offer), b_s = bookings_bucket_s (b->offer);
+    bool meet = a->item.first * a_s / ZONE_DAY_S <= (b->item.first + b->item.count) * b_s / ZONE_DAY_S &&
+                b->item.first * b_s / ZONE_DAY_S <= (a->item.first + a->item.count) * a_s / ZONE_DAY_S;
+    bool has_guests = a->guest[0] != '\0' && b->guest[0] != '\0';
+    return a->business == b->business && !meet &&
+           (has_guests ? !text_same (a->guest, b->guest) : strpbrk (a->reference, DIGITS) == NULL);
+}
+
+static bool may_be_reference (const char *text)
+{
+    return strpbrk (text, DIGITS) != NULL && strpbrk (text, " .,@") == NULL &&
+           (columns_is_count (text) || !columns_is_date (text));
+}
+
+static void ask_about_reference (struct job *job, const char *finding)
+{
+    size_t column = job->column_of[MEANING_REFERENCE], distinct = columns_distinct (job, column, SHEET_ROWS_MAX);
+    json_t *choices = report_doubt (job, NULL, finding, "Which column identifies a booking?");
+    for (size_t i = 0; i < job->columns_count; i++)
+        if (is_unused (job, i) && columns_mostly (job, i, may_be_reference) && !columns_numbers_rows (job, i) &&
+            columns_distinct (job, i, distinct + 1) > distinct)
+            columns_choice (job, choices, i, MEANING_REFERENCE, NULL);
+    columns_choice (job, choices, column, MEANING_IGNORE, "none: go by the guest and the dates");
+    columns_choice (job, choices, column, MEANING_REFERENCE,
+        pool_format (&job->pool, "%s all the same", job->columns[column].title));
+}
+
+/* With a sales channel as the reference, the next export would be matched with the wrong bookings. */
+static void check_references (struct job *job, const struct booking *bookings, size_t count)
+{
+    const struct booking *example = NULL;
+    const char *finding = NULL;
+    bool is_needed = false; /* to recognise an imported booking that has no guest */
+    json_t *firsts = map_new (job);
+    size_t filled = 0, shared = 0, column = job->column_of[MEANING_REFERENCE];
+    for (size_t i = 0; i < count; i++) {
+        const struct booking *booking = &bookings[i];
+        if (booking->reference[0] == '\0')
+            continue;
+        is_needed = is_needed || (booking->is_there && booking->guest[0] == '\0');
+        size_t first = map_get (firsts, booking->reference);
+        filled++;
+        if (first == SIZE_MAX)
+            map_set (firsts, booking->reference, i);
+        if (first == SIZE_MAX || !are_unrelated (&bookings[first], booking))
+            continue;
+        if (shared++ == 0) {
+            example = booking;
+            finding =
+                pool_format (&job->pool, "Unrelated bookings share a reference, such as \"%s\" in lines %u and %u.",
+                    report_clip (job, booking->reference), (unsigned) bookings[first].row->line,
+                    (unsigned) booking->row->line);
+        }
+        report_warn (job, booking->row, finding);
+    }
+    if (example != NULL && !is_needed && !job->columns[column].answered && 4 * shared >= filled &&
+        (shared > 1 || !may_be_reference (example->reference)))
+        ask_about_reference (job, finding);
+}
+
+void plausibility_check_bookings (struct job *job, const struct booking *bookings, size_t count)
+{
+    if (!job_goes_on (job))
+        return;
+    plausibility_check_amounts (job);
+    for (size_t i = 0; i < count; i++) {
+        const struct booking *booking = &bookings[i];
+        double usual = (double) booking->offer->price_minor * (double) (booking->item.count * booking->item.quantity);
+        if (booking->creates && are_far_apart (usual, (double) booking->total_minor))
+            report_warn (job, booking->row, "Check these totals, which are far from the prices of their offers.");
+    }
+    bool has_room = job_has (job, MEANING_ROOM) && job->columns[job->column_of[MEANING_ROOM]].answered;
+    for (size_t column = 0; column < job->columns_count; column++) {
+        enum meaning meaning = job->columns[column].meaning;
+        check_business_names (job, column);
+        if (is_unused (job, column))
+            check_other_offers (job, column, bookings, count);
+        if (is_unused (job, column) && !job_has (job, MEANING_OFFER) && !job_has (job, MEANING_ROOM))
+            check_overlaps (job, column, bookings, count);
+        /* "Number" and "Name" may also be those of the room. */
+        if (!has_room && !job->columns[column].answered &&
+            (meaning == MEANING_IGNORE || meaning == MEANING_REFERENCE || meaning == MEANING_GUEST))
+            check_rooms (job, column, bookings, count);
+    }
+    check_references (job, bookings, count);
+}

@@ -1,0 +1,27 @@
+/* Checks a finished plan against the rest of the file and against what the business has, before anything is written.
+ *
+ * Invariants
+ *   1. A check changes nothing in the plan. It only adds to the report, and names a line.
+ *   2. It asks only if the file has another reading that fits better, and one answer keeps the present reading. What is
+ *      merely unusual, such as one bottle of champagne, gets at most a note, so that a correct file is not stopped.
+ */
+#ifndef MAITRE_IMPORT_PLAUSIBILITY_H
+#define MAITRE_IMPORT_PLAUSIBILITY_H
+
+#include "client/import/plan/bookings.h"
+#include "client/import/plan/offers.h"
+
+/* ---- plausibility.c */
+
+void plausibility_check_offers (struct job *job, const struct offers_entry *entries, size_t count);
+void plausibility_check_bookings (struct job *job, const struct booking *bookings, size_t count);
+
+/* ---- plausibility_amounts.c */
+
+/* Remembers how an amount was read. */
+void plausibility_add_amount (struct job *job, const struct sheet_row *row, size_t column, const struct amount *amount,
+    const char *currency, uint64_t minor);
+/* Compares these amounts with each other. */
+void plausibility_check_amounts (struct job *job);
+
+#endif

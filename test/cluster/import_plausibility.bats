@@ -1,0 +1,125 @@
+#!/usr/bin/env bats
+# An import asks about an implausible result before it writes, and does not stop a file that is only unusual.
+load helpers
+
+setup_file() { cluster_new 1; }
+teardown_file() { cluster_end; }
+setup() { cd "$BATS_TEST_TMPDIR" || return 1; }
+teardown() { show_logs; }
+
+business() {
+  export MAITRE_PROVIDER="House $BATS_TEST_NUMBER"
+  maitre catalog put-provider "$1" "$MAITRE_PROVIDER" --zone UTC >/dev/null
+}
+day() { date -u -d "$1 days" +%F; }
+rows() { printf '%s\n' "$@" >file.csv; }
+
+# import WHAT OPTION...: prints how many were written, the questions with their answers, the notes and the changes.
+import() {
+  maitre "$1" import file.csv --json --yes "${@:2}" | jq -r '["wrote \(.written)",
+    (.questions[] | .text, (.choices[] | "--\(.option) \(.value)")),
+    (.notes[] | "lines \(.lines | map (tostring) | join (",")): \(.text)"), .changes[].words] | join (" | ")'
+}
+
+# hotel TYPE,ROOM...
+hotel() {
+  business hotel
+  rows Type,Room,Price "${@/%/,€100}"
+  maitre catalog import file.csv --yes >/dev/null
+}
+
+@test "no decimal mark imports a price at a thousandth without a question" {
+  business restaurant
+  rows 'Name;Price' 'Tea;40 TL' 'Bun;62,50 TL' 'Soup;220 TL' 'Platter;1,450 TL' 'Wine;3.000 TL'
+  matches 'wrote 0 | Is "1,450 TL" in line 5 *--decimal mixed*' "$(import catalog)"
+  matches 'wrote 0 | "3.000 TL" in line 6 is read as TRY 3.00,*mixed | --outliers keep*' "$(import catalog --decimal point)"
+  matches 'wrote 0 | "1,450 TL" in line 5 is read as TRY 1.45,*' "$(import catalog --decimal comma)"
+  matches 'wrote 5 |*TRY 62.50*TRY 1450.00*TRY 3000.00*' "$(import catalog --decimal mixed)"
+  matches 'wrote 1 | lines 6: Check*lines 6: *cost now*' "$(import catalog --decimal point --outliers keep)"
+  matches '*outliers must be keep*' "$(import catalog --outliers drop 2>&1)"
+}
+
+@test "sizes and choices are checked like prices" {
+  business restaurant
+  rows 'Name;Price' 'Soup;220 TL' 'Platter;1,450 TL' 'Wine;Glass 400 / Bottle 3.000'
+  matches 'wrote 0 |*in line 4 is read as TRY 3.00,*' "$(import catalog --decimal point)"
+  rows 'Name;Price;Options' 'Soup;220.50 TL;' 'Toast;400 TL;Caviar +2.000'
+  matches 'wrote 0 |*in line 3 is read as TRY 2.00,*' "$(import catalog)"
+  matches 'wrote 2 |*Caviar +2000.00*' "$(import catalog --decimal mixed)"
+}
+
+@test "unusual prices are imported, and only those far from all others get a note" {
+  business restaurant
+  rows 'Name;Price' 'Ketchup;€0.30' 'Tea;€2.50' 'Soup;€6.50' 'Steak;€28' 'Champagne;€450'
+  matches 'wrote 5 | lines : New offers*' "$(import catalog)"
+  echo 'Magnum;€12,000' >>file.csv
+  matches 'wrote 1 | lines 7: *far above*"€12,000" in line 7*' "$(import catalog)"
+  rows 'Name;Price' 'Pho;45000' 'Rice;50' 'Rolls;30000'
+  matches 'wrote 3 | lines 3: *far below*' "$(import catalog --currency VND)"
+  rows 'Name;Price' 'Dates;1.250' 'Lamb;95' 'Feast;120'
+  matches 'wrote 3 |*KWD 1.250*' "$(import catalog --currency KWD --decimal point)"
+  rows 'Name;Price' 'Bun;€2.500' 'Pie;€9.000' 'Cognac;€1,200.000'
+  matches 'wrote 3 |*EUR 2.50*' "$(import catalog --decimal point)"
+}
+
+@test "ignored columns with the names of offers, with prices or with the business are pointed out" {
+  business restaurant
+  rows Name,Price Duck,€9 Rice,€3
+  import catalog
+  rows Name,Till,Price Ente,Duck,9 Reis,Rice,3
+  matches 'wrote 0 |*"Till" has names of your offers*line 2*--column Till=name*' "$(import catalog)"
+  rows Name,With,Price Merlot,Duck,6 Sake,Rice,5
+  matches 'wrote 2 | lines 2: The column "With"*' "$(import catalog)"
+  rows Name,Origin,Price 'Hot duck,Duck,9' 'Hot rice,Rice,3'
+  matches 'wrote 2 |*' "$(import catalog)"
+  rows Name,Price,Data 'Gin,8,"{""price"":14}"' 'Rum,8,"{""rank"":14}"' 'Port,8,Glass 8 / Bottle 30'
+  matches 'wrote 3 | lines 2,4: The column "Data" seems to have prices*' "$(import catalog)"
+  rows Name,Price,Where "Jam,2,$MAITRE_PROVIDER" Ham,4,Annex
+  matches 'wrote 2 | lines 3: Check that these rows are yours*' "$(import catalog)"
+}
+
+@test "a column with the hotel's rooms is asked about, whatever its heading" {
+  hotel Cabin,North Cabin,South 'Cabin,Old Barn' Loft,Top
+  for heading in Name Number Unid.; do
+    rows "Offer,$heading,Arrival,Nights,Booker" "Cabin,South,$(day 10),2,Ana" "Cabin,North,$(day 11),2,Rui"
+    matches "wrote 0 |*--column $heading=room*" "$(import reserve)"
+  done
+  rows Guest,Offer,Unid.,Arrival,Nights "Ana,Cabin,South,$(day 10),2"
+  matches 'wrote 0 |*"South" in line 2*--column Unid.=room*' "$(import reserve)"
+  matches 'wrote 1 |*room South' "$(import reserve --column Unid.=room)"
+  rows Guest,Offer,Unid.,Arrival,Nights "Bo,Cabin,Old Barn,$(day 20),2"
+  matches 'wrote 0 |*--column Unid.=room*' "$(import reserve)"
+  matches 'wrote 1 |*2 nights' "$(import reserve --column Unid.=ignore)"
+  rows Guest,Offer,Unid.,Wish,Arrival,Nights,Total "Cy,Loft,Top,Cabin,$(day 20),2,20000"
+  matches 'wrote 1 | lines 2: Check these totals*lines 2: The column "Wish"*' "$(import reserve)"
+}
+
+@test "small numbers are rooms only if they follow the room types" {
+  hotel Twin,1 Twin,2 Suite,3 Suite,4
+  rows Guest,Offer,Key,Cots,Arrival,Nights "Al,Twin,2,1,$(day 1),1" "Bo,Suite,4,1,$(day 2),1" "Cy,Twin,1,2,$(day 3),1" \
+    "Di,Suite,3,2,$(day 4),1" "Ed,Twin,2,1,$(day 5),1"
+  matches 'wrote 0 |*--column Key=room*' "$(import reserve)"
+  matches 'wrote 5 |*' "$(import reserve --column Key=ignore)"
+}
+
+@test "a reference that does not identify is asked about, but that of a group is not" {
+  hotel Twin,101 Twin,102 Twin,103
+  rows Reference,Guest,Arrival,Nights "Party,Al,$(day 40),2" "Party,Bo,$(day 40),3" "Party,Cy,$(day 41),1"
+  matches 'wrote 3 |*' "$(import reserve)"
+  rows Folio,Reference,Guest,Arrival,Nights "F71,direct,Di,$(day 1),2" "F85,direct,Ed,$(day 9),2"
+  matches 'wrote 0 |*"direct" in lines 2 and 3*--column Folio=reference*' "$(import reserve)"
+  matches 'wrote 2 |*' "$(import reserve --column Reference=reference)"
+  matches 'wrote 0 | lines 3: Unrelated*' "$(import reserve)"
+  echo "F90,direct,Flo,$(day 20),2" >>file.csv
+  matches 'wrote 1 |*Flo*' "$(import reserve --column Folio=reference)"
+}
+
+@test "the stays of two houses are not booked into one" {
+  hotel Villa,Villa
+  rows Guest,Site,Arrival,Nights
+  for week in {1..9}; do
+    printf '%s\n' "Al,1,$(day $((7 * week))),3" "Bo,2,$(day $((7 * week + 1))),3" >>file.csv
+  done
+  matches 'wrote 0 | Many stays overlap, as in lines 2 and 3*--column Site=offer*' "$(import reserve)"
+  matches 'wrote 9 |*Bo*' "$(import reserve --column Site=offer --offer 1= --offer 2=Villa)"
+}
