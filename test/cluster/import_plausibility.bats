@@ -60,6 +60,8 @@ hotel() {
   matches 'wrote 3 |*KWD 1.250*' "$(import catalog --currency KWD --decimal point)"
   rows 'Name;Price' 'Bun;€2.500' 'Pie;€9.000' 'Cognac;€1,200.000'
   matches 'wrote 3 |*EUR 2.50*' "$(import catalog --decimal point)"
+  rows 'Name;Price' 'Roll;€2.500' 'Tart;€9.000' 'Caviar;€450'
+  matches 'wrote 3 | lines 2,3: Check*' "$(import catalog --decimal point)"
 }
 
 @test "ignored columns with the names of offers, with prices or with the business are pointed out" {
@@ -74,6 +76,8 @@ hotel() {
   matches 'wrote 2 |*' "$(import catalog)"
   rows Name,Price,Data 'Gin,8,"{""price"":14}"' 'Rum,8,"{""rank"":14}"' 'Port,8,Glass 8 / Bottle 30'
   matches 'wrote 3 | lines 2,4: The column "Data" seems to have prices*' "$(import catalog)"
+  rows Name,Price,Lunes,Kilos Wings,9.50,8.50,0.25 Ribs,14.00,,0.40
+  matches 'wrote 2 | lines : The column "Lunes" seems to have prices. They are not imported. | lines : Prices*' "$(import catalog)"
   rows Name,Price,Where "Jam,2,$MAITRE_PROVIDER" Ham,4,Annex
   matches 'wrote 2 | lines 3: Check that these rows are yours*' "$(import catalog)"
 }
@@ -91,7 +95,7 @@ hotel() {
   matches 'wrote 0 |*--column Unid.=room*' "$(import reserve)"
   matches 'wrote 1 |*2 nights' "$(import reserve --column Unid.=ignore)"
   rows Guest,Offer,Unid.,Wish,Arrival,Nights,Total "Cy,Loft,Top,Cabin,$(day 20),2,20000"
-  matches 'wrote 1 | lines 2: Check these totals*lines 2: The column "Wish"*' "$(import reserve)"
+  matches 'wrote 1 | lines 2: Check these totals*count as unpaid*lines 2: The column "Wish"*' "$(import reserve)"
 }
 
 @test "small numbers are rooms only if they follow the room types" {
@@ -112,6 +116,8 @@ hotel() {
   matches 'wrote 0 | lines 3: Unrelated*' "$(import reserve)"
   echo "F90,direct,Flo,$(day 20),2" >>file.csv
   matches 'wrote 1 |*Flo*' "$(import reserve --column Folio=reference)"
+  rows 'Guest ID,Arrival,Nights' "G7,$(day 60),2"
+  matches 'wrote 1 | lines 2: *may identify the guest*' "$(import reserve)"
 }
 
 @test "the stays of two houses are not booked into one" {

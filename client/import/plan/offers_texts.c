@@ -64,11 +64,39 @@ bool offers_has_description (const struct offer *offer, const char *text)
     return bytes_equal (stored, bytes_text (text));
 }
 
+/* 0 unless the text is an amount with two decimals. */
+static uint64_t cents_of (const char *text)
+{
+    struct amount amount;
+    uint64_t cents = 0;
+    const char *mark = amount_parse (text, &amount) ? strpbrk (amount.digits, ".,") : NULL;
+    return mark != NULL && strlen (mark + 1) == 2 &&
+                   amount_minor (&amount, "EUR", MONEY_POINT_UNKNOWN, &cents) == MONEY_FINE
+               ? cents
+               : 0;
+}
+
+/* Whether nearly all values are written like their row's price and are close to it, as a special offer is. */
+static bool follows_prices (const struct job *job, size_t column)
+{
+    size_t filled = 0, close = 0;
+    for (size_t i = 0; i < job->rows_count && filled < COLUMNS_SAMPLE_ROWS; i++) {
+        const char *text = cell_at (&job->rows[i], column);
+        if (text[0] == '\0')
+            continue;
+        uint64_t cents = cents_of (text), own = cents_of (cell_of (job, &job->rows[i], MEANING_PRICE));
+        filled++;
+        close += cents > 0 && cents <= 2 * own && own <= 2 * cents;
+    }
+    return 5 * close > 4 * filled;
+}
+
 static bool has_prices (const struct job *job, size_t column)
 {
     const char *heading = job->columns[column].heading;
     enum meaning use = columns_suggest (job, column);
     return use == MEANING_PRICE || use == MEANING_RATE_PLAN ||
+           (!heading_is_of_costs (heading) && follows_prices (job, column)) ||
            (heading_mentions_price (heading) && !words_mention ("id", heading) &&
                columns_mostly (job, column, columns_is_price) && !columns_mostly (job, column, columns_is_flag));
 }

@@ -2,6 +2,7 @@
 #include "client/import/plan/plausibility.h"
 
 #include "client/formats/text.h"
+#include "client/import/cells/words.h"
 
 #define FAR_FROM_OFFER 20 /* a factor that no season or discount explains */
 #define CHANCE_ROWS_MAX 4 /* so few small numbers may fit the rooms by chance */
@@ -266,8 +267,24 @@ static void check_references (struct job *job, const struct booking *bookings, s
         ask_about_reference (job, finding);
 }
 
+/* A guest's number looks like a reference until that guest returns. */
+static void check_guest_numbers (struct job *job, const struct sheet_row *row)
+{
+    size_t column = job->column_of[MEANING_REFERENCE];
+    if (column == NO_COLUMN || job->columns[column].answered ||
+        !words_mention ("guest customer client", job->columns[column].heading))
+        return;
+    report_warn (job, row,
+        pool_format (&job->pool,
+            "The column \"%s\" is read as the booking reference, but may identify the guest. If so, choose another "
+            "column or ignore it.",
+            job->columns[column].title));
+}
+
 void plausibility_check_bookings (struct job *job, const struct booking *bookings, size_t count)
 {
+    bool has_payments =
+        job_has (job, MEANING_PAID) || job_has (job, MEANING_BALANCE) || job_has (job, MEANING_PAYMENT_STATE);
     if (!job_goes_on (job))
         return;
     plausibility_check_amounts (job);
@@ -276,6 +293,10 @@ void plausibility_check_bookings (struct job *job, const struct booking *booking
         double usual = (double) booking->offer->price_minor * (double) (booking->item.count * booking->item.quantity);
         if (booking->creates && are_far_apart (usual, (double) booking->total_minor))
             report_warn (job, booking->row, "Check these totals, which are far from the prices of their offers.");
+        if (booking->creates && booking->total_minor > 0 && !booking->pays && !has_payments)
+            report_warn (job, booking->row,
+                "These bookings count as unpaid, because no column is read as a payment. If the guests have paid, for "
+                "example to a portal, add a column \"paid\" with \"yes\".");
     }
     bool has_room = job_has (job, MEANING_ROOM) && job->columns[job->column_of[MEANING_ROOM]].answered;
     for (size_t column = 0; column < job->columns_count; column++) {
@@ -291,4 +312,6 @@ void plausibility_check_bookings (struct job *job, const struct booking *booking
             check_rooms (job, column, bookings, count);
     }
     check_references (job, bookings, count);
+    if (count > 0)
+        check_guest_numbers (job, bookings[0].row);
 }

@@ -17,6 +17,7 @@ struct read_amount {
     uint64_t minor;
     bool is_fraction;        /* "4.000" was read as 4 */
     bool has_three_decimals; /* beyond doubt, as in "0.500" */
+    bool is_noted;
 };
 
 void plausibility_add_amount (struct job *job, const struct sheet_row *row, size_t column, const struct amount *amount,
@@ -75,7 +76,7 @@ static void ask_about_fraction (struct job *job, const struct read_amount *amoun
 }
 
 /* The reverse is never asked: beside 12.50, "1,200" may well be the champagne. `sorted` has space for `count`. */
-static void check_fractions (struct job *job, const struct read_amount *amounts, size_t count, uint64_t *sorted)
+static void check_fractions (struct job *job, struct read_amount *amounts, size_t count, uint64_t *sorted)
 {
     const struct read_amount *lowest = NULL;
     bool are_usual = currency_decimals (amounts[0].currency) == 3;
@@ -93,13 +94,15 @@ static void check_fractions (struct job *job, const struct read_amount *amounts,
     uint64_t median = sorted[(others - 1) / 2];
     bool is_low =
         !are_usual && lowest->minor * (job->has_mixed_marks ? LOW_AMONG_MIXED_MARKS : NEARER_AS_THOUSANDS) < median;
-    if (is_low && job->options->outliers == NULL)
+    if (is_low && job->options->outliers == NULL && (job->has_mixed_marks || 2 * others > count))
         ask_about_fraction (job, lowest, median);
     const char *note =
         pool_format (&job->pool, "Check these amounts, which could also be thousands. %s.", describe (job, lowest));
     for (size_t i = 0; i < count && (is_low || job->has_mixed_marks); i++)
-        if (amounts[i].is_fraction)
+        if (amounts[i].is_fraction) {
             report_warn (job, amounts[i].row, note);
+            amounts[i].is_noted = true;
+        }
 }
 
 /* Fees, surcharges and payments may be of any size, and the total of a stay depends on its length. */
@@ -129,7 +132,7 @@ static void check_spread (struct job *job, const struct read_amount *amounts, si
         high++;
     for (size_t i = 0; i < count; i++) {
         bool above = amounts[i].minor > sorted[high];
-        if (!is_unit_price (job, &amounts[i]) || (!above && amounts[i].minor >= sorted[low]))
+        if (amounts[i].is_noted || !is_unit_price (job, &amounts[i]) || (!above && amounts[i].minor >= sorted[low]))
             continue;
         if (notes[above] == NULL)
             notes[above] = pool_format (&job->pool, "Check these prices, which are far %s the usual %s. %s.",
