@@ -69,6 +69,7 @@ uint64_t left_out_drop_sent (const struct left_out *left_out, struct state *stat
 static bool is_routine (const struct log_entry *entry)
 {
     switch (entry->method) {
+    case METHOD_NUMBER_WORK_MAIL_INBOXES:
     case METHOD_NUMBER_WORK_LEAD:
     case METHOD_NUMBER_PAY_SAVE_MARK:
     case METHOD_NUMBER_CLUSTER_NOTE_BACKUP:

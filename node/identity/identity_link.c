@@ -6,11 +6,13 @@
 #include "schemas/generated/auth.h"
 #include "schemas/generated/events.h"
 #include "schemas/generated/invoice.h"
+#include "schemas/generated/message.h"
 #include "schemas/generated/methods.h"
 #include "schemas/generated/order.h"
 #include "schemas/generated/pay.h"
 #include "schemas/generated/privacy.h"
 #include "schemas/generated/reserve.h"
+#include "schemas/runtime/conversation_id.h"
 
 #define PART_BYTES_SHARED 4 /* of the six random ones */
 
@@ -23,7 +25,7 @@ static bool is_same_booking (const struct id *a, const struct id *b)
     return id_time_ms (a) == id_time_ms (b) && memcmp (a->b + ID_SIZE - 6, b->b + ID_SIZE - 6, PART_BYTES_SHARED) == 0;
 }
 
-/* The one booking that a request is about; NULL when a link does not allow such a request. */
+/* The one booking or conversation that a request is about; NULL when a link does not allow such a request. */
 static const struct id *find_booking (const struct method *method, const void *request)
 {
     const struct events_read_request *events = request;
@@ -70,6 +72,18 @@ static const struct id *find_booking (const struct method *method, const void *r
     case METHOD_NUMBER_PRIVACY_EXPORT:
     case METHOD_NUMBER_PRIVACY_ERASE:
         return &((const struct privacy_request *) request)->about;
+    case METHOD_NUMBER_MESSAGE_FIND_BOOKING:
+        return &((const struct find_booking_talk_request *) request)->reservation;
+    case METHOD_NUMBER_MESSAGE_OPEN_BOOKING:
+        return &((const struct open_booking_talk_request *) request)->reservation;
+    case METHOD_NUMBER_MESSAGE_GET:
+        return &((const struct get_conversation_request *) request)->conversation;
+    case METHOD_NUMBER_MESSAGE_READ:
+        return &((const struct read_messages_request *) request)->conversation;
+    case METHOD_NUMBER_MESSAGE_SEND:
+        return &((const struct send_message_request *) request)->conversation;
+    case METHOD_NUMBER_MESSAGE_ACK:
+        return &((const struct ack_messages_request *) request)->conversation;
     case METHOD_NUMBER_EVENTS_READ:
         return events->has_customer || events->has_visible ? NULL : &events->about;
     default:
@@ -89,7 +103,9 @@ bool identity_link_allows (
     bool decoded =
         request != NULL && codec_decode (method->request, body, CODEC_LENIENT, arena, request, NULL) == STATUS_OK;
     const struct id *booking = decoded ? find_booking (method, request) : NULL;
-    bool allowed = booking != NULL && is_same_booking (booking, &claims->session);
+    const struct id conversation = ids_of_desk_talk (&claims->session, &claims->session);
+    bool allowed =
+        booking != NULL && (is_same_booking (booking, &claims->session) || id_equal (booking, &conversation));
     arena->used = mark;
     return allowed;
 }

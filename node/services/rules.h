@@ -35,7 +35,8 @@
  *   - dishes are struck; lowered bills, refunds and floats are recorded as changes
  *   - owners limit what waiters may do
  *   - sales keep an offer's former resources and hours, and take the named units of its quota; conflicts are listed
- *   - joint bookings have answers, a conversation, waiting parts, and erasure by each provider */
+ *   - joint bookings have answers, a conversation, waiting parts, and erasure by each provider
+ *   - what waits for a business is indexed and mailed (messaging/inbox) */
 #define RULES_5 5
 
 #define RULES_NEWEST RULES_5

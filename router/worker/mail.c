@@ -122,7 +122,7 @@ static bool find_link (struct run *run, const struct reader *reader, struct mail
     const char *site = run->worker->options.site;
     const struct maitred_reservation *reservation = about->reservation;
     char id[MAITRE_ID_TEXT_SIZE];
-    if (site == NULL || about->receipt != NULL || about->invoice != NULL ||
+    if (site == NULL || about->link != NULL || about->receipt != NULL || about->invoice != NULL ||
         (!reader->has_account && !(reservation != NULL ? reservation->guest : about->order->guest)))
         return true;
     const struct maitre_id *subject = reservation != NULL ? &reservation->reservation : &about->order->order;
@@ -511,6 +511,29 @@ enum task_end mail_deliver (struct run *run, const char *to, bool is_confirmed, 
     return has_address (&reader) ? deliver (run, &reader, about) : TASK_DONE;
 }
 
+enum task_end mail_deliver_to_customer (
+    struct run *run, const struct maitre_id *customer, const struct mail_about *about)
+{
+    const struct maitred_reservation *booking = about->reservation;
+    struct reader reader;
+    if (!find_reader (
+            run, customer, booking != NULL ? booking->contact : NULL, booking != NULL ? booking->email : NULL, &reader))
+        return fail (run);
+    bool can_read = reader.has_account || (booking != NULL && booking->guest);
+    return can_read && has_address (&reader) ? write_and_send (run, &reader, about) : TASK_DONE;
+}
+
+enum task_end mail_deliver_to_business (struct run *run, const struct mail_about *about)
+{
+    const struct maitred_provider *provider = about->provider->provider;
+    struct reader reader = {.has_account = true};
+    take_address (&reader, provider->email);
+    if (!has_address (&reader) && !maitre_id_is_zero (&provider->owner) &&
+        !find_reader (run, &provider->owner, NULL, NULL, &reader))
+        return fail (run);
+    return has_address (&reader) ? deliver (run, &reader, about) : TASK_DONE;
+}
+
 static enum task_end tell (struct run *run, const struct maitred_task *task, enum mail_news news)
 {
     const uint8_t *data = task->data.data;
@@ -524,6 +547,8 @@ static enum task_end tell (struct run *run, const struct maitred_task *task, enu
     }
     if (news == MAIL_INVOICE)
         return tell_invoice (run, task);
+    if (news == MAIL_DIGEST || news == MAIL_MESSAGE)
+        return mail_inbox_run (run, task, news);
     if (news == MAIL_CONFLICTS)
         return tell_conflicts (run, task);
     if (news == MAIL_FEED_FAILING)
@@ -538,41 +563,6 @@ static enum task_end tell (struct run *run, const struct maitred_task *task, enu
     return news == MAIL_RECEIPT ? tell_receipt (run, task, which) : tell_order (run, task, which);
 }
 
-/* For the list of tasks. */
-static const char *name_of (enum mail_news news)
-{
-    switch (news) {
-    case MAIL_BOOKED:
-        return "confirmation";
-    case MAIL_REMINDER:
-        return "reminder";
-    case MAIL_ORDER:
-        return "mail about an order";
-    case MAIL_RECEIPT:
-        return "receipt";
-    case MAIL_INVOICE:
-        return "invoice";
-    case MAIL_RESET:
-        return "password reset";
-    case MAIL_CONFIRM:
-    case MAIL_PASSWORD:
-    case MAIL_FACTOR:
-        return "mail about an account";
-    case MAIL_INVITATION:
-        return "invitation";
-    case MAIL_CONFLICTS:
-        return "alert about a calendar's conflict";
-    case MAIL_FEED_FAILING:
-        return "alert about a calendar's import";
-    case MAIL_REFUND_FAILED:
-        return "alert about a failed refund";
-    case MAIL_DISPUTED:
-        return "alert about a dispute";
-    default:
-        return mail_is_notification (news) ? "notification to the business" : "mail about a booking";
-    }
-}
-
 enum task_end mail_run (struct run *run, const struct maitred_task *task)
 {
     enum mail_news news = task->data.len > 0 ? *(const uint8_t *) task->data.data : MAIL_BOOKED;
@@ -580,7 +570,7 @@ enum task_end mail_run (struct run *run, const struct maitred_task *task)
     if (end == TASK_AGAIN || end == TASK_DEAD) {
         char why[sizeof run->error];
         memcpy (why, run->error, sizeof why);
-        run_say (run, "%s: %s", name_of (news), why);
+        run_say (run, "%s: %s", mail_news_name (news), why);
     }
     return end;
 }

@@ -26,6 +26,7 @@
 #define OPTION_METRICS 320
 #define OPTION_LOG_FORMAT 321
 #define OPTION_UNTIL_IDLE 330
+#define OPTION_DIGEST_AFTER 340
 #define LAST_SAVES_MS 3000
 
 static const char usage[] = "usage: maitre-worker [--cluster FILE] [option ...]\n\n"
@@ -66,31 +67,34 @@ static const char usage[] = "usage: maitre-worker [--cluster FILE] [option ...]\
                             "  --mail-ca FILE         trust these certificates instead of the system's\n"
                             "  --site URL             the web site that links in mails point to, such as\n"
                             "                         https://book.example.com (default: no links)\n"
+                            "  --digest-after SECONDS mail a business what has waited this long in its\n"
+                            "                         inbox (default: 180)\n"
                             "Card payments\n"
                             "  --payments URL         Stripe's API, which is https://api.stripe.com; customers\n"
                             "                         return from its payment page to --site\n"
                             "  --payments-key FILE    file with the processor's secret key\n"
                             "  --round SECONDS        how often to read Stripe's events while nobody is paying,\n"
-                            "                         and to retry pending payments (default: 3600)\n"
-                            "Monitoring\n"
-                            "  --metrics ADDRESS:PORT serve /metrics, /livez and /readyz there, without a\n"
-                            "                         password, such as 127.0.0.1:8082 (default: nowhere)\n"
-                            "  --log-format FORMAT    json, text, or auto (default): text on a terminal,\n"
-                            "                         otherwise one JSON object per line\n"
-                            "Retries and failover\n"
-                            "  --retry MS             delay after a task's first failure; it doubles after\n"
-                            "                         each further one, up to an hour (default: 1000)\n"
-                            "  --attempts N           attempts before a task is abandoned and appears in\n"
-                            "                         maitre work list --dead (default: 84 for webhooks and\n"
-                            "                         mail, about three days; else 16, about four hours)\n"
-                            "  --lease MS             how long after this worker stops another one takes over\n"
-                            "                         (default: 5000)\n"
-                            "  --check                try the configured outside services, say what is\n"
-                            "                         wrong, and exit: 0 if all of them work, else 1\n"
-                            "  --until-idle           send the mails and webhooks that are due, then exit\n"
-                            "  --pid-file FILE        write the process id to FILE after starting\n"
-                            "  --version              print the version\n\n"
-                            "example: maitre-worker --key-file worker.token --hooks https://pms.example.com\n";
+                            "                         and to retry pending payments (default: 3600)\n";
+/* C limits the length of one literal. */
+static const char usage_rest[] = "Monitoring\n"
+                                 "  --metrics ADDRESS:PORT serve /metrics, /livez and /readyz there, without a\n"
+                                 "                         password, such as 127.0.0.1:8082 (default: nowhere)\n"
+                                 "  --log-format FORMAT    json, text, or auto (default): text on a terminal,\n"
+                                 "                         otherwise one JSON object per line\n"
+                                 "Retries and failover\n"
+                                 "  --retry MS             delay after a task's first failure; it doubles after\n"
+                                 "                         each further one, up to an hour (default: 1000)\n"
+                                 "  --attempts N           attempts before a task is abandoned and appears in\n"
+                                 "                         maitre work list --dead (default: 84 for webhooks and\n"
+                                 "                         mail, about three days; else 16, about four hours)\n"
+                                 "  --lease MS             how long after this worker stops another one takes over\n"
+                                 "                         (default: 5000)\n"
+                                 "  --check                try the configured outside services, say what is\n"
+                                 "                         wrong, and exit: 0 if all of them work, else 1\n"
+                                 "  --until-idle           send the mails and webhooks that are due, then exit\n"
+                                 "  --pid-file FILE        write the process id to FILE after starting\n"
+                                 "  --version              print the version\n\n"
+                                 "example: maitre-worker --key-file worker.token --hooks https://pms.example.com\n";
 
 /* The first line of a file with a secret. */
 static const char *read_secret (const char *option, const char *path)
@@ -210,6 +214,9 @@ static void take_option (struct worker_options *options, int option)
     case OPTION_UNTIL_IDLE:
         options->until_idle = true;
         break;
+    case OPTION_DIGEST_AFTER:
+        options->digest_after_ms = program_number ("--digest-after", optarg, 1, 86400) * 1000;
+        break;
     case 'S':
         options->site = read_site (optarg);
         break;
@@ -247,6 +254,7 @@ static void take_option (struct worker_options *options, int option)
         program_version ("maitre-worker");
     case 'h':
         fputs (usage, stdout);
+        fputs (usage_rest, stdout);
         exit (0);
     default:
         exit (2);
@@ -263,9 +271,11 @@ static void take_options (struct worker_options *options, int argc, char **argv)
         {"site", 1, NULL, 'S'}, {"payments", 1, NULL, 'y'}, {"payments-key", 1, NULL, 'Y'}, {"round", 1, NULL, 'R'},
         {"retry", 1, NULL, 'r'}, {"attempts", 1, NULL, 'a'}, {"lease", 1, NULL, 't'}, {"pid-file", 1, NULL, 'P'},
         {"metrics", 1, NULL, OPTION_METRICS}, {"log-format", 1, NULL, OPTION_LOG_FORMAT}, {"version", 0, NULL, 'V'},
-        {"until-idle", 0, NULL, OPTION_UNTIL_IDLE}, {"help", 0, NULL, 'h'}, {0}};
+        {"digest-after", 1, NULL, OPTION_DIGEST_AFTER}, {"until-idle", 0, NULL, OPTION_UNTIL_IDLE},
+        {"help", 0, NULL, 'h'}, {0}};
     *options = (struct worker_options){.retry_ms = 1000, .attempts_max = 16, .lease_ms = 5000, .round_ms = 3600000};
     options->calendar_interval_s = 900;
+    options->digest_after_ms = 180000;
     for (int option; (option = getopt_long (argc, argv, "h", names, NULL)) != -1;)
         take_option (options, option);
     if (optind < argc)

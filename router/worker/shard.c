@@ -104,8 +104,8 @@ bool shard_is_done (const struct shard *shard, uint64_t now)
 {
     const struct worker *worker = shard->worker;
     bool done = shard->open && !shard->stale && !shard->catching_up && shard->empty_round == worker->round &&
-                (worker->options.mail == NULL || shard->reminders.finished) && !shard->saving &&
-                shard->reminded_ms == 0 && shard->due_ms > now;
+                (worker->options.mail == NULL || (shard->reminders.finished && shard->inboxes.finished)) &&
+                !shard->saving && shard->reminded_ms == 0 && shard->due_ms > now;
     for (size_t i = 0; i < shard->jobs_count; i++)
         done = done && shard->jobs[i]->state == JOB_WAITING;
     return done;
@@ -561,6 +561,7 @@ void shard_tick (struct shard *shard, uint64_t now)
             read_start (shard, true);
     } else if (shard->hooks_known) {
         sweep_tick (shard, now);
+        mail_inbox_tick (shard, now);
         if (may_read)
             read_start (shard, false);
     }

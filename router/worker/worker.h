@@ -50,6 +50,7 @@ struct worker_options {
     const char *mail, *mail_from, *mail_login, *mail_ca;
     struct mail_sender mail_sender; /* mail_from, taken apart */
     enum mail_tls mail_tls;
+    uint32_t digest_after_ms;
     bool check, attempts_given, until_idle;
     const char *site;                    /* the gateway's, for links in mails; NULL: none */
     const char *payments, *payments_key; /* the card processor */
@@ -162,7 +163,7 @@ struct shard {
     uint64_t saved_ms;                  /* when the cursor was last saved */
     uint64_t read_round, empty_round;   /* worker->round at the start of the last read, and of the last empty one */
     bool catching_up;                   /* with what it lost, before it reads on */
-    struct sweep catch_up, reminders;
+    struct sweep catch_up, reminders, inboxes;
     uint64_t reminded_ms,
         reminded_sent; /* to be saved once the reminders' tasks are, or 0; the same in the save under way */
     size_t cursor_len;
@@ -346,6 +347,13 @@ struct mail_invoice {
 enum task_end mail_invoice_find (struct run *run, const struct maitred_task *task, struct mail_invoice **found);
 void mail_hear (struct heard *heard);
 void mail_hear_reminder (struct heard *heard);
+void mail_inbox_tick (struct shard *shard, uint64_t now);
+enum task_end mail_inbox_run (struct run *run, const struct maitred_task *task, enum mail_news news);
+/* Only if the customer can open the link: they have an account, or made about->reservation themselves. */
+enum task_end mail_deliver_to_customer (
+    struct run *run, const struct maitre_id *customer, const struct mail_about *about);
+/* To the address of the business, or else to that of its owner. */
+enum task_end mail_deliver_to_business (struct run *run, const struct mail_about *about);
 bool mail_task_is_notification (const struct maitred_task *task);
 /* Through the operator's server, to this address. */
 enum task_end mail_send (struct run *run, const char *to, const char *text);

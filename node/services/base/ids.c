@@ -82,13 +82,3 @@ bool ids_is_shared (struct service_call *call, const struct id *id)
     unsigned found = ids_kinds (call, id);
     return (found & (found - 1)) != 0;
 }
-
-struct id ids_of_desk_talk (const struct id *customer, const struct id *provider)
-{
-    uint8_t both[2 * ID_SIZE];
-    memcpy (both, customer->b, ID_SIZE);
-    memcpy (both + ID_SIZE, provider->b, ID_SIZE);
-    struct bytes pair = bytes_of (both, sizeof both);
-    return id_make (siphash24_joined (0, 0, BYTES_LITERAL ("desk conversation, high:"), pair) | IDS_PAIR_TIME,
-        id_hash (provider), siphash24_joined (0, 0, BYTES_LITERAL ("desk conversation, low:"), pair));
-}

@@ -14,6 +14,7 @@
 #define MAITRED_NODE_SERVICES_BASE_IDS_H
 
 #include "node/services/base/service_call.h"
+#include "schemas/runtime/conversation_id.h"
 
 enum id_kind {
     ID_KIND_USER,
@@ -49,10 +50,5 @@ const char *ids_kind_name (enum id_kind kind);
 
 /* The table that has one row, keyed by the id alone, for each thing of the kind. */
 enum table ids_kind_table (enum id_kind kind);
-
-#define IDS_PAIR_TIME (UINT64_C (1) << 47) /* no id that is made by a clock has this time */
-
-/* The id of the conversation between a customer, or a booking, and a provider's desk. It has the provider's placement hash. */
-struct id ids_of_desk_talk (const struct id *customer, const struct id *provider);
 
 #endif

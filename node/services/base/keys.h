@@ -107,6 +107,9 @@ enum table {
     TABLE_PERSON_CONVERSATION, /* person, conversation         empty */
     TABLE_MESSAGE,             /* conversation, number u64     message */
     TABLE_MESSAGE_DUE,         /* time of its oldest message u64, conversation   empty */
+    TABLE_INBOX,               /* reader, kind u8, id          since u64: inbox_index.h */
+    TABLE_INBOX_UNMAILED,      /* time u64, reader, kind u8, id   empty */
+    TABLE_INBOX_BACKFILL,      /* (nothing)                    the key of the last record that was indexed */
     TABLE_TASK = 120,          /* task                         task */
     TABLE_TASK_DEAD,           /* task                         task: given up */
     TABLE_WORK_MARK,           /* (nothing)                    work-mark */

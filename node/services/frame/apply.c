@@ -18,6 +18,7 @@
 #include "node/services/inventory/stock/offer.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
 #include "node/services/messaging/events/events.h"
+#include "node/services/messaging/inbox/inbox.h"
 #include "node/services/messaging/message/message.h"
 #include "node/services/ordering/order/order.h"
 #include "node/services/ordering/order/order_lookup.h"
@@ -102,6 +103,7 @@ static enum status apply_housekeeping (struct service_call *call, const struct l
     } else if (entry->kind == LOG_KIND_INDEX_RESERVATIONS) {
         reserve_lookup_backfill (call);
         order_lookup_backfill (call);
+        inbox_backfill (call);
     } else if (entry->kind == LOG_KIND_ADOPT_STAYS) {
         units_adoption_step (call);
     } else if (entry->kind == LOG_KIND_TOLD) {
@@ -169,6 +171,8 @@ enum status services_apply (const struct services_config *config, struct state *
     enum status status = entry.kind == LOG_KIND_COMMAND ? apply_command (&call, &entry)
                          : entry.kind == LOG_KIND_RAISE ? apply_raise (&call, &entry)
                                                         : apply_housekeeping (&call, &entry);
+    if (status == STATUS_OK && events_before == 0 && meta.events_last > 0)
+        inbox_backfill (&call); /* a new shard needs no entry for it */
     if (status == STATUS_OK && (freed.count > 0 || !id_is_zero (&freed.set_up)))
         claim_for_portals (&call);
     if (status == STATUS_OK && (call.has_room || entry.kind == LOG_KIND_EXPIRE))

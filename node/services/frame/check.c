@@ -26,6 +26,7 @@
 #include "node/services/inventory/table_calls/table_calls.h"
 #include "node/services/inventory/units/units.h"
 #include "node/services/messaging/events/events.h"
+#include "node/services/messaging/inbox/inbox.h"
 #include "node/services/messaging/message/message.h"
 #include "node/services/messaging/work/work.h"
 #include "node/services/ordering/address/address.h"
@@ -40,7 +41,7 @@ static service_recount *const parts[] = {outcomes_recount, outcomes_keys_recount
     catalog_recount, photo_recount, short_name_recount, signup_recount, contact_retention_recount, reserve_recount,
     units_recount, resource_recount, portal_recount, tables_recount, promotion_recount, txn_recount, order_recount,
     money_recount, account_recount, invoice_recount, receipt_recount, message_recount, events_recount, places_recount,
-    work_recount, menu_recount, address_recount};
+    work_recount, menu_recount, address_recount, inbox_recount};
 
 bool services_check (
     const struct services_config *config, struct state *state, struct arena *arena, char *drift, size_t drift_size)

@@ -33,6 +33,7 @@
 #include "node/services/inventory/table_calls/table_calls.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
 #include "node/services/messaging/events/events.h"
+#include "node/services/messaging/inbox/inbox.h"
 #include "node/services/messaging/message/message.h"
 #include "node/services/messaging/sweep/sweep.h"
 #include "node/services/messaging/work/work.h"
@@ -293,6 +294,8 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_MESSAGE_FIND_PERSON] = {.read = message_find_person_read},
     [METHOD_NUMBER_MESSAGE_START] = {.apply = message_start_apply},
     [METHOD_NUMBER_MESSAGE_OPEN_BOOKING] = {.apply = message_open_booking_apply},
+    [METHOD_NUMBER_MESSAGE_FIND_BOOKING] = {.read = message_find_booking_read},
+    [METHOD_NUMBER_MESSAGE_INBOX] = {.read = inbox_read},
     [METHOD_NUMBER_MESSAGE_CONTACT_PROVIDER] = {.apply = message_contact_provider_apply},
     [METHOD_NUMBER_MESSAGE_ADD_PEOPLE] = {.apply = message_add_people_apply},
     [METHOD_NUMBER_MESSAGE_LEAVE] = {.apply = message_leave_apply},
@@ -309,6 +312,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_WORK_RETRY] = {.apply = work_retry_apply, .prepare = work_retry_prepare},
     [METHOD_NUMBER_WORK_REMINDERS] = {.read = sweep_reminders_read},
     [METHOD_NUMBER_WORK_MISSED] = {.read = sweep_missed_read},
+    [METHOD_NUMBER_WORK_MAIL_INBOXES] = {.apply = inbox_mail_apply, .prepare = inbox_mail_prepare},
     [METHOD_NUMBER_HOOK_PUT] = {.apply = hook_put_apply},
     [METHOD_NUMBER_HOOK_REMOVE] = {.apply = hook_remove_apply},
     [METHOD_NUMBER_HOOK_DISABLE] = {.apply = hook_disable_apply},

@@ -10,6 +10,7 @@
 #include "node/services/catalog/photo/photo.h"
 #include "node/services/inventory/unit_calls/unit_calls.h"
 #include "node/services/messaging/events/events.h"
+#include "node/services/messaging/inbox/inbox.h"
 #include "node/services/messaging/message/message.h"
 #include "node/services/ordering/order/order.h"
 #include "node/services/ordering/order/order_lookup.h"
@@ -44,6 +45,8 @@ static uint64_t deadline_of (const struct services_config *config, struct state 
     case LOG_KIND_DROP_RECORDS:
         return outcomes_deadline (config, state, meta);
     case LOG_KIND_INDEX_RESERVATIONS:
+        if (meta->rules >= RULES_5 && meta->events_last > 0 && !inbox_is_complete (state))
+            return 0;
         return reserve_lookup_is_complete (state) && order_lookup_is_complete (state) ? UINT64_MAX : 0;
     case LOG_KIND_ADOPT_STAYS:
         return units_adoption_is_due (state) ? 0 : UINT64_MAX;

@@ -259,6 +259,8 @@ static const struct {
     {"find_person", "{'login': 'bob'}"},
     {"contact_provider", "{'id': " HOTEL ", 'login': 'ann'}"},
     {"open_booking_conversation", "{'id': " BOOKING ", 'login': 'ann'}"},
+    {"find_booking_conversation", "{'id': " BOOKING "}"},
+    {"get_inbox", "{'id': " HOTEL "}"},
     {"start_conversation", "{'id': " TALK ", 'people': [{'login': 'bob', 'person': " BOB "}], 'login': 'ann'}"},
     {"send_message", "{'id': " TALK ", 'text': 'Is the hall open at six?'}"},
     {"read_messages", "{'id': " TALK ", 'limit': 20}"},

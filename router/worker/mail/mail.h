@@ -48,6 +48,8 @@ enum mail_news {
     MAIL_FEED_FAILING = 'F',  /* the same */
     MAIL_REFUND_FAILED = 'U', /* these two go to the business, and are about a payment */
     MAIL_DISPUTED = 'D',
+    MAIL_DIGEST = 'G',        /* to the business; node/services/messaging/inbox/inbox_mail.c makes these two tasks */
+    MAIL_MESSAGE = 'M',       /* to a guest */
     MAIL_MISSED = '!',        /* no mail, but a dead task that reports missed events */
     MAIL_NOTIFY_BOOKED = 'B', /* these seven go to the business */
     MAIL_NOTIFY_REQUESTED = 'E',
@@ -66,7 +68,7 @@ static inline bool mail_is_alert (enum mail_news news)
 
 static inline bool mail_is_notification (enum mail_news news)
 {
-    return mail_is_alert (news) || news == MAIL_NOTIFY_BOOKED || news == MAIL_NOTIFY_REQUESTED ||
+    return mail_is_alert (news) || news == MAIL_DIGEST || news == MAIL_NOTIFY_BOOKED || news == MAIL_NOTIFY_REQUESTED ||
            news == MAIL_NOTIFY_CHANGED || news == MAIL_NOTIFY_CANCELLED || news == MAIL_NOTIFY_WITHDRAWN ||
            news == MAIL_NOTIFY_DECLINED || news == MAIL_NOTIFY_JOINED;
 }
@@ -109,6 +111,7 @@ struct mail_about {
     uint64_t now_ms;
     uint64_t amount_minor;                   /* that a cancellation refunds, or that an alert is about */
     const struct invoice *invoice;           /* or */
+    const struct maitred_inbox_reply *inbox; /* or */
     const struct maitred_calendar *calendar; /* or */
     const struct maitred_calendar_conflicts_reply *conflicts; /* or */
     const struct maitred_receipt *receipt;                    /* or; in an alert, the last one of its payment */
@@ -196,7 +199,15 @@ void mail_answers_write (FILE *out, const struct mail_about *about);
 /* Writes a desk's partners in the booking, or the businesses that a customer could book instead. */
 void mail_answers_write_others (FILE *out, const struct mail_about *about);
 
+/* ---- mail_waiting.c */
+
+/* Writes a digest, or the notice of a message, up to its link. */
+void mail_waiting_write (FILE *out, const struct mail_about *about);
+
 /* ---- mail_news.c */
+
+/* For the list of tasks. */
+const char *mail_news_name (enum mail_news news);
 
 /* What the guest is told of a reservation's event. */
 enum mail_news mail_reservation_news (const struct maitred_feed_event *event);
@@ -298,6 +309,17 @@ enum mail_word {
     MAIL_WORD_CONFLICT_CANCELLED_HERE,
     MAIL_WORD_CONFLICTS_MORE, /* before a colon and a number */
     MAIL_WORD_CONFLICTS_BUTTON,
+    MAIL_WORD_DIGEST,
+    MAIL_WORD_DIGEST_ORDERS,
+    MAIL_WORD_DIGEST_REQUESTS,
+    MAIL_WORD_DIGEST_MESSAGES,
+    MAIL_WORD_DIGEST_REFUNDS,
+    MAIL_WORD_DIGEST_CONFLICTS,
+    MAIL_WORD_DIGEST_MORE,
+    MAIL_WORD_DIGEST_BUTTON,
+    MAIL_WORD_NEW_MESSAGE,
+    MAIL_WORD_NEW_MESSAGE_LINK,
+    MAIL_WORD_NEW_MESSAGE_BUTTON,
     MAIL_WORD_FEED_FAILING,
     MAIL_WORD_FEED_FAILING_SINCE, /* @ is the time */
     MAIL_WORD_CALENDARS_BUTTON,

@@ -32,6 +32,8 @@ static void put_button (FILE *out, const struct mail_about *about)
                                     : mail_is_about_account (about->news) ? mail_subject (about)
                                     : about->news == MAIL_CONFLICTS       ? MAIL_WORD_CONFLICTS_BUTTON
                                     : about->news == MAIL_FEED_FAILING    ? MAIL_WORD_CALENDARS_BUTTON
+                                    : about->news == MAIL_DIGEST          ? MAIL_WORD_DIGEST_BUTTON
+                                    : about->news == MAIL_MESSAGE         ? MAIL_WORD_NEW_MESSAGE_BUTTON
                                     : about->order != NULL                ? MAIL_WORD_ORDER_BUTTON
                                                                           : MAIL_WORD_BOOKING_BUTTON));
 }

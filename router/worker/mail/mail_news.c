@@ -3,6 +3,42 @@
 
 #include "router/worker/mail/mail.h"
 
+const char *mail_news_name (enum mail_news news)
+{
+    switch (news) {
+    case MAIL_BOOKED:
+        return "confirmation";
+    case MAIL_MESSAGE:
+        return "notice of a message";
+    case MAIL_REMINDER:
+        return "reminder";
+    case MAIL_ORDER:
+        return "mail about an order";
+    case MAIL_RECEIPT:
+        return "receipt";
+    case MAIL_INVOICE:
+        return "invoice";
+    case MAIL_RESET:
+        return "password reset";
+    case MAIL_CONFIRM:
+    case MAIL_PASSWORD:
+    case MAIL_FACTOR:
+        return "mail about an account";
+    case MAIL_INVITATION:
+        return "invitation";
+    case MAIL_CONFLICTS:
+        return "alert about a calendar's conflict";
+    case MAIL_FEED_FAILING:
+        return "alert about a calendar's import";
+    case MAIL_REFUND_FAILED:
+        return "alert about a failed refund";
+    case MAIL_DISPUTED:
+        return "alert about a dispute";
+    default:
+        return mail_is_notification (news) ? "notification to the business" : "mail about a booking";
+    }
+}
+
 /* ---- reservations */
 
 static enum mail_news confirmed_news (const struct maitred_feed_event *event, bool is_new, bool by_guest)

@@ -10,6 +10,10 @@ enum mail_word mail_subject (const struct mail_about *about)
     switch (about->news) {
     case MAIL_CONFLICTS:
         return MAIL_WORD_CONFLICTS;
+    case MAIL_DIGEST:
+        return MAIL_WORD_DIGEST;
+    case MAIL_MESSAGE:
+        return MAIL_WORD_NEW_MESSAGE;
     case MAIL_FEED_FAILING:
         return MAIL_WORD_FEED_FAILING;
     case MAIL_REFUND_FAILED:

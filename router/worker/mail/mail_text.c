@@ -434,6 +434,8 @@ static void put_customer (struct text *text, const struct mail_about *about)
 
 static void put_link (struct text *text, const struct mail_about *about, struct mail_body *body)
 {
+    if (about->link == NULL)
+        return;
     body->link_at = (size_t) ftell (text->out);
     put (text, "%s\r\n", about->link);
     if (about->secret)
@@ -499,8 +501,7 @@ static void put_conflicts (struct text *text, const struct mail_about *about, st
     if (all->total > all->conflicts_count)
         put (text, "%s: %llu\r\n\r\n", word (text, MAIL_WORD_CONFLICTS_MORE),
             (unsigned long long) (all->total - all->conflicts_count));
-    if (about->link != NULL)
-        put_link (text, about, body);
+    put_link (text, about, body);
 }
 
 static void put_failing_feed (struct text *text, const struct mail_about *about, struct mail_body *body)
@@ -514,8 +515,7 @@ static void put_failing_feed (struct text *text, const struct mail_about *about,
     put (text, "  %s\r\n", line);
     put_deadline (text, about, MAIL_WORD_FEED_FAILING_SINCE, calendar->failing_ms);
     put (text, "\r\n");
-    if (about->link != NULL)
-        put_link (text, about, body);
+    put_link (text, about, body);
 }
 
 static void put_payment_alert (struct text *text, const struct mail_about *about, struct mail_body *body)
@@ -525,8 +525,13 @@ static void put_payment_alert (struct text *text, const struct mail_about *about
     put_amount (text, MAIL_WORD_AMOUNT, about->amount_minor, about->receipt->currency);
     put (text, "\r\n%s\r\n\r\n",
         word (text, about->news == MAIL_DISPUTED ? MAIL_WORD_DISPUTED_ADVICE : MAIL_WORD_REFUND_FAILED_ADVICE));
-    if (about->link != NULL)
-        put_link (text, about, body);
+    put_link (text, about, body);
+}
+
+static void put_waiting (struct text *text, const struct mail_about *about, struct mail_body *body)
+{
+    mail_waiting_write (text->out, about);
+    put_link (text, about, body);
 }
 
 static void put_reset (struct text *text, const struct mail_about *about, struct mail_body *body)
@@ -545,8 +550,7 @@ static void put_account (struct text *text, const struct mail_about *about, stru
         word (text, about->news == MAIL_CONFIRM      ? MAIL_WORD_CONFIRM_TEXT
                     : about->news == MAIL_INVITATION ? MAIL_WORD_INVITATION_TEXT
                                                      : MAIL_WORD_NOT_YOU));
-    if (about->link != NULL)
-        put_link (text, about, body);
+    put_link (text, about, body);
 }
 
 static void put_legal (struct text *text, const struct mail_about *about, struct mail_body *body)
@@ -584,6 +588,8 @@ bool mail_body_write (const struct mail_about *about, struct mail_body *body)
         put_conflicts (&text, about, body);
     else if (about->news == MAIL_FEED_FAILING)
         put_failing_feed (&text, about, body);
+    else if (about->news == MAIL_DIGEST || about->news == MAIL_MESSAGE)
+        put_waiting (&text, about, body);
     else if (mail_is_alert (about->news))
         put_payment_alert (&text, about, body);
     else

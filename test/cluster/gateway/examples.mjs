@@ -243,6 +243,8 @@ test ("every example does what it says", async () => {
   assert.equal ((await send ("list_conversations")).json.conversations.length, 1);
   assert.equal ((await send ("contact_provider")).json.people, 2);
   assert.equal ((await send ("open_booking_conversation")).json.last, 0);
+  await send ("find_booking_conversation");
+  await send ("get_inbox");
 
   real.set (parameter_of ("remove_hook", "id"), (await send ("create_hook")).json.id);
   assert.equal ((await send ("list_hooks")).json.hooks.length, 1);

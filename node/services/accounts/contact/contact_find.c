@@ -5,9 +5,10 @@
 
 #include "schemas/runtime/reference.h"
 
-#define FOLDED_MAX 18       /* code points that one can become: the compatibility form of U+FDFA */
-#define QUERY_DIGITS_MIN 3  /* fewer would match most telephone numbers */
-#define NUMBER_DIGITS_MIN 7 /* a number with fewer is not taken for the national form of another */
+#define FOLDED_MAX 18        /* code points that one can become: the compatibility form of U+FDFA */
+#define QUERY_DIGITS_MIN 3   /* fewer would match most telephone numbers */
+#define NUMBER_DIGITS_MIN 7  /* a number with fewer is not taken for the national form of another */
+#define NUMBER_DIGITS_MAX 15 /* E.164 */
 #define REPLACEMENT 0xfffd
 
 /* Code points, or the values of digits. */
@@ -180,6 +181,16 @@ static struct folded without_prefix (struct folded digits)
     while (digits.count > 0 && digits.at[0] == 0)
         digits = (struct folded){digits.at + 1, digits.count - 1};
     return digits;
+}
+
+uint64_t contact_find_telephone (struct service_call *call, struct bytes telephone)
+{
+    bool letters;
+    const struct folded digits = without_prefix (digits_of (call, telephone, &letters));
+    uint64_t number = 0;
+    for (size_t i = 0; digits.count >= NUMBER_DIGITS_MIN && digits.count <= NUMBER_DIGITS_MAX && i < digits.count; i++)
+        number = 10 * number + (uint64_t) digits.at[i];
+    return number;
 }
 
 static bool has_number (struct service_call *call, struct bytes telephone, struct bytes query)

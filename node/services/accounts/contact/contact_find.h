@@ -33,6 +33,12 @@ void contact_find_add_reservation (
     struct service_call *call, const struct reservation *stored, struct trigram_set *set);
 bool contact_find_readings (struct service_call *call, struct bytes query, struct find_query *out);
 
+/* The digits of a telephone number without its leading zeros, as a number. 0 if they are too few or too many for one. */
+uint64_t contact_find_telephone (struct service_call *call, struct bytes telephone);
+
+/* Sets `same_guest` in reservations as they are shown (contact_returning.c). */
+void contact_returning_mark (struct service_call *call, struct reservation *shown, size_t count);
+
 /* Writes a key by whose bytes names and room numbers sort as people expect: without case and accents, and "9" before "10".
  * It is cut to `size` bytes, or filled up with zeros. */
 void contact_find_sort_key (struct service_call *call, struct bytes text, uint8_t *key, size_t size);

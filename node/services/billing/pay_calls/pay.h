@@ -185,4 +185,7 @@ void pay_card_account_assign (struct service_call *call, struct payment *payment
 /* Whether the text has the form of a Stripe account's id, and is therefore safe in an HTTP header. */
 bool pay_card_account_is_valid (struct bytes account);
 
+/* Nobody has to hand an advance back while the guest is still there. */
+bool pay_is_open_advance (struct service_call *call, const struct payment *payment);
+
 #endif

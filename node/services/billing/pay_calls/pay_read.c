@@ -40,8 +40,7 @@ struct listing {
     struct pay_list_reply reply;
 };
 
-/* Nobody has to hand an advance back while the guest is still there. */
-static bool is_open_advance (struct service_call *call, const struct payment *payment)
+bool pay_is_open_advance (struct service_call *call, const struct payment *payment)
 {
     struct bills bills;
     const struct bill *bill =
@@ -53,7 +52,7 @@ static bool is_open_advance (struct service_call *call, const struct payment *pa
 
 static bool takes_long (struct service_call *call, const struct payment *payment)
 {
-    if (is_open_advance (call, payment))
+    if (pay_is_open_advance (call, payment))
         return false;
     return payment_is_stuck (payment) ||
            (payment->has_step && payment->state != PAY_STATE_ACTION_REQUIRED &&

@@ -101,6 +101,10 @@ void reserve_store_decided (
 /* The name in its contact, as the provider knows it; empty if there is none. */
 struct bytes reserve_guest_name (struct service_call *call, const struct id *reservation, const struct id *provider);
 
+/* Whether it is a request that the provider has still to approve or decline. */
+bool reserve_awaits_answer (
+    struct service_call *call, const struct reservation *reservation, const struct id *provider);
+
 /* Stores a new version in which only the contact, metadata or charges changed. It gets no entry in the history. */
 void reserve_store_update (struct service_call *call, struct reservation *reservation);
 

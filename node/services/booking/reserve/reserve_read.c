@@ -2,6 +2,7 @@
  * an answer never says what no entry has decided. */
 #include "node/services/booking/reserve/reserve.h"
 
+#include "node/services/accounts/contact/contact_find.h"
 #include "node/services/base/rights.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/reserve_find.h"
@@ -333,6 +334,8 @@ void reserve_list_read (struct service_call *call)
         return;
     list.reply.reservations = service_alloc (call, page.limit * sizeof *list.reply.reservations);
     list.reply.page_token = read_page (call, &list, &prefix);
+    if (list.request->by_guest && list.request->has_provider)
+        contact_returning_mark (call, list.reply.reservations, list.reply.reservations_count);
     list.reply.has_next_changed_since = list.request->has_changed_since;
     list.reply.next_changed_since = next_changed_since (call);
     list.reply.has_page_token = list.reply.page_token.len > 0;

@@ -1,5 +1,6 @@
 /* Stores a changed reservation, with its event, indexes, units and folio. */
 #include "node/services/base/feed/events_add.h"
+#include "node/services/base/feed/inbox_index.h"
 #include "node/services/base/changes/changes.h"
 #include "node/services/base/rights.h"
 #include "node/services/billing/settlement/audit.h"
@@ -145,6 +146,30 @@ static void mark_former_parts (
     }
 }
 
+bool reserve_awaits_answer (struct service_call *call, const struct reservation *reservation, const struct id *provider)
+{
+    for (size_t i = 0; reservation->state == RESERVE_STATE_HELD && i < reservation->items_count; i++) {
+        if (reserve_item_stage (reservation, i) != RESERVE_STAGE_REQUESTED)
+            continue;
+        const struct id own = offer_head_of (call, &reservation->items[i].offer).provider;
+        if (id_equal (&own, provider))
+            return true;
+    }
+    return false;
+}
+
+/* Updates the inboxes of the providers whose answer `asked` waits for. */
+static void index_request (struct service_call *call, const struct reservation *asked, const struct reservation *now)
+{
+    for (size_t i = 0; asked->state == RESERVE_STATE_HELD && i < asked->items_count; i++) {
+        if (reserve_item_stage (asked, i) != RESERVE_STAGE_REQUESTED)
+            continue;
+        const struct id provider = offer_head_of (call, &asked->items[i].offer).provider;
+        (void) inbox_index_set (call, (struct inbox_row){provider, INBOX_KIND_REQUEST, now->reservation},
+            reserve_awaits_answer (call, now, &provider));
+    }
+}
+
 void reserve_store (struct service_call *call, const struct reservation *reservation)
 {
     reserve_store_decided (call, reservation, NULL);
@@ -171,6 +196,8 @@ void reserve_store_decided (
     reserve_parts_tell (call, reservation);
     mark_former_parts (call, &before, reservation);
     reserve_limit_index (call, reservation);
+    index_request (call, &before, reservation);
+    index_request (call, reservation, reservation);
     if (reservation->has_promotion)
         promotion_follow (call, reservation);
     seating_pacing_store (call, reservation);

@@ -19,6 +19,7 @@
 #define MAITRED_NODE_SERVICES_MESSAGE_MESSAGE_H
 
 #include "node/services/base/recount/recount.h"
+#include "node/services/base/feed/inbox_index.h"
 #include "node/services/base/ids.h"
 #include "node/services/base/service_call.h"
 #include "schemas/generated/message.h"
@@ -56,9 +57,21 @@ struct key message_due_key (const struct conversation *conversation);
 /* Gives the message the next number and the present time, and stores it and the conversation. */
 void message_append (struct service_call *call, struct conversation *conversation, struct message message);
 
+/* ---- message_unread.c */
+
+/* The inbox row of the desk or of the guest. Returns whether they have unread messages from the other side. */
+bool message_unread (
+    struct service_call *call, const struct conversation *conversation, bool of_desk, struct inbox_row *row);
+
+/* Updates both rows after a read mark has moved, or a message has come (`is_new`) or gone. */
+void message_unread_index (struct service_call *call, const struct conversation *conversation, bool is_new);
+
 /* ---- message_booking.c */
 
-service_apply message_open_booking_apply;
+service_apply message_open_booking_apply, message_find_booking_read;
+
+/* For a desk's copy, the reservation and the guest's name. They are zero and empty if the desk no longer has them. */
+struct bytes message_booking_guest (struct service_call *call, const struct conversation *copy, struct id *reservation);
 
 /* Fills in from which business and to which parties a new message goes. False if nobody would get it. */
 bool message_booking_address (struct service_call *call, const struct conversation *copy, struct message *message);

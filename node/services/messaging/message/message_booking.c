@@ -56,28 +56,38 @@ static bool open_copy (struct service_call *call, const struct id *booking, cons
     return true;
 }
 
+/* The party for which the caller acts in the reservation, or zero. `provider` is NULL for the customer. */
+static struct id party_of (
+    struct service_call *call, const struct id *id, const struct id *provider, struct reservation *record)
+{
+    if (!reserve_load (call, id, record))
+        return (struct id){{0}};
+    if (provider == NULL)
+        return !record->has_whole && id_equal (&record->customer, &call->principal.id) ? *id : (struct id){{0}};
+    return reserve_items_at (call, record, provider) != 0 && rights_answers_messages (call, provider)
+               ? *provider
+               : (struct id){{0}};
+}
+
+static void refuse_reservation (struct service_call *call)
+{
+    service_refuse_field (call, STATUS_NOT_FOUND, "NO_RESERVATION",
+        "there is no such reservation of yours; check the id, and as a desk name your provider", "reservation");
+}
+
 void message_open_booking_apply (struct service_call *call)
 {
     const struct open_booking_talk_request *request = call->request;
     struct reservation record;
     struct conversation copy;
     struct bytes login = {0};
-    struct id party = {{0}};
-    if (!reserve_load (call, &request->reservation, &record))
-        record = (struct reservation){0};
-    for (size_t i = 0; i < record.items_count && request->has_provider; i++) {
-        const struct offer_head head = offer_head_of (call, &record.items[i].offer);
-        if (id_equal (&head.provider, &request->provider) && rights_answers_messages (call, &head.provider))
-            party = head.provider;
-    }
-    if (!request->has_provider && !record.has_whole && id_equal (&record.customer, &call->principal.id))
-        party = record.reservation;
+    const struct id party =
+        party_of (call, &request->reservation, request->has_provider ? &request->provider : NULL, &record);
     if (request->has_login && !auth_normalise (call, request->login, &login))
         return;
     if (id_is_zero (&party) ||
         !open_copy (call, record.has_whole ? &record.whole : &record.reservation, &record.customer, &party, &copy)) {
-        service_refuse_field (call, STATUS_NOT_FOUND, "NO_RESERVATION",
-            "there is no such reservation of yours; check the id, and as a desk name your provider", "reservation");
+        refuse_reservation (call);
         return;
     }
     if (!request->has_provider && request->has_login && auth_login_among (login, &call->principal.id, 1) != NULL) {
@@ -123,15 +133,35 @@ void message_booking_deliver (struct service_call *call, const struct booking_me
         writer.login = message->login;
         message_store_talker (call, &copy.conversation, &writer);
         message_append (call, &copy, *message);
+        message_unread_index (call, &copy, true);
     }
 }
 
-/* The parties but the copy's own; none if that is no longer in a booking that stands. */
+/* The conversation of a joint booking ends with it. With one business it goes on, for questions about a fee or a refund. */
+static bool load_open_booking (struct service_call *call, const struct conversation *copy, struct reservation *record)
+{
+    return joint_load (call, &copy->booking, &copy->started_by, record) ||
+           (reserve_load (call, &copy->booking, record) && !record->has_withdrawn && !record->has_parts &&
+               !record->has_wanted && joint_providers (call, record).count == 1);
+}
+
+struct bytes message_booking_guest (struct service_call *call, const struct conversation *copy, struct id *reservation)
+{
+    size_t mark = call->arena->used;
+    struct reservation record;
+    bool found = copy->has_booking && copy->has_provider && load_open_booking (call, copy, &record) &&
+                 reserve_items_at (call, &record, &copy->provider) != 0;
+    *reservation = found ? record.reservation : (struct id){{0}};
+    call->arena->used = mark;
+    return found ? reserve_guest_name (call, reservation, &copy->provider) : (struct bytes){0};
+}
+
+/* The parties but the copy's own; none if that has left the booking, or the conversation has ended. */
 static struct joint_providers other_parties (struct service_call *call, const struct conversation *copy)
 {
     const struct id *own = copy->has_provider ? &copy->provider : &copy->booking;
     struct reservation record;
-    if (!joint_load (call, &copy->booking, &copy->started_by, &record))
+    if (!load_open_booking (call, copy, &record))
         return (struct joint_providers){0};
     struct joint_providers all = joint_providers (call, &record);
     bool is_in = !copy->has_provider;
@@ -141,6 +171,27 @@ static struct joint_providers other_parties (struct service_call *call, const st
             is_in = true;
         }
     return is_in ? all : (struct joint_providers){0};
+}
+
+void message_find_booking_read (struct service_call *call)
+{
+    const struct find_booking_talk_request *request = call->request;
+    struct reservation record;
+    const struct id party =
+        party_of (call, &request->reservation, request->has_provider ? &request->provider : NULL, &record);
+    if (id_is_zero (&party)) {
+        refuse_reservation (call);
+        return;
+    }
+    struct conversation copy = {.has_provider = request->has_provider,
+        .provider = party,
+        .booking = record.has_whole ? record.whole : record.reservation,
+        .started_by = record.customer};
+    struct find_booking_talk_reply reply = {
+        .conversation = ids_of_desk_talk (&copy.booking, &party), .open = other_parties (call, &copy).count > 0};
+    const struct key key = key_entity (TABLE_CONVERSATION, &reply.conversation);
+    reply.has_conversation = service_load (call, &key, &conversation_type, &copy) && copy.has_booking && copy.last > 0;
+    service_reply_ok (call, &find_booking_talk_reply_type, &reply);
 }
 
 bool message_booking_address (struct service_call *call, const struct conversation *copy, struct message *message)

@@ -83,6 +83,7 @@ static size_t drop_of (struct service_call *call, const struct id *id, uint64_t 
         service_remove (call, &row);
     }
     service_store (call, &key, &conversation_type, &conversation);
+    message_unread_index (call, &conversation, false);
     return dropped;
 }
 

@@ -110,6 +110,7 @@ static void finish (
     for (size_t i = 0; i < count; i++)
         message_store_talker (call, &conversation->conversation, &talkers[i]);
     message_change (call, conversation);
+    message_unread_index (call, conversation, false);
     reply (call, conversation);
 }
 

@@ -114,6 +114,9 @@ void message_get_read (struct service_call *call)
     if (!message_open (call, &request->conversation, &reply.conversation, &caller))
         return;
     reply.people_count = message_gather (call, &request->conversation, reply.people);
+    reply.guest_name = message_booking_guest (call, &reply.conversation, &reply.reservation);
+    reply.has_guest_name = reply.guest_name.len > 0;
+    reply.has_reservation = !id_is_zero (&reply.reservation);
     if (!call->damaged)
         service_reply_ok (call, &get_conversation_reply_type, &reply);
 }
@@ -181,6 +184,8 @@ static enum service_row list_row (struct service_call *call, void *argument, con
     if (request->has_changed_since && talk->changed_ms < request->changed_since && talk->unread == 0)
         return SERVICE_ROW_SKIPPED;
     name_others (call, id, &list->reader, talk);
+    talk->guest_name = message_booking_guest (call, &conversation, &(struct id){{0}});
+    talk->has_guest_name = talk->guest_name.len > 0;
     if (talk->has_latest && !load (call, id, conversation.last, &talk->latest))
         return SERVICE_ROW_FULL;
     if (!service_page_room (&list->page, count, call->arena->used - before))

@@ -45,6 +45,7 @@ void message_send_apply (struct service_call *call)
         caller.read = message.number;
         message_store_talker (call, &request->conversation, &caller);
     }
+    message_unread_index (call, &conversation, true);
     if (conversation.has_booking)
         message_booking_pass_on (call, &conversation, &message);
     struct send_message_reply reply = {
@@ -69,6 +70,7 @@ void message_ack_apply (struct service_call *call)
     if (request->read > caller.read || PLANTED (MESSAGE_UNREAD_AGAIN)) {
         caller.read = request->read;
         message_store_talker (call, &request->conversation, &caller);
+        message_unread_index (call, &conversation, false);
     }
     struct ack_messages_reply reply = {.conversation = request->conversation, .read = caller.read};
     service_reply_ok (call, &ack_messages_reply_type, &reply);
