@@ -16,6 +16,8 @@ browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 
 @test "owners open a business, set it up and frame its booking form" { browse owner; }
 
+@test "staff notice what needs them, and write to guests" { browse notice; }
+
 @test "owners undo changes, and businesses are suspended and deleted" { browse owner_changes; }
 @test "legal texts, second factors, invitations, and the export and erasure of guests' data" { browse privacy; }
 

@@ -206,11 +206,10 @@ task ("G16: see upcoming and past bookings and orders, and print a receipt and a
 task ("G16: write to the business, whose desk answers", async () => {
   const [user, clerk] = [await account (), await account ()], hotel = await business ("hotel", "Seaview");
   await api ("POST", `/v1/providers/${hotel.id}/members`, { members: [{ login: clerk.login, role: "staff" }] });
-  const { id, reference } = await book ([stay (await offer (hotel, "Double"), 30)], user.token);
   const desk = await visit (`/staff/${hotel.id}/messages`, { user: clerk });
   await see (desk, "No messages.");
   await checkPage (desk, "guest-desk-inbox-empty");
-  const page = await visitByPhone (`/bookings/${id}`, { user });
+  const page = await visitByPhone (hotel.path, { user });
   await follow (page, "Send a message");
   await page.getByLabel ("Your message").fill ("Is there a <b>cot</b>?");
   await checkPage (page, "guest-compose");
@@ -219,7 +218,7 @@ task ("G16: write to the business, whose desk answers", async () => {
   await see (desk, "1 unread");
   await checkPage (desk, "guest-desk-inbox");
   await follow (desk, user.login);
-  await see (desk.getByRole ("log"), reference);
+  await see (desk.getByRole ("log"), "Is there a <b>cot</b>?");
   await see (page, /· Read$/);
   await desk.getByLabel ("Your message").fill ("Yes, at no charge.");
   await press (desk, "Send");

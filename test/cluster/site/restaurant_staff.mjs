@@ -6,7 +6,12 @@ import { at, bookingsOf, bookTable, button, closed, fill, member, order, ordersO
 
 const tablet = { width: 1024, height: 768 };
 const toTheDoor = { handover: "delivery", address: "1 High Street" };
-const tab = (page, name) => page.getByRole ("navigation", { name: "Staff pages" }).getByRole ("link", { name }).click ();
+async function tab (page, name) {
+  const bar = page.getByRole ("navigation", { name: "Staff pages" }), link = bar.getByRole ("link", { name, includeHidden: true });
+  await link.waitFor ({ state: "attached" });
+  if (!await link.isVisible ()) await press (bar, "More");
+  await link.click ();
+}
 const read = ({ id }) => api ("GET", `/v1/orders/${id}`);
 const ticket = (page, number) => page.getByRole ("article", { name: new RegExp (`#${number}$`) });
 const partyRow = (page, name) => page.getByRole ("row").filter ({ hasText: name });

@@ -80,11 +80,11 @@ for (const apart of [false, true]) {
     const host = await hall.staff ("/bookings");
     await see (host, `Joint, with ${band.name}`);
     await follow (host, "Ann Daly");
-    await see (host.getByRole ("log"), /set up\?Guest,/);
+    await see (host.getByRole ("log"), /set up\?Ann Daly,/);
     await say (host, "From noon.");
     await see (host.getByRole ("log"), /noon\.You,/);
     const player = await band.staff ("/messages");
-    await follow (player, `Booking ${(await storedBooking (page)).reference}`);
+    await player.getByRole ("link", { name: `Booking ${(await storedBooking (page)).reference}` }).click ();
     await see (player.getByRole ("log"), `From noon.${hall.name}`);
     await say (player, "We come at two.");
     for (const one of [page, host]) await see (one.getByRole ("log"), `We come at two.${band.name}`);
@@ -186,7 +186,7 @@ for (const apart of [false, true]) {
     assert.deepEqual ((await storedBooking (page)).providers.sort (), [otherBand.id, otherHall.id].sort ());
     await see (page, `Venue: ${otherHall.name}`);
     const player = await otherBand.staff ("/messages");
-    await follow (player, `Booking ${(await storedBooking (page)).reference}`);
+    await player.getByRole ("link", { name: `Booking ${(await storedBooking (page)).reference}` }).click ();
     await see (player.getByRole ("log"), `The new venue is ${otherHall.name}`);
   });
 

@@ -1,6 +1,6 @@
 import { write } from "@/api/client";
 import { useSession } from "@/api/session";
-import { Redirect } from "@/app/routing";
+import { Landing } from "@/app/landing";
 import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { useDraft } from "@/ui/fields";
@@ -12,7 +12,7 @@ export default function Login() {
   const { back, withBack } = useBack();
   const { draft, bind } = useDraft({ login: "", password: "" });
   const { otp, field, watch } = useOtp();
-  if (session.login) return <Redirect to={back} />;
+  if (session.login) return <Landing back={back} />;
   const logIn = async () => {
     await write("post", "/v1/session", {}, { ...draft, otp }).catch(watch);
     await session.reload();

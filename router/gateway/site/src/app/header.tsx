@@ -1,12 +1,13 @@
-import { useEffect, useRef, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { write } from "@/api/client";
+import { usePersonName } from "@/api/person-name";
 import { hasRole, loginUrl, useSession } from "@/api/session";
 import type { Provider } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { storage } from "@/lib/storage";
 import { ActionButton } from "@/ui/action";
 import { Brand } from "./brand";
+import { useFoldedMenu } from "./folded-menu";
 
 export async function logOut() {
   await write("delete", "/v1/session", {});
@@ -14,37 +15,35 @@ export async function logOut() {
   location.assign("/"); // a new page keeps nothing of the user in memory
 }
 
-/** On a phone, the links fold away behind a button. A choice, Escape or a tap elsewhere closes them. */
-function useFoldedMenu() {
-  const [open, setOpen] = useState(false);
-  const button = useRef<HTMLButtonElement>(null);
-  useEffect(() => {
-    if (!open) return;
-    const onClick = ({ target }: MouseEvent) => target !== button.current && setOpen(false);
-    const onKey = ({ key }: KeyboardEvent) => {
-      if (key !== "Escape") return;
-      setOpen(false);
-      button.current?.focus();
-    };
-    addEventListener("click", onClick);
-    addEventListener("keydown", onKey);
-    return () => {
-      removeEventListener("click", onClick);
-      removeEventListener("keydown", onKey);
-    };
-  }, [open]);
-  return { ref: button, "aria-expanded": open, onClick: () => setOpen(!open) };
+/** The staff pages have their own link to the inbox. */
+export function UserLinks() {
+  const session = useSession();
+  const { path } = useLocation();
+  const name = usePersonName(session.login ?? undefined, path.startsWith("/account"));
+  const link = (url: string, text: string) => (
+    <a href={url} aria-current={path === url ? "page" : undefined}>
+      {text}
+    </a>
+  );
+  return (
+    <>
+      {link("/bookings", t("My bookings"))}
+      {!path.startsWith("/staff/") && link("/messages", t("Messages"))}
+      {link("/business", t("My business"))}
+      {hasRole(session, "courier") && link("/courier", t("Deliveries"))}
+      {hasRole(session, "admin", "operator") && link("/admin", t("Administration"))}
+      {link("/account", name === session.login ? t("Account") : t("Account: {name}", { name }))}
+      <ActionButton class="quiet small" onClick={logOut}>
+        {t("Log out")}
+      </ActionButton>
+    </>
+  );
 }
 
 export function Header({ brand }: { brand: Provider | undefined }) {
   const session = useSession();
   const { path } = useLocation();
   const toggle = useFoldedMenu();
-  const link = (url: string, text: string) => (
-    <a href={url} aria-current={path === url ? "page" : undefined}>
-      {text}
-    </a>
-  );
   return (
     <header class="site-header no-print">
       <a class="skip" href="#main" onClick={skip}>
@@ -69,19 +68,9 @@ export function Header({ brand }: { brand: Provider | undefined }) {
       )}
       <nav id="main-menu" aria-label={t("Main menu")}>
         {session.login ? (
-          <>
-            {link("/bookings", t("My bookings"))}
-            {link("/messages", t("Messages"))}
-            {link("/business", t("My business"))}
-            {hasRole(session, "courier") && link("/courier", t("Deliveries"))}
-            {hasRole(session, "admin", "operator") && link("/admin", t("Administration"))}
-            {link("/account", t("Account"))}
-            <ActionButton class="quiet small" onClick={logOut}>
-              {t("Log out")}
-            </ActionButton>
-          </>
+          <UserLinks />
         ) : (
-          !/^\/(login|register|reset)/.test(path) && link(loginUrl(), t("Log in"))
+          !/^\/(login|register|reset)/.test(path) && <a href={loginUrl()}>{t("Log in")}</a>
         )}
       </nav>
     </header>

@@ -1,71 +1,49 @@
-// The staff pages of one business: its tabs, and the event feed that keeps them current.
+// The staff pages of one business: its navigation, and the event feed that keeps them current.
 import { useLocation } from "preact-iso/router";
 import { isRefusal } from "@/api/client";
 import { Live } from "@/api/live";
-import { businessUrl, isVenue, ProviderContext, readProvider, readProviderId, staffUrl } from "@/api/provider";
+import { ProviderContext, readProvider, readProviderId, staffUrl } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { readRole, RoleContext, type Role } from "@/api/role";
 import { useSession } from "@/api/session";
 import type { Provider } from "@/api/types";
 import { t } from "@/lib/i18n";
-import { useTrades, type Trades } from "@/restaurant/trades";
-import { DeskTools } from "@/desk/bookings/desk-tools";
-import { Loaded, Page, Tabs } from "@/ui/page";
+import { useTrades } from "@/restaurant/trades";
+import { NeedsYou } from "@/desk/inbox/needs-you";
+import { InboxContext, useInbox } from "@/desk/inbox/use-inbox";
+import { Loaded, Loading, Page } from "@/ui/page";
 import { staffRoutes } from "./routes";
 import { Redirect, Routes, type PageProps } from "./routing";
+import { StaffBar } from "./staff-bar";
+import { staffPages, type StaffPages } from "./staff-pages";
 import { SuspensionNotice } from "./suspension";
 
-function tabsOf(provider: Provider, role: Role, trades: Trades): [path: string, text: string][] {
-  if (role === "housekeeper") return [["/housekeeping", t("Housekeeping")]];
-  if (role === "waiter")
-    return tabsOf(provider, "staff", trades).filter(([path]) =>
-      /^\/(tables|kitchen|dishes|orders|bookings)$/.test(path),
-    );
-  const { kind } = provider;
-  const desk = role === "owner" || role === "staff";
-  const restaurant = kind === "restaurant";
-  const tabs: [shown: boolean, path: string, text: string][] = [
-    [desk && isVenue(provider), "/diary", t("Diary")],
-    [desk && !restaurant, "/today", t("Today")],
-    [desk && !restaurant && kind !== "band", "/plan", kind === "hotel" ? t("Room plan") : t("Plan")],
-    [desk && trades.tables, "/tables", t("Tables")],
-    [role === "kitchen" || (desk && trades.dishes), "/kitchen", t("Kitchen")],
-    [role === "kitchen" || (desk && trades.dishes), "/dishes", t("Dishes")],
-    [role === "kitchen" || (desk && trades.dishes), "/orders", t("Orders")],
-    [role === "courier" || role === "kitchen" || (desk && trades.dishes), "/deliveries", t("Deliveries")],
-    [desk, "/bookings", t("Bookings")],
-    [desk && kind === "hotel", "/housekeeping", t("Housekeeping")],
-    [desk && !restaurant, "/rates", t("Rates")],
-    [desk && isVenue(provider) && kind !== "band", "/members", t("Members")],
-    [desk, "/invoices", t("Invoices")],
-    [desk, "/till", t("Till")],
-    [desk, "/messages", t("Messages")],
-    [desk, "/reports", t("Reports")],
-    [role === "staff" || (desk && restaurant), "/calendars", t("Calendars")], // other owners have them in the settings
-    [role === "owner", "/settings", t("Settings")],
-  ];
-  return tabs.filter(([shown]) => shown).map(([, path, text]) => [path, text]);
+/** Inside <Live>, so that no change falls between the feed's position and the first read of the inbox. */
+function Pages({ pages, section }: { pages: StaffPages; section: string }) {
+  const inbox = useInbox();
+  const isLanding = useLocation().path.split("/").length === 4 && section === pages.main[0];
+  return (
+    <InboxContext.Provider value={inbox}>
+      <StaffBar pages={pages} section={section} />
+      <SuspensionNotice />
+      {isLanding && section !== "deliveries" && (
+        <NeedsYou brief without={section === "kitchen" ? "order" : undefined} />
+      )}
+      <Routes routes={staffRoutes} depth={2} />
+    </InboxContext.Provider>
+  );
 }
 
 function Workplace({ provider, role }: { provider: Provider; role: Role }) {
-  const { path } = useLocation();
-  const section = path.split("/")[3];
+  const section = useLocation().path.split("/")[3];
   const trades = useTrades(provider, section);
-  const tabs = tabsOf(provider, role, trades).map(([to, text]): [string, string] => [staffUrl(provider, to), text]);
-  if (!section && tabs[0]) return <Redirect to={tabs[0][0]} />;
+  const pages = staffPages(provider, role, trades);
+  if (!section) return trades ? <Redirect to={staffUrl(provider, `/${pages.main[0]}`)} /> : <Loading />;
   return (
     <ProviderContext.Provider value={provider}>
       <RoleContext.Provider value={role}>
-        <div class="staff-bar no-print">
-          <a class="staff-name" href={businessUrl(provider)}>
-            {provider.name}
-          </a>
-          <Tabs label={t("Staff pages")} tabs={tabs} current={staffUrl(provider, `/${section}`)} />
-          {(role === "owner" || role === "staff") && <DeskTools />}
-        </div>
-        <SuspensionNotice />
         <Live about={provider.id} background={section === "kitchen"}>
-          <Routes routes={staffRoutes} depth={2} />
+          <Pages pages={pages} section={section} />
         </Live>
       </RoleContext.Provider>
     </ProviderContext.Provider>

@@ -4,6 +4,7 @@ import { route, type Route } from "@/app/routing";
 export const deskStaffRoutes: Route[] = [
   route("/today", () => import("./today/today")),
   route("/diary", () => import("./diary/diary")),
+  route("/messages", () => import("./inbox/inbox-page")),
   route("/plan", () => import("./plan/plan")),
   route("/bookings", () => import("./bookings/bookings")),
   route("/bookings/:id", () => import("./booking/booking")),

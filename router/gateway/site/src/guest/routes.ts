@@ -27,7 +27,4 @@ export const guestBusinessRoutes: Route[] = [
 ];
 
 /** Below /staff/PROVIDER. */
-export const guestStaffRoutes: Route[] = [
-  route("/messages", () => import("./messages/desk-inbox")),
-  route("/messages/:id", () => import("./messages/conversation")),
-];
+export const guestStaffRoutes: Route[] = [route("/messages/:id", () => import("./messages/conversation"))];

@@ -18,15 +18,14 @@ async function sells(provider: string, kind: "dish" | "table"): Promise<boolean>
   return false;
 }
 
-/** It is read again when `occasion` changes, not for every event, and the page does not wait for it. */
-export function useTrades({ id, kind }: Provider, occasion: unknown): Trades {
-  const [found, setFound] = useState<Trades>({ dishes: false, tables: false });
+/** It is read again when `occasion` changes, not for every event, and is undefined at first. */
+export function useTrades({ id }: Provider, occasion: unknown): Trades | undefined {
+  const [found, setFound] = useState<Trades | undefined>(undefined);
   useEffect(() => {
-    if (kind === "restaurant") return;
     Promise.all([sells(id, "dish"), sells(id, "table")]).then(
       ([dishes, tables]) => setFound({ dishes, tables }),
-      () => {}, // the page's own queries report a failure
+      () => setFound(known => known ?? { dishes: false, tables: false }), // the page's own queries report a failure
     );
-  }, [id, kind, occasion]);
-  return kind === "restaurant" ? { dishes: true, tables: true } : found;
+  }, [id, occasion]);
+  return found;
 }

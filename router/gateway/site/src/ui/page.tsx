@@ -5,6 +5,7 @@ import { useLocation } from "preact-iso/router";
 import type { Pages, Query } from "@/api/query";
 import type { Schemas } from "@/api/types";
 import { t } from "@/lib/i18n";
+import { setTitle } from "@/lib/title";
 import { ErrorMessage } from "./action";
 
 interface PageProps {
@@ -19,7 +20,7 @@ interface PageProps {
 
 /** The page's one h1, and the title of the browser's tab. */
 export function Page({ title, subtitle, actions, children, ...rest }: PageProps) {
-  useEffect(() => void (document.title = title), [title]);
+  useEffect(() => setTitle({ page: title }), [title]);
   return (
     <div class={`stack page ${rest.class ?? ""}`}>
       <div class="row between">

@@ -13,7 +13,7 @@ import { Loaded, Page } from "@/ui/page";
 import { StageBadge } from "../bookings/table";
 import { Folio } from "../money/folio";
 import { bookedLengthText, bookedPeriodText, momentText, readBooking, type Booking } from "../shared/bookings";
-import { hasWithdrawn, isShared, JointWith, withdrawnOthers } from "../shared/joint";
+import { hasWithdrawn, JointWith, withdrawnOthers } from "../shared/joint";
 import { StageButtons, TaskDialog, type Task } from "./actions";
 import { Charges } from "./charges";
 import { Guest } from "./guest";
@@ -121,9 +121,7 @@ export default function BookingPage({ id }: PageProps<"id">) {
                   mayWaive
                 />
               )}
-              {isShared(booking, provider.id) && !booking.replaces && booking.stage !== "waiting" && (
-                <BookingConversation key={id} booking={booking} provider={provider.id} />
-              )}
+              {!booking.replaces && <BookingConversation key={id} booking={booking} desk={provider} />}
               <History booking={booking} />
             </div>
             <div class="stack">

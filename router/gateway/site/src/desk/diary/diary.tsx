@@ -10,10 +10,8 @@ import { ConflictNotice } from "@/owner/calendars/conflicts";
 import { hasDates } from "@/owner/parts/words";
 import { UnsharedNotice } from "@/owner/resources/unshared";
 import { Loaded, Page } from "@/ui/page";
-import { readBookings } from "../shared/bookings";
 import { DayPicker, useDay } from "../shared/days";
 import { stepMinutes, useOffers } from "../shared/offers";
-import { Refunds } from "../money/refunds";
 import { useBusinessToday } from "./business-day";
 import { CloseDialog, closingTitle, Closures } from "./closures";
 import { DiaryDay } from "./day";
@@ -47,23 +45,6 @@ function Days({ days, entries }: { days: string[]; entries: Entry[] }) {
         );
       })}
     </ol>
-  );
-}
-
-function Requests() {
-  const provider = useProvider();
-  const { data = [] } = useQuery(
-    () => readBookings(provider.id, { state: "held", first_day: addDays(today(provider.zone), -1) }),
-    [provider.id],
-  );
-  const waiting = data.filter(({ stage }) => stage === "requested").length;
-  if (waiting === 0) return null;
-  return (
-    <p class="notice warning no-print">
-      <a href={staffUrl(provider, "/today?list=requests")}>
-        {t("{count, plural, one {# request} other {# requests}} to answer", { count: waiting })}
-      </a>
-    </p>
   );
 }
 
@@ -101,8 +82,6 @@ function DiaryPage({ offers }: { offers: Offer[] }) {
     <Page title={t("Diary")} subtitle={subtitle} actions={actions}>
       <ConflictNotice />
       <UnsharedNotice />
-      <Requests />
-      <Refunds />
       <Closures offers={offers} />
       <Loaded query={diary}>
         {({ entries, units }) =>

@@ -4,35 +4,23 @@ import { useQuery } from "@/api/query";
 import { withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { useDebounced } from "@/lib/timers";
-import { bookedPeriodText, byText, readBookings, stages, type Booking } from "../shared/bookings";
+import { bookedPeriodText, readBookings, stages, type Booking } from "../shared/bookings";
 
 const BOOKINGS_MAX = 20;
 const SHOWN_MAX = 3;
 
-/** Bookings under one name are one guest's, unless their e-mail addresses or telephone numbers differ. */
-function byGuest(bookings: Booking[]) {
-  const guests: { latest: Booking; all: Booking[] }[] = [];
-  const agree = (a?: string, b?: string) => !a || !b || a === b;
-  for (const booking of bookings.filter(one => one.contact?.name).sort((a, b) => byText(b.created_at, a.created_at))) {
-    const { email, telephone } = booking.contact ?? {};
-    const known = guests.find(({ all }) =>
-      all.every(
-        ({ name, contact }) =>
-          name === booking.name &&
-          (email && contact?.email ? email === contact.email : agree(telephone, contact?.telephone)),
-      ),
-    );
-    if (known) known.all.push(booking);
-    else guests.push({ latest: booking, all: [booking] });
-  }
-  return guests;
-}
+/** The server says which bookings are of one guest, and lists the newest first. */
+const byGuest = (bookings: Booking[]) =>
+  bookings.flatMap(({ id }) => {
+    const all = bookings.filter(({ same_guest, contact }) => same_guest === id && contact?.name);
+    return all[0] ? { latest: all[0], all } : [];
+  });
 
 export function ReturningGuests({ name, onChoose }: { name: string; onChoose: (earlier: Booking) => void }) {
   const provider = useProvider();
   const find = useDebounced(name.trim());
   const { data = [] } = useQuery(
-    async () => (find.length < 3 ? [] : readBookings(provider.id, { find }, BOOKINGS_MAX)),
+    async () => (find.length < 3 ? [] : readBookings(provider.id, { find, by_guest: true }, BOOKINGS_MAX)),
     [provider.id, find],
     { keepPrevious: true },
   );
@@ -46,7 +34,15 @@ export function ReturningGuests({ name, onChoose }: { name: string; onChoose: (e
         const notes = new Set(all.flatMap(one => [one.guests?.[0]?.note, one.metadata?.desk_note]).filter(Boolean));
         return (
           <div key={latest.id} class="stack tight">
-            <button onClick={() => onChoose({ ...latest, contact, guests: all.find(one => one.guests)?.guests })}>
+            <button
+              onClick={() =>
+                onChoose({
+                  ...latest,
+                  contact,
+                  guests: all.find(one => one.guests && one.name === latest.name)?.guests,
+                })
+              }
+            >
               {t("Use {name}", { name: latest.name })}
             </button>
             <small>{[contact.email, contact.telephone].filter(Boolean).join(" · ")}</small>

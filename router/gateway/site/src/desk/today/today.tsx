@@ -9,7 +9,6 @@ import { ConflictNotice } from "@/owner/calendars/conflicts";
 import { Badge, Empty, Loaded, Page, Tabs } from "@/ui/page";
 import { StageButtons, TaskDialog, type Task } from "../booking/actions";
 import { BookingTable, saveBookings } from "../bookings/table";
-import { Refunds } from "../money/refunds";
 import { isAwaited, momentText, type Booking } from "../shared/bookings";
 import { DayPicker, useDay, useToday } from "../shared/days";
 import { ExportButton } from "../shared/export";
@@ -158,7 +157,6 @@ export default function Today() {
           {t("Guests who should have left on earlier days may be missing here. Look for them under Bookings.")}
         </small>
       )}
-      <Refunds />
       {task && <TaskDialog task={task} onClose={() => setTask(undefined)} />}
     </Page>
   );

@@ -1,7 +1,7 @@
 // One booking, from the hold to the receipt.
 import { useEffect, useState } from "preact/hooks";
 import { read, readFile } from "@/api/client";
-import { isMailLink, pageGuestKey, withGuestKey } from "@/api/guest-key";
+import { pageGuestKey, withGuestKey } from "@/api/guest-key";
 import { Live } from "@/api/live";
 import { useQuery } from "@/api/query";
 import type { Reservation } from "@/api/types";
@@ -218,10 +218,7 @@ function BookingPage({ id }: { id: string }) {
           <div class={booking.state === "held" ? "with-side booking-unpaid" : "with-side"}>
             <div class="stack">
               <Details booking={booking} expanded={expanded} />
-              {(booking.providers ?? booking.withdrawn) &&
-                !booking.replaces &&
-                stage !== "waiting" &&
-                !isMailLink() && <BookingConversation key={id} booking={booking} />}
+              {!booking.replaces && <BookingConversation key={id} booking={booking} />}
               {booking.series && !pageGuestKey() && (
                 <SeriesCard
                   id={booking.series}

@@ -1,8 +1,6 @@
 // What is booked, for whom, and where.
 import { businessUrl } from "@/api/provider";
 import type { Provider, Reservation } from "@/api/types";
-import { isEmbedded } from "@/app/embedded";
-import { withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { ItemSummary, Telephone } from "../shared/item-summary";
 import {
@@ -17,23 +15,18 @@ import {
 } from "../shared/items";
 import { StageBadge } from "./stage";
 
-function Place({ provider, booking }: { provider: Provider; booking: Reservation }) {
+function Place({ provider }: { provider: Provider }) {
   return (
     <div class="stack tight">
       <h3>
         <a href={businessUrl(provider)}>{provider.name}</a>
       </h3>
       {provider.address && <p class="user-text">{provider.address}</p>}
-      <p class="row">
-        {provider.telephone && <Telephone number={provider.telephone} />}
-        <a
-          class="no-print"
-          href={withQuery("/messages/new", { to: provider.id, about: booking.reference })}
-          target={isEmbedded ? "_blank" : undefined}
-        >
-          {t("Send a message")}
-        </a>
-      </p>
+      {provider.telephone && (
+        <p>
+          <Telephone number={provider.telephone} />
+        </p>
+      )}
     </div>
   );
 }
@@ -112,7 +105,7 @@ export function Details({ booking, expanded }: { booking: Reservation; expanded:
       <section class="card stack">
         <h2>{providersOf(items, expanded).some(({ kind }) => kind === "band") ? t("Contact") : t("Where")}</h2>
         {providersOf(items, expanded).map(provider => (
-          <Place key={provider.id} provider={provider} booking={booking} />
+          <Place key={provider.id} provider={provider} />
         ))}
       </section>
     </>

@@ -2,6 +2,7 @@
 import { useContext } from "preact/hooks";
 import { write } from "@/api/client";
 import { Live } from "@/api/live";
+import { usePersonName } from "@/api/person-name";
 import { ProviderContext, staffUrl } from "@/api/provider";
 import { useSession } from "@/api/session";
 import type { PageProps } from "@/app/routing";
@@ -19,6 +20,8 @@ function Thread({ id }: { id: string }) {
   const { user = "" } = useSession();
   const navigate = useNavigate();
   const { query, showEarlier } = useThread(id);
+  const others = query.data?.people.flatMap(({ person, login }) => (person !== user && login) || []) ?? [];
+  const names = usePersonName(others.length === 1 ? others[0] : undefined) ?? others.join(", ");
   if (isNotYours(query.error)) return <NotFound />;
   const leave = async () => {
     const text = t("You will no longer see its messages, or get new ones.");
@@ -34,16 +37,20 @@ function Thread({ id }: { id: string }) {
       {thread => {
         const { conversation, people } = thread;
         const self = people.some(({ person, left }) => person === user && !left) ? user : conversation.provider;
-        const logins = people.flatMap(({ person, login }) => (person !== self && login) || []).join(", ");
-        const title = (desk ? logins : (conversation.title ?? logins)) || t("Conversation");
+        const title = (desk ? names : (conversation.title ?? names)) || t("Conversation");
         const back = <a href={desk ? staffUrl(desk, "/messages") : "/messages"}>{t("All messages")}</a>;
         if (conversation.booking) {
           const url = desk
-            ? withQuery(staffUrl(desk, "/bookings"), { find: conversation.title })
+            ? staffUrl(
+                desk,
+                thread.reservation
+                  ? `/bookings/${thread.reservation}`
+                  : withQuery("/bookings", { find: conversation.title }),
+              )
             : `/bookings/${conversation.booking}`;
           return (
             <Page
-              title={bookingTitle(conversation.title)}
+              title={bookingTitle(conversation.title, thread.guest_name)}
               subtitle={t("The customer and all businesses in this booking read these messages.")}
               class="messages"
               actions={

@@ -1,46 +1,56 @@
 import type { ComponentChildren } from "preact";
-import { useZone } from "@/api/provider";
-import type { Schemas } from "@/api/types";
+import { usePersonName } from "@/api/person-name";
+import { staffUrl, useZone } from "@/api/provider";
 import { dayOf, formatClock, formatShortDay, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { Badge, Empty } from "@/ui/page";
+import type { Talk } from "./talks";
 import "../shared/shared.css";
 import "./messages.css";
-
-type Talk = Schemas["Talk"];
-
-interface Props {
-  talks: Talk[];
-  /** The address below which the conversations are. */
-  base: string;
-  nameOf: (talk: Talk) => string;
-  empty: ComponentChildren;
-}
 
 export const sentText = (time: string, zone: string | undefined) =>
   dayOf(time, zone) === today(zone)
     ? formatClock(time, zone)
     : `${formatShortDay(time, zone)}, ${formatClock(time, zone)}`;
 
-export const bookingTitle = (reference = "") => t("Booking {reference}", { reference });
+export const bookingTitle = (reference = "", guest?: string) =>
+  [guest, t("Booking {reference}", { reference })].filter(Boolean).join(" · ");
 
-/** Conversations, the most recent first. */
-export function TalkList({ talks, base, nameOf, empty }: Props) {
+function TalkLink({ talk: { id, desk, booking, title, logins, guest_name } }: { talk: Talk }) {
+  const people = usePersonName(!booking && logins.length === 1 ? logins[0] : undefined) ?? logins.join(", ");
+  return (
+    <a href={desk ? staffUrl(desk, `/messages/${id}`) : `/messages/${id}`}>
+      {booking
+        ? bookingTitle(title, guest_name)
+        : desk
+          ? people || t("Guest")
+          : (title ?? (people || t("Conversation")))}
+    </a>
+  );
+}
+
+/** Conversations: the unread ones first, and then the most recent. */
+export function TalkList({ talks, empty }: { talks: Talk[]; empty: ComponentChildren }) {
   const zone = useZone();
   if (talks.length === 0) return <Empty>{empty}</Empty>;
   return (
     <ul class="plain-list stack tight">
       {talks
-        .toSorted((a, b) => Date.parse(b.changed_at) - Date.parse(a.changed_at))
+        .toSorted(
+          (a, b) => Math.sign(b.unread) - Math.sign(a.unread) || Date.parse(b.changed_at) - Date.parse(a.changed_at),
+        )
         .map(talk => (
-          <li key={talk.id} class="card stack tight guest-link-card">
+          <li key={`${talk.id} ${talk.desk?.id}`} class="card stack tight guest-link-card">
             <div class="row between">
               <h2>
-                <a href={`${base}/${talk.id}`}>{talk.booking ? bookingTitle(talk.title) : nameOf(talk)}</a>
+                <TalkLink talk={talk} />
               </h2>
               <span class="row">
                 {talk.unread > 0 && <Badge tone="info">{t("{count} unread", { count: talk.unread })}</Badge>}
-                <small>{sentText(talk.changed_at, zone)}</small>
+                <small>
+                  {talk.desk && `${talk.desk.name} · `}
+                  {sentText(talk.changed_at, zone)}
+                </small>
               </span>
             </div>
             <p class="muted message-preview">

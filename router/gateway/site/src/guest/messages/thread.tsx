@@ -27,10 +27,11 @@ async function readThread(id: string, earlierPages: number) {
   return { ...newest, ...about, messages, hasEarlier: hasEarlier() };
 }
 
-export function Reply({ id }: { id: string }) {
+/** `open` starts the conversation and returns its id. With it, `id` only names the draft. */
+export function Reply({ id, open }: { id: string; open?: () => Promise<string> }) {
   const [text, setText] = useStored(`message:${id}`, "");
   const send = async () => {
-    await write("post", "/v1/conversations/{id}/messages", { id }, { text: text.trim() });
+    await write("post", "/v1/conversations/{id}/messages", { id: open ? await open() : id }, { text: text.trim() });
     setText("");
   };
   return (
@@ -40,7 +41,7 @@ export function Reply({ id }: { id: string }) {
   );
 }
 
-/** It also marks the messages as read. */
+/** It also marks the messages as read, unless the tab is hidden. */
 export function useThread(id: string) {
   const [earlierPages, setEarlierPages] = useState(0);
   // It also polls, because a new read mark is not an event.
@@ -51,7 +52,13 @@ export function useThread(id: string) {
   const { last = 0, read: mark = 0 } = query.data ?? {};
   // If this fails, the messages merely stay unread.
   useEffect(() => {
-    if (mark < last) write("post", "/v1/conversations/{id}/read", { id }, { read: last }).catch(() => {});
+    const markRead = () => {
+      if (mark < last && !document.hidden)
+        write("post", "/v1/conversations/{id}/read", { id }, { read: last }).catch(() => {});
+    };
+    markRead();
+    document.addEventListener("visibilitychange", markRead);
+    return () => document.removeEventListener("visibilitychange", markRead);
   }, [mark, last]);
   return { query, showEarlier: () => setEarlierPages(earlierPages + 1) };
 }
@@ -60,7 +67,7 @@ interface Props {
   thread: Awaited<ReturnType<typeof readThread>>;
   /** The reader's user or provider. The customer of a booking needs none. */
   self?: string;
-  /** The name of an author who has no login. */
+  /** The name of the other side, or of an author who has no login. */
   other?: string;
   onEarlier: () => void;
 }
@@ -83,7 +90,12 @@ export function MessageLog({ thread, self, other = t("Guest"), onEarlier }: Prop
         <div key={message.number} class={isOwn(message) ? "message own" : "message"}>
           <p class="user-text">{message.text}</p>
           <small>
-            {isOwn(message) ? t("You") : (message.business ?? message.login ?? other)}, {sentText(message.at, zone)}
+            {isOwn(message)
+              ? t("You")
+              : (message.business ??
+                thread.guest_name ??
+                (conversation.pair && !conversation.booking ? other : (message.login ?? other)))}
+            , {sentText(message.at, zone)}
             {isOwn(message) && message.number === last && isRead && ` · ${t("Read")}`}
           </small>
         </div>

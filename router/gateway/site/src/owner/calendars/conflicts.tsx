@@ -2,7 +2,7 @@
 import "./calendars.css";
 import { read, write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
-import { usePages, useQuery } from "@/api/query";
+import { usePages } from "@/api/query";
 import type { Schemas } from "@/api/types";
 import { formatDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
@@ -90,35 +90,13 @@ export function ConflictList() {
   );
 }
 
-function useConflictCount(): number {
-  const { id: provider } = useProvider();
-  const load = () => read("/v1/providers/{provider}/calendar-conflicts", { provider, page_size: 1 });
-  return useQuery(load, [provider], { refreshMs: REFRESH_MS }).data?.total ?? 0;
-}
-
-/** For the desk's Today page. It shows nothing while the portals match the bookings and can read them. */
+/** For the desk's first page. It shows nothing while the portals can read the bookings. */
 export function ConflictNotice() {
-  const provider = useProvider();
-  const count = useConflictCount();
-  const stopped = usePortalStopped();
-  return (
-    <>
-      {stopped && (
-        <p class="notice danger" role="alert">
-          {t(
-            "A booking portal can no longer see which nights are taken. An owner must replace its link under Settings, Calendars.",
-          )}
-        </p>
+  return usePortalStopped() ? (
+    <p class="notice danger" role="alert">
+      {t(
+        "A booking portal can no longer see which nights are taken. An owner must replace its link under Settings, Calendars.",
       )}
-      {count > 0 && (
-        <p class="notice danger" role="alert">
-          {t(
-            "{count, plural, one {A stay from a booking portal does} other {# stays from booking portals do}} not match your bookings.",
-            { count },
-          )}{" "}
-          <a href={staffUrl(provider, "/calendars")}>{t("See the conflicts")}</a>
-        </p>
-      )}
-    </>
-  );
+    </p>
+  ) : null;
 }

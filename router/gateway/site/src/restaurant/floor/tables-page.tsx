@@ -5,7 +5,6 @@ import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useQueryString } from "@/lib/address";
 import { addDays, formatDay, isDay, today } from "@/lib/dates";
-import { Refunds } from "@/desk/money/refunds";
 import { t } from "@/lib/i18n";
 import { Checkbox, TextField } from "@/ui/fields";
 import { Linked } from "@/ui/linked";
@@ -112,7 +111,6 @@ export default function TablesPage() {
     : "";
   return (
     <Page title={t("Tables")} subtitle={formatDay(day) + covers} actions={actions}>
-      <Refunds />
       <Loaded query={service}>{loaded => <Floor service={loaded} isToday={day === present} open={open} />}</Loaded>
       {data && party && <PartyDialog party={party} service={data} onClose={close} />}
       {data && opened.walkIn && <WalkInDialog service={data} tables={opened.walkIn} onClose={close} />}

@@ -5,7 +5,6 @@ import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Order } from "@/api/types";
 import { useQueryString } from "@/lib/address";
-import { Refunds } from "@/desk/money/refunds";
 import { t } from "@/lib/i18n";
 import { useNow } from "@/lib/timers";
 import { Empty, Loaded, Page } from "@/ui/page";
@@ -88,7 +87,6 @@ export default function KitchenPage() {
   return (
     <>
       <Page title={t("Kitchen")} actions={actions} class={printed && "no-print"}>
-        <Refunds />
         <Loaded query={board}>
           {() =>
             shown?.orders.length ? (

@@ -3,7 +3,6 @@ import { read } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { usePages } from "@/api/query";
 import { useQueryString } from "@/lib/address";
-import { Refunds } from "@/desk/money/refunds";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { useDebounced } from "@/lib/timers";
@@ -70,7 +69,6 @@ export default function OrdersPage() {
   );
   return (
     <Page title={t("Orders")} actions={actions}>
-      <Refunds />
       <PagedList pages={pages} empty={find || state ? t("No order matches.") : t("There are no orders yet.")}>
         {orders => (
           <Table label={t("All orders")}>
