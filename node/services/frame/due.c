@@ -45,8 +45,8 @@ static uint64_t deadline_of (const struct services_config *config, struct state 
     case LOG_KIND_DROP_RECORDS:
         return outcomes_deadline (config, state, meta);
     case LOG_KIND_INDEX_RESERVATIONS:
-        if (meta->rules >= RULES_5 && meta->events_last > 0 && !inbox_is_complete (state))
-            return 0;
+        if (meta->rules >= RULES_5 && meta->events_last > 0)
+            return inbox_is_complete (state) ? UINT64_MAX : 0; /* it comes after the other two */
         return reserve_lookup_is_complete (state) && order_lookup_is_complete (state) ? UINT64_MAX : 0;
     case LOG_KIND_ADOPT_STAYS:
         return units_adoption_is_due (state) ? 0 : UINT64_MAX;

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { account, api, checkPage, cluster, desktop, settled, task, unique } from "./browser.mjs";
 import { act, business, button, date, exported, field, hotel, link, offer, range, row, stored, told } from "./desk_hotel.mjs";
+import { staffPage } from "./staff_bar.mjs";
 
 const dialog = page => page.getByRole ("dialog").last ();
 const shownBooking = async page => {
@@ -358,7 +359,7 @@ task ("H7: a charge, cash and terminal payments, a refund and a company's invoic
   await page.getByText ("Hand £4.23 back to the guest.").waitFor ();
   await checkPage (page, "desk-booking");
   await link (page, "Today").click ();
-  await link (page, "£4.23").click ();
+  await link (page.getByRole ("listitem").filter ({ hasText: "£4.23" }), "Open the payment").click ();
   await button (payments.filter ({ hasText: "Hand £4.23" }), "Mark as handed back").click ();
   await button (page, "Yes, £4.23 is handed back").click ();
   await page.getByText ("Hand £4.23 back to the guest.").waitFor ({ state: "detached" });
@@ -396,7 +397,7 @@ task ("H7: a bank transfer is recorded, and its pending refund is on the folio a
 
 task ("H1: staff reach the link for their own calendar from the menu", async () => {
   const page = await (await hotel ()).open ("/today");
-  await link (page, "Calendars").click ();
+  await staffPage (page, "Calendars");
   await button (page, "Create my link").waitFor ();
 });
 

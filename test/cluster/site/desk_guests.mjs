@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { api, checkPage, task } from "./browser.mjs";
 import { act, button, date, exported, field, hotel, link, row, stored, told } from "./desk_hotel.mjs";
+import { staffPage } from "./staff_bar.mjs";
 
 const dialog = page => page.getByRole ("dialog").last ();
 const region = (page, name) => page.getByRole ("region", { name, exact: true });
@@ -108,7 +109,7 @@ task ("D6: a city tax in percent with a cap, an exempt guest, their report, and 
   const { taxes } = await api ("POST", "/v1/invoices/preview", { about: booking.id });
   assert.equal (taxes.find (tax => tax.tax_rate === 0).amount_minor, 600, "goodwill leaves the city tax alone");
   await update (booking, { guests: [{ name: "Ann Daly", country: "IE" }, { name: "Luc Roy", country: "FR" }] });
-  await link (page, "Reports").click ();
+  await staffPage (page, "Reports");
   await link (page, "Guests and city tax").click ();
   await field (page, "Period").selectOption ({ label: "Next 30 days" });
   await row (page, /France\s*1\s*3$/).waitFor ();
@@ -175,7 +176,7 @@ task ("D9: an overdue guest occupies their room and is found by its number; the 
   const page = await inn.open ("/plan");
   await page.getByRole ("link", { name: /^Jörg Müller,.*Overdue/ }).waitFor ();
   await checkPage (page, "desk-overdue");
-  await link (page, "Housekeeping").click ();
+  await staffPage (page, "Housekeeping");
   assert.equal (await row (page, "departure overdue").getByRole ("rowheader").innerText (), room);
   for (const text of [room, "mueller"]) {
     await page.getByRole ("combobox", { name: /Find a guest/ }).fill (text);

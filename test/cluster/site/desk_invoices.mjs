@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { api, checkPage, task } from "./browser.mjs";
 import { act, button, date, exported, field, hotel, link, told } from "./desk_hotel.mjs";
+import { staffPage } from "./staff_bar.mjs";
 
 const listed = (page, text) => page.getByRole ("list", { name: "Invoices" }).getByRole ("listitem").filter ({ hasText: text });
 const section = (page, name) => page.getByRole ("region", { name, exact: true });
@@ -29,7 +30,7 @@ task ("D2: two rooms go to a company and the minibar to the guest, each with its
   await listed (page, "Ann Daly").getByText ("Paid", { exact: true }).waitFor ();
   await checkPage (page, "desk-invoice-folio");
 
-  await link (page, "Invoices").click ();
+  await staffPage (page, "Invoices");
   await link (page, "Unpaid invoices").waitFor ();
   await listed (page, "£270.00 unpaid").waitFor ();
   assert.equal (await listed (page, "£").count (), 1);
@@ -89,7 +90,7 @@ task ("D5: the month's lines are exported with account numbers for the accountan
   await button (section (page, "Account numbers"), "Save").click ();
   await told (page, "Account numbers: saved.");
   await checkPage (page, "owner-accounts");
-  await link (page, "Reports").click ();
+  await staffPage (page, "Reports");
   await link (page, "Export lists").click ();
   assert.deepEqual ((await exported (page, "Export Accounting lines")).map (line => line.split (",").slice (2).join ()), [
     "account,kind,name,amount,tax_rate,net,tax,currency",

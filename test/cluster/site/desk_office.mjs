@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { account, api, checkPage, settled, task, visit } from "./browser.mjs";
 import { act, button, field, hotel, link, offer, row, told } from "./desk_hotel.mjs";
 import { bookTable, dish, member, order, restaurant, tables } from "./restaurant.mjs";
+import { staffPage } from "./staff_bar.mjs";
 
 const dialog = page => page.getByRole ("dialog").last ();
 
@@ -24,7 +25,7 @@ task ("D5: a clerk closes a shift with a float, a refund, a mistake and missing 
   await api ("POST", `/v1/payments/${mistake.id}/reverse`, {});
   await pay (5000, "terminal");
 
-  await link (page, "Till").click ();
+  await staffPage (page, "Till");
   await row (page, `${user.login}Cash£100.00£15.00£0.00£85.00`).waitFor ();
   await row (page, "Cash£30.00£0.00£30.00£0.00").waitFor ();
   await row (page, "Card terminal£50.00").waitFor ();

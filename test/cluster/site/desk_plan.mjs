@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { api, checkPage, settled, task } from "./browser.mjs";
 import { act, business, button, date, exported, field, hotel, link, offer, row, stored, told } from "./desk_hotel.mjs";
+import { staffPage } from "./staff_bar.mjs";
 
 const room = (page, name) => page.getByRole ("group", { name, exact: true });
 const bar = (scope, guest) => scope.getByRole ("link", { name: new RegExp (`^${guest},`) });
@@ -109,12 +110,12 @@ task ("H2: courts are booked and moved by the hour", async () => {
   await field (page, "Minutes").fill ("120");
   await button (page, "Book for £24.00").click ();
   await page.getByText ("17:00 – 19:00 · 2 hours").waitFor ();
-  await link (page, "Plan").click ();
+  await staffPage (page, "Plan");
   await drag (page, bar (page, "Ann Daly"), 2, room (page, "Court B"), 1);
   await button (page, "Move for £24.00").click ();
   await room (page, "Court B").getByRole ("link", { name: /18:00 – 20:00/ }).waitFor ();
   await checkPage (page, "desk-plan-hours");
-  await link (page, "Today").click ();
+  await staffPage (page, "Today");
   await button (page, "Check in: Ann Daly").click ();
   await told (page, "court B");
 });
@@ -191,7 +192,7 @@ task ("O7: occupancy, ADR, RevPAR and takings are charts, and lists are exported
     return (await Promise.all (scripts.map (async ({ name }) => (await fetch (name)).text ()))).join ().includes ("maxBarThickness");
   });
   assert.equal (await hasChartLibrary (), false);
-  await link (page, "Reports").click ();
+  await staffPage (page, "Reports");
   await field (page, "Period").selectOption ("Last 7 days");
   for (const figure of ["14.3%", "£89.58", "£12.80"]) await page.getByRole ("definition").getByText (figure).waitFor ();
   await page.getByRole ("img", { name: "Chart: ADR and RevPAR" }).waitFor ();
@@ -231,7 +232,7 @@ task ("O7: a restaurant takes a booking, sees its covers and sales, and exports 
   await button (page, "Book").click ();
   await page.getByText ("19:30 – 21:00 · 90 minutes").waitFor ();
   await checkPage (page, "desk-booking-table");
-  await link (page, "Reports").click ();
+  await staffPage (page, "Reports");
   await page.getByRole ("img", { name: "Chart: Covers" }).waitFor ();
   assert.equal (await page.getByRole ("definition").first ().innerText (), "3");
 });

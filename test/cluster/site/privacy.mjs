@@ -240,7 +240,7 @@ task ("D11: invite a housekeeper and a waiter by e-mail, who see no reports", ()
   const tab = await visit ((await mailTo ("Waiter@example.com", "Join the team")).links[0], { user: waiter });
   await press (tab, "Accept the invitation");
   await see (tab, "Ann Daly");
-  assert.equal (await tab.getByRole ("link", { name: "Reports" }).count (), 0);
+  assert.equal (await tab.getByRole ("link", { name: "Reports", includeHidden: true }).count (), 0);
 
   const { access_token } = await api ("POST", "/v1/login", { login, password });
   for (const token of [access_token, waiter.token])

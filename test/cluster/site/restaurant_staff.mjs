@@ -3,15 +3,10 @@ import assert from "node:assert/strict";
 import { account, api, checkPage, cluster, patience, phone, task, visit } from "./browser.mjs";
 import { at, bookingsOf, bookTable, button, closed, fill, member, order, ordersOf, press, restaurant, sameTime, see,
   smallMenu, tables } from "./restaurant.mjs";
+import { staffPage } from "./staff_bar.mjs";
 
 const tablet = { width: 1024, height: 768 };
 const toTheDoor = { handover: "delivery", address: "1 High Street" };
-async function tab (page, name) {
-  const bar = page.getByRole ("navigation", { name: "Staff pages" }), link = bar.getByRole ("link", { name, includeHidden: true });
-  await link.waitFor ({ state: "attached" });
-  if (!await link.isVisible ()) await press (bar, "More");
-  await link.click ();
-}
 const read = ({ id }) => api ("GET", `/v1/orders/${id}`);
 const ticket = (page, number) => page.getByRole ("article", { name: new RegExp (`#${number}$`) });
 const partyRow = (page, name) => page.getByRole ("row").filter ({ hasText: name });
@@ -47,12 +42,12 @@ task ("R1: a hotel has the restaurant's tabs for what it sells", async () => {
   const house = await restaurant ({ kind: "hotel" }), user = await member (house, "staff");
   await smallMenu (house);
   const page = await visit (`${house.staff}/orders`, { user });
-  await tab (page, "Kitchen");
+  await staffPage (page, "Kitchen");
   await page.getByRole ("heading", { name: "Kitchen" }).waitFor ();
   assert.equal (await page.getByRole ("link", { name: "Tables" }).count (), 0);
   await tables (house, 2, ["1"]);
-  await tab (page, "Dishes");
-  await tab (page, "Tables");
+  await staffPage (page, "Dishes");
+  await staffPage (page, "Tables");
   await see (page, "0 covers");
 });
 
@@ -142,7 +137,7 @@ task ("R2: take a telephone order, find it again and change it", async () => {
   await press (page, "Order for £11.50");
   await page.getByRole ("heading", { name: "Order #1 Ben Okri" }).waitFor ();
   await checkPage (page, "orders-one");
-  await tab (page, "Orders");
+  await staffPage (page, "Orders");
   await page.getByLabel ("Find an order").fill ("okri");
   await page.getByRole ("link", { name: "#1 Ben Okri" }).waitFor ();
   await checkPage (page, "orders");
@@ -211,7 +206,7 @@ task ("R4: decline with a reason, promise a time, mark a dish and a choice sold 
   assert.equal ((await menu ()).open, false);
   await press (page, "Resume orders");
   await button (page, "Pause orders").waitFor ();
-  await tab (page, "Dishes");
+  await staffPage (page, "Dishes");
   await press (page, "Sold out today: Minestrone");
   await button (page, "Back on sale: Minestrone").waitFor ();
   await press (page, "Options of Margherita");
@@ -244,7 +239,7 @@ task ("R5: hand an order over with its payment, and deliver without a courier", 
   for (const step of ["Accept", "Start", "Ready", "Hand over"]) await press (page, `${step} #1`);
   await checkPage (page, "kitchen-hand-over");
   await takeCash ("Hand over");
-  await tab (page, "Deliveries");
+  await staffPage (page, "Deliveries");
   await press (page, "Send out #2");
   await button (page, "Delivered #2").waitFor ();
   await checkPage (page, "deliveries-desk");

@@ -4,6 +4,7 @@ import { account, api, checkPage, task } from "./browser.mjs";
 import { book, card, fillContact, follow, inDays, offer, press, see, seeHeading, storedBooking } from "./guest_town.mjs";
 import { dialog, enter, save, section } from "./owner_helpers.mjs";
 import { at, button, CONFIRMED, daysTo, FEE_FROM_START, group, inSlots, local, nameUnits, payFromWallet, slot, venue, withWallet } from "./venue.mjs";
+import { staffPage } from "./staff_bar.mjs";
 
 /** Three courts at £8 for each half hour. */
 async function tennisClub (more, terms) {
@@ -287,7 +288,7 @@ task ("V9: a club's diary by day, week and month, and the hours used", async () 
   await desk.getByRole ("row", { name: /Ann Daly \d 3 × Tennis .* 3 × 1 hour/ }).waitFor ();
   await follow (desk, "Ann Daly");
   await desk.getByRole ("row", { name: /1 × 2 half hours £8\.00 .* £16\.00/ }).first ().waitFor ();
-  await follow (desk, "Reports");
+  await staffPage (desk, "Reports");
   await enter (desk, { Period: "Next 30 days" });
   await see (desk, /^Hours used\s*4\.5$/);
 });

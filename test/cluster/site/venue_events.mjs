@@ -4,6 +4,7 @@ import { api, checkPage, settled, task, visit } from "./browser.mjs";
 import { book, card, fillContact, follow, inDays, offer, press, see, seeHeading, select, stay, storedBooking } from "./guest_town.mjs";
 import { enter, save } from "./owner_helpers.mjs";
 import { at, button, CONFIRMED, date, daysTo, FEE_FROM_START, inSlots, payFromWallet, slot, tenth, venue, withWallet } from "./venue.mjs";
+import { staffPage } from "./staff_bar.mjs";
 
 const wizard = ({ id, user }) => visit (`/setup/${id}?step=offers`, { user });
 const offersOf = async ({ id }) => Object.fromEntries ((await api ("GET", `/v1/offers?provider=${id}`)).offers.map (one => [one.name, one.id]));
@@ -19,7 +20,9 @@ async function add (page, noun, values, takes) {
 
 async function approve (desk) {
   await follow (desk, "Diary");
-  await follow (desk, "1 request to answer");
+  await see (desk, "New request");
+  await staffPage (desk, "Today");
+  await follow (desk, "Requests (1)");
   await press (desk, "Approve: Ann Daly");
   await see (desk, "No request waits");
 }

@@ -23,7 +23,7 @@ service_prepare inbox_mail_prepare;
 
 /* ---- inbox_rebuild.c */
 
-/* Indexes the next records from before cluster version 5. They are not mailed. */
+/* Indexes the next records from before cluster version 5, once the older indexes are complete. They are not mailed. */
 void inbox_backfill (struct service_call *call);
 bool inbox_is_complete (struct state *state);
 

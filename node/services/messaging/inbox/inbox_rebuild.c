@@ -3,9 +3,11 @@
 
 #include "node/services/base/rows.h"
 #include "node/services/billing/billing.h"
+#include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/messaging/message/message.h"
 #include "node/services/ordering/order/order.h"
+#include "node/services/ordering/order/order_lookup.h"
 
 #define BACKFILL_ROWS 250
 
@@ -71,7 +73,8 @@ void inbox_backfill (struct service_call *call)
 {
     struct key key = key_table (TABLE_INBOX_BACKFILL), at = {.len = 0};
     struct bytes position;
-    if (call->rules < RULES_5 || inbox_is_complete (call->state))
+    if (call->rules < RULES_5 || inbox_is_complete (call->state) || !reserve_lookup_is_complete (call->state) ||
+        !order_lookup_is_complete (call->state))
         return;
     if (state_get (call->state, key_of (&key), &position) && position.len < KEY_BYTES_MAX)
         key_bytes (&at, position);

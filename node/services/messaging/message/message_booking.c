@@ -137,12 +137,16 @@ void message_booking_deliver (struct service_call *call, const struct booking_me
     }
 }
 
-/* The conversation of a joint booking ends with it. With one business it goes on, for questions about a fee or a refund. */
+/* The conversation of a joint booking ends with it. It goes on, for questions about a fee or a refund, if the booking is
+ * only with the business at which it was made. */
 static bool load_open_booking (struct service_call *call, const struct conversation *copy, struct reservation *record)
 {
-    return joint_load (call, &copy->booking, &copy->started_by, record) ||
-           (reserve_load (call, &copy->booking, record) && !record->has_withdrawn && !record->has_parts &&
-               !record->has_wanted && joint_providers (call, record).count == 1);
+    if (joint_load (call, &copy->booking, &copy->started_by, record))
+        return true;
+    if (!reserve_load (call, &copy->booking, record) || record->has_withdrawn || record->has_wanted)
+        return false;
+    const struct joint_providers providers = joint_providers (call, record);
+    return providers.count == 1 && id_hash (&providers.list[0]) == id_hash (&copy->booking);
 }
 
 struct bytes message_booking_guest (struct service_call *call, const struct conversation *copy, struct id *reservation)
