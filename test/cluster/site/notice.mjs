@@ -49,7 +49,7 @@ task ("N1: staff land on what needs them, and every page counts it live", async 
   await api ("PATCH", `/v1/offers/${inn.room}`, { policy: { approval: true } });
   await book (inn, { name: "Ann Daly", email: "ann@example.com" }, guestKey (), { mode: "request" });
   await order (inn, "Di Lang", [await dish (inn, "Soup", 600)]);
-  await follow (pages (page), "Inbox 4");
+  await follow (pages (page), "Inbox 4, 1 unread");
   await see (page, "1 unread");
   await checkPage (page, "notice-inbox");
   await page.goto (`/staff/${inn.id}`);

@@ -33,8 +33,18 @@ export function StaffBar({ pages: { main, more }, section }: { pages: StaffPages
     kitchen: countText(inbox, "orders"),
     deliveries: countText(inbox, "deliveries"),
   };
+  const unread = inbox.data?.items.filter(({ kind }) => kind === "message").length;
+  const labels: typeof counts = {
+    messages: unread ? `${names.messages} ${counts.messages}, ${t("{count} unread", { count: unread })}` : undefined,
+  };
   const link = (page: StaffPage) => (
-    <a key={page} href={staffUrl(provider, `/${page}`)} aria-current={page === section ? "page" : undefined}>
+    <a
+      key={page}
+      aria-label={labels[page]}
+      title={labels[page]}
+      href={staffUrl(provider, `/${page}`)}
+      aria-current={page === section ? "page" : undefined}
+    >
       {names[page]}
       <Count text={counts[page] ?? ""} />
     </a>
