@@ -20,6 +20,10 @@ static bool is_slow (const struct call *call)
     switch (call->method != NULL ? call->method->number : 0) {
     case METHOD_NUMBER_AUTH_REGISTER:
     case METHOD_NUMBER_AUTH_LOGIN:
+    case METHOD_NUMBER_AUTH_LOGIN_BY_EMAIL:
+    case METHOD_NUMBER_AUTH_LOGIN_BY_IDENTITY:
+    case METHOD_NUMBER_AUTH_LINK_IDENTITY:
+    case METHOD_NUMBER_AUTH_UNLINK_IDENTITY:
     case METHOD_NUMBER_AUTH_CHANGE_PASSWORD:
     case METHOD_NUMBER_AUTH_RESET_PASSWORD:
     case METHOD_NUMBER_AUTH_REDEEM_RESET:

@@ -28,6 +28,7 @@ void calls_close (struct calls *calls)
     asks_close (calls);
     commons_close (calls);
     lookups_close (calls);
+    flows_close (calls);
     revoked_links_close (calls);
     read_barrier_close (calls);
     free (calls->linkless.ids);

@@ -127,11 +127,13 @@ struct calls {
     struct call *table;
     uint32_t free_first; /* index + 1 */
     uint32_t used;
-    uint32_t readers;                   /* of them: no more than CALL_READERS_SHARE allows */
-    struct fanout *fanouts;             /* lists that go on at the top of the next turn */
-    struct common *commons;             /* so do searches over several shards */
-    struct lookup *lookups;             /* writes that wait for what other shards say */
-    bool lookups_due;                   /* one of them can go on */
+    uint32_t readers;       /* of them: no more than CALL_READERS_SHARE allows */
+    struct fanout *fanouts; /* lists that go on at the top of the next turn */
+    struct common *commons; /* so do searches over several shards */
+    struct lookup *lookups; /* writes that wait for what other shards say */
+    bool lookups_due;       /* one of them can go on */
+    struct flow *flows;     /* flows_internal.h */
+    bool flows_due;
     struct revocation *revocations;     /* answers that wait for the links of a revoked API key */
     bool revocations_due;               /* one of them can go on */
     struct read_barrier *barrier;       /* searches that wait for the leaders' positions; NULL before the first one */
@@ -187,6 +189,7 @@ void call_answer (struct calls *calls, struct call *call, const struct route_ans
 void call_answer_value (struct calls *calls, struct call *call, const void *value);
 void call_refuse (struct calls *calls, struct call *call, enum status status, const char *reason, const char *message,
     uint32_t retry_after_ms);
+void call_refuse_body (struct calls *calls, struct call *call, const struct codec_error *error);
 void calls_expire (struct calls *calls);
 void calls_link_lost (struct calls *calls, uint32_t node);
 /* Answers the calls that were forwarded to a leader which has been replaced since: it may be paused or cut off and never
@@ -217,6 +220,11 @@ static inline bool call_is_by_mail_link (const struct call *call)
 bool lookups_start (struct calls *calls, struct call *call, struct bytes body, uint32_t hops);
 void lookups_pump (struct calls *calls);
 void lookups_close (struct calls *calls);
+
+/* flows.c. False: the call is none of its own. `by_gateway`: the call came with a gateway's valid API key. */
+bool flows_start (struct calls *calls, struct call *call, struct bytes body, bool by_gateway);
+void flows_pump (struct calls *calls);
+void flows_close (struct calls *calls);
 
 /* asks.c: what shards led here say to others */
 void asks_take (struct calls *calls, uint32_t shard, const struct shard_effects *effects);

@@ -314,7 +314,7 @@ bool lookups_start (struct calls *calls, struct call *call, struct bytes body, u
         return true;
     }
     *lookup = (struct lookup){.next = calls->lookups, .call = call_token (calls, call), .hops = hops, .len = body.len};
-    lookups_privacy_begin (lookup, call, body);
+    lookups_privacy_begin (lookup, call, body, calls->core->rules);
     if (lookup->count == 0)
         add_questions (lookup, call, body, calls->core);
     if (lookup->count == 0) {
@@ -487,8 +487,8 @@ static void route_write (struct calls *calls, struct call *call, struct lookup *
 static struct id step_request_id (const struct call *call, const struct question *question)
 {
     uint64_t caller = checksum64 (question->method, id_bytes (&call->principal.id));
-    if (question->method ==
-        METHOD_NUMBER_CATALOG_CLAIM_OPENING) /* a claim for one provider must not answer for another */
+    /* A step for one provider or alias must not answer for another. */
+    if (question->method == METHOD_NUMBER_CATALOG_CLAIM_OPENING || question->method == METHOD_NUMBER_AUTH_PUT_ALIAS)
         caller = checksum64 (caller, bytes_of (question->body, question->len));
     return id_make (id_time_ms (&call->request_id), question->hash, checksum64 (caller, id_bytes (&call->request_id)));
 }

@@ -71,7 +71,7 @@ void lookups_link_answered (
 /* lookups_privacy.c, for CHECK_MAIL_LINK, CHECK_EXPORT and CHECK_DELETION. */
 /* The body of the write, an auth.CloseAccount, with check_only. It is too large for a question. */
 struct bytes lookups_privacy_trial (const struct lookup *lookup, uint8_t out[CLOSE_ACCOUNT_REQUEST_ENCODED_MAX]);
-void lookups_privacy_begin (struct lookup *lookup, const struct call *call, struct bytes body);
+void lookups_privacy_begin (struct lookup *lookup, const struct call *call, struct bytes body, uint64_t rules);
 void lookups_privacy_answered (
     struct calls *calls, struct lookup *lookup, struct call *call, const struct route_answer *answer);
 

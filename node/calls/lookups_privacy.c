@@ -2,17 +2,20 @@
  *
  *   any call with a mail's link          the booking's address has not been replaced since the link was made
  *   privacy.Export                       privacy.Record comes first, because a read cannot write to the privacy log
- *   auth.DeleteUser, auth.CloseAccount   the account's application to open a business is deleted first; a closing
+ *   auth.DeleteUser, auth.CloseAccount   the account's application and aliases are deleted first; a closing
  *                                        is tried with check_only before that, so that a refused one changes nothing
  */
 #include "node/calls/lookups_internal.h"
+#include "schemas/generated/alias.h"
 #include "schemas/generated/privacy.h"
 #include "schemas/generated/signup.h"
 
-static void delete_application (struct lookup *lookup, struct id user)
+static void delete_system_rows (struct lookup *lookup, struct id user, uint64_t rules)
 {
     add_question (lookup, METHOD_NUMBER_CATALOG_DECIDE_APPLICATION, 0,
         &(struct decide_application_request){.user = user, .decision = APPLICATION_DECISION_DELETE});
+    for (uint64_t kind = ALIAS_KIND_EMAIL; rules >= RULES_5 && kind <= ALIAS_KIND_IDENTITY; kind++)
+        add_question (lookup, METHOD_NUMBER_AUTH_PUT_ALIAS, 0, &(struct put_alias_request){.user = user, .kind = kind});
 }
 
 static bool decode (const struct call *call, uint32_t method, struct bytes body, void *request)
@@ -21,7 +24,7 @@ static bool decode (const struct call *call, uint32_t method, struct bytes body,
            codec_decode (call->method->request, body, CODEC_LENIENT, NULL, request, NULL) == STATUS_OK;
 }
 
-void lookups_privacy_begin (struct lookup *lookup, const struct call *call, struct bytes body)
+void lookups_privacy_begin (struct lookup *lookup, const struct call *call, struct bytes body, uint64_t rules)
 {
     struct privacy_request export;
     struct close_account_request closing;
@@ -37,7 +40,7 @@ void lookups_privacy_begin (struct lookup *lookup, const struct call *call, stru
         lookup->check = CHECK_DELETION;
         lookup->questions[lookup->count++] = /* lookups_privacy_trial makes its body */
             (struct question){.method = METHOD_NUMBER_AUTH_CLOSE_ACCOUNT, .hash = id_hash (&call->request_id)};
-        delete_application (lookup, call->principal.id);
+        delete_system_rows (lookup, call->principal.id, rules);
     }
 }
 
@@ -77,5 +80,5 @@ void lookups_privacy_answered (
         check_link (calls, lookup, call, answer->body);
     else if (lookup->questions[lookup->asked - 1].method == METHOD_NUMBER_AUTH_FIND_USER &&
              codec_decode (&get_user_reply_type, answer->body, CODEC_LENIENT, NULL, &found, NULL) == STATUS_OK)
-        delete_application (lookup, found.user);
+        delete_system_rows (lookup, found.user, calls->core->rules);
 }

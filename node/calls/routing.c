@@ -5,7 +5,7 @@
 #include "schemas/runtime/placement_hash.h"
 #include "schemas/generated/common.h"
 
-static void refuse_body (struct calls *calls, struct call *call, const struct codec_error *error)
+void call_refuse_body (struct calls *calls, struct call *call, const struct codec_error *error)
 {
     char message[CODEC_PATH_SIZE + 160];
     snprintf (message, sizeof message, "%s%s%s: correct the request", error->path, error->path[0] == '\0' ? "" : " ",
@@ -35,7 +35,7 @@ static void *decode_body (struct calls *calls, struct call *call, struct bytes b
     maitre_assert (value != NULL);
     if (codec_decode (call->method->request, body, CODEC_LENIENT, &core->arena, value, &error) == STATUS_OK)
         return value;
-    refuse_body (calls, call, &error);
+    call_refuse_body (calls, call, &error);
     return NULL;
 }
 
@@ -87,7 +87,7 @@ void call_route_here (struct calls *calls, struct call *call, struct bytes body)
     struct codec_error error;
     if (codec_encode_explained (call->method->request, value, core->encoded, CORE_PAGE_BYTES_MAX, &len, &error) !=
         STATUS_OK) {
-        refuse_body (calls, call, &error);
+        call_refuse_body (calls, call, &error);
         return;
     }
     if (call->write && core->disk_full) {

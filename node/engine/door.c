@@ -4,6 +4,7 @@
 
 #include "node/engine/engine_internal.h"
 #include "node/calls/read_barrier.h"
+#include "node/services/accounts/alias/alias_digest.h"
 #include "node/services/actor.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/common.h"
@@ -87,9 +88,13 @@ static void note_attempt (struct engine *engine, const struct call *call, const 
     struct bytes account = bytes_of (attempt->account, attempt->account_len), address = bytes_text (attempt->address);
     bool registers = attempt->account_len == 0, fine = answer->status == STATUS_OK;
     const char *costly = registers ? "LOGIN_TAKEN" : "BAD_CREDENTIALS";
+    /* It tries two accounts, and may have checked the first. */
+    bool is_cut_short = call->method->number == METHOD_NUMBER_AUTH_LOGIN_BY_EMAIL &&
+                        (answer->status == STATUS_UNAVAILABLE || answer->status == STATUS_DEADLINE_EXCEEDED);
     if (fine && !registers)
         password_throttle_right (engine->throttle, core->now_ms, account, address);
-    else if (fine || answer->maybe_applied || (answer->reason != NULL && strcmp (answer->reason, costly) == 0))
+    else if (fine || is_cut_short || answer->maybe_applied ||
+             (answer->reason != NULL && strcmp (answer->reason, costly) == 0))
         password_throttle_wrong (
             engine->throttle, core->now_ms, account, address, bytes_of (call->request_id.b, sizeof call->request_id.b));
 }
@@ -269,20 +274,35 @@ static void take_address (
         front_address (engine->front, out);
 }
 
+static bool asks_for_link (const struct method *method)
+{
+    return method->number == METHOD_NUMBER_AUTH_FORGOT_PASSWORD || method->number == METHOD_NUMBER_AUTH_FORGOT_BY_EMAIL;
+}
+
+/* What wrong passwords count against. An e-mail address counts by itself, so that its limit reveals no account. */
+static bool read_account (
+    const struct method *method, struct bytes body, uint8_t buffer[LOGIN_LEN_MAX], struct bytes *account)
+{
+    struct check_password_request login; /* it has only the two fields that all these requests share */
+    struct email_login_request by_email;
+    if (method->number != METHOD_NUMBER_AUTH_LOGIN_BY_EMAIL)
+        return codec_decode (&check_password_request_type, body, CODEC_LENIENT, NULL, &login, NULL) == STATUS_OK &&
+               login_normalise (login.login, buffer, account) == STATUS_OK;
+    if (codec_decode (&email_login_request_type, body, CODEC_LENIENT, NULL, &by_email, NULL) != STATUS_OK)
+        return false;
+    *account = alias_digest_email (by_email.email, buffer);
+    return true;
+}
+
 /* C1: whoever tried too many wrong passwords, or registers all the time, waits before anything is hashed. */
 static bool throttle (struct engine *engine, const struct method *method, const struct front_request *request,
     struct attempt *attempt, struct route_answer *refusal)
 {
     struct core *core = &engine->core;
-    struct check_password_request login; /* it has only the two fields that all these requests share */
     uint8_t buffer[LOGIN_LEN_MAX];
     struct bytes account = BYTES_LITERAL ("");
-    arena_reset (&core->arena);
     /* A request for a reset link counts like a registration: against the address, and never against the account. */
-    if (method->number != METHOD_NUMBER_AUTH_FORGOT_PASSWORD &&
-        (codec_decode (&check_password_request_type, request->body, CODEC_LENIENT, &core->arena, &login, NULL) !=
-                STATUS_OK ||
-            login_normalise (login.login, buffer, &account) != STATUS_OK))
+    if (!asks_for_link (method) && !read_account (method, request->body, buffer, &account))
         return true; /* the shard's leader says what is wrong with it */
     take_address (engine, request, attempt->address);
     if (method->number == METHOD_NUMBER_AUTH_REGISTER)
@@ -308,7 +328,8 @@ static bool costs_a_hash (const struct method *method)
     return method->number == METHOD_NUMBER_AUTH_LOGIN || method->number == METHOD_NUMBER_AUTH_REGISTER ||
            method->number == METHOD_NUMBER_AUTH_CHANGE_PASSWORD || method->number == METHOD_NUMBER_AUTH_REDEEM_RESET ||
            method->number == METHOD_NUMBER_AUTH_ENABLE_FACTOR || method->number == METHOD_NUMBER_AUTH_DISABLE_FACTOR ||
-           method->number == METHOD_NUMBER_AUTH_CLOSE_ACCOUNT;
+           method->number == METHOD_NUMBER_AUTH_CLOSE_ACCOUNT || method->number == METHOD_NUMBER_AUTH_LOGIN_BY_EMAIL ||
+           method->number == METHOD_NUMBER_AUTH_LINK_IDENTITY || method->number == METHOD_NUMBER_AUTH_UNLINK_IDENTITY;
 }
 
 static bool needs_request_id (const struct method *method)
@@ -340,7 +361,7 @@ static bool check_request (struct engine *engine, const struct front_request *re
     }
     if (!new_credentials_fine (&engine->core, method, request->body, refusal))
         return false;
-    bool throttled = costs_a_hash (method) || method->number == METHOD_NUMBER_AUTH_FORGOT_PASSWORD;
+    bool throttled = costs_a_hash (method) || asks_for_link (method);
     return !throttled || throttle (engine, method, request, attempt, refusal);
 }
 
@@ -398,6 +419,8 @@ static void start (struct engine *engine, const struct front_request *request)
     if (!call_admit_share (calls, call) || !call_in_force (calls, call, request->body))
         return;
     uint32_t hops = request->header.has_hops ? (uint32_t) request->header.hops : 0;
+    if (flows_start (calls, call, request->body, engine->claims.kind == PRINCIPAL_KIND_GATEWAY_KEY))
+        return;
     if (method->class == METHOD_LOCAL) {
         local_answer (engine, call, request->body);
         return;

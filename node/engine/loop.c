@@ -19,9 +19,9 @@ static long patience_ms (const struct upkeep *upkeep)
     const struct core *core = upkeep->core;
     const struct calls *calls = upkeep->calls;
     const struct membership *membership = upkeep->membership;
-    if (calls->fanouts != NULL || calls->commons != NULL || calls->lookups_due || calls->revocations_due ||
-        calls->held_again || self_check_is_due (upkeep) || upkeep->flush_building < upkeep->flushing_count ||
-        (upkeep->warming && upkeep->warm_us <= core->now_us))
+    if (calls->fanouts != NULL || calls->commons != NULL || calls->lookups_due || calls->flows_due ||
+        calls->revocations_due || calls->held_again || self_check_is_due (upkeep) ||
+        upkeep->flush_building < upkeep->flushing_count || (upkeep->warming && upkeep->warm_us <= core->now_us))
         return 0;
     if (core->at_writer == NULL && !store_turn_empty (core->collecting))
         return 0;
@@ -200,6 +200,7 @@ static void turn (struct engine *engine)
     fanouts_pump (calls);
     commons_pump (calls);
     lookups_pump (calls);
+    flows_pump (calls);
     revoked_links_pump (calls);
     calls_expire (calls);
     abandoned_sweep (calls, engine->front);

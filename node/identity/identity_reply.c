@@ -5,6 +5,7 @@
 #include "schemas/generated/auth.h"
 #include "schemas/generated/methods.h"
 #include "schemas/generated/reserve.h"
+#include "schemas/generated/saved.h"
 #include "schemas/generated/work.h"
 #include "schemas/runtime/assert.h"
 
@@ -85,6 +86,36 @@ static enum status finish_api_key (
 }
 
 /* Opens this one booking (identity_link.c), until its address is corrected or the secret that signs it ends. */
+static enum status make_link (const struct identity *identity, struct id booking, struct id customer,
+    uint64_t readdressed_ms, char token[IDENTITY_TOKEN_SIZE])
+{
+    const struct identity_claims claims = {.principal = customer,
+        .kind = PRINCIPAL_KIND_GUEST,
+        .roles = ROLE_CUSTOMER,
+        .issued_ms = readdressed_ms,
+        .session = booking};
+    return identity_token_make (identity, &claims, token);
+}
+
+static enum status finish_saved_bookings (
+    const struct identity *identity, struct bytes body, struct arena *arena, struct bytes *out)
+{
+    struct saved_bookings reply;
+    if (codec_decode (&saved_bookings_type, body, CODEC_STRICT, arena, &reply, NULL) != STATUS_OK)
+        return STATUS_DATA_LOSS;
+    for (size_t i = 0; i < reply.bookings_count; i++) {
+        struct saved_booking *saved = &reply.bookings[i];
+        char *token = arena_alloc (arena, IDENTITY_TOKEN_SIZE);
+        if (token == NULL ||
+            make_link (identity, saved->booking, saved->customer, saved->readdressed_ms, token) != STATUS_OK)
+            return STATUS_RESOURCE_EXHAUSTED;
+        saved->has_token = true;
+        saved->token = bytes_text (token);
+    }
+    return encode_reply (
+        &saved_bookings_type, &reply, body.len + reply.bookings_count * (IDENTITY_TOKEN_SIZE + 8), arena, out);
+}
+
 static enum status finish_guest_key (
     const struct identity *identity, struct bytes body, struct arena *arena, struct bytes *out)
 {
@@ -92,12 +123,7 @@ static enum status finish_guest_key (
     char token[IDENTITY_TOKEN_SIZE];
     if (codec_decode (&reserve_guest_key_reply_type, body, CODEC_STRICT, NULL, &reply, NULL) != STATUS_OK)
         return STATUS_DATA_LOSS;
-    const struct identity_claims claims = {.principal = reply.customer,
-        .kind = PRINCIPAL_KIND_GUEST,
-        .roles = ROLE_CUSTOMER,
-        .issued_ms = reply.readdressed_ms,
-        .session = reply.reservation};
-    if (identity_token_make (identity, &claims, token) != STATUS_OK)
+    if (make_link (identity, reply.reservation, reply.customer, reply.readdressed_ms, token) != STATUS_OK)
         return STATUS_DATA_LOSS;
     reply.has_token = true;
     reply.token = bytes_text (token);
@@ -182,11 +208,14 @@ bool identity_finishes (const struct method *method)
 {
     switch (method->number) {
     case METHOD_NUMBER_AUTH_LOGIN:
+    case METHOD_NUMBER_AUTH_LOGIN_BY_EMAIL:
+    case METHOD_NUMBER_AUTH_LOGIN_BY_IDENTITY:
     case METHOD_NUMBER_AUTH_REFRESH:
     case METHOD_NUMBER_AUTH_CREATE_API_KEY:
     case METHOD_NUMBER_HOOK_PUT:
     case METHOD_NUMBER_HOOK_LIST:
     case METHOD_NUMBER_RESERVE_GUEST_KEY:
+    case METHOD_NUMBER_AUTH_LIST_SAVED_BOOKINGS:
         return true;
     default:
         return false;
@@ -198,6 +227,8 @@ enum status identity_finish_reply (const struct identity *identity, const struct
 {
     switch (method->number) {
     case METHOD_NUMBER_AUTH_LOGIN:
+    case METHOD_NUMBER_AUTH_LOGIN_BY_EMAIL:
+    case METHOD_NUMBER_AUTH_LOGIN_BY_IDENTITY:
     case METHOD_NUMBER_AUTH_REFRESH:
         return finish_login (identity, web, body, arena, out);
     case METHOD_NUMBER_AUTH_CREATE_API_KEY:
@@ -208,6 +239,8 @@ enum status identity_finish_reply (const struct identity *identity, const struct
         return finish_hooks (identity, body, arena, out);
     case METHOD_NUMBER_RESERVE_GUEST_KEY:
         return finish_guest_key (identity, body, arena, out);
+    case METHOD_NUMBER_AUTH_LIST_SAVED_BOOKINGS:
+        return finish_saved_bookings (identity, body, arena, out);
     default:
         *out = body;
         return STATUS_OK;

@@ -33,6 +33,7 @@
  *   - a change of time zone warns of shifted bookings, or asks first
  *   - a booking that is paid or invoiced has an account row (billing/account), with tips, advances and refunds of a line
  *   - dishes are struck; lowered bills, refunds and floats are recorded as changes
+ *   - confirmed addresses and identities log in (accounts/alias); saved bookings; invitations to customer groups
  *   - owners limit what waiters may do
  *   - sales keep an offer's former resources and hours, and take the named units of its quota; conflicts are listed
  *   - joint bookings have answers, a conversation, waiting parts, and erasure by each provider */

@@ -71,6 +71,7 @@ bool lead_tick (struct worker *worker, uint64_t now)
         request.machine = now >= worker->lead_unnamed_until_ms ? host_name (machine) : NULL;
         request.has_sends_mail = now >= worker->lead_mail_unknown_until_ms;
         request.sends_mail = request.has_sends_mail && worker->options.mail != NULL;
+        request.has_no_site = request.no_site = request.sends_mail && worker->options.site == NULL;
         maitre_call_options_init (&options);
         options.deadline_ms = worker->options.lease_ms / 2;
         worker->lead_asked_ms = now;

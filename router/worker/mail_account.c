@@ -42,16 +42,20 @@ static enum task_end send_link (struct run *run, const struct maitred_task *task
 
 static enum task_end send_invitation (struct run *run, const struct maitred_task *task, const char *code)
 {
-    char link[LINK_SIZE], id[MAITRE_ID_TEXT_SIZE];
+    char link[LINK_SIZE], id[MAITRE_ID_TEXT_SIZE], invitation[MAITRE_ID_TEXT_SIZE] = "";
     struct maitred_catalog_get_request provider = {.id = task->provider};
     struct maitred_issue_invitation_request request = {
         .provider = task->provider, .invitation = task->about, .code = code};
     struct maitred_staff_invitation *issued = NULL;
     struct mail_about about = {.news = MAIL_INVITATION, .link = link};
     maitre_id_format (&task->provider, id);
-    snprintf (link, sizeof link, "%s/account/join#%s/%s", run->worker->options.site, id, code);
     bool found = maitred_catalog_get (run->client, &provider, NULL, &about.provider) == MAITRE_OK &&
                  maitred_catalog_issue_invitation (run->client, &request, NULL, &issued) == MAITRE_OK;
+    about.to_group = found && issued->group[0] != '\0';
+    if (about.to_group)
+        maitre_id_format (&task->about, invitation);
+    snprintf (link, sizeof link, "%s/account/join#%s/%s%s%s", run->worker->options.site, id, code,
+        about.to_group ? "/" : "", invitation);
     enum task_end end = found ? mail_deliver (run, issued->email, false, &about) : fail (run, about.news);
     free (about.provider);
     free (issued);

@@ -1,6 +1,7 @@
-/* Likely requests about second factors, invitations and the hand-over of links. */
+/* Likely requests about second factors, identities, invitations and the hand-over of links. */
 #include <liboath/oath.h>
 
+#include "schemas/generated/alias.h"
 #include "schemas/generated/calendar.h"
 #include "schemas/generated/work.h"
 #include "test/calls/calls.h"
@@ -60,7 +61,17 @@ void calls_draw_accounts (struct calls_world *world, const struct method *method
     struct enable_factor_request *enable = request;
     struct login_request *login = request;
     struct issue_invitation_request *issue = request;
+    const struct external_identity identity = {BYTES_LITERAL ("https://id.example.com"), BYTES_LITERAL ("1")};
     switch (method->number) {
+    case METHOD_NUMBER_AUTH_REGISTER_IDENTITY:
+        ((struct register_identity_request *) request)->identity = identity;
+        break;
+    case METHOD_NUMBER_AUTH_LINK_IDENTITY:
+        ((struct link_identity_request *) request)->identity = identity;
+        break;
+    case METHOD_NUMBER_AUTH_OPEN_SESSION:
+        ((struct open_session_request *) request)->identity = identity;
+        break;
     case METHOD_NUMBER_AUTH_ENABLE_FACTOR:
         if (calls_chance (world, 50))
             *enable = (struct enable_factor_request){.login = enable->login,

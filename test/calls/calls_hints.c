@@ -40,7 +40,7 @@ unsigned calls_hint_weight (const struct method *method)
     if (calls_name_in (name, "photo.Create photo.Write catalog.SetShortName"))
         return 5;
     if (calls_name_in (name, "auth.DisableFactor auth.IssueConfirmation auth.ConfirmEmail catalog.IssueInvitation "
-                             "catalog.AcceptInvitation"))
+                             "catalog.AcceptInvitation auth.LinkIdentity auth.OpenSession"))
         return 5;
     if (calls_name_in (name, "auth.ForgotPassword auth.IssueReset"))
         return 8;

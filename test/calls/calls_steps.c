@@ -180,7 +180,14 @@ static const struct calls_person *draw_caller (
         for (size_t i = 0; i < CALLS_PEOPLE; i++)
             if (world->people[i].name == world->latest_login)
                 return &world->people[i];
-    if (call->method->number == METHOD_NUMBER_CATALOG_HAND_OVER_LINK)
+    for (size_t i = 0;
+         i < CALLS_PEOPLE && calls_name_in (call->method->name, "auth.SaveBooking auth.ListSavedBookings"); i++) {
+        struct id user = method_routing_id (call->method, call->request);
+        if (id_equal (&user, &world->people[i].principal.id))
+            return &world->people[i];
+    }
+    if (calls_name_in (call->method->name, "catalog.HandOverLink auth.FindAlias auth.PutAlias auth.GetAliases "
+                                           "auth.RegisterIdentity auth.LinkIdentity auth.OpenSession"))
         return &calls_node;
     if (calls_name_in (call->method->name, "pay.Report pay.Reconcile"))
         return &world->people[calls_below (world, OPERATOR + 1)];

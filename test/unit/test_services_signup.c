@@ -73,13 +73,15 @@ static enum status claim (const struct principal *who, uint64_t number)
     return world_call (w, METHOD_NUMBER_CATALOG_CLAIM_OPENING, &node, &request);
 }
 
-static void test_services_signup__is_closed_until_an_operator_opens_it (void **state)
+static void test_services_signup__needs_approval_until_an_operator_opens_it (void **state)
 {
     (void) state;
     struct principal staff = world_principal (5, ROLE_STAFF), admin = world_admin ();
     assert_false (signup_of (&ann).may_open);
     assert_true (signup_of (&staff).may_open);
     assert_refused (claim (&ann, 1), STATUS_PERMISSION_DENIED, "NOT_STAFF");
+    assert_int_equal (signup_of (&ann).policy, SIGNUP_POLICY_APPROVAL);
+    assert_int_equal (set_policy (&boss, SIGNUP_POLICY_CLOSED), STATUS_OK);
     assert_refused (apply (&ann), STATUS_FAILED_PRECONDITION, "NO_APPLICATIONS");
     assert_refused (set_policy (&staff, SIGNUP_POLICY_OPEN), STATUS_PERMISSION_DENIED, "OPERATORS_ONLY");
     assert_int_equal (set_policy (&boss, SIGNUP_POLICY_OPEN), STATUS_OK);
@@ -329,7 +331,7 @@ static void test_services_signup__an_export_has_only_the_persons_application (vo
 int main (void)
 {
     const struct CMUnitTest tests[] = {
-        IN_SYSTEM (test_services_signup__is_closed_until_an_operator_opens_it),
+        IN_SYSTEM (test_services_signup__needs_approval_until_an_operator_opens_it),
         IN_SYSTEM (test_services_signup__approval_is_for_one_account_and_can_be_taken_back),
         IN_SYSTEM (test_services_signup__a_repeated_claim_does_not_count_against_the_limit),
         IN_SYSTEM (test_services_signup__pending_applications_are_limited_and_listed_completely),

@@ -85,6 +85,9 @@ enum table {
     TABLE_USER_ID,              /* user                         normalised login */
     TABLE_SESSION,              /* user, session                session */
     TABLE_API_KEY,              /* key                          api-key */
+    TABLE_ALIAS = 130,          /* digest                       alias-entry; the system shard's */
+    TABLE_ALIAS_OF,             /* user, kind u8                the digest; the system shard's */
+    TABLE_SAVED_BOOKINGS,       /* user                         saved-bookings */
     TABLE_ENDED_TOKENS = 72,    /* user, session or key         ended-tokens; the system shard's */
     TABLE_SIGNUP = 73,          /* (nothing)                    signup-settings; these three: system shard */
     TABLE_SIGNUP_ACCOUNT = 74,  /* user                       signup-account */

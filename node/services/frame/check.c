@@ -7,6 +7,7 @@
 #include "node/services/inventory/units/resource.h"
 #include "node/services/services.h"
 
+#include "node/services/accounts/alias/alias.h"
 #include "node/services/accounts/auth/auth.h"
 #include "node/services/accounts/contact/contact_retention.h"
 #include "node/services/accounts/members/members.h"
@@ -37,10 +38,10 @@
 #include <stdio.h>
 
 static service_recount *const parts[] = {outcomes_recount, outcomes_keys_recount, auth_recount, members_recount,
-    catalog_recount, photo_recount, short_name_recount, signup_recount, contact_retention_recount, reserve_recount,
-    units_recount, resource_recount, portal_recount, tables_recount, promotion_recount, txn_recount, order_recount,
-    money_recount, account_recount, invoice_recount, receipt_recount, message_recount, events_recount, places_recount,
-    work_recount, menu_recount, address_recount};
+    catalog_recount, photo_recount, short_name_recount, signup_recount, alias_recount, contact_retention_recount,
+    reserve_recount, units_recount, resource_recount, portal_recount, tables_recount, promotion_recount, txn_recount,
+    order_recount, money_recount, account_recount, invoice_recount, receipt_recount, message_recount, events_recount,
+    places_recount, work_recount, menu_recount, address_recount};
 
 bool services_check (
     const struct services_config *config, struct state *state, struct arena *arena, char *drift, size_t drift_size)

@@ -1,6 +1,7 @@
 /* Which function carries out which method: one line each. Methods of class LOCAL are the entry node's own. */
 #include "node/services/frame/dispatch.h"
 
+#include "node/services/accounts/alias/alias.h"
 #include "node/services/accounts/auth/auth.h"
 #include "node/services/accounts/group/group.h"
 #include "node/services/accounts/key_links/key_links.h"
@@ -86,6 +87,18 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_AUTH_ISSUE_CONFIRMATION] = {.apply = auth_issue_confirmation_apply, .prepare = auth_code_prepare},
     [METHOD_NUMBER_AUTH_CONFIRM_EMAIL] = {.apply = auth_confirm_email_apply, .prepare = auth_code_prepare},
     [METHOD_NUMBER_AUTH_CLOSE_ACCOUNT] = {.apply = auth_close_account_apply, .prepare = auth_password_prepare},
+    [METHOD_NUMBER_AUTH_GET_OPTIONS] = {.read = auth_get_options_read, .anonymous = true},
+    [METHOD_NUMBER_AUTH_FIND_ALIAS] = {.read = alias_find_read},
+    [METHOD_NUMBER_AUTH_PUT_ALIAS] = {.apply = alias_put_apply},
+    [METHOD_NUMBER_AUTH_GET_ALIASES] = {.read = alias_get_read},
+    [METHOD_NUMBER_AUTH_REGISTER_IDENTITY] = {.apply = auth_register_identity_apply},
+    [METHOD_NUMBER_AUTH_LINK_IDENTITY] = {.apply = auth_link_identity_apply, .prepare = auth_password_prepare},
+    [METHOD_NUMBER_AUTH_UNLINK_IDENTITY] = {.apply = auth_unlink_identity_apply,
+        .prepare = auth_password_prepare,
+        .anonymous = true},
+    [METHOD_NUMBER_AUTH_OPEN_SESSION] = {.apply = auth_open_session_apply, .prepare = auth_open_session_prepare},
+    [METHOD_NUMBER_AUTH_SAVE_BOOKING] = {.apply = auth_save_booking_apply, .prepare = auth_code_prepare},
+    [METHOD_NUMBER_AUTH_LIST_SAVED_BOOKINGS] = {.read = auth_list_saved_read},
     [METHOD_NUMBER_PRIVACY_EXPORT] = {.read = person_export_booking_read},
     [METHOD_NUMBER_PRIVACY_ERASE] = {.apply = person_erase_booking_apply},
     [METHOD_NUMBER_PRIVACY_RECORD] = {.apply = person_record_apply},
@@ -178,6 +191,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_SERIES_QUOTE_CHANGE] = {.read = series_change},
     [METHOD_NUMBER_SERIES_GET] = {.read = series_get_read},
     [METHOD_NUMBER_GROUPS_ADD] = {.apply = group_add_apply},
+    [METHOD_NUMBER_GROUPS_INVITE] = {.apply = group_invite_apply},
     [METHOD_NUMBER_GROUPS_REMOVE] = {.apply = group_remove_apply},
     [METHOD_NUMBER_GROUPS_LIST] = {.read = group_list_read},
     [METHOD_NUMBER_RESERVE_CREATE] = {.apply = reserve_create_apply, .prepare = reserve_create_prepare},

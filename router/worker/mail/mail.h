@@ -124,6 +124,7 @@ struct mail_about {
     struct maitred_catalog_get_reply *provider; /* NULL in a mail about an account, which has the next two */
     const char *login;
     uint64_t link_ttl_ms;
+    bool to_group;                                /* an invitation is to a customer group, and not to the staff */
     const char *imprint, *legal_link, *logo_link; /* of the business; each may be NULL */
     char replaces[REFERENCE_LEN + 1];             /* the booking for which it asks for other dates; empty: none */
     /* The next date of a series that the same call changed. It has its news, reservation and offers, and borrows `provider`. */
@@ -341,6 +342,8 @@ enum mail_word {
     MAIL_WORD_CONFIRM_TEXT,
     MAIL_WORD_INVITATION,
     MAIL_WORD_INVITATION_TEXT,
+    MAIL_WORD_MEMBERSHIP,
+    MAIL_WORD_MEMBERSHIP_TEXT,
     MAIL_WORD_PASSWORD,
     MAIL_WORD_FACTOR,
     MAIL_WORD_NOT_YOU,

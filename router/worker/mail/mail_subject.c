@@ -59,7 +59,7 @@ enum mail_word mail_subject (const struct mail_about *about)
     case MAIL_CONFIRM:
         return MAIL_WORD_CONFIRM;
     case MAIL_INVITATION:
-        return MAIL_WORD_INVITATION;
+        return about->to_group ? MAIL_WORD_MEMBERSHIP : MAIL_WORD_INVITATION;
     case MAIL_PASSWORD:
         return MAIL_WORD_PASSWORD;
     case MAIL_FACTOR:

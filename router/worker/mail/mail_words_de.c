@@ -129,6 +129,8 @@ const char *const mail_words_de[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "Ihre Buchun
     [MAIL_WORD_CONFIRM_TEXT] = "Wenn das Ihr Konto ist, öffnen Sie den Link binnen eines Tages:",
     [MAIL_WORD_INVITATION] = "Einladung ins Team",
     [MAIL_WORD_INVITATION_TEXT] = "Sie sind zur Mitarbeit eingeladen. Der Link gilt einmal und eine Woche:",
+    [MAIL_WORD_MEMBERSHIP] = "Ihre Mitgliedschaft",
+    [MAIL_WORD_MEMBERSHIP_TEXT] = "Mit diesem Link buchen Sie künftig als Mitglied. Er gilt einmal und eine Woche:",
     [MAIL_WORD_PASSWORD] = "Ihr Passwort wurde geändert",
     [MAIL_WORD_FACTOR] = "Ihre Anmeldung in zwei Schritten wurde geändert",
     [MAIL_WORD_NOT_YOU] = "Wenn Sie das nicht waren, wenden Sie sich sofort an den Betreiber der Website.",

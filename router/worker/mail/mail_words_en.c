@@ -120,6 +120,8 @@ const char *const mail_words_en[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "your bookin
     [MAIL_WORD_CONFIRM_TEXT] = "If this is your account, open the link within a day:",
     [MAIL_WORD_INVITATION] = "Join the team",
     [MAIL_WORD_INVITATION_TEXT] = "You are invited to work here. The link works once, within a week:",
+    [MAIL_WORD_MEMBERSHIP] = "Your membership",
+    [MAIL_WORD_MEMBERSHIP_TEXT] = "Open this link to book as a member. It works once, within a week:",
     [MAIL_WORD_PASSWORD] = "Your password was changed",
     [MAIL_WORD_FACTOR] = "Your two-step login was changed",
     [MAIL_WORD_NOT_YOU] = "If this was not you, contact the site's administrator at once.",

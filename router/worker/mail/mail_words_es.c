@@ -126,6 +126,8 @@ const char *const mail_words_es[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "su reserva"
     [MAIL_WORD_CONFIRM_TEXT] = "Si esta es su cuenta, abra el enlace en un plazo de un día:",
     [MAIL_WORD_INVITATION] = "Únase al equipo",
     [MAIL_WORD_INVITATION_TEXT] = "Esta es su invitación. El enlace es válido una vez, durante una semana:",
+    [MAIL_WORD_MEMBERSHIP] = "Su alta como socio",
+    [MAIL_WORD_MEMBERSHIP_TEXT] = "Abra este enlace para reservar como socio. Es válido una vez, durante una semana:",
     [MAIL_WORD_PASSWORD] = "Se ha cambiado su contraseña",
     [MAIL_WORD_FACTOR] = "Se ha cambiado su acceso en dos pasos",
     [MAIL_WORD_NOT_YOU] = "Si no ha sido usted, avise de inmediato al administrador del sitio.",

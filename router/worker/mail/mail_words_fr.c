@@ -126,6 +126,9 @@ const char *const mail_words_fr[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "votre rése
     [MAIL_WORD_CONFIRM_TEXT] = "Si ce compte est le vôtre, ouvrez le lien sous 24 heures :",
     [MAIL_WORD_INVITATION] = "Rejoignez l’équipe",
     [MAIL_WORD_INVITATION_TEXT] = "Voici votre invitation. Le lien est valable une fois, pendant une semaine :",
+    [MAIL_WORD_MEMBERSHIP] = "Votre adhésion",
+    [MAIL_WORD_MEMBERSHIP_TEXT] =
+        "Ouvrez ce lien pour réserver comme membre. Il est valable une fois, pendant une semaine :",
     [MAIL_WORD_PASSWORD] = "Votre mot de passe a été modifié",
     [MAIL_WORD_FACTOR] = "Votre connexion en deux étapes a été modifiée",
     [MAIL_WORD_NOT_YOU] = "Si ce n’était pas vous, contactez immédiatement l’administrateur du site.",

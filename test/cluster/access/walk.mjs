@@ -10,7 +10,7 @@ import { png } from "../gateway/pictures.mjs";
 import { newFactor } from "../gateway/totp.mjs";
 
 const { BIN: bin, ROOT: root, MAITRE_TOKEN: admin } = process.env;
-const everybody = "ncdrmoa", users = "cdrmoa", password = "open sesame";
+const everybody = "ncdrmoa", users = "cdrmoa", password = "open sesame", identity = { issuer: "https://id.example.com", subject: "1" };
 
 /** What a refusal for want of a right says; a thing that one may not see is not there. */
 const denials = ["NO_TOKEN", "ADMIN_ONLY", "OPERATORS_ONLY", "NOT_ALLOWED", "NOT_STAFF", "NOT_YOURS", "NOT_FOR_OTHERS", "NEEDS_APPROVAL",
@@ -162,6 +162,20 @@ const walk = [
   ["auth.RequestConfirmation", "da", () => ({ login: logins.d }), { fine: ["BAD_EMAIL"] }],
   ["auth.IssueConfirmation", "oa", () => ({ user: ids.d, code: random (16) }), { fine: ["WRONG_STATE"] }],
   ["auth.ConfirmEmail", "d", () => ({ login: logins.d, code: random (16) }), { fine: ["BAD_CODE"] }],
+  ["auth.LoginByEmail", everybody, () => ({ email: logins.d, password })],
+  ["auth.ForgotByEmail", everybody, () => ({ email: "walk@example.com" })],
+  ["auth.ClaimAliases", "da", () => ({ user: ids.d })],
+  ["auth.GetOptions", everybody, () => ({})],
+  ["auth.LoginByIdentity", "", () => ({ identity })],
+  ["auth.LinkIdentity", "", () => ({ login: logins.d, password, identity })],
+  ["auth.UnlinkIdentity", everybody, () => ({ login: logins.d, password })],
+  ["auth.RegisterIdentity", "", () => ({ login: "walker", identity, profile: {} })],
+  ["auth.OpenSession", "", () => ({ login: logins.d, identity })],
+  ["auth.FindAlias", "", () => ({ alias: `hex:${random (32)}` })],
+  ["auth.PutAlias", "", () => ({ user: ids.d, kind: "email" })],
+  ["auth.GetAliases", "", () => ({ user: ids.d })],
+  ["auth.SaveBooking", "d", () => ({ user: ids.d, booking: hotel })],
+  ["auth.ListSavedBookings", "d", () => ({ user: ids.d })],
   ["auth.CloseAccount", "d", () => ({ login: logins.d, password, check_only: true })],
   ["privacy.Export", "coa", async () => ({ about: await booked () })],
   ["privacy.Erase", "coa", async () => ({ about: await booked ("hold") }), { fine: ["NOT_ENDED"] }],
@@ -248,6 +262,7 @@ const walk = [
   ["groups.Add", "moa", () => ({ provider: hotel, group: "Members", logins: [logins.c] })],
   ["groups.List", users, () => ({ provider: hotel })],
   ["groups.List", "cmoa", () => ({ provider: hotel }), { sees: rows ("customers") }],
+  ["groups.Invite", "moa", () => ({ provider: hotel, group: "Members", email: "walk@example.com" })],
   ["groups.Remove", "moa", () => ({ provider: hotel, group: "Members", customer: ids.c }), { fine: ["NO_MEMBER"] }],
   ["series.Quote", users, () => weekly ()],
   ["series.Quote", "moa", who => weekly ({ customer: ids[who === "c" ? "d" : "c"] }), { sees: ({ total_minor }) => total_minor > 0 }],

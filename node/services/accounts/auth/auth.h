@@ -19,6 +19,7 @@
 #include "node/services/base/recount/recount.h"
 #include "node/services/base/service_call.h"
 #include "schemas/generated/auth.h"
+#include "schemas/generated/saved.h"
 
 #define AUTH_ACCESS_TTL_MS 300000
 #define AUTH_SESSIONS_MAX 32
@@ -54,6 +55,9 @@ void auth_prepare_verify (struct services_prepare *prepare, const struct user_re
  * CREDENTIALS_CHANGED, BAD_CREDENTIALS, LOCKED. */
 bool auth_check_verdict (struct service_call *call, struct bytes login, struct user_record *user);
 
+/* False after refusing: LOCKED. */
+bool auth_check_unlocked (struct service_call *call, const struct user_record *user);
+
 /* The `prepare` of a request whose first two fields are a login and its password. */
 service_prepare auth_password_prepare;
 
@@ -79,6 +83,9 @@ service_prepare auth_change_password_prepare;
 service_guard auth_change_password_guard;
 service_apply auth_change_password_apply;
 
+/* Takes a login for a customer without a password, whom the caller then stores. False after refusing: LOGIN_TAKEN. */
+bool auth_new_user (struct service_call *call, struct bytes normalised, struct user_record *user);
+
 /* ---- auth_sessions.c: `prepared` of Login is a verdict: one byte (1: the password is right) and the 8-byte version of the
  * credentials that were looked at; of Refresh one byte (1: the token is ours), 16 of session, 8 of sequence */
 service_guard auth_login_guard;
@@ -87,6 +94,21 @@ service_prepare auth_refresh_prepare;
 service_guard auth_refresh_guard;
 service_apply auth_refresh_apply;
 service_apply auth_revoke_apply;
+
+/* Checks the second factor of a user who has proved who they are, and answers with a new session. */
+void auth_begin_session (struct service_call *call, struct user_record *user, struct bytes otp);
+
+/* ---- auth_identity.c: `prepared` of OpenSession is the PHC string of its reset code; of the others a verdict */
+service_apply auth_register_identity_apply, auth_link_identity_apply, auth_unlink_identity_apply;
+service_prepare auth_open_session_prepare;
+service_apply auth_open_session_apply;
+
+/* False after refusing. */
+bool auth_is_node (struct service_call *call);
+
+/* ---- auth_saved.c */
+service_apply auth_save_booking_apply, auth_list_saved_read;
+struct saved_bookings auth_load_saved (struct service_call *call, const struct id *user);
 
 /* ---- auth_manage.c: what administrators do with users. `prepared` of ResetPassword is a PHC string */
 service_apply auth_get_user_read;
@@ -142,6 +164,7 @@ bool auth_factor_check_repeat (
 /* ---- auth_mail.c */
 service_apply auth_issue_confirmation_apply;
 service_apply auth_confirm_email_apply;
+service_apply auth_get_options_read;
 
 /* The values of enum mail_news in router/worker/mail/mail.h. */
 enum auth_mail {

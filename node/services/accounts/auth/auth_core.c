@@ -95,7 +95,7 @@ void auth_prepare_verify (struct services_prepare *prepare, const struct user_re
     maitre_assert (password.len > 0);
     prepare->kind = SERVICES_PREPARE_VERIFY;
     prepare->password = password;
-    prepare->hash = user != NULL ? user->hash : DUMMY_HASH;
+    prepare->hash = user != NULL && user->hash.len > 0 ? user->hash : DUMMY_HASH;
     maitre_assert (prepare->hash.len <= PASSWORD_HASH_LEN_MAX);
     prepare->credentials_version = user != NULL ? user->version : AUTH_NOBODY_VERSION;
 }
@@ -154,13 +154,18 @@ bool auth_check_verdict (struct service_call *call, struct bytes login, struct u
             "the password was changed meanwhile; try again with the present one", NULL);
         return false;
     }
-    if (!known || call->prepared.data[0] != VERDICT_RIGHT) {
+    if (!known || user->hash.len == 0 || call->prepared.data[0] != VERDICT_RIGHT) {
         /* The same words whether the login or the password is wrong: neither is told. */
         service_refuse (call, STATUS_UNAUTHENTICATED, "BAD_CREDENTIALS",
             "the login or the password is wrong; check both and try again", NULL);
         return false;
     }
     maitre_assert (bytes_get_u64 (call->prepared.data + 1) == user->version);
+    return auth_check_unlocked (call, user);
+}
+
+bool auth_check_unlocked (struct service_call *call, const struct user_record *user)
+{
     if (!user->locked)
         return true;
     service_refuse (call, STATUS_PERMISSION_DENIED, "LOCKED",

@@ -3,11 +3,13 @@
 #include "node/services/accounts/auth/auth.h"
 
 #include "node/services/messaging/work/work.h"
+#include "schemas/generated/alias.h"
 
 #define LINK_TTL_MS 86400000
 #define REQUEST_GAP_MS 60000
 #define KIND_TASKS_MAX (WORK_TASKS_MAX / 16) /* the rest is for payments and bookings */
 #define SPARE_TASKS 128
+#define TAKE_OVER_MS 60000 /* in which another worker replaces one that has died */
 
 static bool add_task (struct service_call *call, enum auth_mail mail, const struct id *place, const struct id *about)
 {
@@ -103,4 +105,13 @@ void auth_confirm_email_apply (struct service_call *call)
         auth_store_user (call, &user);
         service_reply_ok (call, &empty_type, &(struct empty){0});
     }
+}
+
+void auth_get_options_read (struct service_call *call)
+{
+    struct key key = key_table (TABLE_WORK_LEASE);
+    struct work_lease lease;
+    bool mail = service_load (call, &key, &work_lease_type, &lease) && lease.needs_mail && !lease.no_site &&
+                !lease.stopped && call->time_ms < lease.until_ms + TAKE_OVER_MS;
+    service_reply_ok (call, &login_options_reply_type, &(struct login_options_reply){.mail = mail});
 }

@@ -112,6 +112,9 @@ static void delete_user (struct service_call *call, const struct user_record *us
         .users_before = user->users_before};
     (void) auth_remove_sessions (call, &user->user, NULL);
     service_remove (call, &id_key);
+    struct key saved = key_entity (TABLE_SAVED_BOOKINGS, &user->user);
+    if (service_exists (call, &saved))
+        service_remove (call, &saved);
     auth_store_user (call, &left);
     answer_roles (call, user, 0);
 }
@@ -190,6 +193,7 @@ void auth_reset_password_apply (struct service_call *call)
     if (!may_reset (call) || !open_user (call, request->login, &user) || !auth_read_hash (call, call->prepared))
         return;
     user.hash = call->prepared;
+    user.has_identity = false; /* whoever stole the password may have connected it */
     user.version++;
     auth_password_changes (call, &user);
     auth_finish_change (call, &user);

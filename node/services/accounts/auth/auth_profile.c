@@ -11,6 +11,9 @@ static void answer (struct service_call *call, const struct user_record *user)
     reply.confirmed_email = user->confirmed_email;
     reply.has_recovery_codes = user->has_factor;
     reply.recovery_codes = user->factor.recovery_count;
+    reply.has_identity = user->has_identity;
+    reply.identity = user->identity;
+    reply.has_no_password = reply.no_password = user->hash.len == 0;
     service_reply_ok (call, &get_profile_reply_type, &reply);
 }
 
@@ -60,6 +63,10 @@ void auth_set_profile_apply (struct service_call *call)
     user.has_profile = user.has_profile_version = true;
     user.profile = profile;
     user.profile_version++;
+    if (request->show_name) {
+        user.has_display_name = profile.has_name;
+        user.display_name = profile.name;
+    }
     auth_store_user (call, &user);
     answer (call, &user);
 }

@@ -134,11 +134,19 @@ static void recount_key (struct service_call *call, struct recount *recount, con
         recount_drift (recount, "an API key does not read, or contradicts itself", id);
 }
 
+static void recount_saved (struct service_call *call, struct recount *recount, const struct id *id)
+{
+    struct key key = key_entity (TABLE_USER_ID, id);
+    if (!service_exists (call, &key))
+        recount_drift (recount, "saved bookings belong to no user", id);
+}
+
 void auth_recount (struct service_call *call, struct recount *recount)
 {
     recount_each (call, recount, TABLE_USER_ID, recount_user);
     if (count_table (call, TABLE_USER, visit_user) != count_table (call, TABLE_USER_ID, visit_row))
         recount_drift (recount, "a user has no id row", NULL);
     recount_sessions (call, recount);
+    recount_each (call, recount, TABLE_SAVED_BOOKINGS, recount_saved);
     recount_each (call, recount, TABLE_API_KEY, recount_key);
 }

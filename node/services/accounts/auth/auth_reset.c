@@ -119,6 +119,9 @@ void auth_redeem_reset_apply (struct service_call *call)
     struct bytes hash = bytes_of (call->prepared.data + VERDICT_BYTES, call->prepared.len - VERDICT_BYTES);
     if (!auth_read_hash (call, hash))
         return;
+    /* Somebody else may have made the account with this address, and must not keep a way into it. */
+    if (user.mail_reset.mailed && !bytes_equal (user.confirmed_email, user.profile.email))
+        user.has_identity = false;
     user.hash = hash;
     user.version++;
     auth_password_changes (call, &user);

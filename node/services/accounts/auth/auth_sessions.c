@@ -91,15 +91,20 @@ void auth_login_apply (struct service_call *call)
     bool verified = auth_check_verdict (call, request->login, &user);
     maitre_assert (verified);
     maitre_assert (call->prepared.data[0] != 0);
-    if (!auth_factor_check (call, &user, request->otp))
+    auth_begin_session (call, &user, request->otp);
+}
+
+void auth_begin_session (struct service_call *call, struct user_record *user, struct bytes otp)
+{
+    if (!auth_factor_check (call, user, otp))
         return;
-    make_room_for_session (call, &user.user);
-    struct session_record session = {.sequence = 1, .issued_ms = call->time_ms, .has_otp_digest = user.has_factor};
-    if (user.has_factor)
-        session.otp_digest = auth_digest (call, request->otp);
-    struct key key = session_key (&user.user, &call->request_id);
+    make_room_for_session (call, &user->user);
+    struct session_record session = {.sequence = 1, .issued_ms = call->time_ms, .has_otp_digest = user->has_factor};
+    if (user->has_factor)
+        session.otp_digest = auth_digest (call, otp);
+    struct key key = session_key (&user->user, &call->request_id);
     service_store (call, &key, &session_record_type, &session);
-    reply_session (call, &user, &call->request_id, &session);
+    reply_session (call, user, &call->request_id, &session);
 }
 
 /* ---- Refresh */

@@ -56,36 +56,41 @@ void auth_register_prepare (struct service_call *call, struct services_prepare *
     maitre_assert (logged_body->data != call->body.data);
 }
 
-void auth_register_apply (struct service_call *call)
+bool auth_new_user (struct service_call *call, struct bytes normalised, struct user_record *user)
 {
-    const struct register_request *request = call->request;
-    struct bytes normalised;
-    if (!auth_normalise (call, request->login, &normalised))
-        return;
     struct user_record before;
     bool was_taken = auth_load_deleted (call, normalised, &before);
     uint64_t users_before = was_taken ? before.users_before + 1 : 0;
     struct id id = auth_user_id_after (normalised, users_before);
     if (!login_is_free (call, normalised, &id))
-        return;
-    if (!auth_read_hash (call, call->prepared))
-        return;
-    struct user_record user = {.user = id,
+        return false;
+    *user = (struct user_record){.user = id,
         .login = normalised,
         .roles = ROLE_CUSTOMER,
-        .hash = call->prepared,
+        .hash = BYTES_LITERAL (""),
         .version = was_taken ? before.version + 1 : 1, /* no verdict about the one before counts for this one */
         .created_ms = call->time_ms,
-        .has_display_name = request->has_display_name,
-        .display_name = request->display_name,
         .has_users_before = was_taken,
         .users_before = users_before};
     struct key id_key = key_entity (TABLE_USER_ID, &id);
-    maitre_assert (id_hash (&user.user) == placement_hash_user (normalised));
-    maitre_assert (user.version > AUTH_NOBODY_VERSION);
-    auth_store_user (call, &user);
+    maitre_assert (user->version > AUTH_NOBODY_VERSION);
     state_put (call->state, key_of (&id_key), normalised);
-    struct register_reply reply = {.user = id, .login = normalised};
+    return true;
+}
+
+void auth_register_apply (struct service_call *call)
+{
+    const struct register_request *request = call->request;
+    struct bytes normalised;
+    struct user_record user;
+    if (!auth_normalise (call, request->login, &normalised) || !auth_read_hash (call, call->prepared) ||
+        !auth_new_user (call, normalised, &user))
+        return;
+    user.hash = call->prepared;
+    user.has_display_name = request->has_display_name;
+    user.display_name = request->display_name;
+    auth_store_user (call, &user);
+    struct register_reply reply = {.user = user.user, .login = normalised};
     service_reply_ok (call, &register_reply_type, &reply);
 }
 

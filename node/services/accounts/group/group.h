@@ -8,10 +8,17 @@
 #include "node/services/base/service_call.h"
 #include "schemas/generated/catalog.h"
 #include "schemas/generated/groups.h"
+#include "schemas/generated/members.h"
 
 service_apply group_add_apply;
 service_apply group_remove_apply;
 service_apply group_list_read;
+service_apply group_invite_apply;
+
+/* catalog.IssueInvitation and AcceptInvitation for a group, once the caller is checked. False, without an answer, if there is no
+ * such invitation. */
+bool group_issue_invitation (struct service_call *call, const struct issue_invitation_request *request);
+bool group_accept_invitation (struct service_call *call, const struct accept_invitation_request *request);
 
 /* A customer who is in no group has an empty list. */
 struct group_customer group_load (struct service_call *call, const struct id *provider, const struct id *customer);

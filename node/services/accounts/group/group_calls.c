@@ -1,8 +1,13 @@
-/* groups.Add, Remove and List. */
+/* groups.Add, Invite, Remove and List. */
 #include "node/services/accounts/group/group.h"
 
+#include "node/services/accounts/alias/alias_digest.h"
 #include "node/services/accounts/auth/auth.h"
+#include "node/services/accounts/contact/contact.h"
 #include "node/services/base/rights.h"
+#include "schemas/runtime/checksum.h"
+
+#define INVITATION_TTL_MS 604800000
 
 /* False after refusing. */
 static bool open_provider (struct service_call *call, const struct id *provider)
@@ -37,9 +42,9 @@ static void store (struct service_call *call, const struct group_customer *custo
 }
 
 /* False after refusing. */
-static bool add (struct service_call *call, struct bytes given, struct group_customer *customer)
+static bool add (struct service_call *call, const struct groups_add_request *request, struct bytes given,
+    struct group_customer *customer)
 {
-    const struct groups_add_request *request = call->request;
     struct bytes login;
     if (!auth_normalise (call, given, &login))
         return false;
@@ -67,11 +72,79 @@ void group_add_apply (struct service_call *call)
     if (!open_provider (call, &request->provider))
         return;
     for (; reply.customers_count < request->logins_count; reply.customers_count++)
-        if (!add (call, request->logins[reply.customers_count], &reply.customers[reply.customers_count]))
+        if (!add (call, request, request->logins[reply.customers_count], &reply.customers[reply.customers_count]))
             return;
     for (size_t i = 0; i < reply.customers_count; i++)
         store (call, &reply.customers[i]);
     service_reply_ok (call, &groups_add_reply_type, &reply);
+}
+
+/* An invitation is stored like a customer, under an id that follows from its address and group. */
+void group_invite_apply (struct service_call *call)
+{
+    const struct groups_invite_request *request = call->request;
+    uint8_t digest[ALIAS_DIGEST_BYTES];
+    struct group_membership membership = {
+        .group = request->group, .has_last_day = request->has_last_day, .last_day = request->last_day};
+    struct group_customer invited = {.provider = request->provider,
+        .login = BYTES_LITERAL ("(invited)"),
+        .groups = &membership,
+        .groups_count = 1,
+        .has_invited = true,
+        .invited = request->email,
+        .has_expires_ms = true,
+        .expires_ms = call->time_ms + INVITATION_TTL_MS};
+    if (!open_provider (call, &request->provider) || !contact_check_email (call, &invited.invited, "email"))
+        return;
+    if (invited.invited.len == 0) {
+        service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_EMAIL", "the address is empty; give one", "email");
+        return;
+    }
+    (void) alias_digest_email (invited.invited, digest);
+    invited.customer = id_make (
+        bytes_get_u64 (digest), id_hash (&request->provider), checksum64 (bytes_get_u64 (digest + 8), request->group));
+    if (!auth_mail_add (call, AUTH_MAIL_INVITATION, &request->provider, &invited.customer))
+        return;
+    store (call, &invited);
+    service_reply_ok (call, &group_customer_type, &invited);
+}
+
+bool group_issue_invitation (struct service_call *call, const struct issue_invitation_request *request)
+{
+    struct group_customer invited = group_load (call, &request->provider, &request->invitation);
+    if (invited.expires_ms <= call->time_ms)
+        return false;
+    invited.has_digest = true;
+    invited.digest = auth_digest (call, request->code);
+    store (call, &invited);
+    struct staff_invitation reply = {.invitation = invited.customer,
+        .email = invited.invited,
+        .role = MEMBER_ROLE_STAFF,
+        .expires_ms = invited.expires_ms,
+        .has_group = true,
+        .group = invited.groups->group};
+    service_reply_ok (call, &staff_invitation_type, &reply);
+    return true;
+}
+
+bool group_accept_invitation (struct service_call *call, const struct accept_invitation_request *request)
+{
+    struct group_customer customer, invited = group_load (call, &request->provider, &request->group_invitation);
+    if (invited.expires_ms <= call->time_ms || !bytes_equal (invited.digest, auth_digest (call, request->code)))
+        return false;
+    struct groups_add_request addition = {.provider = request->provider,
+        .group = invited.groups->group,
+        .has_last_day = invited.groups->has_last_day,
+        .last_day = invited.groups->last_day,
+        .login_users = &call->principal.id,
+        .login_users_count = 1};
+    if (!add (call, &addition, request->login, &customer))
+        return true;
+    invited.groups_count = 0;
+    store (call, &invited);
+    store (call, &customer);
+    service_reply_ok (call, &add_members_reply_type, &(struct add_members_reply){.provider = request->provider});
+    return true;
 }
 
 void group_remove_apply (struct service_call *call)
@@ -102,7 +175,8 @@ static enum service_row list_customer (struct service_call *call, void *argument
     struct listing *list = argument;
     size_t mark = call->arena->used;
     struct group_customer customer = group_load (call, &request->provider, id);
-    if (customer.groups_count == (request->has_group ? position_of (&customer, request->group) : 0))
+    if ((customer.has_invited && !request->invited) ||
+        customer.groups_count == (request->has_group ? position_of (&customer, request->group) : 0))
         return SERVICE_ROW_SKIPPED;
     if (!service_page_room (&list->page, list->reply.customers_count, call->arena->used - mark))
         return SERVICE_ROW_FULL;

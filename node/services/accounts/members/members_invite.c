@@ -4,6 +4,7 @@
 
 #include "node/services/accounts/auth/auth.h"
 #include "node/services/accounts/contact/contact.h"
+#include "node/services/accounts/group/group.h"
 #include "node/services/base/link.h"
 #include "node/services/messaging/work/work.h"
 
@@ -107,7 +108,8 @@ void members_withdraw_apply (struct service_call *call)
 void members_issue_apply (struct service_call *call)
 {
     const struct issue_invitation_request *request = call->request;
-    if (!work_is_worker (call) || !auth_check_code_length (call, request->code))
+    if (!work_is_worker (call) || !auth_check_code_length (call, request->code) ||
+        group_issue_invitation (call, request))
         return;
     struct staff_invitations all = load (call, &request->provider);
     struct staff_invitation *found = find (call, &request->provider, &all, &request->invitation, (struct bytes){0});
@@ -131,6 +133,11 @@ void members_accept_apply (struct service_call *call)
     if (call->principal.kind != PRINCIPAL_KIND_USER || auth_login_among (login, &user, 1) == NULL) {
         service_refuse_field (
             call, STATUS_PERMISSION_DENIED, "NOT_YOURS", "this is not your login; log in, and name your own", "login");
+        return;
+    }
+    if (request->has_group_invitation) {
+        if (!group_accept_invitation (call, request))
+            refuse_unknown (call);
         return;
     }
     struct staff_invitations all = load (call, &request->provider);

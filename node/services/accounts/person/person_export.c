@@ -56,6 +56,10 @@ static bool read_account (struct service_call *call, struct export *export)
     struct export_row *row = next_row (export);
     if (!state_get (call->state, key_of (&id_key), &login) || !auth_load_user (call, service_copy (call, login), &user))
         return true;
+    struct saved_bookings saved = auth_load_saved (call, &user.user);
+    struct id *saved_ids = service_alloc (call, saved.bookings_count * sizeof *saved_ids);
+    for (size_t i = 0; i < saved.bookings_count; i++)
+        saved_ids[i] = saved.bookings[i].booking;
     row->has_account = true;
     row->account = (struct export_account){.login = user.login,
         .roles = user.roles,
@@ -66,6 +70,11 @@ static bool read_account (struct service_call *call, struct export *export)
         .profile = user.profile,
         .has_confirmed_email = user.has_confirmed_email,
         .confirmed_email = user.confirmed_email,
+        .has_identity = user.has_identity,
+        .identity = user.identity,
+        .has_saved_bookings = saved.bookings_count > 0,
+        .saved_bookings = saved_ids,
+        .saved_bookings_count = saved.bookings_count,
         .sessions = auth_count_sessions (call, &user.user)};
     return take (call, export, EXPORT_WHAT_ACCOUNT, before);
 }

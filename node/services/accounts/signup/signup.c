@@ -15,8 +15,10 @@ static struct signup_settings load_settings (struct service_call *call)
 {
     struct signup_settings settings;
     struct key key = key_table (TABLE_SIGNUP);
-    return service_load (call, &key, &signup_settings_type, &settings)
-               ? settings
+    if (service_load (call, &key, &signup_settings_type, &settings))
+        return settings;
+    return call->rules >= RULES_5
+               ? (struct signup_settings){.policy = SIGNUP_POLICY_APPROVAL, .has_by_default = true, .by_default = true}
                : (struct signup_settings){.policy = SIGNUP_POLICY_CLOSED};
 }
 
@@ -157,6 +159,7 @@ void signup_set_apply (struct service_call *call)
         return;
     struct signup_settings settings = load_settings (call);
     settings.policy = request->policy;
+    settings.has_by_default = false;
     store_settings (call, &settings);
     answer_signup (call);
 }
@@ -342,7 +345,7 @@ void signup_claim_apply (struct service_call *call)
     bool claimed = false;
     for (size_t i = 0; i < entry.account.providers_count; i++)
         claimed = claimed || id_equal (&entry.account.providers[i], &request->provider);
-    if (entry.settings.policy == SIGNUP_POLICY_CLOSED)
+    if (entry.settings.policy == SIGNUP_POLICY_CLOSED || (entry.settings.by_default && !entry.account.has_application))
         service_refuse (call, STATUS_PERMISSION_DENIED, "NOT_STAFF",
             "only staff and operators may open a business here; ask an administrator for the role staff", NULL);
     else if (!policy_allows (&entry))

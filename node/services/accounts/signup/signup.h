@@ -12,7 +12,7 @@
  * A claim stays if the second call is refused. An operator's DecideApplication with `delete` removes the account's claims.
  *
  * Invariants
- *   1. Without a stored policy, signup is closed, as it was in earlier releases.
+ *   1. Until an operator chooses a policy, applications are taken, and an account without one is refused as if signup were closed.
  *   2. An account has at most one application, and opens at most SIGNUP_PROVIDERS_MAX providers.
  *   3. The settings count the rows of TABLE_SIGNUP_ACCOUNT and the pending applications. No such row is empty.
  *   4. TABLE_APPLICATION_DUE has the applications that are not approved. They expire; an approval lasts.

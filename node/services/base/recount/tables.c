@@ -3,6 +3,7 @@
 #include "node/services/base/keys.h"
 #include "schemas/generated/account.h"
 #include "schemas/generated/address.h"
+#include "schemas/generated/alias.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/business.h"
 #include "schemas/generated/calendar.h"
@@ -23,6 +24,7 @@
 #include "schemas/generated/placement.h"
 #include "schemas/generated/privacy.h"
 #include "schemas/generated/reserve.h"
+#include "schemas/generated/saved.h"
 #include "schemas/generated/series.h"
 #include "schemas/generated/short_name.h"
 #include "schemas/generated/signup.h"
@@ -111,6 +113,9 @@ static const struct table_layout layouts[UINT8_MAX] = {
     [TABLE_LEGAL] = {1 + ID_SIZE + 4, &legal_texts_type},
     [TABLE_PRIVACY_LOG] = {1 + ID_SIZE + 8, &privacy_entry_type},
     [TABLE_USER] = {ANY_LEN, &user_record_type, .owners = {NOBODY}},
+    [TABLE_ALIAS] = {1 + CODE_DIGEST_LEN_MAX, &alias_entry_type, .owners = {NOBODY}},
+    [TABLE_ALIAS_OF] = {1 + ID_SIZE + 1, .owners = {NOBODY}},
+    [TABLE_SAVED_BOOKINGS] = {1 + ID_SIZE, &saved_bookings_type, .owners = {NOBODY}},
     [TABLE_USER_ID] = {1 + ID_SIZE, .owners = {NOBODY}},
     [TABLE_SESSION] = {1 + 2 * ID_SIZE, &session_record_type, .owners = {NOBODY}},
     [TABLE_API_KEY] = {1 + ID_SIZE, &api_key_type},

@@ -37,6 +37,8 @@ void work_lead_apply (struct service_call *call)
             .until_ms = call->time_ms + request->for_ms,
             .has_machine = request->has_machine,
             .machine = request->machine,
+            .has_no_site = request->has_no_site,
+            .no_site = request->no_site,
             .has_needs_mail = needs_mail,
             .needs_mail = needs_mail};
         service_store (call, &key, &work_lease_type, &lease);

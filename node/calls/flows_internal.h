@@ -1,0 +1,72 @@
+/* A call about an account that the receiving node answers by making other calls, one after the other. Unlike a lookup, it
+ * chooses each from the previous answer. Internal to flows.c and flows_*.c.
+ *
+ * Invariants
+ *   1. A step either asks once or answers the client. Steps run in flows_pump, never inside a callback.
+ *   2. A retry of the call gives each write in a user's shard the same request id, so it is replayed.
+ */
+#ifndef MAITRED_NODE_CALLS_FLOWS_INTERNAL_H
+#define MAITRED_NODE_CALLS_FLOWS_INTERNAL_H
+
+#include "node/calls/calls.h"
+#include "node/services/accounts/alias/alias_digest.h"
+#include "schemas/generated/saved.h"
+
+struct flow;
+typedef void flow_step (struct flow *flow);
+
+struct flow {
+    struct flow *next;
+    struct calls *calls;
+    uint64_t token;    /* of the client's call */
+    struct call *call; /* valid during a step, until it answers */
+    flow_step *step;   /* that runs next; NULL: the flow is over */
+    bool waiting;
+    const char *tolerated; /* the reason of a refusal that the next step handles; any other goes to the client */
+    bool refused;          /* with that reason */
+    bool written;          /* a write has succeeded, so a failure leaves the outcome unknown */
+    bool replayed;         /* the client's own write was a repetition */
+    union {
+        struct email_login_request email_login;
+        struct email_forgot_request email_forgot;
+        struct identity_login_request identity_login;
+        struct link_identity_request link;
+        struct confirm_email_request confirm;
+        struct get_user_request claim;
+        struct save_booking_request save;
+    } request;
+    size_t answer_len;
+    uint8_t answer[1024];
+
+    struct {
+        uint64_t kind;
+        uint8_t digest[ALIAS_DIGEST_BYTES];
+        struct alias_entry entry;
+        bool is_held; /* by the entry's user, whose login is in `login` */
+        flow_step *resolved, *claimed;
+    } alias;
+    struct id user;
+    char login[LOGIN_LEN_MAX + 1];
+    unsigned conflicts;
+    struct claim_aliases_reply claims;
+    struct identity_claims guest; /* of a booking's key */
+
+    _Alignas(ARENA_ALIGNMENT) uint8_t lists[IDENTITY_LOGIN_REQUEST_ARENA_MAX];
+    size_t len;
+    uint8_t body[]; /* that `request` borrows from */
+};
+
+/* Makes a call as this node. `tolerated` may be NULL. */
+void flow_ask (struct flow *flow, uint32_t method, const void *request, const char *tolerated, flow_step *then);
+/* Makes the client's own write, as the client and with their request id. */
+void flow_pass (struct flow *flow, flow_step *then);
+/* Decodes the last answer, which the value borrows from until the next question. False after refusing. */
+bool flow_read (struct flow *flow, const struct codec_type *type, void *value);
+/* Answers the client with the last answer. */
+flow_step flow_finish;
+
+/* The first steps: flows_alias.c and flows_saved.c. */
+flow_step flow_login_by_email, flow_forgot_by_email, flow_confirm_email, flow_claim_aliases, flow_login_by_identity,
+    flow_link_identity, flow_save_booking;
+
+#endif

@@ -1,0 +1,33 @@
+#include "node/services/accounts/alias/alias_digest.h"
+
+#include <sodium/crypto_hash_sha256.h>
+
+#include "schemas/runtime/assert.h"
+
+#define EMAIL_BYTES_MAX 254
+
+struct bytes alias_digest_email (struct bytes email, uint8_t out[ALIAS_DIGEST_BYTES])
+{
+    uint8_t text[1 + EMAIL_BYTES_MAX] = {ALIAS_KIND_EMAIL};
+    size_t len = 1;
+    maitre_assert (email.len <= EMAIL_BYTES_MAX);
+    for (size_t i = 0; i < email.len; i++) {
+        uint8_t c = email.data[i];
+        if (c != ' ' || len > 1)
+            text[len++] = c >= 'A' && c <= 'Z' ? (uint8_t) (c - 'A' + 'a') : c;
+    }
+    while (text[len - 1] == ' ')
+        len--;
+    crypto_hash_sha256 (out, text, len);
+    return bytes_of (out, ALIAS_DIGEST_BYTES);
+}
+
+struct bytes alias_digest_identity (const struct external_identity *identity, uint8_t out[ALIAS_DIGEST_BYTES])
+{
+    uint8_t text[1 + EXTERNAL_IDENTITY_ENCODED_MAX] = {ALIAS_KIND_IDENTITY};
+    size_t len = 0;
+    enum status status = codec_encode (&external_identity_type, identity, text + 1, sizeof text - 1, &len);
+    maitre_assert (status == STATUS_OK);
+    crypto_hash_sha256 (out, text, 1 + len);
+    return bytes_of (out, ALIAS_DIGEST_BYTES);
+}

@@ -1,0 +1,16 @@
+/* The digests by which the directory knows aliases.
+ *
+ * Module: node/services/accounts/alias, pure. It needs no state, so the node that receives a call may use it too.
+ */
+#ifndef MAITRED_NODE_SERVICES_ACCOUNTS_ALIAS_ALIAS_DIGEST_H
+#define MAITRED_NODE_SERVICES_ACCOUNTS_ALIAS_ALIAS_DIGEST_H
+
+#include "schemas/generated/alias.h"
+
+#define ALIAS_DIGEST_BYTES 32
+
+/* Each returns `out`. In an address, the case of ASCII letters and the spaces around it do not count. */
+struct bytes alias_digest_email (struct bytes email, uint8_t out[ALIAS_DIGEST_BYTES]);
+struct bytes alias_digest_identity (const struct external_identity *identity, uint8_t out[ALIAS_DIGEST_BYTES]);
+
+#endif

@@ -1,0 +1,153 @@
+/* The directory of aliases and the accounts of identities, step by step as a node calls them. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "node/services/accounts/alias/alias_digest.h"
+#include "node/services/accounts/auth/auth.h"
+#include "test/support/services_rig.h"
+
+#define HASH "$argon2id$v=19$m=19456,t=2,p=1$one"
+#define IDA BYTES_LITERAL ("ida")
+
+#define assert_reason(call, expected) assert_true ((call) != STATUS_OK && rig_reason (w, expected))
+
+static struct world rig, *w = &rig;
+static const struct principal node = {.kind = PRINCIPAL_KIND_API_KEY, .roles = ROLE_ADMIN};
+
+static int set_up (void **state)
+{
+    (void) state;
+    rig_init (w, 1);
+    return 0;
+}
+
+static int tear_down (void **state)
+{
+    (void) state;
+    rig_check (w);
+    world_close (w);
+    return 0;
+}
+
+static struct alias_entry find (const char *email)
+{
+    uint8_t digest[ALIAS_DIGEST_BYTES];
+    struct find_alias_request request = {alias_digest_email (bytes_text (email), digest)};
+    struct alias_entry entry;
+    assert_int_equal (world_read (w, METHOD_NUMBER_AUTH_FIND_ALIAS, &node, &request), STATUS_OK);
+    world_reply (w, &alias_entry_type, &entry);
+    return entry;
+}
+
+/* An empty address removes the user's entry. */
+static enum status put (uint8_t user, const char *email, uint64_t version)
+{
+    uint8_t digest[ALIAS_DIGEST_BYTES];
+    struct put_alias_request request = {.user = {{user}},
+        .kind = ALIAS_KIND_EMAIL,
+        .has_alias = email[0] != '\0',
+        .alias = alias_digest_email (bytes_text (email), digest),
+        .has_version = true,
+        .version = version};
+    return world_call (w, METHOD_NUMBER_AUTH_PUT_ALIAS, &node, &request);
+}
+
+static void test_services_alias__one_claim_wins_and_a_user_has_one_entry (void **state)
+{
+    (void) state;
+    w->config.shard = 0;
+    assert_int_equal (put (1, "a@example.com", 0), STATUS_OK);
+    assert_reason (put (2, " A@Example.com ", 0), "STALE_VERSION");
+    uint64_t version = find ("a@example.com").version;
+    assert_int_equal (put (2, "a@example.com", version), STATUS_OK);
+    assert_reason (put (3, "a@example.com", version), "STALE_VERSION");
+    assert_int_equal (put (1, "", 0), STATUS_OK);
+    assert_int_equal (find ("a@example.com").user.b[0], 2);
+    assert_int_equal (put (2, "b@example.com", 0), STATUS_OK);
+    assert_int_equal (find ("a@example.com").version, 0);
+}
+
+static enum status call (uint32_t method, const void *request, struct bytes prepared)
+{
+    struct id id = rig_request_id (w, method, request);
+    return world_call_as (w, method, &node, &id, request, prepared);
+}
+
+static struct external_identity identity (const char *subject)
+{
+    return (struct external_identity){BYTES_LITERAL ("https://id.example.com"), bytes_text (subject)};
+}
+
+static enum status register_ida (const char *subject)
+{
+    struct register_identity_request request = {
+        IDA, identity (subject), {.has_email = true, .email = BYTES_LITERAL ("ida@example.com")}};
+    return world_call (w, METHOD_NUMBER_AUTH_REGISTER_IDENTITY, &node, &request);
+}
+
+static enum status log_in (const char *subject)
+{
+    struct open_session_request request = {
+        .login = IDA, .identity = identity (subject), .has_reset_code = true, .reset_code = AUTH_NO_SECRET};
+    return call (METHOD_NUMBER_AUTH_OPEN_SESSION, &request, BYTES_LITERAL (HASH));
+}
+
+/* With the right code for that version of the credentials. */
+static enum status redeem (uint64_t version)
+{
+    uint8_t prepared[9 + sizeof HASH - 1] = {1};
+    bytes_put_u64 (prepared + 1, version);
+    memcpy (prepared + 9, HASH, sizeof HASH - 1);
+    struct change_password_request request = {
+        .login = IDA, .old_password = AUTH_NO_SECRET, .new_password = AUTH_NO_SECRET};
+    return call (METHOD_NUMBER_AUTH_REDEEM_RESET, &request, bytes_of (prepared, sizeof prepared));
+}
+
+static void test_services_alias__an_interrupted_registration_resumes_only_for_its_identity (void **state)
+{
+    (void) state;
+    assert_int_equal (register_ida ("1"), STATUS_OK);
+    assert_int_equal (register_ida ("1"), STATUS_OK);
+    assert_reason (register_ida ("2"), "LOGIN_TAKEN");
+    assert_reason (log_in ("2"), "CREDENTIALS_CHANGED");
+}
+
+static void test_services_alias__an_identity_sets_only_the_first_password (void **state)
+{
+    (void) state;
+    assert_int_equal (register_ida ("1"), STATUS_OK);
+    assert_int_equal (log_in ("1"), STATUS_OK);
+    assert_int_equal (redeem (2), STATUS_OK);
+    assert_int_equal (log_in ("1"), STATUS_OK);
+    assert_reason (redeem (3), "BAD_CODE");
+    assert_reason (redeem (4), "BAD_CODE");
+}
+
+static void test_services_alias__a_reset_by_an_unconfirmed_address_removes_the_identity (void **state)
+{
+    (void) state;
+    struct issue_reset_request issue = {auth_user_id (IDA), AUTH_NO_SECRET};
+    assert_int_equal (register_ida ("1"), STATUS_OK);
+    assert_int_equal (
+        world_call (w, METHOD_NUMBER_AUTH_FORGOT_PASSWORD, &node, &(struct forgot_password_request){IDA}), STATUS_OK);
+    assert_int_equal (call (METHOD_NUMBER_AUTH_ISSUE_RESET, &issue, BYTES_LITERAL (HASH)), STATUS_OK);
+    assert_int_equal (redeem (2), STATUS_OK);
+    assert_reason (log_in ("1"), "CREDENTIALS_CHANGED");
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown (test_services_alias__##name, set_up, tear_down)
+
+int main (void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST (one_claim_wins_and_a_user_has_one_entry),
+        TEST (an_interrupted_registration_resumes_only_for_its_identity),
+        TEST (an_identity_sets_only_the_first_password),
+        TEST (a_reset_by_an_unconfirmed_address_removes_the_identity),
+    };
+    return cmocka_run_group_tests (tests, NULL, NULL);
+}
