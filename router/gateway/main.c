@@ -61,6 +61,9 @@ static const char usage[] = "usage: maitre-gateway [--listen 127.0.0.1:8080] [--
                             "  --key-file FILE        file with an API key that has the gateway scope\n"
                             "                         (default: the key in $MAITRE_GATEWAY_KEY). With it,\n"
                             "                         failed logins are counted per visitor, not per gateway\n"
+                            "  --oidc-issuer URL      let people log in through this OpenID Connect provider\n"
+                            "  --oidc-client ID       the client id that the provider has given this site\n"
+                            "  --oidc-secret FILE     file with that client's secret\n"
                             "  --cards                offer card payments on the web site; maitre-worker must\n"
                             "                         have a card processor\n"
                             "  --metrics ADDRESS:PORT serve /metrics, /livez and /readyz there, without a\n"
@@ -116,6 +119,9 @@ static void take_options (struct gateway_options *options, int argc, char **argv
         PROXY_HOPS,
         PID,
         KEY_FILE,
+        OIDC_ISSUER,
+        OIDC_CLIENT,
+        OIDC_SECRET,
         CARDS,
         METRICS,
         LOG_FORMAT,
@@ -131,7 +137,8 @@ static void take_options (struct gateway_options *options, int argc, char **argv
         {"trust-proxy", 0, NULL, TRUST_PROXY}, {"proxy-hops", 1, NULL, PROXY_HOPS}, {"pid-file", 1, NULL, PID},
         {"key-file", 1, NULL, KEY_FILE}, {"cards", 0, NULL, CARDS}, {"metrics", 1, NULL, METRICS},
         {"log-format", 1, NULL, LOG_FORMAT}, {"openapi", 0, NULL, OPENAPI}, {"version", 0, NULL, 'V'},
-        {"help", 0, NULL, HELP}, {0}};
+        {"oidc-issuer", 1, NULL, OIDC_ISSUER}, {"oidc-client", 1, NULL, OIDC_CLIENT},
+        {"oidc-secret", 1, NULL, OIDC_SECRET}, {"help", 0, NULL, HELP}, {0}};
     *options = (struct gateway_options){.host = "127.0.0.1",
         .port = 8080,
         .deadline_ms = 5000,
@@ -203,6 +210,15 @@ static void take_options (struct gateway_options *options, int argc, char **argv
             break;
         case KEY_FILE:
             options->key_file = optarg;
+            break;
+        case OIDC_ISSUER:
+            options->oidc.issuer = optarg;
+            break;
+        case OIDC_CLIENT:
+            options->oidc.id = optarg;
+            break;
+        case OIDC_SECRET:
+            options->oidc.secret_file = optarg;
             break;
         case CARDS:
             options->cards = true;
@@ -325,8 +341,10 @@ static void run (struct gateway *gateway, int signals)
         poll (polled, 5, work_is_pending (gateway) ? 0 : (int) timeout);
         if (polled[4].revents != 0)
             handshakes_resume (gateway);
-        if (polled[3].revents != 0)
+        if (polled[3].revents != 0) {
             imports_collect (gateway);
+            session_oidc_collect (gateway);
+        }
         if (polled[2].revents != 0)
             take_signal (gateway, signals);
         if (gateway->draining && drain_us == 0)
@@ -369,6 +387,9 @@ int main (int argc, char **argv)
     take_options (options, argc, argv);
     if (sodium_init () < 0)
         program_fail ("libsodium", "did not start");
+    why = oidc_client_init (&options->oidc);
+    if (why != NULL)
+        program_fail ("OpenID Connect:", why);
     int signals = open_signals ();
     raise_files (options->connections_max);
     make_room (&gateway);
@@ -376,6 +397,8 @@ int main (int argc, char **argv)
     why = visitor_key_read (&gateway, options->key_file);
     if (why != NULL)
         program_fail (options->key_file, why);
+    if (options->oidc.issuer != NULL && gateway.key[0] == '\0')
+        program_fail ("--oidc-issuer", "needs the gateway's API key; see --key-file");
     visitor_key_check (&gateway);
     if (options->tls_cert != NULL)
         why = tls_load (options->tls_cert, options->tls_key);
@@ -390,6 +413,7 @@ int main (int argc, char **argv)
     program_notify_ready ();
     program_log (PROGRAM_LOG_INFO, "listens on %s port %u", options->host, options->port);
     run (&gateway, signals);
+    session_oidc_close (&gateway);
     imports_close (&gateway);
     gateway.closing = true;
     calls_admit_queued (&gateway);

@@ -6,7 +6,7 @@ MAITRED_ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 LAST_RELEASE=fe26677 # 0.4.0: the upgrade tests start from it, and scripts/check --tidy-new compares with it
 
 BUILD_PACKAGES=(gcc g++ libc6-dev cmake ninja-build pkg-config libzmq3-dev libczmq-dev libcbor-dev librocksdb-dev libsodium-dev liboath-dev libzxcvbn-dev libmimalloc-dev
-  libmicrohttpd-dev libcurl4-gnutls-dev libgnutls28-dev libjansson-dev libical-dev libidn2-dev libcsv-dev libncurses-dev libzip-dev libexpat1-dev libxml2-dev libutf8proc-dev libsnappy-dev liblz4-dev libzstd-dev libbz2-dev zlib1g-dev libgflags-dev)
+  libmicrohttpd-dev libcjose-dev libssl-dev libcurl4-gnutls-dev libgnutls28-dev libjansson-dev libical-dev libidn2-dev libcsv-dev libncurses-dev libzip-dev libexpat1-dev libxml2-dev libutf8proc-dev libsnappy-dev liblz4-dev libzstd-dev libbz2-dev zlib1g-dev libgflags-dev)
 SMOKE_PACKAGES=(libcmocka-dev mold bats procps xz-utils curl)
 TEST_PACKAGES=("${SMOKE_PACKAGES[@]}" clang libclang-rt-14-dev clang-format clang-tidy python3-cbor2 python3-zmq libcap2-bin
   tmux jq shellcheck pyflakes3 openssl)
@@ -34,7 +34,7 @@ has_header() {
 # package_provided NAME: on a system without apt, what the project uses of this Debian package is there.
 package_provided() {
   local -A package_header=([libc6-dev]=stdio.h [libzmq3-dev]=zmq.h [libczmq-dev]=czmq.h [libcbor-dev]=cbor.h [liboath-dev]=liboath/oath.h [libzxcvbn-dev]=zxcvbn.h [librocksdb-dev]=rocksdb/c.h
-    [libical-dev]=libical/ical.h [libidn2-dev]=idn2.h [libsodium-dev]=sodium.h [libmimalloc-dev]=mimalloc.h [libmicrohttpd-dev]=microhttpd.h [libcurl4-gnutls-dev]=curl/curl.h
+    [libical-dev]=libical/ical.h [libidn2-dev]=idn2.h [libsodium-dev]=sodium.h [libmimalloc-dev]=mimalloc.h [libmicrohttpd-dev]=microhttpd.h [libcjose-dev]=cjose/cjose.h [libssl-dev]=openssl/ssl.h [libcurl4-gnutls-dev]=curl/curl.h
     [libgnutls28-dev]=gnutls/gnutls.h [libjansson-dev]=jansson.h [liblz4-dev]=lz4.h [libcsv-dev]=csv.h [libncurses-dev]=curses.h [libzip-dev]=zip.h [libexpat1-dev]=expat.h [libxml2-dev]=libxml2/libxml/xmlexports.h [libutf8proc-dev]=utf8proc.h [zlib1g-dev]=zlib.h [libcmocka-dev]=cmocka.h)
   local -A package_program=([ninja-build]=ninja [libclang-rt-14-dev]=clang [libcap2-bin]=capsh [procps]=ps [xz-utils]=xz [nodejs]=node
     [iproute2]=ip [dpkg-dev]=dpkg-shlibdeps [systemd]=systemctl)

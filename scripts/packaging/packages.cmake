@@ -29,8 +29,9 @@ function(package component name description)
 endfunction()
 set(same "(= ${PROJECT_VERSION})")
 package(node maitred "a node of a booking and order cluster" adduser)
-package(gateway maitre-gateway "maitred over HTTP and JSON, with its web site" "libmaitre0 ${same}, tzdata")
 # libcurl only recommends ca-certificates, and without them no outside service is trusted.
+package(gateway maitre-gateway "maitred over HTTP and JSON, with its web site"
+  "libmaitre0 ${same}, ca-certificates, tzdata")
 package(worker maitre-worker "webhooks, mail and postcodes for a maitred cluster"
   "libmaitre0 ${same}, ca-certificates, tzdata")
 package(tools maitre "maitred's command line, and its service for backups" "libmaitre0 ${same}, adduser, tzdata")

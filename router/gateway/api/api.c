@@ -24,10 +24,13 @@ bool api_owns (const char *path)
 /* Whoever brings a password says by it who he is, and needs no token: his may have ended when he repeats the call. */
 static bool takes_password (const char *method)
 {
-    return strcmp (method, "auth.Login") == 0 || strcmp (method, "auth.Register") == 0 ||
-           strcmp (method, "auth.ChangePassword") == 0 || strcmp (method, "auth.ForgotPassword") == 0 ||
-           strcmp (method, "auth.EnableFactor") == 0 || strcmp (method, "auth.DisableFactor") == 0 ||
-           strcmp (method, "auth.CheckPassword") == 0;
+    static const char *const names[] = {"auth.Login", "auth.Register", "auth.ChangePassword", "auth.ForgotPassword",
+        "auth.EnableFactor", "auth.DisableFactor", "auth.CheckPassword", "auth.LoginByEmail", "auth.ForgotByEmail",
+        "auth.LoginByIdentity", "auth.LinkIdentity", "auth.UnlinkIdentity"};
+    for (size_t i = 0; method[0] == 'a' && i < sizeof names / sizeof *names; i++)
+        if (strcmp (method, names[i]) == 0)
+            return true;
+    return false;
 }
 
 bool api_call (struct exchange *exchange, const char *method, struct bytes body, const char *token,
@@ -318,8 +321,10 @@ void api_go_on (struct exchange *exchange)
         exchange->principal = (struct id){0};
         exchange->appointed = false;
     }
-    bool is_logged = exchange->method->number == METHOD_NUMBER_PRIVACY_EXPORT; /* by a write */
-    if ((is_write (exchange->method) || is_logged) && !limits_admit_write (exchange))
+    uint32_t number = exchange->method->number;
+    bool causes_write = number == METHOD_NUMBER_PRIVACY_EXPORT || number == METHOD_NUMBER_AUTH_LOGIN_BY_EMAIL ||
+                        number == METHOD_NUMBER_AUTH_FORGOT_BY_EMAIL;
+    if ((is_write (exchange->method) || causes_write) && !limits_admit_write (exchange))
         return;
     exchange->makes = exchange->route->made != NULL && json_object_get (exchange->input, "id") == NULL;
     if (exchange->makes)
@@ -338,7 +343,8 @@ void api_begin (struct exchange *exchange)
 {
     exchange->context = (struct fields_context){.kinds = exchange->gateway->kinds};
     trace_take (exchange);
-    if (!limits_admit_address (exchange) || session_route (exchange) || !find_route (exchange))
+    if (!limits_admit_address (exchange) || session_route (exchange) || session_oidc_route (exchange) ||
+        !find_route (exchange))
         return;
     /* Shared caches keep photos, so their responses must neither depend on a login nor renew its cookie. */
     if (exchange->method->number == METHOD_NUMBER_PHOTO_READ || session_open (exchange))

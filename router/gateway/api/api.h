@@ -133,6 +133,22 @@ bool session_has_credentials (const struct exchange *exchange);
 bool session_route (struct exchange *exchange);
 /* Adds the cookie when it has changed. */
 void session_finish (struct exchange *exchange);
+/* Reads the cookie without refreshing it. False after refusing a page of another site. */
+bool session_open_cookie (struct exchange *exchange);
+/* As the cookie says, unverified; "" without one. */
+const char *session_login (const struct exchange *exchange);
+/* Answers with the outcome of a login, whose tokens go into the cookie. */
+void session_begin (struct exchange *exchange, const struct maitre_reply *reply);
+void session_tell (struct exchange *exchange);
+
+/* ---- session_oidc.c */
+
+/* Like session_route. */
+bool session_oidc_route (struct exchange *exchange);
+/* Goes on with the requests that the provider has answered. Call it after imports_collect. */
+void session_oidc_collect (struct gateway *gateway);
+/* Call it before imports_close. */
+void session_oidc_close (struct gateway *gateway);
 
 /* ---- watch.c */
 

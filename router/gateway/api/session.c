@@ -11,6 +11,7 @@
 #include "router/gateway/api/api.h"
 #include "router/gateway/json/base64.h"
 #include "router/gateway/json/when.h"
+#include "schemas/generated/alias.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/methods.h"
 #include "schemas/generated/token.h"
@@ -177,6 +178,9 @@ static bool take_tokens (struct exchange *exchange, const struct maitre_reply *r
             NULL) != STATUS_OK ||
         !tokens.has_access_token || !tokens.has_refresh_token)
         return false;
+    if (tokens.has_login)
+        snprintf (
+            session->login, sizeof session->login, "%.*s", (int) tokens.login.len, (const char *) tokens.login.data);
     session->id = tokens.session;
     session->sequence = tokens.sequence;
     session->expires_ms = tokens.access_expires_ms;
@@ -190,14 +194,16 @@ static bool take_tokens (struct exchange *exchange, const struct maitre_reply *r
 }
 
 /* Who is logged in: what a page needs to greet somebody. */
-static void tell (struct exchange *exchange)
+void session_tell (struct exchange *exchange)
 {
     struct token_claims claims = {0};
     const struct session *session = exchange->session;
     char id[ID_TEXT_LEN + 1], until[WHEN_TEXT_SIZE];
     int cards = exchange->gateway->options.cards;
+    const char *issuer = exchange->gateway->options.oidc.issuer;
     if (session == NULL || session->ended || !read_claims (session->access, &claims)) {
-        answer_json (exchange, MHD_HTTP_OK, json_pack ("{s:n, s:[], s:b}", "login", "roles", "cards", cards),
+        answer_json (exchange, MHD_HTTP_OK,
+            json_pack ("{s:n, s:[], s:b, s:s*}", "login", "roles", "cards", cards, "oidc_issuer", issuer),
             "application/json");
         answer_header (exchange, MHD_HTTP_HEADER_CACHE_CONTROL, "no-store");
         return;
@@ -210,22 +216,21 @@ static void tell (struct exchange *exchange)
     id_format (&claims.principal, id);
     when_write (session->expires_ms, until);
     answer_json (exchange, MHD_HTTP_OK,
-        json_pack ("{s:s, s:s, s:o, s:s, s:b}", "login", session->login, "user", id, "roles", roles,
-            "access_expires_at", until, "cards", cards),
+        json_pack ("{s:s, s:s, s:o, s:s, s:b, s:s*}", "login", session->login, "user", id, "roles", roles,
+            "access_expires_at", until, "cards", cards, "oidc_issuer", issuer),
         "application/json");
     answer_header (exchange, MHD_HTTP_HEADER_CACHE_CONTROL, "no-store");
 }
 
-static void logged_in (struct maitre *client, uint64_t call, const struct maitre_reply *reply, void *user)
+void session_begin (struct exchange *exchange, const struct maitre_reply *reply)
 {
-    struct exchange *exchange = user;
-    (void) client;
-    (void) call;
+    if (exchange->session == NULL)
+        exchange->session = calloc (1, sizeof *exchange->session);
     exchange->method = method_by_number (METHOD_NUMBER_AUTH_LOGIN);
     if (reply->status != MAITRE_OK)
         problem_from (exchange, reply);
-    else if (take_tokens (exchange, reply))
-        tell (exchange);
+    else if (exchange->session != NULL && take_tokens (exchange, reply))
+        session_tell (exchange);
     else
         problem_answer (exchange, MHD_HTTP_BAD_GATEWAY, "BAD_REPLY", NULL, "a node's answer is not understood");
 }
@@ -244,7 +249,7 @@ static void refreshed (struct maitre *client, uint64_t call, const struct maitre
     if (exchange->response == NULL && exchange->route == NULL && strcmp (exchange->verb, "DELETE") == 0)
         end_session (exchange);
     else if (exchange->response == NULL && exchange->route == NULL)
-        tell (exchange);
+        session_tell (exchange);
     else if (exchange->response == NULL)
         api_go_on (exchange); /* as nobody, when the session has ended */
 }
@@ -305,12 +310,41 @@ bool session_open (struct exchange *exchange)
     return false;
 }
 
+bool session_open_cookie (struct exchange *exchange)
+{
+    exchange->session = read_cookie (exchange);
+    return !from_elsewhere (exchange);
+}
+
+const char *session_login (const struct exchange *exchange)
+{
+    return exchange->session != NULL ? exchange->session->login : "";
+}
+
 /* ---- /v1/session */
 
-static void log_in (struct exchange *exchange)
+static void log_in (struct exchange *exchange, bool may_be_email);
+
+static void logged_in (struct maitre *client, uint64_t call, const struct maitre_reply *reply, void *user)
+{
+    (void) client;
+    (void) call;
+    session_begin (user, reply);
+}
+
+/* A login that looks like an address also works before cluster version 5. */
+static void logged_in_by_email (struct maitre *client, uint64_t call, const struct maitre_reply *reply, void *user)
+{
+    if (reply->status == MAITRE_UNIMPLEMENTED)
+        log_in (user, false);
+    else
+        logged_in (client, call, reply, user);
+}
+
+static void log_in (struct exchange *exchange, bool may_be_email)
 {
     struct login_request request;
-    uint8_t body[LOGIN_REQUEST_ENCODED_MAX];
+    uint8_t body[EMAIL_LOGIN_REQUEST_ENCODED_MAX];
     size_t len;
     json_t *input = json_loadb (exchange->body, exchange->body_len, JSON_REJECT_DUPLICATES, NULL);
     const char *login = json_string_value (json_object_get (input, "login"));
@@ -320,7 +354,13 @@ static void log_in (struct exchange *exchange)
     const char *otp = json_string_value (json_object_get (input, "otp"));
     request.otp = bytes_text (otp != NULL ? otp : "");
     request.has_otp = request.otp.len > 0;
-    if (codec_encode (&login_request_type, &request, body, sizeof body, &len) != STATUS_OK) {
+    struct email_login_request by_email = {
+        .email = request.login, .password = request.password, .has_otp = request.has_otp, .otp = request.otp};
+    if (may_be_email && login != NULL && strchr (login, '@') != NULL &&
+        codec_encode (&email_login_request_type, &by_email, body, sizeof body, &len) == STATUS_OK) {
+        struct id request_id = id_make (gateway_now_ms (), 0, gateway_random ());
+        api_call (exchange, "auth.LoginByEmail", bytes_of (body, len), "", &request_id, logged_in_by_email);
+    } else if (codec_encode (&login_request_type, &request, body, sizeof body, &len) != STATUS_OK) {
         problem_answer (exchange, MHD_HTTP_BAD_REQUEST, "BAD_REQUEST", login == NULL ? "login" : NULL,
             "send a login of %d to %d characters and a password as JSON", LOGIN_LEN_MIN, LOGIN_LEN_MAX);
     } else {
@@ -345,7 +385,7 @@ static void logged_out (struct maitre *client, uint64_t call, const struct maitr
     exchange->session->ended = exchange->session->changed = true;
     bool is_deleted = reply->status == MAITRE_NOT_FOUND || reply->status == MAITRE_PERMISSION_DENIED; /* the account */
     if (reply->status == MAITRE_OK || reply->status == MAITRE_UNAUTHENTICATED || is_deleted)
-        tell (exchange);
+        session_tell (exchange);
     else
         problem_from (exchange, reply);
 }
@@ -355,7 +395,7 @@ static void end_session (struct exchange *exchange)
     uint8_t body[REVOKE_SESSIONS_REQUEST_ENCODED_MAX];
     size_t len;
     if (exchange->session->ended) {
-        tell (exchange);
+        session_tell (exchange);
         return;
     }
     struct revoke_sessions_request request = {
@@ -373,7 +413,7 @@ static void log_out (struct exchange *exchange)
 {
     exchange->session = read_cookie (exchange);
     if (exchange->session == NULL)
-        tell (exchange);
+        session_tell (exchange);
     else if (exchange->session->expires_ms <= gateway_now_ms () + REFRESH_EARLY_MS)
         refresh (exchange); /* without a good token it cannot end the session */
     else
@@ -392,10 +432,10 @@ bool session_route (struct exchange *exchange)
         if (exchange->session != NULL && exchange->session->expires_ms <= gateway_now_ms () + REFRESH_EARLY_MS)
             refresh (exchange);
         else
-            tell (exchange);
+            session_tell (exchange);
     } else if (strcmp (exchange->verb, "POST") == 0) {
         if (limits_admit_login (exchange))
-            log_in (exchange);
+            log_in (exchange, true);
     } else if (strcmp (exchange->verb, "DELETE") == 0) {
         log_out (exchange);
     } else {

@@ -302,7 +302,9 @@ static const char components[] =
     "user.\",\"content\":{\"application/json\":{\"schema\":{"
     "\"type\":\"object\",\"required\":[\"login\",\"roles\"],\"properties\":{\"login\":{\"type\":[\"string\",\"null\"]},"
     "\"user\":{\"type\":\"string\"},\"roles\":{\"type\":\"array\",\"items\":{\"type\":\"string\"}},"
-    "\"access_expires_at\":{\"type\":\"string\",\"format\":\"date-time\"},\"cards\":{\"type\":\"boolean\","
+    "\"access_expires_at\":{\"type\":\"string\",\"format\":\"date-time\"},"
+    "\"oidc_issuer\":{\"type\":\"string\",\"description\":\"the OpenID Connect provider, if there is one\"},"
+    "\"cards\":{\"type\":\"boolean\","
     "\"description\":\"whether card payments are accepted\"}}}}}},\"Problem\":{\"description\":\"What "
     "went wrong, and what to do next (RFC 9457).\",\"content\":{"
     "\"application/problem+json\":{\"schema\":{\"$ref\":\"#/components/schemas/Problem\"}}}}},"
@@ -362,6 +364,46 @@ static void add_cluster_overview (json_t *paths, json_t *schemas)
     add_schemas (schemas, web_cluster_overview, true);
 }
 
+/* An object of texts, whose names end with NULL. */
+static json_t *texts_schema (const char *const *names, bool required)
+{
+    json_t *properties = json_object (), *all = json_array ();
+    for (; *names != NULL; names++) {
+        add (properties, *names, json_pack ("{s:s}", "type", "string"));
+        if (required)
+            json_array_append_new (all, json_string (*names));
+    }
+    return json_pack ("{s:s, s:o, s:o}", "type", "object", "properties", properties, "required", all);
+}
+
+/* The routes of api/session_oidc.c. */
+static void add_oidc (json_t *paths)
+{
+    static const struct {
+        const char *path, *id, *summary, *request[8], *reply[4];
+    } steps[] = {
+        {"/v1/session/oidc/start", "start_oidc",
+            "Begins a browser's login at the OpenID Connect provider, if the gateway has one.", {NULL}, {"url"}},
+        {"/v1/session/oidc/redeem", "redeem_oidc", "Exchanges the code that the provider has sent to /login/return.",
+            {"code", "state", "iss"}, {"id_token", "name", "email"}},
+        {"/v1/session/oidc/finish", "finish_oidc",
+            "Logs the browser in. With link in all three steps and the password, connects the identity to its user.",
+            {"id_token", "name", "email", "language", "otp", "password", "reset_code"}, {NULL}}};
+    for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
+        json_t *request = texts_schema (steps[i].request, false);
+        add (json_object_get (request, "properties"), "link", json_pack ("{s:s}", "type", "boolean"));
+        json_t *reply = steps[i].reply[0] == NULL
+                            ? json_pack ("{s:s}", "$ref", "#/components/responses/Session")
+                            : json_pack ("{s:s, s:{s:{s:o}}}", "description", "What the next step needs.", "content",
+                                  "application/json", "schema", texts_schema (steps[i].reply, true));
+        add (paths, steps[i].path,
+            json_pack ("{s:{s:s, s:s, s:[s], s:{s:b, s:{s:{s:o}}}, s:{s:o, s:{s:s}}}}", "post", "operationId",
+                steps[i].id, "summary", steps[i].summary, "tags", "session", "requestBody", "required", 1, "content",
+                "application/json", "schema", request, "responses", "200", reply, "4XX", "$ref",
+                "#/components/responses/Problem"));
+    }
+}
+
 json_t *openapi_document (void)
 {
     json_t *paths = json_object (), *parts = json_loads (components, 0, NULL);
@@ -381,6 +423,7 @@ json_t *openapi_document (void)
         add_schemas (schemas, route->reply, route->result[0] == '\0');
     }
     add (paths, "/v1/session", json_loads (session, 0, NULL));
+    add_oidc (paths);
     json_t *document = json_pack ("{s:s, s:{s:s, s:s, s:s}, s:[{s:s}], s:[{}, {s:[]}], s:o, s:o}", "openapi", "3.1.0",
         "info", "title", "maitred", "version", "1", "description",
         "Bookings and orders: nothing is sold twice, and nothing acknowledged is lost.", "servers", "url", "/",

@@ -1,7 +1,7 @@
 /* maitre-gateway: the cluster's door for HTTP and JSON. One thread, one handle of libmaitre, no state that matters.
  *
  * Room: router/gateway/exchange (libmicrohttpd, jansson, libsodium, zlib, libmaitre). Ownership: `struct gateway` owns everything;
- * an exchange belongs to its HTTP request. Thread safety: none, all of it runs in one thread; see api/imports.c for the exception.
+ * an exchange belongs to its HTTP request. Thread safety: none, all of it runs in one thread; api/imports.c and api/session_oidc.c are the exceptions.
  *
  * ../README.md lists the folders.
  *
@@ -19,6 +19,7 @@
 #include "router/gateway/exchange/provider_queue.h"
 #include "router/gateway/exchange/work.h"
 #include "router/gateway/json/fields.h"
+#include "router/gateway/oidc/oidc.h"
 #include "router/metrics/histogram.h"
 #include "schemas/generated/web.h"
 #include "schemas/runtime/ids.h"
@@ -60,6 +61,7 @@ struct gateway_options {
     bool cards;                        /* the site offers to pay by card */
     const char *metrics;               /* the address of the private listener; NULL: none */
     const char *pid_file, *key_file;
+    struct oidc_client oidc;
 };
 
 /* The lines of one kind that were logged in the present second. */
@@ -129,6 +131,7 @@ struct gateway {
     struct photo_file *photos; /* api/photo_cache.h; the one used last is first */
     struct photo_file *photos_loading;
     struct import_task *imports;          /* api/imports.c: under way */
+    struct oidc_task *oidc_tasks;         /* api/session_oidc.c: under way */
     int imports_fd;                       /* readable when one of them has ended */
     struct upload_sender *upload_senders; /* server/uploads.c */
     size_t photo_bytes;                   /* of all photo files in memory */

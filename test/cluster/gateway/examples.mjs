@@ -109,7 +109,8 @@ test ("every example does what it says", async () => {
   await send ("request_confirmation", hers.access_token);
   issue ("auth.IssueConfirmation", { user: hers.user });
   issue ("catalog.IssueInvitation", { provider: put (parameter_of ("get_provider", "id")), invitation: (await send ("invite_member")).json.id });
-  for (const name of ["confirm_email", "accept_invitation", "erase_person", "close_account"])
+  for (const name of ["confirm_email", "login_by_email", "forgot_by_email", "get_login_options", "unlink_identity",
+    "accept_invitation", "erase_person", "close_account"])
     await send (name, hers.access_token);
 
   // Two tables that are on sale now.
@@ -135,7 +136,8 @@ test ("every example does what it says", async () => {
   const { json: series } = await send ("create_series");
   real.set (parameter_of ("get_series", "id"), series.id);
   real.set (parameter_of ("get_reservation", "id"), series.dates[1].reservation);
-  for (const name of ["get_series", "quote_change_series", "change_series", "preview_close", "add_to_group", "list_groups", "remove_from_group"])
+  for (const name of ["get_series", "quote_change_series", "change_series", "preview_close", "add_to_group", "list_groups", "remove_from_group",
+    "invite_to_group", "claim_aliases", "save_booking", "list_saved_bookings"])
     await send (name);
   assert.deepEqual ((await send ("list_double_bookings")).json.conflicts, []);
   assert.equal ((await send ("close")).json.bookings.length, 1);

@@ -34,6 +34,11 @@ const atBooking = (rest, more) => async () => {
   return { path: `/v1/personal-data/${id}${rest}`, token: admin, wrong: { path: `/v1/personal-data/${nowhere}${rest}`, code: 404 }, ...more };
 };
 
+const ofOwnAccount = (/** @type {string} */ rest, more = {}) => async () => {
+  const { token, session } = await person ();
+  return { path: `/v1/principals/${session.user}/${rest}`, token, wrong: { path: `/v1/principals/${nowhere}/${rest}`, code: 403 }, ...more };
+};
+
 export const privacyRoutes = {
   check_password: async () => ({ path: "/v1/password/check", body: { login: "eve", password: "walnut ferry lantern" }, repeats: false,
     wrong: { body: { login: "eve", password: "Password123!" } } }),
@@ -56,6 +61,19 @@ export const privacyRoutes = {
     issue ("auth.IssueConfirmation", { user: session.user });
     return { path: `/v1/users/${login}/confirm`, token, body: { code }, wrong: { body: { code: "guess" }, field: "code" } };
   },
+  login_by_email: async () => ({ path: "/v1/login/email", body: { email: (await person ()).login, password }, repeats: false,
+    wrong: { body: { email, password: "guess" }, code: 401 } }),
+  forgot_by_email: async () => ({ path: "/v1/forgot-password/email", body: { email }, repeats: false, wrong: { body: {}, field: "email" } }),
+  get_login_options: async () => ({ path: "/v1/login/options", wrong: { path: "/v1/login/options?mail=1" } }),
+  unlink_identity: async () => {
+    const { login } = await person ();
+    return { path: "/v1/login/unlink", body: { login, password }, wrong: { body: { login, password: "guess" }, code: 401 } };
+  },
+  claim_aliases: ofOwnAccount ("aliases", { repeats: false, nobody: 403 }),
+  save_booking: ofOwnAccount ("bookings", { body: { booking: nowhere } }),
+  list_saved_bookings: ofOwnAccount ("bookings"),
+  invite_to_group: async () => ({ path: `/v1/providers/${(await hotel ()).provider}/groups/invitations`, token: admin,
+    body: { group: "Members", email }, wrong: { body: { group: "Members", email: "nobody" }, field: "email" } }),
   close_account: async () => {
     const { login, token } = await person ();
     return { path: `/v1/users/${login}/close`, token, body: { password, check_only: true }, wrong: { body: { password: "guess" }, code: 401 } };
