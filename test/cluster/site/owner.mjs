@@ -151,10 +151,10 @@ task ("O1: one owner opens courts that keep to their hours, and a band that take
 task ("O6: add staff, change a role and remove them", async () => {
   const { id, settings } = await hotel (), clerk = await account ();
   const page = await settings ("/staff");
-  await enter (page, { "Their login": "nobody-at-all" });
+  await enter (page, { "E-mail or login": "nobody-at-all" });
   await press (page, "Add to staff");
   await see (page, "Nobody has the login nobody-at-all");
-  await enter (page, { "Their login": clerk.login });
+  await enter (page, { "E-mail or login": clerk.login });
   await press (page, "Add to staff");
   const role = async () => (await api ("GET", `/v1/providers/${id}/members`)).members.find (({ member }) => member === clerk.id)?.role;
   await page.getByLabel (`Role of ${clerk.login}`).waitFor ();

@@ -47,9 +47,10 @@ task ("G15: a forgotten password is reset by a mailed link, once", async () => {
   await api ("PUT", `/v1/users/${encodeURIComponent (login)}/profile`, { profile: { email: "forgetful@example.com" } });
   const page = await visit ("/login", { viewport: phone });
   await withWorker (mailOptions (server), async () => {
+    await until (async () => (await api ("GET", "/v1/login/options")).mail, "the worker leads");
     await follow (page, "Forgot your password?");
     await see (page, "We will send a link");
-    await enter (page, { Login: login });
+    await enter (page, { "E-mail or login": login });
     await checkPage (page, "reset-ask");
     await press (page, "Send me a link");
     await see (page, "a link is on its way. It works for 2 hours.");

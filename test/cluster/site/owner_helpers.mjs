@@ -2,6 +2,8 @@
 import { execFileSync } from "node:child_process";
 import { rmSync, writeFileSync } from "node:fs";
 import { png } from "../gateway/pictures.mjs";
+import { until } from "../worker/rig.mjs";
+import { mailServer } from "../worker/smtp.mjs";
 import { account, api, cluster, day, unique, visit } from "./browser.mjs";
 
 export const press = (within, name) => within.getByRole ("button", { name, exact: true }).click ();
@@ -59,4 +61,13 @@ export async function withWorker (options, work) {
     rmSync (file);
     await restart ();
   }
+}
+
+/** `work` gets a function that waits for a mail. */
+export async function withMail (work) {
+  const server = await mailServer ();
+  await withWorker ([`--mail ${server.url}`, "--mail-from desk@example.com"], async () => {
+    await until (async () => (await api ("GET", "/v1/login/options")).mail, "the worker leads");
+    await work ((to, subject) => until (() => server.mails.find (mail => mail.to === to && mail.subject.includes (subject)), subject));
+  });
 }

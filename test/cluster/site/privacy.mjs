@@ -5,22 +5,14 @@ import { readFileSync } from "node:fs";
 import { call } from "../gateway/door.mjs";
 import { newFactor, totp } from "../gateway/totp.mjs";
 import { ask, until } from "../worker/rig.mjs";
-import { mailServer } from "../worker/smtp.mjs";
 import { account, api, checkPage, day, password, phone, task, unique, visit } from "./browser.mjs";
 import { datesOf, fillContact, select } from "./guest_town.mjs";
-import { dialog, enter, follow, hotel, picture, press, save, section, see, stay, withWorker } from "./owner_helpers.mjs";
+import { dialog, enter, follow, hotel, picture, press, save, section, see, stay, withMail } from "./owner_helpers.mjs";
 
 const guestKey = () => `guest.${randomBytes (32).toString ("base64url")}`;
 const status = async (path, token) => (await call ("GET", path, { token })).code;
 const linkTo = async reservation => (await ask ("reserve.GuestKey", { reservation })).token;
 const nameIn = async id => (await api ("GET", `/v1/reservations/${id}`)).contact?.name;
-
-/** `work` gets a function that waits for a mail. */
-async function withMail (work) {
-  const server = await mailServer ();
-  await withWorker ([`--mail ${server.url}`, "--mail-from desk@example.com"], () =>
-    work ((to, subject) => until (() => server.mails.find (mail => mail.to === to && mail.subject.includes (subject)), subject)));
-}
 
 async function downloaded (page, button) {
   const [file] = await Promise.all ([page.waitForEvent ("download"), press (page, button)]);
@@ -101,7 +93,7 @@ task ("P2: log in with a second factor, and require it of staff", async () => {
   await until (async () => await status (bookings, user.token) === 401, "the end of earlier sessions");
 
   const other = await visit (`/staff/${id}/settings/staff`);
-  await enter (other, { Login: user.login, Password: password });
+  await enter (other, { "E-mail or login": user.login, Password: password });
   await press (other, "Log in");
   await enter (other, { "Code or recovery code": recovery });
   await press (other, "Log in");
@@ -218,18 +210,19 @@ task ("P3: the owner exports and erases one guest, and sees who exported guests'
 });
 
 task ("D11: invite a housekeeper and a waiter by e-mail, who see no reports", () => withMail (async mailTo => {
-  const { id, room, settings } = await hotel (), owner = await settings ("/staff"), login = unique ("maria"), waiter = await account ();
+  const { id, room, settings } = await hotel (), owner = await settings ("/staff"), waiter = await account ();
   await api ("POST", `/v1/offers/${room}/units`, { units: ["11", "12", "13", "14", "15"].map (name => ({ name })) });
   await api ("POST", "/v1/reservations", { ...stay (room, 0), contact: { name: "Ann Daly" } });
   for (const job of ["Housekeeper", "Waiter"]) {
-    await enter (owner, { "E-mail": `${job}@example.com`, "Invite as": job });
+    await enter (owner, { "E-mail or login": `${job}@example.com` });
+    await owner.getByRole ("radio", { name: job }).check ();
     await press (owner, "Send the invitation");
     await see (owner, `${job}@example.com: ${job}`);
   }
   await checkPage (owner, "privacy-staff");
   const page = await visit ((await mailTo ("Housekeeper@example.com", "Join the team")).links[0], { viewport: phone });
   await follow (page, "Create an account");
-  await enter (page, { Name: "Maria", "E-mail": "maria@example.com", Login: login, Password: password });
+  await enter (page, { Name: "Maria", "E-mail": "maria@example.com", Password: password });
   await press (page, "Create my account");
   await press (page, "Accept the invitation");
   await press (page, "Mark dirty: 12");
@@ -242,6 +235,9 @@ task ("D11: invite a housekeeper and a waiter by e-mail, who see no reports", ()
   await see (tab, "Ann Daly");
   assert.equal (await tab.getByRole ("link", { name: "Reports" }).count (), 0);
 
+  await owner.reload ();
+  await owner.getByRole ("rowheader", { name: "Maria", exact: true }).waitFor ();
+  const { login } = await (await page.request.get ("/v1/session")).json ();
   const { access_token } = await api ("POST", "/v1/login", { login, password });
   for (const token of [access_token, waiter.token])
     for (const path of [`/v1/reports/${id}/takings?first_day=${day ()}&last_day=${day ()}`, `/v1/payments?provider=${id}`, `/v1/invoices?provider=${id}`])

@@ -57,7 +57,7 @@ task ("G10: a table that needs an account keeps its time through the login, and 
   await bookTable (offer, "Ben Okri", 2, "20:00", "21:30");
   const page = await visit (`${house.path}/table?time=20:00`, { viewport: phone });
   await follow (page, "Log in to book");
-  await fill (page, { Login: login, Password: password });
+  await fill (page, { "E-mail or login": login, Password: password });
   await press (page, "Log in");
   await see (page, "You pay £10.00 now.");
   await fill (page, ann);
@@ -276,7 +276,7 @@ task ("G14: the basket survives leaving a framed form, reload, Back and the logi
   await page.goBack ();
   await basket.waitFor ();
   await checkOut (page);
-  await fill (page, { Login: login, Password: password });
+  await fill (page, { "E-mail or login": login, Password: password });
   await press (page, "Log in");
   await fill (page, ann);
   await press (page, "Order for £12.00");

@@ -72,7 +72,7 @@ task ("V3: members pay less, book further ahead, and have at most two coming boo
   const club = await tennisClub (), member = await account (), owner = await club.staff ();
   await follow (owner, "Members");
   await press (owner, "Add members");
-  await enter (owner, { Logins: `nobody-here\n${member.login}`, "Last day of membership": inDays (30) });
+  await enter (owner, { "E-mail addresses or logins": `nobody-here\n${member.login}`, "Last day of membership": inDays (30) });
   await press (owner, "Save");
   await see (owner, /no account for nobody-here\. .* The others have been added/);
   await owner.keyboard.press ("Escape");

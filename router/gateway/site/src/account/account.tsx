@@ -1,4 +1,6 @@
 import { isRefusal, read, write } from "@/api/client";
+import { readLoginOptions, useLoginOptions } from "@/api/login-options";
+import { forgetName } from "@/api/names";
 import { useQuery } from "@/api/query";
 import { useSession } from "@/api/session";
 import type { Result, Schemas } from "@/api/types";
@@ -10,9 +12,10 @@ import { Loaded, Page } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { CloseAccount } from "./close";
-import { checkPassword, logInAgain, NewPasswordField, useOtp } from "./credentials";
+import { checkPassword, claimAliases, logInAgain, NewPasswordField, useOtp } from "./credentials";
 import { EmailStatus } from "./email-status";
 import { Factor } from "./factor";
+import { FirstPassword, Identity } from "./identity";
 import { AccountTabs } from "./tabs";
 
 const ADDRESSES_MAX = 8;
@@ -31,15 +34,25 @@ function Profile({ stored: { login, profile } }: { stored: Schemas["GetProfileRe
       "put",
       "/v1/users/{login}/profile",
       { login },
-      { profile: { ...draft, name: draft.name || undefined, addresses } },
+      {
+        profile: { ...draft, name: draft.name || undefined, addresses },
+        show_name: (await readLoginOptions()).aliases || undefined,
+      },
     );
+    forgetName(login);
     toast(t("Your details are saved."));
   };
   const isNewAddress = (draft.email ?? "") !== (profile.email ?? "");
   return (
     <Form onSubmit={save} submit={t("Save my details")} class="card">
       <h2>{t("Your details")}</h2>
-      <TextField label={t("Name")} maxLength={120} autocomplete="name" {...bind("name")} />
+      <TextField
+        label={t("Name")}
+        hint={t("Other users see it.")}
+        maxLength={120}
+        autocomplete="name"
+        {...bind("name")}
+      />
       <TextField
         label={t("E-mail")}
         hint={isNewAddress ? t("For your safety, a new address may get no password links for three days.") : undefined}
@@ -106,21 +119,31 @@ async function exportData(login: string) {
 }
 
 export default function Account() {
-  const login = useSession().login ?? "";
+  const session = useSession();
+  const login = session.login ?? "";
   const query = useQuery(() => read("/v1/users/{login}/profile", { login }), [login]);
+  const claims = useQuery(() => claimAliases(session.user ?? ""), [login]).data;
+  const mail = useLoginOptions().data?.mail ?? false;
+  const stored = query.data;
   return (
-    <Page title={t("Account")} subtitle={login} class="narrow">
+    <Page title={t("Account")} subtitle={stored?.profile.name} class="narrow">
       <AccountTabs />
-      {query.data && <EmailStatus stored={query.data} />}
-      <Loaded query={query}>{stored => <Profile stored={stored} />}</Loaded>
-      <Password login={login} />
-      {query.data && <Factor login={login} codesLeft={query.data.recovery_codes} />}
+      {stored && <EmailStatus stored={stored} mail={mail} logsIn={claims?.by_email} />}
+      <Loaded query={query}>{loaded => <Profile stored={loaded} />}</Loaded>
+      {stored?.no_password && <FirstPassword />}
+      {stored && !stored.no_password && (
+        <>
+          <Password login={login} />
+          <Identity login={login} issuer={claims?.by_identity === false ? undefined : stored.identity?.issuer} />
+          <Factor login={login} codesLeft={stored.recovery_codes} />
+        </>
+      )}
       <div class="card stack">
         <h2>{t("Your data")}</h2>
         <p class="muted">{t("Download your account, bookings, orders, messages and payments.")}</p>
         <div class="row">
           <ActionButton onClick={() => exportData(login)}>{t("Download my data")}</ActionButton>
-          <CloseAccount />
+          {!stored?.no_password && <CloseAccount />}
         </div>
       </div>
     </Page>

@@ -17,8 +17,12 @@ export function useBack() {
   return { back: back ?? "/", withBack: (path: string) => withQuery(path, { back }) };
 }
 
-export const LoginField = ({ value, onChange, hint }: Props & { hint?: string }) => (
-  <Field label={t("Login")} hint={hint} required>
+export const LoginField = ({ value, onChange, isNew }: Props & { isNew?: boolean }) => (
+  <Field
+    label={isNew ? t("Login") : t("E-mail or login")}
+    hint={isNew ? t("Keep your address, or choose another name to log in with.") : undefined}
+    required
+  >
     {control => (
       <input
         {...control}
@@ -26,7 +30,7 @@ export const LoginField = ({ value, onChange, hint }: Props & { hint?: string })
         autocapitalize="none"
         spellcheck={false}
         minLength={3}
-        maxLength={64}
+        maxLength={isNew ? 64 : 254}
         value={value}
         onInput={event => onChange(event.currentTarget.value)}
       />
@@ -84,3 +88,6 @@ export const PasswordField = (props: Props) => (
 /** A new password ends every session. A code works once, so a user with a second factor goes to the login page. */
 export const logInAgain = (login: string, password: string, otp?: string) =>
   otp ? write("delete", "/v1/session", {}) : write("post", "/v1/session", {}, { login, password });
+
+/** Also enters an address that was confirmed under an earlier release. Undefined if the cluster cannot say. */
+export const claimAliases = (id: string) => ask("/v1/principals/{id}/aliases", { id }).catch(() => undefined);

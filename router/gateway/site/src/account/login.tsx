@@ -1,20 +1,35 @@
-import { write } from "@/api/client";
+import { isRefusal, write } from "@/api/client";
+import { useLoginOptions } from "@/api/login-options";
 import { useSession } from "@/api/session";
 import { Redirect } from "@/app/routing";
+import { useQueryString, withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
 import { useDraft } from "@/ui/fields";
 import { Page } from "@/ui/page";
-import { LoginField, PasswordField, useBack, useOtp } from "./credentials";
+import { InputError } from "@/ui/refusals";
+import { claimAliases, LoginField, PasswordField, useBack, useOtp } from "./credentials";
+import { IdentityLogin } from "./identity";
 
 export default function Login() {
   const session = useSession();
   const { back, withBack } = useBack();
-  const { draft, bind } = useDraft({ login: "", password: "" });
+  const [{ login = "" }] = useQueryString();
+  const options = useLoginOptions().data;
+  const { draft, bind } = useDraft({ login, password: "" });
   const { otp, field, watch } = useOtp();
   if (session.login) return <Redirect to={back} />;
   const logIn = async () => {
-    await write("post", "/v1/session", {}, { ...draft, otp }).catch(watch);
+    const { user } = await write("post", "/v1/session", {}, { ...draft, otp })
+      .catch(watch)
+      .catch((error: unknown) => {
+        throw isRefusal(error, "BAD_CREDENTIALS") && draft.login.includes("@") && options?.mail
+          ? new InputError(
+              t("The address or the password is wrong. A new address works once you have opened the link in our mail."),
+            )
+          : error;
+      });
+    if (user) void claimAliases(user);
     await session.reload();
   };
   return (
@@ -23,12 +38,13 @@ export default function Login() {
         onSubmit={logIn}
         submit={t("Log in")}
         class="card"
-        buttons={<a href="/reset">{t("Forgot your password?")}</a>}
+        buttons={<a href={withQuery("/reset", { login })}>{t("Forgot your password?")}</a>}
       >
         <LoginField {...bind("login")} />
         <PasswordField {...bind("password")} />
         {field}
       </Form>
+      <IdentityLogin back={back} />
       <p>
         {t("New here?")} <a href={withBack("/register")}>{t("Create an account")}</a>
       </p>

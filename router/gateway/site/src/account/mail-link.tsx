@@ -1,7 +1,8 @@
-// The links /account/confirm#LOGIN/CODE and /account/join#PROVIDER/CODE. The tab keeps them through a login.
+// The links /account/confirm#LOGIN/CODE and /account/join#PROVIDER/CODE[/GROUP_INVITATION]. The tab keeps them through a login.
 import { useState } from "preact/hooks";
 import { isRefusal, write } from "@/api/client";
-import { readProvider, staffUrl } from "@/api/provider";
+import { useNames } from "@/api/names";
+import { businessUrl, readProvider, staffUrl } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useSession } from "@/api/session";
 import { Redirect } from "@/app/routing";
@@ -11,6 +12,7 @@ import { storage } from "@/lib/storage";
 import { Form } from "@/ui/action";
 import { Loaded, NotFound, Page } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
+import { toast } from "@/ui/toast";
 
 interface Props {
   login: string;
@@ -19,6 +21,7 @@ interface Props {
 
 function Confirm({ login, code }: Props) {
   const navigate = useNavigate();
+  const nameOf = useNames();
   const save = async () => {
     await write("post", "/v1/users/{login}/confirm", { login }, { code }).catch((error: unknown) => {
       throw isRefusal(error, "BAD_CODE")
@@ -28,23 +31,29 @@ function Confirm({ login, code }: Props) {
     navigate("/account", true);
   };
   return (
-    <Page title={t("Confirm your e-mail address")} subtitle={login} class="narrow">
+    <Page title={t("Confirm your e-mail address")} subtitle={nameOf(login)} class="narrow">
       <Form onSubmit={save} submit={t("Confirm my address")} />
     </Page>
   );
 }
 
-function Join({ id, login, code }: Props & { id: string }) {
+function Join({ id, login, code, group_invitation }: Props & { id: string; group_invitation?: string }) {
   const navigate = useNavigate();
+  const nameOf = useNames();
   const query = useQuery(() => readProvider(id), [id]);
   const join = async () => {
-    await write("post", "/v1/providers/{id}/invitations/accept", { id }, { login, code });
-    navigate(staffUrl({ id }), true);
+    await write("post", "/v1/providers/{id}/invitations/accept", { id }, { login, code, group_invitation });
+    if (group_invitation) toast(t("You are now a member."));
+    navigate(group_invitation ? businessUrl({ id }) : staffUrl({ id }), true);
   };
   return (
     <Loaded query={query}>
       {({ name }) => (
-        <Page title={t("Join the staff of {name}", { name })} subtitle={login} class="narrow">
+        <Page
+          title={group_invitation ? t("Become a member of {name}", { name }) : t("Join the staff of {name}", { name })}
+          subtitle={nameOf(login)}
+          class="narrow"
+        >
           <Form onSubmit={join} submit={t("Accept the invitation")} />
         </Page>
       )}
@@ -56,11 +65,14 @@ export default function MailLink() {
   const { login } = useSession();
   const [path] = useState(location.pathname);
   if (location.hash) storage.set(path, location.hash.slice(1));
-  const [subject, code] = storage.get(path)?.split("/") ?? [];
+  const [subject, code, invitation] = storage.get(path)?.split("/") ?? [];
   if (!subject || !code) return <NotFound />;
-  if (!login) return <Redirect to={withQuery("/login", { back: path })} />;
-  return path.endsWith("/join") ? (
-    <Join id={subject} login={login} code={code} />
+  const joins = path.endsWith("/join");
+  // An address does not log in before it is confirmed, so the link brings the login.
+  const owner = joins ? undefined : (new URLSearchParams(`login=${subject}`).get("login") ?? undefined);
+  if (!login) return <Redirect to={withQuery("/login", { back: path, login: owner })} />;
+  return joins ? (
+    <Join id={subject} login={login} code={code} group_invitation={invitation} />
   ) : (
     <Confirm login={login} code={code} />
   );

@@ -1,11 +1,12 @@
 // A forgotten password: asking for a link, and following it. The link is /reset#LOGIN/CODE, so no server logs its code.
 import { useEffect, useState } from "preact/hooks";
 import { isRefusal, write } from "@/api/client";
+import { useLoginOptions } from "@/api/login-options";
 import { useSession } from "@/api/session";
-import { useNavigate } from "@/lib/address";
+import { useNavigate, useQueryString } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
-import { Page } from "@/ui/page";
+import { Loaded, Page } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
 import { checkPassword, logInAgain, LoginField, NewPasswordField, useOtp } from "./credentials";
@@ -25,32 +26,56 @@ function linkInAddress(): Link | undefined {
 }
 
 function AskForLink() {
-  const [login, setLogin] = useState("");
+  const [query] = useQueryString();
+  const options = useLoginOptions();
+  const [login, setLogin] = useState(query.login ?? "");
   const [hours, setHours] = useState<number | undefined>(undefined);
-  const send = async () =>
-    setHours((await write("post", "/v1/forgot-password", {}, { login })).link_ttl_ms / 3_600_000);
+  const byEmail = login.includes("@") && options.data?.aliases;
+  const send = async () => {
+    const { link_ttl_ms } = byEmail
+      ? await write("post", "/v1/forgot-password/email", {}, { email: login })
+      : await write("post", "/v1/forgot-password", {}, { login });
+    setHours(link_ttl_ms / 3_600_000);
+  };
   return (
     <Page title={t("Forgot your password?")} class="narrow">
-      {hours === undefined ? (
-        <Form onSubmit={send} submit={t("Send me a link")} class="card">
-          <p>{t("We will send a link for a new password to the e-mail address of your account.")}</p>
-          <LoginField value={login} onChange={setLogin} />
-        </Form>
-      ) : (
-        <div class="card stack">
-          <p class="notice success" role="status">
-            {t(
-              "If the account {login} has an e-mail address, a link is on its way. It works for {hours, plural, one {# hour} other {# hours}}.",
-              { login, hours },
-            )}
-          </p>
-          <p>
-            {t(
-              "No mail? Look in your spam folder and check the login, or ask the administrator of this site for a link.",
-            )}
-          </p>
-        </div>
-      )}
+      <Loaded query={options}>
+        {({ mail }) =>
+          !mail ? (
+            <p class="notice warning">
+              {t("This site cannot send mail at the moment. Ask its administrator for a link to a new password.")}
+            </p>
+          ) : hours === undefined ? (
+            <Form onSubmit={send} submit={t("Send me a link")} class="card">
+              <p>{t("We will send a link for a new password to the e-mail address of your account.")}</p>
+              <LoginField value={login} onChange={setLogin} />
+            </Form>
+          ) : (
+            <div class="card stack">
+              <p class="notice success" role="status">
+                {byEmail
+                  ? t(
+                      "We send a link only if {login} is the confirmed address of an account. It works for {hours, plural, one {# hour} other {# hours}}.",
+                      { login, hours },
+                    )
+                  : t(
+                      "If the account {login} has an e-mail address, a link is on its way. It works for {hours, plural, one {# hour} other {# hours}}.",
+                      { login, hours },
+                    )}
+              </p>
+              <p>
+                {byEmail
+                  ? t(
+                      "No mail? Look in your spam folder. If you never confirmed the address, enter your login instead, or open the link in our first mail.",
+                    )
+                  : t(
+                      "No mail? Look in your spam folder and check the login, or ask the administrator of this site for a link.",
+                    )}
+              </p>
+            </div>
+          )
+        }
+      </Loaded>
       <a href="/login">{t("Log in")}</a>
     </Page>
   );
@@ -81,7 +106,7 @@ function NewPassword({ login, code, onAskAgain }: Link & { onAskAgain: () => voi
     </button>
   );
   return (
-    <Page title={t("Choose a new password")} subtitle={login} class="narrow">
+    <Page title={t("Choose a new password")} class="narrow">
       <Form onSubmit={save} submit={t("Save and log in")} class="card" buttons={askAgain}>
         <input hidden readOnly autocomplete="username" value={login} />
         <NewPasswordField label={t("New password")} value={password} onChange={setPassword} />

@@ -2,6 +2,7 @@ import { route, type Route } from "@/app/routing";
 
 export const accountRoutes: Route[] = [
   route("/login", () => import("./login")),
+  route("/login/return", () => import("./identity-return")),
   route("/register", () => import("./register")),
   route("/reset", () => import("./reset")),
   route("/account", () => import("./account"), { login: true }),

@@ -10,7 +10,8 @@ import { kindNames } from "@/owner/parts/words";
 import { ActionButton } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { RadioGroup, SelectField, TextField } from "@/ui/fields";
-import { Loaded, PagedList, Table } from "@/ui/page";
+import { Loaded, PagedList } from "@/ui/page";
+import { toast } from "@/ui/toast";
 import { AdminPage } from "./frame";
 
 type Application = Schemas["Application"];
@@ -44,7 +45,7 @@ async function describeApplicant(id: string): Promise<string> {
   try {
     const { login } = await read("/v1/principals/{id}", { id });
     const { profile } = await read("/v1/users/{login}/profile", { login });
-    return [login, profile.name, profile.email, profile.telephone].filter(Boolean).join(", ");
+    return [profile.name ?? login, profile.email, profile.telephone].filter(Boolean).join(", ");
   } catch (error) {
     if (isRefusal(error, "NO_USER")) return "a deleted account";
     throw error;
@@ -98,6 +99,39 @@ function Review({ application, onClose }: { application: Application; onClose: (
   );
 }
 
+function Row({
+  application: { user, name, kind, note, state, applied_at },
+  onReview,
+}: {
+  application: Application;
+  onReview: () => void;
+}) {
+  const applicant = useQuery(() => describeApplicant(user), [user]).data;
+  const approve = async () => {
+    await write("post", "/v1/signup/applications/{user}/decision", { user }, { decision: "approve" });
+    toast(`${name} is approved.`);
+  };
+  return (
+    <li class="row between">
+      <div class="stack tight user-text">
+        <strong>{name}</strong>
+        <small>{[kindNames()[kind], applicant, formatDay(applied_at, localZone)].filter(Boolean).join(" · ")}</small>
+        {note}
+      </div>
+      <div class="row">
+        {state === "pending" && (
+          <ActionButton class="small primary" label={`Approve ${name}`} onClick={approve}>
+            Approve
+          </ActionButton>
+        )}
+        <ActionButton class="small" label={`Review ${name}`} onClick={onReview}>
+          Review
+        </ActionButton>
+      </div>
+    </li>
+  );
+}
+
 function Content() {
   const [query, change] = useQueryString();
   const state = states.find(([name]) => name === query.state)?.[0] ?? "pending";
@@ -105,7 +139,7 @@ function Content() {
   const signup = useQuery(() => read("/v1/signup", {}), []);
   const pages = usePages(
     async page_token => {
-      const page = await read("/v1/signup/applications", { state, page_token });
+      const page = await read("/v1/signup/applications", { state, page_size: 20, page_token });
       return { ...page, rows: page.applications };
     },
     [state],
@@ -130,26 +164,11 @@ function Content() {
           empty={state === "pending" ? "Nobody is waiting for approval." : `No ${state} applications.`}
         >
           {applications => (
-            <Table label="List of applications">
-              <tbody>
-                {applications.map(application => (
-                  <tr key={application.user}>
-                    <th scope="row">{application.name}</th>
-                    <td>{kindNames()[application.kind]}</td>
-                    <td class="wide-only">{formatDay(application.applied_at, localZone)}</td>
-                    <td class="owner-actions">
-                      <ActionButton
-                        class="small"
-                        label={`Review ${application.name}`}
-                        onClick={() => setChosen(application)}
-                      >
-                        Review
-                      </ActionButton>
-                    </td>
-                  </tr>
-                ))}
-              </tbody>
-            </Table>
+            <ul class="plain-list stack" aria-label="List of applications">
+              {applications.map(one => (
+                <Row key={one.user} application={one} onReview={() => setChosen(one)} />
+              ))}
+            </ul>
           )}
         </PagedList>
       </Section>

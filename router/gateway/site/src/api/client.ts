@@ -140,7 +140,7 @@ function requestInit(verb: Verb, body: unknown): { method: string; headers: Head
 export async function ask<P extends Path<"post">>(
   path: P,
   params: Params<"post", P>,
-  body: Body<"post", P>,
+  body?: Body<"post", P>,
   options: Options = {},
 ) {
   const answer = await persist(fillUrl(path, params), requestInit("post", body), options, READ_PATIENCE_MS);

@@ -32,6 +32,14 @@ const wordings: Partial<Record<string, (problem: Problem) => string>> = {
   TOKEN_EXPIRED: () => t("Please log in."),
   TOKEN_REVOKED: () => t("Please log in."),
   BAD_CREDENTIALS: () => t("The login or the password is wrong."),
+  IDENTITY_TAKEN: () => t("It already logs in to another account."),
+  OIDC_STATE: () => t("This login has expired or was already used."),
+  OIDC_CODE: () => t("This login has expired or was already used."),
+  OIDC_TOKEN: ({ detail }) => t("The provider's answer was refused ({detail}).", { detail: detail.split(";")[0] }),
+  OIDC_UNAVAILABLE: ({ detail }) =>
+    t("This way of logging in is not available ({detail}). Try again later, or use your password.", {
+      detail: detail.split(";")[0],
+    }),
   LOGIN_TAKEN: () => t("This login is taken. Choose another one."),
   BAD_LOGIN: () => t("A login has 3 to 64 visible characters."),
   BAD_PASSWORD: () => t("This password is too short or too easy to guess. Use several unrelated words."),

@@ -1,5 +1,6 @@
 // Who changed a booking, when, and from what to what.
 import { readAll } from "@/api/client";
+import { useNames } from "@/api/names";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Schemas } from "@/api/types";
@@ -61,9 +62,10 @@ export function History({ booking: { id, unit_moves = [], offers } }: { booking:
     ];
     return parts.filter(Boolean).join(", ");
   };
+  const nameOf = useNames();
   const actorText = ({ actor, actor_login, by_customer }: Entry) => {
     if (!actor) return t("automatically");
-    if (actor_login ?? by_customer) return actor_login ?? t("the guest");
+    if (actor_login ?? by_customer) return actor_login ? nameOf(actor_login) : t("the guest");
     return actor === provider.owner ? t("the owner") : t("account or key {id}", { id: actor.slice(-6) });
   };
   const moves = unit_moves.map(({ at, offer, old_units, new_units }) => {

@@ -2,6 +2,7 @@
 import { Fragment } from "preact";
 import { useState } from "preact/hooks";
 import { isRefusal, read, readAll, write } from "@/api/client";
+import { useNames } from "@/api/names";
 import { useProvider } from "@/api/provider";
 import { usePages, useQuery } from "@/api/query";
 import type { Schemas } from "@/api/types";
@@ -20,9 +21,16 @@ type Shift = Schemas["TillShift"];
 
 function Clerk({ of: { clerk, login } }: { of: Pick<Shift, "clerk" | "login"> }) {
   const { owner } = useProvider();
+  const nameOf = useNames();
   if (!clerk) return <>–</>;
   return (
-    <>{login ?? (clerk === owner ? t("The main owner") : t("Account or API key …{id}", { id: clerk.slice(-6) }))}</>
+    <>
+      {login
+        ? nameOf(login)
+        : clerk === owner
+          ? t("The main owner")
+          : t("Account or API key …{id}", { id: clerk.slice(-6) })}
+    </>
   );
 }
 

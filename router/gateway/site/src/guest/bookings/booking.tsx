@@ -1,5 +1,6 @@
 // One booking, from the hold to the receipt.
 import { useEffect, useState } from "preact/hooks";
+import { SaveToAccount } from "@/account/saved";
 import { read, readFile } from "@/api/client";
 import { isMailLink, pageGuestKey, withGuestKey } from "@/api/guest-key";
 import { Live } from "@/api/live";
@@ -153,6 +154,7 @@ function Actions({ booking, expanded, onMove }: Omit<Props, "bills"> & { onMove:
         {stage === "cancelled" && (booking.providers ?? booking.withdrawn) && (
           <BookAgain booking={booking} expanded={expanded} />
         )}
+        <SaveToAccount booking={id} />
         <CancelButton booking={booking} expanded={expanded} />
       </div>
       {pageGuestKey() && (

@@ -1,7 +1,10 @@
 // The bookings and orders of somebody with an account.
 import type { ComponentChildren } from "preact";
+import { readSaved } from "@/account/saved";
 import { read, readAll, recentWrites } from "@/api/client";
+import { withGuestKey } from "@/api/guest-key";
 import { usePages, useQuery } from "@/api/query";
+import { useSession } from "@/api/session";
 import type { Params, Provider, Reservation, Result } from "@/api/types";
 import { useQueryString } from "@/lib/address";
 import { dayOf, formatTime, today } from "@/lib/dates";
@@ -14,7 +17,7 @@ import "./bookings.css";
 import { OrderBadge, StageBadge, stageOf, type Stage } from "./stage";
 import { BookingTabs } from "./tabs";
 
-type Row = Reservation & { expanded?: Expanded };
+type Row = Reservation & { expanded?: Expanded; guestKey?: string };
 
 const OPEN_STAGES: Stage[] = ["held", "requested", "waiting", "checked_in", "confirmed"];
 
@@ -22,6 +25,11 @@ const rowsOf = ({ reservations, expanded }: Result<"get", "/v1/reservations">): 
   reservations.map(booking => ({ ...booking, expanded }));
 
 const listParams = (): Params<"get", "/v1/reservations"> => ({ expand: ["offer", "provider"], after: recentWrites() });
+
+const savedRows = (user?: string): Promise<Row[]> =>
+  readSaved(user, false, (id, guestKey) =>
+    read("/v1/reservations/{id}", { id, expand: ["offer", "provider"] }, { guestKey }),
+  );
 
 /** Many businesses never check anybody in, so a confirmed booking also becomes a past one by its date. */
 const isUpcoming = (row: Row) =>
@@ -55,7 +63,7 @@ function Card(props: { url: string; providers: Provider[]; badge: ComponentChild
 const bookingCard = ({ expanded, ...booking }: Row) => (
   <Card
     key={booking.id}
-    url={`/bookings/${booking.id}`}
+    url={withGuestKey(`/bookings/${booking.id}`, booking.guestKey)}
     providers={providersOf(booking.items, expanded)}
     badge={<StageBadge stage={stageOf(booking)} />}
     total={booking.total_minor > 0 ? money(booking.total_minor, booking.currency) : ""}
@@ -68,10 +76,12 @@ const bookingCard = ({ expanded, ...booking }: Row) => (
 );
 
 function Upcoming() {
+  const { user } = useSession();
   const query = useQuery(async () => {
-    const lists = await Promise.all(
-      OPEN_STAGES.map(stage => readAll("/v1/reservations", { ...listParams(), stage }, rowsOf)),
-    );
+    const lists = await Promise.all([
+      savedRows(user),
+      ...OPEN_STAGES.map(stage => readAll("/v1/reservations", { ...listParams(), stage }, rowsOf)),
+    ]);
     const start = (row: Row) => row.items[0]?.from ?? "";
     const rows = new Map(lists.flat().map(row => [row.id, row]));
     return [...rows.values()].filter(isUpcoming).sort((a, b) => start(a).localeCompare(start(b)));
@@ -93,9 +103,11 @@ function Upcoming() {
 }
 
 function Past() {
+  const { user } = useSession();
   const pages = usePages(async page_token => {
     const page = await read("/v1/reservations", { ...listParams(), page_size: 20, page_token });
-    return { rows: rowsOf(page).filter(row => !isUpcoming(row)), page_token: page.page_token };
+    const saved = page_token ? [] : await savedRows(user);
+    return { rows: [...saved, ...rowsOf(page)].filter(row => !isUpcoming(row)), page_token: page.page_token };
   }, []);
   return (
     <PagedList pages={pages} empty={t("You have no past bookings.")}>
@@ -105,9 +117,16 @@ function Past() {
 }
 
 function Orders() {
+  const { user } = useSession();
   const pages = usePages(async page_token => {
     const page = await read("/v1/orders", { expand: ["provider"], after: recentWrites(), page_size: 20, page_token });
-    const rows = page.orders.map(order => ({ order, provider: page.expanded?.providers?.[order.provider] }));
+    const saved = page_token
+      ? []
+      : await readSaved(user, true, (id, guestKey) =>
+          read("/v1/orders/{id}", { id, expand: ["provider"] }, { guestKey }),
+        );
+    const own = page.orders.map(order => ({ ...order, expanded: page.expanded, guestKey: undefined }));
+    const rows = [...saved, ...own].map(order => ({ order, provider: order.expanded?.providers?.[order.provider] }));
     return { rows, page_token: page.page_token };
   }, []);
   return (
@@ -116,7 +135,7 @@ function Orders() {
         rows.map(({ order, provider }) => (
           <Card
             key={order.id}
-            url={`/orders/${order.id}`}
+            url={withGuestKey(`/orders/${order.id}`, order.guestKey)}
             providers={provider ? [provider] : []}
             badge={<OrderBadge state={order.state} />}
             total={money(order.total_minor, order.currency)}

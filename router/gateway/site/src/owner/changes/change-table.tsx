@@ -1,4 +1,5 @@
 // Who changed what, from what to what, and what an undo makes of it.
+import { useNames } from "@/api/names";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useSession } from "@/api/session";
 import type { Schemas } from "@/api/types";
@@ -14,11 +15,14 @@ type Price = Schemas["ChangedPrice"];
 export function useActorName() {
   const { owner } = useProvider();
   const { user, login } = useSession();
+  const nameOf = useNames();
   return ({ actor, actor_login }: Change) => {
-    if (actor === user) return t("{login} (you)", { login });
-    return (
-      actor_login ?? (actor === owner ? t("The main owner") : t("Account or API key …{id}", { id: actor.slice(-6) }))
-    );
+    if (actor === user) return t("{login} (you)", { login: login && nameOf(login) });
+    return actor_login
+      ? nameOf(actor_login)
+      : actor === owner
+        ? t("The main owner")
+        : t("Account or API key …{id}", { id: actor.slice(-6) });
   };
 }
 

@@ -7,8 +7,8 @@ import { readOffers } from "../offers/offers";
 
 export const usualGroup = () => t("Members");
 
-export const readGroupCustomers = (provider: string) =>
-  readAll("/v1/providers/{provider}/groups", { provider }, page => page.customers);
+export const readGroupCustomers = (provider: string, invited?: boolean) =>
+  readAll("/v1/providers/{provider}/groups", { provider, invited }, page => page.customers);
 
 export function useGroupNames() {
   const provider = useProvider();

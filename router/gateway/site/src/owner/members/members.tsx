@@ -1,6 +1,8 @@
 // /staff/PROVIDER/members: who is in which customer group, and until when.
 import { useState } from "preact/hooks";
 import { isRefusal, write } from "@/api/client";
+import { readLoginOptions, useLoginOptions } from "@/api/login-options";
+import { useNames } from "@/api/names";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { useRole } from "@/api/role";
@@ -9,23 +11,25 @@ import { byText } from "@/desk/shared/bookings";
 import { useOffers } from "@/desk/shared/offers";
 import { useQueryString } from "@/lib/address";
 import { formatDay, today } from "@/lib/dates";
-import { t } from "@/lib/i18n";
+import { sentences, t } from "@/lib/i18n";
 import { matches } from "@/restaurant/menu/menu";
 import { ActionButton, Form } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
 import { SelectField, TextField, useDraft } from "@/ui/fields";
 import { Badge, Empty, Loaded, Page, Table } from "@/ui/page";
-import { InputError } from "@/ui/refusals";
+import { explain, InputError } from "@/ui/refusals";
 import { hasDates } from "../parts/words";
 import { readGroupCustomers, useGroupNames, usualGroup } from "./groups";
 import "../parts/parts.css";
 
 const LOGINS_PER_CALL = 64;
 
-type Membership = Schemas["GroupMembership"] & { customer: string; login: string };
+type Membership = Schemas["GroupMembership"] & Omit<Schemas["GroupCustomer"], "groups"> & { name: string };
 
 function MemberForm({ groups, member, onClose }: { groups: string[]; member?: Membership; onClose: () => void }) {
   const provider = useProvider().id;
+  const options = useLoginOptions();
+  const invites = options.data?.mail && options.data.aliases;
   const { draft, change, bind } = useDraft({
     logins: "",
     group: member?.group ?? groups[0] ?? "",
@@ -33,8 +37,12 @@ function MemberForm({ groups, member, onClose }: { groups: string[]; member?: Me
     last_day: member?.last_day,
   });
   const save = async () => {
-    const logins = member ? [member.login] : [...new Set(draft.logins.split(/[\s,;]+/).filter(Boolean))];
-    if (logins.length === 0) throw new InputError(t("Enter at least one login."));
+    const people = member
+      ? [member.invited ?? member.login]
+      : [...new Set(draft.logins.split(/[\s,;]+/).filter(Boolean))];
+    if (people.length === 0) throw new InputError(t("Enter at least one login."));
+    const emails = people.filter(one => (member ? member.invited : invites && one.includes("@")));
+    const logins = people.filter(one => !emails.includes(one));
     const values = { group: draft.group || draft.newGroup.trim(), last_day: draft.last_day || undefined };
     const unknown: string[] = [];
     // A refusal does not say which login is wrong, so a refused list is halved until that is known.
@@ -49,9 +57,17 @@ function MemberForm({ groups, member, onClose }: { groups: string[]; member?: Me
       }
     };
     for (let at = 0; at < logins.length; at += LOGINS_PER_CALL) await add(logins.slice(at, at + LOGINS_PER_CALL));
+    for (const [index, email] of emails.entries()) {
+      await write("post", "/v1/providers/{provider}/groups/invitations", { provider }, { ...values, email }).catch(
+        (error: unknown) => {
+          change({ logins: [...emails.slice(index), ...unknown].join("\n") });
+          throw new InputError(`${email}: ${explain(error)}`);
+        },
+      );
+    }
     if (unknown.length === 0) return onClose();
     change({ logins: unknown.join("\n") });
-    const others = unknown.length < logins.length ? ` ${t("The others have been added.")}` : "";
+    const others = unknown.length < people.length ? ` ${t("The others have been added.")}` : "";
     throw new InputError(
       t("There is no account for {logins}. Check the spelling, or ask them to register.", {
         logins: unknown.join(", "),
@@ -59,14 +75,21 @@ function MemberForm({ groups, member, onClose }: { groups: string[]; member?: Me
     );
   };
   return (
-    <Form onSubmit={save} submit={t("Save")}>
+    <Form onSubmit={save} submit={t("Save")} disabled={options.loading}>
       {!member && (
         <>
           <TextField
-            label={t("Logins")}
-            hint={t("One on each line. Members first create an account at {origin}/register.", {
-              origin: location.origin,
-            })}
+            label={t("E-mail addresses or logins")}
+            hint={
+              invites
+                ? sentences(
+                    t("One on each line."),
+                    t("An e-mail address gets an invitation. A login is added at once."),
+                  )
+                : t("One on each line. Members first create an account at {origin}/register.", {
+                    origin: location.origin,
+                  })
+            }
             rows={4}
             required
             {...bind("logins")}
@@ -119,15 +142,19 @@ export default function Members() {
   const [{ find = "" }, setQuery] = useQueryString();
   const [editing, setEditing] = useState<{ member?: Membership } | undefined>(undefined);
   const groups = useGroupNames().data;
-  const query = useQuery(() => readGroupCustomers(provider), [provider]);
+  const nameOf = useNames();
+  const query = useQuery(
+    async () => readGroupCustomers(provider, (await readLoginOptions()).aliases || undefined),
+    [provider],
+  );
   const members = (query.data ?? [])
-    .flatMap(({ customer, login, groups }) => groups.map(one => ({ ...one, customer, login })))
-    .filter(({ login, group }) => matches(find, login, group))
-    .sort((a, b) => byText(a.login, b.login));
-  const remove = async ({ login, group, customer }: Membership) => {
+    .toSorted((a, b) => byText(a.invited ?? a.login, b.invited ?? b.login))
+    .flatMap(({ groups, ...who }) => groups.map(one => ({ ...one, ...who, name: who.invited ?? nameOf(who.login) })))
+    .filter(({ name, login, group }) => matches(find, name, login, group));
+  const remove = async ({ name, group, customer }: Membership) => {
     if (
       await confirm({
-        title: t("Remove {login} from {group}?", { login, group }),
+        title: t("Remove {login} from {group}?", { login: name, group }),
         text: t("Their bookings stay."),
         button: t("Remove member"),
         danger: true,
@@ -162,7 +189,7 @@ export default function Members() {
             <Table label={t("Memberships")}>
               <thead>
                 <tr>
-                  <th>{t("Login")}</th>
+                  <th>{t("Name")}</th>
                   <th>{t("Group")}</th>
                   <th>{t("Last day")}</th>
                   <th class="owner-actions">{t("Actions")}</th>
@@ -171,7 +198,14 @@ export default function Members() {
               <tbody>
                 {members.map(member => (
                   <tr key={member.customer + member.group}>
-                    <th scope="row">{member.login}</th>
+                    <th scope="row">
+                      {member.name}{" "}
+                      {member.expires_at && (
+                        <Badge tone="warning">
+                          {Date.parse(member.expires_at) > Date.now() ? t("Invited") : t("Invitation expired")}
+                        </Badge>
+                      )}
+                    </th>
                     <td>{member.group}</td>
                     <td>
                       {member.last_day ? formatDay(member.last_day) : t("No end")}{" "}
@@ -180,14 +214,14 @@ export default function Members() {
                     <td class="owner-actions">
                       <ActionButton
                         class="small"
-                        label={t("Change last day: {login}", { login: member.login })}
+                        label={t("Change last day: {login}", { login: member.name })}
                         onClick={() => setEditing({ member })}
                       >
                         {t("Change last day")}
                       </ActionButton>
                       <ActionButton
                         class="small danger"
-                        label={t("Remove {login}", { login: member.login })}
+                        label={t("Remove {login}", { login: member.name })}
                         onClick={() => remove(member)}
                       >
                         {t("Remove")}
@@ -201,7 +235,7 @@ export default function Members() {
         }
       </Loaded>
       {editing && (
-        <Dialog title={editing.member?.login ?? t("Add members")} onClose={close}>
+        <Dialog title={editing.member?.name ?? t("Add members")} onClose={close}>
           <MemberForm groups={groups?.length ? groups : [usualGroup()]} member={editing.member} onClose={close} />
         </Dialog>
       )}

@@ -1,14 +1,13 @@
 // Invitations, and whether the staff need a second factor.
 import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
-import { roleFields, roleOf, type Role } from "@/api/role";
+import { roleOf, type Role } from "@/api/role";
 import type { Schemas } from "@/api/types";
 import { formatDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
-import { ActionButton, Form } from "@/ui/action";
-import { Checkbox, SelectField, TextField, useDraft } from "@/ui/fields";
-import { toast } from "@/ui/toast";
-import { FormSection, Section } from "../parts/section";
+import { ActionButton } from "@/ui/action";
+import { Checkbox, useDraft } from "@/ui/fields";
+import { FormSection } from "../parts/section";
 
 interface Props {
   invitations?: Schemas["StaffInvitation"][];
@@ -17,21 +16,10 @@ interface Props {
 
 export function Invitations({ invitations = [], roles }: Props) {
   const { id, zone } = useProvider();
-  const { draft, bind, change } = useDraft<{ email: string; role: Role }>({ email: "", role: "staff" });
   const describe = (role: Role) => roles.find(([value]) => value === role);
-  const invite = async () => {
-    const { email } = await write(
-      "post",
-      "/v1/providers/{id}/invitations",
-      { id },
-      { email: draft.email, ...roleFields(draft.role) },
-    );
-    toast(t("A link is on its way to {email}.", { email }));
-    change({ email: "" });
-  };
   const withdraw = (email: string) => write("post", "/v1/providers/{id}/invitations/withdraw", { id }, { email });
   return (
-    <Section title={t("Invite by e-mail")}>
+    <>
       {invitations.map(one => (
         <div key={one.id} class="row between">
           <span class="user-text">
@@ -50,18 +38,7 @@ export function Invitations({ invitations = [], roles }: Props) {
           </ActionButton>
         </div>
       ))}
-      <Form onSubmit={invite} submit={t("Send the invitation")}>
-        <div class="owner-fields">
-          <TextField label={t("E-mail")} type="email" required maxLength={254} autocomplete="off" {...bind("email")} />
-          <SelectField
-            label={t("Invite as")}
-            hint={describe(draft.role)?.[2]}
-            options={roles.map(([role, name]) => [role, name])}
-            {...bind("role")}
-          />
-        </div>
-      </Form>
-    </Section>
+    </>
   );
 }
 

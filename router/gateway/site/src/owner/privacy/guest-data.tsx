@@ -1,6 +1,7 @@
 // Exports or erases one guest's data, and shows who has done so.
 import { useState } from "preact/hooks";
 import { read } from "@/api/client";
+import { useNames } from "@/api/names";
 import { staffUrl, useProvider } from "@/api/provider";
 import { usePages, useQuery } from "@/api/query";
 import type { Order, Reservation, Result, Schemas } from "@/api/types";
@@ -99,7 +100,9 @@ function OneGuest() {
 
 function Entry({
   entry: { action, at, actor, actor_login, reservation, order, rows = 0 },
+  nameOf,
 }: {
+  nameOf: (login: string) => string;
   entry: Schemas["PrivacyEntry"];
 }) {
   const provider = useProvider();
@@ -107,8 +110,11 @@ function Entry({
     <tr>
       <td>{formatTime(at, provider.zone)}</td>
       <td>
-        {actor_login ??
-          (actor === provider.owner ? t("The main owner") : t("Account or API key …{id}", { id: actor.slice(-6) }))}
+        {actor_login
+          ? nameOf(actor_login)
+          : actor === provider.owner
+            ? t("The main owner")
+            : t("Account or API key …{id}", { id: actor.slice(-6) })}
       </td>
       <td>
         {action === "list_export" ? (
@@ -124,6 +130,7 @@ function Entry({
 }
 
 function Log() {
+  const nameOf = useNames();
   const { id } = useProvider();
   const pages = usePages(
     async page_token => {
@@ -146,7 +153,7 @@ function Log() {
             </thead>
             <tbody>
               {entries.map((entry, index) => (
-                <Entry key={index} entry={entry} />
+                <Entry nameOf={nameOf} key={index} entry={entry} />
               ))}
             </tbody>
           </Table>

@@ -1,4 +1,6 @@
 import { isRefusal, read, write } from "@/api/client";
+import { useLoginOptions } from "@/api/login-options";
+import { useNames } from "@/api/names";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { roleFields, roleOf, type Role } from "@/api/role";
@@ -39,10 +41,15 @@ function MemberRow({ member: { member, login, since_at, ...rest } }: { member: S
   const { id, owner, zone } = useProvider();
   const session = useSession();
   const { error, run } = useAction();
+  const nameOf = useNames();
   const isMe = member === session.user;
   const name = isMe
-    ? t("{login} (you)", { login: session.login })
-    : (login ?? (member === owner ? t("The main owner") : t("Account or API key …{id}", { id: member.slice(-6) })));
+    ? t("{login} (you)", { login: nameOf(session.login ?? "") })
+    : login
+      ? nameOf(login)
+      : member === owner
+        ? t("The main owner")
+        : t("Account or API key …{id}", { id: member.slice(-6) });
   const setRole = async (next: Role) => {
     const question = {
       title: t("Give up your role as owner?"),
@@ -107,6 +114,19 @@ function MemberRow({ member: { member, login, since_at, ...rest } }: { member: S
 function AddMember() {
   const { id, kind } = useProvider();
   const { draft, bind, change } = useDraft<{ login: string; role: Role }>({ login: "", role: "staff" });
+  const options = useLoginOptions();
+  const mail = options.data?.mail;
+  const invites = mail && draft.login.includes("@");
+  const invite = async () => {
+    const { email } = await write(
+      "post",
+      "/v1/providers/{id}/invitations",
+      { id },
+      { email: draft.login, ...roleFields(draft.role) },
+    );
+    toast(t("A link is on its way to {email}.", { email }));
+    change({ login: "" });
+  };
   const add = async () => {
     await write(
       "post",
@@ -126,17 +146,25 @@ function AddMember() {
   return (
     <Section
       title={t("Add somebody")}
-      help={t("They first create an account at {origin}/register, and tell you their login.", {
-        origin: location.origin,
-      })}
+      help={
+        mail
+          ? t("An e-mail address gets an invitation. A login is added at once.")
+          : t("They first create an account at {origin}/register, and tell you their login.", {
+              origin: location.origin,
+            })
+      }
     >
-      <Form onSubmit={add} submit={t("Add to staff")}>
+      <Form
+        onSubmit={invites ? invite : add}
+        submit={invites ? t("Send the invitation") : t("Add to staff")}
+        disabled={options.loading}
+      >
         <div class="owner-fields">
           <TextField
-            label={t("Their login")}
+            label={t("E-mail or login")}
             required
             minLength={3}
-            maxLength={64}
+            maxLength={254}
             autocomplete="off"
             {...bind("login")}
           />
@@ -186,7 +214,7 @@ export default function StaffPage() {
               <Table label={t("Members ## of the staff")}>
                 <thead>
                   <tr>
-                    <th>{t("Login")}</th>
+                    <th>{t("Name")}</th>
                     <th>{t("Role")}</th>
                     <th class="wide-only">{t("Since")}</th>
                     <th class="owner-actions">{t("Actions")}</th>
@@ -201,8 +229,8 @@ export default function StaffPage() {
             )
           }
         </Loaded>
+        <Invitations invitations={query.data?.invitations} roles={rolesAt(kind)} />
       </Section>
-      <Invitations invitations={query.data?.invitations} roles={rolesAt(kind)} />
       <AddMember />
       {query.data?.members.some(({ job }) => job === "waiter") && <WaiterRights />}
       {query.data && <RequireFactor required={query.data.factor_required} />}

@@ -1,4 +1,5 @@
 // /orders/ID: a guest follows their order.
+import { SaveToAccount } from "@/account/saved";
 import { write } from "@/api/client";
 import { pageGuestKey, withGuestKey } from "@/api/guest-key";
 import { businessUrl, staffUrl } from "@/api/provider";
@@ -89,6 +90,7 @@ function GuestOrder({ order, provider }: { order: Order; provider: Provider }) {
         <a class="button" href={withGuestKey(`/receipts/${id}`)}>
           {t("Receipts")}
         </a>
+        <SaveToAccount booking={id} isOrder />
       </div>
       <PersonalData of={order} />
     </Page>

@@ -1,0 +1,195 @@
+// Accounts by e-mail address, and applications.
+import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
+import { call } from "../gateway/door.mjs";
+import { newFactor, recoveryCode } from "../gateway/totp.mjs";
+import { ask } from "../worker/rig.mjs";
+import { account, api, checkPage, day, password, phone, task, unique, visit } from "./browser.mjs";
+import { enter, follow, hotel, press, see, stay, withMail } from "./owner_helpers.mjs";
+
+const other = "walnut ferry lantern";
+const newAddress = () => `${unique ("ann")}@example.com`;
+const guestKey = () => `guest.${randomBytes (32).toString ("base64url")}`;
+const post = async (path, body, token) => (await call ("POST", path, { body, token })).json;
+
+/** The login that the address leads to, or the reason why not. */
+async function byEmail (email, secret = password, otp) {
+  const { login, reason } = await post ("/v1/login/email", { email, password: secret, otp });
+  return login ?? reason;
+}
+
+async function withAddress (email, { confirmed }) {
+  const user = await account (), code = randomBytes (16).toString ("hex");
+  await api ("PUT", `/v1/users/${user.login}/profile`, { profile: { email } }, user.token);
+  if (!confirmed) return user;
+  await api ("POST", `/v1/users/${user.login}/confirmation`);
+  await ask ("auth.IssueConfirmation", { user: user.id, code });
+  await api ("POST", `/v1/users/${user.login}/confirm`, { code }, user.token);
+  return user;
+}
+
+async function register (page, name, email) {
+  await enter (page, { Name: name, "E-mail": email, Password: password });
+  await press (page, "Create my account");
+}
+
+async function logIn (page, name) {
+  await enter (page, { "E-mail or login": name, Password: password });
+  await press (page, "Log in");
+}
+
+task ("N3: only a confirmed address identifies an account, and each identifies one", async () => {
+  const email = `${"long".repeat (12)}${newAddress ()}`;
+  await withAddress (email, { confirmed: false });
+  assert.equal (await byEmail (email), "BAD_CREDENTIALS");
+  const both = await Promise.all ([0, 1].map (() => withAddress (email, { confirmed: true })));
+  const winner = await byEmail (email.toUpperCase ()), [first, second] = winner === both[0].login ? both : both.reverse ();
+  const claim = async user => (await api ("POST", `/v1/principals/${user.id}/aliases`, undefined, user.token)).by_email;
+  assert.deepEqual ([winner, await claim (second), await claim (first)], [first.login, false, true]);
+  await api ("POST", "/v1/login", { login: second.login, password });
+  for (const [path, more] of [["/v1/login/email", { password: other }], ["/v1/forgot-password/email", {}]]) {
+    const answer = async address => ({ ...await post (path, { email: address, ...more }), request_id: "" });
+    assert.deepEqual (await answer (email), await answer (newAddress ()));
+  }
+  // The second is now like an account of an earlier release, or one whose node died half way: confirmed, but not entered.
+  await api ("DELETE", `/v1/users/${first.login}`);
+  await api ("POST", "/v1/register", { login: first.login, password });
+  assert.equal (await byEmail (email), "BAD_CREDENTIALS");
+  assert.ok (await claim (second));
+  await api ("POST", "/v1/factor", { login: second.login, password, ...newFactor () });
+  assert.deepEqual ([await byEmail (email), await byEmail (email, password, recoveryCode)], ["OTP_REQUIRED", second.login]);
+}, { sample: true });
+
+task ("N3: a login that looks like an address keeps working and blocks nobody, and guesses are limited", async () => {
+  const email = newAddress ();
+  await api ("POST", "/v1/register", { login: email, password: other });
+  const owner = await withAddress (email, { confirmed: true });
+  assert.deepEqual ([await byEmail (email), await byEmail (email, other)], [owner.login, email]);
+  let reason = "BAD_CREDENTIALS";
+  for (let i = 0; i < 60 && reason === "BAD_CREDENTIALS"; i++) reason = await byEmail (email, `guess ${i}`);
+  assert.equal (reason, "TOO_MANY_ATTEMPTS");
+});
+
+task ("N3: without mail, register and log in, and no page promises a link", async () => {
+  const email = newAddress (), page = await visit ("/register?back=/account", { viewport: phone });
+  await checkPage (page, "accounts-register-no-mail");
+  await register (page, "Ann Daly", email);
+  await see (page, `You log in as ${email}.`);
+  assert.equal (await page.getByRole ("button", { name: /Send me a link|Connect/ }).count (), 0);
+  const later = await visit ("/reset");
+  await see (later, "This site cannot send mail");
+  await later.goto ("/login?back=/account");
+  await logIn (later, email);
+  await see (later, "Your details");
+  const owner = await (await hotel ()).settings ("/staff");
+  await enter (owner, { "E-mail or login": email });
+  await press (owner, "Add to staff");
+  await owner.getByRole ("rowheader", { name: "Ann Daly" }).waitFor ();
+  await checkPage (owner, "accounts-staff");
+});
+
+task ("N3: register, confirm on another device, log in and reset the password by address", () => withMail (async mailTo => {
+  const email = newAddress (), page = await visit ("/register?back=/account", { viewport: phone });
+  await checkPage (page, "accounts-register");
+  await register (page, "Zoë Okri", email);
+  await see (page, /is not confirmed yet. You log in as zoe\.okri\.\d+/);
+  await checkPage (page, "accounts-unconfirmed");
+  const laptop = await visit ("/login?back=/account");
+  await logIn (laptop, email);
+  await see (laptop, "A new address works once you have opened the link");
+  const tablet = await visit ((await mailTo (email, "Confirm your e-mail address")).links[0]);
+  await enter (tablet, { Password: password });
+  await press (tablet, "Log in");
+  await press (tablet, "Confirm my address");
+  await see (tablet, `${email} is confirmed.`);
+  await logIn (laptop, email);
+  await see (laptop, "Zoë Okri");
+  const forgetful = await visit ("/reset");
+  await enter (forgetful, { "E-mail or login": email });
+  await press (forgetful, "Send me a link");
+  await see (forgetful, "is the confirmed address of an account");
+  await checkPage (forgetful, "accounts-reset");
+  await forgetful.goto ((await mailTo (email, "password")).links[0]);
+  await enter (forgetful, { "New password": other });
+  await press (forgetful, "Save and log in");
+  await see (forgetful, "Your details");
+  assert.match (await byEmail (email, other), /^zoe/);
+}));
+
+task ("N3: a club adds a member by address, and sees their name", () => withMail (async mailTo => {
+  const { id, user } = await hotel (), email = newAddress (), owner = await visit (`/staff/${id}/members`, { user });
+  const members = async () => (await api ("GET", `/v1/providers/${id}/groups`)).customers.map (one => one.groups);
+  await press (owner, "Add members");
+  await enter (owner, { "E-mail addresses or logins": email, "Last day of membership": day (30) });
+  await press (owner, "Save");
+  await owner.getByRole ("rowheader", { name: `${email} Invited` }).waitFor ();
+  await checkPage (owner, "accounts-members");
+  assert.deepEqual (await members (), []);
+  const [link] = (await mailTo (email, "Your membership")).links, [, code, group_invitation] = link.split ("#")[1].split ("/");
+  const stranger = await account ();
+  const accept = async more => (await post (`/v1/providers/${id}/invitations/accept`, { login: stranger.login, ...more }, stranger.token)).reason;
+  assert.equal (await accept ({ code: "a guess", group_invitation }), "NO_INVITATION");
+  assert.equal (await accept ({ code }), "NO_INVITATION", "it does not lead to the staff");
+  const page = await visit (link, { viewport: phone });
+  await follow (page, "Create an account");
+  await register (page, "Mia Rossi", email);
+  await press (page, "Accept the invitation");
+  await see (page, "You are now a member.");
+  assert.deepEqual (await members (), [[{ group: "Members", last_day: day (30) }]]);
+  assert.equal (await accept ({ code, group_invitation }), "NO_INVITATION");
+  await owner.reload ();
+  await owner.getByRole ("rowheader", { name: "Mia Rossi" }).waitFor ();
+}));
+
+task ("N3: a booking's link puts it into an account, until its address is corrected", async () => {
+  const { room } = await hotel (), user = await account (), key = guestKey (), path = `/v1/principals/${user.id}/bookings`;
+  const book = () => api ("POST", "/v1/reservations", { ...stay (room), contact: { name: "Ann", email: newAddress () } }, key);
+  const { id } = await book (), second = await book (), { token, customer } = await ask ("reserve.GuestKey", { reservation: id });
+  for (const wrong of [guestKey (), token, user.token])
+    assert.equal ((await post (path, { booking: second.id, key: wrong }, user.token)).reason, "NO_RESERVATION");
+  await api ("POST", path, { booking: id, customer }, user.token);
+  assert.deepEqual ((await api ("GET", path, undefined, user.token)).bookings, []);
+  const page = await visit (`/bookings/${id}#key=${token}`, { viewport: phone });
+  await follow (page, "Add to my account");
+  await logIn (page, user.login);
+  await see (page, "Remove from my account");
+  await checkPage (page, "accounts-saved");
+  const laptop = await visit ("/bookings", { user });
+  await laptop.getByRole ("link", { name: /^Seaview/ }).click ();
+  await see (laptop, "Your booking is confirmed");
+  assert.deepEqual ((await api ("GET", "/v1/me/data", undefined, user.token)).rows[0].account.saved_bookings, [id]);
+  await ask ("reserve.Update", { reservation: id, contact: { email: newAddress () } });
+  await laptop.goto ("/bookings");
+  await see (laptop, "You have no upcoming bookings.");
+  assert.equal ((await post (path, { booking: id, key: token }, user.token)).reason, "NO_RESERVATION");
+});
+
+task ("N3: an order's link puts it into an account", async () => {
+  const { id: provider } = await api ("POST", "/v1/providers", { kind: "restaurant", name: "Olive Tree", menu: { guest_orders: 5 } });
+  const soup = await api ("POST", "/v1/offers", { provider, kind: "dish", name: "Soup", price_minor: 700, currency: "GBP", bucket_kind: "pool", capacity: 9 });
+  const key = guestKey (), user = await account (), contact = { name: "Ann", email: newAddress (), telephone: "01632 960001" };
+  const { id } = await api ("POST", "/v1/orders", { provider, lines: [{ offer: soup.id, quantity: 1 }], contact }, key);
+  const page = await visit (`/orders/${id}#key=${key}`, { user });
+  await press (page, "Add to my account");
+  await see (page, "Remove from my account");
+  const laptop = await visit ("/bookings?show=orders", { user });
+  await follow (laptop, "Olive Tree");
+  await press (laptop, "Remove from my account");
+  await see (laptop, "Add to my account");
+});
+
+task ("N5: on a new installation, an application is approved with one click", async () => {
+  const name = unique ("Copper Pot "), page = await visit ("/", { viewport: phone });
+  await follow (page, "List your business");
+  await follow (page, "Create an account");
+  await register (page, "Bo Chen", newAddress ());
+  await enter (page, { "Name of the business": name, "Note for the operator": "Six rooms by the quay" });
+  await press (page, "Ask for approval");
+  await see (page, "Waiting for approval");
+  const operator = await visit ("/admin/businesses", { user: await account ("operator") });
+  await see (operator, "Bo Chen");
+  await checkPage (operator, "accounts-applications");
+  await press (operator, `Approve ${name}`);
+  await press (page, "Create my business");
+  await page.waitForURL ("**/setup/*");
+});
