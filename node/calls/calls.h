@@ -52,6 +52,7 @@ struct attempt {
     uint8_t account[LOGIN_LEN_MAX]; /* the normalised login */
     size_t account_len;             /* 0: a registration */
     bool made;
+    uint64_t request; /* a hash of its id and its body: a repetition counts once, but not with another password */
     char address[FRONT_ADDRESS_BYTES_MAX + 1];
 };
 

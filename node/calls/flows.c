@@ -73,7 +73,7 @@ static void send_own (struct flow *flow, uint32_t number, const void *request, b
         call->shard = own->shard;
         call->started = true;
     } else if (method->class == METHOD_WRITE) {
-        if (id_time_ms (&call->request_id) == 0) /* wrong passwords are counted by request id */
+        if (id_time_ms (&call->request_id) == 0) /* a local method needs none */
             call->request_id = own->request_id;
         /* With an id that the client can derive, call.Outcome would tell it which login an address has. */
         const struct id *from = number == METHOD_NUMBER_AUTH_FORGOT_PASSWORD ? &own->request_id : &call->request_id;

@@ -8,6 +8,7 @@
 #include "node/services/actor.h"
 #include "schemas/generated/auth.h"
 #include "schemas/generated/common.h"
+#include "schemas/runtime/placement_hash.h"
 
 #define REQUESTS_A_TURN 512
 
@@ -96,7 +97,7 @@ static void note_attempt (struct engine *engine, const struct call *call, const 
     else if (fine || is_cut_short || answer->maybe_applied ||
              (answer->reason != NULL && strcmp (answer->reason, costly) == 0))
         password_throttle_wrong (
-            engine->throttle, core->now_ms, account, address, bytes_of (call->request_id.b, sizeof call->request_id.b));
+            engine->throttle, core->now_ms, account, address, bytes_of (&attempt->request, sizeof attempt->request));
 }
 
 /* What is left to do with an answer that other nodes had to hear of first. */
@@ -312,6 +313,9 @@ static bool throttle (struct engine *engine, const struct method *method, const 
             engine->throttle, core->now_ms, account, bytes_text (attempt->address), &retry_after_ms) == STATUS_OK) {
         memcpy (attempt->account, account.data, account.len);
         attempt->account_len = account.len;
+        attempt->request =
+            siphash24_joined (engine->calls.callers_seed, request->header.has_request_id ? 0 : core->counters.calls,
+                id_bytes (&request->header.request_id), request->body);
         attempt->made = true;
         return true;
     }

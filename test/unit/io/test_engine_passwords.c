@@ -139,11 +139,26 @@ static void test_engine_passwords__only_what_was_judged_counts (void **state)
     fixture_close (&fixture);
 }
 
+static void test_engine_passwords__guesses_under_one_request_id_count (void **state)
+{
+    (void) state;
+    fixture_init (&fixture, 1, 1);
+    fixture_start (&fixture, 1);
+    (void) fixture_offer_new (&fixture, 1, "inn", 1); /* the shard leads */
+    struct id id = fixture_id (&fixture, placement_hash_user (BYTES_LITERAL ("ada")));
+    char guess[] = "guess A";
+    while (guess[6] < 'z' && log_in (&id, guess, FIXTURE_WAIT_MS) == STATUS_UNAUTHENTICATED)
+        guess[6]++;
+    assert_true (fixture_reason (&reply, "TOO_MANY_ATTEMPTS"));
+    fixture_close (&fixture);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test (test_engine_passwords__the_queue_is_bounded_and_says_so),
         cmocka_unit_test (test_engine_passwords__only_what_was_judged_counts),
+        cmocka_unit_test (test_engine_passwords__guesses_under_one_request_id_count),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }
