@@ -1,6 +1,7 @@
 /* What a login and a password must be like to be taken anew. Looked at here, where the password is still there to be seen; those
  * that exist go on. */
 #include <stdio.h>
+#include <string.h>
 #include <zxcvbn.h>
 
 #include "node/engine/engine_internal.h"
@@ -11,6 +12,7 @@
 #define STRONG_CHARACTERS_MIN 10
 #define STRONG_BITS_MIN 26.6 /* 100 million guesses: a score of 3 in zxcvbn */
 #define RATED_BYTES_MAX 20   /* zxcvbn's time grows exponentially with the length of a repetitive text */
+#define STAND_IN "you"
 
 /* Text that the codec has read is well-formed UTF-8. */
 static uint32_t next_character (struct bytes text, size_t *at)
@@ -44,12 +46,29 @@ static bool is_long (struct bytes password, size_t characters_min)
     return characters >= characters_min;
 }
 
+/* zxcvbn would not recognise a login that the cut divides, so a short word that it knows stands in for it. */
+static void cut_for_rating (const char *login, struct bytes password, char text[RATED_BYTES_MAX + 1])
+{
+    size_t login_len = strlen (login), len = 0;
+    for (size_t at = 0; at < password.len && len < RATED_BYTES_MAX;) {
+        const char *rest = (const char *) password.data + at;
+        bool is_divided = login_len > 2 * strlen (STAND_IN) && len + login_len > RATED_BYTES_MAX &&
+                          at + login_len <= password.len && strncasecmp (rest, login, login_len) == 0;
+        size_t part = is_divided ? strlen (STAND_IN) : 1;
+        for (size_t i = 0; i < part && len < RATED_BYTES_MAX; i++)
+            text[len++] = (is_divided ? STAND_IN : rest)[i];
+        at += is_divided ? login_len : 1;
+    }
+    text[len] = '\0';
+}
+
 static bool is_strong (struct bytes login, struct bytes password)
 {
-    char name[LOGIN_LEN_MAX + 1], text[RATED_BYTES_MAX + 1];
-    const char *known[] = {name, "maitred", NULL};
+    char name[LOGIN_LEN_MAX + 1], start[RATED_BYTES_MAX + 1], text[RATED_BYTES_MAX + 1];
+    const char *known[] = {name, "maitred", start, NULL};
     snprintf (name, sizeof name, "%.*s", (int) login.len, (const char *) login.data);
-    snprintf (text, sizeof text, "%.*s", (int) password.len, (const char *) password.data);
+    snprintf (start, sizeof start, "%.*s", RATED_BYTES_MAX, name);
+    cut_for_rating (name, password, text);
     return is_long (password, STRONG_CHARACTERS_MIN) && text[0] != '\0' &&
            ZxcvbnMatch (text, known, NULL) >= STRONG_BITS_MIN;
 }

@@ -153,12 +153,35 @@ static void test_engine_passwords__guesses_under_one_request_id_count (void **st
     fixture_close (&fixture);
 }
 
+static bool is_strong (const char *login, const char *password)
+{
+    struct check_password_request request = {bytes_text (login), bytes_text (password)};
+    enum status status = fixture_call (&fixture, 1, METHOD_NUMBER_AUTH_CHECK_PASSWORD, NULL, &request, &reply);
+    assert_true (status == STATUS_OK || fixture_reason (&reply, "BAD_PASSWORD"));
+    return status == STATUS_OK;
+}
+
+static void test_engine_passwords__a_long_login_is_no_password (void **state)
+{
+    (void) state;
+    fixture_init (&fixture, 1, 1);
+    fixture_start (&fixture, 1);
+    (void) fixture_offer_new (&fixture, 1, "inn", 1); /* the shard leads */
+    assert_false (is_strong ("reception@seaview.example", "reception@seaview.example"));
+    assert_false (is_strong ("reception@seaview.example", "1Reception@Seaview.example!"));
+    assert_false (is_strong ("reception@seaview.example", "reception@seaview.examplereception@seaview.example"));
+    assert_false (is_strong ("reception@seaview.example", "reception@seaview.examp"));
+    assert_true (is_strong ("reception@seaview.example", "reception@seaview.example plum anchor violin"));
+    fixture_close (&fixture);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test (test_engine_passwords__the_queue_is_bounded_and_says_so),
         cmocka_unit_test (test_engine_passwords__only_what_was_judged_counts),
         cmocka_unit_test (test_engine_passwords__guesses_under_one_request_id_count),
+        cmocka_unit_test (test_engine_passwords__a_long_login_is_no_password),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

@@ -72,13 +72,14 @@ function Profile({ stored: { login, profile } }: { stored: Schemas["GetProfileRe
   );
 }
 
-function Password({ login }: { login: string }) {
+function Password({ login, email }: { login: string; email?: string }) {
   const session = useSession();
   const blank = { old_password: "", new_password: "" };
   const { draft, bind, change } = useDraft(blank);
   const { otp, field, watch } = useOtp();
   const save = async () => {
     await checkPassword(login, draft.new_password);
+    if (email) await checkPassword(email.slice(0, 64), draft.new_password);
     await write("post", "/v1/password", {}, { login, ...draft, otp })
       .catch(watch)
       .catch((error: unknown) => {
@@ -133,7 +134,7 @@ export default function Account() {
       {stored?.no_password && <FirstPassword />}
       {stored && !stored.no_password && (
         <>
-          <Password login={login} />
+          <Password login={login} email={stored.confirmed_email} />
           <Identity login={login} issuer={claims?.by_identity === false ? undefined : stored.identity?.issuer} />
           <Factor login={login} codesLeft={stored.recovery_codes} />
         </>
