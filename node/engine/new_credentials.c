@@ -13,6 +13,8 @@
 #define STRONG_BITS_MIN 26.6 /* 100 million guesses: a score of 3 in zxcvbn */
 #define RATED_BYTES_MAX 20   /* zxcvbn's time grows exponentially with the length of a repetitive text */
 #define STAND_IN "you"
+#define WORD_LETTERS_MAX 16
+#define WORD_LETTER_BITS 1.2 /* a word of ten letters counts as one of the 4,000 most common */
 
 /* Text that the codec has read is well-formed UTF-8. */
 static uint32_t next_character (struct bytes text, size_t *at)
@@ -62,15 +64,57 @@ static void cut_for_rating (const char *login, struct bytes password, char text[
     text[len] = '\0';
 }
 
+static bool is_letter (char c)
+{
+    return (c & 0x80) != 0 || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z');
+}
+
+/* The number of letters, or 0 if they look random: few are vowels, or their case is mixed. Other scripts than ASCII count as
+ * vowels if they are alphabets, whose letters have two bytes. */
+static size_t word_letters (struct bytes word)
+{
+    size_t letters = 0, vowels = 0, capitals = 0, small = 0;
+    for (size_t at = 0; at < word.len; letters++) {
+        uint32_t c = next_character (word, &at);
+        if (c >= 0x800)
+            return 0;
+        vowels += c >= 0x80 || strchr ("aeiouy", (int) (c | 0x20)) != NULL;
+        capitals += letters > 0 && c <= 'Z';
+        small += letters > 0 && c >= 'a' && c <= 'z';
+    }
+    return 5 * vowels >= letters && (capitals == 0 || small == 0) && letters <= WORD_LETTERS_MAX ? letters : 0;
+}
+
+/* zxcvbn knows only English, and rates a word of another language like random letters. */
+static bool is_decorated_word (struct bytes password)
+{
+    const char *text = (const char *) password.data;
+    char rest[RATED_BYTES_MAX + 1] = "";
+    size_t begin = 0, end = 0, len = 0;
+    for (size_t at = 0; at < password.len; at++) {
+        if (is_letter (text[at]) ? end > 0 && end < at : len == RATED_BYTES_MAX)
+            return false;
+        if (is_letter (text[at])) {
+            begin = end == 0 ? at : begin;
+            end = at + 1;
+        } else {
+            rest[len++] = text[at];
+        }
+    }
+    size_t letters = word_letters (bytes_of (text + begin, end - begin));
+    double rest_bits = rest[0] != '\0' ? ZxcvbnMatch (rest, NULL, NULL) : 0;
+    return letters > 0 && (double) letters * WORD_LETTER_BITS + rest_bits < STRONG_BITS_MIN;
+}
+
 static bool is_strong (struct bytes login, struct bytes password)
 {
     char name[LOGIN_LEN_MAX + 1], start[RATED_BYTES_MAX + 1], text[RATED_BYTES_MAX + 1];
-    const char *known[] = {name, "maitred", start, NULL};
+    const char *known[] = {name, "maitred", start, "passwort", "mot de passe", "contraseña", NULL};
     snprintf (name, sizeof name, "%.*s", (int) login.len, (const char *) login.data);
     snprintf (start, sizeof start, "%.*s", RATED_BYTES_MAX, name);
     cut_for_rating (name, password, text);
     return is_long (password, STRONG_CHARACTERS_MIN) && text[0] != '\0' &&
-           ZxcvbnMatch (text, known, NULL) >= STRONG_BITS_MIN;
+           ZxcvbnMatch (text, known, NULL) >= STRONG_BITS_MIN && !is_decorated_word (password);
 }
 
 bool new_credentials_fine (

@@ -175,6 +175,26 @@ static void test_engine_passwords__a_long_login_is_no_password (void **state)
     fixture_close (&fixture);
 }
 
+static void test_engine_passwords__one_word_is_weak_in_any_language (void **state)
+{
+    (void) state;
+    fixture_init (&fixture, 1, 1);
+    fixture_start (&fixture, 1);
+    (void) fixture_offer_new (&fixture, 1, "inn", 1); /* the shard leads */
+    assert_false (is_strong ("ann", "motdepasse1"));
+    assert_false (is_strong ("ann", "Willkommen1"));
+    assert_false (is_strong ("ann", "Willkommen2024!"));
+    assert_false (is_strong ("ann", "contraseña123"));
+    assert_false (is_strong ("ann", "SCHMETTERLING"));
+    assert_false (is_strong ("ann", "mot de passe 1"));
+    assert_true (is_strong ("ann", "Gurke Anker Geige"));
+    assert_true (is_strong ("ann", "gurkeankergeigewolke"));
+    assert_true (is_strong ("ann", "Willkommen#83)1^5"));
+    assert_true (is_strong ("ann", "xkqjvbzmwtrd"));
+    assert_true (is_strong ("ann", "aXoeRuTiqBzu"));
+    fixture_close (&fixture);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -182,6 +202,7 @@ int main (void)
         cmocka_unit_test (test_engine_passwords__only_what_was_judged_counts),
         cmocka_unit_test (test_engine_passwords__guesses_under_one_request_id_count),
         cmocka_unit_test (test_engine_passwords__a_long_login_is_no_password),
+        cmocka_unit_test (test_engine_passwords__one_word_is_weak_in_any_language),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }
