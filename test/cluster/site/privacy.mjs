@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { call } from "../gateway/door.mjs";
 import { newFactor, totp } from "../gateway/totp.mjs";
 import { ask, until } from "../worker/rig.mjs";
-import { account, api, checkPage, day, password, phone, task, unique, visit } from "./browser.mjs";
+import { account, api, checkPage, day, password, phone, task, visit } from "./browser.mjs";
 import { datesOf, fillContact, select } from "./guest_town.mjs";
 import { dialog, enter, follow, hotel, picture, press, save, section, see, stay, withMail } from "./owner_helpers.mjs";
 
