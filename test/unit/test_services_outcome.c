@@ -83,10 +83,13 @@ static void test_services_outcome__every_reply_fits_a_record_and_an_answer_about
             continue; /* its pages end by size, which a static assertion in business_undo.c checks */
         if (methods[i].number == METHOD_NUMBER_AUTH_REVOKE_API_KEY)
             continue; /* the shard records the key and its successor; node/calls/revoked_links.c adds the links */
+        uint64_t stored_only = methods[i].number == METHOD_NUMBER_GROUPS_ADD /* the digests of invitations */
+                                   ? (uint64_t) GROUPS_ADD_REPLY_CUSTOMERS_COUNT_MAX * CODE_DIGEST_LEN_MAX
+                                   : 0;
         /* A newcomer's list of members comes from the node that he asked, not from the log. Replies to txn.Follow are not recorded. */
         if (writes && methods[i].number != METHOD_NUMBER_CALL_OUTCOME &&
             methods[i].number != METHOD_NUMBER_CLUSTER_JOIN && methods[i].number != METHOD_NUMBER_TXN_FOLLOW)
-            assert_true (methods[i].reply->encoded_max + around <= OUTCOMES_REPLY_BYTES_MAX);
+            assert_true (methods[i].reply->encoded_max - stored_only + around <= OUTCOMES_REPLY_BYTES_MAX);
     }
 }
 

@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { admin, good, hotel, password, person } from "./door.mjs";
 import { newFactor, recoveryCode } from "./totp.mjs";
 
-const nowhere = "0".repeat (31) + "1", code = "the code from the link in the mail", email = "eve@example.com";
+const nowhere = "0".repeat (31) + "1", code = "the code from the link in the mail", email = "routes@example.com";
 const post = async (path, body) => (await good ("POST", path, { token: admin, body })).json;
 
 /** Registers a link's code, as the worker does. */
