@@ -139,11 +139,70 @@ static void test_engine_passwords__only_what_was_judged_counts (void **state)
     fixture_close (&fixture);
 }
 
+static void test_engine_passwords__guesses_under_one_request_id_count (void **state)
+{
+    (void) state;
+    fixture_init (&fixture, 1, 1);
+    fixture_start (&fixture, 1);
+    (void) fixture_offer_new (&fixture, 1, "inn", 1); /* the shard leads */
+    struct id id = fixture_id (&fixture, placement_hash_user (BYTES_LITERAL ("ada")));
+    char guess[] = "guess A";
+    while (guess[6] < 'z' && log_in (&id, guess, FIXTURE_WAIT_MS) == STATUS_UNAUTHENTICATED)
+        guess[6]++;
+    assert_true (fixture_reason (&reply, "TOO_MANY_ATTEMPTS"));
+    fixture_close (&fixture);
+}
+
+static bool is_strong (const char *login, const char *password)
+{
+    struct check_password_request request = {bytes_text (login), bytes_text (password)};
+    enum status status = fixture_call (&fixture, 1, METHOD_NUMBER_AUTH_CHECK_PASSWORD, NULL, &request, &reply);
+    assert_true (status == STATUS_OK || fixture_reason (&reply, "BAD_PASSWORD"));
+    return status == STATUS_OK;
+}
+
+static void test_engine_passwords__a_long_login_is_no_password (void **state)
+{
+    (void) state;
+    fixture_init (&fixture, 1, 1);
+    fixture_start (&fixture, 1);
+    (void) fixture_offer_new (&fixture, 1, "inn", 1); /* the shard leads */
+    assert_false (is_strong ("reception@seaview.example", "reception@seaview.example"));
+    assert_false (is_strong ("reception@seaview.example", "1Reception@Seaview.example!"));
+    assert_false (is_strong ("reception@seaview.example", "reception@seaview.examplereception@seaview.example"));
+    assert_false (is_strong ("reception@seaview.example", "reception@seaview.examp"));
+    assert_true (is_strong ("reception@seaview.example", "reception@seaview.example plum anchor violin"));
+    fixture_close (&fixture);
+}
+
+static void test_engine_passwords__one_word_is_weak_in_any_language (void **state)
+{
+    (void) state;
+    fixture_init (&fixture, 1, 1);
+    fixture_start (&fixture, 1);
+    (void) fixture_offer_new (&fixture, 1, "inn", 1); /* the shard leads */
+    assert_false (is_strong ("ann", "motdepasse1"));
+    assert_false (is_strong ("ann", "Willkommen1"));
+    assert_false (is_strong ("ann", "Willkommen2024!"));
+    assert_false (is_strong ("ann", "contraseña123"));
+    assert_false (is_strong ("ann", "SCHMETTERLING"));
+    assert_false (is_strong ("ann", "mot de passe 1"));
+    assert_true (is_strong ("ann", "Gurke Anker Geige"));
+    assert_true (is_strong ("ann", "gurkeankergeigewolke"));
+    assert_true (is_strong ("ann", "Willkommen#83)1^5"));
+    assert_true (is_strong ("ann", "xkqjvbzmwtrd"));
+    assert_true (is_strong ("ann", "aXoeRuTiqBzu"));
+    fixture_close (&fixture);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test (test_engine_passwords__the_queue_is_bounded_and_says_so),
         cmocka_unit_test (test_engine_passwords__only_what_was_judged_counts),
+        cmocka_unit_test (test_engine_passwords__guesses_under_one_request_id_count),
+        cmocka_unit_test (test_engine_passwords__a_long_login_is_no_password),
+        cmocka_unit_test (test_engine_passwords__one_word_is_weak_in_any_language),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }
