@@ -1,5 +1,8 @@
 /* libical reads the properties of each event. It accepts files that are cut off and nests components without a limit,
- * so this file follows the outline itself, and passes on only the properties that matter. */
+ * so this file follows the outline itself, and passes on only the properties that matter.
+ *
+ * A feed with repeating events is read twice: first the single events, some of which replace a repetition, and then the
+ * series. */
 #include "router/worker/calendar_feed.h"
 
 #include <libical/ical.h>
@@ -7,26 +10,54 @@
 #include <string.h>
 #include <strings.h>
 
+#include "router/worker/calendar_rule.h"
 #include "schemas/formats/date.h"
 #include "schemas/runtime/checksum.h"
 
-#define LINE_SIZE 2048 /* of an unfolded line; the rest of a longer one is not read */
+#define LINE_SIZE 16384   /* of an unfolded line; the rest of a longer one is not read */
+#define PROPERTY_LEN 2047 /* the same for a line that is passed to libical */
 #define DAY_S 86400
 #define NOT_A_CALENDAR "the answer is not a calendar; check that the address is the portal's iCalendar export link"
-#define LAST_DAY 2932896 /* 31 December 9999 */
+#define LAST_DAY 2932896  /* 31 December 9999 */
+#define HORIZON_DAYS 1100 /* for which a rule is followed */
+#define SERIES_DAYS 65536 /* until the year 2149 */
+#define REPLACEMENTS_MAX 2000
 
-enum property { UID, SUMMARY, DESCRIPTION, STATUS, TRANSP, DTSTART, DTEND, DURATION, RRULE, RDATE, PROPERTIES };
-static const char *const property_names[PROPERTIES] = {
-    "UID", "SUMMARY", "DESCRIPTION", "STATUS", "TRANSP", "DTSTART", "DTEND", "DURATION", "RRULE", "RDATE"};
-
-static const char repeats[] = "repeats, which is not supported";
+enum property {
+    UID,
+    SUMMARY,
+    DESCRIPTION,
+    STATUS,
+    TRANSP,
+    DTSTART,
+    DTEND,
+    DURATION,
+    RECURRENCE_ID,
+    RRULE,
+    RDATE,
+    PROPERTIES
+};
+static const char *const property_names[PROPERTIES] = {"UID", "SUMMARY", "DESCRIPTION", "STATUS", "TRANSP", "DTSTART",
+    "DTEND", "DURATION", "RECURRENCE-ID", "RRULE", "RDATE"};
 
 /* The lines of one event, each property at most once. */
 struct source {
-    char text[PROPERTIES * (LINE_SIZE + 2) + 64];
+    char text[PROPERTIES * (PROPERTY_LEN + 3) + 64];
     size_t len;
     bool has[PROPERTIES];
-    char until[9]; /* the date in the UNTIL of its RRULE, or empty */
+    const char *begin, *end; /* all its lines in the feed */
+};
+
+struct reading {
+    struct calendar_feed *feed;
+    int64_t first_day, steps_left;
+    bool has_series, reads_series;
+    size_t singles_count; /* the events of the first pass */
+    size_t replacements_count;
+    struct replacement {
+        uint64_t uid;
+        struct icaltimetype time;
+    } replacements[REPLACEMENTS_MAX];
 };
 
 /* ---- texts */
@@ -70,6 +101,30 @@ static const char *copy_uid (const char *uid, char *out, size_t size)
     return copy;
 }
 
+/* Reads one unfolded line without the white space at its end, and returns where the next begins. */
+static const char *read_line (const char *at, const char *end, char line[LINE_SIZE])
+{
+    size_t len = 0;
+    for (; at < end; at++) {
+        if (*at == '\r' || *at == '\n') {
+            at += *at == '\r' && at + 1 < end && at[1] == '\n' ? 2 : 1;
+            if (at == end || (*at != ' ' && *at != '\t'))
+                break;
+        } else if (len < LINE_SIZE - 1 && *at != '\0') {
+            line[len++] = *at;
+        }
+    }
+    while (len > 0 && (line[len - 1] == ' ' || line[len - 1] == '\t'))
+        len--;
+    line[len] = '\0';
+    return at;
+}
+
+static bool has_name (const char *line, const char *name)
+{
+    return strcspn (line, ":;") == strlen (name) && strncasecmp (line, name, strlen (name)) == 0;
+}
+
 /* ---- one event */
 
 struct moment {
@@ -91,9 +146,8 @@ static bool read_moment (struct icaltimetype time, struct moment *moment)
     return day >= 0;
 }
 
-static bool read_duration (const icalproperty *property, struct moment *end)
+static bool read_duration (struct icaldurationtype length, struct moment *end)
 {
-    struct icaldurationtype length = icalproperty_get_duration (property);
     end->local_s += ((int64_t) length.weeks * 7 + length.days) * DAY_S + (int64_t) length.hours * 3600 +
                     (int64_t) length.minutes * 60 + length.seconds;
     return !length.is_neg;
@@ -108,12 +162,14 @@ static const char *read_period (icalcomponent *event, const struct source *sourc
     if (start == NULL || !read_moment (icalproperty_get_dtstart (start), &period[0]))
         return "has no valid start";
     period[1] = period[0];
-    if (source->has[DTEND] ? end == NULL || !read_moment (icalproperty_get_dtend (end), &period[1])
-                           : source->has[DURATION] && (duration == NULL || !read_duration (duration, &period[1])))
+    if (source->has[DTEND]
+            ? end == NULL || !read_moment (icalproperty_get_dtend (end), &period[1])
+            : source->has[DURATION] &&
+                  (duration == NULL || !read_duration (icalproperty_get_duration (duration), &period[1])))
         return "has no valid end";
     if (period[1].local_s / DAY_S > LAST_DAY)
         return "has no valid end";
-    return source->has[RRULE] || source->has[RDATE] ? repeats : NULL;
+    return NULL;
 }
 
 static void note_problem (struct calendar_feed *feed, icalcomponent *event, const char *problem)
@@ -125,13 +181,19 @@ static void note_problem (struct calendar_feed *feed, icalcomponent *event, cons
             name != NULL ? "the event " : "an event", name != NULL ? name : "", problem);
 }
 
-static void add_event (struct calendar_feed *feed, icalcomponent *event, const struct moment period[2])
+static uint64_t uid_hash (icalcomponent *event)
 {
-    struct calendar_feed_texts *texts = &feed->texts[feed->count];
+    const char *uid = icalcomponent_get_uid (event);
+    return uid != NULL ? checksum64 (0, bytes_text (uid)) : 0;
+}
+
+static void put_event (struct calendar_feed *feed, size_t at, icalcomponent *event, const struct moment period[2])
+{
+    struct calendar_feed_texts *texts = &feed->texts[at];
     const icalproperty *transp = icalcomponent_get_first_property (event, ICAL_TRANSP_PROPERTY);
     bool transparent = transp != NULL && icalproperty_get_transp (transp) == ICAL_TRANSP_TRANSPARENT;
     bool tentative = icalcomponent_get_status (event) == ICAL_STATUS_TENTATIVE;
-    feed->events[feed->count++] = (struct maitred_portal_event){
+    feed->events[at] = (struct maitred_portal_event){
         .uid = copy_uid (icalcomponent_get_uid (event), texts->uid, sizeof texts->uid),
         .summary = copy_text (icalcomponent_get_summary (event), texts->summary, sizeof texts->summary),
         .description = copy_text (icalcomponent_get_description (event), texts->description, sizeof texts->description),
@@ -147,77 +209,209 @@ static void add_event (struct calendar_feed *feed, icalcomponent *event, const s
         .transparent = transparent};
 }
 
-/* Whether the last repetition of an event has ended before that day. */
-static bool has_stopped_repeating (const struct source *source, const struct moment period[2], uint32_t first_day)
+/* In a full list, a repetition takes the position of the latest one. Returns feed->count if none is later. */
+static size_t find_later_repetition (const struct reading *reading, int64_t arrival)
 {
-    struct moment until;
-    int64_t length_s = period[1].local_s - period[0].local_s, limit_s = ((int64_t) first_day - 1) * DAY_S;
-    return source->has[RRULE] && !source->has[RDATE] && strspn (source->until, "0123456789") == 8 &&
-           read_moment (icaltime_from_string (source->until), &until) && period[1].local_s < limit_s &&
-           until.local_s + length_s < limit_s;
+    const struct calendar_feed *feed = reading->feed;
+    size_t found = feed->count;
+    for (size_t i = reading->singles_count; reading->reads_series && i < feed->count; i++)
+        if (feed->events[i].arrival > arrival) {
+            arrival = feed->events[i].arrival;
+            found = i;
+        }
+    return found;
 }
 
-static void read_event (struct calendar_feed *feed, struct source *source, uint32_t first_day)
+/* `series_day` gives each repetition a UID of its own; it is negative for an event that belongs to no series. */
+static void add_event (struct reading *reading, icalcomponent *event, const struct moment period[2], int64_t series_day)
 {
-    struct moment period[2] = {{0}};
-    snprintf (source->text + source->len, sizeof source->text - source->len, "END:VEVENT\r\n");
-    icalcomponent *event = icalparser_parse_string (source->text);
-    const char *problem = event != NULL ? read_period (event, source, period) : "cannot be read";
+    struct calendar_feed *feed = reading->feed;
     int64_t arrival = period[0].local_s / DAY_S, departure = period[1].local_s / DAY_S;
-    if ((event != NULL && icalcomponent_get_status (event) == ICAL_STATUS_CANCELLED) ||
-        (problem == NULL && arrival < first_day && departure < first_day) ||
-        (problem == repeats && has_stopped_repeating (source, period, first_day)))
+    if (arrival < reading->first_day && departure < reading->first_day) {
         feed->skipped++;
-    else if (problem != NULL || departure < arrival)
-        note_problem (feed, event, problem != NULL ? problem : "ends before it starts");
-    else if (feed->count == CALENDAR_FEED_EVENTS_MAX)
+        return;
+    }
+    if (departure < arrival || departure > LAST_DAY) {
+        note_problem (feed, event, departure < arrival ? "ends before it starts" : "has no valid end");
+        return;
+    }
+    bool is_full = feed->count == CALENDAR_FEED_EVENTS_MAX;
+    size_t at = is_full ? find_later_repetition (reading, arrival) : feed->count++;
+    if (is_full)
         note_problem (feed, event, "is beyond the limit of 400 current events");
+    if (at == CALENDAR_FEED_EVENTS_MAX)
+        return;
+    put_event (feed, at, event, period);
+    if (series_day >= 0)
+        snprintf (feed->texts[at].uid, sizeof feed->texts[at].uid, "%016llx/%lld",
+            (unsigned long long) uid_hash (event), (long long) series_day);
+}
+
+/* ---- series */
+
+struct series {
+    struct reading *reading;
+    icalcomponent *event;
+    const struct moment *period; /* of its first occurrence */
+    struct icaltimetype start;
+    uint8_t settled[SERIES_DAYS / 8]; /* a bit for each day that is listed, excluded or replaced */
+};
+
+/* False if the day was settled before. */
+static bool settle_day (struct series *series, int64_t day)
+{
+    if (day < 0 || day >= SERIES_DAYS || (series->settled[day / 8] & 1U << day % 8) != 0)
+        return false;
+    series->settled[day / 8] |= (uint8_t) (1U << day % 8);
+    return true;
+}
+
+static void add_repetition (void *user, int64_t day)
+{
+    struct series *series = user;
+    struct moment period[2] = {series->period[0], series->period[1]};
+    int64_t shift_s = (day - period[0].local_s / DAY_S) * DAY_S;
+    period[0].local_s += shift_s;
+    period[1].local_s += shift_s;
+    if (settle_day (series, day))
+        add_event (series->reading, series->event, period, day);
     else
-        add_event (feed, event, period);
-    if (event != NULL)
-        icalcomponent_free (event);
+        series->reading->feed->skipped++;
+}
+
+/* One value of EXDATE or RDATE. The latter may have its own end or duration after a slash. */
+static bool read_date (struct series *series, char *text, bool excludes)
+{
+    struct icaltimetype time = icaltime_from_string (strsep (&text, "/"));
+    struct moment period[2];
+    if (!read_moment (time, &period[0]))
+        return false;
+    int64_t day = calendar_rule_day (series->start, time);
+    period[1] = period[0];
+    if (excludes)
+        (void) settle_day (series, day);
+    else if (text == NULL)
+        add_repetition (series, day);
+    else if (text[0] == 'P' ? !read_duration (icaldurationtype_from_string (text), &period[1])
+                            : !read_moment (icaltime_from_string (text), &period[1]))
+        return false;
+    else if (settle_day (series, day))
+        add_event (series->reading, series->event, period, day);
+    return true;
+}
+
+static const char *read_rule (struct series *series, const char *text)
+{
+    int64_t first_day = series->reading->first_day, arrival = series->period[0].local_s / DAY_S;
+    const struct calendar_rule rule = {.text = text,
+        .start = series->start,
+        .first_day = first_day - (series->period[1].local_s / DAY_S - arrival),
+        .last_day = (arrival > first_day ? arrival : first_day) + HORIZON_DAYS,
+        .visit = add_repetition,
+        .user = series};
+    return calendar_rule_expand (&rule, &series->reading->steps_left);
+}
+
+/* Reads every line of the event that has this name. */
+static void read_recurrence (struct series *series, const struct source *source, const char *name)
+{
+    char line[LINE_SIZE];
+    for (const char *at = source->begin; at < source->end;) {
+        at = read_line (at, source->end, line);
+        if (!has_name (line, name))
+            continue;
+        char *colon = strrchr (line, ':'), *values = colon != NULL ? colon + 1 : line;
+        const char *problem = NULL;
+        if (strlen (line) == LINE_SIZE - 1 || has_name (line, "EXRULE"))
+            problem = "repeats in a way that is not supported";
+        else if (has_name (line, "RRULE"))
+            problem = read_rule (series, values);
+        else
+            while (values != NULL && *values != '\0')
+                if (!read_date (series, strsep (&values, ","), has_name (line, "EXDATE")))
+                    problem = "has an invalid date among its repetitions";
+        if (problem != NULL)
+            note_problem (series->reading->feed, series->event, problem);
+    }
+}
+
+static void add_series (
+    struct reading *reading, const struct source *source, icalcomponent *event, const struct moment period[2])
+{
+    struct series series = {reading, event, period,
+        .start = icalproperty_get_dtstart (icalcomponent_get_first_property (event, ICAL_DTSTART_PROPERTY))};
+    uint64_t uid = uid_hash (event);
+    for (size_t i = 0; i < reading->replacements_count && uid != 0; i++)
+        if (reading->replacements[i].uid == uid && reading->steps_left-- > 0)
+            (void) settle_day (&series, calendar_rule_day (series.start, reading->replacements[i].time));
+    read_recurrence (&series, source, "EXRULE");
+    read_recurrence (&series, source, "EXDATE");
+    read_recurrence (&series, source, "RDATE");
+    add_repetition (&series, period[0].local_s / DAY_S);
+    read_recurrence (&series, source, "RRULE");
+}
+
+/* Records which repetition an event with a RECURRENCE-ID replaces, and returns its day, or -1. */
+static int64_t note_replacement (struct reading *reading, icalcomponent *event)
+{
+    icalproperty *property = icalcomponent_get_first_property (event, ICAL_RECURRENCEID_PROPERTY);
+    struct moment moment;
+    if (property == NULL || !read_moment (icalproperty_get_recurrenceid (property), &moment)) {
+        note_problem (reading->feed, event, "has no valid RECURRENCE-ID");
+        return -1;
+    }
+    if (icalproperty_get_first_parameter (property, ICAL_RANGE_PARAMETER) != NULL)
+        note_problem (reading->feed, event, "changes a range of repetitions, which is not supported");
+    if (reading->replacements_count == REPLACEMENTS_MAX)
+        note_problem (reading->feed, event, "is beyond the limit of 2,000 changed repetitions");
+    else
+        reading->replacements[reading->replacements_count++] =
+            (struct replacement){uid_hash (event), icalproperty_get_recurrenceid (property)};
+    return moment.local_s / DAY_S;
 }
 
 /* ---- the outline */
 
-/* Reads one unfolded line without the white space at its end, and returns where the next begins. */
-static const char *read_line (const char *at, const char *end, char line[LINE_SIZE])
+static void read_event (struct reading *reading, struct source *source)
 {
-    size_t len = 0;
-    for (; at < end; at++) {
-        if (*at == '\r' || *at == '\n') {
-            at += *at == '\r' && at + 1 < end && at[1] == '\n' ? 2 : 1;
-            if (at == end || (*at != ' ' && *at != '\t'))
-                break;
-        } else if (len < LINE_SIZE - 1 && *at != '\0') {
-            line[len++] = *at;
-        }
+    struct moment period[2] = {{0}};
+    bool is_series = (source->has[RRULE] || source->has[RDATE]) && !source->has[RECURRENCE_ID];
+    reading->has_series |= is_series;
+    if (is_series != reading->reads_series)
+        return;
+    snprintf (source->text + source->len, sizeof source->text - source->len, "END:VEVENT\r\n");
+    icalcomponent *event = icalparser_parse_string (source->text);
+    if (event == NULL) {
+        note_problem (reading->feed, NULL, "cannot be read");
+        return;
     }
-    while (len > 0 && (line[len - 1] == ' ' || line[len - 1] == '\t'))
-        len--;
-    line[len] = '\0';
-    return at;
+    const char *problem = read_period (event, source, period);
+    int64_t series_day = source->has[RECURRENCE_ID] ? note_replacement (reading, event) : -1;
+    if (icalcomponent_get_status (event) == ICAL_STATUS_CANCELLED)
+        reading->feed->skipped++;
+    else if (problem != NULL)
+        note_problem (reading->feed, event, problem);
+    else if (is_series)
+        add_series (reading, source, event, period);
+    else
+        add_event (reading, event, period, series_day);
+    icalcomponent_free (event);
 }
 
 static void keep_line (struct source *source, const char *line)
 {
-    size_t name_len = strcspn (line, ":;");
     for (enum property i = 0; i < PROPERTIES; i++) {
-        if (source->has[i] || strlen (property_names[i]) != name_len ||
-            strncasecmp (line, property_names[i], name_len) != 0)
+        if (source->has[i] || !has_name (line, property_names[i]))
             continue;
         source->has[i] = true;
-        if (i == RRULE) {
-            const char *until = strstr (line, "UNTIL=");
-            snprintf (source->until, sizeof source->until, "%.8s", until != NULL ? until + strlen ("UNTIL=") : "");
-        }
         if (i < RRULE)
-            source->len += (size_t) snprintf (source->text + source->len, LINE_SIZE + 2, "%s\r\n", line);
+            source->len +=
+                (size_t) snprintf (source->text + source->len, PROPERTY_LEN + 3, "%.*s\r\n", PROPERTY_LEN, line);
     }
 }
 
 /* Returns NULL, or why the text is not a whole calendar. Several calendars may follow each other. */
-static const char *read_outline (struct calendar_feed *feed, const char *at, const char *end, uint32_t first_day)
+static const char *read_outline (struct reading *reading, const char *at, const char *end)
 {
     struct source source = {.len = 0};
     char line[LINE_SIZE];
@@ -233,13 +427,15 @@ static const char *read_outline (struct calendar_feed *feed, const char *at, con
         if (begins_event) {
             memset (source.has, 0, sizeof source.has);
             source.len = (size_t) snprintf (source.text, sizeof source.text, "BEGIN:VEVENT\r\n");
+            source.begin = at;
             in_event = true;
         }
         if (strncasecmp (line, "BEGIN:", strlen ("BEGIN:")) == 0) {
             depth++;
         } else if (strncasecmp (line, "END:", strlen ("END:")) == 0) {
+            source.end = at;
             if (in_event && depth == 2)
-                read_event (feed, &source, first_day);
+                read_event (reading, &source);
             in_event = in_event && depth > 2;
             calendars += --depth == 0;
         } else if (in_event && depth == 2) {
@@ -254,7 +450,13 @@ void calendar_feed_read (struct calendar_feed *feed, const char *text, size_t le
     size_t mark_len = len >= 3 && memcmp (text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
     feed->count = feed->skipped = 0;
     feed->error[0] = '\0';
-    const char *problem = len > 0 ? read_outline (feed, text + mark_len, text + len, first_day) : NOT_A_CALENDAR;
+    struct reading reading = {.feed = feed, .first_day = first_day, .steps_left = CALENDAR_RULE_STEPS_MAX};
+    const char *problem = len > 0 ? read_outline (&reading, text + mark_len, text + len) : NOT_A_CALENDAR;
+    if (problem == NULL && reading.has_series) {
+        reading.reads_series = true;
+        reading.singles_count = feed->count;
+        problem = read_outline (&reading, text + mark_len, text + len);
+    }
     if (problem == NULL)
         return;
     feed->count = feed->skipped = 0;

@@ -64,6 +64,21 @@ const stays = async (/** @type {string} */ id) => (await api ("GET", `reservatio
 const book = (/** @type {string} */ offer, /** @type {string} */ from, /** @type {string} */ to, name = "Ann Daly") =>
   api ("POST", "reservations", { mode: "book", items: [{ offer, from, to }], contact: { name } });
 
+test ("a repeating event takes the nights of each repetition, and frees one that is excluded", async () => {
+  const house = await cottage (), path = `/${random (4)}.ics`;
+  let rule = "RRULE:FREQ=WEEKLY;COUNT=3";
+  answers.set (path, response => response.end (feed (["a", `Reserved\r\n${rule}`, "20470501", "20470503"])));
+  const calendar = await api ("POST", "calendars", { ...house, name: "Portal", url: portal + path });
+  const taken = async () => {
+    assert.equal ((await fetched (calendar)).error, undefined);
+    const { rows } = await api ("GET", `offers/${house.offer}/availability?from=2047-05-01&to=2047-05-31`);
+    return rows.flatMap ((/** @type {any} */ row, /** @type {number} */ at) => row.confirmed ? [at + 1] : []);
+  };
+  assert.deepEqual (await taken (), [1, 2, 8, 9, 15, 16]);
+  rule += "\r\nEXDATE;VALUE=DATE:20470508";
+  assert.deepEqual (await taken (), [1, 2, 15, 16]);
+});
+
 test ("a portal's stays are booked, moved and freed, and a bad answer frees nothing", async () => {
   const room = await cottage (), block = ["b", "Portal (Not available)", "20470901", "20471201"];
   answers.set ("/old", response => response.writeHead (302, { location: "/feed" }).end ());

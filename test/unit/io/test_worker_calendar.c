@@ -88,8 +88,10 @@ static void test_calendar_feed__names_a_bad_event_and_keeps_the_others (void **s
     static const char *const cases[][2] = {{"SUMMARY:x", "no valid start"}, {"DTSTART:20470231", "no valid start"},
         {"DTSTART:20470501\r\nDTEND:soon", "no valid end"}, {"DTSTART:20470501\r\nDURATION:-P1D", "no valid end"},
         {"DTSTART:20470501\r\nDURATION:long", "no valid end"}, {"DTSTART:20470503\r\nDTEND:20470501", "ends before"},
-        {"DTSTART:20400501\r\nRRULE:FREQ=YEARLY", "repeats"},
-        {"DTSTART:20400501\r\nDURATION:P60D\r\nRRULE:FREQ=DAILY;UNTIL=20470401", "repeats"}};
+        {"DTSTART:20400501\r\nRRULE:FREQ=SECONDLY", "not supported"},
+        {"DTSTART:20400501\r\nRRULE:often", "no valid rule"}, {"DTSTART:20400501\r\nRDATE:soon", "invalid date"},
+        {"DTSTART:00010501\r\nRRULE:FREQ=DAILY", "more repetitions"},
+        {"DTSTART:20400501\r\nRECURRENCE-ID;RANGE=THISANDFUTURE:20400501", "not supported"}};
     char text[512];
     (void) state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -107,6 +109,74 @@ static void test_calendar_feed__skips_an_event_that_no_longer_repeats (void **st
     assert_days (CALENDAR (EVENT ("DTSTART:20400501\r\nRRULE:FREQ=WEEKLY;UNTIL=20410501T000000Z\r\n") STAY), MAY_1,
         MAY_1 + 3, false);
     assert_int_equal (feed.skipped, 1);
+}
+
+/* The events as "1-3 8-10", in days of May. */
+static const char *periods (void)
+{
+    static char text[400];
+    size_t len = 0;
+    assert_string_equal (feed.error, "");
+    assert_in_range (feed.count, 0, 20);
+    text[1] = '\0';
+    for (size_t i = 0; i < feed.count; i++)
+        len += (size_t) snprintf (text + len, sizeof text - len, " %d-%d", (int) feed.events[i].arrival - MAY_1 + 1,
+            (int) feed.events[i].departure - MAY_1 + 1);
+    return text + 1;
+}
+
+#define TWO_NIGHTS "DTSTART;VALUE=DATE:20470501\nDTEND;VALUE=DATE:20470503\n"
+#define IN_TOKYO "DTSTART;TZID=Asia/Tokyo:20470501T080000\nDURATION:P1D\n"
+
+static void test_calendar_feed__lists_each_repetition (void **state)
+{
+    static const char *const cases[][2] = {{TWO_NIGHTS "RRULE:FREQ=WEEKLY;COUNT=3", "1-3 8-10 15-17"},
+        {TWO_NIGHTS "RRULE:FREQ=WEEKLY;INTERVAL=2;UNTIL=20470529", "1-3 15-17 29-31"},
+        {TWO_NIGHTS "RRULE:FREQ=WEEKLY;UNTIL=20470514T235959Z", "1-3 8-10"},
+        {TWO_NIGHTS "RRULE:FREQ=WEEKLY;BYDAY=WE,SA;COUNT=3", "1-3 4-6 8-10"},
+        {TWO_NIGHTS "RRULE:FREQ=MONTHLY;BYDAY=1WE;COUNT=2", "1-3 36-38"},
+        {TWO_NIGHTS "RRULE:FREQ=WEEKLY;COUNT=4\nEXDATE;VALUE=DATE:20470501,20470522\nEXDATE:20470508", "15-17"},
+        {TWO_NIGHTS "RRULE:FREQ=WEEKLY;COUNT=2\nRDATE;VALUE=DATE:20470508,20470520", "8-10 20-22 1-3"},
+        {TWO_NIGHTS "RDATE;VALUE=PERIOD:20470510T100000/P4D,20470520T100000/20470521T090000", "10-14 20-21 1-3"},
+        {IN_TOKYO "RRULE:FREQ=DAILY;UNTIL=20470502T230000Z\nEXDATE:20470501T230000Z", "1-2 3-4"},
+        {IN_TOKYO "RRULE:FREQ=DAILY;UNTIL=20470502T145959Z", "1-2 2-3"},
+        {"DTSTART:20400501\nRRULE:FREQ=YEARLY", "1-1 367-367 732-732"},
+        {"DTSTART:20470301\nDURATION:P30D\nRRULE:FREQ=MONTHLY;COUNT=2", "-29-1"},
+        {"DTSTART:20450501\nRRULE:FREQ=WEEKLY;COUNT=3", ""}};
+    char text[512];
+    (void) state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        snprintf (text, sizeof text, CALENDAR (EVENT ("UID:a\n%s\n")), cases[i][0]);
+        read_text (text);
+        assert_string_equal (periods (), cases[i][1]);
+        assert_true (feed.count + feed.skipped > 0);
+    }
+}
+
+#define SERIES EVENT ("UID:a\n" TWO_NIGHTS "RRULE:FREQ=WEEKLY;COUNT=3\n")
+
+static void test_calendar_feed__a_moved_repetition_keeps_its_uid (void **state)
+{
+    (void) state;
+    read_text (CALENDAR (SERIES));
+    const struct calendar_feed_texts second = feed.texts[1];
+    assert_int_equal (feed.count, 3);
+    assert_string_not_equal (feed.events[0].uid, second.uid);
+    read_text (CALENDAR (EVENT ("UID:a\nRECURRENCE-ID;VALUE=DATE:20470515\nSTATUS:CANCELLED\n")
+            SERIES EVENT ("UID:a\nRECURRENCE-ID;VALUE=DATE:20470508\nDTSTART:20470520\nDTEND:20470521\n")
+                EVENT ("UID:b\nRECURRENCE-ID;VALUE=DATE:20470501\nSTATUS:CANCELLED\n")));
+    assert_string_equal (periods (), "20-21 1-3");
+    assert_string_equal (feed.events[0].uid, second.uid);
+}
+
+static void test_calendar_feed__keeps_single_events_and_the_nearest_repetitions (void **state)
+{
+    (void) state;
+    read_text (CALENDAR (EVENT (TWO_NIGHTS "RRULE:FREQ=DAILY\n") EVENT (TWO_NIGHTS "RRULE:FREQ=DAILY\n") STAY));
+    assert_non_null (strstr (feed.error, "limit of 400"));
+    assert_string_equal (feed.events[0].uid, "good");
+    for (size_t i = 0; i < CALENDAR_FEED_EVENTS_MAX; i++)
+        assert_in_range (feed.events[i].arrival, MAY_1, MAY_1 + 199);
 }
 
 static void test_calendar_feed__says_when_it_has_too_many_events (void **state)
@@ -141,6 +211,9 @@ int main (void)
         cmocka_unit_test (test_calendar_feed__has_no_events_unless_it_is_a_whole_calendar),
         cmocka_unit_test (test_calendar_feed__names_a_bad_event_and_keeps_the_others),
         cmocka_unit_test (test_calendar_feed__skips_an_event_that_no_longer_repeats),
+        cmocka_unit_test (test_calendar_feed__lists_each_repetition),
+        cmocka_unit_test (test_calendar_feed__a_moved_repetition_keeps_its_uid),
+        cmocka_unit_test (test_calendar_feed__keeps_single_events_and_the_nearest_repetitions),
         cmocka_unit_test (test_calendar_feed__says_when_it_has_too_many_events),
         cmocka_unit_test (test_calendar_feed__marks_tentative_and_transparent_events),
     };
