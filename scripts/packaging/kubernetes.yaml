@@ -43,7 +43,12 @@ spec:
       labels: {app: maitred}
     spec:
       terminationGracePeriodSeconds: 15 # it hands its shards over
-      securityContext: {runAsNonRoot: true, runAsUser: 10001, runAsGroup: 10001, fsGroup: 10001}
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        seccompProfile: {type: RuntimeDefault}
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -60,6 +65,10 @@ spec:
               cd /secret
               install -m 0600 nodes.conf cluster.secret node-$n.conf node-$n.secret /etc/maitred
               sed -i 's/endpoint = 127.0.0.1:/endpoint = 0.0.0.0:/' /etc/maitred/node-$n.conf # metrics, for Prometheus
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: secret, mountPath: /secret, readOnly: true}
             - {name: files, mountPath: /etc/maitred}
@@ -128,7 +137,12 @@ spec:
     spec:
       terminationGracePeriodSeconds: 30 # the preStop hook, and up to 10 s for requests in progress
       automountServiceAccountToken: false
-      securityContext: {runAsNonRoot: true, runAsUser: 10001, runAsGroup: 10001, fsGroup: 10001}
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        seccompProfile: {type: RuntimeDefault}
       containers:
         - name: gateway
           image: maitred
@@ -181,7 +195,12 @@ spec:
       labels: {app: maitre-worker}
     spec:
       automountServiceAccountToken: false
-      securityContext: {runAsNonRoot: true, runAsUser: 10001, runAsGroup: 10001, fsGroup: 10001}
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        seccompProfile: {type: RuntimeDefault}
       containers:
         - name: worker
           image: maitred
