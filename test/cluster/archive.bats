@@ -5,12 +5,12 @@ load helpers
 setup() {
   cd "$BATS_TEST_TMPDIR" || return 1
   ARCHIVE=$PWD/archive
-  archiver_pid="" payer_pid="" load_pid=""
+  archiver_pid="" payer_pid="" load_pid="" s3_pid=""
 }
 teardown() {
   local pid
-  for pid in "$archiver_pid" "$payer_pid" "$load_pid"; do [ -z "$pid" ] || gone "$pid" || kill -KILL "$pid"; done
-  [ -n "${BATS_TEST_COMPLETED:-}" ] || tail -n 20 archiver.log payer.log load.err 2>/dev/null
+  for pid in "$archiver_pid" "$payer_pid" "$load_pid" "$s3_pid"; do [ -z "$pid" ] || gone "$pid" || kill -KILL "$pid"; done
+  [ -n "${BATS_TEST_COMPLETED:-}" ] || tail -n 20 archiver.log s3.log payer.log load.err 2>/dev/null
   show_logs
   cluster_end
 }
@@ -419,4 +419,32 @@ is_whole() {
   same confirmed "$(state_of "$late")"
   refused 4 SOLD_OUT reserve create "$band:2" --mode book
   maitre cluster reconcile
+}
+
+# bats test_tags=long
+@test "a growing archive goes to S3 over a slow link as the manual says, and is restored from there" {
+  rclone serve s3 --help | grep -q auth-key || skip "no rclone that can serve S3"
+  cluster_new 1
+  mkdir -p s3/bucket
+  export RCLONE_CONFIG=$PWD/rclone.conf
+  printf '[s3]\ntype = s3\nprovider = Rclone\nendpoint = http://127.0.0.1:%s\naccess_key_id = tester\nsecret_access_key = secret\n' \
+    $((PORT + 20)) >rclone.conf
+  rclone serve s3 ./s3 --addr "127.0.0.1:$((PORT + 20))" --auth-key tester,secret >s3.log 2>&1 3>&- &
+  s3_pid=$!
+  until_true 30 curl -s "http://127.0.0.1:$((PORT + 20))"
+  archiver_start
+  room=$(new_offer "$(new_provider)")
+  until_true 30 listed '.periods[0]'
+  booking=$(ask reservation reserve create "$room:1" --mode book)
+  moment=$(next_second)
+  for _ in $(seq 3000); do new_provider && sleep 0.1; done >/dev/null 2>&1 3>&- &
+  load_pid=$!
+  read -ra upload < <(sed -n "s|^    \(rclone sync\) /backup/archive|\1 archive|p" "$ROOT/client/manual/operators/backups.md")
+  "${upload[@]}" --bwlimit 4k --retries 1
+  kill "$load_pid"
+  archiver_stop
+  rclone copy s3:bucket/archive fetched
+  maitre snapshot rewind fetched --until "$(iso "$moment")" --to rewound
+  restored rewound 1
+  matches '*confirmed*' "$(maitre reserve get "$booking")"
 }
