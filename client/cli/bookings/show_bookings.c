@@ -6,6 +6,7 @@
 #include "client/cli/connection/connection.h"
 #include "schemas/formats/money.h"
 #include "client/cli/names/show.h"
+#include "client/cli/output/output.h"
 #include "client/cli/requests/booking_find.h"
 
 /* The exact time is in the form that maitre snapshot rewind --until takes. */
