@@ -5,6 +5,7 @@
 #include "router/gateway/api/api.h"
 #include "router/gateway/exchange/calls.h"
 #include "router/gateway/exchange/resource.h"
+#include "router/gateway/exchange/etag.h"
 #include "schemas/generated/methods.h"
 
 /* A copy, for the time after the callback. */
@@ -59,7 +60,7 @@ static bool is_known (const struct exchange *exchange, const char *tag)
     const char *known = exchange_header (exchange, MHD_HTTP_HEADER_IF_NONE_MATCH);
     if (related_expands (exchange))
         return false; /* the tag does not cover the expanded objects */
-    return tag[0] != '\0' && known != NULL && strcmp (exchange->route->verb, "GET") == 0 && strstr (known, tag) != NULL;
+    return strcmp (exchange->route->verb, "GET") == 0 && etag_is_listed (known, tag);
 }
 
 static void unchanged (struct exchange *exchange)

@@ -4,6 +4,7 @@
 
 #include "router/gateway/api/api.h"
 #include "router/gateway/exchange/resource.h"
+#include "router/gateway/exchange/etag.h"
 #include "schemas/generated/methods.h"
 
 /* ---- the path */
@@ -273,11 +274,10 @@ static bool take_body (struct exchange *exchange)
 static bool take_version (struct exchange *exchange)
 {
     const char *match = exchange_header (exchange, MHD_HTTP_HEADER_IF_MATCH);
-    char *end;
     if (match == NULL || reads (exchange))
         return true;
-    unsigned long long version = match[0] == '"' ? strtoull (match + 1, &end, 10) : 0;
-    if (fields_named (exchange->route->request, "version") == UINT32_MAX || version == 0 || strcmp (end, "\"") != 0) {
+    uint64_t version = etag_version (match);
+    if (fields_named (exchange->route->request, "version") == UINT32_MAX || version == 0) {
         problem_answer (exchange, MHD_HTTP_PRECONDITION_FAILED, "BAD_IF_MATCH", NULL, "%s",
             version == 0 ? "If-Match must be one ETag from an earlier response" : "this path takes no If-Match");
         return false;

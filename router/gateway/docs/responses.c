@@ -17,7 +17,8 @@ static const struct {
     unsigned on;
     const char *pattern, *description;
 } headers[] = {
-    {"ETag", ON_SUCCESS, "^(W/)?\"[0-9a-f]+\"$", "The version of the response, for If-Match and If-None-Match."},
+    {"ETag", ON_SUCCESS, "^(W/)?\"[0-9a-f]+(-[a-z]+)?\"$",
+        "The version of the response, for If-Match and If-None-Match."},
     {"Link", ON_READ, "^<.+>; rel=\"next\"$", "The URL of the next page (RFC 8288)."},
     {"X-Accel-Buffering", ON_READ, "^no$", "Tells a proxy not to buffer a stream of events."},
     {"Location", ON_CREATED, "^/v1/", "The URL of the new object."},

@@ -8,6 +8,7 @@
 
 #include "router/gateway/docs/docs.h"
 #include "router/gateway/server/server.h"
+#include "router/gateway/exchange/etag.h"
 #include "schemas/runtime/checksum.h"
 
 #define FILE_BYTES_MAX 16777216
@@ -73,7 +74,7 @@ static void show_file (struct exchange *exchange, const char *path, const char *
     char tag[24];
     const char *known = exchange_header (exchange, MHD_HTTP_HEADER_IF_NONE_MATCH);
     snprintf (tag, sizeof tag, "\"%016llx\"", (unsigned long long) checksum64 (0, bytes_of (data, len)));
-    if (known != NULL && strstr (known, tag) != NULL)
+    if (etag_is_listed (known, tag))
         answer_bytes (exchange, MHD_HTTP_NOT_MODIFIED, type_of (path), "", 0);
     else
         answer_bytes (exchange, MHD_HTTP_OK, type_of (path), data, len);

@@ -12,7 +12,7 @@ const openapi = await (await uncheckedFetch (`${process.env.MAITRE_URL}/openapi.
 const docs = await (await uncheckedFetch (`${process.env.MAITRE_URL}/docs`)).text ();
 
 // Headers of HTTP itself and of CORS, which OpenAPI does not describe.
-const TRANSPORT = /^(connection|keep-alive|date|vary|allow|transfer-encoding|x-content-type-options|content-(type|length|encoding)|access-control-.*)$/;
+const TRANSPORT = /^(connection|keep-alive|date|server|vary|allow|transfer-encoding|x-content-type-options|content-(type|length|encoding)|access-control-.*)$/;
 
 /** A copy of the schema in which objects allow only their declared fields. */
 function strict (schema) {

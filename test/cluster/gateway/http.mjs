@@ -156,6 +156,20 @@ test ("versions: ETag, If-None-Match, If-Match", async () => {
   await good ("POST", trip + "/cancel", cancel);
 });
 
+test ("a tag still works after a compressing proxy has changed it", async () => {
+  const path = `/v1/offers/${at.soup}`;
+  for (const form of ['"N-gzip"', '"N-zstd"', 'W/"N"', 'W/"N-br"']) {
+    const { version } = (await good ("GET", path)).json, tag = form.replace ("N", version);
+    const read = async (/** @type {string} */ known) => (await call ("GET", path, { headers: { "if-none-match": known } })).code;
+    const write = async (/** @type {string} */ match) =>
+      (await call ("PATCH", path, { token: admin, body: { price_minor: 701 + version }, headers: { "if-match": match } })).json.reason;
+    assert.deepEqual ([await read (`"0", ${tag}`), await read (form.replace ("N", `${version}0`))], [304, 200]);
+    assert.deepEqual ([await write (`${tag}, ${tag}`), await write (tag), await write (tag)], ["BAD_IF_MATCH", undefined, "STALE_VERSION"]);
+  }
+  const tag = (await fetch (`${other}/`)).headers.get ("etag") ?? "";
+  assert.equal ((await fetch (`${other}/`, { headers: { "if-none-match": tag.replace (/"$/, '-gzip"') } })).status, 304);
+});
+
 test ("pages by Link, and lists for spreadsheets without formulas", async () => {
   const bob = await person (), note = "=HYPERLINK(\"x\")";
   for (const from of ["2047-04-01", "2047-04-02", "2047-04-03"])

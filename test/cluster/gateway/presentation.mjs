@@ -50,7 +50,8 @@ test ("what is no picture, is cut off or is too large changes nothing", async ()
   for (const body of [Buffer.from ("<svg xmlns='http://www.w3.org/2000/svg'/>"), Buffer.alloc (0), png (400, 400).subarray (0, 100000)])
     assert.equal ((await upload (room, body, { "content-type": "image/png" })).json.reason, "BAD_PICTURE");
   assert.equal ((await upload (room, png (12001, 1))).json.reason, "PHOTO_TOO_LARGE");
-  const tooLarge = await new Promise (resolve => request (`${url}/v1/offers/${room}/photos`,
+  const direct = process.env.GATEWAY_URL ?? url; // a proxy would wait for the body
+  const tooLarge = await new Promise (resolve => request (`${direct}/v1/offers/${room}/photos`,
     { method: "POST", headers: { "content-length": 8 * 2 ** 20 + 1 } }, resolve).on ("error", resolve).flushHeaders ());
   assert.equal (tooLarge.resume ().statusCode, 413); // before the body is sent
   assert.equal ((await good ("GET", `/v1/offers/${room}`)).json.version, 1);
