@@ -42,6 +42,10 @@ const char *document_word (const struct invoice *invoice, const char *english);
 struct bytes document_line_name (const struct invoice *invoice, const struct invoice_line *line);
 struct bytes document_note (const struct invoice *invoice);
 
+/* Why its lines at 0 % have no VAT; empty if it does not say. */
+#define DOCUMENT_EXEMPTION_SIZE 500
+struct bytes document_exemption (const struct invoice *invoice, char out[DOCUMENT_EXEMPTION_SIZE]);
+
 /* A number as it is printed: its label, if it has one. */
 struct document_text document_label (struct bytes label, uint64_t number);
 

@@ -212,7 +212,8 @@ static void put_terms (struct sheet sheet)
         put_number (sheet, (int64_t) invoice->exchange_millionths, 6, 0);
         put_text (sheet, " ", invoice->tax_currency, ")</p>");
     }
-    put_text (sheet, "<p>{VAT} 0 %: ", invoice->exemption_note, "</p>");
+    char reason[DOCUMENT_EXEMPTION_SIZE];
+    put_text (sheet, "<p>{VAT} 0 %: ", document_exemption (invoice, reason), "</p>");
     put_text (sheet, "<p>", document_note (invoice), "</p>");
     if (invoice->has_due_day) {
         put_day (sheet, "<p>{Payable by}: ", invoice->due_day);

@@ -7,6 +7,8 @@
 #include "schemas/runtime/currency.h"
 
 #define LANGUAGES 4
+#define UNTAXED_FEES "Cancellation, no-show and change fees are compensation, and not subject to VAT."
+#define UNTAXED_TIPS "Tips are not subject to VAT."
 
 /* The first rows are the language's tag, its decimal point and its form of a date. */
 static const char *const words[][LANGUAGES] = {
@@ -37,6 +39,12 @@ static const char *const words[][LANGUAGES] = {
     {"Refund pending", "Erstattung ausstehend", "Remboursement en attente", "Reembolso pendiente"},
     {"Due", "Zu zahlen", "Reste à payer", "Pendiente"},
     {"Payable by", "Zahlbar bis", "Échéance", "Vencimiento"},
+    {UNTAXED_FEES, "Gebühren für Storno, Nichterscheinen und Änderung sind nicht steuerbarer Schadensersatz.",
+        "Les frais d’annulation, de non-présentation et de modification sont des indemnités non soumises à la TVA.",
+        "Los gastos por cancelación, no presentación y cambio son indemnizaciones no sujetas a IVA."},
+    {UNTAXED_TIPS, "Trinkgeld ist nicht steuerbar.", "Les pourboires ne sont pas soumis à la TVA.",
+        "Las propinas no están sujetas a IVA."},
+    {"Other lines:", "Übrige Positionen:", "Autres lignes :", "Otras líneas:"},
     {"The document is attached.", "Das Dokument finden Sie im Anhang.", "Le document est en pièce jointe.",
         "El documento va adjunto."},
     {NULL},
@@ -85,6 +93,21 @@ struct bytes document_line_name (const struct invoice *invoice, const struct inv
 struct bytes document_note (const struct invoice *invoice)
 {
     return invoice->has_credits ? translate (invoice, cluster_texts, invoice->note) : invoice->note;
+}
+
+struct bytes document_exemption (const struct invoice *invoice, char out[DOCUMENT_EXEMPTION_SIZE])
+{
+    const struct bytes note = invoice->exemption_note;
+    size_t len = 0;
+    if (invoice->exemptions_count == 0)
+        return note;
+    for (size_t i = 0; i < invoice->exemptions_count; i++)
+        len += (size_t) snprintf (out + len, DOCUMENT_EXEMPTION_SIZE - len, "%s%s", i > 0 ? " " : "",
+            document_word (invoice, invoice->exemptions[i] == INVOICE_EXEMPTION_FEES ? UNTAXED_FEES : UNTAXED_TIPS));
+    if (note.len > 0)
+        snprintf (out + len, DOCUMENT_EXEMPTION_SIZE - len, " %s %.*s", document_word (invoice, "Other lines:"),
+            (int) note.len, (const char *) note.data);
+    return bytes_text (out);
 }
 
 struct document_text document_label (struct bytes label, uint64_t number)

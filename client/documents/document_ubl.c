@@ -106,12 +106,17 @@ static void put_quantity (struct ubl *ubl, const char *name, int64_t quantity)
 
 /* ---- parties */
 
-/* BR-CO-09: a VAT number begins with its country. Greece and Northern Ireland have codes of their own. */
-static bool is_vat_number (struct bytes number)
+/* Empty if the party has none. A document from before cluster version 5 keeps the form in which it was issued, where
+ * any number counted that began like a country. */
+static struct bytes vat_id_of (const struct invoice *invoice, bool is_seller)
 {
+    if (is_seller ? invoice->has_seller_vat_id : invoice->has_buyer_vat_id)
+        return is_seller ? invoice->seller_vat_id : invoice->buyer_vat_id;
+    struct bytes number = is_seller ? invoice->seller_tax_number : invoice->buyer_tax_number;
     struct bytes code = bytes_of (number.data, number.len > 2 ? 2 : 0);
-    return country_is_known (code) || bytes_equal (code, BYTES_LITERAL ("EL")) ||
-           bytes_equal (code, BYTES_LITERAL ("XI"));
+    bool counts =
+        country_is_known (code) || bytes_equal (code, BYTES_LITERAL ("EL")) || bytes_equal (code, BYTES_LITERAL ("XI"));
+    return counts ? number : (struct bytes){0};
 }
 
 static struct bytes take_line (struct bytes *text)
@@ -127,9 +132,10 @@ static void put_party (struct ubl *ubl, bool is_seller)
     const struct invoice *invoice = ubl->invoice;
     struct bytes address = is_seller ? invoice->seller_address : invoice->buyer_address,
                  number = is_seller ? invoice->seller_tax_number : invoice->buyer_tax_number;
+    const struct bytes vat_id = vat_id_of (invoice, is_seller);
     begin (ubl, is_seller ? "cac:AccountingSupplierParty" : "cac:AccountingCustomerParty");
     begin (ubl, "cac:Party");
-    if (!is_vat_number (number)) /* BR-CO-26 */
+    if (vat_id.len == 0) /* BR-CO-26 */
         put_within (ubl, "cac:PartyIdentification", "cbc:ID", number);
     begin (ubl, "cac:PostalAddress");
     put_text (ubl, "cbc:StreetName", take_line (&address));
@@ -138,10 +144,10 @@ static void put_party (struct ubl *ubl, bool is_seller)
     put_within (
         ubl, "cac:Country", "cbc:IdentificationCode", is_seller ? invoice->seller_country : invoice->buyer_country);
     end (ubl);
-    if (is_seller || is_vat_number (number)) {
+    if (is_seller || vat_id.len > 0) {
         begin (ubl, "cac:PartyTaxScheme");
-        put_text (ubl, "cbc:CompanyID", number);
-        put_within (ubl, "cac:TaxScheme", "cbc:ID", bytes_text (is_vat_number (number) ? "VAT" : "FC"));
+        put_text (ubl, "cbc:CompanyID", vat_id.len > 0 ? vat_id : number);
+        put_within (ubl, "cac:TaxScheme", "cbc:ID", bytes_text (vat_id.len > 0 ? "VAT" : "FC"));
         end (ubl);
     }
     put_within (
@@ -175,23 +181,32 @@ static void put_payment (struct ubl *ubl)
 
 /* ---- amounts */
 
-/* Standard rate, exempt or zero-rated. */
+/* Standard rate, exempt or zero-rated. Exempt lines have one subtotal (BR-E-01), which states all their reasons. */
 static void put_category (struct ubl *ubl, uint64_t tax_rate, bool of_line)
 {
+    char text[DOCUMENT_EXEMPTION_SIZE];
+    const struct bytes reason = document_exemption (ubl->invoice, text);
     begin (ubl, of_line ? "cac:ClassifiedTaxCategory" : "cac:TaxCategory");
-    put (ubl, "cbc:ID", tax_rate > 0 ? "S" : ubl->invoice->has_exemption_note ? "E" : "Z");
+    put (ubl, "cbc:ID", tax_rate > 0 ? "S" : reason.len > 0 ? "E" : "Z");
     put (ubl, "cbc:Percent", document_decimal ((int64_t) tax_rate, 2).s);
     if (tax_rate == 0 && !of_line)
-        put_text (ubl, "cbc:TaxExemptionReason", ubl->invoice->exemption_note);
+        put_text (ubl, "cbc:TaxExemptionReason", reason);
     put_within (ubl, "cac:TaxScheme", "cbc:ID", BYTES_LITERAL ("VAT"));
     end (ubl);
+}
+
+/* A credit note moves no money: it only cancels what was unpaid. One from before cluster version 5 stays as issued. */
+static int64_t payable_minor (const struct invoice *invoice)
+{
+    if (!invoice->has_credits)
+        return (int64_t) invoice->due_minor;
+    return invoice->has_credits_unpaid_minor ? (int64_t) invoice->credits_unpaid_minor : -invoice->total_minor;
 }
 
 static void put_totals (struct ubl *ubl)
 {
     const struct invoice *invoice = ubl->invoice;
-    int64_t total_minor = ubl->sign * invoice->total_minor,
-            due_minor = invoice->has_credits ? total_minor : (int64_t) invoice->due_minor;
+    int64_t total_minor = ubl->sign * invoice->total_minor, due_minor = payable_minor (invoice);
     begin (ubl, "cac:TaxTotal");
     put_amount (ubl, "cbc:TaxAmount", ubl->sign * invoice->tax_minor);
     for (size_t i = 0; i < invoice->taxes_count; i++) {

@@ -148,7 +148,9 @@ static void print_missing (const struct invoice *invoice)
         [INVOICE_CONTENT_SELLER_COUNTRY] = "the provider's country (invoice set --country)",
         [INVOICE_CONTENT_BUYER_ADDRESS] = "the buyer's address (--buyer-address)",
         [INVOICE_CONTENT_EXEMPTION_NOTE] = "the reason for 0 % VAT (invoice set --exemption-note)",
-        [INVOICE_CONTENT_EXCHANGE_RATE] = "the VAT in the tax currency (--exchange-millionths)"};
+        [INVOICE_CONTENT_EXCHANGE_RATE] = "the VAT in the tax currency (--exchange-millionths)",
+        [INVOICE_CONTENT_VALID_CURRENCY] = "a currency that electronic invoices allow",
+        [INVOICE_CONTENT_VALID_TAX_RATE] = "a VAT rate that electronic invoices allow (0, or from 0.5 %)"};
     fflush (stdout);
     for (size_t i = 0; i < invoice->missing_count && !invoice->has_credits && !invoice->has_credited_by; i++)
         fprintf (stderr, "warning: it lacks %s\n",

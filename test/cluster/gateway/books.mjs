@@ -78,8 +78,70 @@ test ("an independent reader finds the sums of electronic invoices and credit no
     }
     assert.equal (total, sign * invoice.total_minor);
     const payable = cents (Number (/PayableAmount[^>]*>([^<]*)/.exec (text)?.[1]));
-    assert.deepEqual ([total - cents (read.paidAmount ?? 0), payable], Array (2).fill (invoice.due_minor ?? total));
+    assert.deepEqual ([total - cents (read.paidAmount ?? 0), payable], Array (2).fill (invoices[(invoice.credits ?? invoice.number) - 1].due_minor));
   }
+});
+
+/** A German hotel, and a way to invoice a new booking of it. @param {object} [terms] */
+async function seller (terms = {}) {
+  const { provider } = await hotel (), token = admin;
+  const post = async (/** @type {string} */ path, body = {}) => (await good ("POST", `/v1/${path}`, { token, body })).json;
+  await good ("PATCH", `/v1/providers/${provider}`, { token, body: { address: "1 Quay", tax_number: "St.-Nr. 12/345/67890" } });
+  await post (`providers/${provider}/invoice-settings`, { country: "DE", exemption_note: "City tax" });
+  const { id: offer } = await post ("offers", { provider, kind: "room", name: "Loft", price_minor: 30000, currency: "EUR", tax_rate: 700,
+    bucket_kind: "night", from: "2020-01-01", to: "2200-01-01", capacity: 99, ...terms });
+  const xml = async (/** @type {number} */ number) => (await good ("GET", `/v1/invoices/${provider}/${number}.xml`, { token })).text;
+  const from = new Date (Date.now () + 5 * 86400000).toISOString ().slice (0, 10);
+  const reserve = async () => (await post ("reservations", { mode: "book", items: [{ offer, from }] })).id;
+  const issue = async (/** @type {any} */ more = {}) => {
+    const issued = await post ("invoices", { about: more.about ?? await reserve (), buyer_name: "Works", buyer_address: "2 Lane", ...more });
+    return { ...issued, xml: await xml (issued.number) };
+  };
+  return { provider, post, xml, reserve, issue };
+}
+
+test ("only a VAT identifier is stated as one", async () => {
+  const { issue } = await seller ();
+  for (const [typed, stated] of [["de987654321", "DE987654321"], ["USt-IdNr. DE 987 654 321", "DE987654321"], ["ATU12345678 (UID)", "ATU12345678"],
+    ["CHE-123.456.789 MWST", "CHE123456789MWST"], ["NL123456789B01", "NL123456789B01"], ["RS123456789", "RS123456789"],
+    ["SIRET 12345678900012"], ["VAT No. 123456789"], ["ID 123456789"], ["DE12345"], ["x"]]) {
+    const { xml } = await issue ({ buyer_tax_number: typed });
+    assert.equal (/CompanyID>([^<]+)<\S+\s*<cac:TaxScheme>\s*<cbc:ID>VAT/.exec (xml)?.[1], stated, typed);
+  }
+});
+
+test ("a credit note cancels only what was unpaid, also after a later payment and when it is automatic", async () => {
+  const { provider, post, xml, reserve, issue } = await seller (), about = await reserve ();
+  await issue ({ about });
+  await post ("payments", { about, way: "desk", amount_minor: 10000 });
+  await post (`invoices/${provider}/1/credit`);
+  await issue ({ about });
+  await post ("payments", { about, way: "desk", amount_minor: 5000 });
+  await post (`reservations/${about}/cancel`);
+  const documents = await Promise.all ([1, 2, 3, 4].map (xml));
+  assert.deepEqual (documents.map (text => Number (/PayableAmount[^>]*>([^<]*)/.exec (text)?.[1])), [300, 200, 200, 150]);
+});
+
+test ("a currency or a rate that the official rules reject is listed as missing", async () => {
+  for (const [terms, missing] of [[{}], [{ currency: "RMB" }, ["valid_currency"]], [{ currency: "BGN" }, ["valid_currency"]],
+    [{ tax_rate: 40 }, ["valid_tax_rate"]]])
+    assert.deepEqual ((await (await seller (terms)).issue ()).missing, missing);
+});
+
+test ("fees and tips without VAT do not get the reason of other lines", async () => {
+  const reason = (/** @type {any} */ { xml }) => /ExemptionReason>([^<]*)/.exec (xml)?.[1] ?? "";
+  const fee = async (/** @type {number} */ tax_rate, more = {}) => {
+    const { post, reserve, issue } = await seller ({ tax_rate, terms: { cancellation: [{ hours_before: 240, kind: "percent", value: 50 }] } });
+    const about = await reserve ();
+    await post (`reservations/${about}/cancel`);
+    return reason (await issue ({ about, ...more }));
+  };
+  assert.match (await fee (700, { fee_tax_rate: 0 }), /^Cancellation.* not subject to VAT\.$/);
+  assert.equal (await fee (0), "City tax", "a fee that has the rate of an exempt night has its reason too");
+  const { post, reserve, issue } = await seller (), about = await reserve ();
+  await post (`reservations/${about}/charges`, { name: "Tax", price_minor: 300, tax_rate: 0 });
+  await post ("payments", { about, way: "desk", amount_minor: 1000, tip_minor: 500 });
+  assert.equal (reason (await issue ({ about })), "Tips are not subject to VAT. Other lines: City tax");
 });
 
 test ("a report of several pages is one response, with a tag that covers every page", async () => {

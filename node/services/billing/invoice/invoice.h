@@ -91,6 +91,7 @@ size_t invoice_sold_lines (const struct invoice *part, const struct invoice_cove
 /* The key of a row of TABLE_INVOICE_UNPAID. */
 struct key invoice_due_key (const struct invoice_ref *ref, const struct id *about);
 /* Issues the credit note for an open invoice. The caller takes the invoice out of its accounts. */
-struct invoice invoice_reverse (struct service_call *call, const struct invoice *invoice, struct bytes note);
+struct invoice invoice_reverse (
+    struct service_call *call, const struct invoice *invoice, uint64_t unpaid_minor, struct bytes note);
 
 #endif

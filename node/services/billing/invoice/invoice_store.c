@@ -282,7 +282,8 @@ bool invoice_convert_tax (struct invoice *invoice)
     return invoice->has_converted_tax_minor;
 }
 
-struct invoice invoice_reverse (struct service_call *call, const struct invoice *invoice, struct bytes note)
+struct invoice invoice_reverse (
+    struct service_call *call, const struct invoice *invoice, uint64_t unpaid_minor, struct bytes note)
 {
     maitre_assert (invoice->kind == INVOICE_KIND_INVOICE && !invoice->has_credited_by);
     struct invoice credit = *invoice;
@@ -293,6 +294,8 @@ struct invoice invoice_reverse (struct service_call *call, const struct invoice 
     credit.credits_day = invoice->day;
     credit.converted_tax_minor = -invoice->converted_tax_minor;
     credit.credits = invoice->number;
+    credit.has_credits_unpaid_minor = call->rules >= RULES_5;
+    credit.credits_unpaid_minor = unpaid_minor;
     credit.has_paid_minor = credit.has_due_minor = credit.has_refunding_minor = credit.has_due_day = false;
     credit.has_note = note.len > 0;
     credit.note = note;

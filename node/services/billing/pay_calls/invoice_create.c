@@ -17,6 +17,7 @@ struct draft {
 
     uint8_t names[INVOICE_LINES_COUNT_MAX][INVOICE_LINE_NAME_LEN_MAX];
     uint64_t position; /* of the last line that could have been chosen */
+    struct invoice_untaxed untaxed;
 };
 
 static bool choose_provider (struct service_call *call, const struct pay_about *about, struct id *provider)
@@ -56,6 +57,7 @@ struct share {
     struct invoice_covered covered;
     size_t uninvoiced;       /* lines that could have been chosen */
     bool has_other_fee_rate; /* on an open invoice, than the request names */
+    bool has_own_fee_rate;   /* by this request or an earlier one */
 };
 
 static bool is_chosen (const struct invoice_create_request *request, uint64_t position)
@@ -134,6 +136,7 @@ static struct share open_share (struct settlement *settlement, uint64_t number, 
     struct folio folio;
     folio_open (settlement->call, settlement->booking, &account->bill.provider, &folio);
     account_follow (account, &folio); /* a new time zone may have changed the lines' days */
+    share.has_own_fee_rate = request->has_fee_tax_rate || folio.has_fee_tax_rate;
     choose_lines (&share, position);
     list_lines (&share, &folio);
     return share;
@@ -182,6 +185,22 @@ static bool check_share (const struct share *share, const struct invoice *invoic
 
 /* ---- the bookings of an invoice */
 
+static void note_untaxed (const struct share *share, struct invoice_untaxed *untaxed)
+{
+    const struct account_state *account = &share->settlement->account;
+    for (size_t i = 0; i < account->lines_count; i++) {
+        const struct account_line *line = account->lines[i];
+        if (line->invoice != share->covered.number || line->shown.tax_rate != 0)
+            continue;
+        if ((line->source.traits & FOLIO_TIP) != 0)
+            untaxed->tips = true;
+        else if (line->shown.kind == INVOICE_LINE_KIND_FEE && share->has_own_fee_rate)
+            untaxed->fees = true;
+        else
+            untaxed->sales = true;
+    }
+}
+
 /* Copies a booking's lines into the draft, and adds what is due for them. False after refusing. */
 static bool add_booking (
     struct service_call *call, struct draft *draft, const struct pay_about *about, const char *field)
@@ -201,6 +220,7 @@ static bool add_booking (
         *line = share.part.lines[i];
         line->name.data = memcpy (draft->names[invoice->lines_count], line->name.data, line->name.len);
     }
+    note_untaxed (&share, &draft->untaxed);
     enter_share (&share, invoice->buyer_name);
     account_settle (account, NULL);
     invoice->due_minor += settlement_due (share.settlement, account->invoices_count - 1);
@@ -261,6 +281,7 @@ static struct draft *compose (struct service_call *call)
     struct pay_about *first = service_alloc (call, sizeof *first);
     struct invoice *invoice = &draft->invoice;
     draft->position = 0;
+    draft->untaxed = (struct invoice_untaxed){0};
     *invoice = (struct invoice){.kind = INVOICE_KIND_INVOICE,
         .about = request->about,
         .lines = draft->lines,
@@ -281,7 +302,9 @@ static struct draft *compose (struct service_call *call)
     invoice->reference = draft->bookings[0].reference;
     invoice->has_whole = draft->bookings[0].has_whole;
     invoice->whole = draft->bookings[0].whole;
-    return add_up (call, draft) && invoice_set_details (call, pay_about_booking (first), invoice) ? draft : NULL;
+    return add_up (call, draft) && invoice_set_details (call, pay_about_booking (first), draft->untaxed, invoice)
+               ? draft
+               : NULL;
 }
 
 /* ---- handlers */

@@ -3,11 +3,13 @@
 
 #include "node/services/accounts/contact/contact.h"
 #include "node/services/base/rights.h"
+#include "node/services/billing/invoice/invoice_codes.h"
 #include "schemas/formats/country.h"
 #include "schemas/formats/picture.h"
 
 #define CAPITALS "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define DIGITS "0123456789"
+#define HALF_PERCENT 50
 #define BAD_COUNTRY "this is not a country; give its two capitals from ISO 3166, such as DE"
 
 /* Copies an optional text. */
@@ -99,15 +101,47 @@ static bool convert_tax (struct service_call *call, const struct invoice_setting
            invoice_refuse_detail (call, "exchange_millionths", "the converted VAT is too large; check the rate");
 }
 
+/* All lines at 0 % share one category, so they stay zero-rated while the sales among them have no reason. */
+static void set_exemptions (struct service_call *call, struct invoice_untaxed untaxed, struct invoice *invoice)
+{
+    if ((!untaxed.fees && !untaxed.tips) || (untaxed.sales && !invoice->has_exemption_note))
+        return;
+    invoice->has_exemption_note = untaxed.sales;
+    invoice->has_exemptions = true;
+    invoice->exemptions = service_alloc (call, INVOICE_EXEMPTIONS_COUNT_MAX * sizeof *invoice->exemptions);
+    if (untaxed.fees)
+        invoice->exemptions[invoice->exemptions_count++] = INVOICE_EXEMPTION_FEES;
+    if (untaxed.tips)
+        invoice->exemptions[invoice->exemptions_count++] = INVOICE_EXEMPTION_TIPS;
+}
+
+static bool has_valid_currencies (const struct invoice *invoice)
+{
+    return invoice_codes_is_currency (invoice->currency) &&
+           (!invoice->has_converted_tax_minor || invoice_codes_is_currency (invoice->tax_currency));
+}
+
+/* BR-CO-17 rounds a rate to whole percent, and expects no VAT if that gives 0. */
+static bool has_valid_rates (const struct invoice *invoice)
+{
+    for (size_t i = 0; i < invoice->taxes_count; i++)
+        if (invoice->taxes[i].tax_rate < HALF_PERCENT && invoice->taxes[i].tax_minor != 0)
+            return false;
+    return true;
+}
+
 /* Article 226. Small sums and some countries need less, so nothing of this is refused. */
 static void find_missing (struct service_call *call, struct invoice *invoice)
 {
     const bool lacks[] = {[INVOICE_CONTENT_SELLER_TAX_NUMBER] = !invoice->has_seller_tax_number,
         [INVOICE_CONTENT_SELLER_COUNTRY] = !invoice->has_seller_country,
         [INVOICE_CONTENT_BUYER_ADDRESS] = !invoice->has_buyer_address,
-        [INVOICE_CONTENT_EXEMPTION_NOTE] = invoice->taxes[0].tax_rate == 0 && !invoice->has_exemption_note,
+        [INVOICE_CONTENT_EXEMPTION_NOTE] =
+            invoice->taxes[0].tax_rate == 0 && !invoice->has_exemption_note && !invoice->has_exemptions,
         [INVOICE_CONTENT_EXCHANGE_RATE] =
-            invoice->has_tax_currency && !invoice->has_exchange_millionths && invoice->tax_minor != 0};
+            invoice->has_tax_currency && !invoice->has_exchange_millionths && invoice->tax_minor != 0,
+        [INVOICE_CONTENT_VALID_CURRENCY] = call->rules >= RULES_5 && !has_valid_currencies (invoice),
+        [INVOICE_CONTENT_VALID_TAX_RATE] = call->rules >= RULES_5 && !has_valid_rates (invoice)};
     invoice->missing = service_alloc (call, INVOICE_MISSING_COUNT_MAX * sizeof *invoice->missing);
     for (size_t i = 0; i < sizeof lacks / sizeof *lacks; i++)
         if (lacks[i])
@@ -115,7 +149,8 @@ static void find_missing (struct service_call *call, struct invoice *invoice)
     invoice->has_missing = invoice->missing_count > 0;
 }
 
-bool invoice_set_details (struct service_call *call, struct folio_booking booking, struct invoice *invoice)
+bool invoice_set_details (
+    struct service_call *call, struct folio_booking booking, struct invoice_untaxed untaxed, struct invoice *invoice)
 {
     const struct invoice_create_request *request = call->request;
     const struct contact *contact = booking.order != NULL ? &booking.order->contact
@@ -147,6 +182,13 @@ bool invoice_set_details (struct service_call *call, struct folio_booking bookin
                         : contact->has_language ? contact->language
                                                 : provider.language;
     invoice->has_language = invoice->language.len > 0;
+    if (call->rules >= RULES_5) {
+        invoice->has_seller_vat_id = invoice->has_seller_tax_number;
+        invoice->seller_vat_id = invoice_codes_vat_id (call, invoice->seller_tax_number);
+        invoice->has_buyer_vat_id = invoice->has_buyer_tax_number;
+        invoice->buyer_vat_id = invoice_codes_vat_id (call, invoice->buyer_tax_number);
+        set_exemptions (call, untaxed, invoice);
+    }
     find_missing (call, invoice);
     return true;
 }

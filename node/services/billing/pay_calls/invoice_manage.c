@@ -178,7 +178,8 @@ void invoice_send_apply (struct service_call *call)
         work_check_share (call, &request->provider, TASK_KIND_MAIL, 1);
     uint8_t data[10] = {MAIL_INVOICE, (uint8_t) position};
     bytes_put_u64 (data + 2, request->number);
-    struct task task = {.kind = TASK_KIND_MAIL, .has_data = true, .data = bytes_of (data, sizeof data)};
+    struct task task = {
+        .kind = TASK_KIND_MAIL, .about = invoice.about, .has_data = true, .data = bytes_of (data, sizeof data)};
     if (call->answered || !work_add (call, &request->provider, &task))
         return;
     service_store (call, &key, &invoice_mails_type, &all);

@@ -54,9 +54,15 @@ bool invoice_trim (bool has, struct bytes text, struct bytes *out);
 bool invoice_refuse_not_desk (struct service_call *call, const char *field);
 bool invoice_refuse_detail (struct service_call *call, const char *field, const char *message);
 
+/* Which kinds of line at 0 % an invoice has. A fee that only has the rate of what it replaces counts as a sale. */
+struct invoice_untaxed {
+    bool sales, fees, tips;
+};
+
 /* Gives an invoice that has its lines everything else, from the request, the provider and its first booking. False
  * after refusing. */
-bool invoice_set_details (struct service_call *call, struct folio_booking booking, struct invoice *invoice);
+bool invoice_set_details (
+    struct service_call *call, struct folio_booking booking, struct invoice_untaxed untaxed, struct invoice *invoice);
 
 void invoice_answer (struct service_call *call, const struct invoice *issued);
 /* The one that the request names, or else the name in the booking. Empty if there is none. */

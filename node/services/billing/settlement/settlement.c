@@ -70,10 +70,20 @@ static void replace_elsewhere (
     }
 }
 
+/* By the stored accounts, which do not have the change that reverses the invoice yet. */
+static uint64_t unpaid_in_all (struct service_call *call, const struct invoice *invoice)
+{
+    uint64_t sum = 0;
+    for (size_t i = 0; i < invoice_bookings_count (invoice); i++)
+        sum += settlement_unpaid (call, invoice, invoice_about (invoice, i));
+    return sum;
+}
+
 struct invoice settlement_credit (struct service_call *call, const struct invoice *invoice, struct bytes note)
 {
+    const uint64_t unpaid_minor = unpaid_in_all (call, invoice);
     replace_elsewhere (call, invoice, 0, NULL);
-    return invoice_reverse (call, invoice, note);
+    return invoice_reverse (call, invoice, unpaid_minor, note);
 }
 
 /* Issues a reversed invoice again, with the goodwill that its lines have now. Returns its number, or 0 if it would be
@@ -124,7 +134,8 @@ static void reverse (struct settlement *settlement, struct account_invoice *open
     if (!invoice_load (call, &ref, &invoice)) {
         service_damage (call);
     } else if (!call->is_trial) {
-        (void) invoice_reverse (call, &invoice, open->is_outdated ? NOTE_CHANGED : NOTE_GOODWILL);
+        (void) invoice_reverse (
+            call, &invoice, unpaid_in_all (call, &invoice), open->is_outdated ? NOTE_CHANGED : NOTE_GOODWILL);
         successor = open->is_outdated ? 0 : reissue (settlement, &invoice, open);
         replace_elsewhere (call, &invoice, successor, &settlement->account.bill.about);
     }

@@ -139,6 +139,8 @@ function Missing({ missing }: { missing: NonNullable<Invoice["missing"]> }) {
     buyer_address: t("the buyer's address"),
     exemption_note: t("the reason for 0% VAT (in the settings)"),
     exchange_rate: t("the exchange rate"),
+    valid_currency: t("a currency that electronic invoices allow"),
+    valid_tax_rate: t("a VAT rate that electronic invoices allow"),
   };
   return (
     <p class="notice warning">
