@@ -169,12 +169,18 @@ static uint64_t faults_of_running_nodes (const struct health_facts *facts)
 /* Without an active worker, that is the cause, or the operator's choice. */
 static void check_tasks (struct health_report *report, const struct health_facts *facts)
 {
-    uint64_t faults = faults_of_running_nodes (facts);
-    if (facts->activity.worker_active && (faults & HEALTH_FAULT_TASKS_CROWDED) != 0)
+    uint64_t faults = facts->activity.worker_active ? faults_of_running_nodes (facts) : 0;
+    if ((faults & HEALTH_FAULT_TASKS_CROWDED) != 0)
         add (report, (struct health_problem){
                          .kind = HEALTH_TASKS_WAITING, .is_error = (faults & HEALTH_FAULT_TASKS_BLOCKED) != 0});
-    if (facts->activity.worker_active && (faults & HEALTH_FAULT_MAIL_FAILING) != 0)
+    if ((faults & HEALTH_FAULT_MAIL_FAILING) != 0)
         add (report, (struct health_problem){.kind = HEALTH_MAIL_FAILING});
+    if ((faults & HEALTH_FAULT_PAYMENTS_FAILING) != 0)
+        add (report, (struct health_problem){.kind = HEALTH_PAYMENTS_FAILING});
+    if ((faults & HEALTH_FAULT_CALENDARS_FAILING) != 0)
+        add (report, (struct health_problem){.kind = HEALTH_CALENDARS_FAILING});
+    if ((faults & HEALTH_FAULT_TASKS_ABANDONED) != 0)
+        add (report, (struct health_problem){.kind = HEALTH_TASKS_ABANDONED});
 }
 
 static void check_backup (struct health_report *report, const struct health_facts *facts)

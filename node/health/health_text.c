@@ -72,8 +72,16 @@ static const struct {
         "Run \"maitre work list\" to see whose tasks wait and why. Repair or remove failing webhooks, and try the mail "
         "server with \"maitre-worker --check\". Then retry what \"maitre work list --dead\" shows."},
     [HEALTH_MAIL_FAILING] = {"mail_failing",
-        "\"maitre work list\" and \"maitre work list --dead\" show the errors. Try the mail server with "
-        "\"maitre-worker --check\". Then retry or drop the abandoned mails with \"maitre work retry\"."},
+        "\"maitre work list\" shows the mail server's answers. After the repair, waiting mails go out within an hour. "
+        "Retry or drop those in \"maitre work list --dead\" with \"maitre work retry\"."},
+    [HEALTH_PAYMENTS_FAILING] = {"payments_failing",
+        "\"maitre pay list --stuck\" shows refused steps, and \"maitre work list\" with and without --dead shows other "
+        "errors. See client/manual/operators/cards.md."},
+    [HEALTH_CALENDARS_FAILING] = {"calendars_failing",
+        "\"maitre calendar list\" shows the errors. Allow the portal with \"maitre-worker --calendars\", or ask the "
+        "business to correct or remove its calendar."},
+    [HEALTH_TASKS_ABANDONED] = {"tasks_abandoned",
+        "\"maitre work list --dead\" shows why. Repair the cause, then retry or drop them with \"maitre work retry\"."},
     [HEALTH_GATEWAY_DOWN] = {"gateway_down",
         "Run \"systemctl start maitre-gateway\" on that machine, and read \"journalctl -u maitre-gateway\". A gateway "
         "that stays away is forgotten after an hour."},
@@ -243,6 +251,12 @@ void health_describe (const struct health_facts *facts, const struct health_prob
         describe_gateways (facts, text);
     else if (problem->kind == HEALTH_MAIL_FAILING)
         snprintf (message, size, "Some mail has failed three times or more, and has not been sent.");
+    else if (problem->kind == HEALTH_PAYMENTS_FAILING)
+        snprintf (message, size, "Some card payments or refunds are stuck, or keep failing.");
+    else if (problem->kind == HEALTH_CALENDARS_FAILING)
+        snprintf (message, size, "A portal's calendar has failed for an hour, so its nights can be sold twice.");
+    else if (problem->kind == HEALTH_TASKS_ABANDONED)
+        snprintf (message, size, "Some webhooks, mails or other tasks were abandoned.");
     else if (problem->kind == HEALTH_LINKS_ENDED)
         snprintf (message, size, "Some webhooks or calendar links have ended with a revoked or expired API key.");
     else if (problem->kind == HEALTH_SHARD_BLOCKED)

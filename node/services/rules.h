@@ -34,6 +34,7 @@
  *   - a booking that is paid or invoiced has an account row (billing/account), with tips, advances and refunds of a line
  *   - dishes are struck; lowered bills, refunds and floats are recorded as changes
  *   - owners limit what waiters may do
+ *   - invoices store VAT identifiers and exemptions, and credit notes what was unpaid; the desk lists failed mails
  *   - sales keep an offer's former resources and hours, and take the named units of its quota; conflicts are listed
  *   - joint bookings have answers, a conversation, waiting parts, and erasure by each provider */
 #define RULES_5 5

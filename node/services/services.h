@@ -139,10 +139,23 @@ uint64_t services_rules (struct state *state);
 
 /* The number of tasks that wait for the worker; 0 if it cannot be read. */
 uint64_t services_pending_tasks (struct state *state);
-/* Whether any task is pending or abandoned. */
-bool services_has_tasks (struct state *state);
-/* Whether a mail has failed three times or more. It reads the oldest 1,000 pending tasks and the abandoned ones. */
-bool services_mail_fails (struct state *state);
+
+/* Outside work that needs somebody's attention: a set. */
+enum services_alarm {
+    SERVICES_ALARM_MAIL = 1,
+    SERVICES_ALARM_PAYMENTS = 2,
+    SERVICES_ALARM_CALENDARS = 4,
+    SERVICES_ALARM_ABANDONED = 8,
+};
+/* A search for such work in one shard. All zeros is its beginning. */
+struct services_alarm_search {
+    unsigned found;
+    size_t step;
+    struct id next;
+};
+/* Continues the search, and subtracts the rows that it reads from *rows_left. True when it is over. */
+bool services_search_alarms (
+    struct state *state, uint64_t now_ms, size_t *rows_left, struct services_alarm_search *search);
 
 /* A search for a webhook or calendar link whose maker is one of some API keys. All zeros is its beginning. */
 struct services_link_search {

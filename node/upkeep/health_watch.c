@@ -17,6 +17,8 @@
 #define TASKS_BLOCKED 3400
 #define LINK_ROWS_PER_CHECK 200
 #define LINK_SHARDS_PER_CHECK 8
+#define ALARM_ROWS_PER_CHECK 1000
+#define ALARM_SHARDS_PER_CHECK 8
 
 _Static_assert(HEALTH_NODES_MAX == CLUSTER_NODES_MAX, "the facts have room for every node");
 _Static_assert(HEALTH_SYNCS == CORE_RECENT_SYNCS, "the diagnosis reads all recent syncs");
@@ -102,21 +104,31 @@ static uint32_t lagging_node (const struct upkeep *upkeep)
     return found;
 }
 
-/* Reads the tasks of one shard at each check. */
-static void check_mail (struct upkeep *upkeep)
+/* Searches the shards in turn, a few rows at each check, for outside work that fails. */
+static void check_alarms (struct upkeep *upkeep)
 {
     const struct core *core = upkeep->core;
     struct health_watch *watch = &upkeep->health;
-    for (uint32_t i = 0; i <= core->config.shards; i++) {
-        watch->mail_shard = (watch->mail_shard + 1) % (core->config.shards + 1);
-        struct replica *replica = core->replicas[watch->mail_shard];
+    size_t rows_left = ALARM_ROWS_PER_CHECK;
+    for (uint32_t i = 0, searched = 0; i <= core->config.shards && searched < ALARM_SHARDS_PER_CHECK; i++) {
+        struct replica *replica = core->replicas[watch->alarms_shard];
         bool leads =
             replica != NULL && replica->leader_node == core->config.node && !replica->damaged && !replica->dead;
-        bool reads = leads && services_has_tasks (&replica->state);
-        watch->mail_fails[watch->mail_shard] = reads && services_mail_fails (&replica->state);
-        if (reads)
+        if (leads && !services_search_alarms (&replica->state, clock_wall_ms (), &rows_left, &watch->alarm_search))
             return;
+        searched += leads;
+        watch->alarms[watch->alarms_shard] = leads ? (uint8_t) watch->alarm_search.found : 0;
+        watch->alarms_shard = (watch->alarms_shard + 1) % (core->config.shards + 1);
+        watch->alarm_search = (struct services_alarm_search){0};
     }
+}
+
+static uint64_t faults_of_alarms (unsigned alarms)
+{
+    return ((alarms & SERVICES_ALARM_MAIL) != 0 ? HEALTH_FAULT_MAIL_FAILING : 0U) |
+           ((alarms & SERVICES_ALARM_PAYMENTS) != 0 ? HEALTH_FAULT_PAYMENTS_FAILING : 0U) |
+           ((alarms & SERVICES_ALARM_CALENDARS) != 0 ? HEALTH_FAULT_CALENDARS_FAILING : 0U) |
+           ((alarms & SERVICES_ALARM_ABANDONED) != 0 ? HEALTH_FAULT_TASKS_ABANDONED : 0U);
 }
 
 /* Searches the shards in turn, a few rows at each check, for a link whose API key was revoked or has expired. */
@@ -170,7 +182,7 @@ static struct node_condition own_condition (const struct upkeep *upkeep)
         condition.faults |= tasks >= TASKS_BLOCKED ? HEALTH_FAULT_TASKS_BLOCKED : 0;
         if (leads && replica->archived_term == status.term && replica->archived_index < replica->compacted)
             condition.faults |= core->rules >= RULES_4 ? HEALTH_FAULT_ARCHIVE_GAP : 0;
-        condition.faults |= leads && upkeep->health.mail_fails[shard] ? HEALTH_FAULT_MAIL_FAILING : 0;
+        condition.faults |= leads ? faults_of_alarms (upkeep->health.alarms[shard]) : 0;
         condition.faults |= leads && upkeep->health.links_ended[shard] ? HEALTH_FAULT_LINKS_ENDED : 0;
         /* A follower that applies old entries has an old time; only a leader's time reaches callers. */
         if (status.log_time_off && status.role == RAFT_LEADER && core->wall_median_ms != 0)
@@ -288,7 +300,7 @@ void health_watch_tick (struct upkeep *upkeep)
         return;
     watch->checked_ms = core->now_ms;
     note_lagging_nodes (upkeep);
-    check_mail (upkeep);
+    check_alarms (upkeep);
     if (core->rules >= RULES_5)
         check_links (upkeep);
     if (core->rules >= RULES_3) {

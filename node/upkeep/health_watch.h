@@ -31,8 +31,9 @@ struct health_watch {
     struct health_episode episodes[HEALTH_KINDS][HEALTH_NODES_MAX + 1]; /* by node; 0: the whole cluster */
 
     struct gateways gateways;
-    bool mail_fails[STATUS_REPLY_SHARDS_COUNT_MAX];  /* by shard, of those that this node leads */
-    uint32_t mail_shard;                             /* whose tasks were read last */
+    uint8_t alarms[STATUS_REPLY_SHARDS_COUNT_MAX]; /* services_alarm by shard, of those that this node leads */
+    uint32_t alarms_shard;                         /* in which alarm_search is under way */
+    struct services_alarm_search alarm_search;
     bool links_ended[STATUS_REPLY_SHARDS_COUNT_MAX]; /* by shard, of those that this node leads */
     uint32_t links_shard;                            /* in which link_search is under way */
     struct services_link_search link_search;

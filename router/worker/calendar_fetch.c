@@ -129,6 +129,12 @@ static enum task_end fetch_and_report (struct run *run, const struct maitred_cal
         }
         end = report (run, calendar, &fetch->feed);
     }
+    if (end == TASK_AGAIN && !maitre_error (run->client)->retryable) {
+        /* Without an error of its own, the calendar would seem to be in order. */
+        snprintf (fetch->feed.error, sizeof fetch->feed.error, "the calendar could not be stored: %.160s", run->error);
+        fetch->feed.count = 0;
+        (void) report (run, calendar, &fetch->feed);
+    }
     free (fetch);
     return end;
 }

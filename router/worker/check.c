@@ -167,6 +167,8 @@ int check_run (const struct worker *worker)
         bool sends = mail_check (&run);
         if (sends && options->site == NULL)
             run_say (&run, "Without --site, mails have no links and passwords cannot be reset by mail.");
+        else if (sends)
+            run_say (&run, "Some services refuse a sender only in a real mail, so make a test booking.");
         good = report (&run, "mail server", options->mail, sends);
     } else {
         printf ("%-*smail (no --mail)\n", INDENT, "off");

@@ -1,11 +1,12 @@
 /* Chooses the tasks of a shard that may run. Tasks of one kind and webhook about the same object form a line, and only the
- * first of a line runs. */
+ * first of a line runs. A mail that the server keeps refusing leaves its line between attempts. */
 #include <stdlib.h>
 
 #include "router/worker/worker.h"
 #include "schemas/runtime/checksum.h"
 
 #define AGAIN_MS 200
+#define REFUSED_ATTEMPTS 3
 
 struct line {
     uint64_t key;
@@ -47,9 +48,14 @@ void dispatch_due (struct shard *shard, uint64_t now)
         size *= 2;
     struct line *lines = calloc (size, sizeof *lines);
     shard->due_ms = lines != NULL ? UINT64_MAX : now + AGAIN_MS;
+    for (size_t i = 0; i < shard->jobs_count && lines != NULL; i++)
+        if (shard->jobs[i]->state == JOB_RUNNING) /* it may have overtaken another */
+            (void) join_line (lines, size, shard->jobs[i]);
     for (size_t i = 0; i < shard->jobs_count && lines != NULL; i++) {
         struct job *job = shard->jobs[i];
-        const struct job *first = join_line (lines, size, job);
+        bool stands_aside = job->state == JOB_WAITING && job->recipient_failed &&
+                            job->task.attempts >= REFUSED_ATTEMPTS && job->due_ms > now;
+        const struct job *first = stands_aside ? job : join_line (lines, size, job);
         if (first != job) {
             job->stuck = first->stuck;
         } else if (job->state == JOB_WAITING) {

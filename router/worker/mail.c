@@ -9,6 +9,7 @@
 #include "router/worker/mail/mail.h"
 #include "router/worker/mail/mail_limit.h"
 #include "router/worker/worker.h"
+#include "schemas/formats/task_error.h"
 
 #define LINK_SIZE 1536
 #define NO_SERVER_WAIT_MS 3600000
@@ -153,7 +154,7 @@ static enum task_end send_to (struct run *run, const struct reader *reader, cons
 {
     struct mail_about about = *content;
     if (reader->wrong != NULL) {
-        run_say (run, "the address %s; correct it, then retry", reader->wrong);
+        run_say (run, TASK_ERROR_ADDRESS "%s; correct it, then retry", reader->wrong);
         return TASK_DEAD;
     }
     about.from = &run->worker->options.mail_sender;
@@ -182,7 +183,7 @@ static enum task_end deliver (struct run *run, const struct reader *reader, cons
         charge.mails_per_day = about->provider->provider->mails_per_day;
     }
     if (!mail_limit_admit (limit, &charge, now_ms ())) {
-        run_say (run, "the address has had as many mails as it may get in 24 hours; retry later");
+        run_say (run, TASK_ERROR_ADDRESS "has had as many mails as it may get in 24 hours; retry later");
         return TASK_DEAD;
     }
     enum task_end end = send_to (run, reader, about);

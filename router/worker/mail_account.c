@@ -5,6 +5,7 @@
 
 #include "router/worker/mail/mail.h"
 #include "router/worker/worker.h"
+#include "schemas/formats/task_error.h"
 
 #define LINK_SIZE 1536
 #define CODE_BYTES 16
@@ -85,7 +86,7 @@ enum task_end mail_account_run (struct run *run, const struct maitred_task *task
     if (news == MAIL_PASSWORD || news == MAIL_FACTOR)
         return options->mail != NULL ? send_notice (run, task, news) : TASK_DONE;
     if (options->mail == NULL || options->site == NULL) {
-        run_say (run, "maitre-worker needs --mail and --site to send it");
+        run_say (run, TASK_ERROR_MAIL_OFF);
         return TASK_DEAD;
     }
     randombytes_buf (random, sizeof random);

@@ -4,7 +4,9 @@
 #include <sys/socket.h>
 
 #include "router/worker/mail/mail.h"
+#include "router/worker/mail/mail_refusal.h"
 #include "router/worker/worker.h"
+#include "schemas/formats/task_error.h"
 
 #define TIMEOUT_MS 20000 /* to connect, for --check, and for the last mail of a worker that stops */
 #define UPLOAD_MS 120000 /* until the text is sent; giving up before that causes no duplicate */
@@ -161,14 +163,6 @@ static void disconnect (CURL *curl)
         shutdown (connection, SHUT_RDWR);
 }
 
-/* RFC 5321, 4.2.5. Some servers report the sender's daily quota after DATA, as 5.4.5, and that ends by itself. */
-static bool is_permanent (const struct session *session)
-{
-    if (strcmp (session->refused, "DATA") == 0)
-        return session->reply[0] == '5' && strstr (session->reply, "5.4.5") == NULL;
-    return strcmp (session->refused, "RCPT") == 0 && mail_refusal_is_final (session->reply);
-}
-
 enum task_end mail_send (struct run *run, const char *to, const char *text)
 {
     CURL *curl = run->curl;
@@ -196,10 +190,14 @@ enum task_end mail_send (struct run *run, const char *to, const char *text)
     curl_slist_free_all (recipients);
     if (code == CURLE_OK)
         return TASK_DONE;
-    run->recipient_failed = strcmp (session.refused, "RCPT") == 0 || strcmp (session.refused, "DATA") == 0;
     hide_address (session.reply, to);
-    explain (run, &session, code);
-    return is_permanent (&session) ? TASK_DEAD : TASK_AGAIN;
+    enum mail_refusal refusal = mail_refusal_read (session.refused, session.reply);
+    run->recipient_failed = refusal != MAIL_REFUSAL_SENDER;
+    if (refusal == MAIL_REFUSAL_RECIPIENT)
+        run_say (run, TASK_ERROR_ADDRESS "was refused: %s", session.reply);
+    else
+        explain (run, &session, code);
+    return refusal == MAIL_REFUSAL_RECIPIENT || refusal == MAIL_REFUSAL_MESSAGE ? TASK_DEAD : TASK_AGAIN;
 }
 
 bool mail_check (struct run *run)
@@ -215,7 +213,7 @@ bool mail_check (struct run *run)
         curl_easy_setopt (run->curl, CURLOPT_CUSTOMREQUEST, commands[i]);
         CURLcode code = curl_easy_perform (run->curl);
         curl_easy_reset (run->curl);
-        if (commands[i] == rcpt && mail_refusal_is_final (session.reply))
+        if (mail_refusal_read (session.refused, session.reply) == MAIL_REFUSAL_RECIPIENT)
             return true; /* a sender such as noreply@ needs no mailbox */
         if (code != CURLE_OK) {
             explain (run, &session, code);

@@ -14,6 +14,7 @@
 #define INTERVAL_MS_MIN 2000     /* between reads while a payment waits ... */
 #define INTERVAL_DIVISOR 40      /* ... and later this part of its waiting time: about 200 reads in the first hour */
 #define FAILED_MS 60000          /* the longest pause after a failure that may pass */
+#define ALARM_FAILURES 10        /* reads in a row */
 #define OVERLAP_S 300            /* an event can appear in the list later than newer ones */
 #define NEW_ACCOUNT_MS 3600000   /* how far back a connected account's first read goes */
 #define WAITING_MS_MAX 172800000 /* then a round is as frequent as any read */
@@ -25,6 +26,8 @@ struct account {
     uint64_t mark_ms;
     bool marked; /* the cluster has its mark, and mark_ms was read from it */
     bool reading, failed, removed;
+    unsigned failures;    /* in a row */
+    bool alarmed;         /* a dead task reports them */
     uint64_t read_ms;     /* by now_ms (); 0: never */
     json_t *waiting;      /* payment id: since when, by wall_ms () */
     uint64_t youngest_ms; /* the latest of these; 0: none */
@@ -193,6 +196,7 @@ struct reading {
     json_t *visited; /* the payments that were visited since the first page was read */
     uint64_t newest_s;
     bool incomplete;
+    char abandoned[WORKER_ERROR_SIZE]; /* why a payment could not be compared, or empty */
 };
 
 /* False: try again. *id stays zero if the object is not one of ours. */
@@ -227,8 +231,10 @@ static bool handle (struct reading *reading, const json_t *object)
     if (maitre_id_is_zero (&id) || json_object_get (reading->visited, digits) != NULL)
         return true;
     enum task_end end = payment_refresh (run, &id, reading->stripe.account);
-    if (end == TASK_DEAD)
+    if (end == TASK_DEAD) {
         worker_say ("payment %s may differ from Stripe's records: %s", digits, run->error);
+        snprintf (reading->abandoned, sizeof reading->abandoned, "payment %s may differ: %.130s", digits, run->error);
+    }
     if (end != TASK_AGAIN)
         json_object_set_new (reading->visited, digits, json_true ());
     return end != TASK_AGAIN;
@@ -299,6 +305,10 @@ static enum task_end read_events (struct run *run, const char *name)
     json_decref (reading.visited);
     if (result == STRIPE_FORBIDDEN)
         return give_up (run, reading.account, mark_s * 1000);
+    if (reading.abandoned[0] != '\0') { /* the next read skips its event, and advances the mark */
+        run_say (run, "%s", reading.abandoned);
+        return TASK_DEAD;
+    }
     if (result != STRIPE_OK || reading.incomplete)
         return TASK_AGAIN;
     bool saved =
@@ -376,6 +386,21 @@ void payment_events_reload (struct worker *worker)
     worker->payment_events->load_ms = 0;
 }
 
+/* A read is not stored as a task, so a dead one reports its failure. It names no payment, so a retry only removes it. */
+static bool raise_alarm (struct worker *worker, const char *name, const char *error)
+{
+    char text[WORKER_ERROR_SIZE];
+    snprintf (text, sizeof text, "events of the Stripe account '%.30s': %.135s", name, error);
+    for (struct shard *shard = worker->shards; shard < worker->shards + worker->shards_count; shard++)
+        if (shard->open) {
+            shard_add_dead (shard,
+                &(struct maitred_task){
+                    .kind = MAITRED_TASK_KIND_PAYMENT, .provider = shard->about, .about = shard->about, .error = text});
+            return true;
+        }
+    return false;
+}
+
 void payments_ended (struct worker *worker, const struct job *job)
 {
     struct payment_events *events = worker->payment_events;
@@ -396,6 +421,10 @@ void payments_ended (struct worker *worker, const struct job *job)
     if (account != NULL) {
         account->reading = false;
         account->failed = job->end == TASK_AGAIN;
+        account->failures = job->end == TASK_DONE ? 0 : account->failures + 1;
+        bool lasts = job->end == TASK_DEAD || account->failures >= ALARM_FAILURES;
+        if (!account->alarmed || job->end == TASK_DONE)
+            account->alarmed = lasts && !account->removed && raise_alarm (worker, name, job->error);
         account->read_ms = now_ms ();
     }
     pthread_mutex_unlock (&events->lock);

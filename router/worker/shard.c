@@ -240,10 +240,14 @@ static void add (struct heard *heard, const struct maitred_task *task)
     if (seq == 0) /* made up */
         seq = checksum64 (checksum64 (0, bytes_of (event->entity.b, sizeof event->entity.b)),
             bytes_of (event->providers[0].b, sizeof event->providers[0].b));
-    /* Made of the event alone: whoever hears it again makes the same one. */
-    made.task = task_id (shard, &task->provider, event->at_ms, seq << 16 | (heard->made++ & 0xffff));
+    /* Whoever hears the event again makes the same ids. If the webhooks have changed since, an id may be another task's. */
+    const struct job *known;
+    do {
+        made.task = task_id (shard, &task->provider, event->at_ms, seq << 16 | (heard->made++ & 0xffff));
+        known = find (shard, &made.task);
+    } while (known != NULL && (known->task.kind != task->kind || !maitre_id_equal (&known->task.hook, &task->hook)));
     made.due_ms = event->at_ms;
-    if (find (shard, &made.task) == NULL && !append (shard, &made, JOB_NEW))
+    if (known == NULL && !append (shard, &made, JOB_NEW))
         shard->missed = true;
 }
 

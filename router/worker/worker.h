@@ -10,7 +10,7 @@
  *
  * Invariants
  *   1. A task runs only after it was saved, and is forgotten only after its end was.
- *   2. Of tasks of a kind about the same thing one runs at a time, in order.
+ *   2. Of tasks of a kind about the same thing one runs at a time, in order; only a refused mail is overtaken.
  *   3. So everything is done at least once, and twice only when a worker ended in between: what must not happen twice carries run->key.
  */
 #ifndef MAITRED_ROUTER_WORKER_WORKER_H

@@ -25,6 +25,10 @@ mjs() { BIN=$BIN node --test --test-reporter=tap "$BATS_TEST_DIRNAME/worker/$1.m
   mjs calendars
 }
 
+@test "mail: a refused sender loses nothing" {
+  mjs mail_refused
+}
+
 @test "mail: bookings, orders, a place from the waiting list, and a link for who has no account" {
   mjs mail
 }

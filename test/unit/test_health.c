@@ -182,6 +182,20 @@ static void test_health__a_worker_that_died_is_an_error_and_one_that_was_stopped
     assert_string_equal (diagnosis (), "");
 }
 
+static void test_health__failing_outside_work_is_a_warning_while_a_worker_runs (void **state)
+{
+    (void) state;
+    cluster_of (3);
+    facts.nodes[1].condition.faults = HEALTH_FAULT_PAYMENTS_FAILING;
+    assert_string_equal (diagnosis (), "");
+    facts.activity.worker_active = true;
+    assert_string_equal (diagnosis (), "warning payments_failing");
+    facts.nodes[1].condition.faults = HEALTH_FAULT_CALENDARS_FAILING;
+    assert_string_equal (diagnosis (), "warning calendars_failing");
+    facts.nodes[1].condition.faults = HEALTH_FAULT_TASKS_ABANDONED;
+    assert_string_equal (diagnosis (), "warning tasks_abandoned");
+}
+
 static void test_health__links_that_ended_with_their_key_are_one_warning (void **state)
 {
     (void) state;
@@ -290,6 +304,7 @@ int main (void)
         cmocka_unit_test (test_health__clocks_that_are_all_wrong_show_against_log_time_and_the_caller),
         cmocka_unit_test (test_health__a_worker_that_died_is_an_error_and_one_that_was_stopped_becomes_one),
         cmocka_unit_test (test_health__links_that_ended_with_their_key_are_one_warning),
+        cmocka_unit_test (test_health__failing_outside_work_is_a_warning_while_a_worker_runs),
         cmocka_unit_test (test_health__an_old_backup_is_a_warning),
         cmocka_unit_test (test_health__a_replica_that_differs_is_an_error_until_it_is_refilled),
         cmocka_unit_test (test_health__replicas_without_a_majority_are_one_error_of_no_node),

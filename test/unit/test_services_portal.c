@@ -431,6 +431,9 @@ static void test_portal__mails_once_about_an_error_that_lasts (void **state)
         for (int i = 0; i < 5; i++, w->now_ms += HOUR_MS / 2) {
             (void) report_feed (&portal, failed);
             assert_int_equal (count_mails (), outage + (i >= 2));
+            struct services_alarm_search search = {0};
+            assert_true (services_search_alarms (&w->state, w->now_ms, &(size_t){100}, &search));
+            assert_int_equal (search.found, i >= 2 ? SERVICES_ALARM_CALENDARS : 0);
         }
         (void) import (&portal, NULL, 0);
         assert_false (read_calendar (&desk, &portal).has_failing_ms);

@@ -475,6 +475,60 @@ static void test_services_work__the_status_finds_a_link_of_an_ended_key_in_steps
     assert_false (finds_link_of (2));
 }
 
+static void test_services_work__only_a_wrong_address_is_abandoned_without_an_alarm (void **state)
+{
+    static const struct {
+        uint64_t kind, attempts;
+        const char *error;
+        bool dead;
+        unsigned alarm;
+    } cases[] = {{TASK_KIND_MAIL, 2, "", false, 0}, {TASK_KIND_MAIL, 3, "", false, SERVICES_ALARM_MAIL},
+        {TASK_KIND_MAIL, 1, "receipt: " TASK_ERROR_ADDRESS "was refused", true, 0},
+        {TASK_KIND_MAIL, 0, "too many tasks", true, SERVICES_ALARM_ABANDONED}, {TASK_KIND_WEBHOOK, 9, "", false, 0},
+        {TASK_KIND_WEBHOOK, 1, "", true, SERVICES_ALARM_ABANDONED},
+        {TASK_KIND_PAYMENT, 3, "", false, SERVICES_ALARM_PAYMENTS},
+        {TASK_KIND_PAYMENT, 1, "", true, SERVICES_ALARM_PAYMENTS}};
+    struct task tasks[] = {task (1), task (2), task (3)}, *last = &tasks[2];
+    (void) state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct services_alarm_search search = {0};
+        last->kind = cases[i].kind;
+        last->attempts = cases[i].attempts;
+        last->has_dead = last->dead = cases[i].dead;
+        last->has_error = true;
+        last->error = bytes_text (cases[i].error);
+        assert_int_equal (save (i, tasks, 3, NULL, 0), STATUS_OK);
+        assert_false (services_search_alarms (&w->state, w->now_ms, &(size_t){2}, &search));
+        assert_true (services_search_alarms (&w->state, w->now_ms, &(size_t){2}, &search));
+        assert_int_equal (search.found, cases[i].alarm);
+    }
+}
+
+static void test_services_work__the_desk_lists_the_failed_mails_of_one_booking (void **state)
+{
+    const struct work_failed_mails_request request = {.provider = provider, .about = task (99).task};
+    struct work_failed_mails_reply reply;
+    struct task tasks[16];
+    (void) state;
+    for (size_t i = 0; i < 16; i++) {
+        tasks[i] = task (i + 1);
+        tasks[i].about = request.about;
+        tasks[i].attempts = 1;
+    }
+    tasks[0].attempts = 0;
+    tasks[1].kind = TASK_KIND_WEBHOOK;
+    tasks[2].provider = other;
+    tasks[3].about = other;
+    tasks[4].has_dead = tasks[4].dead = true;
+    assert_int_equal (save (0, tasks, 16, NULL, 0), STATUS_OK);
+    assert_int_equal (world_read (w, METHOD_NUMBER_WORK_FAILED_MAILS, &rival, &request), STATUS_PERMISSION_DENIED);
+    assert_int_equal (world_read (w, METHOD_NUMBER_WORK_FAILED_MAILS, &owner, &request), STATUS_OK);
+    world_reply (w, &work_failed_mails_reply_type, &reply);
+    assert_int_equal (reply.total, 12);
+    assert_int_equal (reply.tasks_count, 10);
+    assert_true (reply.tasks[0].dead && id_equal (&reply.tasks[1].task, &tasks[15].task));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_work__##name, set_up, tear_down)
 
 int main (void)
@@ -494,6 +548,8 @@ int main (void)
         TEST (a_hand_over_revives_no_link_that_the_provider_has_ended),
         TEST (a_hand_over_retries_the_events_that_were_missed_and_no_others),
         TEST (the_status_finds_a_link_of_an_ended_key_in_steps),
+        TEST (only_a_wrong_address_is_abandoned_without_an_alarm),
+        TEST (the_desk_lists_the_failed_mails_of_one_booking),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

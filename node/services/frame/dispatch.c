@@ -306,6 +306,7 @@ static const struct service_method table[METHOD_NUMBER_MAX + 1] = {
     [METHOD_NUMBER_WORK_OPEN] = {.read = work_open_read},
     [METHOD_NUMBER_WORK_SAVE] = {.apply = work_save_apply},
     [METHOD_NUMBER_WORK_LIST] = {.read = work_list_read},
+    [METHOD_NUMBER_WORK_FAILED_MAILS] = {.read = work_failed_mails_read},
     [METHOD_NUMBER_WORK_RETRY] = {.apply = work_retry_apply, .prepare = work_retry_prepare},
     [METHOD_NUMBER_WORK_REMINDERS] = {.read = sweep_reminders_read},
     [METHOD_NUMBER_WORK_MISSED] = {.read = sweep_missed_read},

@@ -208,9 +208,6 @@ bool mail_is_current (enum mail_news news, const struct maitred_reservation *res
 enum mail_news mail_order_news (const struct maitred_order *order, uint64_t version);
 bool mail_order_is_delivered (const struct maitred_order *order);
 
-/* True if this reply to RCPT TO says that the recipient does not exist. Other refusals may pass. */
-bool mail_refusal_is_final (const char *reply);
-
 /* ---- mail_address.c */
 
 /* True for what may stand as it is in a header and in a command of SMTP. */

@@ -151,25 +151,3 @@ enum mail_news mail_order_news (const struct maitred_order *order, uint64_t vers
     }
     return news;
 }
-
-/* ---- SMTP replies */
-
-bool mail_refusal_is_final (const char *reply)
-{
-    if (reply[0] != '5' || strlen (reply) < 3)
-        return false;
-    const char *status = reply + 3 + strspn (reply + 3, " -");
-    if (strncmp (status, "5.", 2) == 0) { /* RFC 3463. 5.1.0, 5.1.7 and 5.1.8 are used for the sender's address */
-        static const char *const of_recipient[] = {"5.1.1", "5.1.2", "5.1.3", "5.1.4", "5.1.6", "5.1.10", "5.2.1"};
-        size_t len = strspn (status, "0123456789.");
-        for (size_t i = 0; i < sizeof of_recipient / sizeof *of_recipient; i++)
-            if (len == strlen (of_recipient[i]) && strncmp (status, of_recipient[i], len) == 0)
-                return true;
-        return false;
-    }
-    static const char *const of_sender[] = {"relay", "sender", "auth", "quota", "limit"};
-    for (size_t i = 0; i < sizeof of_sender / sizeof *of_sender; i++)
-        if (strcasestr (status, of_sender[i]) != NULL)
-            return false;
-    return strncmp (reply, "550", 3) == 0 || strncmp (reply, "551", 3) == 0 || strncmp (reply, "553", 3) == 0;
-}

@@ -397,6 +397,7 @@ const walk = [
   ["work.Open", "oa", () => ({ about: hotel })],
   ["work.Save", "oa", () => ({ about: hotel, version: 1000 }), { fine: ["STALE_VERSION"] }],
   ["work.List", "oa", () => ({ provider: hotel })],
+  ["work.FailedMails", "moa", () => ({ provider: hotel, about: hotel })],
   ["work.Retry", "oa", async () => ({ task: await given_up () })],
   ["work.Reminders", "oa", () => ({ about: hotel })],
   ["work.Missed", "oa", () => ({ about: hotel })],

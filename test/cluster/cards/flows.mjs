@@ -102,6 +102,7 @@ test ("refunds that fail at once or days later go to the desk, which can try aga
   for (const fault of ["rate_limit", "drop_answer"]) {
     stripe.own.settle_refund (newest ().id, "failed");
     const { step } = await stuck (id);
+    await until (async () => (await ask ("cluster.Status", {})).problems.some (one => one.kind === "payments_failing"), "the alarm");
     await agree (id, PRICE);
     next ("POST /v1/refunds", fault);
     await ask ("pay.Resolve", { payment: id, step: step.number });
@@ -144,6 +145,8 @@ test ("a provider is paid into its own account, and another account's events cha
   await agree (id, PRICE, account);
   await ask ("pay.SetCardAccount", { provider: own.id, account: "acct_Unconnected" });
   assert.match ((await reaches ((await begin (own)).id, "declined")).steps[0].problem, /no access/);
+  await until (async () => (await ask ("work.List", { dead: true })).tasks.some (one => /events of .*acct_Unconnected/.test (one.error)),
+    "a dead task that reports the unreadable events");
   await running.end ();
   account.refund ({ payment_intent: intent, amount: 300 });
   running = await worker (...options);

@@ -614,6 +614,8 @@ const routes = {
     return { path: `/v1/hooks/${json.id}`, token: admin, wrong: { path: `/v1/hooks/${nowhere}`, code: 404 } };
   },
   list_tasks: async () => ({ path: "/v1/tasks?dead=true", token: admin, wrong: { path: "/v1/tasks?dead=perhaps", field: "dead" } }),
+  list_failed_mails: async () => ({ path: `/v1/providers/${at.provider}/failed-mails?about=${nowhere}`, token: admin,
+    wrong: { path: `/v1/providers/${at.provider}/failed-mails?about=x`, field: "about" } }),
   retry_task: async () => {
     const task = at.provider.slice (0, 20) + "0".repeat (12), tasks = [{ task, kind: "mail", provider: at.provider, about: task, due_ms: 1, attempts: 1, dead: true }];
     const { version } = maitre ("work.Open", { about: at.provider });

@@ -130,8 +130,11 @@ task ("A2: a failed mail is sent again, and a stuck refund is settled", async ()
   let refuses = true;
   const server = await mailServer ({ refuse: line => refuses && line.includes (to) ? "550 5.1.1 no such mailbox" : undefined });
   await withWorker (mailOptions (server), async () => {
-    await api ("POST", "/v1/reservations", { ...stay (room), contact: { name: "Ann Daly", email: to } }, (await account ()).token);
+    const unsent = await api ("POST", "/v1/reservations", { ...stay (room), contact: { name: "Ann Daly", email: to } }, (await account ()).token);
     await until (async () => (await api ("GET", `/v1/tasks?dead=true&provider=${id}`)).tasks.length > 0, "the mail fails");
+    const desk = await visit (`/staff/${id}/bookings/${unsent.id}`, { user: await account ("operator") });
+    await desk.getByText (/An e-mail could not be sent.*no such mailbox/).waitFor ();
+    await checkPage (desk, "desk-failed-mail");
     const booking = await api ("POST", "/v1/reservations", stay (room), (await account ()).token);
     const payment = await api ("POST", "/v1/payments", { about: booking.id, way: "desk" });
     await api ("POST", `/v1/reservations/${booking.id}/cancel`, {});

@@ -112,7 +112,7 @@ test ("the sender's problems are retried; an unknown recipient is listed, and ge
   refusals.set (typo, `550 5.1.1 <${typo}>: User unknown`);
   const { reservation } = await book ([inn], { email: typo });
   const dead = await until (async () => (await tasks (inn.id, true))[0], "a dead task");
-  assert.deepEqual ([dead.about, dead.attempts, dead.error], [reservation, 1, "confirmation: the mail server answered: 550 5.1.1 <...>: User unknown"]);
+  assert.deepEqual ([dead.about, dead.attempts, dead.error], [reservation, 1, "confirmation: the address was refused: 550 5.1.1 <...>: User unknown"]);
   await ask ("reserve.Update", { reservation, contact: { email: right } });
   await ask ("work.Retry", { task: dead.task });
   await mail (right, "your booking");

@@ -5,8 +5,8 @@ import { setTimeout } from "node:timers/promises";
 import { ask, beside, provider, until, worker } from "./rig.mjs";
 import { mailServer } from "./smtp.mjs";
 
-test ("a mail is sent again only after a temporary refusal", async () => {
-  const replies = { spam: ["554 5.7.1 spam"], later: ["451 4.3.0 later", "550 5.4.5 daily quota"], slow: [] };
+test ("a mail is sent again unless the server refuses that very message", async () => {
+  const replies = { large: ["552 5.3.4 too big"], later: ["554 5.7.1 spam", "550 5.4.5 daily quota"], slow: [] };
   let delay;
   const { url, mails } = await mailServer ({ accept: async to => {
     if (to.startsWith ("slow"))
@@ -26,6 +26,6 @@ test ("a mail is sent again only after a temporary refusal", async () => {
   await delay;
   await until (async () => (await tasks (false)).length === 0, "all tasks to end");
   assert.deepEqual (Object.keys (replies).map (name => mails.filter (one => one.to === `${name}@example.com`).length), [1, 3, 1]);
-  assert.match ((await tasks (true))[0].error, /554 5\.7\.1 spam/);
+  assert.match ((await tasks (true))[0].error, /552 5\.3\.4 too big/);
   await running.end ();
 });

@@ -157,12 +157,13 @@ test ("a burst of more than 300 events outlasts a short outage of the receiver",
     response.writeHead (down ? 503 : 204).end ();
   });
   const other = await provider (), room = beside (other), events = 320;
-  await ask ("catalog.PutOffer", { offer: room, provider: other, kind: "room", name: "Loft", price_minor: 1, currency: "GBP",
-    bucket_kind: "night", first_bucket: 0, last_bucket: 999999, capacity: 1 });
   await present.end ();
   present = await worker ("--hooks", url);
   await ask ("hook.Put", { hook: beside (other), provider: other, url, kinds: ["offer"] });
-  for (let i = 0; i < events; i++)
+  // After the webhook, because a worker that is behind would also deliver an earlier event to it.
+  await ask ("catalog.PutOffer", { offer: room, provider: other, kind: "room", name: "Loft", price_minor: 1, currency: "GBP",
+    bucket_kind: "night", first_bucket: 0, last_bucket: 999999, capacity: 1 });
+  for (let i = 1; i < events; i++)
     await good ("PATCH", `/v1/offers/${room}`, { token: admin, body: { price_minor: 2 + i } });
   const waiting = async () => (await ask ("work.List", { provider: other, page_size: 1000 })).tasks.length;
   await until (async () => await waiting () === events, "all events to wait").catch (async error => {

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "router/worker/mail/mail.h"
+#include "router/worker/mail/mail_refusal.h"
 
 static const struct mail_sender sender = {"Seaview", "desk@example.com"};
 
@@ -255,18 +256,27 @@ static void test_worker_mail__an_old_address_is_repaired_or_named_as_wrong (void
     assert_non_null (mail_sender_read ("Seaview <desk@example.com", &from));
 }
 
-static void test_worker_mail__only_an_unknown_recipient_is_final (void **state)
+static void test_worker_mail__only_a_clear_refusal_is_final (void **state)
 {
     (void) state;
     static const char *const final[] = {
         "550 5.1.1 User unknown", "550-5.1.1 No such account", "556 5.1.10 Null MX", "550 No such user here"};
     static const char *const passing[] = {"", "450 4.1.1 Later", "530 5.7.0 Authentication required",
         "550 5.4.5 Daily quota exceeded", "554 5.7.1 Relay access denied", "550 relay not permitted",
-        "550 5.1.0 Sender address rejected", "553 5.1.8 Sender's domain not found"};
+        "550 5.1.0 Sender address rejected", "553 5.1.8 Sender's domain not found", "550 Access denied",
+        "550 5.1.1 Sender address rejected: User unknown", "552 5.2.2 Over quota"};
+    static const char *const of_sender[] = {"554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException",
+        "550 The from address does not match a verified Sender Identity.",
+        "554 Message rejected: Email address is not verified."};
     for (size_t i = 0; i < sizeof final / sizeof *final; i++)
-        assert_true (mail_refusal_is_final (final[i]));
+        assert_int_equal (mail_refusal_read ("RCPT", final[i]), MAIL_REFUSAL_RECIPIENT);
     for (size_t i = 0; i < sizeof passing / sizeof *passing; i++)
-        assert_false (mail_refusal_is_final (passing[i]));
+        assert_in_range (mail_refusal_read ("RCPT", passing[i]), MAIL_REFUSAL_UNCLEAR, MAIL_REFUSAL_SENDER);
+    for (size_t i = 0; i < sizeof of_sender / sizeof *of_sender; i++)
+        assert_int_equal (mail_refusal_read ("DATA", of_sender[i]), MAIL_REFUSAL_SENDER);
+    assert_int_equal (mail_refusal_read ("MAIL", final[0]), MAIL_REFUSAL_SENDER);
+    assert_int_equal (mail_refusal_read ("DATA", "554 5.7.1 Spam"), MAIL_REFUSAL_UNCLEAR);
+    assert_int_equal (mail_refusal_read ("DATA", "552 5.3.4 Too big"), MAIL_REFUSAL_MESSAGE);
 }
 
 static enum mail_news news_by_the_desk (enum maitred_reserve_stage from, enum maitred_reserve_stage to)
@@ -309,7 +319,7 @@ int main (void)
         cmocka_unit_test (test_worker_mail__an_order_has_its_number_and_table),
         cmocka_unit_test (test_worker_mail__addresses),
         cmocka_unit_test (test_worker_mail__an_old_address_is_repaired_or_named_as_wrong),
-        cmocka_unit_test (test_worker_mail__only_an_unknown_recipient_is_final),
+        cmocka_unit_test (test_worker_mail__only_a_clear_refusal_is_final),
         cmocka_unit_test (test_worker_mail__guests_hear_of_what_changes_for_them),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);

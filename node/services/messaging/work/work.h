@@ -65,7 +65,7 @@ bool work_retry_missed (struct service_call *call, const struct hook *hook);
 void work_dead_trim (struct service_call *call, struct work_mark *mark);
 
 service_apply work_lead_apply, work_save_apply, work_retry_apply, hook_put_apply, hook_remove_apply, hook_disable_apply;
-service_apply work_open_read, work_list_read, hook_list_read;
+service_apply work_open_read, work_list_read, work_failed_mails_read, hook_list_read;
 service_prepare work_retry_prepare;
 
 service_recount work_recount;

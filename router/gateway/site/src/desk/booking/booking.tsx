@@ -13,6 +13,7 @@ import { Loaded, Page } from "@/ui/page";
 import { StageBadge } from "../bookings/table";
 import { Folio } from "../money/folio";
 import { bookedLengthText, bookedPeriodText, momentText, readBooking, type Booking } from "../shared/bookings";
+import { FailedMails } from "../shared/failed-mails";
 import { hasWithdrawn, isShared, JointWith, withdrawnOthers } from "../shared/joint";
 import { StageButtons, TaskDialog, type Task } from "./actions";
 import { Charges } from "./charges";
@@ -79,6 +80,7 @@ function Notices({ booking, mayReinstate }: { booking: Booking; mayReinstate: bo
         </p>
       )}
       <Replaced request={booking} />
+      <FailedMails about={booking.id} />
     </>
   );
 }

@@ -7,6 +7,7 @@ import { useRole } from "@/api/role";
 import type { Order } from "@/api/types";
 import type { PageProps } from "@/app/routing";
 import { Folio } from "@/desk/money/folio";
+import { FailedMails } from "@/desk/shared/failed-mails";
 import { AcceptedTerms } from "@/guest/privacy/accept";
 import { useQueryString, withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
@@ -63,6 +64,7 @@ function StaffOrder({ order }: { order: Order }) {
   );
   return (
     <Page title={`${t("Order {number}", { number: numberOf(order) })} ${contact?.name ?? ""}`} actions={actions}>
+      {isDesk && <FailedMails about={order.id} />}
       <div class="with-side">
         <section class="card stack" aria-label={t("Order")}>
           <p class="row">
