@@ -7,6 +7,8 @@ import { checkEveryFetch } from "./contract.mjs";
 checkEveryFetch ();
 
 export const url = process.env.MAITRE_URL ?? "";
+/** The gateway itself, where `url` is a proxy in front of it. */
+export const direct = process.env.GATEWAY_URL ?? url;
 export const admin = process.env.MAITRE_TOKEN ?? "";
 export const password = "correct horse battery";
 
@@ -18,7 +20,7 @@ export const key = randomUUID;
  * @param {{token?: string, body?: unknown, headers?: Record<string, string>}} [more]
  */
 export async function call (verb, path, { token, body, headers = {} } = {}) {
-  const answer = await fetch (url + path, {
+  const answer = await fetch ((path === "/metrics" ? direct : url) + path, {
     method: verb,
     redirect: "manual",
     headers: {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { request } from "node:http";
 import { test } from "node:test";
-import { admin, call, good, hotel, key, url } from "./door.mjs";
+import { admin, call, direct, good, hotel, key, url } from "./door.mjs";
 import { located, png } from "./pictures.mjs";
 
 /** @param {string} id @param {Buffer} body */
@@ -50,10 +50,9 @@ test ("what is no picture, is cut off or is too large changes nothing", async ()
   for (const body of [Buffer.from ("<svg xmlns='http://www.w3.org/2000/svg'/>"), Buffer.alloc (0), png (400, 400).subarray (0, 100000)])
     assert.equal ((await upload (room, body, { "content-type": "image/png" })).json.reason, "BAD_PICTURE");
   assert.equal ((await upload (room, png (12001, 1))).json.reason, "PHOTO_TOO_LARGE");
-  const direct = process.env.GATEWAY_URL ?? url; // a proxy would wait for the body
   const tooLarge = await new Promise (resolve => request (`${direct}/v1/offers/${room}/photos`,
     { method: "POST", headers: { "content-length": 8 * 2 ** 20 + 1 } }, resolve).on ("error", resolve).flushHeaders ());
-  assert.equal (tooLarge.resume ().statusCode, 413); // before the body is sent
+  assert.equal (tooLarge.resume ().statusCode, 413); // before the body is sent, for which a proxy would wait
   assert.equal ((await good ("GET", `/v1/offers/${room}`)).json.version, 1);
 });
 

@@ -6,9 +6,11 @@ import { t } from "@/lib/i18n";
 
 export function FailedMails({ about }: { about: string }) {
   const provider = useProvider().id;
-  const { data } = useQuery(() => read("/v1/providers/{provider}/failed-mails", { provider, about }), [provider, about], {
-    refreshMs: 60_000,
-  });
+  const { data } = useQuery(
+    () => read("/v1/providers/{provider}/failed-mails", { provider, about }),
+    [provider, about],
+    { refreshMs: 60_000 },
+  );
   if (!data?.total) return null;
   const more = data.total - data.tasks.length;
   return (
@@ -16,7 +18,9 @@ export function FailedMails({ about }: { about: string }) {
       {data.tasks.map(({ id, dead, error }) => (
         <p key={id}>
           {dead ? t("An e-mail could not be sent.") : t("An e-mail has not gone out yet, and will be tried again.")}{" "}
-          <small class="user-text" lang="en">({error})</small>
+          <small class="user-text" lang="en">
+            ({error})
+          </small>
         </p>
       ))}
       {more > 0 && <p>{t("Further e-mails that failed: {count}", { count: more })}</p>}
