@@ -13,7 +13,7 @@ teardown() { show_logs; }
 
 mjs() { BIN=$BIN node --test --test-reporter=tap "$BATS_TEST_DIRNAME/worker/$1.mjs" 3>&-; }
 
-@test "a mail that is refused after its text is not offered again" {
+@test "a mail is offered again unless it is refused for its own text" {
   mjs mail_replies
 }
 
