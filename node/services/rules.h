@@ -35,6 +35,7 @@
  *   - dishes are struck; lowered bills, refunds and floats are recorded as changes
  *   - confirmed addresses and identities log in (accounts/alias); saved bookings; invitations to customer groups
  *   - owners limit what waiters may do
+ *   - invoices store VAT identifiers and exemptions, and credit notes what was unpaid; the desk lists failed mails
  *   - sales keep an offer's former resources and hours, and take the named units of its quota; conflicts are listed
  *   - joint bookings have answers, a conversation, waiting parts, and erasure by each provider
  *   - what waits for a business is indexed and mailed (messaging/inbox) */

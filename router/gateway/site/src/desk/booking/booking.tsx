@@ -14,6 +14,7 @@ import { StageBadge } from "../bookings/table";
 import { Folio } from "../money/folio";
 import { bookedLengthText, bookedPeriodText, momentText, readBooking, type Booking } from "../shared/bookings";
 import { hasWithdrawn, JointWith, withdrawnOthers } from "../shared/joint";
+import { FailedMails } from "../shared/failed-mails";
 import { StageButtons, TaskDialog, type Task } from "./actions";
 import { Charges } from "./charges";
 import { Guest } from "./guest";
@@ -79,6 +80,7 @@ function Notices({ booking, mayReinstate }: { booking: Booking; mayReinstate: bo
         </p>
       )}
       <Replaced request={booking} />
+      <FailedMails about={booking.id} />
     </>
   );
 }
