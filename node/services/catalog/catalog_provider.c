@@ -369,6 +369,10 @@ void catalog_provider_replace (struct service_call *call, const struct put_provi
     provider.tax_number = request->tax_number;
     provider.has_mails_per_day = request->has_mails_per_day;
     provider.mails_per_day = request->mails_per_day;
+    provider.has_check_in_minute = request->has_check_in_minute;
+    provider.check_in_minute = request->check_in_minute;
+    provider.has_check_out_minute = request->has_check_out_minute;
+    provider.check_out_minute = request->check_out_minute;
     /* Without a word on it the maker owns it, and a change leaves it as it is. */
     if (request->has_owner) {
         provider.owner = request->owner;
