@@ -45,15 +45,20 @@ function fillUrl(path: string, params: unknown): string {
 
 const offline = (reason: string) => new Refusal({ type: "", title: "", status: 0, reason, detail: reason });
 
+/** While staff see the pages `of` their business as guests do, what is free and what it costs is asked without a login. */
+export const preview: { of?: string } = {};
+const PREVIEWED = /^\/v1\/(search|free|offers|quotes|reservations\/quote|providers\/\w+\/(tables|menu))\b/;
+
 async function attempt(url: string, init: RequestInit, options: Options): Promise<Blob> {
   const headers = new Headers(init.headers);
   const key = options.guestKey ?? pageGuestKey();
   if (key) headers.set("Authorization", `Bearer ${key}`);
   const timeout = AbortSignal.timeout(options.timeoutMs ?? 15_000);
   const signal = options.signal ? AbortSignal.any([options.signal, timeout]) : timeout;
+  const isAnonymous = isEmbedded || (preview.of !== undefined && PREVIEWED.test(url));
   let response: Response, body: Blob;
   try {
-    response = await fetch(url, { ...init, headers, signal, credentials: isEmbedded ? "omit" : "same-origin" });
+    response = await fetch(url, { ...init, headers, signal, credentials: isAnonymous ? "omit" : "same-origin" });
     body = await response.blob();
   } catch {
     options.signal?.throwIfAborted();

@@ -5,6 +5,7 @@ import { apiEvents, read, write } from "@/api/client";
 import { SessionContext } from "@/api/session";
 import type { Provider, Session } from "@/api/types";
 import { isEnglishPage, isStaffPage, language, languages, loadLanguage, t, type Language } from "@/lib/i18n";
+import { mayLeave } from "@/lib/leave";
 import { preferences } from "@/lib/storage";
 import { ConfirmHost } from "@/ui/dialog";
 import { SelectField } from "@/ui/fields";
@@ -64,6 +65,7 @@ export function App({ firstSession }: { firstSession: Session }) {
   }, [session.login]);
   useEffect(() => void (document.documentElement.lang = language()));
   const chooseLanguage = async (next: Language) => {
+    if (!(await mayLeave())) return setSession({ ...session }); // shows the present language again
     await loadLanguage(next);
     preferences.set("language", next);
     setChosen(chosen + 1);

@@ -2,6 +2,7 @@
 import { isRefusal } from "@/api/client";
 import { ProviderContext, readProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
+import { Visit } from "@/guest/business/visit";
 import { Loaded, NotFound } from "@/ui/page";
 import { useBrand } from "./brand";
 import { businessRoutes } from "./routes";
@@ -17,7 +18,9 @@ export default function BusinessFrame({ name }: PageProps<"name">) {
       {provider => (
         <ProviderContext.Provider value={provider}>
           <SuspensionNotice />
-          <Routes routes={businessRoutes} depth={location.pathname.startsWith("/embed/") ? 2 : 1} />
+          <Visit>
+            <Routes routes={businessRoutes} depth={location.pathname.startsWith("/embed/") ? 2 : 1} />
+          </Visit>
         </ProviderContext.Provider>
       )}
     </Loaded>

@@ -4,11 +4,13 @@ import { write } from "@/api/client";
 import { hasRole, loginUrl, useSession } from "@/api/session";
 import type { Provider } from "@/api/types";
 import { t } from "@/lib/i18n";
+import { mayLeave } from "@/lib/leave";
 import { storage } from "@/lib/storage";
 import { ActionButton } from "@/ui/action";
 import { Brand } from "./brand";
 
 export async function logOut() {
+  if (!(await mayLeave())) return;
   await write("delete", "/v1/session", {});
   storage.clear();
   location.assign("/"); // a new page keeps nothing of the user in memory

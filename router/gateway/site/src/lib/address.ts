@@ -1,5 +1,6 @@
 // The page's address as state: what is kept there survives reload, sharing, login and Back.
 import { useLocation } from "preact-iso/router";
+import { leaveFor } from "./leave";
 
 type Values = Record<string, string | number | boolean | undefined>;
 
@@ -21,4 +22,7 @@ export function useQueryString(): [Partial<Record<string, string>>, (changes: Va
 }
 
 /** Goes to another page. `replace` leaves no step for Back. */
-export const useNavigate = (): ((url: string, replace?: boolean) => void) => useLocation().route;
+export function useNavigate() {
+  const { route } = useLocation();
+  return (url: string, replace?: boolean) => leaveFor(url, () => route(url, replace));
+}

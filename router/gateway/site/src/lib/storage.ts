@@ -33,14 +33,36 @@ function guarded(area: () => Storage) {
 export const storage = guarded(() => sessionStorage);
 export const preferences = guarded(() => localStorage);
 
+const VISITOR_IDLE_MS = 600_000;
+
+function visitorValues(): Partial<Record<string, string>> {
+  const { at = 0, values = {} } = JSON.parse(storage.get("visitor") ?? "{}") as { at?: number; values?: object };
+  return Date.now() - at < VISITOR_IDLE_MS ? values : {};
+}
+
+/**
+ * What a guest types about themselves. The device may be shared, so it ends when they book, leave the business's
+ * pages, open the site anew, or type nothing for ten minutes.
+ */
+export const visitor = {
+  get: (name: string) => visitorValues()[name],
+  set: (name: string, value: string) =>
+    storage.set("visitor", JSON.stringify({ at: Date.now(), values: { ...visitorValues(), [name]: value } })),
+};
+
+export const forgetVisitor = () => storage.set("visitor", "{}");
+
+const [pageLoad] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
+if (pageLoad?.type !== "reload") forgetVisitor();
+
 /** State that survives reload, login and Back, such as a basket. `name` must not change while it is mounted. */
-export function useStored<T>(name: string, initial: T): [T, (value: T) => void] {
+export function useStored<T>(name: string, initial: T, area: typeof visitor = storage): [T, (value: T) => void] {
   const [value, setValue] = useState(() => {
-    const stored = storage.get(name);
+    const stored = area.get(name);
     return stored === undefined ? initial : (JSON.parse(stored) as T);
   });
   const store = (next: T) => {
-    storage.set(name, JSON.stringify(next ?? null));
+    area.set(name, JSON.stringify(next ?? null));
     setValue(next);
   };
   return [value, store];

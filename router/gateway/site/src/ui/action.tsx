@@ -1,6 +1,7 @@
 // Buttons and forms that run a request: once at a time, with its refusal shown next to them.
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useContext, useEffect, useRef, useState } from "preact/hooks";
+import { EditsContext, useTracking } from "./edits";
 import { explain } from "./refusals";
 import { toast } from "./toast";
 
@@ -67,9 +68,10 @@ export function ActionButton({ onClick, label, disabled, children, ...rest }: Bu
 }
 
 interface FormProps {
+  /** It returns false if the user decided against it. */
   onSubmit: () => unknown;
-  /** The text of the submit button. */
-  submit: string;
+  /** The text of the submit button. Without one, the page's Save submits the form. */
+  submit: string | undefined;
   danger?: boolean;
   disabled?: boolean;
   /** Further buttons, after the submit button. */
@@ -88,16 +90,24 @@ export function Form({ onSubmit, submit, danger, disabled, buttons, subject, chi
   useEffect(() => {
     if (error !== undefined) actions.current?.scrollIntoView({ block: "nearest" });
   }, [error]);
+  const edits = useContext(EditsContext);
+  const form = useRef<HTMLFormElement>(null);
+  const send = useTracking(form, !submit, async () => {
+    let isDone = false;
+    if (!disabled) await run(async () => (isDone = (await onSubmit()) !== false));
+    return isDone;
+  });
   const handle = (event: Event) => {
     event.preventDefault();
     event.stopPropagation();
-    if (!disabled) void run(onSubmit);
+    if (!submit) edits?.events.dispatchEvent(new Event("save"));
+    else if (!busy) void send();
   };
   return (
-    <form class={`stack ${rest.class ?? ""}`} onSubmit={handle}>
+    <form ref={form} class={`stack ${rest.class ?? ""}`} onSubmit={handle} onChange={edits && clearError}>
       {children}
       <ErrorMessage error={error} />
-      <div class="row" ref={actions}>
+      <div class="row" ref={actions} hidden={!submit}>
         <button
           class={danger ? "danger" : "primary"}
           aria-busy={busy}

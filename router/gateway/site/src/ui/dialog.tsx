@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
-import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useContext, useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { t } from "@/lib/i18n";
+import { EditsContext } from "./edits";
 
 interface Props {
   title: string;
@@ -19,16 +20,21 @@ export function Dialog({ title, onClose, wide, children }: Props) {
     dialog?.querySelector<HTMLElement>("[autofocus], input, select, textarea")?.focus();
     return () => dialog?.close(); // returns the focus
   }, []);
+  const edits = useContext(EditsContext);
+  const close = async () => {
+    if (!edits || !element.current || (await edits.mayDiscard(element.current))) onClose();
+    else if (!element.current.open) element.current.showModal(); // a repeated Escape cannot be prevented
+  };
   const cancel = (event: Event) => {
     if (event.target !== element.current) return; // a file field's cancel event bubbles
     event.preventDefault();
-    onClose();
+    void close();
   };
   return (
     <dialog ref={element} class={wide ? "wide" : undefined} aria-labelledby={heading} onCancel={cancel}>
       <div class="row between">
         <h2 id={heading}>{title}</h2>
-        <button type="button" class="quiet" aria-label={t("Close")} onClick={onClose}>
+        <button type="button" class="quiet" aria-label={t("Close")} onClick={() => void close()}>
           ×
         </button>
       </div>
@@ -42,6 +48,8 @@ interface Question {
   text?: ComponentChildren;
   /** Names what will happen: "Refund £20.00". */
   button: string;
+  /** The other button, if "Go back" could be misread. */
+  cancel?: string;
   danger?: boolean;
 }
 
@@ -66,7 +74,7 @@ export function ConfirmHost() {
         <button class={asked.danger ? "danger" : "primary"} onClick={event => event.detail < 2 && answer(true)}>
           {asked.button}
         </button>
-        <button onClick={() => answer(false)}>{t("Go back")}</button>
+        <button onClick={() => answer(false)}>{asked.cancel ?? t("Go back")}</button>
       </div>
     </Dialog>
   );

@@ -83,8 +83,10 @@ function useTyped(
   return [text, (next: string) => setTyped({ text: next, before: value })] as const;
 }
 
-/** An empty field is undefined. */
-export function NumberField(props: Value<number | undefined> & { min?: number; max?: number; step?: number }) {
+/** An empty field is undefined. `unit` is shown beside the number. */
+export function NumberField(
+  props: Value<number | undefined> & { min?: number; max?: number; step?: number | "any"; unit?: ComponentChildren },
+) {
   const { min = 0, max, step } = props;
   const parse = (text: string) => (text === "" ? undefined : Number(text));
   const [text, setText] = useTyped(props.value, parse, String);
@@ -92,17 +94,27 @@ export function NumberField(props: Value<number | undefined> & { min?: number; m
     setText(next);
     props.onChange(parse(next));
   };
+  const input = (control: Control) => (
+    <input
+      {...control}
+      type="number"
+      {...{ min, max, step }}
+      value={text}
+      onInput={event => change(event.currentTarget.value)}
+    />
+  );
   return (
     <Field {...props}>
-      {control => (
-        <input
-          {...control}
-          type="number"
-          {...{ min, max, step }}
-          value={text}
-          onInput={event => change(event.currentTarget.value)}
-        />
-      )}
+      {control =>
+        props.unit ? (
+          <span class="with-unit">
+            {input(control)}
+            {props.unit}
+          </span>
+        ) : (
+          input(control)
+        )
+      }
     </Field>
   );
 }

@@ -64,7 +64,7 @@ function PostCharge({ booking: { id, own, offers, currency }, onClose }: TaskPro
             onChange={choose}
           />
         )}
-        <TextField label={t("Description")} required maxLength={120} placeholder={t("Minibar")} {...bind("name")} />
+        <TextField label={t("Description")} required maxLength={120} {...bind("name")} />
         <div class="columns">
           <MoneyField label={t("Price, including VAT")} required currency={currency} {...bind("price")} />
           <NumberField label={t("Quantity")} required min={1} max={1000} {...bind("quantity")} />
@@ -193,7 +193,7 @@ export function Charges({ booking }: { booking: Booking }) {
         </tbody>
       </Table>
       {(state === "cancelled" || booking.stage === "no_show") && (
-        <small>{t("The folio shows what is still owed of this.")}</small>
+        <small>{t("The balance shows what is still owed of this.")}</small>
       )}
       {open === "post" && <PostCharge booking={booking} onClose={() => setOpen(undefined)} />}
       {open === "waive" && <WaiveFees booking={booking} onClose={() => setOpen(undefined)} />}

@@ -114,7 +114,7 @@ export function NoShow({ booking, onClose }: TaskProps) {
       <p>
         {owed > 0 && !waive
           ? t("A no-show costs the guest {amount}.", { amount: money(owed, currency) })
-          : t("The guest owes nothing for the stay.")}{" "}
+          : t("The guest owes nothing for the booking.")}{" "}
         {t("Anything paid beyond that is refunded.")}
       </p>
       {!isTable && (

@@ -1,7 +1,7 @@
 // What was booked, and in which rooms.
 import { useState } from "preact/hooks";
 import { write } from "@/api/client";
-import { isVenue, useProvider } from "@/api/provider";
+import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Schemas } from "@/api/types";
 import { dayOf, daysBetween, isDay, today } from "@/lib/dates";
@@ -59,7 +59,7 @@ function AssignForm({
     toast(
       sentences(
         t("{name} has {noun} {unit}.", { ...word, name: booking.name, unit: draft.unit }),
-        moved && t("{moved, plural, one {# other stay} other {# other stays}} moved.", { moved }),
+        moved && t("{moved, plural, one {# other booking} other {# other bookings}} moved.", { moved }),
       ),
     );
     onClose();
@@ -80,7 +80,7 @@ function AssignForm({
       )}
       <Checkbox
         label={t("Lock")}
-        hint={t("A locked stay is never moved to make space for others.")}
+        hint={t("A locked booking is never moved to make space for others.")}
         {...bind("lock")}
       />
     </Form>
@@ -119,7 +119,7 @@ export function Stay({ booking }: { booking: Booking }) {
   const [assigning, setAssigning] = useState<Assignment | undefined>(undefined);
   const { id, own, offers, stage, assignments = [], cancellation } = booking;
   const word = unitWord(provider);
-  const title = isVenue(provider) ? t("Booked") : t("Stay");
+  const title = provider.kind === "hotel" ? t("Stay") : t("Booked");
   const movable = ["held", "requested", "confirmed", "checked_in"].includes(stage)
     ? presentAssignments(assignments)
     : [];

@@ -1,5 +1,5 @@
 // All bookings of a provider, filtered and paged by the server.
-import { isVenue, useProvider } from "@/api/provider";
+import { useProvider } from "@/api/provider";
 import { usePages } from "@/api/query";
 import { useQueryString } from "@/lib/address";
 import { t } from "@/lib/i18n";
@@ -43,8 +43,8 @@ export default function Bookings() {
           options={[["", t("Any")], ...Object.entries(stages()).map(([stage, { name }]) => [stage, name] as const)]}
           {...bind("stage")}
         />
-        <TextField label={isVenue(provider) ? t("From") : t("Staying from")} type="date" {...bind("from")} />
-        <TextField label={isVenue(provider) ? t("Until") : t("Staying until")} type="date" {...bind("to")} />
+        <TextField label={provider.kind !== "hotel" ? t("From") : t("Staying from")} type="date" {...bind("from")} />
+        <TextField label={provider.kind !== "hotel" ? t("Until") : t("Staying until")} type="date" {...bind("to")} />
       </div>
       <div class="stack" aria-busy={pages.loading}>
         <PagedList pages={pages} empty={isFiltered ? t("No booking matches.") : t("There are no bookings yet.")}>

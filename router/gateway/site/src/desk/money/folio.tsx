@@ -30,13 +30,14 @@ export async function readBill(about: string, provider: string) {
   };
 }
 
-export function Folio({ about, isHold }: { about: string; isHold?: boolean }) {
+export function Folio({ about, isHold, isOrder }: { about: string; isOrder?: boolean; isHold?: boolean }) {
   const provider = useProvider();
+  const title = provider.kind === "hotel" && !isOrder ? t("Folio") : t("Bill");
   const [paying, setPaying] = useState(false);
   const query = useQuery(() => readBill(about, provider.id), [about, provider.id]);
   return (
-    <section class="card stack" aria-label={t("Folio")}>
-      <h2>{t("Folio")}</h2>
+    <section class="card stack" aria-label={title}>
+      <h2>{title}</h2>
       <Loaded query={query}>
         {({ bill, payments, lines }) => {
           const { currency, due_minor: due = 0, credit_minor: credit = 0, refunding_minor: refunding = 0 } = bill;

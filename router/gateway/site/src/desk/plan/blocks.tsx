@@ -37,7 +37,7 @@ export function NewBlock({ plan, day, onClose }: { plan: Plan; day: string; onCl
     toast(
       sentences(
         t("{Noun} {unit} is blocked.", { ...word, unit: draft.unit }),
-        moved && t("{moved, plural, one {# stay} other {# stays}} moved.", { moved }),
+        moved && t("{moved, plural, one {# booking} other {# bookings}} moved.", { moved }),
       ),
     );
     onClose();
@@ -66,8 +66,8 @@ export function NewBlock({ plan, day, onClose }: { plan: Plan; day: string; onCl
               period: periodText(stay, provider.zone),
             })}{" "}
             {stay.locked || stay.stage === "checked_in"
-              ? t("Move this stay first.")
-              : t("The stay moves to another one if it can.")}
+              ? t("Move this booking first.")
+              : t("The booking moves to another one if it can.")}
           </p>
         ))}
         <TextField label={t("Reason")} required maxLength={200} placeholder={t("Repair")} {...bind("reason")} />

@@ -36,7 +36,7 @@ export async function assignDropped(move: Move, swap = false) {
   toast(
     sentences(
       t("{guest} is now in {unit}.", { guest, unit }),
-      moved && t("{moved, plural, one {# other stay} other {# other stays}} moved.", { moved }),
+      moved && t("{moved, plural, one {# other booking} other {# other bookings}} moved.", { moved }),
     ),
     { undo },
   );
@@ -149,7 +149,7 @@ function DropForm({ move, booking, onClose }: { move: Move; booking: Booking; on
         <p class="notice warning">
           <Linked
             href={staffUrl(provider, `/bookings/${booking.id}`)}
-            text={t("This stay consists of several parts. <a>Open the booking</a> to change its dates.")}
+            text={t("This booking has several parts. <a>Open it</a> to change its dates.")}
           />
         </p>
       )}

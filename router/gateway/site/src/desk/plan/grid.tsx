@@ -248,13 +248,13 @@ export function Grid({ rows, axis, onDrop, onBlock }: Props) {
           ? t(
               "{guest} to {unit}, {period}. Arrows move it, Shift and arrows change its length, Enter drops it, Escape cancels.",
               {
-                guest: carried.stay.guest ?? t("Stay"),
+                guest: carried.stay.guest ?? t("Booking"),
                 unit: carried.row.unit?.name ?? t("no unit"),
                 period: periodText(carried, provider.zone),
               },
             )
           : t(
-              "Drag a stay or its right edge, or click an empty place to book it. Keyboard: arrows choose a stay, Enter opens it, Space picks it up.",
+              "Drag a booking or its right edge, or click an empty place to book it. Keyboard: arrows choose a booking, Enter opens it, Space picks it up.",
             )}
       </p>
     </>

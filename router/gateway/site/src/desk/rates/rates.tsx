@@ -35,11 +35,11 @@ async function readCells(offer: Offer, first: string): Promise<Cell[]> {
   });
 }
 
-function restrictionsOf({ effective }: Cell): string[] {
+function restrictionsOf({ effective, offer }: Cell): string[] {
   const { closed, closed_to_arrival, min_stay = 1, max_stay, min_notice_minutes, max_notice_days } = effective;
   if (closed) return [t("Closed")];
   return [
-    closed_to_arrival && t("No arrival"),
+    closed_to_arrival && (offer.kind === "room" ? t("No arrival") : t("No start")),
     min_stay > 1 && t("Min {min_stay}", { min_stay }),
     max_stay && t("Max {max_stay}", { max_stay }),
     min_notice_minutes && t("{hours} h notice", { hours: Math.round(min_notice_minutes / 6) / 10 }),

@@ -4,6 +4,7 @@ import { useRole } from "@/api/role";
 import type { Body, Offer } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { weekdayName } from "@/lib/weekly";
+import { DurationField } from "@/owner/parts/fields";
 import { Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { Checkbox, MoneyField, NumberField, SelectField, useDraft } from "@/ui/fields";
@@ -24,7 +25,7 @@ interface Draft extends Range {
   price?: number;
   minStay?: number;
   maxStay?: number;
-  noticeHours?: number;
+  noticeMinutes?: number;
   daysAhead?: number;
   sales: string;
   arrival: string;
@@ -42,7 +43,7 @@ const clearings = () =>
   [
     ["", t("Nothing")],
     ["price_minor", t("The price")],
-    ["min_stay max_stay", t("Minimum and maximum stay")],
+    ["min_stay max_stay", t("Minimum and maximum length")],
     ["min_notice_minutes max_notice_days", t("Notice")],
     ["all", t("Everything")],
   ] as const;
@@ -54,7 +55,7 @@ function changesOf(draft: Draft): Partial<Body<"patch", "/v1/offers/{id}/days">>
     price_minor: draft.price,
     min_stay: draft.minStay,
     max_stay: draft.maxStay,
-    min_notice_minutes: draft.noticeHours === undefined ? undefined : Math.round(draft.noticeHours * 60),
+    min_notice_minutes: draft.noticeMinutes,
     max_notice_days: draft.daysAhead,
     closed: draft.sales ? draft.sales === "closed" : undefined,
     closed_to_arrival: draft.arrival ? draft.arrival === "closed" : undefined,
@@ -67,6 +68,7 @@ export function SetDays({ range, offers, onClose }: { range: Range; offers: Offe
   const isOwner = useRole() === "owner";
   const { draft, bind, change } = useDraft<Draft>({ ...range, weekdays: [...week], sales: "", arrival: "", clear: "" });
   const chosen = offers.filter(({ id }) => draft.offers.includes(id));
+  const hasRooms = offers.some(({ kind }) => kind === "room");
   const currency = (chosen[0] ?? offers[0])?.currency ?? "";
   const save = async () => {
     const changes = changesOf(draft);
@@ -98,7 +100,11 @@ export function SetDays({ range, offers, onClose }: { range: Range; offers: Offe
           />
           <DayField label={t("Last day")} min={draft.first} {...bind("last")} />
           <SelectField<string> label={t("Sales")} options={openings()} {...bind("sales")} />
-          <SelectField<string> label={t("Arrivals")} options={openings()} {...bind("arrival")} />
+          <SelectField<string>
+            label={hasRooms ? t("Arrivals") : t("Starting on these days")}
+            options={openings()}
+            {...bind("arrival")}
+          />
         </div>
         <fieldset>
           <legend>{t("Weekdays")}</legend>
@@ -111,8 +117,12 @@ export function SetDays({ range, offers, onClose }: { range: Range; offers: Offe
                 onChange={on => change({ weekdays: toggled(draft.weekdays, day, on) })}
               />
             ))}
-            <button type="button" class="quiet small" onClick={() => change({ weekdays: ["friday", "saturday"] })}>
-              {t("Only weekend nights")}
+            <button
+              type="button"
+              class="quiet small"
+              onClick={() => change({ weekdays: hasRooms ? ["friday", "saturday"] : ["saturday", "sunday"] })}
+            >
+              {hasRooms ? t("Only weekend nights") : t("Only weekends")}
             </button>
           </div>
         </fieldset>
@@ -131,14 +141,30 @@ export function SetDays({ range, offers, onClose }: { range: Range; offers: Offe
         </fieldset>
         {isOwner ? (
           <div class="columns">
-            <NumberField label={t("Minimum stay")} min={1} max={366} {...bind("minStay")} />
-            <NumberField label={t("Maximum stay")} min={1} max={366} {...bind("maxStay")} />
-            <NumberField label={t("Least notice, hours")} max={8784} step={0.25} {...bind("noticeHours")} />
+            <NumberField
+              label={hasRooms ? t("Minimum stay") : t("Minimum length")}
+              min={1}
+              max={366}
+              {...bind("minStay")}
+            />
+            <NumberField
+              label={hasRooms ? t("Maximum stay") : t("Maximum length")}
+              min={1}
+              max={366}
+              {...bind("maxStay")}
+            />
+            <DurationField
+              label={t("Least notice")}
+              stored="minute"
+              usual="hour"
+              max={8784 * 60}
+              {...bind("noticeMinutes")}
+            />
             <NumberField label={t("Most days ahead")} max={3660} {...bind("daysAhead")} />
             <SelectField<string> label={t("Put back to the usual")} options={clearings()} {...bind("clear")} />
           </div>
         ) : (
-          <p class="muted">{t("Only an owner changes prices, lengths of stay and notice.")}</p>
+          <p class="muted">{t("Only an owner changes prices, lengths and notice.")}</p>
         )}
         <small>{t("Empty fields stay as they are.")}</small>
       </Form>

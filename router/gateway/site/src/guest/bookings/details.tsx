@@ -4,6 +4,7 @@ import type { Provider, Reservation } from "@/api/types";
 import { isEmbedded } from "@/app/embedded";
 import { withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
+import { MapLink } from "@/ui/map-link";
 import { ItemSummary, Telephone } from "../shared/item-summary";
 import {
   dotted,
@@ -23,7 +24,7 @@ function Place({ provider, booking }: { provider: Provider; booking: Reservation
       <h3>
         <a href={businessUrl(provider)}>{provider.name}</a>
       </h3>
-      {provider.address && <p class="user-text">{provider.address}</p>}
+      {provider.address && <MapLink address={provider.address} />}
       <p class="row">
         {provider.telephone && <Telephone number={provider.telephone} />}
         <a

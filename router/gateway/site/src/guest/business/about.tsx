@@ -4,6 +4,7 @@ import type { Schemas } from "@/api/types";
 import { addDays, addMinutes, formatAs, formatClock, formatShortDay, today } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { WEEKDAYS } from "@/lib/weekly";
+import { MapLink } from "@/ui/map-link";
 import { Telephone } from "../shared/item-summary";
 import { Amount } from "../shared/price-lines";
 
@@ -53,7 +54,7 @@ export function About() {
   return (
     <div class="card stack">
       <h2>{t("Contact")}</h2>
-      {address && <p class="user-text">{address}</p>}
+      {address && <MapLink address={address} />}
       {telephone && <Telephone number={telephone} />}
       <a class="button no-print" href={`/messages/new?to=${id}`}>
         {t("Send a message")}

@@ -5,6 +5,7 @@ import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
 import { isEmbedded } from "@/app/embedded";
 import { t } from "@/lib/i18n";
+import { MapLink } from "@/ui/map-link";
 import { Empty, Loaded, Page } from "@/ui/page";
 import { useQueryString } from "@/lib/address";
 import { useBasket, type Basket } from "../shared/basket";
@@ -74,7 +75,7 @@ export default function Business() {
   const basket = useBasket();
   const offers = useQuery(() => readOffers(provider.id), [provider.id]);
   return (
-    <Page title={provider.name} subtitle={!isEmbedded && provider.address}>
+    <Page title={provider.name} subtitle={!isEmbedded && provider.address && <MapLink address={provider.address} />}>
       <Unfinished />
       {!isEmbedded && provider.photos && (
         <Gallery photos={provider.photos} name={provider.name} class="business-cover" />

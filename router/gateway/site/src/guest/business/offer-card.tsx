@@ -10,7 +10,7 @@ import { money } from "@/lib/money";
 import { Loaded } from "@/ui/page";
 import { explain } from "@/ui/refusals";
 import type { Basket } from "../shared/basket";
-import { dayHoursText, dotted, type Item } from "../shared/items";
+import { dayHoursText, dotted, nightsText, type Item } from "../shared/items";
 import { answerOf, quoteItems } from "../shared/quote";
 import { TermsLine } from "../shared/terms";
 import { Gallery } from "./gallery";
@@ -97,7 +97,11 @@ export function QuotedRate({ offer, item, name, basket }: { offer: Offer; item: 
           <Rate name={name} price={{ ...quote, item }} basket={basket} />
         ) : (
           <div class="business-rate wrap">
-            <p>{explain(refusal)}</p>
+            <p>
+              {offer.kind === "room" && isRefusal(refusal, "TOO_SHORT") && refusal.problem.limit
+                ? t("The minimum stay for these dates is {nights}.", { nights: nightsText(refusal.problem.limit) })
+                : explain(refusal)}
+            </p>
             {isRefusal(refusal, "SOLD_OUT") && !basket.isFull && (
               <div class="row">
                 {!offer.policy?.approval && (

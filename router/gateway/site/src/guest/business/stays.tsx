@@ -11,7 +11,16 @@ import { Loaded } from "@/ui/page";
 import { toast } from "@/ui/toast";
 import type { Basket } from "../shared/basket";
 import { FreeDays } from "../shared/free-days";
-import { countedName, dotted, firstDayOf, partyText, postpone, whenText, type Item } from "../shared/items";
+import {
+  countedName,
+  dotted,
+  firstDayOf,
+  partyText,
+  postpone,
+  stayTimesText,
+  whenText,
+  type Item,
+} from "../shared/items";
 import { partyOf, wishOf, wishQuery, type Wish } from "../shared/wish";
 import { DateFields, PartyFields } from "../shared/wish-fields";
 import { OfferCard, QuotedRate, Rate } from "./offer-card";
@@ -89,7 +98,8 @@ function Month({ offers, wish, basket }: { offers: Offer[]; wish: Wish; basket: 
 }
 
 export function Stays({ offers, basket }: { offers: Offer[]; basket: Basket }) {
-  const { id: provider, zone = "UTC" } = useProvider();
+  const business = useProvider();
+  const { id: provider, zone = "UTC" } = business;
   const [query] = useQueryString();
   const wish = wishOf(query, zone);
   const kinds = [...new Set(offers.map(offer => offer.kind))];
@@ -104,6 +114,7 @@ export function Stays({ offers, basket }: { offers: Offer[]; basket: Basket }) {
   return (
     <section class="stack">
       <h2>{nights ? t("Choose your room") : t("Choose a day")}</h2>
+      {nights && stayTimesText(business) && <p class="muted">{stayTimesText(business)}</p>}
       {!nights && <Month offers={offers} wish={wish} basket={basket} />}
       <WishForm key={JSON.stringify(wish)} wish={wish} nights={nights} />
       <p class="muted" role="status">

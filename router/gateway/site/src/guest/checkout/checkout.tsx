@@ -8,7 +8,7 @@ import { useSession } from "@/api/session";
 import { useNavigate, useQueryString } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
-import { useStored } from "@/lib/storage";
+import { forgetVisitor, useStored, visitor } from "@/lib/storage";
 import { ErrorMessage, useAction } from "@/ui/action";
 import { TextField } from "@/ui/fields";
 import { Empty, Loaded, Page } from "@/ui/page";
@@ -44,7 +44,7 @@ function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded
   const navigate = useNavigate();
   const [query] = useQueryString();
   const form = useContact();
-  const [note, setNote] = useStored("booking-note", "");
+  const [note, setNote] = useStored("booking-note", "", visitor);
   const [newKey] = useState(newGuestKey);
   const guestKey = login ? undefined : newKey;
   const items = prepaidFirst(basket.items, expanded);
@@ -86,8 +86,7 @@ function CheckoutForm({ basket, expanded }: { basket: Basket; expanded: Expanded
     );
     navigate(bookingUrl(id, guestKey), true);
     basket.set([]);
-    setNote("");
-    eventDetails.clear();
+    forgetVisitor();
   }
   const submit = (event: Event) => {
     event.preventDefault();

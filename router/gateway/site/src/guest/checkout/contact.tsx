@@ -1,10 +1,10 @@
-// Who is booking or ordering. What was typed survives reload and login; the profile fills in the rest.
+// Who is booking or ordering. What was typed lasts for this visit only; the profile fills in the rest.
 import { read } from "@/api/client";
 import { useQuery } from "@/api/query";
 import { useSession } from "@/api/session";
 import type { Schemas } from "@/api/types";
 import { language, t } from "@/lib/i18n";
-import { storage, useStored } from "@/lib/storage";
+import { useStored, visitor } from "@/lib/storage";
 import { TextField } from "@/ui/fields";
 
 type Details = Pick<Schemas["Contact"], "name" | "email" | "telephone">;
@@ -18,12 +18,12 @@ export interface ContactForm {
 
 /** Fills in the fields of the next checkout. */
 export const prefillContact = ({ name, email, telephone }: Details = {}) =>
-  storage.set("contact", JSON.stringify({ name, email, telephone }));
+  visitor.set("contact", JSON.stringify({ name, email, telephone }));
 
 /** const form = useContact(); show <ContactFields form={form} />, and send form.contact. */
 export function useContact(): ContactForm {
   const { login } = useSession();
-  const [typed, setTyped] = useStored<Details>("contact", {});
+  const [typed, setTyped] = useStored<Details>("contact", {}, visitor);
   const { data: profile } = useQuery(
     async () => (login ? (await read("/v1/users/{login}/profile", { login })).profile : undefined),
     [login],

@@ -2,7 +2,7 @@
 import type { Offer, Provider, Schemas } from "@/api/types";
 import { isDay } from "@/lib/dates";
 import { t } from "@/lib/i18n";
-import { storage, useStored } from "@/lib/storage";
+import { useStored, visitor } from "@/lib/storage";
 import { TextField } from "@/ui/fields";
 import { providerOf, type Expanded, type Item } from "../shared/items";
 
@@ -15,11 +15,11 @@ export const venueText = (host: Provider | undefined) =>
 
 /** Fills in the fields of the next checkout. */
 export const prefillEvent = ({ venue, start_time }: EventDetails = {}) =>
-  storage.set(STORAGE_NAME, JSON.stringify({ venue, start_time }));
+  visitor.set(STORAGE_NAME, JSON.stringify({ venue, start_time }));
 
 /** The fields, if the basket has a band, and their part of the contact. A hall in the basket is the likely venue. */
 export function useEventDetails(items: Item[], expanded: Expanded) {
-  const [typed, setTyped] = useStored<EventDetails>(STORAGE_NAME, {});
+  const [typed, setTyped] = useStored<EventDetails>(STORAGE_NAME, {}, visitor);
   const itemOf = (kind: Offer["kind"]) => items.find(item => expanded.offers?.[item.offer]?.kind === kind);
   const [band, hall] = [itemOf("band"), itemOf("hall")];
   const host = hall && providerOf(hall, expanded);
@@ -44,5 +44,5 @@ export function useEventDetails(items: Item[], expanded: Expanded) {
       )}
     </>
   );
-  return { contact, fields, clear: () => setTyped({}) };
+  return { contact, fields };
 }

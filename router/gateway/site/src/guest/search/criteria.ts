@@ -37,6 +37,5 @@ export const criteriaQuery = ({ kind, text, time, minutes, ...wish }: Criteria) 
 export function searchParams(criteria: Criteria): Params<"get", "/v1/search"> {
   const { kind, text, from, to, adults, children, time, minutes } = criteria;
   if (kind === "room") return { kind, text, from, to, adults, children };
-  if (kind === "table") return { kind, text, from, from_minute: minuteOf(time), people: adults };
   return time ? { kind, text, from, from_minute: minuteOf(time), minutes } : { kind, text, from, to };
 }

@@ -22,8 +22,7 @@ const SHOWN_PER_BUSINESS = 2;
 
 function linkTo({ provider, provider_short_name }: Result, criteria: Criteria): string {
   const named = { id: provider, short_name: provider_short_name };
-  const { kind, from, time, minutes, adults } = criteria;
-  if (kind === "table") return withQuery(businessUrl(named, "/table"), { day: from, time, people: adults });
+  const { from, time, minutes } = criteria;
   return withQuery(businessUrl(named), time ? { from, time, minutes } : wishQuery(criteria));
 }
 

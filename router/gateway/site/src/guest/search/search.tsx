@@ -8,6 +8,7 @@ import { Directory } from "./directory";
 import { Results } from "./results";
 import { SearchForm } from "./search-form";
 import { FinderLink } from "../joint/finder-link";
+import { TableResults } from "./tables";
 import "./search.css";
 
 export default function Search() {
@@ -28,7 +29,13 @@ export default function Search() {
         onSearch={next => navigate(withQuery("/search", { ...criteriaQuery(next), sort: query.sort }))}
       />
       {hasSearched && ["hall", "band"].includes(criteria.kind) && <FinderLink from={criteria.from} />}
-      {hasSearched ? <Results criteria={criteria} /> : <Directory />}
+      {!hasSearched ? (
+        <Directory />
+      ) : criteria.kind === "table" ? (
+        <TableResults criteria={criteria} />
+      ) : (
+        <Results criteria={criteria} />
+      )}
     </Page>
   );
 }

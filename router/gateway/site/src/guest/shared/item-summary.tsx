@@ -1,7 +1,7 @@
 import type { Offer, Provider } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { Photo } from "@/ui/page";
-import { countedName, dayHoursText, dotted, partyText, unitText, whenText, type Item } from "./items";
+import { countedName, dayHoursText, dotted, partyText, stayTimesText, unitText, whenText, type Item } from "./items";
 import "./shared.css";
 
 /** What, where, when and for whom, beside a picture. */
@@ -36,6 +36,7 @@ export function ItemSummary({
         {offer?.bucket_kind !== "pool" && (
           <p>{dotted(whenText(item, offer?.kind, provider?.zone), dayHoursText(offer))}</p>
         )}
+        {offer?.kind === "room" && provider && <p class="muted">{stayTimesText(provider)}</p>}
         <p class="muted">{dotted(provider?.name, partyText(item))}</p>
       </div>
     </div>

@@ -109,6 +109,13 @@ export function dayHoursText(offer: Offer | undefined): string {
   return period ? `${formatMinute(period.from_minute)} – ${formatMinute(period.to_minute)}` : "";
 }
 
+/** "Check-in from 15:00 · Check-out by 11:00" */
+export const stayTimesText = ({ check_in_minute: from, check_out_minute: by }: Provider) =>
+  dotted(
+    from !== undefined && t("Check-in from {time}", { time: formatMinute(from) }),
+    by !== undefined && t("Check-out by {time}", { time: formatMinute(by) }),
+  );
+
 export function whenText({ from, to }: Item, kind: Offer["kind"] | undefined, zone?: string): string {
   if (from === undefined || to === undefined) return "";
   if (isTime(from)) {

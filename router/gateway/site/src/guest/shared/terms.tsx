@@ -53,28 +53,27 @@ export function TermsLine(props: Props) {
   );
 }
 
+/** One line, which opens to show the rest. */
 export function Terms({ noShow, ...props }: Props & { noShow?: number }) {
   const { periods = [], currency, zone } = props;
   const end = periods.at(-1)?.ends_at;
+  const rest = [
+    ...periods.slice(1).map(period => periodText(period, false, props)),
+    end && t("After {time}, only the business can cancel", { time: deadline(end, zone) }),
+    periods.some(period => period.fee_minor > 0) && t("Changing the booking can cost as much as cancelling it"),
+    noShow && t("If you do not come, you owe {fee}", { fee: money(noShow, currency) }),
+  ].filter(Boolean);
+  if (rest.length === 0) return <TermsLine {...props} />;
   return (
-    <ul class="plain-list stack tight">
-      <li>
+    <details class="guest-all-terms">
+      <summary>
         <TermsLine {...props} />
-      </li>
-      {periods.slice(1).map(period => (
-        <li key={period.ends_at} class="guest-terms">
-          {periodText(period, false, props)}
-        </li>
-      ))}
-      {end && (
-        <li class="guest-terms">{t("After {time}, only the business can cancel", { time: deadline(end, zone) })}</li>
-      )}
-      {periods.some(period => period.fee_minor > 0) && (
-        <li class="guest-terms">{t("Changing the booking can cost as much as cancelling it")}</li>
-      )}
-      {noShow !== undefined && noShow > 0 && (
-        <li class="guest-terms">{t("If you do not come, you owe {fee}", { fee: money(noShow, currency) })}</li>
-      )}
-    </ul>
+      </summary>
+      <ul class="plain-list stack tight guest-terms">
+        {rest.map((text, index) => (
+          <li key={index}>{text}</li>
+        ))}
+      </ul>
+    </details>
   );
 }

@@ -7,6 +7,7 @@ import type { Offer } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { SettingsPage } from "@/owner/settings/frame";
 import { Empty, Loaded, Table } from "@/ui/page";
+import { Advanced } from "../parts/section";
 import type { Calendar } from "./address";
 import { ConflictList } from "./conflicts";
 import { ConnectDialog, PortalDialog } from "./portal-form";
@@ -73,7 +74,7 @@ function Portals({ calendars, offers }: { calendars: Calendar[]; offers: Offer[]
 }
 
 export default function CalendarSettings() {
-  const { id: provider } = useProvider();
+  const { id: provider, kind } = useProvider();
   const calendars = useCalendars();
   const offers = useQuery(() => readAll("/v1/offers", { provider }, page => page.offers), [provider]);
   const conflicts = calendars.data?.reduce((sum, calendar) => sum + calendar.conflicts, 0) ?? 0;
@@ -86,12 +87,20 @@ export default function CalendarSettings() {
         </section>
       )}
       <Loaded query={calendars}>
-        {all => (
-          <>
-            <Loaded query={offers}>{sold => <Portals calendars={all} offers={sold} />}</Loaded>
-            <Subscriptions calendars={all} />
-          </>
-        )}
+        {all => {
+          const portals = <Loaded query={offers}>{sold => <Portals calendars={all} offers={sold} />}</Loaded>;
+          return (
+            <>
+              {kind === "hotel" && portals}
+              <Subscriptions calendars={all} />
+              {kind !== "hotel" && (
+                <Advanced about={t("booking portals")} open={all.some(({ offer }) => offer)}>
+                  {portals}
+                </Advanced>
+              )}
+            </>
+          );
+        }}
       </Loaded>
     </SettingsPage>
   );

@@ -9,7 +9,7 @@ import { Linked } from "@/ui/linked";
 import { Table } from "@/ui/page";
 import { nounOf } from "../parts/nouns";
 import { saveProvider } from "../parts/patch";
-import { FormSection, Rows, Section } from "../parts/section";
+import { Advanced, FormSection, Rows, Section } from "../parts/section";
 import { SettingsPage } from "../settings/frame";
 import { clockText, minutesOf, PeriodFields, periodsOf, timesOf, WeeklyHours, type Period } from "./weekly";
 
@@ -108,7 +108,7 @@ export default function HoursPage() {
           <Linked
             href={staffUrl(provider, "/rates")}
             text={t(
-              "These hours limit what is booked by the hour or in shorter slots, unless its booking rules say otherwise. To stop selling nights or days, close the dates under <a>Rates</a>.",
+              "These hours limit what is booked by the hour or in shorter slots, unless its booking rules say otherwise. To stop selling whole days, close the dates under <a>Rates</a>.",
             )}
           />
         </p>
@@ -121,14 +121,16 @@ export default function HoursPage() {
         onSave={save}
       >
         <WeeklyHours {...bind("periods")} />
-        <div class="owner-fields">
-          <NumberField
-            label={kind === "restaurant" ? t("Last orders") : t("Last start")}
-            hint={t("Minutes before closing.")}
-            max={720}
-            {...bind("last_orders_minutes")}
-          />
-        </div>
+        <Advanced about={kind === "restaurant" ? t("last orders") : t("last start")}>
+          <div class="owner-fields">
+            <NumberField
+              label={kind === "restaurant" ? t("Last orders") : t("Last start")}
+              hint={t("Minutes before closing.")}
+              max={720}
+              {...bind("last_orders_minutes")}
+            />
+          </div>
+        </Advanced>
       </FormSection>
       <SpecialDays />
     </SettingsPage>

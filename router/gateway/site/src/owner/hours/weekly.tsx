@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import type { Schemas } from "@/api/types";
 import { t } from "@/lib/i18n";
+import { weekdayName } from "@/lib/weekly";
 import { TextField } from "@/ui/fields";
 import { weekdays, WeekdaysField, type Weekday } from "../parts/fields";
 import { nounOf } from "../parts/nouns";
@@ -42,14 +43,41 @@ export const PeriodFields = ({ period, change }: { period: Period; change: (chan
   </>
 );
 
+/** A time of day, in minutes since midnight. */
+export const ClockField = ({
+  value,
+  onChange,
+  ...rest
+}: {
+  label: string;
+  hint?: string;
+  max?: string;
+  value: number | undefined;
+  onChange: (minute: number | undefined) => void;
+}) => (
+  <TextField
+    {...rest}
+    type="time"
+    value={value === undefined ? "" : clockText(value)}
+    onChange={clock => onChange(clock ? minuteOf(clock) : undefined)}
+  />
+);
+
+/** A further row has the days of the last, so that it opens no closed day. After lunch it is dinner. */
+function nextPeriod(last: Period | undefined): Period {
+  if (!last) return { opens: "09:00", closes: "22:00" };
+  return minutesOf(last).to_minute < 18 * 60 ? { ...last, opens: "18:00", closes: "22:00" } : last;
+}
+
 export function WeeklyHours({ value = [], onChange }: { value?: Period[]; onChange: (periods: Period[]) => void }) {
+  const closed = weekdays.filter(day => value.every(({ days = weekdays }) => !days.includes(day)));
   return (
     <>
       {value.length === 0 && <p class="notice">{t("No hours are set, so you are always open.")}</p>}
       <Rows<Period>
         noun={nounOf(t("hours|hours"))}
         max={21}
-        blank={{ opens: "09:00", closes: "22:00" }}
+        blank={nextPeriod(value.at(-1))}
         rows={value}
         onChange={onChange}
       >
@@ -60,6 +88,9 @@ export function WeeklyHours({ value = [], onChange }: { value?: Period[]; onChan
           </>
         )}
       </Rows>
+      {value.length > 0 && closed.length > 0 && (
+        <p>{t("Closed on: {days}", { days: closed.map(weekdayName).join(", ") })}</p>
+      )}
     </>
   );
 }

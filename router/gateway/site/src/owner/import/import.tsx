@@ -4,6 +4,7 @@ import { useState } from "preact/hooks";
 import { staffUrl, useProvider } from "@/api/provider";
 import { t } from "@/lib/i18n";
 import { SettingsPage } from "@/owner/settings/frame";
+import { startWithCollection } from "@/restaurant/settings/order-rules";
 import { ErrorMessage, Form, useAction } from "@/ui/action";
 import { Checkbox, Field, RadioGroup } from "@/ui/fields";
 import { Loading } from "@/ui/page";
@@ -136,6 +137,7 @@ export default function Import() {
   }
   const answer = (answers: Answers) => upload && void run(() => show({ ...upload, answers }));
   async function importAll(what: Upload) {
+    if (provider.kind === "restaurant" && what.contents === "offers") await startWithCollection(provider.id);
     setImporting(true);
     const result = await apply(provider.id, what).finally(() => setImporting(false));
     // The file can raise a new question if the offers have changed since the preview.

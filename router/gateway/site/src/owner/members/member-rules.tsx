@@ -1,5 +1,6 @@
 // What an offer allows each customer group. A group's discount is a rate plan that only it can book.
 import { useState } from "preact/hooks";
+import { read } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import type { Offer, Schemas } from "@/api/types";
 import { sentences, t } from "@/lib/i18n";
@@ -38,23 +39,33 @@ function plansWith(offer: Offer, rules: Rule[]): Schemas["RatePlan"][] {
   return plans;
 }
 
+const numbersOf = ({ discount, days_ahead, max_bookings }: Rule) => [discount, days_ahead, max_bookings];
+
 function RulesForm({ offer, groups }: { offer: Offer; groups: string[] }) {
   const provider = useProvider();
-  const [rules, setRules] = useState<Rule[]>(
-    [...groups, undefined].map(group => ({
+  const [changes, setChanges] = useState(new Map<string | undefined, Rule>());
+  const rulesOf = (stored: Offer, typed = changes) =>
+    [...groups, undefined].map((group): Rule => ({
       group,
-      discount: discountOf(offer, group),
-      ...offer.group_rules?.find(rule => rule.group === group),
-    })),
-  );
-  const save = () =>
-    saveOffer(offer.id, {
-      version: offer.version,
-      rate_plans: plansWith(offer, rules),
+      discount: discountOf(stored, group),
+      ...stored.group_rules?.find(rule => rule.group === group),
+      ...typed.get(group),
+    }));
+  const save = async () => {
+    const latest = await read("/v1/offers/{id}", { id: offer.id }); // the same Save may just have changed it
+    const rules = rulesOf(latest);
+    await saveOffer(offer.id, {
+      version: latest.version,
+      rate_plans: plansWith(latest, rules),
       group_rules: rules
         .filter(rule => (rule.days_ahead ?? rule.max_bookings) !== undefined)
         .map(rule => pick(rule, "group", "days_ahead", "max_bookings")),
     });
+  };
+  // Once the changes are stored, the fields follow the rate plans again.
+  const isStored =
+    JSON.stringify(rulesOf(offer).map(numbersOf)) === JSON.stringify(rulesOf(offer, new Map()).map(numbersOf));
+  if (isStored && changes.size > 0) setChanges(new Map());
   const help = (
     <>
       <Linked
@@ -67,10 +78,11 @@ function RulesForm({ offer, groups }: { offer: Offer; groups: string[] }) {
   );
   return (
     <FormSection title={t("Members' price and limits")} help={help} onSave={save}>
-      {rules.map((rule, index) => {
+      {rulesOf(offer).map((rule, index) => {
         const bind = (name: Exclude<keyof Rule, "group">) => ({
           value: rule[name],
-          onChange: (value?: number) => setRules(rules.with(index, { ...rule, [name]: value })),
+          onChange: (value?: number) =>
+            setChanges(new Map(changes).set(rule.group, { ...changes.get(rule.group), [name]: value })),
         });
         const empty = rule.group ? t("Empty: as for everybody else.") : t("Empty: no limit.");
         return (

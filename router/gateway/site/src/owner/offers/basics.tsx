@@ -2,18 +2,17 @@ import { useProvider } from "@/api/provider";
 import type { Offer } from "@/api/types";
 import { addDays, dayOf, timeAt } from "@/lib/dates";
 import { t } from "@/lib/i18n";
-import { CurrencyField } from "@/ui/currency";
-import { MoneyField, NumberField, TextField, useDraft } from "@/ui/fields";
-import { VatField } from "../parts/fields";
+import { NumberField, TextField, useDraft } from "@/ui/fields";
 import { pick, saveOffer } from "../parts/patch";
 import { FormSection } from "../parts/section";
-import { hasDates, periodNoun, unitNoun } from "../parts/words";
+import { unitNoun } from "../parts/words";
 
 /** The API's ranges begin and end at a day for nights, and at a time for hours and slots. */
 export const startOfDay = (offer: Offer, day: string, zone: string | undefined) =>
   offer.bucket_kind === "night" ? day : timeAt(day, "00:00", zone);
 
-function SalePeriod({ offer, from, to }: { offer: Offer; from: string; to: string }) {
+export function SalePeriod({ offer }: { offer: Offer }) {
+  const { from = "", to = "" } = offer;
   const { zone } = useProvider();
   const stored = { first: dayOf(from, zone), last: addDays(dayOf(to, zone), -1) };
   const { draft, bind } = useDraft({ ...stored, sale_days: offer.sale_days });
@@ -41,29 +40,19 @@ function SalePeriod({ offer, from, to }: { offer: Offer; from: string; to: strin
 }
 
 export function Basics({ offer }: { offer: Offer }) {
-  const { draft, bind } = useDraft(pick(offer, "name", "description", "price_minor", "currency", "tax_rate", "people"));
+  const { draft, bind } = useDraft(pick(offer, "name", "description", "people"));
   return (
-    <>
-      <FormSection
-        title={t("Name and price")}
-        help={t("Existing bookings keep the price that they were sold at.")}
-        onSave={() => saveOffer(offer.id, draft)}
-      >
+    <FormSection title={t("Name and description")} onSave={() => saveOffer(offer.id, draft)}>
+      <div class="columns">
         <TextField label={t("Name")} required maxLength={120} {...bind("name")} />
-        <TextField label={t("Description ## for guests")} rows={3} maxLength={2000} {...bind("description")} />
-        <div class="owner-fields">
-          <MoneyField
-            label={t("Price per {noun}", periodNoun(offer))}
-            required
-            currency={draft.currency ?? offer.currency}
-            {...bind("price_minor")}
-          />
-          <CurrencyField {...bind("currency")} />
-          <VatField {...bind("tax_rate")} />
-          <NumberField label={t("Most guests per {noun}", unitNoun(offer))} min={1} max={10000} {...bind("people")} />
-        </div>
-      </FormSection>
-      {hasDates(offer) && offer.from && offer.to && <SalePeriod offer={offer} from={offer.from} to={offer.to} />}
-    </>
+        <NumberField
+          label={offer.kind === "band" ? t("Most guests") : t("Most guests per {noun}", unitNoun(offer))}
+          min={1}
+          max={10000}
+          {...bind("people")}
+        />
+      </div>
+      <TextField label={t("Description ## for guests")} rows={3} maxLength={2000} {...bind("description")} />
+    </FormSection>
   );
 }

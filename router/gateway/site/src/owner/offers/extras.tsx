@@ -36,7 +36,13 @@ function ExtraForm({ offer, item, onSave }: EditorProps<Extra> & { offer: Offer 
   return (
     <Form onSubmit={save} submit={t("Save extra")}>
       <div class="owner-fields">
-        <TextField label={t("Name")} required maxLength={120} placeholder={t("Breakfast")} {...bind("name")} />
+        <TextField
+          label={t("Name")}
+          required
+          maxLength={120}
+          placeholder={offer.kind === "room" ? t("Breakfast") : undefined}
+          {...bind("name")}
+        />
         <MoneyField label={t("Price")} required={!rate} currency={offer.currency} {...bind("price_minor")} />
         <SelectField
           label={t("Charged")}
@@ -48,7 +54,9 @@ function ExtraForm({ offer, item, onSave }: EditorProps<Extra> & { offer: Offer 
       </div>
       <Checkbox
         label={t("Every booking has it")}
-        hint={t("For a city tax or a cleaning fee.")}
+        hint={
+          offer.kind === "room" ? t("For a city tax or a cleaning fee.") : t("For a fee that guests cannot decline.")
+        }
         {...bind("mandatory")}
       />
       {offer.kind === "room" && (
@@ -84,10 +92,17 @@ function ExtraForm({ offer, item, onSave }: EditorProps<Extra> & { offer: Offer 
   );
 }
 
+function helpOf({ kind }: Offer): string {
+  if (kind === "room") return t("What is added to a stay, such as breakfast, parking or city tax.");
+  if (kind === "sport") return t("What players can add to a booking, such as rackets or floodlights.");
+  if (kind === "table") return t("What guests can add to a booking, such as a cake or flowers.");
+  return t("What guests can add to a booking, such as sound equipment or lighting.");
+}
+
 export const Extras = ({ offer }: { offer: Offer }) => (
   <ItemList
     noun={nounOf(t("extra|extras"))}
-    help={t("What guests can add to a booking, such as breakfast, parking or equipment.")}
+    help={helpOf(offer)}
     items={offer.extras ?? []}
     max={16}
     footer={<ActionButton onClick={() => copyToAll(offer, "extras")}>{copyLabel(offer)}</ActionButton>}

@@ -4,7 +4,7 @@ import { useState } from "preact/hooks";
 import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { confirm, Dialog } from "@/ui/dialog";
-import { Empty, Table } from "@/ui/page";
+import { Table } from "@/ui/page";
 import { type Noun } from "../parts/nouns";
 import { Section } from "../parts/section";
 import { newCode } from "../parts/words";
@@ -58,17 +58,13 @@ export function ItemList<Item extends Coded>({
   };
   const add =
     items.length < max ? (
-      <button class="primary" onClick={() => setEditing({})}>
-        {t("New {noun}", noun)}
-      </button>
+      <button onClick={() => setEditing({})}>{t("New {noun}", noun)}</button>
     ) : (
       <small>{t("You have the most that are possible: {max}.", { max })}</small>
     );
   return (
     <Section title={noun.Nouns} help={help} action={add}>
-      {items.length === 0 ? (
-        <Empty>{t("No {nouns} yet.", noun)}</Empty>
-      ) : (
+      {items.length > 0 && (
         <Table label={t("List of {nouns}", noun)}>
           <tbody>
             {items.map(item => (

@@ -13,7 +13,8 @@ import { offerNoun, periodNoun, unitNoun } from "../parts/words";
 import { DayPeriodField, sharingOptions } from "../resources/fields";
 import { sellsOneThing, shareCalendar, type Sharing } from "../resources/sharing";
 import { longRange, unitNames } from "./offers";
-import { feeFromStart, FeeFromStartField } from "./usual-terms";
+import { orderedTerms, TermsFields } from "./terms-fields";
+import { feeFromStart } from "./usual-terms";
 
 type Period = "night" | "slot" | "hour";
 
@@ -24,7 +25,7 @@ const defaults = (): Record<
   hotel: { kind: "room", period: "night", name: t("Double room"), units: "101-108, 201" },
   restaurant: { kind: "table", period: "slot", name: t("Table for 4"), units: "1-6" },
   sports_club: { kind: "sport", period: "slot", name: t("Tennis court"), units: "1-3" },
-  conference_hall: { kind: "hall", period: "slot", name: t("Great hall") },
+  conference_hall: { kind: "hall", period: "hour", name: t("Great hall") },
   band: { kind: "band", period: "night", name: t("An evening of music") },
   other: { kind: "other", period: "night", name: "" },
 });
@@ -46,7 +47,7 @@ interface Draft {
   capacity?: number;
   units: string;
   approval: boolean;
-  lateFee: boolean;
+  terms?: Offer["terms"];
   anyTime?: boolean;
   sharing?: Sharing;
   after_minutes?: number;
@@ -66,8 +67,7 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
   const { kind, ...usual } = defaults()[provider.kind];
   const [like] = others;
   const isTable = kind === "table";
-  const hasTerms = !isTable && kind !== "room";
-  const { draft, bind } = useDraft<Draft>({
+  const { draft, bind, change } = useDraft<Draft>({
     name: "",
     period: usual.period === "slot" && !isTable && like?.bucket_kind === "hour" ? "hour" : usual.period,
     currency: likelyCurrency(provider.zone),
@@ -75,7 +75,6 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
     people: kind === "room" ? 2 : undefined,
     capacity: 1,
     units: "",
-    lateFee: hasTerms,
     approval: like?.kind === kind && !isTable ? Boolean(like.policy?.approval) : kind === "band",
     after_minutes: kind === "hall" ? like?.use?.after_minutes : undefined,
     day_period: { from_minute: 8 * 60, to_minute: 23 * 60 },
@@ -91,7 +90,16 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
   const sharing = draft.sharing ?? calendars[0]?.[0] ?? "own";
   const needsDayPeriod = draft.period === "night" && Boolean(draft.after_minutes);
   const startMinute = needsDayPeriod ? (draft.day_period?.from_minute ?? 0) : 0;
-  const deadline_hour = draft.period === "night" ? Math.floor(startMinute / 60) : undefined;
+  const deadline_hour = draft.period === "night" && kind !== "room" ? Math.floor(startMinute / 60) : undefined;
+  const sibling = others.findLast(other => other.kind === kind && other.bucket_kind === draft.period);
+  const chosen = draft.terms ?? sibling?.terms ?? (isTable || kind === "room" ? {} : { cancellation: feeFromStart });
+  const terms = {
+    ...chosen,
+    deadline_hour: draft.period === "night" ? (chosen.deadline_hour ?? deadline_hour) : undefined,
+  };
+  // The deadline follows the hours of the day until the owner chooses another.
+  const setTerms = (next: Schemas["SaleTerms"]) =>
+    change({ terms: next.deadline_hour === deadline_hour ? { ...next, deadline_hour: undefined } : next });
 
   // It stays paused until it has its rooms. If their names are refused, the next attempt completes the same offer.
   const add = async () => {
@@ -112,7 +120,8 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
       tax_rate,
       people,
       use,
-      terms: draft.lateFee ? { cancellation: feeFromStart, deadline_hour } : undefined,
+      terms: Object.values(terms).some(Boolean) ? orderedTerms(terms) : undefined,
+      party_price: sibling?.party_price,
       policy: { guests: true, approval, opening_hours, hold_ttl_ms: week, answer_ttl_ms: week },
     };
     const range = longRange(draft.period === "night", provider.zone);
@@ -186,15 +195,23 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
           onChange={bind("sharing").onChange}
         />
       )}
-      {!isTable && draft.period !== "night" && (
-        <Checkbox
-          label={t("Guests can book at any time of day")}
-          hint={t("Also outside your opening hours and on closed days.")}
-          {...bind("anyTime")}
-        />
-      )}
       {!isTable && <Checkbox label={t("I approve each booking myself")} {...bind("approval")} />}
-      {hasTerms && <FeeFromStartField hour={deadline_hour} {...bind("lateFee")} />}
+      {!isTable && (
+        <TermsFields
+          offer={{ ...timing, currency, policy: { approval: draft.approval } }}
+          value={terms}
+          onChange={setTerms}
+        >
+          {" "}
+          {draft.period !== "night" && (
+            <Checkbox
+              label={t("Guests can book at any time of day")}
+              hint={t("Also outside your opening hours and on closed days.")}
+              {...bind("anyTime")}
+            />
+          )}
+        </TermsFields>
+      )}
     </Form>
   );
 }

@@ -1,64 +1,18 @@
 // One room type or other offer, in tabs.
-import type { ComponentType } from "preact";
 import { read, write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer } from "@/api/types";
 import type { PageProps } from "@/app/routing";
-import { hasSessions } from "@/guest/shared/items";
-import { useQueryString } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { Linked } from "@/ui/linked";
-import { Loaded, NotFound, Tabs } from "@/ui/page";
-import { MemberRules } from "../members/member-rules";
+import { Loaded, NotFound } from "@/ui/page";
 import { capitalised } from "../parts/nouns";
-import { Section } from "../parts/section";
-import { hasDates, unitNoun } from "../parts/words";
-import { PhotoEditor } from "../photos/photos";
-import { CalendarTab } from "../resources/calendar-tab";
 import { SettingsPage } from "../settings/frame";
-import { Basics } from "./basics";
-import { Extras } from "./extras";
-import { TaxChanges } from "./tax-changes";
+import { OfferTabs } from "./offer-tabs";
 import { StateBadge } from "./offer-table";
-import { Prices } from "./prices";
-import { RatePlans } from "./rate-plans";
-import { Rules } from "./rules";
-import { Terms } from "./terms";
-import { Units } from "./units";
-
-const Photos = ({ offer }: { offer: Offer }) => (
-  <Section title={t("Photos")} help={t("Guests see the cover photo in search results.")}>
-    <PhotoEditor of="offer" subject={offer} />
-  </Section>
-);
-
-type Tab = [name: string, text: string, content: ComponentType<{ offer: Offer }>, shown?: boolean];
-
-function tabsOf(offer: Offer): Tab[] {
-  const booked = offer.kind !== "dish" && offer.kind !== "quota";
-  const tabs: Tab[] = [
-    ["basics", t("Basics"), Basics],
-    ["units", unitNoun(offer).Nouns, Units, offer.kind !== "table" && offer.kind !== "band"],
-    [
-      "calendar",
-      hasSessions(offer) ? t("Sessions") : t("Shared calendar"),
-      CalendarTab,
-      offer.kind !== "dish" && hasDates(offer),
-    ],
-    ["photos", t("Photos"), Photos],
-    ["prices", t("Prices"), Prices, booked],
-    ["plans", t("Rate plans"), RatePlans, booked],
-    ["members", t("Members' rules"), MemberRules, booked && hasDates(offer)],
-    ["extras", t("Extras"), Extras, booked],
-    ["vat", t("VAT changes"), TaxChanges, booked],
-    ["terms", t("Deposit and cancellation"), Terms, booked],
-    ["rules", t("Booking rules"), Rules],
-  ];
-  return tabs.filter(([, , , shown = true]) => shown);
-}
 
 function Actions({ offer: { id, name, state, archived } }: { offer: Offer }) {
   const archive = async () => {
@@ -83,18 +37,10 @@ function Actions({ offer: { id, name, state, archived } }: { offer: Offer }) {
 
 function Editor({ offer }: { offer: Offer }) {
   const provider = useProvider();
-  const [{ tab = "basics" }] = useQueryString();
   const urlOf = (name: string) => staffUrl(provider, `/settings/offers/${offer.id}?tab=${name}`);
   if (offer.provider !== provider.id) return <NotFound />;
-  const tabs = tabsOf(offer);
-  const Content = tabs.find(([name]) => name === tab)?.[2] ?? Basics;
   return (
     <SettingsPage title={offer.name} subtitle={<StateBadge offer={offer} />} actions={<Actions offer={offer} />}>
-      <Tabs
-        label={t("Parts of the offer")}
-        tabs={tabs.map(([name, text]) => [urlOf(name), text])}
-        current={urlOf(tab)}
-      />
       {offer.warnings?.map(({ field, message }) => (
         <p key={field} class="notice warning" role="status">
           {field === "use" ? (
@@ -123,7 +69,7 @@ function Editor({ offer }: { offer: Offer }) {
           .
         </p>
       ))}
-      <Content offer={offer} />
+      <OfferTabs offer={offer} />
     </SettingsPage>
   );
 }

@@ -1,20 +1,47 @@
-// Prices that depend on the party or on the season.
+// The standard price, and prices that depend on the party or on the season.
 import { staffUrl, useProvider } from "@/api/provider";
 import type { Offer, Schemas } from "@/api/types";
 import { stepOf } from "@/guest/shared/items";
 import { addDays, dayOf } from "@/lib/dates";
 import { t } from "@/lib/i18n";
+import { CurrencyField } from "@/ui/currency";
 import { Checkbox, MoneyField, NumberField, TextField, useDraft } from "@/ui/fields";
 import { Linked } from "@/ui/linked";
 import { ClockRange } from "../hours/weekly";
-import { WeekdaysField, type Weekday } from "../parts/fields";
+import { VatField, WeekdaysField, type Weekday } from "../parts/fields";
 import { nounOf } from "../parts/nouns";
 import { pick, saveOffer } from "../parts/patch";
-import { FormSection, Rows } from "../parts/section";
-import { hasDates, periodNoun } from "../parts/words";
+import { Advanced, FormSection, Rows } from "../parts/section";
+import { periodNoun } from "../parts/words";
 import { startOfDay } from "./basics";
 
-function Occupancy({ offer }: { offer: Offer }) {
+export function StandardPrice({ offer }: { offer: Offer }) {
+  const { draft, bind } = useDraft(pick(offer, "price_minor", "currency", "tax_rate"));
+  return (
+    <FormSection
+      title={t("Standard price")}
+      help={t("Existing bookings keep the price that they were sold at.")}
+      onSave={() => saveOffer(offer.id, draft)}
+    >
+      <div class="owner-fields">
+        <MoneyField
+          label={t("Price per {noun}", periodNoun(offer))}
+          required
+          currency={draft.currency ?? offer.currency}
+          {...bind("price_minor")}
+        />
+      </div>
+      <Advanced about={t("VAT, currency")}>
+        <div class="owner-fields">
+          <VatField {...bind("tax_rate")} />
+          <CurrencyField {...bind("currency")} />
+        </div>
+      </Advanced>
+    </FormSection>
+  );
+}
+
+export function Occupancy({ offer }: { offer: Offer }) {
   const { currency, occupancy } = offer;
   const { draft, bind } = useDraft({
     used: occupancy !== undefined,
@@ -82,7 +109,7 @@ interface Season {
 // A price that is sent without times can keep those that are stored.
 const ALL_DAY = { from_minute: 0, to_minute: 1440 };
 
-function Seasons({ offer }: { offer: Offer }) {
+export function Seasons({ offer }: { offer: Offer }) {
   const provider = useProvider();
   const { zone } = provider;
   const { draft, bind } = useDraft<{ prices: Season[] }>({ prices: offer.prices ?? [] });
@@ -162,10 +189,3 @@ function DayField({ label, day = "", onChange }: { label: string; day?: string; 
   };
   return <TextField label={label} type="date" min="2000-01-01" max="2999-12-31" value={draft.typed} onChange={type} />;
 }
-
-export const Prices = ({ offer }: { offer: Offer }) => (
-  <>
-    {hasDates(offer) && <Seasons offer={offer} />}
-    <Occupancy offer={offer} />
-  </>
-);

@@ -41,7 +41,13 @@ function PlanForm({ offer, item, onSave }: EditorProps<RatePlan> & { offer: Offe
   return (
     <Form onSubmit={save} submit={t("Save rate plan")}>
       <div class="columns">
-        <TextField label={t("Name")} required maxLength={120} placeholder={t("Bed and breakfast")} {...bind("name")} />
+        <TextField
+          label={t("Name")}
+          required
+          maxLength={120}
+          placeholder={offer.kind === "room" ? t("Bed and breakfast") : t("Non-refundable")}
+          {...bind("name")}
+        />
         <TextField label={t("Description ## for guests")} maxLength={500} {...bind("description")} />
         {groups.length > 0 && (
           <SelectField
@@ -85,9 +91,13 @@ function PlanForm({ offer, item, onSave }: EditorProps<RatePlan> & { offer: Offe
 export const RatePlans = ({ offer }: { offer: Offer }) => (
   <ItemList
     noun={nounOf(t("rate plan|rate plans"))}
-    help={t(
-      "Other ways to book besides the standard rate, such as with breakfast or non-refundable. To include breakfast, add it as an extra first.",
-    )}
+    help={
+      offer.kind !== "room"
+        ? t("Other ways to book besides the standard rate, such as cheaper but non-refundable.")
+        : t(
+            "Other ways to book besides the standard rate, such as with breakfast or non-refundable. To include breakfast, add it as an extra first.",
+          )
+    }
     items={offer.rate_plans ?? []}
     max={8}
     describe={plan => describe(offer, plan)}

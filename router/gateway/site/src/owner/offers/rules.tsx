@@ -4,14 +4,12 @@ import { readAll } from "@/api/client";
 import type { Offer } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { Checkbox, NumberField, SelectField, useDraft } from "@/ui/fields";
-import { ScaledField } from "../parts/fields";
+import { DurationField } from "../parts/fields";
 import { pick, saveOffer } from "../parts/patch";
-import { FormSection } from "../parts/section";
+import { Advanced, FormSection } from "../parts/section";
 import { hasDates, periodNoun, unitNoun } from "../parts/words";
 
-const MINUTE_MS = 60_000;
-
-function WhoBooks({ offer }: { offer: Offer }) {
+export function Rules({ offer }: { offer: Offer }) {
   const { draft, change, bind } = useDraft(
     pick(
       offer.policy,
@@ -32,54 +30,66 @@ function WhoBooks({ offer }: { offer: Offer }) {
       help={t("Lengths and notice bind guests, not your staff. An empty field means no limit.")}
       onSave={() => saveOffer(offer.id, { policy: draft })}
     >
-      <Checkbox
-        label={t("Guests can book without an account")}
-        hint={t("The booking form on your own web site needs this.")}
-        {...bind("guests")}
-      />
       <Checkbox label={t("I approve each booking myself")} hint={t("Guests send a request.")} {...bind("approval")} />
-      {(offer.bucket_kind === "hour" || offer.slot_minutes !== undefined) && (
-        <SelectField
-          label={t("Guests can book")}
-          options={[
-            [
-              "",
-              offer.bucket_kind === "hour"
-                ? t("At any time, except on closed days")
-                : t("To start within opening hours"),
-            ],
-            ["true", t("Only within opening hours")],
-            ["false", t("At any time, also on closed days")],
-          ]}
-          value={String(draft.opening_hours ?? "")}
-          onChange={choice => change({ opening_hours: choice ? choice === "true" : undefined })}
-        />
-      )}
       <div class="owner-fields">
+        {" "}
         <NumberField label={t("Minimum length ({nouns})", period)} min={1} max={366} {...bind("least_buckets")} />
-        {hasDates(offer) && (
-          <>
-            <NumberField label={t("Maximum length ({nouns})", period)} min={1} max={366} {...bind("max_stay")} />
-            <ScaledField
-              label={t("Least notice (hours)")}
-              hint={offer.bucket_kind === "night" ? t("Before the day of arrival ends: 6 means by 18:00.") : undefined}
-              unit={60}
-              {...bind("min_notice_minutes")}
-            />
-            <NumberField label={t("Most notice (days)")} max={3660} {...bind("max_notice_days")} />
-          </>
-        )}
-        <NumberField
-          label={t("Overbooking")}
-          hint={t("How many more {nouns} you sell than you have. Empty: none.", unitNoun(offer))}
-          {...bind("overbooking")}
-        />
       </div>
+      <Advanced
+        about={t("accounts, notice, maximum length, overbooking")}
+        open={!offer.policy?.guests || offer.warnings?.some(({ field }) => field === "policy.opening_hours")}
+      >
+        {" "}
+        <Checkbox
+          label={t("Guests can book without an account")}
+          hint={t("The booking form on your own web site needs this.")}
+          {...bind("guests")}
+        />
+        {(offer.bucket_kind === "hour" || offer.slot_minutes !== undefined) && (
+          <SelectField
+            label={t("Guests can book")}
+            options={[
+              [
+                "",
+                offer.bucket_kind === "hour"
+                  ? t("At any time, except on closed days")
+                  : t("To start within opening hours"),
+              ],
+              ["true", t("Only within opening hours")],
+              ["false", t("At any time, also on closed days")],
+            ]}
+            value={String(draft.opening_hours ?? "")}
+            onChange={choice => change({ opening_hours: choice ? choice === "true" : undefined })}
+          />
+        )}
+        <div class="owner-fields">
+          {hasDates(offer) && (
+            <>
+              <NumberField label={t("Maximum length ({nouns})", period)} min={1} max={366} {...bind("max_stay")} />
+              <DurationField
+                stored="minute"
+                usual="hour"
+                label={t("Least notice")}
+                hint={
+                  offer.bucket_kind === "night" ? t("Before the first day ends: 6 hours means by 18:00.") : undefined
+                }
+                {...bind("min_notice_minutes")}
+              />
+              <NumberField label={t("Most notice (days)")} max={3660} {...bind("max_notice_days")} />
+            </>
+          )}
+          <NumberField
+            label={t("Overbooking")}
+            hint={t("How many more {nouns} you sell than you have. Empty: none.", unitNoun(offer))}
+            {...bind("overbooking")}
+          />
+        </div>
+      </Advanced>
     </FormSection>
   );
 }
 
-function Limits({ offer }: { offer: Offer }) {
+export function Limits({ offer }: { offer: Offer }) {
   const provider = useProvider().id;
   const quotas = useQuery(
     () => readAll("/v1/offers", { provider, kind: "quota" }, page => page.offers ?? []),
@@ -107,16 +117,18 @@ function Limits({ offer }: { offer: Offer }) {
   return (
     <FormSection title={t("Time limits and abuse")} help={help} onSave={() => saveOffer(offer.id, { quota, policy })}>
       <div class="owner-fields">
-        <ScaledField
-          label={t("Time to pay (minutes)")}
-          hint={t("How long a hold lasts. Default: 10.")}
-          unit={MINUTE_MS}
+        <DurationField
+          stored="ms"
+          usual="minute"
+          label={t("Time to pay")}
+          hint={t("How long a hold lasts. Default: 10 minutes.")}
           {...bind("hold_ttl_ms")}
         />
-        <ScaledField
-          label={t("Time to answer (hours)")}
-          hint={t("Default: 24 for a request, 1 for a place from the waiting list.")}
-          unit={60 * MINUTE_MS}
+        <DurationField
+          stored="ms"
+          usual="hour"
+          label={t("Time to answer")}
+          hint={t("Default: 24 hours for a request, 1 hour for a place from the waiting list.")}
           {...bind("answer_ttl_ms")}
         />
         <NumberField label={t("Most units per customer")} hint={t("Default: no limit.")} {...bind("customer_limit")} />
@@ -147,10 +159,3 @@ function Limits({ offer }: { offer: Offer }) {
     </FormSection>
   );
 }
-
-export const Rules = ({ offer }: { offer: Offer }) => (
-  <>
-    <WhoBooks offer={offer} />
-    <Limits offer={offer} />
-  </>
-);

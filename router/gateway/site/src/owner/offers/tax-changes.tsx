@@ -47,7 +47,7 @@ export function TaxChanges({ offer }: { offer: Offer }) {
     const text = t(
       "Bookings from that day on get the new rate. Invoices and receipts that they already have are corrected.",
     );
-    if (!(await confirm({ title: describe(change), text, button: t("Change the rate") }))) return;
+    if (!(await confirm({ title: describe(change), text, button: t("Change the rate") }))) return false;
     const offers = draft.forAll ? await readOffers(provider) : [offer];
     await changeAll(
       offers.filter(

@@ -1,9 +1,8 @@
 import { useState } from "preact/hooks";
-import { useSession } from "@/api/session";
 import type { Offer } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { Checkbox, MoneyField, NumberField, useDraft } from "@/ui/fields";
-import { ScaledField } from "../parts/fields";
+import { DurationField } from "../parts/fields";
 import { pick, saveOffer } from "../parts/patch";
 import { FormSection } from "../parts/section";
 import { periodNoun } from "../parts/words";
@@ -11,7 +10,6 @@ import { copyLabel, copyToAll } from "./copy-to-all";
 import { orderedTerms, TermsFields } from "./terms-fields";
 
 export function Terms({ offer }: { offer: Offer }) {
-  const { cards } = useSession();
   const [terms, setTerms] = useState(pick(offer.terms, "deposit", "cancellation", "no_show", "deadline_hour"));
   const { draft: policy, bind } = useDraft(
     pick(offer.policy, "prepaid", "cancel_window_buckets", "cancel_window_ms", "cancel_hour", "cancel_fee_minor"),
@@ -30,18 +28,14 @@ export function Terms({ offer }: { offer: Offer }) {
       help={t("These are the terms of the standard rate. A booking keeps the terms that it was made with.")}
       onSave={save}
     >
-      <Checkbox label={t("Guests pay the whole price when they book")} {...bind("prepaid")} />
-      {!cards && (policy.prepaid || terms.deposit) && (
-        <p class="notice warning">
-          {t("This site takes no card payments. Only guests with money in their wallet could book online.")}
-        </p>
-      )}
       <TermsFields
-        offer={offer}
+        offer={{ ...offer, policy: { ...offer.policy, ...policy } }}
         otherwise={hasDeadline ? t("One deadline, set below") : undefined}
         value={terms}
         onChange={setTerms}
-      />
+      >
+        <Checkbox label={t("Guests pay the whole price when they book")} {...bind("prepaid")} />
+      </TermsFields>
       {hasDeadline && !terms.cancellation && (
         <>
           <h3>{t("Cancellation deadline")}</h3>
@@ -50,7 +44,12 @@ export function Terms({ offer }: { offer: Offer }) {
             {offer.bucket_kind === "night" && (
               <NumberField label={t("Late from (hour of that day)")} min={1} max={23} {...bind("cancel_hour")} />
             )}
-            <ScaledField label={t("Late after (hours since booking)")} unit={3_600_000} {...bind("cancel_window_ms")} />
+            <DurationField
+              label={t("Late after (time since booking)")}
+              stored="ms"
+              usual="hour"
+              {...bind("cancel_window_ms")}
+            />
             <MoneyField
               label={t("Fee for cancelling late")}
               hint={t("Without a fee, guests cannot cancel late.")}

@@ -4,7 +4,6 @@ import { readAll, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer, Schemas } from "@/api/types";
-import { hasSessions } from "@/guest/shared/items";
 import { addDays } from "@/lib/dates";
 import { sentences, t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
@@ -64,7 +63,7 @@ function UnitDialog({ unit, noun, onClose }: { unit: Unit; noun: Noun; onClose: 
   );
 }
 
-function Capacity({ offer }: { offer: Offer }) {
+export function Capacity({ offer }: { offer: Offer }) {
   const { zone } = useProvider();
   const { draft, bind } = useDraft<{ capacity?: number; first: string; last: string }>({ first: "", last: "" });
   const save = () => {
@@ -111,7 +110,6 @@ export function Units({ offer }: { offer: Offer }) {
       ),
     );
   };
-  if (hasSessions(offer) && !offer.units) return <Capacity offer={offer} />;
   const help = offer.units
     ? t("Each booking gets one of these {nouns}. Choose one to rename or remove it.", noun)
     : t(
@@ -146,7 +144,6 @@ export function Units({ offer }: { offer: Offer }) {
           </div>
         </Form>
       </Section>
-      <Capacity offer={offer} />
       {editing && <UnitDialog unit={editing} noun={noun} onClose={() => setEditing(undefined)} />}
     </>
   );

@@ -5,22 +5,10 @@ import { Checkbox } from "@/ui/fields";
 
 export const feeFromStart: Schemas["CancelStep"][] = [{ hours_before: 0, kind: "percent", value: 100 }];
 
-/** `hour` is when a booking by the day starts. */
-export const FeeFromStartField = ({
-  hour,
-  ...field
-}: {
-  hour?: number;
-  value: boolean;
-  onChange: (on: boolean) => void;
-}) => (
+export const FeeFromStartField = (field: { value: boolean; onChange: (on: boolean) => void }) => (
   <Checkbox
     label={t("Cancelling costs the whole price once a booking has begun")}
-    hint={
-      hour === undefined
-        ? t("It is free until then. You can set other terms later.")
-        : t("It is free until {hour}:00 on the first day. You can set other terms later.", { hour })
-    }
+    hint={t("It is free until then. You can set other terms later.")}
     {...field}
   />
 );

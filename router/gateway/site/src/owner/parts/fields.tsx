@@ -1,8 +1,10 @@
 // Fields whose values the API stores in another form than people think of.
+import { useState } from "preact/hooks";
 import type { Schemas } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { weekdayName } from "@/lib/weekly";
 import { NumberField, SelectField } from "@/ui/fields";
+import { nouns } from "./nouns";
 
 interface Props<T> {
   value: T | undefined;
@@ -11,7 +13,7 @@ interface Props<T> {
 
 type ScaledProps = Props<number | undefined> & { label: string; hint?: string; required?: boolean; max?: number };
 
-/** Shows the value divided by `unit`, such as milliseconds as minutes. */
+/** Shows the value divided by `unit`, such as hundredths as percent. */
 export function ScaledField({ unit, value, onChange, ...rest }: ScaledProps & { unit: number }) {
   return (
     <NumberField
@@ -19,6 +21,54 @@ export function ScaledField({ unit, value, onChange, ...rest }: ScaledProps & { 
       step={0.01}
       value={value === undefined ? undefined : Math.round((value / unit) * 100) / 100}
       onChange={typed => onChange(typed === undefined ? undefined : Math.round(typed * unit))}
+    />
+  );
+}
+
+const UNIT_MS = { day: 86_400_000, hour: 3_600_000, minute: 60_000, ms: 1 };
+type Unit = "day" | "hour" | "minute";
+
+/** A number with a choice of unit. `value` and `max` are in the `stored` unit; an empty field has the `usual` one. */
+export function DurationField({
+  stored,
+  usual,
+  value,
+  onChange,
+  max,
+  ...rest
+}: ScaledProps & { stored: keyof typeof UNIT_MS; usual: Unit }) {
+  const sizeOf = (unit: Unit) => UNIT_MS[unit] / UNIT_MS[stored];
+  const units = (["minute", "hour", "day"] as const).filter(unit => sizeOf(unit) >= 1);
+  const [shown, setShown] = useState<{ number?: number; unit: Unit }>(() => {
+    const unit = value ? (units.findLast(one => value % sizeOf(one) === 0) ?? "minute") : usual;
+    return { number: value && value / sizeOf(unit), unit };
+  });
+  const change = (number: number | undefined, unit = shown.unit) => {
+    setShown({ number, unit });
+    onChange(number && Math.round(number * sizeOf(unit)));
+  };
+  const choice = (
+    <select
+      aria-label={t("{label}: unit", { label: rest.label })}
+      value={shown.unit}
+      onChange={event => change(shown.number, units[event.currentTarget.selectedIndex])}
+    >
+      {units.map(unit => (
+        <option key={unit} value={unit}>
+          {nouns[unit]().nouns}
+        </option>
+      ))}
+    </select>
+  );
+  const size = sizeOf(shown.unit);
+  return (
+    <NumberField
+      {...rest}
+      step={size === 1 ? 1 : "any"}
+      max={max && max / size}
+      unit={choice}
+      value={shown.number}
+      onChange={change}
     />
   );
 }

@@ -1,9 +1,10 @@
 // The blocks that settings pages are made of.
 import "./parts.css";
 import type { ComponentChildren } from "preact";
-import { useId } from "preact/hooks";
+import { useContext, useId, useLayoutEffect, useRef } from "preact/hooks";
 import { t } from "@/lib/i18n";
 import { ActionButton, Form } from "@/ui/action";
+import { EditsContext } from "@/ui/edits";
 import { Field } from "@/ui/fields";
 import { toast } from "@/ui/toast";
 import { type Noun } from "./nouns";
@@ -32,19 +33,41 @@ export function Section({ title, help, action, children }: Props) {
   );
 }
 
-/** `onSave` returns false if the user decided against saving. A new `subject` clears the error message. */
+/** What few owners need. `about` says what is inside. It opens by itself to show a fault. */
+export function Advanced({ about, open, children }: { about?: string; open?: boolean; children: ComponentChildren }) {
+  const element = useRef<HTMLDetailsElement>(null);
+  useLayoutEffect(() => {
+    const show = () => element.current?.setAttribute("open", "");
+    if (open) show();
+    for (const type of ["invalid", "reveal"]) element.current?.addEventListener(type, show, true);
+  }, []);
+  return (
+    <details ref={element} class="owner-advanced">
+      <summary>
+        {t("Advanced")} {about && <small>({about})</small>}
+      </summary>
+      <div class="stack">{children}</div>
+    </details>
+  );
+}
+
+/**
+ * On a settings page, the page's Save calls `onSave` if the section is edited. Elsewhere it has a Save of its own.
+ * `onSave` returns false if the user decided against saving. A new `subject` clears the error message.
+ */
 export function FormSection({
   onSave,
   subject,
   children,
   ...heading
 }: Props & { onSave: () => unknown; subject?: string }) {
+  const isShared = useContext(EditsContext) !== undefined;
   const save = async () => {
     if ((await onSave()) !== false) toast(t("{title}: saved.", { title: heading.title }));
   };
   return (
     <Section {...heading}>
-      <Form onSubmit={save} submit={t("Save")} subject={subject}>
+      <Form onSubmit={isShared ? onSave : save} submit={isShared ? undefined : t("Save")} subject={subject}>
         {children}
       </Form>
     </Section>

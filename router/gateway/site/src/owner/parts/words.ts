@@ -24,6 +24,7 @@ const unitNouns: Partial<Record<Offer["kind"], () => Noun>> = {
   table: nouns.table,
   sport: nouns.court,
   hall: nouns.hall,
+  band: nouns.package,
 };
 export const unitNoun = ({ kind, use }: Pick<Offer, "kind" | "use">) =>
   use?.sessions?.length ? nouns.place() : (unitNouns[kind] ?? nouns.unit)();

@@ -85,6 +85,7 @@ function OneGuest() {
       <Form onSubmit={() => setFind(text.trim())} submit={t("Search")}>
         <TextField
           label={t("Name, e-mail or telephone")}
+          type="search"
           required
           minLength={2}
           maxLength={120}

@@ -2,6 +2,7 @@
 import type { Provider } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { TextField, useDraft } from "@/ui/fields";
+import { ClockField } from "../hours/weekly";
 import { pick } from "../parts/patch";
 
 export const useContactDraft = (provider: Provider) =>
@@ -29,6 +30,22 @@ export const ContactFields = ({ bind }: Pick<ReturnType<typeof useContactDraft>,
     </div>
   </>
 );
+
+type StayTimes = Pick<Provider, "check_in_minute" | "check_out_minute">;
+
+/** A hotel's times. `changes` is empty if they are as stored, because a cluster before version 5 has none. */
+export function useStayTimes(provider: Provider, suggested?: StayTimes) {
+  const stored = pick(provider, "check_in_minute", "check_out_minute");
+  const { draft, bind } = useDraft(JSON.stringify(stored) === "{}" && suggested ? suggested : stored);
+  if (provider.kind !== "hotel") return { changes: {} };
+  const fields = (
+    <div class="columns">
+      <ClockField label={t("Check-in from")} {...bind("check_in_minute")} />
+      <ClockField label={t("Check-out by")} {...bind("check_out_minute")} />
+    </div>
+  );
+  return { fields, changes: JSON.stringify(draft) === JSON.stringify(stored) ? {} : draft };
+}
 
 export const ShortNameField = ({ value = "", onChange }: { value?: string; onChange: (name: string) => void }) => (
   <TextField

@@ -7,11 +7,11 @@ import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
 import { NumberField, RadioGroup, SelectField, TextField, useDraft } from "@/ui/fields";
 import { InputError } from "@/ui/refusals";
-import { ZoneField } from "../parts/fields";
+import { DurationField, ZoneField } from "../parts/fields";
 import { pick, saveProvider } from "../parts/patch";
-import { FormSection } from "../parts/section";
+import { Advanced, FormSection } from "../parts/section";
 import { kindOptions } from "../parts/words";
-import { ContactFields, ShortNameField, useContactDraft } from "./contact-fields";
+import { ContactFields, ShortNameField, useContactDraft, useStayTimes } from "./contact-fields";
 import { SettingsPage } from "./frame";
 
 interface Question {
@@ -23,12 +23,29 @@ interface Question {
 function About() {
   const provider = useProvider();
   const contact = useContactDraft(provider);
-  const { draft, bind } = useDraft(pick(provider, "name", "kind", "zone", "tax_number"));
+  const times = useStayTimes(provider);
+  const { draft, bind } = useDraft(pick(provider, "name"));
+  return (
+    <FormSection
+      title={t("Name and contact")}
+      help={t("Guests see this on your page and with their bookings.")}
+      onSave={() => saveProvider(provider.id, { ...draft, ...contact.draft, ...times.changes })}
+    >
+      <TextField label={t("Name")} required maxLength={120} {...bind("name")} />
+      <ContactFields bind={contact.bind} />
+      {times.fields}
+    </FormSection>
+  );
+}
+
+function Business() {
+  const provider = useProvider();
+  const { draft, bind } = useDraft(pick(provider, "kind", "zone", "tax_number"));
   const { zone = "UTC" } = draft;
   const [question, setQuestion] = useState<Question | undefined>(undefined);
   const asked = question?.zone === zone ? question : undefined;
   const save = async () => {
-    const values = { ...contact.draft, ...draft, zone };
+    const values = { ...draft, zone };
     const askFirst = !asked && zone !== (provider.zone ?? "UTC");
     try {
       await saveProvider(provider.id, {
@@ -41,7 +58,9 @@ function About() {
       const tooEarly = isRefusal(error, "UPGRADE_PENDING");
       if (!asked && (isRefusal(error, "ZONE_SHIFTS_BOOKINGS") || (askFirst && tooEarly))) {
         setQuestion({ zone, canMove: !(isRefusal(error, "ZONE_SHIFTS_BOOKINGS") && error.problem.field === "zone") });
-        throw new InputError(t("Nothing is saved yet. Choose what your coming bookings keep, and save again."));
+        throw new InputError(
+          t("The time zone is not changed yet. Choose what your coming bookings keep, and save again."),
+        );
       }
       if (!tooEarly || asked?.keep !== "instant") throw error;
       await saveProvider(provider.id, values); // before cluster version 4, bookings always keep their instant
@@ -61,18 +80,9 @@ function About() {
     setQuestion(undefined);
   };
   return (
-    <FormSection
-      title={t("Name and contact")}
-      help={t("Guests see this on your page, in mails and on receipts.")}
-      onSave={save}
-      subject={zone}
-    >
+    <FormSection title={t("Business")} onSave={save} subject={zone}>
       <div class="columns">
-        <TextField label={t("Name")} required maxLength={120} {...bind("name")} />
         <SelectField label={t("Kind of business")} options={kindOptions()} {...bind("kind")} />
-      </div>
-      <ContactFields bind={contact.bind} />
-      <div class="columns">
         <TextField label={t("VAT number")} maxLength={40} {...bind("tax_number")} />
         <ZoneField {...bind("zone")} />
       </div>
@@ -160,9 +170,11 @@ function Mail() {
           options={options}
           {...bind("language")}
         />
-        <NumberField
-          label={t("Remind guests (hours before)")}
-          hint={t("Default: 24. With 0, never.")}
+        <DurationField
+          stored="hour"
+          usual="hour"
+          label={t("Remind guests before a visit")}
+          hint={t("Default: 24 hours. With 0, never.")}
           max={336}
           {...bind("reminder_hours")}
         />
@@ -214,9 +226,12 @@ export default function DetailsPage() {
   return (
     <SettingsPage title={t("Details")}>
       <About />
-      <WebAddress />
-      <Mail />
-      <Privacy />
+      <Advanced about={t("VAT number, time zone, web address, mails, privacy")}>
+        <Business />
+        <WebAddress />
+        <Mail />
+        <Privacy />
+      </Advanced>
     </SettingsPage>
   );
 }

@@ -1,54 +1,44 @@
 // The menu around every page of a business's settings.
 import "./frame.css";
 import type { ComponentChildren } from "preact";
-import { useLayoutEffect, useRef } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { staffUrl, useProvider } from "@/api/provider";
 import { useRole } from "@/api/role";
 import type { Provider } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { Page } from "@/ui/page";
+import { GuardedEdits, SaveBar } from "../parts/saving";
+import { Advanced } from "../parts/section";
+import { offerNoun } from "../parts/words";
 
-type Entry = [path: string, text: string, shown?: boolean];
+/** An entry that is not `usual` for the trade is under "Advanced". */
+type Entry = [path: string, text: string, usual: boolean, shown?: boolean];
 
-function menuOf({ kind }: Provider): [heading: string, entries: Entry[]][] {
-  const restaurant = kind === "restaurant";
-  return [
-    [
-      t("Business"),
-      [
-        ["", t("Overview")],
-        ["/details", t("Details")],
-        ["/photos", t("Photos")],
-        ["/legal", t("Logo and legal texts")],
-        ["/hours", t("Opening hours")],
-      ],
-    ],
-    [
-      t("What you sell"),
-      [
-        ["/menu", restaurant ? t("Menu") : t("Restaurant menu"), restaurant || kind === "hotel"],
-        ["/tables", restaurant ? t("Tables") : t("Restaurant tables"), restaurant || kind === "hotel"],
-        ["/delivery", t("Delivery"), restaurant],
-        ["/offers", kind === "hotel" ? t("Room types") : restaurant ? t("Booking rules") : t("Offers")],
-        ["/promotions", t("Promotion codes")],
-        ["/payments", t("Card payments")],
-        ["/invoices", t("Invoices and accounts")],
-      ],
-    ],
-    [
-      t("People and connections"),
-      [
-        ["/staff", t("Staff")],
-        ["/changes", t("Changes")],
-        ["/guest-data", t("Guests' data")],
-        ["/website", t("Your web site")],
-        ["/calendars", t("Calendars"), !restaurant],
-        ["/import", t("Import")],
-        ["/webhooks", t("Webhooks")],
-      ],
-    ],
+function menuOf(provider: Provider): Entry[] {
+  const { kind } = provider;
+  const [restaurant, hotel] = [kind === "restaurant", kind === "hotel"];
+  const entries: Entry[] = [
+    ["", t("Overview"), true],
+    ["/details", t("Details"), true],
+    ["/hours", t("Opening hours"), !hotel && kind !== "band"],
+    ["/offers", restaurant ? t("Booking rules") : offerNoun(provider).Nouns, !restaurant],
+    ["/tables", restaurant ? t("Tables") : t("Restaurant tables"), restaurant, restaurant || hotel],
+    ["/menu", restaurant ? t("Menu") : t("Restaurant menu"), restaurant, restaurant || hotel],
+    ["/delivery", t("Orders and delivery"), restaurant, restaurant || hotel],
+    ["/photos", t("Photos"), true],
+    ["/calendars", t("Calendars"), hotel || kind === "band", !restaurant],
+    ["/staff", t("Staff"), true],
+    ["/website", t("Your web site"), !restaurant],
+    ["/promotions", t("Promotion codes"), !restaurant],
+    ["/payments", t("Card payments"), false],
+    ["/invoices", t("Invoices and accounts"), false],
+    ["/legal", t("Logo and legal texts"), false],
+    ["/import", t("Import"), false],
+    ["/changes", t("Changes"), false],
+    ["/guest-data", t("Guests' data"), false],
+    ["/webhooks", t("Webhooks"), false],
   ];
+  return entries.filter(([, , , shown = true]) => shown);
 }
 
 interface Props {
@@ -59,36 +49,48 @@ interface Props {
   children?: ComponentChildren;
 }
 
-/** A page below /staff/PROVIDER/settings. Only owners see its content. */
+/** A page below /staff/PROVIDER/settings, with one Save for all its forms. Only owners see its content. */
 export function SettingsPage({ children, ...heading }: Props) {
   const provider = useProvider();
-  const section = useLocation().path.split("/")[4];
-  const current = useRef<HTMLAnchorElement>(null);
-  // On a phone the menu is one row that scrolls sideways.
-  useLayoutEffect(() => current.current?.scrollIntoView({ block: "nearest", inline: "center" }), []);
+  const [section, item] = useLocation().path.split("/").slice(4);
   if (useRole() !== "owner")
     return (
       <Page title={heading.title} class="narrow">
         <p>{t("Only an owner of {name} can change its settings.", { name: provider.name })}</p>
       </Page>
     );
-  const link = ([path, text, shown = true]: Entry) => {
-    const selected = path === (section ? `/${section}` : "");
-    const marks = selected ? ({ ref: current, "aria-current": "page" } as const) : {};
-    return (
-      shown && (
-        <a key={path} href={staffUrl(provider, `/settings${path}`)} {...marks}>
+  const menu = menuOf(provider);
+  const current = menu.find(([path]) => path === (section ? `/${section}` : ""));
+  const [upPath, upText] = item && current ? current : ["", t("Settings")];
+  const links = (usual: boolean) =>
+    menu
+      .filter(entry => entry[2] === usual)
+      .map(([path, text]) => (
+        <a
+          key={path}
+          href={staffUrl(provider, `/settings${path}`)}
+          aria-current={path === current?.[0] ? "page" : undefined}
+        >
           {text}
         </a>
-      )
-    );
-  };
+      ));
   return (
-    <div class="settings">
+    <div class={section ? "settings" : "settings index"}>
       <nav class="settings-menu no-print" aria-label={t("Settings")}>
-        {menuOf(provider).map(([group, entries]) => [<small key={group}>{group}</small>, ...entries.map(link)])}
+        {links(true)}
+        <Advanced open={current?.[2] === false}>{links(false)}</Advanced>
       </nav>
-      <Page {...heading}>{children}</Page>
+      {section && (
+        <a class="settings-back no-print" href={staffUrl(provider, `/settings${upPath}`)}>
+          ‹ {upText}
+        </a>
+      )}
+      <GuardedEdits>
+        <Page {...heading}>
+          {children}
+          <SaveBar />
+        </Page>
+      </GuardedEdits>
     </div>
   );
 }

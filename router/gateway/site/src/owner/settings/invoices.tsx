@@ -11,7 +11,7 @@ import { Loaded } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { nounOf } from "../parts/nouns";
 import { pick } from "../parts/patch";
-import { FormSection, Rows, Section } from "../parts/section";
+import { Advanced, FormSection, Rows, Section } from "../parts/section";
 import { SettingsPage } from "./frame";
 
 const path = "/v1/providers/{id}/invoice-settings";
@@ -41,34 +41,39 @@ function Details({ settings }: { settings: Settings }) {
       <div class="owner-fields">
         <TextField label={t("Legal name")} maxLength={120} {...bind("legal_name")} />
         <CountryField {...bind("country")} />
-        <TextField
-          label={t("Currency of your VAT return")}
-          hint={t("Only if you also sell in another.")}
-          minLength={3}
-          maxLength={3}
-          {...capitals("tax_currency")}
-        />
-        <TextField
-          label={t("Text before the number")}
-          hint={t("For example: {example}", { example: "INV-{year}-" })}
-          maxLength={24}
-          {...bind("number_prefix")}
-        />
-        <NumberField label={t("Digits of the number")} min={1} max={12} {...bind("number_digits")} />
         <NumberField label={t("Days to pay")} max={365} {...bind("payment_days")} />
       </div>
       <div class="columns">
         <TextField label={t("IBAN")} maxLength={42} {...capitals("iban")} />
         <TextField label={t("BIC")} maxLength={11} {...capitals("bic")} />
       </div>
-      <TextField label={t("Reason for 0% VAT")} maxLength={200} {...bind("exemption_note")} />
-      <TextField
-        label={t("Footer")}
-        hint={t("Such as your company register, or a bank account without an IBAN.")}
-        rows={2}
-        maxLength={500}
-        {...bind("footer")}
-      />
+      <Advanced about={t("invoice numbers, VAT, footer")}>
+        <div class="owner-fields">
+          {" "}
+          <TextField
+            label={t("Currency of your VAT return")}
+            hint={t("Only if you also sell in another.")}
+            minLength={3}
+            maxLength={3}
+            {...capitals("tax_currency")}
+          />
+          <TextField
+            label={t("Text before the number")}
+            hint={t("For example: {example}", { example: "INV-{year}-" })}
+            maxLength={24}
+            {...bind("number_prefix")}
+          />
+          <NumberField label={t("Digits of the number")} min={1} max={12} {...bind("number_digits")} />
+        </div>
+        <TextField label={t("Reason for 0% VAT")} maxLength={200} {...bind("exemption_note")} />
+        <TextField
+          label={t("Footer")}
+          hint={t("Such as your company register, or a bank account without an IBAN.")}
+          rows={2}
+          maxLength={500}
+          {...bind("footer")}
+        />
+      </Advanced>
     </FormSection>
   );
 }
@@ -119,7 +124,7 @@ function Logo({ settings }: { settings: Settings }) {
 
 const kinds = (): (readonly [NonNullable<Rule["kind"]> | "", string])[] => [
   ["", t("Any sale")],
-  ["item", t("Rooms, dishes and other offers")],
+  ["item", t("What you sell")],
   ["extra", t("Extras and tips")],
   ["charge", t("Posted charges")],
   ["discount", t("Discount")],
@@ -194,7 +199,9 @@ export default function InvoiceSettingsPage() {
           <>
             <Details settings={settings} />
             <Logo settings={settings} />
-            <Accounts settings={settings} />
+            <Advanced about={t("account numbers")} open={Boolean(settings.accounts?.length)}>
+              <Accounts settings={settings} />
+            </Advanced>
           </>
         )}
       </Loaded>

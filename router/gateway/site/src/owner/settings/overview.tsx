@@ -4,7 +4,7 @@ import { useQuery } from "@/api/query";
 import { read } from "@/api/client";
 import type { Provider } from "@/api/types";
 import { t } from "@/lib/i18n";
-import { Badge, Loaded, Table } from "@/ui/page";
+import { Loaded } from "@/ui/page";
 import { readAnyOffer } from "../offers/offers";
 import { CopyField, Section } from "../parts/section";
 import { UnsharedNotice } from "../resources/unshared";
@@ -22,6 +22,7 @@ async function readChecklist(provider: Provider) {
   const items: [path: string, text: string, done: unknown, shown?: boolean][] = [
     ["/details", t("Address, telephone and e-mail"), provider.address && provider.telephone && provider.email],
     ["/details", t("A short web address"), provider.short_name],
+    ["/details", t("Check-in and check-out times"), provider.check_in_minute !== undefined, kind === "hotel"],
     ["/hours", t("Opening hours"), provider.opening?.times?.length, timed],
     [
       restaurant ? "/tables" : "/offers",
@@ -33,16 +34,14 @@ async function readChecklist(provider: Provider) {
     ["/staff", t("Logins for your staff"), members.length > 1],
     ["/website", t("The booking form on your own web site"), provider.embed_origins],
   ];
-  return items
-    .filter(([, , , shown = true]) => shown)
-    .map(([path, text, done]) => ({ path, text, done: Boolean(done) }));
+  return items.filter(([, , done, shown = true]) => shown && !done);
 }
 
 export default function Overview() {
   const provider = useProvider();
   const query = useQuery(() => readChecklist(provider), [provider.id, provider.version], { keepPrevious: true });
   return (
-    <SettingsPage title={t("Settings")}>
+    <SettingsPage title={t("Overview")}>
       <UnsharedNotice />
       <Section
         title={t("Your page")}
@@ -55,24 +54,21 @@ export default function Overview() {
       >
         <CopyField label={t("Address of your page")} value={location.origin + businessUrl(provider)} />
       </Section>
-      <Section title={t("Checklist")} action={<a href={`/setup/${provider.id}`}>{t("Open the guided setup")}</a>}>
+      <Section title={t("To do")} action={<a href={`/setup/${provider.id}`}>{t("Open the guided setup")}</a>}>
         <Loaded query={query}>
-          {items => (
-            <Table label={t("Steps")}>
-              <tbody>
-                {items.map(({ path, text, done }) => (
-                  <tr key={text}>
-                    <td>
-                      <a href={staffUrl(provider, `/settings${path}`)}>{text}</a>
-                    </td>
-                    <td class="owner-actions">
-                      {done ? <Badge tone="success">{t("Done")}</Badge> : <Badge>{t("To do")}</Badge>}
-                    </td>
-                  </tr>
+          {items =>
+            items.length === 0 ? (
+              <p>{t("Everything is set up.")}</p>
+            ) : (
+              <ul class="plain-list stack">
+                {items.map(([path, text]) => (
+                  <li key={text}>
+                    <a href={staffUrl(provider, `/settings${path}`)}>{text}</a>
+                  </li>
                 ))}
-              </tbody>
-            </Table>
-          )}
+              </ul>
+            )
+          }
         </Loaded>
       </Section>
     </SettingsPage>

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { read, write } from "@/api/client";
-import { useProvider } from "@/api/provider";
+import { isVenue, useProvider } from "@/api/provider";
 import { usePages, useQuery } from "@/api/query";
 import type { Schemas } from "@/api/types";
 import { addDays, dayOf, formatDay, timeAt } from "@/lib/dates";
@@ -25,6 +25,7 @@ const daysOf = ({ starts_at, ends_at }: Partial<Promotion>, zone: string | undef
 
 function PromotionDialog({ stored, onClose }: { stored: Partial<Promotion>; onClose: () => void }) {
   const { id: provider, zone } = useProvider();
+  const hasFood = !isVenue(useProvider()) || stored.discount?.for_orders;
   const offer = useQuery(() => readAnyOffer(provider), [provider]);
   const currency = stored.discount?.currency ?? offer.data?.currency ?? likelyCurrency();
   const days = daysOf(stored, zone);
@@ -83,15 +84,17 @@ function PromotionDialog({ stored, onClose }: { stored: Partial<Promotion>; onCl
           )}
           <TextField label={t("Can be entered from")} type="date" {...bind("starts")} />
           <TextField label={t("Can be entered until")} type="date" min={draft.starts} {...bind("ends")} />
-          <TextField label={t("For stays from")} type="date" {...bind("first_day")} />
-          <TextField label={t("For stays until")} type="date" min={draft.first_day} {...bind("last_day")} />
+          <TextField label={t("For visits from")} type="date" {...bind("first_day")} />
+          <TextField label={t("For visits until")} type="date" min={draft.first_day} {...bind("last_day")} />
           <NumberField label={t("Most uses")} hint={t("Empty dates and uses mean no limit.")} {...bind("max_uses")} />
         </div>
-        <Checkbox
-          label={t("Also for food orders")}
-          hint={t("It reduces the dishes, but not the delivery fee or the tip.")}
-          {...bind("for_orders")}
-        />
+        {hasFood && (
+          <Checkbox
+            label={t("Also for food orders")}
+            hint={t("It reduces the dishes, but not the delivery fee or the tip.")}
+            {...bind("for_orders")}
+          />
+        )}
       </Form>
     </Dialog>
   );
@@ -108,7 +111,7 @@ function Row({ promotion, onEdit }: { promotion: Promotion; onEdit: () => void }
   const { id: provider, zone } = useProvider();
   const { code, discount, uses, max_uses } = promotion;
   const { starts, ends } = daysOf(promotion, zone);
-  const limits = [span(t("Book"), starts, ends), span(t("Stay"), discount.first_day, discount.last_day)].filter(
+  const limits = [span(t("Book"), starts, ends), span(t("Visit"), discount.first_day, discount.last_day)].filter(
     Boolean,
   );
   const remove = async () => {
@@ -156,10 +159,7 @@ export default function PromotionsPage() {
         </button>
       }
     >
-      <Section
-        title={t("Your codes")}
-        help={t("Guests enter a code when they book. It applies to food orders only if you say so.")}
-      >
+      <Section title={t("Your codes")} help={t("Guests enter a code when they book.")}>
         <PagedList pages={pages} empty={t("No promotion codes yet.")}>
           {promotions => (
             <Table label={t("Codes")}>

@@ -1,5 +1,4 @@
-// A restaurant's first dishes. The menu's own editor has options, stock and photos.
-import { useState } from "preact/hooks";
+// A restaurant's rules for orders, and its first dishes. The menu's own editor has options, stock and photos.
 import { read, write } from "@/api/client";
 import { staffUrl, useProvider } from "@/api/provider";
 import { usePages, useQuery } from "@/api/query";
@@ -7,12 +6,12 @@ import type { Schemas } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
 import { allergenNames } from "@/restaurant/menu/allergens";
-import { OrderRulesDialog } from "@/restaurant/settings/order-rules";
+import { startWithCollection, useOrderRules } from "@/restaurant/settings/order-rules";
 import { Form } from "@/ui/action";
 import { CurrencyField, likelyCurrency } from "@/ui/currency";
 import { Checkbox, MoneyField, TextField, useDraft } from "@/ui/fields";
 import { Linked } from "@/ui/linked";
-import { PagedList, Table } from "@/ui/page";
+import { Loaded, PagedList, Table } from "@/ui/page";
 import { readAnyOffer, UNLIMITED } from "../offers/offers";
 import { VatField } from "../parts/fields";
 import { capitalised } from "../parts/nouns";
@@ -56,6 +55,7 @@ function NewDish() {
   const add = async () => {
     const { name, section, price_minor = 0, tax_rate } = draft;
     const dish = { section: section || undefined, allergens: draft.allergens };
+    await startWithCollection(provider);
     await write(
       "post",
       "/v1/offers",
@@ -109,19 +109,27 @@ function NewDish() {
   );
 }
 
-function OrderRules() {
-  const [open, setOpen] = useState(false);
+function OrderRules({ hasDishes, onNext }: StepProps & { hasDishes: boolean }) {
+  const { id } = useProvider();
+  const { fields, save } = useOrderRules({ hasDishes, suggest: true });
+  const skip = !hasDishes && (
+    <a class="button quiet" href={`/setup/${id}?step=photos`}>
+      {t("We take no orders online")}
+    </a>
+  );
   return (
-    <Section
-      title={t("How can guests order?")}
-      help={t("Unless you change it, guests need an account, and you offer free delivery to any address.")}
-    >
-      <div>
-        <button onClick={() => setOpen(true)}>{t("Choose collection, delivery and accounts")}</button>
-      </div>
-      {open && <OrderRulesDialog onClose={() => setOpen(false)} />}
+    <Section title={t("How can guests order?")}>
+      <Form onSubmit={() => save().then(onNext)} submit={t("Save and continue")} buttons={skip}>
+        {fields}
+      </Form>
     </Section>
   );
+}
+
+export function OrdersStep({ onNext }: StepProps) {
+  const { id } = useProvider();
+  const query = useQuery(async () => (await readAnyOffer(id, "dish")) !== undefined, [id]);
+  return <Loaded query={query}>{hasDishes => <OrderRules hasDishes={hasDishes} onNext={onNext} />}</Loaded>;
 }
 
 export function MenuStep({ onNext }: StepProps) {
@@ -161,7 +169,6 @@ export function MenuStep({ onNext }: StepProps) {
         </PagedList>
         <NewDish />
       </Section>
-      {Boolean(pages.data?.length) && <OrderRules />}
       <Continue done={Boolean(pages.data?.length)} onNext={onNext} />
     </>
   );

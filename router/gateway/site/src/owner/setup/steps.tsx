@@ -1,39 +1,58 @@
 import { useState } from "preact/hooks";
-import { write } from "@/api/client";
+import { isRefusal, write } from "@/api/client";
 import { businessUrl, staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { t } from "@/lib/i18n";
-import { Form } from "@/ui/action";
+import { PartyDeposit } from "@/restaurant/settings/party-deposit";
+import { Form, useAction } from "@/ui/action";
 import { Loaded } from "@/ui/page";
+import { toast } from "@/ui/toast";
 import { periodsOf, timesOf, WeeklyHours } from "../hours/weekly";
 import { NewOffer } from "../offers/new-offer";
 import { OfferTable } from "../offers/offer-table";
 import { readAnyOffer, readOffers } from "../offers/offers";
 import { saveProvider } from "../parts/patch";
+import { editedForms, saveAll, useEdits } from "../parts/saving";
 import { CopyField, Section } from "../parts/section";
 import { offerNoun, slugOf } from "../parts/words";
 import { PhotoEditor } from "../photos/photos";
-import { ContactFields, ShortNameField, useContactDraft } from "../settings/contact-fields";
+import { ContactFields, ShortNameField, useContactDraft, useStayTimes } from "../settings/contact-fields";
 
 export interface StepProps {
   onNext: () => void;
 }
 
-export const Continue = ({ done, onNext }: StepProps & { done: boolean }) => (
-  <div>
-    <button class={done ? "primary" : "quiet"} onClick={onNext}>
-      {done ? t("Continue") : t("Skip for now")}
-    </button>
-  </div>
-);
+/** "Continue" first saves what is filled in. Skipping, or a half-filled form for adding more, asks before it is lost. */
+export function Continue({ done, onNext }: StepProps & { done: boolean }) {
+  const { busy, run } = useAction();
+  const next = () =>
+    void run(async () => {
+      for (const { element, needsSave } of editedForms(edits))
+        if (!(done && (needsSave || element.checkValidity())) && !(await edits.mayDiscard(element))) return;
+      if (await saveAll(edits)) onNext();
+    });
+  const edits = useEdits(next);
+  return (
+    <div>
+      <button class={done ? "primary" : "quiet"} aria-busy={busy} onClick={next}>
+        {done ? t("Continue") : t("Skip for now")}
+      </button>
+    </div>
+  );
+}
 
 export function DetailsStep({ onNext }: StepProps) {
   const provider = useProvider();
   const { id } = provider;
   const { draft, bind } = useContactDraft(provider);
+  const times = useStayTimes(provider, { check_in_minute: 15 * 60, check_out_minute: 11 * 60 });
   const [short_name, setShortName] = useState(provider.short_name ?? slugOf(provider.name, 40));
   const save = async () => {
-    await saveProvider(id, draft);
+    await saveProvider(id, { ...draft, ...times.changes }).catch((error: unknown) => {
+      if (!isRefusal(error, "UPGRADE_PENDING")) throw error;
+      toast(t("Check-in and check-out times cannot be saved yet. Enter them later under Details."), { danger: true });
+      return saveProvider(id, draft);
+    });
     if (short_name !== provider.short_name) await write("put", "/v1/providers/{id}/short-name", { id }, { short_name });
     onNext();
   };
@@ -41,6 +60,7 @@ export function DetailsStep({ onNext }: StepProps) {
     <Section title={t("How do guests find you?")}>
       <Form onSubmit={save} submit={t("Save and continue")}>
         <ContactFields bind={bind} />
+        {times.fields}
         <ShortNameField value={short_name} onChange={setShortName} />
       </Form>
     </Section>
@@ -62,6 +82,11 @@ export function HoursStep({ onNext }: StepProps) {
     >
       <Form onSubmit={save} submit={t("Save and continue")}>
         <WeeklyHours value={periods} onChange={setPeriods} />
+        {kind === "conference_hall" && (
+          <small>
+            {t("A hall that you let by the whole day can be booked on any day, until you close days under Rates.")}
+          </small>
+        )}
       </Form>
     </Section>
   );
@@ -91,7 +116,7 @@ export function OffersStep({ onNext }: StepProps) {
   const help = restaurant
     ? t("Add the tables of one size at a time. A party keeps its table for 90 to 150 minutes until you change that.")
     : t(
-        "Add one {noun} at a time. Guests can book it at once, pay when they come, and cancel beforehand free of charge, unless you set other terms.",
+        "Add one {noun} at a time. Guests can book it at once, on the terms that you choose here.",
         offerNoun(provider),
       );
   return (
@@ -103,6 +128,7 @@ export function OffersStep({ onNext }: StepProps) {
             {offers.length > 0 && <h3>{t("Add more, or continue below")}</h3>}
             <NewOffer key={added} others={offers} prepare={prepare} onAdded={setAdded} />
           </Section>
+          {restaurant && offers.length > 0 && <PartyDeposit types={offers} />}
           <Continue done={offers.length > 0} onNext={onNext} />
         </>
       )}
@@ -129,7 +155,7 @@ export function DoneStep() {
   const ideas = [
     restaurant
       ? ["/menu", t("Add allergens, options and photos to your menu")]
-      : ["/offers", t("Add photos, extras, a deposit and cancellation terms")],
+      : ["/offers", t("Add photos, extras and weekend prices")],
     ["/staff", t("Give your staff their own logins")],
     ["/website", t("Put the booking form on your own web site")],
     ["/import", t("Import from a spreadsheet")],

@@ -10,17 +10,21 @@ import type { PageProps } from "@/app/routing";
 import { useQueryString } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { Loaded, NotFound, Page } from "@/ui/page";
-import { MenuStep } from "./menu-step";
+import { GuardedEdits } from "../parts/saving";
+import { offerNoun } from "../parts/words";
+import { MenuStep, OrdersStep } from "./menu-step";
 import { DetailsStep, DoneStep, HoursStep, OffersStep, PhotosStep, type StepProps } from "./steps";
 
 type Step = [name: string, text: string, content: ComponentType<StepProps>, shown?: boolean];
 
-function stepsOf({ kind }: Provider): Step[] {
+function stepsOf(provider: Provider): Step[] {
+  const { kind } = provider;
   const restaurant = kind === "restaurant";
   const steps: Step[] = [
     ["details", t("Details"), DetailsStep],
     ["hours", t("Hours"), HoursStep, restaurant || kind === "sports_club" || kind === "conference_hall"],
-    ["offers", restaurant ? t("Tables") : kind === "hotel" ? t("Rooms") : t("Offers"), OffersStep],
+    ["offers", restaurant ? t("Tables") : kind === "hotel" ? t("Rooms") : offerNoun(provider).Nouns, OffersStep],
+    ["orders", t("Orders"), OrdersStep, restaurant],
     ["menu", t("Menu"), MenuStep, restaurant],
     ["photos", t("Photos"), PhotosStep],
     ["done", t("Done"), DoneStep],
@@ -65,7 +69,9 @@ function Steps({ provider }: { provider: Provider }) {
         </ol>
       </nav>
       <ProviderContext.Provider value={provider}>
-        <Content onNext={next} />
+        <GuardedEdits queryLeaves>
+          <Content onNext={next} />
+        </GuardedEdits>
       </ProviderContext.Provider>
     </Page>
   );

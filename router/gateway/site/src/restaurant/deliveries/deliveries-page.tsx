@@ -6,6 +6,7 @@ import { useSession } from "@/api/session";
 import type { Order } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
+import { MapLink } from "@/ui/map-link";
 import { Badge, Empty, Loaded, Page } from "@/ui/page";
 import { lineName, RefundedBadge } from "../order/lines";
 import { fullAddress, nearTime, orderHandover } from "../order/words";
@@ -27,7 +28,7 @@ function Delivery({ order }: { order: Order }) {
           {promised_at && nearTime(promised_at, zone)} <StateBadge order={order} />
         </span>
       </div>
-      <p class="delivery-address user-text">{fullAddress(order)}</p>
+      <p class="delivery-address">{order.address && <MapLink address={fullAddress(order)} />}</p>
       {contact?.telephone && (
         <a class="button" href={`tel:${contact.telephone}`}>
           {t("Call {telephone}", { telephone: contact.telephone })}

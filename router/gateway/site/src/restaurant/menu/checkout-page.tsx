@@ -1,5 +1,6 @@
 // /PROVIDER/menu/checkout
 import { useState } from "preact/hooks";
+import { preview } from "@/api/client";
 import { newGuestKey, withGuestKey } from "@/api/guest-key";
 import { businessUrl, useProvider } from "@/api/provider";
 import { loginUrl, useSession } from "@/api/session";
@@ -7,8 +8,9 @@ import { Redirect } from "@/app/routing";
 import { ContactFields, useContact } from "@/guest/checkout/contact";
 import { useNavigate } from "@/lib/address";
 import { t } from "@/lib/i18n";
+import { useStored, visitor } from "@/lib/storage";
 import { Empty, Loaded, Page } from "@/ui/page";
-import { handoverOf, quoteRequest, useBasket, useQuote, type BasketState } from "./basket";
+import { handoverOf, quoteRequest, useBasket, useQuote, type Basket, type BasketState } from "./basket";
 import { BasketLines } from "./basket-lines";
 import { HandoverChoice } from "./handover";
 import { useMenu, type Menu } from "./menu";
@@ -21,6 +23,14 @@ function Checkout({ menu, state }: { menu: Menu; state: BasketState }) {
   const [newKey] = useState(newGuestKey);
   const guestKey = login ? undefined : newKey;
   const contact = useContact();
+  // The basket outlasts the visit, so the street and the allergies are kept apart from it.
+  const [own, setOwn] = useStored<Pick<Basket, "address" | "note">>("order-details", {}, visitor);
+  const withOwn: BasketState = {
+    ...state,
+    basket: { ...state.basket, ...own },
+    change: changes =>
+      "address" in changes || "note" in changes ? setOwn({ ...own, ...changes }) : state.change(changes),
+  };
   const request = quoteRequest(provider, state.basket, handoverOf(state.basket, menu.handovers));
   const quote = useQuote(request);
   const prepaid = menu.dishes.some(dish => dish.prepaid && request.lines.some(line => line.offer === dish.offer));
@@ -41,7 +51,8 @@ function Checkout({ menu, state }: { menu: Menu; state: BasketState }) {
       <section class="card stack">
         <h2>{t("Your details")}</h2>
         <OrderForm
-          {...{ state, request, quote, guestKey }}
+          state={withOwn}
+          {...{ request, quote, guestKey }}
           currency={quote.data?.currency ?? menu.dishes[0]?.currency}
           who={{ contact: contact.contact }}
           onPlaced={({ id }) => navigate(withGuestKey(`/orders/${id}`, guestKey), true)}
@@ -58,7 +69,8 @@ export default function CheckoutPage() {
   const state = useBasket(`basket:${provider.id}`);
   const menu = useMenu(provider.id, state.basket.wanted_at);
   const { login } = useSession();
-  if (!login && !provider.menu?.guest_orders) return <Redirect to={loginUrl()} />;
+  if (!login && !provider.menu?.guest_orders)
+    return preview.of ? <Page title={t("Guests must log in to order")} class="narrow" /> : <Redirect to={loginUrl()} />;
   return (
     <Page
       title={t("Your order from {name}", { name: provider.name })}

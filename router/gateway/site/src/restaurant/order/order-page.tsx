@@ -11,6 +11,7 @@ import { withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { ActionButton } from "@/ui/action";
 import { confirm } from "@/ui/dialog";
+import { MapLink } from "@/ui/map-link";
 import { Page } from "@/ui/page";
 import { OrderLines } from "./lines";
 import { Progress } from "./progress";
@@ -51,7 +52,7 @@ function GuestOrder({ order, provider }: { order: Order; provider: Provider }) {
         <Progress order={order} zone={provider.zone} />
         <p class="user-text">
           <strong>{handoverName(handover)}</strong>
-          {place && `: ${place}`}
+          {place && <>: {handover === "collection" ? <MapLink address={place} /> : place}</>}
         </p>
       </section>
       <section class="card stack">

@@ -85,7 +85,7 @@ function StaffOrder({ order }: { order: Order }) {
           <AcceptedTerms terms={order.accepted_terms} />
         </section>
         <div class="stack no-print">
-          {isDesk && <Folio about={order.id} />}
+          {isDesk && <Folio isOrder about={order.id} />}
           <section class="card stack">
             <h2>{t("Progress")}</h2>
             <Progress order={order} zone={provider.zone} />

@@ -31,7 +31,7 @@ export function RefundDish({ order, onClose }: { order: Order; onClose: () => vo
   const refund = async () => {
     if (!payment) return;
     await write("post", "/v1/payments/{id}/refund", { id: payment.id }, draft);
-    toast(payment.way === "desk" ? t("The folio shows how much to hand back.") : t("The refund is on its way."));
+    toast(payment.way === "desk" ? t("The bill shows how much to hand back.") : t("The refund is on its way."));
     onClose();
   };
   const strike = async () => {
@@ -74,7 +74,7 @@ export function RefundDish({ order, onClose }: { order: Order; onClose: () => vo
         </p>
         {data && !payment && (
           <p class="notice warning">
-            {t("An earlier refund is not finished, or nothing is left to refund. See the folio.")}
+            {t("An earlier refund is not finished, or nothing is left to refund. See the bill.")}
           </p>
         )}
       </Form>

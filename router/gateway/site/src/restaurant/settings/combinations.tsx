@@ -3,6 +3,7 @@ import { read, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import { t } from "@/lib/i18n";
+import { Section } from "@/owner/parts/section";
 import { ActionButton, Form } from "@/ui/action";
 import { NumberField, TextField, useDraft } from "@/ui/fields";
 import { Loaded } from "@/ui/page";
@@ -23,9 +24,10 @@ export function Combinations() {
     change({ names: "", least_people: undefined, most_people: undefined });
   };
   return (
-    <section class="card stack editor-card" aria-label={t("Combinations")}>
-      <h2>{t("Combinations")}</h2>
-      <p class="muted">{t("Tables that you push together, so that larger parties can book online.")}</p>
+    <Section
+      title={t("Combinations")}
+      help={t("Tables that you push together, so that larger parties can book online.")}
+    >
       <Loaded query={query}>
         {({ combinations }) =>
           combinations.map(({ tables, least_people, most_people }) => (
@@ -64,6 +66,6 @@ export function Combinations() {
           />
         </div>
       </Form>
-    </section>
+    </Section>
   );
 }

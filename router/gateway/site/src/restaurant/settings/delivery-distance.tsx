@@ -4,10 +4,10 @@ import { write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import type { Schemas } from "@/api/types";
 import { t } from "@/lib/i18n";
-import { ActionButton, Form } from "@/ui/action";
+import { FormSection } from "@/owner/parts/section";
+import { ActionButton } from "@/ui/action";
 import { Checkbox, MoneyField, NumberField, TextField, useDraft } from "@/ui/fields";
 import { InputError } from "@/ui/refusals";
-import { toast } from "@/ui/toast";
 import { lookUpPostcode } from "../menu/basket";
 import { useCurrency } from "./currency";
 import { replaced, without } from "./rows";
@@ -67,19 +67,16 @@ export function DistanceForm() {
     unverified: delivery?.unverified,
   });
   const { areas } = draft;
-  const save = async () => {
-    await write("patch", "/v1/providers/{id}", { id }, { delivery: deliveryOf(draft) });
-    toast(t("The delivery areas are saved."));
-  };
+  const save = () => write("patch", "/v1/providers/{id}", { id }, { delivery: deliveryOf(draft) });
   return (
-    <Form onSubmit={save} submit={t("Save delivery areas")}>
-      <h2>{t("Where you are")}</h2>
+    <FormSection title={t("By distance (United Kingdom only)")} onSave={save}>
+      <h3>{t("Where you are")}</h3>
       <Locator onFound={place => change(degreesOf(place))} />
       <div class="columns">
         <NumberField label={t("Latitude")} min={-90} max={90} step={1 / MILLION} required {...bind("latitude")} />
         <NumberField label={t("Longitude")} min={-180} max={180} step={1 / MILLION} required {...bind("longitude")} />
       </div>
-      <h2>{t("Areas")}</h2>
+      <h3>{t("Areas")}</h3>
       <p class="muted">
         {t("Distances are in a straight line. They apply to postcodes that are in none of your zones.")}
       </p>
@@ -116,6 +113,6 @@ export function DistanceForm() {
         hint={t("If the lookup service is down, the fee then follows the postcode's district.")}
         {...bind("unverified")}
       />
-    </Form>
+    </FormSection>
   );
 }

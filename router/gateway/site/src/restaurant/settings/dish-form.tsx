@@ -4,6 +4,7 @@ import { isRefusal, write } from "@/api/client";
 import { useProvider } from "@/api/provider";
 import type { Offer } from "@/api/types";
 import { t } from "@/lib/i18n";
+import { Advanced } from "@/owner/parts/section";
 import { ActionButton, Form } from "@/ui/action";
 import { Dialog } from "@/ui/dialog";
 import { Checkbox, Field, MoneyField, NumberField, SelectField, TextField, useDraft } from "@/ui/fields";
@@ -13,6 +14,7 @@ import { UNLIMITED } from "../offers";
 import { AllergenField } from "./allergen-field";
 import { FirstCurrency, useCurrency } from "./currency";
 import { OptionsEditor } from "./options-editor";
+import { startWithCollection } from "./order-rules";
 
 interface Props {
   /** Absent: a new dish. */
@@ -78,6 +80,7 @@ export function DishForm({ offer, model, sections, quotas, onClose }: Props) {
   const { draft, change, bind } = useDraft(draftOf(offer, model));
   const currency = useCurrency((offer ?? model)?.currency);
   const save = async () => {
+    if (!offer) await startWithCollection(provider.id);
     try {
       await saveDish(provider.id, offer, draft, currency.code);
     } catch (error) {
@@ -128,13 +131,6 @@ export function DishForm({ offer, model, sections, quotas, onClose }: Props) {
             {...bind("price_minor")}
           />
           <NumberField label={t("VAT rate in %")} max={100} step={0.01} {...bind("vat")} />
-          <NumberField
-            label={t("VAT for eating in, in %")}
-            hint={t("Only if it differs.")}
-            max={100}
-            step={0.01}
-            {...bind("eatInVat")}
-          />
         </div>
         <datalist id={sectionList}>
           {sections.map(section => (
@@ -144,31 +140,41 @@ export function DishForm({ offer, model, sections, quotas, onClose }: Props) {
         <TextField label={t("Description ## for guests")} rows={2} maxLength={2000} {...bind("description")} />
         <AllergenField label={t("Allergens of the dish")} {...bind("allergens")} />
         <OptionsEditor currency={currency.code} {...bind("options")} />
-        <div class="columns">
-          <SelectField<Offer["state"]>
-            label={t("On the menu")}
-            options={[
-              ["open", t("On sale")],
-              ["paused", t("Shown, but off sale")],
-              ["closed", t("Hidden")],
-            ]}
-            {...bind("state")}
-          />
-          {quotas.length > 0 && (
-            <SelectField
-              label={t("Shared ingredient")}
-              options={[["", t("None")], ...quotas.map(({ id, name }) => [id, name] as const)]}
-              {...bind("quota")}
+        <Advanced about={t("hiding it, VAT for eating in, payment")} open={draft.state !== "open" || quotas.length > 0}>
+          <div class="columns">
+            {" "}
+            <NumberField
+              label={t("VAT for eating in, in %")}
+              hint={t("Only if it differs.")}
+              max={100}
+              step={0.01}
+              {...bind("eatInVat")}
             />
-          )}
-          <NumberField
-            label={t("Minutes to accept an order")}
-            hint={t("Then it expires. Empty: no limit.")}
-            min={1}
-            {...bind("acceptMinutes")}
-          />
-          <Checkbox label={t("Must be paid online first")} {...bind("prepaid")} />
-        </div>
+            <SelectField<Offer["state"]>
+              label={t("On the menu")}
+              options={[
+                ["open", t("On sale")],
+                ["paused", t("Shown, but off sale")],
+                ["closed", t("Hidden")],
+              ]}
+              {...bind("state")}
+            />
+            {quotas.length > 0 && (
+              <SelectField
+                label={t("Shared ingredient")}
+                options={[["", t("None")], ...quotas.map(({ id, name }) => [id, name] as const)]}
+                {...bind("quota")}
+              />
+            )}
+            <NumberField
+              label={t("Minutes to accept an order")}
+              hint={t("Then it expires. Empty: no limit.")}
+              min={1}
+              {...bind("acceptMinutes")}
+            />
+            <Checkbox label={t("Must be paid online first")} {...bind("prepaid")} />
+          </div>
+        </Advanced>
       </Form>
     </Dialog>
   );

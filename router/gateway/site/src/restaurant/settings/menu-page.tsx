@@ -7,6 +7,7 @@ import type { Offer } from "@/api/types";
 import { useQueryString } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
+import { Advanced } from "@/owner/parts/section";
 import { PhotoEditor } from "@/owner/photos/photos";
 import { SettingsPage } from "@/owner/settings/frame";
 import { ActionButton } from "@/ui/action";
@@ -21,7 +22,6 @@ import { readOffers } from "../offers";
 import { ArchiveDialog } from "./archive";
 import { DishForm } from "./dish-form";
 import { IngredientsDialog } from "./ingredients";
-import { OrderRulesDialog } from "./order-rules";
 import { raised } from "./rows";
 import { SectionsDialog } from "./sections";
 import "../kitchen/dishes.css";
@@ -29,7 +29,7 @@ import "./settings.css";
 
 const PHOTO_SIDE_MAX = 640;
 
-type Opened = { dialog: "dish" | "stock" | "photos" | "sections" | "rules" | "ingredients" | "archive"; id?: string };
+type Opened = { dialog: "dish" | "stock" | "photos" | "sections" | "ingredients" | "archive"; id?: string };
 
 /** As on the menu, but with the hidden dishes. Ids grow with the time of creation. */
 function inSections(dishes: Offer[], listed: string[]): [string, Offer[]][] {
@@ -158,9 +158,6 @@ export default function MenuSettings() {
           onChange={text => setQuery({ q: text })}
         />
         {button("sections", t("Sections"), sections.length > 0)}
-        {button("rules", t("Order rules"))}
-        {button("ingredients", t("Shared ingredients"), dishes.length > 0)}
-        {button("archive", t("Archive"))}
       </div>
       <Loaded query={query}>
         {() =>
@@ -178,6 +175,12 @@ export default function MenuSettings() {
           )
         }
       </Loaded>
+      <Advanced about={t("shared ingredients, archived dishes")}>
+        <div class="row">
+          {button("ingredients", t("Shared ingredients"), dishes.length > 0)}
+          {button("archive", t("Archive"))}
+        </div>
+      </Advanced>
       {opened?.dialog === "dish" && <DishForm model={newest} {...{ offer, sections, quotas, onClose }} />}
       {opened?.dialog === "stock" && offer && <StockDialog offer={offer} onClose={onClose} />}
       {opened?.dialog === "photos" && offer && (
@@ -186,7 +189,6 @@ export default function MenuSettings() {
         </Dialog>
       )}
       {opened?.dialog === "sections" && <SectionsDialog {...{ sections, dishes, onClose }} />}
-      {opened?.dialog === "rules" && <OrderRulesDialog onClose={onClose} />}
       {opened?.dialog === "ingredients" && newest && (
         <IngredientsDialog currency={newest.currency} {...{ quotas, onClose }} />
       )}

@@ -1,15 +1,17 @@
 // A deposit for each guest of a large party. It is set on every size of table, because small ones can be joined.
+import { useProvider } from "@/api/provider";
 import { useSession } from "@/api/session";
 import type { Offer, Schemas } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { feeFromStart } from "@/owner/offers/usual-terms";
 import { saveOffer } from "@/owner/parts/patch";
-import { Form } from "@/ui/action";
+import { FormSection } from "@/owner/parts/section";
 import { Checkbox, MoneyField, NumberField, useDraft } from "@/ui/fields";
 import { InputError } from "@/ui/refusals";
-import { toast } from "@/ui/toast";
+import { readTableTypes } from "../offers";
 
 export function PartyDeposit({ types }: { types: Offer[] }) {
+  const provider = useProvider();
   const { cards } = useSession();
   const stored = types.find(type => type.party_price)?.party_price;
   const { draft, bind } = useDraft<Partial<Schemas["PartyPrice"]> & { asked: boolean }>({
@@ -20,7 +22,7 @@ export function PartyDeposit({ types }: { types: Offer[] }) {
   const save = async () => {
     const { asked, least_people = 1, person_minor = 0 } = draft;
     if (asked && person_minor === 0) throw new InputError(t("Enter a deposit above 0."));
-    for (const { id, party_price, terms, policy } of types) {
+    for (const { id, party_price, terms, policy } of await readTableTypes(provider.id)) {
       const hasOwnTerms = terms?.cancellation || policy?.cancel_window_buckets || policy?.cancel_window_ms;
       if (asked)
         await saveOffer(id, {
@@ -29,50 +31,41 @@ export function PartyDeposit({ types }: { types: Offer[] }) {
         });
       else if (party_price) await saveOffer(id, { party_price: null, terms: { deposit: null } });
     }
-    toast(t("The deposit is saved."));
   };
   return (
-    <section class="card stack editor-card">
-      <h2>{t("Deposit for large parties")}</h2>
-      <p class="muted">
-        {t(
-          "Guests pay it when they book, and you deduct it from the bill for the meal. Unless your booking rules say otherwise, it is refunded if they cancel before the booked time. You keep it if they cancel later or do not come.",
-        )}
-      </p>
-      <Form onSubmit={save} submit={t("Save deposit")}>
-        <Checkbox label={t("Ask large parties for a deposit")} {...bind("asked")} />
-        {draft.asked && (
-          <>
-            <div class="columns">
-              <NumberField
-                label={t("For parties of at least")}
-                required
-                min={1}
-                max={10000}
-                {...bind("least_people")}
-              />
-              <MoneyField
-                label={t("Deposit per guest")}
-                required
-                currency={types[0]?.currency ?? ""}
-                {...bind("person_minor")}
-              />
-            </div>
-            {types.some(type => type.price_minor > 0) && (
-              <p class="notice warning">
-                {t("Some of your tables have a price. Parties of any size will pay that in advance too.")}
-              </p>
-            )}
-            {!cards && (
-              <p class="notice warning">
-                {t(
-                  "This site takes no card payments. Only guests with money in their wallet could pay the deposit online.",
-                )}
-              </p>
-            )}
-          </>
-        )}
-      </Form>
-    </section>
+    <FormSection
+      title={t("Deposit for large parties")}
+      help={t(
+        "Guests pay it when they book, and you deduct it from the bill for the meal. Unless your booking rules say otherwise, it is refunded if they cancel before the booked time. You keep it if they cancel later or do not come.",
+      )}
+      onSave={save}
+    >
+      <Checkbox label={t("Ask large parties for a deposit")} {...bind("asked")} />
+      {draft.asked && (
+        <>
+          <div class="columns">
+            <NumberField label={t("For parties of at least")} required min={1} max={10000} {...bind("least_people")} />
+            <MoneyField
+              label={t("Deposit per guest")}
+              required
+              currency={types[0]?.currency ?? ""}
+              {...bind("person_minor")}
+            />
+          </div>
+          {types.some(type => type.price_minor > 0) && (
+            <p class="notice warning">
+              {t("Some of your tables have a price. Parties of any size will pay that in advance too.")}
+            </p>
+          )}
+          {!cards && (
+            <p class="notice warning">
+              {t(
+                "This site takes no card payments. Only guests with money in their wallet could pay the deposit online.",
+              )}
+            </p>
+          )}
+        </>
+      )}
+    </FormSection>
   );
 }

@@ -5,9 +5,8 @@ import type { Schemas } from "@/api/types";
 import { t } from "@/lib/i18n";
 import { ClockRange } from "@/owner/hours/weekly";
 import { WeekdaysField } from "@/owner/parts/fields";
-import { Form } from "@/ui/action";
+import { FormSection } from "@/owner/parts/section";
 import { NumberField, TextField, useDraft } from "@/ui/fields";
-import { toast } from "@/ui/toast";
 import { replaced, without } from "./rows";
 
 interface Rules {
@@ -92,73 +91,70 @@ export function Seating() {
     };
     await write("patch", "/v1/providers/{id}", { id }, { seating: { ...sorted, pacing } });
     change(sorted);
-    toast(t("Turn times and pacing are saved."));
   };
   return (
-    <section class="card stack editor-card">
-      <h2>{t("Turn times and pacing")}</h2>
+    <FormSection
+      title={t("Turn times and pacing")}
+      help={t(
+        "A turn time says how long a party keeps its table. The last one also applies to larger parties. Without any, it is 90 minutes.",
+      )}
+      onSave={save}
+    >
+      <RuleFields
+        rules={draft}
+        hint={t("It limits online bookings, not your host. Empty: no limit.")}
+        change={change}
+      />
+      <h3>{t("Shifts")}</h3>
       <p class="muted">
-        {t(
-          "A turn time says how long a party keeps its table. The last one also applies to larger parties. Without any, it is 90 minutes.",
-        )}
+        {t("Give lunch or dinner its own turn times and pacing. A party has those of the shift in which it arrives.")}
       </p>
-      <Form onSubmit={save} submit={t("Save turn times and pacing")}>
-        <RuleFields
-          rules={draft}
-          hint={t("It limits online bookings, not your host. Empty: no limit.")}
-          change={change}
-        />
-        <h3>{t("Shifts")}</h3>
-        <p class="muted">
-          {t("Give lunch or dinner its own turn times and pacing. A party has those of the shift in which it arrives.")}
-        </p>
-        {shifts.map((shift, index) => {
-          const changeShift = (changes: Partial<Shift>) => change({ shifts: replaced(shifts, index, changes) });
-          return (
-            <div
-              key={`${shifts.length} ${index}`}
-              class="card stack"
-              role="group"
-              aria-label={t("Shift {number}", { number: index + 1 })}
-            >
-              <div class="owner-row">
-                <TextField
-                  label={t("Shift")}
-                  maxLength={40}
-                  value={shift.name}
-                  onChange={name => changeShift({ name })}
-                />
-                <ClockRange
-                  required
-                  value={shift.period}
-                  onChange={range => changeShift({ period: { ...shift.period, ...range } })}
-                />
-                <WeekdaysField
-                  value={shift.period.days}
-                  onChange={days => changeShift({ period: { ...shift.period, days } })}
-                />
-                <button type="button" class="quiet" onClick={() => change({ shifts: without(shifts, index) })}>
-                  {t("Remove shift")}
-                </button>
-              </div>
-              <RuleFields rules={shift} hint={t("Empty: as at other times.")} change={changeShift} />
-            </div>
-          );
-        })}
-        <div>
-          <button
-            type="button"
-            disabled={shifts.length >= 16}
-            onClick={() =>
-              change({
-                shifts: [...shifts, { ...(shifts.length > 0 ? dinner() : lunch()), turn_times: draft.turn_times }],
-              })
-            }
+      {shifts.map((shift, index) => {
+        const changeShift = (changes: Partial<Shift>) => change({ shifts: replaced(shifts, index, changes) });
+        return (
+          <div
+            key={`${shifts.length} ${index}`}
+            class="card stack"
+            role="group"
+            aria-label={t("Shift {number}", { number: index + 1 })}
           >
-            {t("Add shift")}
-          </button>
-        </div>
-      </Form>
-    </section>
+            <div class="owner-row">
+              <TextField
+                label={t("Shift")}
+                maxLength={40}
+                value={shift.name}
+                onChange={name => changeShift({ name })}
+              />
+              <ClockRange
+                required
+                value={shift.period}
+                onChange={range => changeShift({ period: { ...shift.period, ...range } })}
+              />
+              <WeekdaysField
+                value={shift.period.days}
+                onChange={days => changeShift({ period: { ...shift.period, days } })}
+              />
+              <button type="button" class="quiet" onClick={() => change({ shifts: without(shifts, index) })}>
+                {t("Remove shift")}
+              </button>
+            </div>
+            <RuleFields rules={shift} hint={t("Empty: as at other times.")} change={changeShift} />
+          </div>
+        );
+      })}
+      <div>
+        <button
+          type="button"
+          disabled={shifts.length >= 16}
+          onClick={() =>
+            change({
+              shifts: [...shifts, { ...(shifts.length > 0 ? dinner() : lunch()), turn_times: draft.turn_times }],
+            })
+          }
+        >
+          {t("Add shift")}
+        </button>
+      </div>
+    </FormSection>
   );
 }

@@ -1,10 +1,11 @@
 // /staff/PROVIDER/settings/tables
 import { useState } from "preact/hooks";
 import { readAll } from "@/api/client";
-import { businessUrl, useProvider } from "@/api/provider";
+import { businessUrl, staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
 import type { Offer, Schemas } from "@/api/types";
 import { t } from "@/lib/i18n";
+import { Advanced } from "@/owner/parts/section";
 import { SettingsPage } from "@/owner/settings/frame";
 import { Badge, Empty, Loaded } from "@/ui/page";
 import { readTableTypes } from "../offers";
@@ -20,7 +21,7 @@ type Opened = { add?: boolean; archive?: boolean; type?: Offer; unit?: Unit };
 
 function TypeCard({ type, units, open }: { type: Offer; units: Unit[]; open: (what: Opened) => void }) {
   return (
-    <section class="card stack editor-card" aria-label={type.name}>
+    <section class="card stack" aria-label={type.name}>
       <div class="row between">
         <h2>
           {type.name} {type.people && <small>{t("{people} seats", { people: type.people })}</small>}{" "}
@@ -88,9 +89,14 @@ export default function TableSettings() {
               {types.map(type => (
                 <TypeCard key={type.id} type={type} units={units.filter(unit => unit.offer === type.id)} open={open} />
               ))}
-              <Combinations />
-              <Seating />
               <PartyDeposit types={types} />
+              <Advanced about={t("joining tables, how long parties stay, cancellation")}>
+                <Combinations />
+                <Seating />
+                <a href={staffUrl(provider, "/settings/offers")}>
+                  {t("Cancellation terms and booking rules for each size of table")}
+                </a>
+              </Advanced>
             </>
           )
         }

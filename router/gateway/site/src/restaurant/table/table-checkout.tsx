@@ -10,11 +10,12 @@ import { isEmbedded } from "@/app/embedded";
 import { ContactFields, useContact } from "@/guest/checkout/contact";
 import { useAcceptance } from "@/guest/privacy/accept";
 import { nightText } from "@/guest/shared/items";
+import { Terms } from "@/guest/shared/terms";
 import { useNavigate } from "@/lib/address";
 import { formatClock, formatTime } from "@/lib/dates";
 import { t } from "@/lib/i18n";
 import { money } from "@/lib/money";
-import { useStored } from "@/lib/storage";
+import { forgetVisitor, useStored, visitor } from "@/lib/storage";
 import { Form } from "@/ui/action";
 import { TextField } from "@/ui/fields";
 import { Loaded } from "@/ui/page";
@@ -30,22 +31,18 @@ function buttonText(mode: Props["mode"], { total_minor, currency }: Quote): stri
   return total_minor > 0 ? t("Book for {total}", { total: money(total_minor, currency) }) : t("Book this table");
 }
 
-function termsOf(quote: Quote, zone: string | undefined): string[] {
-  const amount = (minor: number) => money(minor, quote.currency);
-  const terms = quote.cancellation.map(({ fee_minor, ends_at }, index) => {
-    const values = { fee: amount(fee_minor), time: ends_at ? formatTime(ends_at, zone) : "" };
-    if (fee_minor === 0) return ends_at ? t("Cancelling is free before {time}.", values) : t("Cancelling is free.");
-    if (ends_at) return t("Cancelling before {time} costs {fee}.", values);
-    return index > 0 ? t("Cancelling later costs {fee}.", values) : t("Cancelling costs {fee}.", values);
-  });
-  if (terms.length === 0) terms.push(t("You cannot cancel this booking online."));
-  if (quote.lines.some(line => line.party_minor))
-    terms.unshift(t("A party of this size pays a deposit for each guest. The restaurant deducts it from your bill."));
-  if (quote.prepay_minor > 0) terms.unshift(t("You pay {amount} now.", { amount: amount(quote.prepay_minor) }));
-  if (quote.total_minor > 0) terms.unshift(`${t("Total")}: ${amount(quote.total_minor)}`);
-  if (quote.no_show_minor)
-    terms.push(t("If you do not come, you owe {amount}.", { amount: amount(quote.no_show_minor) }));
-  return terms;
+function Conditions({ quote, zone }: { quote: Quote; zone: string | undefined }) {
+  const { total_minor: total, prepay_minor: prepay, currency, lines } = quote;
+  return (
+    <div class="stack tight notice">
+      {total > 0 && <p>{`${t("Total")}: ${money(total, currency)}`}</p>}
+      {prepay > 0 && <p>{t("You pay {amount} now.", { amount: money(prepay, currency) })}</p>}
+      {lines.some(line => line.party_minor) && (
+        <p>{t("A party of this size pays a deposit for each guest. The restaurant deducts it from your bill.")}</p>
+      )}
+      <Terms periods={quote.cancellation} noShow={quote.no_show_minor} {...{ total, currency, lines, zone }} />
+    </div>
+  );
 }
 
 function LogIn() {
@@ -67,7 +64,7 @@ export function TableCheckout({ item, mode }: Props) {
   const navigate = useNavigate();
   const form = useContact();
   const terms = useAcceptance([provider]);
-  const [note, setNote] = useStored(`table-note:${provider.id}`, "");
+  const [note, setNote] = useStored("table-note", "", visitor);
   const [newKey] = useState(newGuestKey);
   const guestKey = login ? undefined : newKey;
   const request = { mode, items: [item] };
@@ -82,7 +79,7 @@ export function TableCheckout({ item, mode }: Props) {
       accepted_terms: await terms.accepted(),
     };
     const { id } = await write("post", "/v1/reservations", {}, { ...request, ...details }, { guestKey });
-    setNote("");
+    forgetVisitor();
     navigate((isEmbedded ? businessUrl(provider) : "") + `/bookings/${id}` + (guestKey ? `#key=${guestKey}` : ""));
   };
   const { from = "", to = "", people = 0 } = item;
@@ -106,13 +103,7 @@ export function TableCheckout({ item, mode }: Props) {
             <Form onSubmit={() => book(data.total_minor)} submit={buttonText(mode, data)} disabled={quote.loading}>
               <ContactFields form={form} />
               <TextField label={t("Allergies or wishes")} rows={2} maxLength={1000} value={note} onChange={setNote} />
-              {mode !== "waitlist" && (
-                <ul class="plain-list notice">
-                  {termsOf(data, provider.zone).map(text => (
-                    <li key={text}>{text}</li>
-                  ))}
-                </ul>
-              )}
+              {mode !== "waitlist" && <Conditions quote={data} zone={provider.zone} />}
               {terms.fields}
             </Form>
           )}
