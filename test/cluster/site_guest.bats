@@ -16,6 +16,7 @@ teardown() { show_logs; }
 browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 
 @test "guests search and book" { browse guest_booking; }
+@test "times for a table, short terms, the preview and a shared device" { browse guest_visit; }
 
 # bats test_tags=long
 @test "guests pay, change their bookings, print receipts and write to the business" { browse guest_managing; }

@@ -15,6 +15,8 @@ teardown() { show_logs; }
 browse() { node --test-reporter=tap "$BATS_TEST_DIRNAME/site/$1.mjs" 3>&-; }
 
 @test "owners open a business, set it up and frame its booking form" { browse owner; }
+@test "the guided setup asks what each trade must decide" { browse setup; }
+@test "settings have one Save and the words of their trade" { browse settings; }
 
 @test "owners undo changes, and businesses are suspended and deleted" { browse owner_changes; }
 @test "legal texts, second factors, invitations, and the export and erasure of guests' data" { browse privacy; }

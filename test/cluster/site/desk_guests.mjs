@@ -87,8 +87,8 @@ task ("D6: a city tax in percent with a cap, an exempt guest, their report, and 
   await closed (page);
   const booking = await inn.book ("Ann Daly", 0, 3, { item: { adults: 2 } });
   assert.equal (booking.total_minor, 27000 + 2 * 600, "8 % of 75.00, for two nights");
-  await link (page, "VAT changes").click ();
-  await field (page, "First day").fill (date (2));
+  await link (page, "Advanced").click ();
+  await field (region (page, "VAT changes"), "First day").fill (date (2));
   await field (page, "New rate in %").fill ("5");
   await button (page, "Enter the change").click ();
   await button (page, "Change the rate").click ();

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { api, checkPage, task } from "./browser.mjs";
 import { act, button, date, exported, field, hotel, link, told } from "./desk_hotel.mjs";
+import { advanced, saveAll } from "./owner_helpers.mjs";
 
 const listed = (page, text) => page.getByRole ("list", { name: "Invoices" }).getByRole ("listitem").filter ({ hasText: text });
 const section = (page, name) => page.getByRole ("region", { name, exact: true });
@@ -47,11 +48,11 @@ task ("D3: an invoice in the buyer's language with logo, bank details and number
   const inn = await hotel ({ role: "owner", tax_number: "GB123456789" }), ann = await inn.book ("Ann Daly", 0, 3);
   await act (ann, "charges", { name: "Mineralwasser", quantity: 3, price_minor: 350, tax_rate: 550 });
   const page = await inn.open ("/settings/invoices"), number = `RE-${date (0).slice (0, 4)}-0001`;
+  await advanced (page);
   for (const [label, text] of [["Legal name", "Seaview Hotels Ltd"], ["Country code", "gb"], ["Text before the number", "RE-{year}-"],
     ["Digits of the number", "4"], ["Days to pay", "14"], ["IBAN", "GB82 WEST 1234 5698 7654 32"], ["Footer", "Company no. 123"]])
     await field (page, label).fill (text);
-  await button (section (page, "Invoices"), "Save").click ();
-  await told (page, "Invoices: saved.");
+  await saveAll (page);
   const buffer = await link (page, "Seaview").screenshot ();
   await field (page, "Picture file").setInputFiles ({ name: "logo.png", mimeType: "image/png", buffer });
   await page.getByRole ("img", { name: "Logo on invoices" }).evaluate (image => image.decode ());
@@ -81,13 +82,13 @@ task ("D5: the month's lines are exported with account numbers for the accountan
   const inn = await hotel ({ role: "owner" }), ann = await inn.book ("Ann Daly", 0, 1);
   await api ("POST", "/v1/payments", { about: ann.id, way: "desk" });
   const page = await inn.open ("/settings/invoices");
+  await advanced (page);
   for (const [account, use] of [["4300", "Any sale"], ["1600", "Cash"]]) {
     await button (page, "Add ledger account").click ();
     await field (page, "Account number").last ().fill (account);
     await field (page, "Used for").last ().selectOption (use);
   }
-  await button (section (page, "Account numbers"), "Save").click ();
-  await told (page, "Account numbers: saved.");
+  await saveAll (page);
   await checkPage (page, "owner-accounts");
   await link (page, "Reports").click ();
   await link (page, "Export lists").click ();

@@ -66,12 +66,12 @@ task ("D11: extras and terms are set once for all room types", async () => {
   assert.deepEqual (await Promise.all ([inn.suite, loft, ...others].map (codes)), [["parking"], ["parking"], [], []]);
   assert.equal ((await read (loft)).terms.deposit, undefined);
 
-  await link (page, "Deposit and cancellation").click ();
+  await link (page, "Terms and rules").click ();
   await field (page, "Deposit: percent").fill ("40");
   await field (page, "Apply to all room types").check ();
   await button (page, "Save").click ();
   await button (page, "Replace").click ();
-  await told (page, "Deposit and cancellation: saved.");
+  await page.getByText ("All changes are saved.").waitFor ();
   const { terms, policy } = await read (loft);
   assert.deepEqual ([terms.deposit.value, terms.no_show, policy.cancel_fee_minor, policy.guests], [40, undefined, undefined, true]);
 });
@@ -119,7 +119,7 @@ task ("D12: the staff pages fit the screen in German, and have no English left",
   await look (await inn.open ("/today", { locale: "de-DE" }), inn.id, [
     "today", "plan", "bookings", `bookings/${booking.id}`, "new", "housekeeping", "rates", "reports", "settings",
     ...["details", "offers", "staff", "calendars", "import"].map (name => `settings/${name}`),
-    ...["units", "extras", "terms", "rules"].map (tab => `settings/offers/${inn.double}?tab=${tab}`)]);
+    ...["units", "extras", "terms", "prices", "advanced"].map (tab => `settings/offers/${inn.double}?tab=${tab}`)]);
   await look (await visit ("/", { user: await member (house, "owner"), locale: "de-DE" }), house.id,
     ["tables", "kitchen", "dishes", "orders", "settings/menu", "settings/tables", "settings/hours", "settings/delivery"]);
 });

@@ -133,7 +133,7 @@ task ("H8: a room is blocked for repair, and dirty rooms are seen and marked cle
   await field (page, "Reason").fill ("Leaking tap");
   await checkPage (page, "desk-block");
   await button (page, "Block").click ();
-  await told (page, "Room 12 is blocked. 1 stay moved.");
+  await told (page, "Room 12 is blocked. 1 booking moved.");
   await row (page, "Blocked: Leaking tap").waitFor ();
   await checkPage (page, "desk-housekeeping");
   await link (page, "To clean (1)").click ();

@@ -106,6 +106,7 @@ task ("G7: the confirmation says who, where, when, what is due and until when ca
   const { reference } = await storedBooking (first);
   const page = await visitByPhone (first.url (), { timezoneId: "Asia/Tokyo" });
   const dayText = days => new Date (inDays (days)).toLocaleDateString ("en-GB", { day: "numeric", month: "short", timeZone: "UTC" });
+  await page.getByText ("Free cancellation until").click ();
   for (const text of ["Booked for Ann Daly", "2 Quay Street", reference, dayText (30), dayText (32), "Then it costs £25.00"])
     await see (page, text);
   await see (page, new RegExp (`Free cancellation until .* ${dayText (28)}.*18:00`));
@@ -150,6 +151,7 @@ task ("G7: a non-refundable rate is called so although its city tax is refunded"
   for (const path of [`/search${dates}&text=${hotel.name}`, hotel.path + dates]) await see (await visitByPhone (path), words);
   const page = await checkOut (hotel, "Double");
   await see (page, words);
+  await page.locator (".guest-all-terms summary").click ();
   await see (page, "Changing the booking can cost as much as cancelling it");
   await press (page, "Book for £204.00");
   await seeHeading (page, CONFIRMED);

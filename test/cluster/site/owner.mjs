@@ -97,13 +97,11 @@ task ("O1: a restaurant opens once it is approved, while a node and the gateway 
   await enter (page, { "Most guests per table": "4", "Table numbers": "T1-T3", Currency: "NPR" });
   await press (page, "Add tables");
   await press (page, "Continue");
+  await see (page, "How can guests order?");
+  await press (page, "Save and continue");
   await enter (page, { Dish: "Momos", Price: "450", Gluten: true });
   await press (page, "Add dish");
   await page.getByRole ("row", { name: /Momos Mains NPR.450\.00/ }).waitFor ();
-  await press (page, "Choose collection, delivery and accounts");
-  await enter (page, { Delivery: false, "Guests can order without an account": true });
-  await press (page, "Save order rules");
-  await see (page, "The order rules are saved.");
   await checkPage (page, "setup-menu");
 
   const [table, dish] = await offersOf (id), guest = (await account ()).token;

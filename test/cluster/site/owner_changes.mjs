@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { account, api, checkPage, day, settled, task, unique, visit } from "./browser.mjs";
-import { dialog, enter, follow, hotel, press, see, stay } from "./owner_helpers.mjs";
+import { advanced, dialog, enter, follow, hotel, press, see, stay } from "./owner_helpers.mjs";
 
 task ("D4: an owner sees who changed a price, and undoes a former manager's changes", async () => {
   const { id, room, settings } = await hotel (), clerk = await account ();
@@ -17,6 +17,7 @@ task ("D4: an owner sees who changed a price, and undoes a former manager's chan
   await book ("Cy Rossi", 40);
 
   const page = await settings ();
+  await advanced (page);
   await follow (page, "Changes");
   await see (page.getByRole ("row", { name: "Standard price: £90.00 → £9.00" }), clerk.login);
   await see (page, /3 days from .*: usual price → £1.00/);

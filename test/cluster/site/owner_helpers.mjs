@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { rmSync, writeFileSync } from "node:fs";
 import { png } from "../gateway/pictures.mjs";
-import { account, api, cluster, day, unique, visit } from "./browser.mjs";
+import { account, api, cluster, day, settled, unique, visit } from "./browser.mjs";
 
 export const press = (within, name) => within.getByRole ("button", { name, exact: true }).click ();
 export const follow = (within, name) => within.getByRole ("link", { name, exact: true }).click ();
@@ -20,12 +20,22 @@ export async function enter (within, values) {
   }
 }
 
-/** Enters the values into a section of the settings, saves it, and waits until that is confirmed. */
+/** Opens everything that is folded under "Advanced" in the page, or in its dialog. */
+export async function advanced (page) {
+  await settled (page);
+  const within = await page.getByRole ("dialog").count () > 0 ? dialog (page) : page;
+  for (const summary of await within.locator (".owner-advanced:not([open]) > summary:visible").elementHandles ()) await summary.click ();
+}
+
+export async function saveAll (page) {
+  await press (page, "Save");
+  await see (page, "All changes are saved.");
+}
+
+/** Enters the values into a section of the settings, saves the page, and waits until that is confirmed. */
 export async function save (page, title, values = {}) {
   await enter (section (page, title), values);
-  await press (section (page, title), "Save");
-  await see (page, `${title}: saved.`);
-  await press (page, "Dismiss");
+  await saveAll (page);
 }
 
 export const picture = (width, height) => ({ name: "view.png", mimeType: "image/png", buffer: png (width, height) });

@@ -1,7 +1,7 @@
 // O2: an owner edits what the API can set.
 import assert from "node:assert/strict";
 import { account, api, checkPage, day, task, unique, visit } from "./browser.mjs";
-import { dialog, enter, follow, hotel, picture, press, save, section, see, stay } from "./owner_helpers.mjs";
+import { advanced, dialog, enter, follow, hotel, picture, press, save, saveAll, section, see, stay } from "./owner_helpers.mjs";
 
 task ("O2: texts, address, tax, short names, mail, photos, hours and closed days", async () => {
   const { id, settings } = await hotel ({ description: "Old text" }), stored = () => api ("GET", `/v1/providers/${id}`);
@@ -10,23 +10,25 @@ task ("O2: texts, address, tax, short names, mail, photos, hours and closed days
   await checkPage (page, "settings-overview");
   await follow (page, "Details");
   await page.getByLabel ("Street address").waitFor ();
+  await advanced (page);
   await api ("PATCH", `/v1/providers/${id}`, { mails_per_day: 7 });
-  await save (page, "Name and contact", { Description: "", "Street address": "1 Quay Street", "E-mail": "desk@example.com", "VAT number": "GB1",
+  await enter (page, { Description: "", "Street address": "1 Quay Street", "E-mail": "desk@example.com", "VAT number": "GB1",
     "Time zone": "Europe/Berlin" });
+  await saveAll (page);
   const { description, address, tax_number, zone, mails_per_day } = await stored ();
   assert.deepEqual ([description, address, tax_number, zone, mails_per_day], [undefined, "1 Quay Street", "GB1", "Europe/Berlin", 7]);
   const first = unique ("inn"), second = unique ("inn");
   await save (page, "Web address", { "Short name": first });
   await save (page, "Web address", { "Short name": second });
-  await save (page, "Mail", { "Notify me of": "Only requests", "Language of mails": "Deutsch", "Remind guests (hours before)": "0" });
+  await save (page, "Mail", { "Notify me of": "Only requests", "Language of mails": "Deutsch", "Remind guests before a visit": "0" });
   await checkPage (page, "settings-details");
   await press (page, `Give up /${first}`);
   await press (page, "Give it up");
   await page.getByText ("Earlier address:").waitFor ({ state: "detached" });
   await enter (page, { "Keep guests' details (days)": "400" });
-  await press (section (page, "Guests' privacy"), "Save");
+  await press (page, "Save");
   await press (page, "Remove them");
-  await see (page, "Guests' privacy: saved.");
+  await see (page, "All changes are saved.");
   const { short_name, notify, language, reminder_hours, contact_days } = await stored ();
   assert.deepEqual ([short_name, notify, language, reminder_hours, contact_days], [second, "requests", "de", 0, 400]);
 
@@ -44,6 +46,7 @@ task ("O2: texts, address, tax, short names, mail, photos, hours and closed days
   assert.deepEqual ((await stored ()).photos.map (photo => photo.width), [60, 30]);
   await checkPage (page, "settings-photos");
 
+  await advanced (page);
   await follow (page, "Opening hours");
   await enter (page, { "First day": day (20), "Last day": day (21) });
   await press (page, "Close on these days");
@@ -65,12 +68,16 @@ task ("O2: rooms, prices, extras, rate plans and terms make up the price of a st
   const tab = name => follow (page.getByRole ("navigation", { name: "Parts of the offer" }), name);
   await checkPage (page, "settings-offers");
   await follow (page, "Double room");
-  await save (page, "Name and price", { Description: "With a view", "Price per night": "100", "VAT (%)": "20" });
+  await section (page, "Standard price").waitFor ();
+  await advanced (page);
+  await save (page, "Standard price", { "Price per night": "100", "VAT (%)": "20" });
+  await tab ("Advanced");
   await save (page, "Period on sale", { "Days that guests can book": "300", "Last day": day (500) });
   assert.equal ((await stored ()).to, day (501));
-  await checkPage (page, "offer-basics");
+  await checkPage (page, "offer-advanced");
 
-  await tab ("Rooms");
+  await tab ("Rooms and photos");
+  await save (page, "Name and description", { Description: "With a view" });
   await enter (page, { "New rooms": "08-11", "Their floor or area": "First floor" });
   await press (page, "Add rooms");
   await press (page, "11 First floor");
@@ -80,8 +87,9 @@ task ("O2: rooms, prices, extras, rate plans and terms make up the price of a st
   await enter (dialog (page), { "Number or name": "Garden" });
   await checkPage (page, "offer-unit");
   await press (dialog (page), "Save");
-  await save (page, "Number on sale", { "New number": "1", "First day": day (60) });
   await checkPage (page, "offer-units");
+  await tab ("Advanced");
+  await save (page, "Number on sale", { "New number": "1", "First day": day (60) });
   assert.deepEqual ((await api ("GET", `/v1/providers/${id}/units`)).units.map (unit => unit.name), ["Garden", "09", "10"]);
   assert.deepEqual ((await api ("GET", `/v1/offers/${room}/availability?from=${day (60)}&to=${day (62)}`)).rows.map (row => row.free), [1, 3]);
 
@@ -100,7 +108,7 @@ task ("O2: rooms, prices, extras, rate plans and terms make up the price of a st
   await checkPage (page, "offer-extra");
   await press (page, "Save extra");
   await see (page, "£12.00 per person and night");
-  await tab ("Rate plans");
+  await tab ("Prices");
   await press (page, "New rate plan");
   await enter (dialog (page), { Name: "Saver", Percent: "-10", "Includes Frühstück": true, Cancellation: "Non-refundable" });
   await checkPage (page, "offer-plan");
@@ -108,16 +116,17 @@ task ("O2: rooms, prices, extras, rate plans and terms make up the price of a st
   await see (page, "−10%, includes Frühstück, non-refundable");
   await checkPage (page, "offer-plans");
 
-  await tab ("Deposit and cancellation");
-  await enter (page, { Deposit: "A share of the price", "Deposit: percent": "30", Cancellation: "Fees from a deadline on" });
+  await tab ("Terms and rules");
+  await enter (page, { Deposit: "A share of the price", "Deposit: percent": "30", Cancellation: "Other deadlines and fees" });
   await press (page, "Add step");
-  await enter (page.getByRole ("group", { name: "step 2" }), { "Hours before arrival": "240", Fee: "The first nights" });
+  await enter (page.getByRole ("group", { name: "step 2" }), { "Time before arrival": "10", Fee: "The first nights" });
   await save (page, "Deposit and cancellation");
   await checkPage (page, "offer-terms");
-  await tab ("Booking rules");
-  await save (page, "Booking rules", { "Minimum length (nights)": "2", "Least notice (hours)": "1.5" });
-  await save (page, "Time limits and abuse", { "Time to pay (minutes)": "20" });
+  await advanced (page);
+  await save (page, "Booking rules", { "Minimum length (nights)": "2", "Least notice": "1.5" });
   await checkPage (page, "offer-rules");
+  await tab ("Advanced");
+  await save (page, "Time limits and abuse", { "Time to pay": "20" });
   assert.deepEqual ((await stored ()).policy, { guests: true, least_buckets: 2, min_notice_minutes: 90, hold_ttl_ms: 1200000 });
 
   const { token } = await account ();
@@ -128,7 +137,7 @@ task ("O2: rooms, prices, extras, rate plans and terms make up the price of a st
   const saver = await quote ({ adults: 2, rate_plan: "saver" });
   assert.deepEqual ([saver.total_minor, saver.cancellation[0].fee_minor], [19800, 19800]);
 
-  await tab ("Deposit and cancellation");
+  await tab ("Terms and rules");
   await save (page, "Deposit and cancellation", { Deposit: "None", Cancellation: "Always free" });
   assert.deepEqual ((await stored ()).terms, { cancellation: [] });
   await press (page, "Archive");

@@ -87,9 +87,10 @@ task ("P2: log in with a second factor, and require it of staff", async () => {
   await api ("POST", `/v1/providers/${id}/members`, { members: [{ login: clerk.login, role: "staff" }] });
   const page = await settings ("/staff");
   await enter (page, { "Require it of all staff": true });
-  await press (section (page, "Two-step login"), "Save");
+  await press (page, "Save");
   await see (page, "Turn on two-step login for your own account first.");
   await follow (page, "Account");
+  await press (page, "Discard changes");
   await press (page, "Turn on");
   const key = (await dialog (page).locator ("code").first ().innerText ()).replaceAll (" ", "");
   const [recovery] = (await downloaded (page, "Download the codes")).split ("\n");

@@ -36,10 +36,12 @@ task ("G10: book a table for four at 19:30, pick a nearby time, or wait for one"
   await press (page, "Wait for a table at this time");
   await button (page, "Join the waiting list").waitFor ();
   assert.equal (await page.getByText (/cannot cancel/).count (), 0);
+  await fill (page, ann);
   await press (page, "Join the waiting list");
   await page.waitForURL (/\/bookings\//);
   await page.goto (address);
   await press (page, "21:30");
+  await fill (page, ann);
   await press (page, "Book this table");
   await page.waitForURL (/\/bookings\//);
   const [nearby, waiting] = await bookingsOf (house);

@@ -1,6 +1,7 @@
 // A restaurant's owner sets up the menu, the tables and the delivery areas.
 import assert from "node:assert/strict";
 import { api, checkPage, task, visit } from "./browser.mjs";
+import { advanced, follow, saveAll } from "./owner_helpers.mjs";
 import { at, button, closed, dish, fill, member, press, reportPostcode, restaurant, see, smallMenu } from "./restaurant.mjs";
 
 const group = (scope, name) => scope.getByRole ("group", { name, exact: true });
@@ -33,6 +34,7 @@ task ("O2: add a dish with allergens and options, change it, archive it and rest
   assert.deepEqual ([made.price_minor, made.currency, made.section, made.allergens, made.options[0].choices],
     [950, "GBP", "Pizza", ["gluten"], [{ name: "Small" }, { name: "Large", price_minor: 300, allergens: ["milk"] }]]);
 
+  await advanced (page);
   await press (page, "Shared ingredients");
   await fill (dialog, { Ingredient: "Dough", "Portions a day": "60" });
   await press (page, "Add ingredient");
@@ -71,11 +73,12 @@ task ("O2: arrange the menu and set the order rules", async () => {
   await press (dialog, "Move up: Desserts");
   await checkPage (page, "settings-sections");
   await save (page, "Save sections");
-  await press (page, "Order rules");
-  await dialog.getByLabel ("Delivery").uncheck ();
-  await fill (dialog, { "Days that guests can order ahead": "0", "Preparation time in minutes": "25" });
+  await follow (page, "Orders and delivery");
+  await page.getByLabel ("Delivery", { exact: true }).uncheck ();
+  await advanced (page);
+  await fill (page, { "Days that guests can order ahead": "0", "Preparation time in minutes": "25" });
   await checkPage (page, "settings-order-rules");
-  await save (page, "Save order rules");
+  await saveAll (page);
   const menu = await menuOf (house), { opening } = await api ("GET", `/v1/providers/${house.id}`);
   assert.deepEqual (menu.dishes.map (one => one.name), ["Minestrone", "Olives", "Bruschetta", "Crème brûlée", "Margherita"]);
   assert.deepEqual ([menu.sections, menu.handovers, menu.last_day], [["Antipasti", "Desserts", "Pizza"], ["collection", "table"], menu.day]);
@@ -105,6 +108,7 @@ task ("O2: set up tables, a combination, turn times and pacing", async () => {
   await fill (dialog, { Name: "Small table" });
   await checkPage (page, "settings-table-size");
   await save (page, "Save size");
+  await advanced (page);
   await fill (page, { "Tables to join": "T11 + T12" });
   await press (page, "Add combination");
   await see (page, "T11 + T12 for 5 to 8 guests");
@@ -112,8 +116,7 @@ task ("O2: set up tables, a combination, turn times and pacing", async () => {
   await press (page, "Add turn time");
   await fill (group (page, "Turn time 2"), { "Up to guests": "8", Minutes: "150" });
   await fill (page, { "Most guests who arrive in a quarter hour": "12" });
-  await press (page, "Save turn times and pacing");
-  await see (page, "Turn times and pacing are saved.");
+  await saveAll (page);
   await checkPage (page, "settings-tables");
   const { units } = await api ("GET", `/v1/providers/${house.id}/units`);
   assert.deepEqual (units.map (unit => unit.name + (unit.walk_in ? "*" : "")), ["1", "3*", "Window", "T11", "T12"]);
@@ -127,9 +130,9 @@ task ("O2: set the delivery areas", async () => {
   await smallMenu (house);
   await reportPostcode (house, "SW1A 2BB", 0);
   const page = await visit (`${house.staff}/settings/delivery`, { user });
-  await see (page, "Without zones, guests can order to any address");
+  assert.ok (await page.getByLabel ("To any address, free of charge").isChecked ());
   await checkPage (page, "settings-delivery-empty");
-  await page.getByText ("By distance").click ();
+  await advanced (page);
   await fill (page, { "Your postcode": "sw1a2bb" });
   await press (page, "Find the coordinates");
   await page.waitForFunction (field => field.value === "51.501", await page.getByLabel ("Latitude").elementHandle ());
@@ -138,8 +141,7 @@ task ("O2: set the delivery areas", async () => {
     await fill (group (page, `Area ${index + 1}`), { "Up to km": km, Fee: fee });
   }
   await checkPage (page, "settings-delivery");
-  await press (page, "Save delivery areas");
-  await see (page, "The delivery areas are saved.");
+  await saveAll (page);
   const { place, areas } = (await api ("GET", `/v1/providers/${house.id}`)).delivery;
   assert.deepEqual (place, { latitude_millionths: 51501000, longitude_millionths: -141600 });
   assert.deepEqual (areas, [{ within_m: 1200, fee_minor: 0 }, { within_m: 3000, fee_minor: 250 }]);

@@ -1,6 +1,7 @@
 // A takeaway's delivery zones, its limit of orders, and the money of an order.
 import assert from "node:assert/strict";
 import { account, api, checkPage, task, visit } from "./browser.mjs";
+import { advanced, saveAll } from "./owner_helpers.mjs";
 import { at, button, closed, dish, fill, member, order, ordersOf, press, restaurant, see } from "./restaurant.mjs";
 
 const ann = { Name: "Ann Daly", "E-mail": "ann@example.com", Telephone: "030 23125000" };
@@ -16,19 +17,18 @@ task ("T4: deliver by postcode prefixes with fees and minimum orders, and limit 
   const house = await restaurant (), soup = await dish (house, "Soup", 600, {}, { currency: "EUR" });
   const owner = await visit (`${house.staff}/settings/delivery`, { user: await member (house, "owner") });
   const zone = number => owner.getByRole ("group", { name: `Zone ${number}` });
-  await press (owner, "Add zone");
+  await owner.getByLabel ("To these postcodes").check ();
   await fill (zone (1), { "Postcodes that begin with": "10", Fee: "4.90", "Minimum order": "30" });
   await press (owner, "Add zone");
   await fill (zone (2), { "Postcodes that begin with": "101, 10", Fee: "2.50", "Minimum order": "12" });
-  await press (owner, "Save delivery zones");
+  await press (owner, "Save");
   await see (owner, "the prefix 10 is listed twice");
   await fill (zone (2), { "Postcodes that begin with": "101, 102" });
-  await press (owner, "Save delivery zones");
-  await see (owner, "The delivery zones are saved.");
+  await saveAll (owner);
   await checkPage (owner, "settings-zones");
-  await owner.goto (`${house.staff}/settings/menu`);
-  await press (owner, "Order rules");
-  await save (owner, { "Most orders for each quarter hour": "1" }, "Save order rules");
+  await advanced (owner);
+  await fill (owner, { "Most orders for each quarter hour": "1" });
+  await saveAll (owner);
 
   const page = await visit (`${house.path}/menu`, { user: await account () });
   await press (page, "Add Soup");
@@ -71,7 +71,9 @@ task ("T5: a tip and a promotion code, other VAT for eating in, and the refund o
   await dish (house, "Wine", 500, {}, { tax_rate: 1900 });
   const owner = await visit (`${house.staff}/settings/menu`, { user: await member (house, "owner") });
   await press (owner, "Edit Soup");
+  await advanced (owner);
   await save (owner, { "VAT for eating in, in %": "19" }, "Save dish");
+  await advanced (owner);
   await follow (owner, "Promotion codes");
   await press (owner, "New code");
   await owner.getByLabel ("Also for food orders").check ();

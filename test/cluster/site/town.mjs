@@ -33,7 +33,7 @@ task ("the sample town fills the guest's, the desk's and the restaurant's pages"
   await show (desk, "reports", `${hotel}/reports`, "RevPAR");
   await show (desk, "settings", `${hotel}/settings/offers`, "Harbour suite");
   await desk.getByRole ("main").getByRole ("link", { name: "Double room" }).first ().click ();
-  await show (desk, "offer", "", "Name and price");
+  await show (desk, "offer", "", "Standard price");
   await show (desk, "new", `${hotel}/new`, "Promotion code");
   await show (desk, "website", `${hotel}/settings/website`, "Name your site");
   await show (desk, "staff", `${hotel}/settings/staff`, "hotelier");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { account, api, checkPage, task } from "./browser.mjs";
 import { book, card, fillContact, follow, inDays, offer, press, see, seeHeading, storedBooking } from "./guest_town.mjs";
-import { dialog, enter, save, section } from "./owner_helpers.mjs";
+import { advanced, dialog, enter, save, section } from "./owner_helpers.mjs";
 import { at, button, CONFIRMED, daysTo, FEE_FROM_START, group, inSlots, local, nameUnits, payFromWallet, slot, venue, withWallet } from "./venue.mjs";
 
 /** Three courts at £8 for each half hour. */
@@ -216,8 +216,8 @@ task ("V6: a second kind of ticket shares the places of a class", async () => {
   await press (owner, "New class");
   await enter (owner, { Name: "Beginners", Places: "8", "Price per place and hour": "10", "Court 2": true });
   await press (owner, "Add class");
-  await follow (owner, "Sessions");
-  await enter (owner, { Name: "Child", "Price per place and hour": "5" });
+  await follow (owner, "Sessions and photos");
+  await enter (owner.locator ("form", { hasText: "Add ticket" }), { Name: "Child", "Price per place and hour": "5" });
   await checkPage (owner, "venue-ticket-new");
   await press (owner, "Add ticket");
   await see (owner, "Beginners: Child is now among your offers.");
@@ -296,17 +296,18 @@ task ("a new time zone asks what the coming bookings keep", async () => {
   const club = await tennisClub (), { id } = await club.play ("Ben Okri", "1", 2, "18:00", "19:00");
   const owner = await club.staff ("/settings/details");
   const zoneOf = async () => (await api ("GET", `/v1/providers/${club.id}`)).zone, before = await zoneOf ();
+  await advanced (owner);
   await enter (owner, { "Time zone": "Europe/Athens" });
-  await press (section (owner, "Name and contact"), "Save");
+  await press (owner, "Save");
   await press (owner, "Cancel the change of time zone");
   assert.equal (await owner.getByLabel ("Time zone", { exact: true }).inputValue (), before);
   assert.equal (await zoneOf (), before);
-  await owner.getByText ("Nothing is saved yet").waitFor ({ state: "hidden" });
+  await owner.getByText ("is not changed yet").waitFor ({ state: "hidden" });
   await enter (owner, { "Time zone": "Europe/Athens" });
-  await press (section (owner, "Name and contact"), "Save");
+  await press (owner, "Save");
   await owner.getByRole ("radio", { name: "18:00 stays 18:00" }).check ();
   await checkPage (owner, "venue-zone");
-  await save (owner, "Name and contact");
+  await save (owner, "Business");
   await owner.goto (`/staff/${club.id}/bookings/${id}`);
   await see (owner, "18:00 – 19:00");
 });

@@ -42,7 +42,7 @@ task ("V7: one hall is sold by the day and by the hour, whole or in halves, with
   await button (card (page, "West"), "12:00 Taken").waitFor ();
 
   await owner.goto (`/staff/${hall.id}/settings/offers/${offers.East}`);
-  await follow (owner, "Shared calendar");
+  await follow (owner, "Advanced");
   await save (owner, "Shared calendar", { "Cleaning after (minutes)": "" });
   await checkPage (owner, "venue-calendar");
   await press (page, "Previous day");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { api, checkPage, task } from "./browser.mjs";
 import { book, fillContact, inDays, offer, press, see, seeHeading, storedBooking } from "./guest_town.mjs";
-import { dialog, enter } from "./owner_helpers.mjs";
+import { advanced, dialog, enter, saveAll } from "./owner_helpers.mjs";
 import { CONFIRMED, daysTo, group, inSlots, local, nameUnits, payFromWallet, slot, venue, withWallet } from "./venue.mjs";
 
 /** Open from noon until 02:00, with one table each for 2, 4 and 8. */
@@ -53,11 +53,11 @@ task ("T1: a party of another size gets the table, turn time and deposit of a ne
 
 task ("T2: lunch and dinner have their own turn times and pacing", async () => {
   const house = await bistro (), owner = await house.staff ("/settings/tables");
+  await advanced (owner);
   await press (owner, "Add shift");
   await enter (group (group (owner, "Shift 1"), "Turn time 1"), { Minutes: "60" });
   await enter (group (owner, "Shift 1"), { "Most guests who arrive in a quarter hour": "4" });
-  await press (owner, "Save turn times and pacing");
-  await see (owner, "Turn times and pacing are saved.");
+  await saveAll (owner);
   await checkPage (owner, "venue-shifts");
   for (const times of [["13:00", "14:00"], ["19:00", "20:00"]]) await book ([slot (house.sizes[4], 3, ...times, { people: 4 })]);
   const page = await house.guest (`/table?day=${inDays (3)}`);
@@ -102,8 +102,7 @@ task ("T2: Friday's 00:15 table belongs to Friday, for the guest, the host and t
 task ("T3: parties of six or more pay a deposit for each person, at tables that cost nothing", async () => {
   const house = await bistro (), owner = await house.staff ("/settings/tables");
   await enter (owner, { "Ask large parties for a deposit": true, "For parties of at least": "6", "Deposit per guest": "10" });
-  await press (owner, "Save deposit");
-  await see (owner, "The deposit is saved.");
+  await saveAll (owner);
   const page = await house.guest (`/table?day=${inDays (3)}&people=5`, { user: await withWallet (9000) });
   await bookTable (page);
   await see (page, "Free cancellation");
@@ -111,15 +110,16 @@ task ("T3: parties of six or more pay a deposit for each person, at tables that 
   await page.goto (`${house.path}/table?day=${inDays (4)}&people=7`);
   await see (page, "You pay £70.00 now.");
   await checkPage (page, "venue-deposit");
+  await fillContact (page);
   await press (page, "Continue to payment");
   await payFromWallet (page, "£70.00");
   await seeHeading (page, CONFIRMED);
   await checkPage (page, "venue-deposit-paid");
-  await see (page, /Free cancellation until .*19:00/);
+  await page.getByText (/Free cancellation until .*19:00/).click ();
   await see (page, "it costs £70.00");
   await see (await house.staff (`/tables?day=${inDays (4)}`), "Deposit £70.00");
   await enter (owner, { "Ask large parties for a deposit": false });
-  await press (owner, "Save deposit");
+  await saveAll (owner);
   await checkPage (owner, "venue-deposit-off");
   await page.goto (`${house.path}/table?day=${inDays (5)}&people=7`);
   await bookTable (page);
