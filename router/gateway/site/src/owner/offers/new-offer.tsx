@@ -195,6 +195,13 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
           onChange={bind("sharing").onChange}
         />
       )}
+      {!isTable && draft.period !== "night" && (
+        <Checkbox
+          label={t("Guests can book at any time of day")}
+          hint={t("Also outside your opening hours and on closed days.")}
+          {...bind("anyTime")}
+        />
+      )}
       {!isTable && <Checkbox label={t("I approve each booking myself")} {...bind("approval")} />}
       {!isTable && (
         <TermsFields
@@ -203,13 +210,6 @@ export function NewOffer({ others, prepare, onAdded }: Props) {
           onChange={setTerms}
         >
           {" "}
-          {draft.period !== "night" && (
-            <Checkbox
-              label={t("Guests can book at any time of day")}
-              hint={t("Also outside your opening hours and on closed days.")}
-              {...bind("anyTime")}
-            />
-          )}
         </TermsFields>
       )}
     </Form>
