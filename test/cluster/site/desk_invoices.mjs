@@ -1,11 +1,10 @@
 // Invoices for companies, and the export for the accountant.
 import assert from "node:assert/strict";
 import { api, checkPage, task } from "./browser.mjs";
-import { act, button, date, exported, field, hotel, link, told } from "./desk_hotel.mjs";
+import { act, button, date, exported, field, hotel, link } from "./desk_hotel.mjs";
 import { advanced, saveAll } from "./owner_helpers.mjs";
 
 const listed = (page, text) => page.getByRole ("list", { name: "Invoices" }).getByRole ("listitem").filter ({ hasText: text });
-const section = (page, name) => page.getByRole ("region", { name, exact: true });
 
 task ("D2: two rooms go to a company and the minibar to the guest, each with its own payments", async () => {
   const inn = await hotel (), ann = await inn.book ("Ann Daly", 0, 2), ben = await inn.book ("Ben Okri", 0, 1);

@@ -8,7 +8,7 @@ import { ask, until } from "../worker/rig.mjs";
 import { mailServer } from "../worker/smtp.mjs";
 import { account, api, checkPage, day, password, phone, task, unique, visit } from "./browser.mjs";
 import { datesOf, fillContact, select } from "./guest_town.mjs";
-import { dialog, enter, follow, hotel, picture, press, save, section, see, stay, withWorker } from "./owner_helpers.mjs";
+import { dialog, enter, follow, hotel, picture, press, save, see, stay, withWorker } from "./owner_helpers.mjs";
 
 const guestKey = () => `guest.${randomBytes (32).toString ("base64url")}`;
 const status = async (path, token) => (await call ("GET", path, { token })).code;

@@ -104,7 +104,12 @@ export function Form({ onSubmit, submit, danger, disabled, buttons, subject, chi
     else if (!busy) void send();
   };
   return (
-    <form ref={form} class={`stack ${rest.class ?? ""}`} onSubmit={handle} onChange={edits && clearError}>
+    <form
+      ref={form}
+      class={`stack ${rest.class ?? ""}`}
+      onSubmit={handle}
+      onInput={event => edits && event instanceof InputEvent && clearError()}
+    >
       {children}
       <ErrorMessage error={error} />
       <div class="row" ref={actions} hidden={!submit}>
