@@ -4,12 +4,14 @@ import { usePersonName } from "@/api/person-name";
 import { hasRole, loginUrl, useSession } from "@/api/session";
 import type { Provider } from "@/api/types";
 import { t } from "@/lib/i18n";
+import { mayLeave } from "@/lib/leave";
 import { storage } from "@/lib/storage";
 import { ActionButton } from "@/ui/action";
 import { Brand } from "./brand";
 import { useFoldedMenu } from "./folded-menu";
 
 export async function logOut() {
+  if (!(await mayLeave())) return;
   await write("delete", "/v1/session", {});
   storage.clear();
   location.assign("/"); // a new page keeps nothing of the user in memory

@@ -2,6 +2,7 @@
 import { businessUrl } from "@/api/provider";
 import type { Provider, Reservation } from "@/api/types";
 import { t } from "@/lib/i18n";
+import { MapLink } from "@/ui/map-link";
 import { ItemSummary, Telephone } from "../shared/item-summary";
 import {
   dotted,
@@ -21,7 +22,7 @@ function Place({ provider }: { provider: Provider }) {
       <h3>
         <a href={businessUrl(provider)}>{provider.name}</a>
       </h3>
-      {provider.address && <p class="user-text">{provider.address}</p>}
+      {provider.address && <MapLink address={provider.address} />}
       {provider.telephone && (
         <p>
           <Telephone number={provider.telephone} />
