@@ -213,7 +213,11 @@ for (const apart of [false, true]) {
 
   story ("W3: one business waives its fee for the move", { ...FEE, ...APPROVAL }, async ({ hall, band, reserve }) => {
     const page = await reserve ("request"), desks = [await hall.staff ("/today?list=requests"), await band.staff ("/today?list=requests")];
-    for (const desk of desks) await press (desk, "Approve: Ann Daly");
+    for (const desk of desks) {
+      await desk.reload (); // the other's approval has changed the booking's version
+      await press (desk, "Approve: Ann Daly");
+      await see (desk, "The request of Ann Daly is approved.");
+    }
     await press (page, "Change booking");
     await date (page, 20).click ();
     await see (page, "today at most £140.00");
