@@ -137,7 +137,7 @@ test ("every example does what it says", async () => {
   real.set (parameter_of ("get_series", "id"), series.id);
   real.set (parameter_of ("get_reservation", "id"), series.dates[1].reservation);
   for (const name of ["get_series", "quote_change_series", "change_series", "preview_close", "add_to_group", "list_groups", "remove_from_group",
-    "invite_to_group", "claim_aliases", "save_booking", "list_saved_bookings"])
+    "invite_to_group"])
     await send (name);
   assert.deepEqual ((await send ("list_double_bookings")).json.conflicts, []);
   assert.equal ((await send ("close")).json.bookings.length, 1);
@@ -229,6 +229,8 @@ test ("every example does what it says", async () => {
   assert.equal ((await send ("strike_dish")).json.total_minor, 900);
   assert.equal ((await send ("list_folio")).json.entries[0].opening, true);
   real.set (put (parameter_of ("get_user", "id")), (await send ("who_am_i")).json.id);
+  for (const name of ["claim_aliases", "save_booking", "list_saved_bookings"])
+    await send (name);
   await send ("enter_money", admin);
   await send ("set_card_account", admin);
   assert.match ((await send ("get_card_account")).json.account, /^acct_/);
