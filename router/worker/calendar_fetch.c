@@ -121,11 +121,16 @@ static enum task_end fetch_and_report (struct run *run, const struct maitred_cal
     else
         snprintf (fetch->feed.error, sizeof fetch->feed.error, "%s", run->error);
     enum task_end end = report (run, calendar, &fetch->feed);
-    if (end == TASK_AGAIN && strcmp (maitre_error (run->client)->reason, "UPGRADE_PENDING") == 0) {
-        /* Cluster version 3 does not know these marks, and the feed's other stays must not wait for the upgrade. */
+    for (int version = 4;
+         version >= 3 && end == TASK_AGAIN && strcmp (maitre_error (run->client)->reason, "UPGRADE_PENDING") == 0;
+         version--) {
+        /* Older cluster versions lack these fields, and the feed's other stays must not wait for the upgrade. */
         for (size_t i = 0; i < fetch->feed.count; i++) {
             struct maitred_portal_event *event = &fetch->feed.events[i];
-            event->has_tentative = event->tentative = event->has_transparent = event->transparent = false;
+            event->has_end_minute = false;
+            event->end_minute = 0;
+            if (version == 3)
+                event->has_tentative = event->tentative = event->has_transparent = event->transparent = false;
         }
         end = report (run, calendar, &fetch->feed);
     }

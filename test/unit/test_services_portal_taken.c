@@ -504,6 +504,44 @@ static void test_taken__a_guest_keeps_shared_rooms_while_the_offer_is_not_on_sal
     }
 }
 
+static void test_taken__each_unbooked_stay_keeps_a_room (void **state)
+{
+    (void) state;
+    const struct id rooms = nights (&hotel, 3), listing = connect_portal (&rooms, NULL);
+    for (int i = 0; i < 3; i++)
+        (void) book (&alice, &rooms, today + 1, 1);
+    for (int fetch = 0; fetch < 2; fetch++) {
+        assert_changes (
+            IMPORT (&listing, event ("a", BOOKED, 1, 4), event ("b", BOOKED, 1, 4), event ("c", BOOKED, 1, 3)), 0, 0, 0,
+            3);
+        assert_string_equal (free_nights (&rooms), "3001333333");
+    }
+    assert_changes (IMPORT (&listing, event ("a", BOOKED, 1, 4), event ("b", BOOKED, 2, 4)), 1, 0, 0, 1);
+    assert_string_equal (free_nights (&rooms), "3011333333");
+    struct put_offer_request put = nights_request (&hotel, 0);
+    put.has_quota = true;
+    put.quota = nights (&hotel, 3);
+    (void) world_put_offer (w, &put);
+    const struct id other = connect_portal (&put.offer, NULL);
+    assert_changes (IMPORT (&other, event ("a", BOOKED, 1, 4), event ("b", BOOKED, 2, 5)), 0, 0, 0, 2);
+    assert_string_equal (free_nights (&put.quota), "3211233333");
+}
+
+static void test_taken__a_hall_is_taken_on_the_evening_of_its_last_day (void **state)
+{
+    (void) state;
+    struct put_offer_request put = nights_request (&hotel, 1);
+    put.kind = OFFER_KIND_HALL;
+    (void) world_put_offer (w, &put);
+    const struct id listing = connect_portal (&put.offer, NULL);
+    struct portal_event fair = event ("a", BOOKED, 1, 2), party = event ("b", BOOKED, 5, 6);
+    fair.has_end_minute = party.has_end_minute = true;
+    fair.end_minute = 1200;
+    party.end_minute = 120;
+    assert_changes (IMPORT (&listing, fair, party), 2, 0, 0, 0);
+    assert_string_equal (free_nights (&put.offer), "1001101111");
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -513,6 +551,8 @@ int main (void)
         TEST (test_taken__a_portals_night_is_not_sold_through_the_quota),
         TEST (test_taken__new_capacity_goes_to_a_portals_guest_and_closes_the_quota),
         TEST (test_taken__a_guest_keeps_shared_rooms_while_the_offer_is_not_on_sale),
+        TEST (test_taken__each_unbooked_stay_keeps_a_room),
+        TEST (test_taken__a_hall_is_taken_on_the_evening_of_its_last_day),
         TEST (test_taken__an_echo_that_outlives_its_cause_by_a_day_is_a_stay),
         TEST (test_taken__an_echo_with_the_uid_of_a_cancelled_stay_does_not_revive_it),
         TEST (test_taken__a_double_booking_is_no_echo_unless_the_whole_export_is_repeated),

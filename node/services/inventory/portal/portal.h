@@ -123,7 +123,8 @@ void portal_follow (struct portal *portal, const struct bytes *notes, struct cal
 
 #define PORTAL_BLOCKS_MAX CALENDAR_IMPORT_BLOCKED_COUNT_MAX
 
-/* The nights that a calendar has blocked, in ascending order. `import` is used only if it has no unit. */
+/* The nights that a calendar has blocked, one room for each period. `import` is used only if it has no unit, and then
+ * the periods may overlap. */
 size_t portal_blocks_held (struct service_call *call, const struct calendar *calendar,
     const struct calendar_import *import, struct calendar_nights held[PORTAL_BLOCKS_MAX]);
 

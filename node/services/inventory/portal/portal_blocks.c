@@ -1,6 +1,6 @@
 /* Nights that a portal has blocked without a guest, or shows as taken (portal_awaited.c). Portals also block what
  * they have imported from us, so only nights that are free here are taken, and a block is never a conflict. A calendar
- * of one room blocks that room; any other lowers its offer's capacity by one. */
+ * of one room blocks that room; any other lowers its offer's capacity by one for each guest, and by at least one. */
 #include "node/services/inventory/portal/portal.h"
 
 #include "node/services/base/amount.h"
@@ -51,26 +51,58 @@ size_t portal_blocks_held (struct service_call *call, const struct calendar *cal
 
 /* ---- what should be blocked */
 
-/* The nights of the portal's guests, certain or tentative, that have no booking here. */
-static struct night_set guests_nights (const struct portal *portal)
+/* Periods that may overlap. */
+struct periods {
+    const struct calendar_nights *list;
+    size_t count;
+};
+
+/* How many of them cover a night. It is asked in ascending order, and counts again only where one begins or ends. */
+struct depth {
+    struct periods periods;
+    uint64_t value, until;
+};
+
+static uint64_t depth_at (struct depth *depth, uint64_t night)
 {
-    struct calendar_nights *periods =
-        service_alloc (portal->call, (2 * portal->import.stays_count + 1) * sizeof *periods);
-    const struct night_set stays = night_set_of (periods, portal_awaited (portal, periods));
-    return portal->calendar.ignore_blocks ? stays
-                                          : night_set_union (portal->call, stays, portal->import.taken.tentative);
+    if (night < depth->until)
+        return depth->value;
+    *depth = (struct depth){.periods = depth->periods, .until = UINT64_MAX};
+    meter_add (depth->periods.count / 8);
+    for (size_t i = 0; i < depth->periods.count; i++) {
+        const struct calendar_nights run = depth->periods.list[i];
+        depth->value += run.begin <= night && night < run.end;
+        if (run.end > night)
+            depth->until = amount_min (depth->until, run.begin > night ? run.begin : run.end);
+    }
+    return depth->value;
+}
+
+static struct night_set nights_of (struct service_call *call, struct periods periods)
+{
+    return night_set_of (service_clone (call, periods.list, periods.count, 1, sizeof *periods.list), periods.count);
+}
+
+/* The portal's guests, certain or tentative, as far as they have no booking here. A calendar of one room has one at a time. */
+static struct periods guests_of (const struct portal *portal)
+{
+    const struct night_set tentative =
+        portal->calendar.ignore_blocks ? (struct night_set){0} : portal->import.taken.tentative;
+    struct calendar_nights *list = service_clone (
+        portal->call, tentative.runs, tentative.runs_count, 2 * portal->import.stays_count + 1, sizeof *list);
+    size_t count = tentative.runs_count + portal_awaited (portal, list + tentative.runs_count);
+    bool merges = portal->calendar.has_unit || portal->call->rules < RULES_5;
+    return (struct periods){list, merges ? night_set_of (list, count).runs_count : count};
 }
 
 /* Looks at nights in ascending order. */
 struct survey {
     struct portal *portal;
-    const struct calendar_nights *held;
-    size_t held_count;
+    struct depth held, guests;
     uint64_t page_number; /* UINT64_MAX: none is loaded */
     struct counter_page page;
     struct units_occupant occupant;   /* the room's next one */
     bool taken[COUNTER_PAGE_BUCKETS]; /* by other offers, in that page */
-    struct night_set stays;           /* see guests_nights */
 };
 
 static void find_taken (struct survey *survey)
@@ -91,41 +123,34 @@ static void find_taken (struct survey *survey)
     call->arena->used = mark;
 }
 
-static bool has_guest (struct survey *survey, uint64_t night)
-{
-    struct night_set *stays = &survey->stays;
-    for (; stays->runs_count > 0 && stays->runs->end <= night; stays->runs_count--)
-        stays->runs++;
-    return stays->runs_count > 0 && stays->runs->begin <= night;
-}
-
-static bool can_block (struct survey *survey, uint64_t night)
+static uint64_t rooms_to_block (struct survey *survey, uint64_t night)
 {
     struct portal *portal = survey->portal;
     const struct offer_head *head = &portal->head;
     unsigned i = night % COUNTER_PAGE_BUCKETS;
-    for (; survey->held_count > 0 && survey->held->end <= night; survey->held_count--)
-        survey->held++;
-    if (survey->held_count > 0 && survey->held->begin <= night)
-        return true;
+    const uint64_t held = depth_at (&survey->held, night), guests = depth_at (&survey->guests, night),
+                   wanted = amount_max (guests, 1);
+    if (held >= wanted)
+        return wanted;
     if (survey->page_number != night / COUNTER_PAGE_BUCKETS) {
         survey->page_number = night / COUNTER_PAGE_BUCKETS;
         counter_page_load (portal->call, &head->offer, (uint32_t) survey->page_number, &survey->page);
         find_taken (survey);
     }
     /* A guest of the whole house needs its other rooms too, while one of them is sold here. */
-    if (survey->taken[i] && (portal->calendar.has_unit || !has_guest (survey, night)))
-        return false;
+    if (survey->taken[i] && (portal->calendar.has_unit || guests == 0))
+        return held;
     if (portal->calendar.has_unit && survey->occupant.end <= night &&
         !units_occupant_next (
             portal->call, &head->offer, (uint32_t) portal->calendar.unit_number, night, &survey->occupant))
         survey->occupant.begin = survey->occupant.end = UINT64_MAX;
     uint64_t used = (uint64_t) survey->page.held[i] + counter_page_confirmed (&survey->page, i);
     /* Other offers can sell the guest's rooms even if this one has no capacity. */
-    bool is_needed = used == 0 && (head->features & (OFFER_HAS_USE | OFFER_HAS_UNITS)) != 0 &&
-                     has_guest (survey, night) && (portal->calendar.has_unit || survey->page.blocked[i] == 0);
-    return (is_needed || used + head->overbooking < counter_page_total (&survey->page, head, i)) &&
-           (!portal->calendar.has_unit || night < survey->occupant.begin);
+    bool is_needed = used == 0 && (head->features & (OFFER_HAS_USE | OFFER_HAS_UNITS)) != 0 && guests > 0 &&
+                     (portal->calendar.has_unit || survey->page.blocked[i] == 0);
+    uint64_t spare =
+        amount_max (is_needed, amount_less (counter_page_total (&survey->page, head, i), used + head->overbooking));
+    return portal->calendar.has_unit && night >= survey->occupant.begin ? 0 : amount_min (wanted, held + spare);
 }
 
 struct target {
@@ -133,15 +158,14 @@ struct target {
     size_t count;
 };
 
-static bool target_add (struct target *target, uint64_t night)
+/* Nights come in ascending order. The runs that reach the latest one are the last of the list. */
+static bool target_add (struct target *target, uint64_t night, uint64_t rooms)
 {
-    if (target->count > 0 && target->runs[target->count - 1].end == night)
-        target->runs[target->count - 1].end++;
-    else if (target->count < PORTAL_BLOCKS_MAX)
+    for (size_t i = target->count; rooms > 0 && i > 0 && target->runs[i - 1].end == night; rooms--)
+        target->runs[--i].end++;
+    for (; rooms > 0 && target->count < PORTAL_BLOCKS_MAX; rooms--)
         target->runs[target->count++] = (struct calendar_nights){night, night + 1};
-    else
-        return false;
-    return true;
+    return rooms == 0;
 }
 
 /* False if a limit was reached. */
@@ -150,19 +174,21 @@ static bool choose (struct survey *survey, const struct calendar_nights *spared,
     const struct portal *portal = survey->portal;
     const struct calendar_import *import = &portal->import;
     struct service_call *call = portal->call;
-    struct calendar_nights *wanted = service_clone (call, import->wanted, import->wanted_count, 1, sizeof *wanted),
-                           on_sale = {portal->head.first, portal->head.last + UINT64_C (1)};
-    const struct night_set blocks = night_set_union (
-        call, night_set_of (wanted, import->wanted_count), portal_withheld (portal, (struct night_set){0}));
-    survey->stays = guests_nights (portal);
-    const struct night_set all =
-        night_set_union (call, survey->stays, night_set_common (call, blocks, night_set_of (&on_sale, 1)));
+    struct calendar_nights on_sale = {portal->head.first, portal->head.last + UINT64_C (1)};
+    const struct night_set blocks =
+        night_set_union (call, nights_of (call, (struct periods){import->wanted, import->wanted_count}),
+            portal_withheld (portal, (struct night_set){0}));
+    survey->guests.periods = guests_of (portal);
+    const struct night_set all = night_set_union (
+        call, nights_of (call, survey->guests.periods), night_set_common (call, blocks, night_set_of (&on_sale, 1)));
     uint64_t night = portal->today, nights = 0;
     for (size_t i = 0; i < all.runs_count; i++) {
         for (night = amount_max (night, all.runs[i].begin); night < all.runs[i].end && night <= BUCKET_NUMBER_MAX;
              night++) {
             bool is_spared = spared != NULL && night >= spared->begin && night < spared->end;
-            if (nights++ == NIGHTS_MAX || (!is_spared && can_block (survey, night) && !target_add (target, night)))
+            uint64_t rooms = is_spared ? 0 : rooms_to_block (survey, night);
+            nights += amount_max (rooms, 1);
+            if (nights > NIGHTS_MAX || !target_add (target, night, rooms))
                 return false;
         }
     }
@@ -171,12 +197,18 @@ static bool choose (struct survey *survey, const struct calendar_nights *spared,
 
 /* ---- changes */
 
-static bool is_among (const struct calendar_nights *runs, size_t count, const struct calendar_nights *run)
+static size_t count_equal (const struct calendar_nights *runs, size_t count, struct calendar_nights run)
 {
+    size_t equal = 0;
     for (size_t i = 0; i < count; i++)
-        if (runs[i].begin == run->begin && runs[i].end == run->end)
-            return true;
-    return false;
+        equal += runs[i].begin == run.begin && runs[i].end == run.end;
+    return equal;
+}
+
+/* Whether own[at] has a partner among the runs, if each serves once. */
+static bool is_among (const struct calendar_nights *runs, size_t count, const struct calendar_nights *own, size_t at)
+{
+    return count_equal (runs, count, own[at]) > count_equal (own, at, own[at]);
 }
 
 static void release (struct portal *portal, struct bytes unit, const struct calendar_nights *run)
@@ -217,11 +249,18 @@ static void block (struct portal *portal, struct bytes unit, const struct calend
     service_store (call, &key, &unit_block_type, &stored);
 }
 
-static void add_claims (const struct portal *portal, struct night_set nights, int sign)
+/* Changes the claims for those of `own` that are not among `others`. Returns whether there were any. */
+static bool add_claims (const struct portal *portal, struct periods own, struct periods others, int sign)
 {
-    for (size_t i = 0; i < nights.runs_count; i++)
-        for (uint64_t night = nights.runs[i].begin; night < nights.runs[i].end; night++)
+    bool any = false;
+    for (size_t i = 0; i < own.count; i++) {
+        if (is_among (others.list, others.count, own.list, i))
+            continue;
+        any = true;
+        for (uint64_t night = own.list[i].begin; night < own.list[i].end; night++)
             taken_claim (portal->call, &portal->calendar.offer, night, sign);
+    }
+    return any;
 }
 
 /* An unbooked stay needs the quota even if its offer is full, or has named rooms, whose blocks the quota does not count. */
@@ -231,20 +270,24 @@ static void claim_quota (struct portal *portal)
     struct calendar_import *import = &portal->import;
     if (call->rules < RULES_5 || (id_is_zero (&portal->head.quota) && !import->has_claimed))
         return;
-    struct calendar_nights coming = {portal->today, portal->today + NIGHTS_MAX};
-    const struct night_set had = night_set_of (import->claimed, import->claimed_count);
-    struct night_set needed = night_set_common (call, guests_nights (portal), night_set_of (&coming, 1));
-    if ((portal->head.features & OFFER_HAS_UNITS) == 0)
-        needed = night_set_minus (call, needed, night_set_of (import->blocked, import->blocked_count));
-    needed.runs_count = amount_min (needed.runs_count, PORTAL_BLOCKS_MAX);
-    const struct night_set freed = night_set_minus (call, had, needed);
-    add_claims (portal, freed, -1);
-    add_claims (portal, night_set_minus (call, needed, had), 1);
-    for (import->claimed_count = 0; import->claimed_count < needed.runs_count; import->claimed_count++)
-        import->claimed[import->claimed_count] = needed.runs[import->claimed_count];
+    struct depth guests = {guests_of (portal)},
+                 counted = {
+                     {import->blocked, (portal->head.features & OFFER_HAS_UNITS) == 0 ? import->blocked_count : 0}};
+    struct target *target = service_zero (call, sizeof *target);
+    for (uint64_t night = portal->today, claims = 0; night < portal->today + NIGHTS_MAX && claims < NIGHTS_MAX;
+         night++) {
+        uint64_t rooms = amount_less (depth_at (&guests, night), depth_at (&counted, night));
+        (void) target_add (target, night, rooms);
+        claims += rooms;
+    }
+    const struct periods had = {import->claimed, import->claimed_count}, needed = {target->runs, target->count};
+    bool frees = add_claims (portal, had, needed, -1);
+    (void) add_claims (portal, needed, had, 1);
+    import->claimed_count = needed.count;
+    memcpy (import->claimed, needed.list, needed.count * sizeof *needed.list);
     import->has_claimed = import->claimed_count > 0;
     units_mark_loose_quotas (call, &portal->head, import->has_claimed);
-    if (freed.runs_count > 0)
+    if (frees)
         (void) inventory_move (call, &(struct inventory_change){.set_up = &portal->calendar.provider});
 }
 
@@ -255,7 +298,7 @@ bool portal_blocks_follow (struct portal *portal, const struct calendar_nights *
     size_t mark = call->arena->used;
     struct calendar_nights *held = service_alloc (call, PORTAL_BLOCKS_MAX * sizeof *held);
     size_t held_count = portal_blocks_held (call, &portal->calendar, &portal->import, held);
-    struct survey survey = {.portal = portal, .held = held, .held_count = held_count, .page_number = UINT64_MAX};
+    struct survey survey = {.portal = portal, .held.periods = {held, held_count}, .page_number = UINT64_MAX};
     struct target *target = service_zero (call, sizeof *target);
     struct bytes unit = {0};
     bool whole = true;
@@ -263,13 +306,13 @@ bool portal_blocks_follow (struct portal *portal, const struct calendar_nights *
     if (!portal->calendar.has_unit || portal_unit_name (call, &portal->calendar, &unit)) {
         whole = choose (&survey, spared, target);
         for (size_t i = 0; i < held_count; i++)
-            if (!is_among (target->runs, target->count, &held[i])) {
+            if (!is_among (target->runs, target->count, held, i)) {
                 release (portal, unit, &held[i]);
                 supply_keep_block (
                     call, &portal->calendar.offer, held[i].begin, amount_min (held[i].end, portal->today));
             }
         for (size_t i = 0; i < target->count; i++)
-            if (!is_among (held, held_count, &target->runs[i]))
+            if (!is_among (held, held_count, target->runs, i))
                 block (portal, unit, &target->runs[i]);
     }
     portal->import.blocked_count = portal->calendar.has_unit ? 0 : target->count;

@@ -4,6 +4,7 @@
 #include "node/services/base/amount.h"
 #include "node/services/inventory/stock/counter.h"
 #include "node/services/inventory/stock/days.h"
+#include "node/services/inventory/units/resource.h"
 #include "schemas/runtime/checksum.h"
 #include "schemas/zone/zone.h"
 
@@ -76,10 +77,22 @@ static bool is_listed (const struct portal_feed *feed, const struct portal_perio
     return false;
 }
 
+/* An event that ends after this minute takes its last day too. A room's guest never does. */
+static uint64_t handover_minute (const struct portal *portal)
+{
+    struct resource_users users;
+    if (offer_is_overnight (&portal->head) || portal->call->rules < RULES_5)
+        return SCHEDULE_DAY_MINUTES;
+    resource_users_load (portal->call, &portal->calendar.provider, &users);
+    const struct resource_use use = resource_use_of (&users, &portal->head.offer);
+    return use.has_day_period ? use.day_period.from_minute : SCHEDULE_DAY_MINUTES / 2;
+}
+
 struct portal_feed portal_feed_read (struct portal *portal, const struct calendar_sync_request *request)
 {
     struct service_call *call = portal->call;
     const struct time_zone *zone = days_zone (call, &portal->calendar.provider);
+    const uint64_t handover = handover_minute (portal);
     bool blank = request->events_count == 0 && request->skipped == 0;
     struct portal_feed feed = {.periods = service_alloc (call, PORTAL_PERIODS_MAX * sizeof *feed.periods),
         .complete = !request->has_error,
@@ -92,6 +105,9 @@ struct portal_feed portal_feed_read (struct portal *portal, const struct calenda
             .arrival = day_of (zone, event->has_start_ms, event->start_ms, event->arrival),
             .departure = day_of (zone, event->has_end_ms, event->end_ms, event->departure),
             .note = event->description};
+        uint64_t minute =
+            event->has_end_ms ? schedule_minute (zone, event->end_ms / 1000) % SCHEDULE_DAY_MINUTES : event->end_minute;
+        period.departure += minute > handover && period.departure < DAY_NUMBER_MAX;
         period.departure = amount_max (period.departure, period.arrival + 1);
         period.claim = claim_of (event, period.departure - period.arrival);
         if (!is_our_event (portal, event->uid) && !is_listed (&feed, &period))

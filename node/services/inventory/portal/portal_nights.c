@@ -152,8 +152,9 @@ static void list_blocks (struct nights_export *work)
         if (!other.calendar.has_unit || awaits)
             portal_import_load (call, &ids[i], &other.import);
         struct calendar_nights *held = work->blocks + work->blocks_count;
-        struct night_set blocked = night_set_of (held, portal_blocks_held (call, &other.calendar, &other.import, held));
-        work->blocks_count += blocked.runs_count;
+        size_t runs = portal_blocks_held (call, &other.calendar, &other.import, held);
+        struct night_set blocked = night_set_of (service_clone (call, held, runs, 1, sizeof *held), runs);
+        work->blocks_count += runs;
         if (awaits && !id_equal (&ids[i], &work->portal.calendar.calendar))
             add_awaited (work, &other, blocked);
         call->arena->used = mark;
