@@ -101,7 +101,8 @@ static void answered (
     if (answer.status != STATUS_OK)
         return;
     free (sim_client_decode (method, answer.body));
-    if (sent->commits == 0 && method->number != METHOD_NUMBER_EVENTS_TELL && /* which logs only what is new */
+    if (sent->commits == 0 &&
+        !calls_name_in (method->name, "events.Tell work.MailInboxes") && /* which log only what is new */
         (method->class == METHOD_WRITE || method->class == METHOD_SYSTEM_WRITE))
         sim_fail ("%s is acknowledged, and no shard has committed it", method->name);
     *(sent->commits > 0 ? &simulation.counts.writes : &simulation.counts.reads) += 1;

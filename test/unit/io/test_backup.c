@@ -307,7 +307,8 @@ static void test_backup__every_missing_row_is_noticed (void **state)
             if (i != skip)
                 state_put (&all, tree_key (entry), tree_value (entry));
             else
-                is_made_again = tree_key (entry).data[0] == TABLE_LINKS_CHECKED;
+                is_made_again =
+                    tree_key (entry).data[0] == TABLE_LINKS_CHECKED || tree_key (entry).data[0] == TABLE_INBOX_BACKFILL;
         }
         write_with (WORLD_SHARD, backup_image_bytes (&part, WORLD_SHARD));
         state_map_close (&part);

@@ -332,6 +332,8 @@ void reserve_list_read (struct service_call *call)
     if (!service_page_open (call, &page) || !choose_index (call, &list, &prefix) ||
         !reserve_find_open (call, list.request, &list.find))
         return;
+    /* The rows leave half of the arena to their contents and the encoding. */
+    page.limit = amount_min (page.limit, (call->arena->size - call->arena->used) / 2 / sizeof (struct reservation));
     list.reply.reservations = service_alloc (call, page.limit * sizeof *list.reply.reservations);
     list.reply.page_token = read_page (call, &list, &prefix);
     if (list.request->by_guest && list.request->has_provider)

@@ -106,6 +106,10 @@ static void recount_row (struct service_call *call, struct recount *recount, str
 
 void inbox_recount (struct service_call *call, struct recount *recount)
 {
+    const struct key key = key_table (TABLE_INBOX_BACKFILL);
+    struct bytes position;
+    if (state_get (call->state, key_of (&key), &position) && position.len != 0 && position.len <= ID_SIZE)
+        recount_drift (recount, "the backfill of the inboxes has no valid position", NULL);
     recount_index_table (recount, TABLE_INBOX);
     recount_index_table (recount, TABLE_INBOX_UNMAILED);
     for (struct key at = {.len = 0}; call->rules >= RULES_5 && next_source (call->state, &at);) {
