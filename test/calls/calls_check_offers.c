@@ -29,9 +29,10 @@ void calls_note_favours (struct calls_world *world, const struct calls_call *cal
     if (date != NULL)
         booking = without_hash (date->series);
     const struct reserve_decide_request *answer = call->request;
-    const struct reservation *deferred = call->method->number == METHOD_NUMBER_RESERVE_DECIDE && answer->deposit_later
-                                             ? calls_load (world, TABLE_RESERVATION, &answer->reservation)
-                                             : NULL;
+    const struct reservation *deferred =
+        call->method->number == METHOD_NUMBER_RESERVE_DECIDE && (answer->deposit_later || !answer->has_deposit_later)
+            ? calls_load (world, TABLE_RESERVATION, &answer->reservation)
+            : NULL;
     bool everywhere = calls_is_operator (caller) || caller->principal.kind == PRINCIPAL_KIND_API_KEY;
     for (size_t i = 0; i < world->known_count; i++) {
         const struct calls_known *known = &world->known[i];

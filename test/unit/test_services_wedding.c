@@ -95,6 +95,18 @@ static void test_wedding__an_offered_price_outlasts_a_new_date (void **state)
     assert_int_equal (seen_by (&alice, &id).total_minor, 800);
 }
 
+static void test_wedding__terms_apply_to_a_higher_price_that_was_offered (void **state)
+{
+    (void) state;
+    assert_ok (PATCH (music, .has_price_minor = true, .price_minor = 100, .has_terms = true,
+        .terms = {.has_cancellation = true,
+            .cancellation = &(struct cancel_step){false, 0, TERMS_CHARGE_KIND_PERCENT, 50},
+            .cancellation_count = 1}));
+    const struct id id = book_wedding ();
+    assert_ok (world_resolve (w, CANCEL, &alice, &id));
+    assert_int_equal (seen_by (&alice, &id).fee_minor, 150);
+}
+
 static void test_wedding__an_approval_can_waive_the_fee_for_the_move (void **state)
 {
     (void) state;
@@ -136,10 +148,7 @@ static void test_wedding__a_band_that_approves_joins_before_its_deposit (void **
     assert_ok (world_call (w, METHOD_NUMBER_RESERVE_CREATE, &alice, &request));
     assert_int_not_equal (world_move (w, &alice, &id, items, 2), STATUS_OK);
     assert_ok (world_call (w, METHOD_NUMBER_RESERVE_DECIDE, &drummer,
-        &(struct reserve_decide_request){.reservation = request.reservation,
-            .decision = RESERVE_DECISION_APPROVE,
-            .has_deposit_later = true,
-            .deposit_later = true}));
+        &(struct reserve_decide_request){.reservation = request.reservation, .decision = RESERVE_DECISION_APPROVE}));
     assert_refused (move (&alice, &request.reservation, &music, TUESDAY + 1, 1), REFUSED, "ANSWERED");
     assert_ok (world_move (w, &alice, &id, items, 2));
     assert_int_equal (seen_by (&drummer, &id).due_minor, 500);
@@ -268,6 +277,7 @@ int main (void)
 {
     const struct CMUnitTest tests[] = {
         TEST (an_offered_price_outlasts_a_new_date),
+        TEST (terms_apply_to_a_higher_price_that_was_offered),
         TEST (an_approval_can_waive_the_fee_for_the_move),
         TEST (a_band_that_approves_joins_before_its_deposit),
         TEST (a_concession_covers_only_what_was_approved),

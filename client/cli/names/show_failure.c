@@ -132,7 +132,8 @@ static void print_details (
 /* Adds the amounts of NOT_PAID and PRICE_CHANGED, which struct maitre_refusal does not have, to an error object. */
 static void add_amounts (json_t *error, const struct maitre_reply *reply)
 {
-    static const char *const names[] = {"due_minor", "total_minor", "fee_minor", "currency"};
+    static const char *const names[] = {
+        "due_minor", "total_minor", "fee_minor", "currency", "provider", "about", "provider_due_minor"};
     struct refusal refusal = {0};
     if (reply == NULL || reply->body.len == 0 ||
         codec_decode (&refusal_type, bytes_of (reply->body.data, reply->body.len), CODEC_LENIENT, NULL, &refusal,

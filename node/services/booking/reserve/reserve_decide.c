@@ -1,6 +1,7 @@
 /* reserve.Decide: a provider approves a request, or declines it. What was asked for is held meanwhile, so its stock is there. */
 #include "node/services/base/rights.h"
 #include "node/services/booking/reserve/reserve.h"
+#include "node/services/booking/reserve/reserve_deposit.h"
 #include "node/services/booking/reserve/reserve_joint.h"
 #include "node/services/booking/reserve/reserve_parts.h"
 #include "schemas/runtime/assert.h"
@@ -112,8 +113,25 @@ static bool set_prices (struct service_call *call, const struct reservation *ask
     return true;
 }
 
+/* A provider that has no share in the booking yet cannot be paid before the move. */
+static bool joins_with_deposit (struct service_call *call, const struct reservation *asked)
+{
+    struct reservation booked;
+    if (!asked->has_replaces || call->rules < RULES_5)
+        return false;
+    bool is_here =
+        joint_load (call, &asked->replaces, &asked->customer, &booked) && booked.state <= RESERVE_STATE_CONFIRMED;
+    for (size_t i = 0; i < asked->items_count; i++) {
+        const struct id provider = offer_head_of (call, &asked->items[i].offer).provider;
+        if (rights_may (call, &provider, RIGHT_APPROVE) && reserve_deposit_is_asked (call, asked, &provider) &&
+            (!is_here || reserve_items_at (call, &booked, &provider) == 0))
+            return true;
+    }
+    return false;
+}
+
 /* Marks the caller's answers. False after refusing. */
-static bool grant (struct service_call *call, struct reservation *approved)
+static bool grant (struct service_call *call, struct reservation *approved, bool defers)
 {
     const struct reserve_decide_request *request = call->request;
     if (!approved->has_replaces)
@@ -125,7 +143,7 @@ static bool grant (struct service_call *call, struct reservation *approved)
         if (reserve_items_at (call, approved, &answer->provider) == 0 ||
             !rights_may (call, &answer->provider, RIGHT_APPROVE))
             continue;
-        answer->has_deposit_later = answer->deposit_later = request->deposit_later;
+        answer->has_deposit_later = answer->deposit_later = defers;
         answer->has_waives_fee = answer->waives_fee =
             request->waive_fee && rights_check_waiter (call, &answer->provider, RIGHT_CORRECT, "waive_fee");
     }
@@ -165,10 +183,11 @@ void reserve_decide_apply (struct service_call *call)
         return;
     if (!asked.pay_later && !asked.has_replaces && approved.total_minor == asked.total_minor && !is_paid (call, &asked))
         return;
-    bool grants = request->waive_fee || request->deposit_later;
+    bool defers = request->has_deposit_later ? request->deposit_later : joins_with_deposit (call, &approved);
+    bool grants = request->waive_fee || defers;
     if (request->has_reason || grants)
         joint_answer (call, &approved, &asked, ANSWER_KIND_APPROVED, request->reason);
-    if (grants && !grant (call, &approved))
+    if (grants && !grant (call, &approved, defers))
         return;
     const struct reservation priced = approved;
     reserve_answers_put (&approved, stages);

@@ -49,7 +49,9 @@ bool reserve_take_part (
         return false;
     reservation->items = (struct reserve_item *) items;
     reservation->items_count = count;
-    return reserve_bill_change (bill, (struct stay_fees){0}, reservation);
+    /* The customer has yet to accept what a provider answers to a request, so its terms need no easing. */
+    bool is_answer = call->method != NULL && call->method->number == METHOD_NUMBER_RESERVE_DECIDE;
+    return reserve_bill_change (bill, (struct stay_fees){.usual_terms = is_answer}, reservation);
 }
 
 /* False after refusing: what is left of a hold has to obey its offers' rules by itself. */

@@ -21,8 +21,8 @@ export function useReason() {
   return { reason: text.trim() || undefined, reasonField };
 }
 
-/** What an approval grants. A business that joins a booking cannot be paid before that. */
-function useGrants({ replaces, replaced, deposit_minor, pay_later }: TaskProps["booking"]) {
+/** What an approval grants. */
+function useGrants({ replaced }: TaskProps["booking"]) {
   const [waive, setWaive] = useState(false);
   const waiverField = !!replaced?.fee_minor && (
     <>
@@ -30,8 +30,7 @@ function useGrants({ replaces, replaced, deposit_minor, pay_later }: TaskProps["
       <p class="muted">{t("Without the fee, the guest can then cancel on the terms of the new date.")}</p>
     </>
   );
-  const joins = !!replaces && !replaced && !!deposit_minor && !!pay_later;
-  return { grants: { waive_fee: waive || undefined, deposit_later: joins || undefined }, waiverField };
+  return { grants: { waive_fee: waive || undefined }, waiverField };
 }
 
 export async function approve(
