@@ -89,7 +89,7 @@ async function seller (terms = {}) {
   await good ("PATCH", `/v1/providers/${provider}`, { token, body: { address: "1 Quay", tax_number: "St.-Nr. 12/345/67890" } });
   await post (`providers/${provider}/invoice-settings`, { country: "DE", exemption_note: "City tax" });
   const { id: offer } = await post ("offers", { provider, kind: "room", name: "Loft", price_minor: 30000, currency: "EUR", tax_rate: 700,
-    bucket_kind: "night", from: "2020-01-01", to: "2200-01-01", capacity: 99, ...terms });
+    bucket_kind: "night", from: "2020-01-01", to: "2050-01-01", capacity: 99, ...terms });
   const xml = async (/** @type {number} */ number) => (await good ("GET", `/v1/invoices/${provider}/${number}.xml`, { token })).text;
   const from = new Date (Date.now () + 5 * 86400000).toISOString ().slice (0, 10);
   const reserve = async () => (await post ("reservations", { mode: "book", items: [{ offer, from }] })).id;
