@@ -6,6 +6,7 @@
 #include "client/cli/connection/connection.h"
 #include "schemas/formats/money.h"
 #include "client/cli/names/show.h"
+#include "client/cli/output/output.h"
 #include "client/cli/requests/booking_find.h"
 
 /* The exact time is in the form that maitre snapshot rewind --until takes. */
@@ -520,6 +521,9 @@ bool show_bookings (struct directory *directory, const struct method *method, co
             json_integer_value (json_object_get (reply, "departures")));
         if (json_object_get (reply, "portions") != NULL)
             printf ("portions: %lld\n", json_integer_value (json_object_get (reply, "portions")));
+        if (json_is_integer (json_object_get (reply, "portions")) &&
+            json_integer_value (json_object_get (reply, "portions")) == 0)
+            cli_complain (CLI_OK, "no extra with this code is booked; catalog get shows the codes");
         show_reservations (directory, reply, true);
         return true;
     case METHOD_NUMBER_RESERVE_GET:

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { account, api, checkPage, settled, task, visit } from "./browser.mjs";
 import { act, button, field, hotel, link, offer, row, told } from "./desk_hotel.mjs";
 import { bookTable, dish, member, order, restaurant, tables } from "./restaurant.mjs";
+import { staffPage } from "./staff_bar.mjs";
 
 const dialog = page => page.getByRole ("dialog").last ();
 
@@ -24,7 +25,7 @@ task ("D5: a clerk closes a shift with a float, a refund, a mistake and missing 
   await api ("POST", `/v1/payments/${mistake.id}/reverse`, {});
   await pay (5000, "terminal");
 
-  await link (page, "Till").click ();
+  await staffPage (page, "Till");
   await row (page, `${user.login}Cash£100.00£15.00£0.00£85.00`).waitFor ();
   await row (page, "Cash£30.00£0.00£30.00£0.00").waitFor ();
   await row (page, "Card terminal£50.00").waitFor ();
@@ -66,12 +67,12 @@ task ("D11: extras and terms are set once for all room types", async () => {
   assert.deepEqual (await Promise.all ([inn.suite, loft, ...others].map (codes)), [["parking"], ["parking"], [], []]);
   assert.equal ((await read (loft)).terms.deposit, undefined);
 
-  await link (page, "Deposit and cancellation").click ();
+  await link (page, "Terms and rules").click ();
   await field (page, "Deposit: percent").fill ("40");
   await field (page, "Apply to all room types").check ();
   await button (page, "Save").click ();
   await button (page, "Replace").click ();
-  await told (page, "Deposit and cancellation: saved.");
+  await page.getByText ("All changes are saved.").waitFor ();
   const { terms, policy } = await read (loft);
   assert.deepEqual ([terms.deposit.value, terms.no_show, policy.cancel_fee_minor, policy.guests], [40, undefined, undefined, true]);
 });
@@ -119,7 +120,7 @@ task ("D12: the staff pages fit the screen in German, and have no English left",
   await look (await inn.open ("/today", { locale: "de-DE" }), inn.id, [
     "today", "plan", "bookings", `bookings/${booking.id}`, "new", "housekeeping", "rates", "reports", "settings",
     ...["details", "offers", "staff", "calendars", "import"].map (name => `settings/${name}`),
-    ...["units", "extras", "terms", "rules"].map (tab => `settings/offers/${inn.double}?tab=${tab}`)]);
+    ...["units", "extras", "terms", "prices", "advanced"].map (tab => `settings/offers/${inn.double}?tab=${tab}`)]);
   await look (await visit ("/", { user: await member (house, "owner"), locale: "de-DE" }), house.id,
     ["tables", "kitchen", "dishes", "orders", "settings/menu", "settings/tables", "settings/hours", "settings/delivery"]);
 });

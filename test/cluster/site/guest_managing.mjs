@@ -106,6 +106,7 @@ task ("G7: the confirmation says who, where, when, what is due and until when ca
   const { reference } = await storedBooking (first);
   const page = await visitByPhone (first.url (), { timezoneId: "Asia/Tokyo" });
   const dayText = days => new Date (inDays (days)).toLocaleDateString ("en-GB", { day: "numeric", month: "short", timeZone: "UTC" });
+  await page.getByText ("Free cancellation until").click ();
   for (const text of ["Booked for Ann Daly", "2 Quay Street", reference, dayText (30), dayText (32), "Then it costs £25.00"])
     await see (page, text);
   await see (page, new RegExp (`Free cancellation until .* ${dayText (28)}.*18:00`));
@@ -150,6 +151,7 @@ task ("G7: a non-refundable rate is called so although its city tax is refunded"
   for (const path of [`/search${dates}&text=${hotel.name}`, hotel.path + dates]) await see (await visitByPhone (path), words);
   const page = await checkOut (hotel, "Double");
   await see (page, words);
+  await page.locator (".guest-all-terms summary").click ();
   await see (page, "Changing the booking can cost as much as cancelling it");
   await press (page, "Book for £204.00");
   await seeHeading (page, CONFIRMED);
@@ -206,11 +208,10 @@ task ("G16: see upcoming and past bookings and orders, and print a receipt and a
 task ("G16: write to the business, whose desk answers", async () => {
   const [user, clerk] = [await account (), await account ()], hotel = await business ("hotel", "Seaview");
   await api ("POST", `/v1/providers/${hotel.id}/members`, { members: [{ login: clerk.login, role: "staff" }] });
-  const { id, reference } = await book ([stay (await offer (hotel, "Double"), 30)], user.token);
   const desk = await visit (`/staff/${hotel.id}/messages`, { user: clerk });
   await see (desk, "No messages.");
   await checkPage (desk, "guest-desk-inbox-empty");
-  const page = await visitByPhone (`/bookings/${id}`, { user });
+  const page = await visitByPhone (hotel.path, { user });
   await follow (page, "Send a message");
   await page.getByLabel ("Your message").fill ("Is there a <b>cot</b>?");
   await checkPage (page, "guest-compose");
@@ -219,7 +220,7 @@ task ("G16: write to the business, whose desk answers", async () => {
   await see (desk, "1 unread");
   await checkPage (desk, "guest-desk-inbox");
   await follow (desk, user.login);
-  await see (desk.getByRole ("log"), reference);
+  await see (desk.getByRole ("log"), "Is there a <b>cot</b>?");
   await see (page, /· Read$/);
   await desk.getByLabel ("Your message").fill ("Yes, at no charge.");
   await press (desk, "Send");

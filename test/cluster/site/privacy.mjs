@@ -7,7 +7,7 @@ import { newFactor, totp } from "../gateway/totp.mjs";
 import { ask, until } from "../worker/rig.mjs";
 import { account, api, checkPage, day, password, phone, task, visit } from "./browser.mjs";
 import { datesOf, fillContact, select } from "./guest_town.mjs";
-import { dialog, enter, follow, hotel, picture, press, save, section, see, stay, withMail } from "./owner_helpers.mjs";
+import { dialog, enter, follow, hotel, picture, press, save, see, stay, withMail } from "./owner_helpers.mjs";
 
 const guestKey = () => `guest.${randomBytes (32).toString ("base64url")}`;
 const status = async (path, token) => (await call ("GET", path, { token })).code;
@@ -79,9 +79,10 @@ task ("P2: log in with a second factor, and require it of staff", async () => {
   await api ("POST", `/v1/providers/${id}/members`, { members: [{ login: clerk.login, role: "staff" }] });
   const page = await settings ("/staff");
   await enter (page, { "Require it of all staff": true });
-  await press (section (page, "Two-step login"), "Save");
+  await press (page, "Save");
   await see (page, "Turn on two-step login for your own account first.");
   await follow (page, "Account");
+  await press (page, "Discard changes");
   await press (page, "Turn on");
   const key = (await dialog (page).locator ("code").first ().innerText ()).replaceAll (" ", "");
   const [recovery] = (await downloaded (page, "Download the codes")).split ("\n");
@@ -233,7 +234,7 @@ task ("D11: invite a housekeeper and a waiter by e-mail, who see no reports", ()
   const tab = await visit ((await mailTo ("Waiter@example.com", "Join the team")).links[0], { user: waiter });
   await press (tab, "Accept the invitation");
   await see (tab, "Ann Daly");
-  assert.equal (await tab.getByRole ("link", { name: "Reports" }).count (), 0);
+  assert.equal (await tab.getByRole ("link", { name: "Reports", includeHidden: true }).count (), 0);
 
   await owner.reload ();
   await owner.getByRole ("rowheader", { name: "Maria", exact: true }).waitFor ();

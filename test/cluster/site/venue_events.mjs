@@ -4,6 +4,7 @@ import { api, checkPage, settled, task, visit } from "./browser.mjs";
 import { book, card, fillContact, follow, inDays, offer, press, see, seeHeading, select, stay, storedBooking } from "./guest_town.mjs";
 import { enter, save } from "./owner_helpers.mjs";
 import { at, button, CONFIRMED, date, daysTo, FEE_FROM_START, inSlots, payFromWallet, slot, tenth, venue, withWallet } from "./venue.mjs";
+import { staffPage } from "./staff_bar.mjs";
 
 const wizard = ({ id, user }) => visit (`/setup/${id}?step=offers`, { user });
 const offersOf = async ({ id }) => Object.fromEntries ((await api ("GET", `/v1/offers?provider=${id}`)).offers.map (one => [one.name, one.id]));
@@ -19,7 +20,9 @@ async function add (page, noun, values, takes) {
 
 async function approve (desk) {
   await follow (desk, "Diary");
-  await follow (desk, "1 request to answer");
+  await see (desk, "New request");
+  await staffPage (desk, "Today");
+  await follow (desk, "Requests (1)");
   await press (desk, "Approve: Ann Daly");
   await see (desk, "No request waits");
 }
@@ -42,7 +45,7 @@ task ("V7: one hall is sold by the day and by the hour, whole or in halves, with
   await button (card (page, "West"), "12:00 Taken").waitFor ();
 
   await owner.goto (`/staff/${hall.id}/settings/offers/${offers.East}`);
-  await follow (owner, "Shared calendar");
+  await follow (owner, "Advanced");
   await save (owner, "Shared calendar", { "Cleaning after (minutes)": "" });
   await checkPage (owner, "venue-calendar");
   await press (page, "Previous day");

@@ -80,11 +80,11 @@ for (const apart of [false, true]) {
     const host = await hall.staff ("/bookings");
     await see (host, `Joint, with ${band.name}`);
     await follow (host, "Ann Daly");
-    await see (host.getByRole ("log"), /set up\?Guest,/);
+    await see (host.getByRole ("log"), /set up\?Ann Daly,/);
     await say (host, "From noon.");
     await see (host.getByRole ("log"), /noon\.You,/);
     const player = await band.staff ("/messages");
-    await follow (player, `Booking ${(await storedBooking (page)).reference}`);
+    await player.getByRole ("link", { name: `Booking ${(await storedBooking (page)).reference}` }).click ();
     await see (player.getByRole ("log"), `From noon.${hall.name}`);
     await say (player, "We come at two.");
     for (const one of [page, host]) await see (one.getByRole ("log"), `We come at two.${band.name}`);
@@ -186,7 +186,7 @@ for (const apart of [false, true]) {
     assert.deepEqual ((await storedBooking (page)).providers.sort (), [otherBand.id, otherHall.id].sort ());
     await see (page, `Venue: ${otherHall.name}`);
     const player = await otherBand.staff ("/messages");
-    await follow (player, `Booking ${(await storedBooking (page)).reference}`);
+    await player.getByRole ("link", { name: `Booking ${(await storedBooking (page)).reference}` }).click ();
     await see (player.getByRole ("log"), `The new venue is ${otherHall.name}`);
   });
 
@@ -213,7 +213,11 @@ for (const apart of [false, true]) {
 
   story ("W3: one business waives its fee for the move", { ...FEE, ...APPROVAL }, async ({ hall, band, reserve }) => {
     const page = await reserve ("request"), desks = [await hall.staff ("/today?list=requests"), await band.staff ("/today?list=requests")];
-    for (const desk of desks) await press (desk, "Approve: Ann Daly");
+    for (const desk of desks) {
+      await desk.reload (); // the other's approval has changed the booking's version
+      await press (desk, "Approve: Ann Daly");
+      await see (desk, "The request of Ann Daly is approved.");
+    }
     await press (page, "Change booking");
     await date (page, 20).click ();
     await see (page, "today at most £140.00");

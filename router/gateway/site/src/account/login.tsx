@@ -1,7 +1,7 @@
 import { isRefusal, write } from "@/api/client";
 import { useLoginOptions } from "@/api/login-options";
 import { useSession } from "@/api/session";
-import { Redirect } from "@/app/routing";
+import { Landing } from "@/app/landing";
 import { useQueryString, withQuery } from "@/lib/address";
 import { t } from "@/lib/i18n";
 import { Form } from "@/ui/action";
@@ -18,7 +18,7 @@ export default function Login() {
   const options = useLoginOptions().data;
   const { draft, bind } = useDraft({ login, password: "" });
   const { otp, field, watch } = useOtp();
-  if (session.login) return <Redirect to={back} />;
+  if (session.login) return <Landing back={back} />;
   const logIn = async () => {
     const { user } = await write("post", "/v1/session", {}, { ...draft, otp })
       .catch(watch)

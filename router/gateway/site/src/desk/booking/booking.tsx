@@ -13,7 +13,8 @@ import { Loaded, Page } from "@/ui/page";
 import { StageBadge } from "../bookings/table";
 import { Folio } from "../money/folio";
 import { bookedLengthText, bookedPeriodText, momentText, readBooking, type Booking } from "../shared/bookings";
-import { hasWithdrawn, isShared, JointWith, withdrawnOthers } from "../shared/joint";
+import { hasWithdrawn, JointWith, withdrawnOthers } from "../shared/joint";
+import { FailedMails } from "../shared/failed-mails";
 import { StageButtons, TaskDialog, type Task } from "./actions";
 import { Charges } from "./charges";
 import { Guest } from "./guest";
@@ -79,6 +80,7 @@ function Notices({ booking, mayReinstate }: { booking: Booking; mayReinstate: bo
         </p>
       )}
       <Replaced request={booking} />
+      <FailedMails about={booking.id} />
     </>
   );
 }
@@ -121,9 +123,7 @@ export default function BookingPage({ id }: PageProps<"id">) {
                   mayWaive
                 />
               )}
-              {isShared(booking, provider.id) && !booking.replaces && booking.stage !== "waiting" && (
-                <BookingConversation key={id} booking={booking} provider={provider.id} />
-              )}
+              {!booking.replaces && <BookingConversation key={id} booking={booking} desk={provider} />}
               <History booking={booking} />
             </div>
             <div class="stack">

@@ -2,7 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { SaveToAccount } from "@/account/saved";
 import { read, readFile } from "@/api/client";
-import { isMailLink, pageGuestKey, withGuestKey } from "@/api/guest-key";
+import { pageGuestKey, withGuestKey } from "@/api/guest-key";
 import { Live } from "@/api/live";
 import { useQuery } from "@/api/query";
 import type { Reservation } from "@/api/types";
@@ -220,10 +220,7 @@ function BookingPage({ id }: { id: string }) {
           <div class={booking.state === "held" ? "with-side booking-unpaid" : "with-side"}>
             <div class="stack">
               <Details booking={booking} expanded={expanded} />
-              {(booking.providers ?? booking.withdrawn) &&
-                !booking.replaces &&
-                stage !== "waiting" &&
-                !isMailLink() && <BookingConversation key={id} booking={booking} />}
+              {!booking.replaces && <BookingConversation key={id} booking={booking} />}
               {booking.series && !pageGuestKey() && (
                 <SeriesCard
                   id={booking.series}

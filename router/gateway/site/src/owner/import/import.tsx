@@ -4,6 +4,7 @@ import { useState } from "preact/hooks";
 import { staffUrl, useProvider } from "@/api/provider";
 import { t } from "@/lib/i18n";
 import { SettingsPage } from "@/owner/settings/frame";
+import { startWithCollection } from "@/restaurant/settings/order-rules";
 import { ErrorMessage, Form, useAction } from "@/ui/action";
 import { Checkbox, Field, RadioGroup } from "@/ui/fields";
 import { Loading } from "@/ui/page";
@@ -46,9 +47,9 @@ function Preview({ upload: { answers, contents }, report, onChange, onImport }: 
       </p>
       <Remarks title={t("Rows that cannot be read")} tone="danger" remarks={report.problems} />
       <Remarks title={t("Rows that do not fit, and are left out")} tone="warning" remarks={report.unfit} />
+      <Remarks title={t("Please check")} tone="info" remarks={report.notes} />
       <Changes changes={report.changes} />
       <Remarks title={t("Rows that need no import")} tone="info" remarks={report.skipped} />
-      <Remarks title={t("Please check")} tone="info" remarks={report.notes} />
       {report.changes.length > 0 && (
         <Form
           submit={t("Import {rows}", { rows: rowsText(report.changes.length, contents) })}
@@ -136,6 +137,7 @@ export default function Import() {
   }
   const answer = (answers: Answers) => upload && void run(() => show({ ...upload, answers }));
   async function importAll(what: Upload) {
+    if (provider.kind === "restaurant" && what.contents === "offers") await startWithCollection(provider.id);
     setImporting(true);
     const result = await apply(provider.id, what).finally(() => setImporting(false));
     // The file can raise a new question if the offers have changed since the preview.
