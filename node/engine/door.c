@@ -291,7 +291,8 @@ static bool read_account (
                login_normalise (login.login, buffer, account) == STATUS_OK;
     if (codec_decode (&email_login_request_type, body, CODEC_LENIENT, NULL, &by_email, NULL) != STATUS_OK)
         return false;
-    *account = alias_digest_email (by_email.email, buffer);
+    if (login_normalise (by_email.email, buffer, account) != STATUS_OK || memchr (buffer, '@', account->len) != NULL)
+        *account = alias_digest_email (by_email.email, buffer);
     return true;
 }
 

@@ -4,6 +4,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
+#include "schemas/generated/alias.h"
 #include "schemas/generated/auth.h"
 #include "test/support/engine_fixture.h"
 
@@ -195,6 +196,33 @@ static void test_engine_passwords__one_word_is_weak_in_any_language (void **stat
     fixture_close (&fixture);
 }
 
+static void test_engine_passwords__all_spellings_of_a_login_share_its_limit (void **state)
+{
+    (void) state;
+    fixture_init (&fixture, 1, 1);
+    fixture_start (&fixture, 1);
+    (void) fixture_offer_new (&fixture, 1, "inn", 1); /* the shard leads */
+    struct id id = fixture_id (&fixture, placement_hash_user (BYTES_LITERAL ("ada")));
+    char guess[] = "guess A", spelling[16] = "Ada";
+    while (guess[6] < 'z' && log_in (&id, guess, FIXTURE_WAIT_MS) == STATUS_UNAUTHENTICATED)
+        guess[6]++;
+    enum status status = STATUS_UNAUTHENTICATED;
+    for (size_t len = 3; len < 8 && status == STATUS_UNAUTHENTICATED; len++) { /* time may have granted another try */
+        spelling[len] = '\t';
+        struct email_login_request request = {.email = bytes_text (spelling), .password = bytes_text (guess)};
+        uint8_t body[256];
+        size_t size;
+        assert_int_equal (codec_encode (&email_login_request_type, &request, body, sizeof body, &size), STATUS_OK);
+        struct request_header header = {.method = BYTES_LITERAL ("auth.LoginByEmail"),
+            .has_request_id = true,
+            .request_id = fixture_id (&fixture, 0)};
+        assert_true (fixture_exchange (&fixture, 1, &header, bytes_of (body, size), &reply, FIXTURE_WAIT_MS));
+        status = (enum status) reply.header.status;
+    }
+    assert_true (fixture_reason (&reply, "TOO_MANY_ATTEMPTS"));
+    fixture_close (&fixture);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -203,6 +231,7 @@ int main (void)
         cmocka_unit_test (test_engine_passwords__guesses_under_one_request_id_count),
         cmocka_unit_test (test_engine_passwords__a_long_login_is_no_password),
         cmocka_unit_test (test_engine_passwords__one_word_is_weak_in_any_language),
+        cmocka_unit_test (test_engine_passwords__all_spellings_of_a_login_share_its_limit),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

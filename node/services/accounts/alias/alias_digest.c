@@ -6,6 +6,12 @@
 
 #define EMAIL_BYTES_MAX 254
 
+/* What login_normalise trims, because an address is also tried as a login. */
+static bool is_blank (uint8_t c)
+{
+    return c == ' ' || c == '\t';
+}
+
 struct bytes alias_digest_email (struct bytes email, uint8_t out[ALIAS_DIGEST_BYTES])
 {
     uint8_t text[1 + EMAIL_BYTES_MAX] = {ALIAS_KIND_EMAIL};
@@ -13,10 +19,10 @@ struct bytes alias_digest_email (struct bytes email, uint8_t out[ALIAS_DIGEST_BY
     maitre_assert (email.len <= EMAIL_BYTES_MAX);
     for (size_t i = 0; i < email.len; i++) {
         uint8_t c = email.data[i];
-        if (c != ' ' || len > 1)
+        if (!is_blank (c) || len > 1)
             text[len++] = c >= 'A' && c <= 'Z' ? (uint8_t) (c - 'A' + 'a') : c;
     }
-    while (text[len - 1] == ' ')
+    while (is_blank (text[len - 1]))
         len--;
     crypto_hash_sha256 (out, text, len);
     return bytes_of (out, ALIAS_DIGEST_BYTES);

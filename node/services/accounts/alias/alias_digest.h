@@ -9,7 +9,7 @@
 
 #define ALIAS_DIGEST_BYTES 32
 
-/* Each returns `out`. In an address, the case of ASCII letters and the spaces around it do not count. */
+/* Each returns `out`. In an address, the case of ASCII letters and the blanks around it do not count. */
 struct bytes alias_digest_email (struct bytes email, uint8_t out[ALIAS_DIGEST_BYTES]);
 struct bytes alias_digest_identity (const struct external_identity *identity, uint8_t out[ALIAS_DIGEST_BYTES]);
 
