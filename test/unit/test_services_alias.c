@@ -11,6 +11,7 @@
 #include "test/support/services_rig.h"
 
 #define HASH "$argon2id$v=19$m=19456,t=2,p=1$one"
+#define HOUR_MS UINT64_C (3600000)
 #define IDA BYTES_LITERAL ("ida")
 
 #define assert_reason(call, expected) assert_true ((call) != STATUS_OK && rig_reason (w, expected))
@@ -61,7 +62,7 @@ static void test_services_alias__one_claim_wins_and_a_user_has_one_entry (void *
     (void) state;
     w->config.shard = 0;
     assert_int_equal (put (1, "a@example.com", 0), STATUS_OK);
-    assert_reason (put (2, " A@Example.com ", 0), "STALE_VERSION");
+    assert_reason (put (2, "\t A@Example.com \t", 0), "STALE_VERSION");
     uint64_t version = find ("a@example.com").version;
     assert_int_equal (put (2, "a@example.com", version), STATUS_OK);
     assert_reason (put (3, "a@example.com", version), "STALE_VERSION");
@@ -139,6 +140,90 @@ static void test_services_alias__a_reset_by_an_unconfirmed_address_removes_the_i
     assert_reason (log_in ("1"), "CREDENTIALS_CHANGED");
 }
 
+static void as_ida (uint32_t method, const void *request)
+{
+    struct principal ida = world_principal (1, ROLE_CUSTOMER);
+    ida.id = auth_user_id (IDA);
+    assert_int_equal (world_call (w, method, &ida, request), STATUS_OK);
+}
+
+static void save_address (const char *email)
+{
+    as_ida (METHOD_NUMBER_AUTH_SET_PROFILE,
+        &(struct set_profile_request){IDA, {.has_email = true, .email = bytes_text (email)}});
+}
+
+/* The mail leaves after `outage_ms`, and its link is opened 23 hours later. */
+static void confirm_address (uint64_t outage_ms)
+{
+    struct issue_reset_request issue = {auth_user_id (IDA), BYTES_LITERAL ("0123456789abcdef0123456789abcdef")};
+    as_ida (METHOD_NUMBER_AUTH_REQUEST_CONFIRMATION, &(struct get_profile_request){IDA});
+    w->now_ms += outage_ms;
+    assert_int_equal (world_call (w, METHOD_NUMBER_AUTH_ISSUE_CONFIRMATION, &node, &issue), STATUS_OK);
+    w->now_ms += 23 * HOUR_MS;
+    as_ida (METHOD_NUMBER_AUTH_CONFIRM_EMAIL, &(struct confirm_email_request){IDA, issue.code});
+}
+
+/* Asks for a reset link an hour later. An empty address stands for no link. */
+static bool link_goes_to (const char *email)
+{
+    struct issue_reset_request issue = {auth_user_id (IDA), AUTH_NO_SECRET};
+    struct issue_reset_reply reply;
+    w->now_ms += HOUR_MS;
+    as_ida (METHOD_NUMBER_AUTH_FORGOT_PASSWORD, &(struct forgot_password_request){IDA});
+    if (call (METHOD_NUMBER_AUTH_ISSUE_RESET, &issue, BYTES_LITERAL (HASH)) != STATUS_OK)
+        return email[0] == '\0';
+    world_reply (w, &issue_reset_reply_type, &reply);
+    return bytes_equal (reply.email, bytes_text (email));
+}
+
+static void test_services_alias__recovery_removes_an_identity_that_a_password_may_have_connected (void **state)
+{
+    (void) state;
+    uint8_t verdict[9] = {1, [8] = 3};
+    struct link_identity_request link = {.login = IDA, .password = AUTH_NO_SECRET, .identity = identity ("thief")};
+    assert_int_equal (register_ida ("1"), STATUS_OK);
+    confirm_address (0);
+    assert_true (link_goes_to ("ida@example.com"));
+    assert_int_equal (redeem (2), STATUS_OK);
+    assert_int_equal (log_in ("1"), STATUS_OK);
+    assert_int_equal (call (METHOD_NUMBER_AUTH_LINK_IDENTITY, &link, bytes_of (verdict, sizeof verdict)), STATUS_OK);
+    assert_true (link_goes_to ("ida@example.com"));
+    assert_int_equal (redeem (4), STATUS_OK);
+    assert_reason (log_in ("thief"), "CREDENTIALS_CHANGED");
+}
+
+static void test_services_alias__a_reset_link_goes_to_the_confirmed_address (void **state)
+{
+    (void) state;
+    assert_int_equal (register_ida ("1"), STATUS_OK);
+    confirm_address (0);
+    save_address ("typo@example.com");
+    assert_true (link_goes_to ("ida@example.com"));
+    w->now_ms += 72 * HOUR_MS;
+    assert_true (link_goes_to ("ida@example.com"));
+    /* A stolen session cannot shorten the wait by confirming an address and replacing it. */
+    save_address ("new@example.com");
+    confirm_address (0);
+    save_address ("other@example.com");
+    assert_true (link_goes_to (""));
+    w->now_ms += 72 * HOUR_MS;
+    assert_true (link_goes_to ("new@example.com"));
+    struct set_profile_request by_admin = {IDA, {.has_email = true, .email = BYTES_LITERAL ("ida@example.com")}};
+    assert_int_equal (world_call (w, METHOD_NUMBER_AUTH_SET_PROFILE, &node, &by_admin), STATUS_OK);
+    assert_true (link_goes_to ("ida@example.com"));
+    confirm_address (0);
+    save_address ("typo@example.com");
+    assert_true (link_goes_to ("ida@example.com"));
+}
+
+static void test_services_alias__a_confirmation_outlasts_a_mail_outage (void **state)
+{
+    (void) state;
+    assert_int_equal (register_ida ("1"), STATUS_OK);
+    confirm_address (60 * HOUR_MS);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (test_services_alias__##name, set_up, tear_down)
 
 int main (void)
@@ -148,6 +233,9 @@ int main (void)
         TEST (an_interrupted_registration_resumes_only_for_its_identity),
         TEST (an_identity_sets_only_the_first_password),
         TEST (a_reset_by_an_unconfirmed_address_removes_the_identity),
+        TEST (recovery_removes_an_identity_that_a_password_may_have_connected),
+        TEST (a_reset_link_goes_to_the_confirmed_address),
+        TEST (a_confirmation_outlasts_a_mail_outage),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

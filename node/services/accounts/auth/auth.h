@@ -145,7 +145,9 @@ service_apply auth_issue_reset_apply;
 /* Whether a link that is mailed may set this user's password. */
 bool auth_may_reset_by_mail (const struct service_call *call, const struct user_record *user);
 /* To be called before the user's profile gets another e-mail address. */
-void auth_address_changes (const struct service_call *call, struct user_record *user);
+void auth_address_changes (const struct service_call *call, struct user_record *user, struct bytes email);
+/* Makes the profile's address the confirmed one. */
+void auth_address_confirm (const struct service_call *call, struct user_record *user);
 /* To be called when the user gets another password, however it came. */
 void auth_password_changes (struct service_call *call, struct user_record *user);
 

@@ -8,6 +8,7 @@
  *   4. A link outlasts the limit on requests, so whoever uses up an account's requests leaves its owner a valid link.
  *   5. An address that the user has changed gets no link for ADDRESS_WAIT_MS: a stolen session is not a password.
  *      If the password changes during that wait, the address never gets one: a thief may have entered it.
+ *   6. From cluster version 5 on, links go to the confirmed address if there is one. Confirming another begins the wait.
  */
 #include "node/services/accounts/auth/auth.h"
 
@@ -28,32 +29,64 @@
  * this length, and sends nothing. */
 #define TASK_DATA BYTES_LITERAL ("P\0\0\0\0")
 
-static struct contact contact_of (const struct user_record *user)
+/* An administrator has replaced the confirmed address, which may be lost or a thief's. Only that stores the time 0. */
+static bool is_overridden (const struct mail_reset *reset)
+{
+    return reset->has_address_from_ms && reset->address_from_ms == 0;
+}
+
+static bool mails_confirmed (const struct service_call *call, const struct user_record *user)
+{
+    return call->rules >= RULES_5 && user->has_confirmed_email && !is_overridden (&user->mail_reset);
+}
+
+static struct contact contact_of (const struct service_call *call, const struct user_record *user)
 {
     const struct profile *profile = &user->profile;
-    return contact_usable (&(struct contact){.has_email = profile->has_email,
-        .email = profile->email,
+    return contact_usable (&(struct contact){.has_email = mails_confirmed (call, user) || profile->has_email,
+        .email = mails_confirmed (call, user) ? user->confirmed_email : profile->email,
         .has_language = profile->has_language,
         .language = profile->language});
 }
 
 bool auth_may_reset_by_mail (const struct service_call *call, const struct user_record *user)
 {
-    return !user->locked && (user->roles & (ROLE_OPERATOR | ROLE_ADMIN)) == 0 && contact_of (user).has_email &&
+    return !user->locked && (user->roles & (ROLE_OPERATOR | ROLE_ADMIN)) == 0 && contact_of (call, user).has_email &&
            call->time_ms >= user->mail_reset.address_from_ms;
 }
 
-void auth_address_changes (const struct service_call *call, struct user_record *user)
+static void redirect_links (const struct service_call *call, struct user_record *user)
 {
     struct mail_reset *reset = &user->mail_reset;
     bool trusted = (call->principal.roles & ROLE_ADMIN) != 0 || call->time_ms < user->created_ms + NEW_ACCOUNT_MS;
-    user->confirmation.open = false;
     if (reset->mailed)
         auth_forget_code (user);
     reset->has_open = reset->open = false;
     reset->has_address_from_ms = !trusted;
     reset->address_from_ms = trusted ? 0 : call->time_ms + ADDRESS_WAIT_MS;
     user->has_mail_reset = user->has_mail_reset || !trusted;
+}
+
+void auth_address_changes (const struct service_call *call, struct user_record *user, struct bytes email)
+{
+    bool is_confirmed = bytes_equal (email, user->confirmed_email),
+         is_own = id_equal (&call->principal.id, &user->user);
+    user->confirmation.open = false;
+    if (!mails_confirmed (call, user) || !is_own || (is_confirmed && user->mail_reset.address_from_ms == NEVER_MS))
+        redirect_links (call, user);
+    if (mails_confirmed (call, user) && !is_own && !is_confirmed)
+        user->has_mail_reset = user->mail_reset.has_address_from_ms = true; /* is_overridden */
+}
+
+void auth_address_confirm (const struct service_call *call, struct user_record *user)
+{
+    if (mails_confirmed (call, user) && !bytes_equal (user->confirmed_email, user->profile.email))
+        redirect_links (call, user);
+    if (is_overridden (&user->mail_reset))
+        user->mail_reset.has_address_from_ms = false;
+    user->confirmation.open = false;
+    user->has_confirmed_email = true;
+    user->confirmed_email = user->profile.email;
 }
 
 void auth_password_changes (struct service_call *call, struct user_record *user)
@@ -169,7 +202,7 @@ void auth_issue_reset_apply (struct service_call *call)
     user.code_until_ms = call->time_ms + LINK_TTL_MS;
     user.version++; /* a verdict about an earlier code no longer counts */
     auth_store_user (call, &user);
-    struct contact contact = contact_of (&user);
+    struct contact contact = contact_of (call, &user);
     struct issue_reset_reply reply = {.login = user.login,
         .email = contact.email,
         .has_language = contact.has_language,

@@ -69,11 +69,13 @@ void auth_issue_confirmation_apply (struct service_call *call)
     if (!work_is_worker (call) || !auth_check_code_length (call, request->code))
         return;
     if (!state_get (call->state, key_of (&key), &login) || !auth_load_user (call, service_copy (call, login), &user) ||
-        !is_open (call, &user)) {
+        !(call->rules >= RULES_5 ? user.confirmation.open : is_open (call, &user))) {
         service_refuse (call, STATUS_FAILED_PRECONDITION, "WRONG_STATE",
             "the request has expired, or the address has changed since; the user must ask again", NULL);
         return;
     }
+    if (call->rules >= RULES_5) /* the link's day begins when it is mailed, however long mail was down */
+        user.confirmation.asked_ms = call->time_ms;
     user.confirmation.has_digest = true;
     user.confirmation.digest = auth_digest (call, request->code);
     auth_store_user (call, &user);
@@ -99,9 +101,7 @@ void auth_confirm_email_apply (struct service_call *call)
         service_refuse_field (call, STATUS_INVALID_ARGUMENT, "BAD_CODE",
             "this link was used already, is too old or was replaced; ask for another one", "code");
     } else {
-        user.confirmation.open = false;
-        user.has_confirmed_email = true;
-        user.confirmed_email = user.profile.email;
+        auth_address_confirm (call, &user);
         auth_store_user (call, &user);
         service_reply_ok (call, &empty_type, &(struct empty){0});
     }

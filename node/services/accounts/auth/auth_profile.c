@@ -59,7 +59,7 @@ void auth_set_profile_apply (struct service_call *call)
     if (!contact_check_email (call, &profile.email, "profile.email"))
         return;
     if (!bytes_equal (profile.email, user.profile.email))
-        auth_address_changes (call, &user);
+        auth_address_changes (call, &user, profile.email);
     user.has_profile = user.has_profile_version = true;
     user.profile = profile;
     user.profile_version++;

@@ -119,8 +119,9 @@ void auth_redeem_reset_apply (struct service_call *call)
     struct bytes hash = bytes_of (call->prepared.data + VERDICT_BYTES, call->prepared.len - VERDICT_BYTES);
     if (!auth_read_hash (call, hash))
         return;
-    /* Somebody else may have made the account with this address, and must not keep a way into it. */
-    if (user.mail_reset.mailed && !bytes_equal (user.confirmed_email, user.profile.email))
+    /* Whoever stole the old password may have connected the identity. Without a password, the identity has made the account,
+     * and stays unless it may have done so with somebody else's address. */
+    if (user.hash.len > 0 || (user.mail_reset.mailed && !user.has_confirmed_email))
         user.has_identity = false;
     user.hash = hash;
     user.version++;
