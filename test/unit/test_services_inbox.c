@@ -163,6 +163,31 @@ static void test_inbox__returning_guests_go_by_address_or_telephone (void **stat
                 all[i].guest == all[k].guest);
 }
 
+static void test_inbox__a_prepaid_order_waits_only_once_it_is_paid (void **state)
+{
+    (void) state;
+    struct id last = {{0}};
+    w->unchecked = true;
+    for (size_t i = 0; i < 201; i++) {
+        if (i % 20 == 0) {
+            soup = dish ("Soup", 700, 700);
+            MUST (CATALOG_PATCH_OFFER, &admin, patch_offer, .offer = soup, .has_policy = true,
+                .policy = {.has_prepaid = true, .prepaid = true});
+        }
+        const struct id id = order_soup ();
+        if (memcmp (id.b, last.b, ID_SIZE) > 0)
+            last = id;
+    }
+    w->unchecked = false;
+    assert_int_equal (mails_after (DELAY_MS), 0);
+    const struct id payment = world_id (w);
+    MUST (PAY_CREATE, &desk, pay_create, .payment = payment, .about = last, .way = PAY_WAY_DESK);
+    report_done (&payment, 1);
+    assert_int_equal (mails_after (DELAY_MS), 1);
+    const struct inbox_reply inbox = inbox_of (&desk, hotel);
+    assert_true (inbox.orders == 1 && !inbox.more);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown (test_inbox__##name, books_setup, teardown)
 
 int main (void)
@@ -173,6 +198,7 @@ int main (void)
         TEST (a_guest_gets_one_mail_for_unread_messages_also_after_cancelling),
         TEST (an_upgrade_finds_what_waits_and_a_long_list_says_so),
         TEST (returning_guests_go_by_address_or_telephone),
+        TEST (a_prepaid_order_waits_only_once_it_is_paid),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }

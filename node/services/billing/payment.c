@@ -3,6 +3,7 @@
 
 #include "node/services/base/amount.h"
 #include "node/services/base/feed/inbox_index.h"
+#include "node/services/billing/order_inbox.h"
 #include "node/services/messaging/events/events.h"
 #include "schemas/runtime/assert.h"
 
@@ -62,10 +63,8 @@ static void index_for_inbox (struct service_call *call, const struct payment *pa
     if (was != NULL || payment_is_stuck (payment))
         (void) inbox_index_set (call, (struct inbox_row){payment->provider, INBOX_KIND_REFUND, payment->payment},
             payment_is_stuck (payment));
-    /* A prepaid order could not be accepted until now. */
-    if (payment->kind == BILL_KIND_ORDER && payment->state == PAY_STATE_AUTHORIZED && was != NULL &&
-        was->kind == PAY_STEP_KIND_AUTHORIZE)
-        inbox_index_renew (call, (struct inbox_row){payment->provider, INBOX_KIND_ORDER, payment->about}, 0);
+    if (payment->kind == BILL_KIND_ORDER)
+        order_inbox_follow_bill (call, &payment->about);
 }
 
 void payment_store (struct service_call *call, struct payment *payment, const struct pay_step *was)
@@ -89,12 +88,12 @@ void payment_store_reversal (
         step = step_key (payment, &payment->step);
         service_mark (call, &step);
     }
-    index_for_inbox (call, payment, was);
     payment->version++;
     call->reply->pays = call->reply->pays || (payment->has_step && payment->way != PAY_WAY_CARD);
     uint64_t alert = has_refund_failed (payment, was) ? PAYMENT_ALERT_REFUND_FAILED : 0;
     publish (call, payment, receipt, disputed ? PAYMENT_ALERT_DISPUTED : alert);
     service_store (call, &key, &payment_type, payment);
+    index_for_inbox (call, payment, was);
 }
 
 void payment_add (struct service_call *call, struct payment *payment)

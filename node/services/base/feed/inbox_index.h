@@ -4,7 +4,7 @@
  * Module: node/services/base/feed, pure; internal to the services.
  *
  * Invariants (inbox_recount)
- *   1. From cluster version 5 on, TABLE_INBOX has a row for each request, placed order, stuck payment and unread
+ *   1. From cluster version 5 on, TABLE_INBOX has a row for each request, order to accept, stuck payment and unread
  *      conversation of a desk. Older ones that have not changed since get theirs from inbox_backfill.
  *   2. A new row has one in TABLE_INBOX_UNMAILED until it is mailed or removed. That of a guest has the time 0,
  *      because it is due at once.

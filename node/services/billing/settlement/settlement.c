@@ -2,6 +2,7 @@
 #include "node/services/billing/settlement/settlement.h"
 
 #include "node/services/billing/journal.h"
+#include "node/services/billing/order_inbox.h"
 #include "node/services/billing/receipt/receipt.h"
 #include "node/services/billing/settlement/audit.h"
 
@@ -47,6 +48,8 @@ static void store (struct settlement *settlement)
         index_unpaid (settlement, account->invoices[i].covered.number, is_unpaid);
     if (!call->damaged)
         account_store (settlement);
+    if (account->bill.kind == BILL_KIND_ORDER)
+        order_inbox_follow_bill (call, &account->bill.about);
 }
 
 /* ---- invoices */

@@ -3,6 +3,7 @@
 
 #include "node/services/base/rights.h"
 #include "node/services/base/rows.h"
+#include "node/services/billing/order_inbox.h"
 #include "node/services/billing/pay_calls/pay.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/inventory/portal/portal.h"
@@ -50,7 +51,7 @@ static bool describe_order (struct service_call *call, struct inbox_row row, str
     item->name = order.contact.name;
     item->amount_minor = order.total_minor;
     item->currency = order.currency;
-    return !order.prepaid || bill_due (call, &order.order, &order.provider, order.total_minor, order.currency) == 0;
+    return order_inbox_waits (call, &order);
 }
 
 /* Whole characters only. */

@@ -3,6 +3,7 @@
 
 #include "node/services/base/rows.h"
 #include "node/services/billing/billing.h"
+#include "node/services/billing/order_inbox.h"
 #include "node/services/booking/lookup/reserve_lookup.h"
 #include "node/services/booking/reserve/reserve.h"
 #include "node/services/messaging/message/message.h"
@@ -55,7 +56,9 @@ static struct expected rows_of (struct service_call *call, const struct key *sou
     } else if (source->b[0] == TABLE_ORDER_OPEN && order_load (call, &id, &order)) {
         found.since_ms = order.created_ms;
         found.rows[0] = (struct inbox_row){order.provider, INBOX_KIND_ORDER, id};
-        found.count = order_is_new (&order);
+        bool may_have_expired = order_is_new (&order) && bills_exist (call, &id); /* its authorisation */
+        found.count = order_inbox_waits (call, &order) ||
+                      (may_have_expired && inbox_index_load (call, found.rows[0], &(uint64_t){0}));
     }
     call->arena->used = mark;
     return found;

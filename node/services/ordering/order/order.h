@@ -79,11 +79,6 @@ bool order_event_open_to (uint64_t event, unsigned parts);
 
 bool order_load (struct service_call *call, const struct id *id, struct order *order);
 
-/* Whether it is on the kitchen's board, and not accepted yet. */
-static inline bool order_is_new (const struct order *order)
-{
-    return order->has_number && order->state == ORDER_STATE_PLACED;
-}
 void order_store (struct service_call *call, const struct order *order);
 /* The same, but what was taken off its bill is refunded from this payment first. */
 void order_store_refunding (struct service_call *call, const struct order *order, const struct id *payment);

@@ -4,9 +4,9 @@
 #include "node/services/accounts/contact/contact_metadata.h"
 #include "node/services/accounts/contact/contact_retention.h"
 #include "node/services/base/rights.h"
-#include "node/services/base/feed/inbox_index.h"
 #include "node/services/billing/settlement/settlement.h"
 #include "node/services/billing/journal.h"
+#include "node/services/billing/order_inbox.h"
 #include "node/services/booking/reserve/hold.h"
 #include "node/services/messaging/events/events.h"
 #include "node/services/pricing/promotion.h"
@@ -61,8 +61,7 @@ void order_store_refunding (struct service_call *call, const struct order *order
     contact_retention_queue_order (call, order);
     order_guest_index (call, order);
     if (order_is_new (order) || (changes && order_is_new (&before)))
-        (void) inbox_index_set (
-            call, (struct inbox_row){order->provider, INBOX_KIND_ORDER, order->order}, order_is_new (order));
+        order_inbox_index (call, order);
     if (order->has_promotion)
         promotion_set_use (call, &order->promotion, &order->order, !folio_order_is_void (order));
     if (changes)
