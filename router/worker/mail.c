@@ -176,7 +176,7 @@ static enum task_end deliver (struct run *run, const struct reader *reader, cons
     if (about->news != MAIL_RESET)
         charge.purpose = reader->is_confirmed ? MAIL_FOR_CONFIRMED : MAIL_FOR_UNCONFIRMED;
     if (about->provider != NULL) {
-        charge.purpose = mail_is_notification (about->news) ? MAIL_FOR_BUSINESS : MAIL_FOR_CUSTOMER;
+        charge.purpose = mail_limit_purpose (about->news);
         charge.provider = about->provider->provider->provider;
         charge.owner = about->provider->provider->owner;
         charge.customer = reader->customer;

@@ -76,6 +76,8 @@ static enum task_end send_notice (struct run *run, const struct maitred_task *ta
         return fail (run, news);
     bool is_confirmed = found->confirmed_email[0] != '\0';
     struct mail_about about = {.news = news, .login = found->login, .language = found->profile.language};
+    if (news == MAIL_PASSWORD && found->identity != NULL)
+        about.issuer = found->identity->issuer;
     enum task_end end =
         mail_deliver (run, is_confirmed ? found->confirmed_email : found->profile.email, is_confirmed, &about);
     free (found);

@@ -127,6 +127,7 @@ struct mail_about {
     struct maitred_catalog_get_reply *provider; /* NULL in a mail about an account, which has the next two */
     const char *login;
     uint64_t link_ttl_ms;
+    const char *issuer;                           /* of an identity that outlasts a new password, or NULL */
     bool to_group;                                /* an invitation is to a customer group, and not to the staff */
     const char *imprint, *legal_link, *logo_link; /* of the business; each may be NULL */
     char replaces[REFERENCE_LEN + 1];             /* the booking for which it asks for other dates; empty: none */
@@ -366,6 +367,7 @@ enum mail_word {
     MAIL_WORD_PASSWORD,
     MAIL_WORD_FACTOR,
     MAIL_WORD_NOT_YOU,
+    MAIL_WORD_IDENTITY,
     MAIL_WORD_LEGAL,
     MAIL_WORD_RESET_ACCOUNT,
     MAIL_WORD_RESET_LINK, /* @ is a number */

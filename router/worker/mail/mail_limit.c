@@ -116,6 +116,13 @@ void mail_limit_return (struct mail_limit *limit, const char *address, bool has_
 
 /* ---- a mail's counts */
 
+enum mail_purpose mail_limit_purpose (enum mail_news news)
+{
+    return mail_is_notification (news) ? MAIL_FOR_BUSINESS
+           : news == MAIL_MESSAGE      ? MAIL_FOR_MESSAGE
+                                       : MAIL_FOR_CUSTOMER;
+}
+
 struct quota {
     char name[ADDRESS_BYTES_MAX];
     uint32_t mails, reserve;

@@ -16,7 +16,7 @@
 #ifndef MAITRED_ROUTER_WORKER_MAIL_LIMIT_H
 #define MAITRED_ROUTER_WORKER_MAIL_LIMIT_H
 
-#include <maitred.h>
+#include "router/worker/mail/mail.h"
 
 #define MAIL_LIMIT_WINDOW_MS 86400000
 #define MAIL_LIMIT_GUESTS 10 /* mails in a window, unless the provider sets mails_per_day */
@@ -28,7 +28,17 @@
 #define MAIL_LIMIT_FIRST 3   /* mails of one customer and provider that may use the reserves */
 
 /* A notice to a confirmed address has a purpose of its own, so that a stranger's account cannot use up its total. */
-enum mail_purpose { MAIL_FOR_CUSTOMER, MAIL_FOR_BUSINESS, MAIL_FOR_RESET, MAIL_FOR_UNCONFIRMED, MAIL_FOR_CONFIRMED };
+enum mail_purpose {
+    MAIL_FOR_CUSTOMER,
+    MAIL_FOR_MESSAGE,
+    MAIL_FOR_BUSINESS,
+    MAIL_FOR_RESET,
+    MAIL_FOR_UNCONFIRMED,
+    MAIL_FOR_CONFIRMED
+};
+
+/* The purpose of a provider's mail. A conversation must not use up the count for a cancellation or a receipt. */
+enum mail_purpose mail_limit_purpose (enum mail_news news);
 
 /* What a mail is counted by. */
 struct mail_charge {

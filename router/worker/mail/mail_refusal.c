@@ -22,6 +22,13 @@ static bool has_status (const char *text, const char *const *codes)
     return *codes != NULL;
 }
 
+/* The wording of RFC 5321, 4.2.3. Servers also use it for a policy, which a status or a further line then names. */
+static bool is_mailbox_unavailable (const char *reply)
+{
+    return strncmp (reply, "550 ", 4) == 0 && mentions (reply, LIST ("mailbox unavailable")) &&
+           !mentions (reply, LIST (" 5.7.", "relay", "policy", "quota", "authenticat"));
+}
+
 enum mail_refusal mail_refusal_read (const char *command, const char *reply)
 {
     bool at_recipient = strcmp (command, "RCPT") == 0;
@@ -41,7 +48,7 @@ enum mail_refusal mail_refusal_read (const char *command, const char *reply)
         return has_status (text, LIST ("5.2.3", "5.3.4", "5.6.1", "5.6.2", "5.6.3", "5.6.5")) ? MAIL_REFUSAL_MESSAGE
                                                                                               : MAIL_REFUSAL_UNCLEAR;
     bool is_unknown =
-        has_status (text, LIST ("5.2.1")) ||
+        has_status (text, LIST ("5.2.1")) || is_mailbox_unavailable (reply) ||
         mentions (text, LIST ("no such user", "no such recipient", "no such mailbox", "user unknown", "unknown user",
                             "unknown recipient", "invalid recipient", "unrouteable address"));
     return is_unknown ? MAIL_REFUSAL_RECIPIENT : MAIL_REFUSAL_UNCLEAR;

@@ -546,6 +546,7 @@ static void put_reset (struct text *text, const struct mail_about *about, struct
 static void put_account (struct text *text, const struct mail_about *about, struct mail_body *body)
 {
     put_field (text, MAIL_WORD_RESET_ACCOUNT, about->login);
+    put_field (text, MAIL_WORD_IDENTITY, about->issuer);
     put (text, "%s\r\n",
         word (text, about->news == MAIL_CONFIRM      ? MAIL_WORD_CONFIRM_TEXT
                     : about->to_group                ? MAIL_WORD_MEMBERSHIP_TEXT
@@ -573,10 +574,9 @@ bool mail_body_write (const struct mail_about *about, struct mail_body *body)
     struct text text = {.language = about->language, .out = open_memstream (&body->text, &len)};
     if (text.out == NULL)
         return false;
-    bool is_named = about->provider != NULL;
-    if (is_named)
+    if (about->provider != NULL)
         mail_subject_names (about, names, sizeof names);
-    snprintf (subject, sizeof subject, "%s%s%s", names, is_named ? ": " : "",
+    snprintf (subject, sizeof subject, "%s%s%s", names, about->provider != NULL ? ": " : "",
         about->invoice != NULL ? document_title (about->invoice).s : word (&text, mail_subject (about)));
     mail_one_line (subject, body->subject, sizeof body->subject);
     put (&text, "%s\r\n\r\n", body->subject);

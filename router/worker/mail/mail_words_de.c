@@ -145,6 +145,7 @@ const char *const mail_words_de[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "Ihre Buchun
     [MAIL_WORD_PASSWORD] = "Ihr Passwort wurde geändert",
     [MAIL_WORD_FACTOR] = "Ihre Anmeldung in zwei Schritten wurde geändert",
     [MAIL_WORD_NOT_YOU] = "Wenn Sie das nicht waren, wenden Sie sich sofort an den Betreiber der Website.",
+    [MAIL_WORD_IDENTITY] = "Ein verbundenes Konto bei diesem Dienst kann sich weiterhin anmelden",
     [MAIL_WORD_LEGAL] = "AGB und Datenschutz",
     [MAIL_WORD_RESET_ACCOUNT] = "Konto",
     [MAIL_WORD_RESET_LINK] = "Hier wählen Sie ein neues Passwort. Der Link gilt einmal und für @ Stunden:",

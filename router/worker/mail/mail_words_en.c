@@ -136,6 +136,7 @@ const char *const mail_words_en[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "your bookin
     [MAIL_WORD_PASSWORD] = "Your password was changed",
     [MAIL_WORD_FACTOR] = "Your two-step login was changed",
     [MAIL_WORD_NOT_YOU] = "If this was not you, contact the site's administrator at once.",
+    [MAIL_WORD_IDENTITY] = "A connected account at this service can still log in",
     [MAIL_WORD_LEGAL] = "Terms and privacy notice",
     [MAIL_WORD_RESET_ACCOUNT] = "Account",
     [MAIL_WORD_RESET_LINK] = "Choose a new password here. The link works once, within @ hours:",

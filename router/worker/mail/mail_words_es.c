@@ -142,6 +142,7 @@ const char *const mail_words_es[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "su reserva"
     [MAIL_WORD_PASSWORD] = "Se ha cambiado su contraseña",
     [MAIL_WORD_FACTOR] = "Se ha cambiado su acceso en dos pasos",
     [MAIL_WORD_NOT_YOU] = "Si no ha sido usted, avise de inmediato al administrador del sitio.",
+    [MAIL_WORD_IDENTITY] = "Una cuenta conectada de este servicio aún puede iniciar sesión",
     [MAIL_WORD_LEGAL] = "Condiciones y privacidad",
     [MAIL_WORD_RESET_ACCOUNT] = "Cuenta",
     [MAIL_WORD_RESET_LINK] = "Elija aquí una contraseña nueva. El enlace es válido una vez, durante @ horas:",

@@ -143,6 +143,7 @@ const char *const mail_words_fr[MAIL_WORDS] = {[MAIL_WORD_BOOKED] = "votre rése
     [MAIL_WORD_PASSWORD] = "Votre mot de passe a été modifié",
     [MAIL_WORD_FACTOR] = "Votre connexion en deux étapes a été modifiée",
     [MAIL_WORD_NOT_YOU] = "Si ce n’était pas vous, contactez immédiatement l’administrateur du site.",
+    [MAIL_WORD_IDENTITY] = "Un compte associé auprès de ce service peut encore se connecter",
     [MAIL_WORD_LEGAL] = "Conditions et confidentialité",
     [MAIL_WORD_RESET_ACCOUNT] = "Compte",
     [MAIL_WORD_RESET_LINK] = "Choisissez un nouveau mot de passe ici. Le lien est valable une fois, pendant @ heures :",

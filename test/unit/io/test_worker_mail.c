@@ -259,12 +259,15 @@ static void test_worker_mail__an_old_address_is_repaired_or_named_as_wrong (void
 static void test_worker_mail__only_a_clear_refusal_is_final (void **state)
 {
     (void) state;
-    static const char *const final[] = {
-        "550 5.1.1 User unknown", "550-5.1.1 No such account", "556 5.1.10 Null MX", "550 No such user here"};
+    static const char *const final[] = {"550 5.1.1 User unknown", "550-5.1.1 No such account", "556 5.1.10 Null MX",
+        "550 No such user here", "550 Requested action not taken: mailbox unavailable",
+        "550 5.5.0 Requested action not taken: mailbox unavailable (S2017062302)"};
     static const char *const passing[] = {"", "450 4.1.1 Later", "530 5.7.0 Authentication required",
         "550 5.4.5 Daily quota exceeded", "554 5.7.1 Relay access denied", "550 relay not permitted",
         "550 5.1.0 Sender address rejected", "553 5.1.8 Sender's domain not found", "550 Access denied",
-        "550 5.1.1 Sender address rejected: User unknown", "552 5.2.2 Over quota"};
+        "550 5.1.1 Sender address rejected: User unknown", "552 5.2.2 Over quota",
+        "450 Requested mail action not taken: mailbox unavailable", "550 5.7.1 Mailbox unavailable",
+        "550 Mailbox unavailable: unable to relay", "550-Requested action not taken: mailbox unavailable"};
     static const char *const of_sender[] = {"554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException",
         "550 The from address does not match a verified Sender Identity.",
         "554 Message rejected: Email address is not verified."};

@@ -135,6 +135,15 @@ static void test_worker_mail_limit__an_unchanged_booking_is_a_repeat (void **sta
     mail_limit_destroy (&limit);
 }
 
+static void test_worker_mail_limit__message_notices_leave_the_mails_about_a_booking (void **state)
+{
+    (void) state;
+    struct mail_limit *limit = mail_limit_new ();
+    assert_int_equal (admit_all (limit, mail_limit_purpose (MAIL_MESSAGE)), MAIL_LIMIT_CUSTOMER_TOTAL);
+    assert_int_equal (admit_all (limit, mail_limit_purpose (MAIL_CANCELLED)), MAIL_LIMIT_CUSTOMER_TOTAL);
+    mail_limit_destroy (&limit);
+}
+
 int main (void)
 {
     const struct CMUnitTest tests[] = {
@@ -143,6 +152,7 @@ int main (void)
         cmocka_unit_test (test_worker_mail_limit__an_address_has_a_total_for_each_purpose),
         cmocka_unit_test (test_worker_mail_limit__no_single_party_uses_up_an_address),
         cmocka_unit_test (test_worker_mail_limit__an_unchanged_booking_is_a_repeat),
+        cmocka_unit_test (test_worker_mail_limit__message_notices_leave_the_mails_about_a_booking),
     };
     return cmocka_run_group_tests (tests, NULL, NULL);
 }
