@@ -66,7 +66,7 @@ task ("N3: a login that looks like an address keeps working and blocks nobody, a
   const owner = await withAddress (email, { confirmed: true });
   assert.deepEqual ([await byEmail (email), await byEmail (email, other)], [owner.login, email]);
   let reason = "BAD_CREDENTIALS";
-  for (let i = 0; i < 60 && reason === "BAD_CREDENTIALS"; i++) reason = await byEmail (email, `guess ${i}`);
+  for (let i = 0; i < 60 && reason === "BAD_CREDENTIALS"; i++) reason = await byEmail (email + "\t".repeat (i), `guess ${i}`);
   assert.equal (reason, "TOO_MANY_ATTEMPTS");
 });
 
@@ -84,8 +84,20 @@ task ("N3: without mail, register and log in, and no page promises a link", asyn
   const owner = await (await hotel ()).settings ("/staff");
   await enter (owner, { "E-mail or login": email });
   await press (owner, "Add to staff");
+  await see (owner, "Anybody can choose a login that looks like an address.");
+  await checkPage (owner, "accounts-address-as-login");
+  await press (owner, "Add by login");
   await owner.getByRole ("rowheader", { name: "Ann Daly" }).waitFor ();
   await checkPage (owner, "accounts-staff");
+  const { id, user } = await hotel (), club = await visit (`/staff/${id}/members`, { user });
+  await press (club, "Add members");
+  await enter (club, { "E-mail addresses or logins": email });
+  await press (club, "Save");
+  await press (club, "Go back");
+  assert.deepEqual ((await api ("GET", `/v1/providers/${id}/groups`)).customers, []);
+  await press (club, "Save");
+  await press (club, "Add by login");
+  await club.getByRole ("rowheader", { name: "Ann Daly" }).waitFor ();
 });
 
 task ("N3: register, confirm on another device, log in and reset the password by address", () => withMail (async mailTo => {

@@ -6,7 +6,7 @@ import { newFactor, recoveryCode } from "../gateway/totp.mjs";
 import { ask, random, until } from "../worker/rig.mjs";
 import { account, api, checkPage, password, task, unique, visit } from "./browser.mjs";
 import { issuer, newKey, provider, rotate, site } from "./oidc_rig.mjs";
-import { dialog, enter, hotel, press, see } from "./owner_helpers.mjs";
+import { dialog, enter, hotel, press, see, withMail } from "./owner_helpers.mjs";
 
 const BUTTON = `Continue with ${new URL (issuer).host}`, START = "/login?back=/account";
 const open = (path = START, user) => visit (path, { baseURL: site, user });
@@ -69,6 +69,7 @@ task ("N4: an identity joins an account only when its user asks, and a second fa
   await connect (page, "not the password", "the password is wrong");
   await checkPage (page, "oidc-connect");
   await connect (page, password, "It is connected to this account.");
+  await (await signIn (await open ("/login"), who)).waitForURL (/\/(business|staff|setup)/);
 
   await api ("PUT", `/v1/providers/${id}/factor`, { required: true });
   await see (await signIn (await open (`/login?back=/staff/${id}`), who), "This business requires two-step login");
@@ -86,6 +87,15 @@ task ("N4: an identity joins an account only when its user asks, and a second fa
   await see (later, "Connect it to log in");
   assert.notEqual (await userOf (who), user.id);
 });
+
+task ("N4: a new password comes with a warning that the identity still logs in", () => withMail (async mailTo => {
+  const who = unique ("ida"), page = await signIn (await open (), who);
+  await press (page, "Choose a password");
+  await enter (page, { "New password": password });
+  await press (page, "Save and log in");
+  await see (page, "still logs in after a change of password");
+  assert.ok (JSON.stringify (await mailTo (`${who}@example.com`, "Your password was changed")).includes (issuer));
+}));
 
 const signedBy = key => text => sign ("sha256", Buffer.from (text), key).toString ("base64url");
 const withPublicKey = text => createHmac ("sha256", createPublicKey (provider.key).export ({ type: "spki", format: "pem" })).update (text).digest ("base64url");

@@ -161,9 +161,10 @@ task ("V4: book every Tuesday across a clock change, skip a clash, and change on
 task ("V4: the desk books a season for a member", async () => {
   const club = await tennisClub (), member = await account ();
   await api ("POST", `/v1/providers/${club.id}/groups`, { group: "Members", logins: [member.login] });
+  await api ("PUT", `/v1/users/${member.login}/profile`, { profile: { name: "Ann Daly" }, show_name: true });
   const desk = await club.staff (`/diary?day=${inDays (2)}`);
   await follow (desk, "Book Court 3 at 19:00");
-  await enter (desk, { Name: "Ann Daly", Member: member.login });
+  await enter (desk, { Member: "Ann Daly" });
   await press (desk, "Repeat weekly");
   await press (desk, "Book 10 dates for £160.00");
   await see (desk, "All dates (10)");

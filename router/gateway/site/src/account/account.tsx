@@ -15,7 +15,7 @@ import { CloseAccount } from "./close";
 import { checkPassword, claimAliases, logInAgain, NewPasswordField, useOtp } from "./credentials";
 import { EmailStatus } from "./email-status";
 import { Factor } from "./factor";
-import { FirstPassword, Identity } from "./identity";
+import { FirstPassword, Identity, providerName } from "./identity";
 import { AccountTabs } from "./tabs";
 
 const ADDRESSES_MAX = 8;
@@ -72,7 +72,7 @@ function Profile({ stored: { login, profile } }: { stored: Schemas["GetProfileRe
   );
 }
 
-function Password({ login, email }: { login: string; email?: string }) {
+function Password({ login, email, issuer }: { login: string; email?: string; issuer?: string }) {
   const session = useSession();
   const blank = { old_password: "", new_password: "" };
   const { draft, bind, change } = useDraft(blank);
@@ -94,6 +94,14 @@ function Password({ login, email }: { login: string; email?: string }) {
     <Form onSubmit={save} submit={t("Change my password")} class="card">
       <h2>{t("Password")}</h2>
       <p class="muted">{t("Changing it logs you out on all other devices.")}</p>
+      {issuer && (
+        <p class="notice info">
+          {t(
+            "The connected account at {provider} still logs in after a change of password. If it is not yours, disconnect it below.",
+            providerName(issuer),
+          )}
+        </p>
+      )}
       <input hidden readOnly autocomplete="username" value={login} />
       <TextField
         label={t("Current password")}
@@ -126,6 +134,7 @@ export default function Account() {
   const claims = useQuery(() => claimAliases(session.user ?? ""), [login]).data;
   const mail = useLoginOptions().data?.mail ?? false;
   const stored = query.data;
+  const issuer = claims?.by_identity === false ? undefined : stored?.identity?.issuer;
   return (
     <Page title={t("Account")} subtitle={stored?.profile.name} class="narrow">
       <AccountTabs />
@@ -134,8 +143,8 @@ export default function Account() {
       {stored?.no_password && <FirstPassword />}
       {stored && !stored.no_password && (
         <>
-          <Password login={login} email={stored.confirmed_email} />
-          <Identity login={login} issuer={claims?.by_identity === false ? undefined : stored.identity?.issuer} />
+          <Password login={login} email={stored.confirmed_email} issuer={issuer} />
+          <Identity login={login} issuer={issuer} />
           <Factor login={login} codesLeft={stored.recovery_codes} />
         </>
       )}

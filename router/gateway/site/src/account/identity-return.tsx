@@ -3,6 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { ask, isRefusal } from "@/api/client";
 import { useSession } from "@/api/session";
 import type { Result } from "@/api/types";
+import { Landing } from "@/app/landing";
 import { useNavigate, withQuery } from "@/lib/address";
 import { language, t } from "@/lib/i18n";
 import { ErrorMessage, Form, useAction } from "@/ui/action";
@@ -19,6 +20,7 @@ export default function IdentityReturn() {
   const [{ purpose, back }] = useState(storedIntent);
   const [redeemed, setRedeemed] = useState<Redeemed | undefined>(undefined);
   const [password, setPassword] = useState("");
+  const [finished, setFinished] = useState(false);
   const { otp, field, watch } = useOtp();
   const { busy, error, run } = useAction();
   const link = purpose === "link";
@@ -27,7 +29,8 @@ export default function IdentityReturn() {
     const body = { ...identity, link, password, otp, reset_code, language: language() };
     const { login } = await ask("/v1/session/oidc/finish", {}, body).catch(watch);
     await session.reload();
-    navigate(reset_code ? `/reset#${encodeURIComponent(login ?? "")}/${reset_code}` : back, true);
+    if (reset_code) navigate(`/reset#${encodeURIComponent(login ?? "")}/${reset_code}`, true);
+    else setFinished(true);
   };
   const redeem = async () => {
     const { code, state, iss } = Object.fromEntries(new URLSearchParams(location.search));
@@ -37,6 +40,7 @@ export default function IdentityReturn() {
     if (!link) await finish(identity);
   };
   useEffect(() => void run(redeem), []);
+  if (finished) return <Landing back={back} />;
   return (
     <Page title={t("Log in with {provider}", providerName(session.oidc_issuer))} class="narrow">
       {busy && <p aria-busy="true">{t("Logging you in…")}</p>}

@@ -1,6 +1,7 @@
 // A booking, a hold or a place on the waiting list, taken at the desk or on the telephone.
 import { useEffect, useRef, useState } from "preact/hooks";
 import { ask, isRefusal, readAll, write } from "@/api/client";
+import { useNames } from "@/api/names";
 import { newCustomerId } from "@/api/new-customer";
 import { isVenue, staffUrl, useProvider } from "@/api/provider";
 import { useQuery } from "@/api/query";
@@ -105,6 +106,7 @@ function BookingForm({ offers, first, ...props }: Props) {
     async () => (isVenue(provider) ? readGroupCustomers(provider.id) : []),
     [provider.id],
   );
+  const nameOf = useNames();
   const [newId] = useState(newCustomerId);
   // A guest's link opens everything of its customer, so a booking made without an account lends its id to no other.
   const isSameGuest = earlier && !earlier.guest && earlier.customer !== user && draft.name === name;
@@ -186,7 +188,7 @@ function BookingForm({ offers, first, ...props }: Props) {
       );
       return (own ?? plans.find(plan => plan.code === item.rate_plan && !plan.group))?.code;
     };
-    change({ member, name: draft.name || (chosen?.login ?? "") });
+    change({ member, name: draft.name || (chosen ? nameOf(chosen.login) : "") });
     setItems(items.map(item => ({ ...item, rate_plan: planOf(item) })));
   };
   if (unanswered) return <Unanswered attempt={unanswered} onDismiss={() => setUnanswered(null)} />;
@@ -235,7 +237,7 @@ function BookingForm({ offers, first, ...props }: Props) {
             hint={t("The booking appears in their account.")}
             options={[
               ["", t("Not a member")],
-              ...members.toSorted((a, b) => byText(a.login, b.login)).map(one => [one.customer, one.login] as const),
+              ...members.map(one => [one.customer, nameOf(one.login)] as const).toSorted((a, b) => byText(a[1], b[1])),
             ]}
             value={draft.member}
             onChange={chooseMember}

@@ -18,6 +18,7 @@ import { confirm, Dialog } from "@/ui/dialog";
 import { SelectField, TextField, useDraft } from "@/ui/fields";
 import { Badge, Empty, Loaded, Page, Table } from "@/ui/page";
 import { explain, InputError } from "@/ui/refusals";
+import { mayAddLogins } from "../parts/address-login";
 import { hasDates } from "../parts/words";
 import { readGroupCustomers, useGroupNames, usualGroup } from "./groups";
 import "../parts/parts.css";
@@ -43,6 +44,7 @@ function MemberForm({ groups, member, onClose }: { groups: string[]; member?: Me
     if (people.length === 0) throw new InputError(t("Enter at least one login."));
     const emails = people.filter(one => (member ? member.invited : invites && one.includes("@")));
     const logins = people.filter(one => !emails.includes(one));
+    if (!member && !(await mayAddLogins(logins))) return;
     const values = { group: draft.group || draft.newGroup.trim(), last_day: draft.last_day || undefined };
     const unknown: string[] = [];
     // A refusal does not say which login is wrong, so a refused list is halved until that is known.

@@ -14,6 +14,7 @@ import { Checkbox, RadioGroup, SelectField, TextField, useDraft } from "@/ui/fie
 import { Loaded, Table } from "@/ui/page";
 import { InputError } from "@/ui/refusals";
 import { toast } from "@/ui/toast";
+import { mayAddLogins } from "../parts/address-login";
 import { linkWarning } from "../parts/link";
 import { FormSection, Section } from "../parts/section";
 import { Invitations, RequireFactor } from "../privacy/access";
@@ -128,6 +129,7 @@ function AddMember() {
     change({ login: "" });
   };
   const add = async () => {
+    if (!(await mayAddLogins([draft.login]))) return;
     await write(
       "post",
       "/v1/providers/{id}/members",
