@@ -19,7 +19,7 @@ bool order_inbox_waits (struct service_call *call, const struct order *order);
 
 void order_inbox_index (struct service_call *call, const struct order *order);
 
-/* To be called after the order's bill or one of its payments is stored. */
+/* To be called after the order's account is settled. */
 void order_inbox_follow_bill (struct service_call *call, const struct id *id);
 
 #endif

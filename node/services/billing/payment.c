@@ -3,7 +3,6 @@
 
 #include "node/services/base/amount.h"
 #include "node/services/base/feed/inbox_index.h"
-#include "node/services/billing/order_inbox.h"
 #include "node/services/messaging/events/events.h"
 #include "schemas/runtime/assert.h"
 
@@ -63,8 +62,6 @@ static void index_for_inbox (struct service_call *call, const struct payment *pa
     if (was != NULL || payment_is_stuck (payment))
         (void) inbox_index_set (call, (struct inbox_row){payment->provider, INBOX_KIND_REFUND, payment->payment},
             payment_is_stuck (payment));
-    if (payment->kind == BILL_KIND_ORDER)
-        order_inbox_follow_bill (call, &payment->about);
 }
 
 void payment_store (struct service_call *call, struct payment *payment, const struct pay_step *was)

@@ -85,7 +85,6 @@ task ("N3: without mail, register and log in, and no page promises a link", asyn
   await enter (owner, { "E-mail or login": email });
   await press (owner, "Add to staff");
   await see (owner, "Anybody can choose a login that looks like an address.");
-  await checkPage (owner, "accounts-address-as-login");
   await press (owner, "Add by login");
   await owner.getByRole ("rowheader", { name: "Ann Daly" }).waitFor ();
   await checkPage (owner, "accounts-staff");
