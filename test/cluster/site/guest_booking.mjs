@@ -226,6 +226,7 @@ task ("G10: book a court by the hour, and request a hall in half hours", async (
   await checkPage (page, "guest-business-hours");
   await follow (page, "Continue");
   await page.getByLabel ("Number of guests").fill ("20");
+  await fillContact (page);
   await press (page, "Request for £30.00");
   await seeHeading (page, "Your request has been sent");
   await checkPage (page, "guest-booking-requested");
