@@ -177,6 +177,7 @@ task ("O2: promotion codes, and the account for card payments", async () => {
   await press (operator, "Change the account");
   await see (operator, "straight to your Stripe account");
   await checkPage (operator, "settings-payments");
+  await advanced (page);
   await follow (page, "Card payments");
   await see (page, "straight to your Stripe account acct_1Nv0FGQ9RKHgCVdK");
   assert.equal (await page.getByLabel ("Stripe account").count (), 0);
