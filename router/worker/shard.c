@@ -104,8 +104,8 @@ bool shard_is_done (const struct shard *shard, uint64_t now)
 {
     const struct worker *worker = shard->worker;
     bool done = shard->open && !shard->stale && !shard->catching_up && shard->empty_round == worker->round &&
-                (worker->options.mail == NULL || shard->reminders.finished) && !shard->saving &&
-                shard->reminded_ms == 0 && shard->due_ms > now;
+                (worker->options.mail == NULL || (shard->reminders.finished && shard->inboxes.finished)) &&
+                !shard->saving && shard->reminded_ms == 0 && shard->due_ms > now;
     for (size_t i = 0; i < shard->jobs_count; i++)
         done = done && shard->jobs[i]->state == JOB_WAITING;
     return done;
@@ -240,10 +240,14 @@ static void add (struct heard *heard, const struct maitred_task *task)
     if (seq == 0) /* made up */
         seq = checksum64 (checksum64 (0, bytes_of (event->entity.b, sizeof event->entity.b)),
             bytes_of (event->providers[0].b, sizeof event->providers[0].b));
-    /* Made of the event alone: whoever hears it again makes the same one. */
-    made.task = task_id (shard, &task->provider, event->at_ms, seq << 16 | (heard->made++ & 0xffff));
+    /* Whoever hears the event again makes the same ids. If the webhooks have changed since, an id may be another task's. */
+    const struct job *known;
+    do {
+        made.task = task_id (shard, &task->provider, event->at_ms, seq << 16 | (heard->made++ & 0xffff));
+        known = find (shard, &made.task);
+    } while (known != NULL && (known->task.kind != task->kind || !maitre_id_equal (&known->task.hook, &task->hook)));
     made.due_ms = event->at_ms;
-    if (find (shard, &made.task) == NULL && !append (shard, &made, JOB_NEW))
+    if (known == NULL && !append (shard, &made, JOB_NEW))
         shard->missed = true;
 }
 
@@ -561,6 +565,7 @@ void shard_tick (struct shard *shard, uint64_t now)
             read_start (shard, true);
     } else if (shard->hooks_known) {
         sweep_tick (shard, now);
+        mail_inbox_tick (shard, now);
         if (may_read)
             read_start (shard, false);
     }

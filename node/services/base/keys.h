@@ -85,6 +85,9 @@ enum table {
     TABLE_USER_ID,              /* user                         normalised login */
     TABLE_SESSION,              /* user, session                session */
     TABLE_API_KEY,              /* key                          api-key */
+    TABLE_ALIAS = 130,          /* digest                       alias-entry; the system shard's */
+    TABLE_ALIAS_OF,             /* user, kind u8                the digest; the system shard's */
+    TABLE_SAVED_BOOKINGS,       /* user                         saved-bookings */
     TABLE_ENDED_TOKENS = 72,    /* user, session or key         ended-tokens; the system shard's */
     TABLE_SIGNUP = 73,          /* (nothing)                    signup-settings; these three: system shard */
     TABLE_SIGNUP_ACCOUNT = 74,  /* user                       signup-account */
@@ -107,6 +110,9 @@ enum table {
     TABLE_PERSON_CONVERSATION, /* person, conversation         empty */
     TABLE_MESSAGE,             /* conversation, number u64     message */
     TABLE_MESSAGE_DUE,         /* time of its oldest message u64, conversation   empty */
+    TABLE_INBOX,               /* reader, kind u8, id          since u64: inbox_index.h */
+    TABLE_INBOX_UNMAILED,      /* time u64, reader, kind u8, id   empty */
+    TABLE_INBOX_BACKFILL,      /* (nothing)                    the key of the last record that was indexed */
     TABLE_TASK = 120,          /* task                         task */
     TABLE_TASK_DEAD,           /* task                         task: given up */
     TABLE_WORK_MARK,           /* (nothing)                    work-mark */

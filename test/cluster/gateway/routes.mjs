@@ -580,6 +580,10 @@ const routes = {
     wrong: { body: {}, field: "login" }, check: (json) => assert.equal (json.people, 2) }),
   open_booking_conversation: async () => ({ path: `/v1/reservations/${await booked ()}/conversation`, token: ann.token, body: { login: ann.login },
     wrong: { body: { provider: "the band" }, field: "provider" }, check: (json) => assert.equal (json.last, 0) }),
+  find_booking_conversation: async () => ({ path: `/v1/reservations/${await booked ()}/conversation`, token: ann.token,
+    wrong: { path: `/v1/reservations/${nowhere}/conversation`, code: 404 }, check: (json) => assert.deepEqual (json, { open: true }) }),
+  get_inbox: async () => ({ path: `/v1/providers/${at.provider}/inbox`, token: admin,
+    wrong: { path: `/v1/providers/${nowhere}/inbox`, code: 404 }, check: (json) => assert.equal (json.items.length, json.total) }),
   list_conversations: async () => ({ path: "/v1/conversations", token: ann.token, wrong: { path: "/v1/conversations?page_size=many", field: "page_size" },
     check: (json) => assert.ok (json.conversations.length > 0) }),
   get_conversation: async () => ({ path: `/v1/conversations/${(await talk ()).id}`, token: ann.token, wrong: { path: `/v1/conversations/${nowhere}`, code: 404 },
@@ -614,6 +618,8 @@ const routes = {
     return { path: `/v1/hooks/${json.id}`, token: admin, wrong: { path: `/v1/hooks/${nowhere}`, code: 404 } };
   },
   list_tasks: async () => ({ path: "/v1/tasks?dead=true", token: admin, wrong: { path: "/v1/tasks?dead=perhaps", field: "dead" } }),
+  list_failed_mails: async () => ({ path: `/v1/providers/${at.provider}/failed-mails?about=${nowhere}`, token: admin,
+    wrong: { path: `/v1/providers/${at.provider}/failed-mails?about=x`, field: "about" } }),
   retry_task: async () => {
     const task = at.provider.slice (0, 20) + "0".repeat (12), tasks = [{ task, kind: "mail", provider: at.provider, about: task, due_ms: 1, attempts: 1, dead: true }];
     const { version } = maitre ("work.Open", { about: at.provider });
